@@ -383,7 +383,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   dropReceived(): number {
     this.#generation++;
     this.#place.onForgotten();
-    return this.#intake.clear() + this.#redelivery.held + this.#scope.sink.discard(this, () => true);
+    return this.#intake.clear() + this.#scope.sink.discard(this, () => true);
   }
 
   onMoved(attached: boolean): void {

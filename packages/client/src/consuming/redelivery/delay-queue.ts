@@ -45,10 +45,6 @@ export class DelayQueue<T> {
     return this.#byKey.get(key)?.item;
   }
 
-  *items(): Generator<T> {
-    for (const delayed of this.#byKey.values()) yield delayed.item;
-  }
-
   /** Adds an item, which replaces any item with the same key. */
   add(key: string, delayMs: number, item: T): void {
     const delayed = { dueMs: this.#clock.monotonicMs() + delayMs, order: this.#order++, key, item };

@@ -77,6 +77,42 @@ describe("negative acknowledgement", () => {
     expect(flows()).toEqual([1000, 500]);
   });
 
+  it.each([
+    ["is due", false, ["a"]],
+    ["is acknowledged", true, []],
+  ])(
+    "grants exactly one permit for a message that is redelivered early and then %s",
+    async (_, acknowledges, texts) => {
+      const { broker, consumer, clock, flows, drain } = await start({ type: "Shared", receiverQueueSize: 1 });
+      broker.deliver({ entryId: 0, texts: ["a"] });
+      const message = await consumer.receive();
+      consumer.negativeAcknowledge(message);
+      broker.deliver({ entryId: 0, texts: ["a"] });
+      await clock.advance(1);
+      expect(flows()).toEqual([1, 1, 1]);
+      if (acknowledges) await consumer.acknowledge(message);
+      await clock.advance(60_000);
+      expect(await drain()).toEqual(texts);
+      await clock.advance(1);
+      expect(flows()).toEqual([1, 1, 1]);
+    },
+  );
+
+  it("holds back at most 1,000 messages, and requests the others when they are due", async () => {
+    const fixture = await start({ type: "Shared" });
+    const { broker, consumer, clock, settle } = fixture;
+    const deliver = (): void => {
+      broker.deliver({ entryId: 0, texts: Array.from({ length: 1000 }, String) });
+      broker.deliver({ entryId: 1, texts: ["last"] });
+    };
+    deliver();
+    for (const m of await take(consumer, 1001)) consumer.negativeAcknowledge(m);
+    deliver();
+    await settle();
+    await clock.advance(60_000);
+    expect([consumer.queuedMessages, redelivered(fixture)]).toEqual([1000, [[1]]]);
+  });
+
   it("delays the redelivery as long as the configured backoff returns", async () => {
     const counts: number[] = [];
     const { broker, consumer } = await start({

@@ -6,10 +6,7 @@ import { DelayQueue } from "./delay-queue.ts";
 import { backoffMs } from "./redelivery-backoff.ts";
 
 /** The position of a message to redeliver, without its payload. */
-export interface DueMessage extends AckPlace {
-  /** The message, if the broker has already redelivered it because another message of its batch was due earlier. */
-  held?: ReceivedMessage;
-}
+export type DueMessage = AckPlace;
 
 /** An entry that this client cannot read, so the application never acknowledges it. */
 export type UndeliveredEntry = Pick<AckPlace, "ledgerId" | "entryId" | "chunks">;
@@ -24,6 +21,9 @@ const SILENCE_MS = 60_000;
 /** Time in ms until the client checks again whether the application has received a whole batch. */
 const UNFINISHED_BATCH_MS = 100;
 
+/** Maximum number of messages that are held back until they are due, unless the receiver queue is larger. */
+const HELD_MAX = 1000;
+
 /** Why a message is redelivered: a negative acknowledgement, or an ack timeout. */
 export type RedeliveryCause = "negative" | "timeout";
 
@@ -32,6 +32,8 @@ export class RedeliveryTracker {
   readonly #options: ResolvedConsumerOptions;
   readonly #negative: DelayQueue<DueMessage>;
   readonly #silent: DelayQueue<DueMessage> | undefined;
+  /** Negatively acknowledged messages that the broker has redelivered before they are due. */
+  readonly #held = new Map<string, ReceivedMessage>();
 
   constructor(
     clock: Clock,
@@ -90,12 +92,14 @@ export class RedeliveryTracker {
     const key = placeKey(place);
     this.#silent?.delete(key);
     this.#negative.delete(key);
+    this.#held.delete(key);
   }
 
   onAcknowledgedUpTo(place: AckPlace): void {
     const reached = (due: DueMessage): boolean => comparePlaces(due, place) <= 0;
     this.#silent?.deleteWhere(reached);
     this.#negative.deleteWhere(reached);
+    for (const [key, message] of this.#held) if (reached(message)) this.#held.delete(key);
   }
 
   onNegative(place: AckPlace, redeliveryCount: number): void {
@@ -130,16 +134,24 @@ export class RedeliveryTracker {
     return this.#negative.get(placeKey(dueMessage(message)));
   }
 
-  /** The number of messages that were redelivered early and are held back until they are due. */
-  get held(): number {
-    let held = 0;
-    if (this.#negative.size > 0) for (const due of this.#negative.items()) if (due.held !== undefined) held++;
-    return held;
+  /** Keeps a message that was redelivered early. Beyond the limit, drops it, so that it is requested when it is due. */
+  hold(message: ReceivedMessage): void {
+    if (this.#held.size < Math.max(HELD_MAX, this.#options.receiverQueueSize))
+      this.#held.set(placeKey(message), message);
+  }
+
+  /** Removes and returns a message that `hold` has kept, if any. */
+  takeHeld(due: DueMessage): ReceivedMessage | undefined {
+    const key = placeKey(due);
+    const message = this.#held.get(key);
+    this.#held.delete(key);
+    return message;
   }
 
   clear(): void {
     this.#silent?.clear();
     this.#negative.clear();
+    this.#held.clear();
   }
 }
 

@@ -139,11 +139,6 @@ export class Redelivery {
     return deadLetters.isLeaving({ ledgerId, entryId, batchIndex, batchSize });
   }
 
-  /** The number of messages that were redelivered early and are held back until they are due. */
-  get held(): number {
-    return this.#tracker.held;
-  }
-
   /**
    * Cancels all redeliveries. Called when the broker redelivers everything anyway, or when the messages are no longer
    * needed.
@@ -183,24 +178,22 @@ export class Redelivery {
 
   /**
    * Returns whether a message has to wait for its own delay. This happens if the broker has redelivered its whole batch
-   * because another message was due earlier.
+   * because another message was due earlier, or if a transaction that acknowledged the message was aborted.
    */
   #waits(message: ReceivedMessage): boolean {
     const due = this.#tracker.negative(message);
     if (due === undefined) return false;
     // Do not hold back a message on its last permitted delivery. It is sent to the dead-letter topic instead.
-    const isLast = this.#parts.deadLetters?.isLastChance(due) === true;
-    if (isLast || due.held !== undefined) this.#parts.permits.onReleased(1);
-    if (!isLast) due.held = message;
+    if (this.#parts.deadLetters?.isLastChance(due) !== true) this.#tracker.hold(message);
+    // Release the permit, because waiting messages would otherwise fill the receiver queue and block all others.
+    this.#parts.permits.onReleased(1);
     return true;
   }
 
   async #redeliverDue(all: readonly DueMessage[], cause: RedeliveryCause): Promise<void> {
     const { deadLetters } = this.#parts;
     const { sink, consumer } = this.#scope;
-    const held = all.flatMap((one) => one.held ?? []);
-    if (held.length > 0) sink.deliver(held);
-    const due = held.length === 0 ? all : all.filter((one) => one.held === undefined);
+    const due = this.#deliverHeld(all);
     const left = deadLetters === undefined ? due : await this.#sendDeadLetters(due, deadLetters);
     if (this.#ended) return;
     const rest = cause === "negative" ? this.#postponeUnfinished(left) : left;
@@ -211,6 +204,20 @@ export class Redelivery {
     // position.
     if (this.#shared) this.#redeliverEntries(rest);
     else this.all();
+  }
+
+  /** Adds the messages that the broker has already redelivered to the receiver queue, and returns the others. */
+  #deliverHeld(due: readonly DueMessage[]): readonly DueMessage[] {
+    const held: ReceivedMessage[] = [];
+    const others: DueMessage[] = [];
+    for (const one of due) {
+      const message = this.#tracker.takeHeld(one);
+      if (message === undefined) others.push(one);
+      else held.push(message);
+    }
+    this.#parts.permits.onReturned(held.length);
+    if (held.length > 0) this.#scope.sink.deliver(held);
+    return others;
   }
 
   /**
