@@ -245,15 +245,7 @@ export class TopicSegments implements ProducerPartitions {
     try {
       const sender = this.#senderFor(message);
       const transaction = checkTransaction(message.transaction);
-      if (transaction === undefined) return sender.send(message);
-      const place = sender.reserve();
-      return transaction.join(sender.segment.topic).then(
-        () => sender.send(message, place),
-        (error) => {
-          sender.cancel();
-          throw error;
-        },
-      );
+      return sender.send(message, undefined, transaction?.join(sender.segment.topic));
     } catch (error) {
       return Promise.reject(error);
     }
