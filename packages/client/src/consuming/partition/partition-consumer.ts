@@ -45,6 +45,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   readonly topic: string;
   readonly partition: number;
   readonly acknowledger: PartitionAcknowledger;
+  readonly end: TopicEnd;
   readonly #scope: PartitionScope;
   readonly #own: PartitionConsumerOptions;
   readonly #wire: ConsumerWire;
@@ -57,9 +58,6 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   readonly #redelivery: Redelivery;
   readonly #seeker: Seeker;
   readonly #intake: MessageIntake;
-  readonly #end: TopicEnd;
-  /** The last message of the topic when a reader had read all messages. */
-  #readUpTo: MessageId | undefined;
   #state: State = { kind: "live" };
   #active = false;
   #generation = 0;
@@ -90,7 +88,6 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       consumer: this,
     };
     this.#scope = scope;
-    this.#end = new TopicEnd(topic, context.waits);
     const wire = new ConsumerWire(scope);
     this.#wire = wire;
     const place = new ReadingPlace(options.durable, own.start);
@@ -115,6 +112,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       unsettled: this.#unsettled,
     });
     this.#intake = new MessageIntake(scope, { wire, acks, permits, place, redelivery, seeker, delivered });
+    const isLive = (): boolean => this.#state.kind === "live";
+    this.end = new TopicEnd(scope, { acks, place, seeker, intake: this.#intake, isLive });
   }
 
   /** Subscribes for the first time. Rejects with a `PulsarError` and ends the consumer if that fails. */
@@ -297,36 +296,6 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     return (await this.#seeker.lastMessageId()).last;
   }
 
-  /**
-   * Resolves with whether the topic has a message that the application has not received, apart from messages in the
-   * queue.
-   */
-  async hasMessageAvailable(): Promise<boolean> {
-    const { last, markDelete } = await this.#seeker.lastMessageId();
-    // The consumer has left the cluster that answered. Ask the new one.
-    if (this.#place.isUnknown) return this.hasMessageAvailable();
-    // The last entry can be a chunk of a message that will never be complete.
-    if (this.#place.hasMore(last, markDelete)) await this.#intake.checkChunk(last);
-    const hasMore = this.#place.hasMore(last, markDelete);
-    this.#readUpTo = hasMore ? undefined : last;
-    return hasMore;
-  }
-
-  /**
-   * Resolves with whether a reader has reached the end of a terminated topic. Called after `hasMessageAvailable` has
-   * returned false, which is not enough: an open transaction can hide further messages.
-   */
-  async isAtEnd(): Promise<boolean> {
-    const last = this.#readUpTo;
-    const [queued] = this.#scope.sink.queued(this);
-    if (this.#state.kind !== "live" || last === undefined || queued !== undefined) return false;
-    // The broker reports the end when everything is acknowledged, also messages that the reader has skipped.
-    const place = { ledgerId: last.ledgerId, entryId: last.entryId, batchIndex: -1, batchSize: 0 };
-    if (last.entryId >= 0) this.#acks.acknowledgeCumulative(place).catch(ignoreFailure);
-    this.#acks.flush();
-    return this.#end.whenReported();
-  }
-
   /** Deletes the subscription and ends the consumer. */
   async unsubscribe(force: boolean): Promise<void> {
     this.#throwIfEnded();
@@ -364,7 +333,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   }
 
   onEndOfTopic(): void {
-    this.#end.onReported();
+    this.end.onReported();
     this.#scope.sink.onEndOfTopic(this);
   }
 
@@ -460,8 +429,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.dropReceived();
     this.#redelivery.clear();
     this.#place.onAttaching();
-    this.#end.reset();
-    this.#readUpTo = undefined;
+    this.end.reset();
     await this.#wire.subscribe(connection, this, (requestId) =>
       subscribeCommand(options, {
         topic,
@@ -519,7 +487,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.#wire.release();
     this.#attachment.end();
     this.#redelivery.end();
-    this.#end.reset();
+    this.end.reset();
     this.dropReceived();
   }
 }

@@ -151,7 +151,7 @@ export class ConsumerPartitions implements MessageSource {
       const partitions = [...this.#byTopic.values()];
       // Look before asking, because a segment can get its last message and be sealed in the meantime.
       const followed = partitions.filter(({ topic }) => source.isFollowed(topic));
-      const answers = await Promise.all(partitions.map((p) => this.#unlessDropped(p, p.hasMessageAvailable())));
+      const answers = await Promise.all(partitions.map((p) => this.#unlessDropped(p, p.end.hasMessageAvailable())));
       const finished = followed.filter((partition) => answers[partitions.indexOf(partition)] === false);
       const ending = Promise.all(finished.map((partition) => this.#finish(partition)));
       if (answers.some((available) => available)) return true;
@@ -173,7 +173,7 @@ export class ConsumerPartitions implements MessageSource {
 
   /** Makes a reader continue after a sealed segment without available messages, unless the segment can get some later. */
   async #finish(partition: PartitionConsumer): Promise<boolean> {
-    const isAtEnd = (await this.#unlessDropped(partition, partition.isAtEnd())) ?? true;
+    const isAtEnd = (await this.#unlessDropped(partition, partition.end.isReached())) ?? true;
     if (isAtEnd && !this.#isLeaving(partition)) this.#options.source.onEnd(partition.topic);
     return isAtEnd;
   }
