@@ -2,6 +2,7 @@ import { type Decoded, isBatchSize, type MessageMetadata, parseMetadata } from "
 import { type Deferred, deferred } from "@pulsewire/runtime";
 import type { ClientContext } from "../client-context.ts";
 import type { Connection } from "../connection/connection.ts";
+import { chunkRole, isChunk } from "../consuming/chunks/chunk-role.ts";
 import { type PulsarError, TimeoutError } from "../errors.ts";
 import type { ChunkPlace } from "../message-id.ts";
 import { parseTopic, wholeTopic } from "../parse-topic.ts";
@@ -112,28 +113,23 @@ class ChunkReading {
   }
 }
 
-/** Finds the chunks that belong to no complete message, by the same rules as `ChunkAssembler`. */
+/** Finds the chunks that belong to no complete message. */
 export class ChunkSequences {
   /** The chunks of the messages that are not complete yet, by uuid. */
   readonly #begun = new Map<string, ChunkPlace[]>();
   readonly #unfinished: ChunkPlace[] = [];
 
   /** Adds the next entry of the topic. Ignores entries that are not chunks. */
-  add({ uuid, chunkId = 0, numChunksFromMsg = 0 }: Decoded<MessageMetadata>, place: ChunkPlace): void {
-    if (uuid === undefined || numChunksFromMsg < 2) return;
-    // A second first chunk restarts the message.
-    if (chunkId === 0) this.#drop(uuid);
-    const places = chunkId === 0 ? [] : this.#begun.get(uuid);
-    if (places === undefined || chunkId < places.length) {
-      // The chunk is a copy, or its message has already been completed.
-      this.#unfinished.push(place);
-      return;
-    }
-    const isNext = chunkId === places.length;
-    places.push(place);
-    this.#begun.set(uuid, places);
-    if (!isNext) this.#drop(uuid);
-    else if (places.length === numChunksFromMsg) this.#begun.delete(uuid);
+  add(metadata: Decoded<MessageMetadata>, place: ChunkPlace): void {
+    if (!isChunk(metadata)) return;
+    const { uuid = "" } = metadata;
+    const places = this.#begun.get(uuid) ?? [];
+    const role = chunkRole(metadata, places.length);
+    if (role === "first" || role === "afterGap") this.#drop(uuid);
+    if (role === "first") this.#begun.set(uuid, [place]);
+    else if (role === "next") places.push(place);
+    else if (role === "last") this.#begun.delete(uuid);
+    else this.#unfinished.push(place);
   }
 
   /** Returns the unfinished chunks. Called at the end of the topic. */

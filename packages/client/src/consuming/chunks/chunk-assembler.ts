@@ -7,6 +7,7 @@ import type { Seeker } from "../partition/seeker.ts";
 import { DelayQueue } from "../redelivery/delay-queue.ts";
 import type { Redelivery } from "../redelivery/redelivery.ts";
 import { isShared } from "../subscription-type.ts";
+import { chunkRole } from "./chunk-role.ts";
 import { EarlyChunks } from "./early-chunks.ts";
 import { type IncompleteMessage, IncompleteMessages } from "./incomplete-messages.ts";
 import { isAmong, PendingChunks, type PendingChunksParts } from "./pending-chunks.ts";
@@ -24,11 +25,9 @@ export interface Assembled {
 
 /**
  * Reassembles the chunked messages of one partition. The chunks of a message arrive in order, but mixed with messages
- * of other producers. A chunk can arrive twice, because the producer has resent it or the broker has redelivered it:
- *
- * - A second chunk 0 restarts the message.
- * - A known chunk at the same position is ignored. At a different position, it is a copy and is acknowledged.
- * - If a chunk is missing, the message is dropped.
+ * of other producers. A chunk can arrive twice, because the producer has resent it or the broker has redelivered it.
+ * `chunkRole` has the rules. A repeated chunk at the same position is ignored. At a different position, it is a copy and
+ * is acknowledged.
  *
  * The chunks of a dropped message stay unacknowledged, unless `autoAckOldestChunkedMessageOnQueueFull` is set. The
  * missing chunks may still arrive at this consumer or, on Key_Shared subscriptions, at another one.
@@ -78,19 +77,21 @@ export class ChunkAssembler {
 
   #add(entry: ReceivedEntry, payload: Uint8Array): Assembled | undefined {
     const { metadata } = entry.parsed;
-    const { uuid = "", chunkId = 0, numChunksFromMsg = 0, totalChunkMsgSize = 0 } = metadata;
+    const { uuid = "", chunkId = 0, totalChunkMsgSize = 0 } = metadata;
     const place = { ledgerId: entry.command.messageId.ledgerId, entryId: entry.command.messageId.entryId };
-    const message = chunkId === 0 ? this.#begin(uuid, place) : this.#incomplete.get(uuid);
+    const begun = this.#incomplete.get(uuid);
+    const role = chunkRole(metadata, begun?.places.length ?? 0);
+    const message = role === "first" ? this.#begin(uuid, place) : begun;
     if (message === undefined) {
       if (!this.#parts.seeker.backToStartOf(place, chunkId)) this.#orphan(metadata, place);
       return undefined;
     }
-    if (chunkId < message.places.length) {
+    if (role === "repeated") {
       if (!isAmong(place, message.places)) this.#acknowledge([place]);
       return undefined;
     }
     const bytes = message.bytes + payload.length;
-    if (chunkId > message.places.length || bytes > Math.min(totalChunkMsgSize, UNCOMPRESSED_BYTES_MAX)) {
+    if (role === "afterGap" || bytes > Math.min(totalChunkMsgSize, UNCOMPRESSED_BYTES_MAX)) {
       this.#remove(message);
       this.#abandon(
         message,
@@ -100,7 +101,7 @@ export class ChunkAssembler {
       return undefined;
     }
     this.#incomplete.append(message, place, payload);
-    if (message.places.length < numChunksFromMsg) {
+    if (role !== "last") {
       const early = this.#early.takeFrom(uuid, message.places.length);
       if (early.length > 0) this.#parts.redelivery.chunks(early, "now");
       this.#makeRoom();
@@ -204,11 +205,6 @@ export class ChunkAssembler {
   #warn(text: string): void {
     this.#scope.context.logger.warn(`${this.#scope.topic}: ${text}`);
   }
-}
-
-/** Returns whether an entry is one of several chunks of a message. */
-export function isChunk(metadata: Decoded<MessageMetadata>): boolean {
-  return metadata.numChunksFromMsg !== undefined && metadata.numChunksFromMsg > 1 && metadata.uuid !== undefined;
 }
 
 function joined(message: IncompleteMessage): Uint8Array {

@@ -3,7 +3,8 @@ import { type Codec, Ring } from "@pulsewire/runtime";
 import { EntryDecryptor } from "../../crypto/entry-decryptor.ts";
 import type { ChunkPlace } from "../../message-id.ts";
 import type { ValueReader } from "../../schema/value-reader.ts";
-import { ChunkAssembler, type ChunkAssemblerParts, isChunk } from "../chunks/chunk-assembler.ts";
+import { ChunkAssembler, type ChunkAssemblerParts } from "../chunks/chunk-assembler.ts";
+import { isChunk } from "../chunks/chunk-role.ts";
 import type { PartitionScope } from "../partition/partition-scope.ts";
 import {
   BrokenEntryError,

@@ -1,0 +1,30 @@
+import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
+
+/**
+ * What a chunk means for its message:
+ *
+ * - `first` begins the message, and replaces any earlier chunks of it.
+ * - `next` continues the message.
+ * - `last` completes the message.
+ * - `repeated` has arrived before, and leaves the message unchanged.
+ * - `afterGap` follows a missing chunk, so the message is dropped.
+ * - `orphan` belongs to a message that has not begun, was dropped, or is already complete.
+ */
+export type ChunkRole = "first" | "next" | "last" | "repeated" | "afterGap" | "orphan";
+
+/** Returns whether an entry is one of several chunks of a message. */
+export function isChunk(metadata: Decoded<MessageMetadata>): boolean {
+  return metadata.numChunksFromMsg !== undefined && metadata.numChunksFromMsg > 1 && metadata.uuid !== undefined;
+}
+
+/** Returns the role of a chunk. `collected` is the number of chunks that its incomplete message has so far. */
+export function chunkRole(
+  { chunkId = 0, numChunksFromMsg = 0 }: Decoded<MessageMetadata>,
+  collected: number,
+): ChunkRole {
+  if (chunkId === 0) return "first";
+  if (collected === 0) return "orphan";
+  if (chunkId < collected) return "repeated";
+  if (chunkId > collected) return "afterGap";
+  return chunkId + 1 < numChunksFromMsg ? "next" : "last";
+}
