@@ -23,7 +23,7 @@ describe("CRC-32C", () => {
   });
 
   it("is the same at every offset and length, and when computed in two parts", () => {
-    const all = Uint8Array.from({ length: 400 }, (_, i) => (i * 31 + (i >> 3)) & 255);
+    const all = Uint8Array.from({ length: 700 }, (_, i) => (i * 31 + (i >> 3)) & 255);
     for (let start = 0; start < 9; start++) {
       for (let end = start; end <= all.length; end += 7) {
         const expected = bitwise(all.subarray(start, end));

@@ -19,16 +19,30 @@ function makeTable(): Int32Array {
   return table;
 }
 
-/** Big-endian platforms, which are rare, process one byte per step. */
+/** Big-endian platforms, which are rare, do not use words. */
 const LITTLE_ENDIAN: boolean = new Uint8Array(Uint32Array.of(1).buffer)[0] === 1;
 /** For shorter messages, creating a view of words costs more than it saves. */
-const WORDS_FROM_BYTES = 64;
+const WORDS_FROM_BYTES = 256;
 /** For shorter messages, copying them to the memory of WebAssembly costs more than it saves. */
-const VECTORS_FROM_BYTES = 128;
+const VECTORS_FROM_BYTES = 256;
 
+/** Processes eight bytes per step, without a view of words. */
 function updateBytes(state: number, bytes: Uint8Array, start: number, end: number): number {
+  const t = TABLE;
   let c = state;
-  for (let i = start; i < end; i++) c = (TABLE[(c ^ (bytes[i] as number)) & 255] as number) ^ (c >>> 8);
+  let i = start;
+  for (; i + 8 <= end; i += 8) {
+    c =
+      (t[1792 + ((c ^ (bytes[i] as number)) & 255)] as number) ^
+      (t[1536 + (((c >>> 8) ^ (bytes[i + 1] as number)) & 255)] as number) ^
+      (t[1280 + (((c >>> 16) ^ (bytes[i + 2] as number)) & 255)] as number) ^
+      (t[1024 + ((c >>> 24) ^ (bytes[i + 3] as number))] as number) ^
+      (t[768 + (bytes[i + 4] as number)] as number) ^
+      (t[512 + (bytes[i + 5] as number)] as number) ^
+      (t[256 + (bytes[i + 6] as number)] as number) ^
+      (t[bytes[i + 7] as number] as number);
+  }
+  for (; i < end; i++) c = (TABLE[(c ^ (bytes[i] as number)) & 255] as number) ^ (c >>> 8);
   return c;
 }
 
@@ -91,6 +105,7 @@ export function loadVectors(): Promise<void> {
 }
 
 function updateVectors(update: UpdateState, crc: number, bytes: Uint8Array, start: number, end: number): number {
+  if (end - start === bytes.length && end <= VECTORS_BYTES_MAX) return ~update(bytes, ~crc) >>> 0;
   let state = ~crc;
   let from = start;
   for (; end - from > VECTORS_BYTES_MAX; from += VECTORS_BYTES_MAX) {

@@ -36,7 +36,7 @@ export function encodeClientFrame(command: ClientCommand): Uint8Array {
 }
 
 function finishFrame(writer: Writer, entrySize: number): Uint8Array {
-  const frame = writer.finish();
+  const frame = writer.finish(true);
   writeUint32(frame, 0, frame.length - 4 + entrySize);
   writeUint32(frame, 4, frame.length - 8);
   return frame;
@@ -72,7 +72,7 @@ export function encodeEntry(metadata: MessageMetadata, payload: Uint8Array): Uin
 export function encodeMessageFrame(command: ClientCommand, metadata: MessageMetadata, payload: Uint8Array): Uint8Array {
   const writer = encodeClientCommand(command, Writer.create().fixed32(0).fixed32(0));
   const entry = writer.len;
-  const head = encodeMessageMetadata(metadata, writer.fixed32(0).fixed32(0).uint32(0).uint32(0)).finish();
+  const head = encodeMessageMetadata(metadata, writer.fixed32(0).fixed32(0).uint32(0).uint32(0)).finish(true);
   writeUint32(head, 0, head.length - 4 + payload.length);
   writeUint32(head, 4, entry - 8);
   head[entry] = MAGIC_CHECKSUM >>> 8;

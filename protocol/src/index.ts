@@ -18,6 +18,7 @@ export {
   MAGIC_BROKER_ENTRY_METADATA,
   MAGIC_CHECKSUM,
 } from "./frame-encoder.ts";
+export { FrameWriter } from "./frame-writer.ts";
 export { javaStringHash, murmur3, murmur3Hash } from "./hash.ts";
 export { FRAME_PADDING, isBatchSize, MAX_MESSAGE_SIZE_DEFAULT, PROTOCOL_VERSION } from "./limits.ts";
 export { decodeMarker, encodeMarker, type Marker, type MarkerPosition, SOURCE_POSITION } from "./markers.ts";

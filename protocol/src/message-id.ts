@@ -5,7 +5,12 @@ import { Writer } from "./protobufjs.ts";
 /** The id before the first message of every topic. */
 export const EARLIEST: Readonly<MessageIdData> = Object.freeze({ ledgerId: -1, entryId: -1, partition: -1 });
 /** The id after the last message of every topic: Java's `Long.MAX_VALUE`, which the codec encodes exactly. */
-export const LATEST: Readonly<MessageIdData> = Object.freeze({ ledgerId: 2 ** 63, entryId: 2 ** 63, partition: -1 });
+export const LATEST: Readonly<MessageIdData> = Object.freeze({
+  // Keep this field first. Otherwise, V8 would store the ids of all similar objects as floating-point numbers.
+  partition: -1,
+  ledgerId: 2 ** 63,
+  entryId: 2 ** 63,
+});
 
 /** Serialises a message id in the format of the official clients (`MessageId.toByteArray`). */
 export function serializeMessageId(id: MessageIdData): Uint8Array {

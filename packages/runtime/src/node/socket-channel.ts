@@ -10,6 +10,17 @@ const HIGH_WATER_BYTES = 1024 * 1024;
 /** Size below which pieces are combined, because one larger write costs less than many small ones. */
 const SMALL_BYTES = 4096;
 
+/** Copies pieces into one buffer. `Buffer.concat` is slower, because it checks each piece. */
+function joined(pieces: readonly Uint8Array[], sizeBytes: number): Buffer {
+  const all = Buffer.allocUnsafe(sizeBytes);
+  let offset = 0;
+  for (const piece of pieces) {
+    all.set(piece, offset);
+    offset += piece.length;
+  }
+  return all;
+}
+
 /** A TCP or TLS connection. Data written in one turn of the event loop is sent with one system call. */
 export class SocketChannel implements Channel {
   readonly transport: Transport;
@@ -99,7 +110,7 @@ export class SocketChannel implements Channel {
     const bytes = this.#pieceBytes;
     this.#pieceBytes = 0;
     if (pieces.length === 1) this.#socket.write(pieces[0] as Uint8Array);
-    else if (bytes <= SMALL_BYTES) this.#socket.write(Buffer.concat(pieces, bytes));
+    else if (bytes <= SMALL_BYTES) this.#socket.write(joined(pieces, bytes));
     else this.#writeCorked(pieces);
     // Call `#onDrain` here if the socket's queue is already empty. The socket emits `drain` only after one of its own
     // writes has returned false.
@@ -117,7 +128,7 @@ export class SocketChannel implements Channel {
         continue;
       }
       if (i - from === 1) this.#socket.write(pieces[from] as Uint8Array);
-      else if (i > from) this.#socket.write(Buffer.concat(pieces.slice(from, i), runBytes));
+      else if (i > from) this.#socket.write(joined(pieces.slice(from, i), runBytes));
       if (piece !== undefined) this.#socket.write(piece);
       from = i + 1;
       runBytes = 0;

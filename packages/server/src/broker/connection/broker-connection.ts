@@ -4,10 +4,10 @@ import {
   type CommandConnect,
   CommandType,
   createFrameDecoder,
-  encodeFrame,
   FRAME_PADDING,
   type FrameDecoder,
   type FrameSink,
+  FrameWriter,
   type Int64,
   ProtocolError,
   ServerError,
@@ -84,6 +84,7 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
   readonly keepAlive: KeepAlive;
   readonly #commands: CommandTable<BrokerConnection>;
   readonly #decoder: FrameDecoder<Command>;
+  readonly #frames = new FrameWriter();
   #broker: BrokerContext;
   #state: ConnectionState = { kind: "awaiting-connect" };
   #writable = true;
@@ -195,20 +196,20 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
   send(command: Command): void {
     const interceptor = this.#broker.interceptor;
     if (interceptor?.active) {
-      const send = (): void => this.write(encodeFrame(command));
+      const send = (): void => this.write(this.#frames.encode(command));
       if (interceptor.outgoing(this, command, send)) return;
     }
-    this.write(encodeFrame(command));
+    this.write(this.#frames.encode(command));
   }
 
   /** Sends a MESSAGE command, followed by the entry. */
   sendEntry(command: Command, entry: Uint8Array): void {
     const interceptor = this.#broker.interceptor;
     if (interceptor?.active) {
-      const send = (): void => this.write(encodeFrame(command, entry.length), entry);
+      const send = (): void => this.write(this.#frames.encode(command, entry.length), entry);
       if (interceptor.outgoing(this, command, send)) return;
     }
-    this.write(encodeFrame(command, entry.length), entry);
+    this.write(this.#frames.encode(command, entry.length), entry);
   }
 
   write(head: Uint8Array, body?: Uint8Array): void {
