@@ -1,6 +1,7 @@
 import type { Clock, NodeId } from "@pulsewire/runtime";
 import type { MetadataStore } from "../../metadata/metadata-store.ts";
 import { AVAILABLE_BOOKIES_KEY, READONLY_BOOKIES_KEY, READONLY_NAME } from "../wire/bookie-registration.ts";
+import { EntryDigest } from "../wire/ledger-entry.ts";
 import type { BookieResponse } from "../wire/messages.ts";
 import { BookieLink, type BookieLinkOptions, type BookKeeperClientStatistics } from "./bookie-link.ts";
 import { BookKeeperError } from "./bookkeeper-error.ts";
@@ -17,6 +18,8 @@ export interface BookiePoolOptions extends Omit<BookieLinkOptions, "statistics">
 export class BookiePool {
   readonly clock: Clock;
   readonly addQuorumTimeoutMs: number;
+  /** Computes the digests for all writers of the client. */
+  readonly digest: EntryDigest = new EntryDigest();
   readonly statistics: BookKeeperClientStatistics = { speculativeReads: 0, speculativeWrites: 0, repairedEntries: 0 };
   readonly #options: BookiePoolOptions;
   readonly #linkOptions: BookieLinkOptions;

@@ -1,5 +1,5 @@
 import { microtask, type NodeId, Ring, type Timer } from "@pulsewire/runtime";
-import { EntryDigest, type LedgerEntry } from "../wire/ledger-entry.ts";
+import type { LedgerEntry } from "../wire/ledger-entry.ts";
 import type { ResultCode } from "../wire/result-code.ts";
 import type { BookieLink } from "./bookie-link.ts";
 import type { BookiePool } from "./bookie-pool.ts";
@@ -46,7 +46,6 @@ export class LedgerWriter implements AddOwner {
   readonly #pool: BookiePool;
   readonly #store: LedgerMetadataStore;
   readonly #pending = new Ring<PendingAdd>();
-  readonly #digest = new EntryDigest();
   /** Members of the ensemble that must be replaced. */
   readonly #failedBookies = new Set<NodeId>();
   /** The failed bookies that stay in the ensemble if no replacement is available. */
@@ -134,7 +133,7 @@ export class LedgerWriter implements AddOwner {
     const lac = this.#lastConfirmed;
     this.#lengthBytes += payload.length;
     const lengthBytes = this.#lengthBytes;
-    const crc32c = this.#digest.of(ledgerId, entryId, lac, lengthBytes, payload);
+    const crc32c = this.#pool.digest.of(ledgerId, entryId, lac, lengthBytes, payload);
     const entry: LedgerEntry = { ledgerId, entryId, lac, lengthBytes, crc32c, payload };
     const add = new PendingAdd(entry, this, listener);
     this.#pending.push(add);

@@ -63,6 +63,7 @@ export class AckedEntries {
 
   /** Returns the first `runsMax` ranges of acknowledged entries, grouped by ledger. */
   runs(runsMax: number): LedgerRuns[] {
+    if (this.#count === 0) return [];
     const result: LedgerRuns[] = [];
     let left = runsMax;
     for (const ledgerId of [...this.#ledgers.keys()].sort((a, b) => a - b)) {

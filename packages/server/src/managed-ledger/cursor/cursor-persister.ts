@@ -3,9 +3,11 @@ import { ManagedLedgerError } from "../managed-ledger-error.ts";
 import { Serial } from "../serial.ts";
 import type { CursorRecord } from "./cursor-record.ts";
 import type { CursorStore } from "./cursor-store.ts";
+import type { SharedTimers } from "./shared-timers.ts";
 
 export interface CursorPersisterOptions {
   clock: Clock;
+  timers: SharedTimers;
   store: CursorStore;
   /** Returns the minimum time between two writes, in ms. Called before each write, because the setting can change. */
   intervalMs(): number;
@@ -75,9 +77,8 @@ export class CursorPersister {
   }
 
   #arm(): void {
-    const { clock, intervalMs } = this.#options;
-    const delayMs = Math.max(0, this.#lastSaveMs + intervalMs() - clock.monotonicMs());
-    this.#timer = clock.setTimer(delayMs, () => {
+    const { timers, intervalMs } = this.#options;
+    this.#timer = timers.setTimerAt(this.#lastSaveMs + intervalMs(), () => {
       this.#timer = undefined;
       this.flush().catch(() => this.#retryLater());
     });

@@ -8,11 +8,13 @@ import { CursorPersister } from "./cursor-persister.ts";
 import type { CursorRecord } from "./cursor-record.ts";
 import type { CursorStore } from "./cursor-store.ts";
 import { readPositions } from "./positional-read.ts";
+import type { SharedTimers } from "./shared-timers.ts";
 
 /** The part of a managed ledger that its cursors use. */
 export interface CursorHost {
   readonly ledger: ManagedLedger;
   readonly clock: Clock;
+  readonly cursorTimers: SharedTimers;
   readonly list: LedgerList;
   readonly maxRangesToPersist: number;
   readonly persistIntervalMs: number;
@@ -57,7 +59,7 @@ export class LedgerCursor implements ManagedCursor {
   /** Incremented when the read position moves during a read, so that the read's result is discarded. */
   #readEpoch = 0;
   #reading = false;
-  #lastActiveMs: number;
+  #lastActiveMs = 0;
   #lastReadMs = Number.NEGATIVE_INFINITY;
   #closed = false;
   #maxReadPosition: () => Position = () => this.#host.ledger.lastConfirmed;
@@ -75,6 +77,7 @@ export class LedgerCursor implements ManagedCursor {
       const intervalMs = (): number => host.persistIntervalMs;
       this.#persister = new CursorPersister({
         clock: host.clock,
+        timers: host.cursorTimers,
         store,
         intervalMs,
         record: () => this.record(),
@@ -276,8 +279,8 @@ export class LedgerCursor implements ManagedCursor {
   }
 
   record(): CursorRecord {
-    const acks = this.#acks.record(this.#host.maxRangesToPersist);
-    return { ...acks, properties: this.#properties, lastActiveMs: this.#lastActiveMs };
+    const { markDeleted, acked, partial } = this.#acks.record(this.#host.maxRangesToPersist);
+    return { markDeleted, acked, partial, properties: this.#properties, lastActiveMs: this.#lastActiveMs };
   }
 
   #afterAcknowledge(before: Position): void {

@@ -79,6 +79,7 @@ export class PartialAcks {
   }
 
   records(countMax: number): PartialAckRecord[] {
+    if (this.#count === 0) return [];
     const records: PartialAckRecord[] = [];
     for (const [ledgerId, ledger] of this.#ledgers) {
       for (const [entryId, words] of ledger) {
