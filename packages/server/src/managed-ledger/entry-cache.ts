@@ -62,11 +62,14 @@ export class EntryCacheBudget {
 
   #evictPassed(): void {
     this.#sinceSearchBytes = 0;
+    // Ask each cache only once, because it has to look at all its cursors.
+    const readers = new Map<EntryCache, Position | undefined>();
     for (let left = this.#chunks.length; left > 0; left--) {
       const chunk = this.#chunks.shift() as Chunk;
       // Skip an empty chunk. It was evicted earlier, when its ledger was deleted.
       if (chunk.entries.length === 0) continue;
-      if (chunk.cache.isPassed(chunk)) {
+      if (!readers.has(chunk.cache)) readers.set(chunk.cache, chunk.cache.slowestReader());
+      if (chunk.cache.isPassed(chunk, readers.get(chunk.cache))) {
         this.stats.evictedBytes += chunk.bytes;
         chunk.cache.evict(chunk);
       } else this.#chunks.push(chunk);
@@ -78,7 +81,7 @@ export class EntryCacheBudget {
 export class EntryCache {
   readonly #budget: EntryCacheBudget;
   readonly #ledgers = new Map<number, Map<number, Chunk>>();
-  readonly #slowestReader: () => Position | undefined;
+  readonly slowestReader: () => Position | undefined;
   #newest: Chunk | undefined;
 
   /**
@@ -86,13 +89,12 @@ export class EntryCache {
    */
   constructor(budget: EntryCacheBudget, slowestReader: () => Position | undefined = () => undefined) {
     this.#budget = budget;
-    this.#slowestReader = slowestReader;
+    this.slowestReader = slowestReader;
   }
 
-  /** Returns whether all active cursors have read a chunk. Returns false for the chunk that is still being filled. */
-  isPassed(chunk: Chunk): boolean {
+  /** Returns whether the slowest reader has read a chunk. Returns false for the chunk that is still being filled. */
+  isPassed(chunk: Chunk, reader: Position | undefined): boolean {
     if (chunk === this.#newest) return false;
-    const reader = this.#slowestReader();
     if (reader === undefined || chunk.ledgerId < reader.ledgerId) return true;
     return chunk.ledgerId === reader.ledgerId && (chunk.index + 1) * CHUNK_SIZE <= reader.entryId;
   }

@@ -125,8 +125,8 @@ export class LogManagedLedger extends ReadableLedger implements ManagedLedger {
     return this.#log.entriesAdded;
   }
 
-  append(data: Uint8Array, listener: AppendListener): void {
-    this.#log.append(data, listener);
+  append(data: Uint8Array, listener: AppendListener, plainMessages?: number): void {
+    this.#log.append(data, listener, plainMessages);
   }
 
   openCursor(name: string, options: OpenCursorOptions = {}): Promise<ManagedCursor> {

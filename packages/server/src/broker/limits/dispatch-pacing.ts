@@ -26,10 +26,14 @@ export const NOT_THROTTLED: DispatchThrottling = {
   dispatchThrottledBytesEventsByBrokerLimit: 0,
 };
 
+const NO_LIMITS: readonly DispatchLimit[] = [];
+
 export interface DispatchPacingOptions {
   clock: Clock;
-  /** Returns the current limits. */
+  /** Returns the limits. Called before the first read, and again after `changed`. */
   limits(): readonly DispatchLimit[];
+  /** Returns whether the limits apply at the moment. Default: they always apply. */
+  applies?(): boolean;
   /** Whether a batch counts as one message (`dispatchThrottlingOnBatchMessageEnabled`). */
   countsBatches: boolean;
   /** Called when the delivery can continue. */
@@ -40,6 +44,7 @@ export interface DispatchPacingOptions {
 export class DispatchPacing {
   readonly #options: DispatchPacingOptions;
   readonly #throttled: DispatchThrottling = { ...NOT_THROTTLED };
+  #limits: readonly DispatchLimit[] | undefined;
   #timer: Timer | undefined;
 
   constructor(options: DispatchPacingOptions) {
@@ -53,7 +58,7 @@ export class DispatchPacing {
   /** Returns whether the delivery has to wait. If so, `onReady` is called later. Called before each read. */
   mustWait(): boolean {
     if (this.#timer !== undefined) return true;
-    const limits = this.#options.limits();
+    const limits = this.#activeLimits();
     if (limits.length === 0) return false;
     let delayMs = 0;
     for (const { scope, rate } of limits) {
@@ -69,8 +74,9 @@ export class DispatchPacing {
 
   /** Returns the limits of the next read. Both are at least 1. */
   readable(entriesMax: number, bytesMax: number, messagesPerEntry: number): { entries: number; bytes: number } {
-    let [entries, bytes] = [entriesMax, bytesMax];
-    for (const { rate } of this.#options.limits()) {
+    let entries = entriesMax;
+    let bytes = bytesMax;
+    for (const { rate } of this.#activeLimits()) {
       const available = rate.available();
       const perEntry = this.#options.countsBatches ? 1 : messagesPerEntry;
       entries = Math.min(entries, Math.max(1, Math.ceil(available.messages / perEntry)));
@@ -80,11 +86,12 @@ export class DispatchPacing {
   }
 
   delivered(entries: number, messages: number, bytes: number): void {
-    for (const { rate } of this.#options.limits()) rate.take(this.#options.countsBatches ? entries : messages, bytes);
+    for (const { rate } of this.#activeLimits()) rate.take(this.#options.countsBatches ? entries : messages, bytes);
   }
 
   /** Called when the limits may have changed. */
   changed(): void {
+    this.#limits = undefined;
     if (this.#timer === undefined) return;
     this.stop();
     this.#options.onReady();
@@ -93,5 +100,10 @@ export class DispatchPacing {
   stop(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
+  }
+
+  #activeLimits(): readonly DispatchLimit[] {
+    this.#limits ??= this.#options.limits();
+    return this.#limits.length === 0 || this.#options.applies?.() === false ? NO_LIMITS : this.#limits;
   }
 }

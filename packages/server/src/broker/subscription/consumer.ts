@@ -108,7 +108,8 @@ export class DispatchedConsumer implements AttachedConsumer {
   send(deliveries: readonly Delivery[], hashes?: readonly number[]): void {
     let messages = 0;
     let bytes = 0;
-    for (const [i, { entry, ackSet }] of deliveries.entries()) {
+    for (let i = 0; i < deliveries.length; i++) {
+      const { entry, ackSet } = deliveries[i] as Delivery;
       const batchSize = entry.messageCount;
       const count = ackSet === undefined ? batchSize : countBits(ackSet);
       messages += count;

@@ -196,8 +196,8 @@ export interface Subscription {
   addConsumer(options: ConsumerOptions): BrokerConsumer;
   /** Called when entries may have been added. Called often, so this must be cheap. */
   notify(): void;
-  /** Called when the dispatch rates may have changed. */
-  ratesChanged(): void;
+  /** Called when the policies of the topic may have changed. */
+  policiesChanged(): void;
   /** Called when the topic has been terminated. Notifies consumers that have received everything. */
   topicTerminated(): void;
   /**
@@ -258,8 +258,12 @@ export interface SubscriptionContext {
    * @param readerStart The position before a reader's first message. The log may no longer contain it.
    */
   compactedSource?: (cursor: ManagedCursor, readerStart: Position | undefined) => EntrySource;
+  /** Called when the policies of the topic may have changed. */
+  policiesChanged?: () => void;
   /** Returns the current dispatch rates. Default: none. */
   dispatchLimits?: () => readonly DispatchLimit[];
+  /** Returns whether the dispatch rates apply at the moment. Default: they always apply. */
+  isThrottled?: () => boolean;
   /** The setting `dispatchThrottlingOnBatchMessageEnabled`. Default: false. */
   countsBatches?: boolean;
   /** Called with each marker, which consumers do not receive. */

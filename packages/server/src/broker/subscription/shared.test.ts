@@ -22,6 +22,24 @@ describe("a Shared subscription", () => {
     expect([high.session.texts, low.session.texts]).toEqual([range(0, 3), range(3, 5)]);
   });
 
+  it("delivers in turn within the best priority that has permits", async () => {
+    const f = await SubscriptionFixture.start();
+    const consumers = [0, 0, 1, 1, 1, 2].map((priorityLevel) =>
+      f.join("Shared", priorityLevel * 10, { priorityLevel }),
+    );
+    await f.publishAll(0, 6);
+    expect(consumers.map((c) => c.session.got.length)).toEqual([0, 0, 2, 2, 2, 0]);
+  });
+
+  it("does not count the gaps between acknowledgements unless they can pause it", async () => {
+    const f = await SubscriptionFixture.start();
+    const counting = vi.spyOn(f.subscription.cursor, "canStoreAllAcks", "get");
+    const { session } = f.join("Shared");
+    await f.publishAll(0, 2);
+    expect(session.texts).toEqual(range(0, 2));
+    expect(counting).not.toHaveBeenCalled();
+  });
+
   it("increments the redelivery count after a negative acknowledgement but not after a disconnect", async () => {
     const f = await SubscriptionFixture.start();
     let a: Attached = f.join("Shared");

@@ -68,13 +68,15 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
     this.endNotices = new EndNotices(context.clock);
     this.rates = new DispatchPacing({
       clock: context.clock,
-      limits: context.dispatchLimits ?? (() => []),
+      limits: () => context.dispatchLimits?.() ?? [],
+      applies: () => context.isThrottled?.() ?? true,
       countsBatches: context.countsBatches ?? false,
       onReady: () => this.notify(),
     });
   }
 
-  ratesChanged(): void {
+  policiesChanged(): void {
+    this.context.policiesChanged?.();
     this.rates.changed();
   }
 
@@ -176,7 +178,7 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
     let isMarker = false;
     let hidden: boolean;
     try {
-      isMarker = entry.metadata.markerType !== undefined;
+      isMarker = !entry.isPlain && entry.metadata.markerType !== undefined;
       hidden = isMarker || transactions?.isAborted(entry) === true;
     } catch {
       // Skip an entry with unreadable metadata. Otherwise, it would block the subscription forever.

@@ -335,7 +335,7 @@ export class PersistentTopic implements Topic {
     this.ledger.configure(ledgerOptionsOf(this.#context.settings, this.#policies));
     if (this.#policies.encryptionRequired) this.#producers.disconnectUnencrypted();
     this.#gate.configure(this.#policies);
-    for (const subscription of this.#subscriptions.byName.values()) subscription.ratesChanged();
+    for (const subscription of this.#subscriptions.byName.values()) subscription.policiesChanged();
     this.#subscriptions.notifyAll();
     if (this.#state.kind !== "open") return;
     if (isForeign(this.#policies.replicationClusters, this.#context.replication.clusterName)) {

@@ -120,7 +120,7 @@ export abstract class QueueDispatcher implements Dispatcher {
 
   acknowledgedElsewhere(): void {
     for (const consumer of this.#consumers) {
-      for (const [position, pending] of [...consumer.pendingAcks.entries()]) {
+      for (const [position, pending] of consumer.pendingAcks.entries()) {
         if (!this.subscription.cursor.isAcknowledged(position)) continue;
         consumer.settle(position, pending, pending.messages, true);
       }
@@ -194,6 +194,7 @@ export abstract class QueueDispatcher implements Dispatcher {
 
   /** Schedules an entry whose delivery time is in the future. Returns whether the entry was scheduled. */
   protected delay(entry: Entry): boolean {
+    if (entry.isPlain) return false;
     const { deliverAtTime } = entry.metadata;
     if (deliverAtTime === undefined) return false;
     const { clock, delaysMessages = true } = this.subscription.context;
@@ -221,10 +222,9 @@ export abstract class QueueDispatcher implements Dispatcher {
   /** Reads and delivers one batch of entries. Returns whether to try another batch. */
   #step(): boolean {
     if (this.#reading || this.#blocked || this.subscription.reads.paused) return false;
-    let permits = 0;
-    for (const consumer of this.#consumers) if (consumer.available) permits += consumer.permits;
-    if (permits === 0) return false;
     const { reads, rates, entries } = this.subscription;
+    const permits = this.#countPermits(reads.entriesMax * this.#messagesPerEntry);
+    if (permits === 0) return false;
     if ((this.replay.size > 0 || entries.hasMoreEntries()) && rates.mustWait()) return false;
     const entriesMax = Math.min(reads.entriesMax, Math.max(1, Math.ceil(permits / this.#messagesPerEntry)));
     const allowed = rates.readable(entriesMax, READ_BATCH_BYTES, this.#messagesPerEntry);
@@ -233,6 +233,16 @@ export abstract class QueueDispatcher implements Dispatcher {
     if (Array.isArray(read.entries)) return this.#dispatchRead(read.kind, read.entries);
     this.#await(read, read.entries);
     return false;
+  }
+
+  /** Returns the permits of the available consumers. Stops counting once they are enough. */
+  #countPermits(enough: number): number {
+    let permits = 0;
+    for (const consumer of this.#consumers) {
+      if (consumer.available) permits += consumer.permits;
+      if (permits >= enough) break;
+    }
+    return permits;
   }
 
   #read(entriesMax: number, bytesMax: number): Read | undefined {
@@ -258,7 +268,7 @@ export abstract class QueueDispatcher implements Dispatcher {
 
   #mustWaitForAcks(): boolean {
     const { context, cursor } = this.subscription;
-    this.#waitsForAcks = !cursor.canStoreAllAcks && context.pausesOnAckState === true;
+    this.#waitsForAcks = context.pausesOnAckState === true && !cursor.canStoreAllAcks;
     return this.#waitsForAcks;
   }
 

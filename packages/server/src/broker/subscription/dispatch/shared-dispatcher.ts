@@ -42,8 +42,9 @@ export class SharedDispatcher extends QueueDispatcher {
    * Returns the hash of the message's uuid for a chunk, so that all chunks go to the same consumer. If two messages
    * happen to have the same hash, they also go to the same consumer.
    */
-  protected hashOf({ metadata }: Entry): number {
-    const { uuid, numChunksFromMsg = 0 } = metadata;
+  protected hashOf(entry: Entry): number {
+    if (entry.isPlain) return NO_HASH;
+    const { uuid, numChunksFromMsg = 0 } = entry.metadata;
     return uuid === undefined || numChunksFromMsg < 2 ? NO_HASH : murmur3Hash(uuid);
   }
 
@@ -74,19 +75,32 @@ export class SharedDispatcher extends QueueDispatcher {
   /** Returns the next consumer in turn among the available ones with the best priority. */
   #next(): AttachedConsumer | undefined {
     const { consumers } = this;
-    const best = consumers.find((c) => c.available);
-    if (best === undefined) return undefined;
-    const level = best.options.priorityLevel;
-    const peers = consumers.filter((c) => c.options.priorityLevel === level);
-    for (let k = 0; k < peers.length; k++) {
-      const index = (this.#turn + k) % peers.length;
-      const consumer = peers[index] as AttachedConsumer;
-      if (!consumer.available) continue;
-      this.#turn = index + 1;
-      return consumer;
+    for (let start = 0; start < consumers.length; ) {
+      const end = endOfLevel(consumers, start);
+      for (let k = 0; k < end - start; k++) {
+        const index = (this.#turn + k) % (end - start);
+        const consumer = consumers[start + index] as AttachedConsumer;
+        if (!consumer.available) continue;
+        this.#turn = index + 1;
+        return consumer;
+      }
+      start = end;
     }
     return undefined;
   }
+}
+
+/** Returns the index after the last consumer that has the same priority as the one at `start`. */
+function endOfLevel(sorted: readonly AttachedConsumer[], start: number): number {
+  const level = sorted[start]?.options.priorityLevel;
+  let low = start + 1;
+  let high = sorted.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (sorted[middle]?.options.priorityLevel === level) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
 function isFull(share: Share): boolean {

@@ -1,6 +1,7 @@
 import { type Decoded, type Int64, type MessageMetadata, ServerError } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/runtime";
 import type { ManagedLedger, ManagedLedgerError, Position } from "../../../managed-ledger/index.ts";
+import { isPlain } from "../../../managed-ledger/position.ts";
 import type { BrokerSettings } from "../../broker-settings.ts";
 import type { PublishBuffer } from "../../limits/publish-buffer.ts";
 import { type TransactionId, transactionIdOf } from "../../transactions/transaction-id.ts";
@@ -148,6 +149,7 @@ export class Publisher implements PublicationOwner {
         this.#clock.monotonicMs(),
         transactionIdOf(metadata),
       ),
+      isPlain(metadata) ? messages : undefined,
     );
   }
 

@@ -54,6 +54,9 @@ export class TopicSubscriptionContext implements SubscriptionContext {
   readonly #name: string;
   readonly #cursor: ManagedCursor;
   readonly dispatchLimits: () => readonly DispatchLimit[];
+  maxUnackedMessagesPerConsumer = 0;
+  maxUnackedMessagesPerSubscription = 0;
+  pausesOnAckState = false;
 
   constructor(topic: TopicOfSubscription, name: string, cursor: ManagedCursor) {
     this.clock = topic.clock;
@@ -67,21 +70,21 @@ export class TopicSubscriptionContext implements SubscriptionContext {
     this.#topic = topic;
     this.#name = name;
     this.#cursor = cursor;
-    const limits = topic.limits.dispatchLimitsOf(name);
-    const always = topic.settings.dispatchThrottlingOnNonBacklogConsumerEnabled;
-    this.dispatchLimits = () => (always || cursor.backlogEntries >= BACKLOG_ENTRIES ? limits() : []);
+    this.dispatchLimits = topic.limits.dispatchLimitsOf(name);
+    this.policiesChanged();
   }
 
-  get maxUnackedMessagesPerConsumer(): number {
-    return this.#topic.policies().maxUnackedMessagesPerConsumer;
+  /** Copies the policies that each delivery reads. With many topics, each lookup would miss the CPU cache. */
+  policiesChanged(): void {
+    const policies = this.#topic.policies();
+    this.maxUnackedMessagesPerConsumer = policies.maxUnackedMessagesPerConsumer;
+    this.maxUnackedMessagesPerSubscription = policies.maxUnackedMessagesPerSubscription;
+    this.pausesOnAckState = policies.dispatcherPauseOnAckStatePersistent;
   }
 
-  get maxUnackedMessagesPerSubscription(): number {
-    return this.#topic.policies().maxUnackedMessagesPerSubscription;
-  }
-
-  get pausesOnAckState(): boolean {
-    return this.#topic.policies().dispatcherPauseOnAckStatePersistent;
+  isThrottled(): boolean {
+    const always = this.#topic.settings.dispatchThrottlingOnNonBacklogConsumerEnabled;
+    return always || this.#cursor.backlogEntries >= BACKLOG_ENTRIES;
   }
 
   get delaysMessages(): boolean {
