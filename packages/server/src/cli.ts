@@ -1,5 +1,8 @@
 #!/usr/bin/env node
+import { tuneHeapGrowth } from "./cli/heap-growth.ts";
 import { main } from "./cli/main.ts";
+
+tuneHeapGrowth();
 
 // Without top-level await, because the published file is a CommonJS module.
 void main(process.argv.slice(2)).then((code) => {

@@ -83,10 +83,18 @@ export class EntryBlock {
     this.#memoryBytes -= this.payloadBytes(index) + ENTRY_OVERHEAD_BYTES;
   }
 
-  /** Returns the bytes to write to a file. Skips the content of entries that no bookie stores any more. */
-  encode(): Uint8Array {
-    const bytes = new Uint8Array(this.#starts[this.#count] as number);
-    const view = new DataView(bytes.buffer);
+  /** Size of the block in a file. */
+  get encodedBytes(): number {
+    return this.#starts[this.#count] as number;
+  }
+
+  /**
+   * Returns the bytes to write to a file, as a view of `buffer`. Skips the content of entries that no bookie stores any
+   * more.
+   */
+  encode(buffer: ArrayBuffer): Uint8Array {
+    const bytes = new Uint8Array(buffer, 0, this.encodedBytes);
+    const view = new DataView(buffer);
     for (const [index, entry] of this.#entries.entries()) {
       if (entry !== undefined) writeEntry(bytes, view, this.#starts[index] as number, entry);
     }

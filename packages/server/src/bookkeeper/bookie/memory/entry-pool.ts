@@ -40,6 +40,8 @@ export class EntryPool {
   readonly #full = new Set<EntryBlock>();
   readonly #recent: Int32Array = new Int32Array(RECENT).fill(-1);
   #current: EntryBlock;
+  /** The block that is being written. A new buffer for each block would cause frequent garbage collections. */
+  #buffer = new ArrayBuffer(0);
   #memoryBytes = 0;
   #moving = false;
   #closed = false;
@@ -199,7 +201,8 @@ export class EntryPool {
   async #move(block: EntryBlock, overflow: OverflowFiles): Promise<void> {
     this.#full.delete(block);
     try {
-      const place = await overflow.write(block.encode());
+      if (this.#buffer.byteLength < block.encodedBytes) this.#buffer = new ArrayBuffer(block.encodedBytes);
+      const place = await overflow.write(block.encode(this.#buffer));
       const before = block.memoryBytes;
       block.moveTo(place);
       this.#memoryBytes -= before - block.memoryBytes;
