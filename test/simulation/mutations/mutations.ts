@@ -282,7 +282,7 @@ export const MUTATIONS: readonly Mutation[] = [
     breaks: "a checkpoint deletes journal files before the entry logs are synced",
     of: "storage",
     seedsMax: 60,
-    edits: [{ file: `${BOOKIE}/entry-log/entry-logs.ts`, from: "      await this.#current?.file.sync();\n", to: "" }],
+    edits: [{ file: `${BOOKIE}/entry-log/entry-logs.ts`, from: "    await this.#current?.file.sync();\n", to: "" }],
   },
   {
     name: "report missing copies as restored",

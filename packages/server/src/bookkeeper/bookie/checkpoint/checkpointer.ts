@@ -229,7 +229,7 @@ export class Checkpointer {
     if (always || !unchanged) {
       logs.forgetLedgers(frozen.deletedLedgers);
       await index.deleteLedgers(frozen.deletedLedgers);
-      const runs = await logs.write(this.#entriesOf(frozen.cache));
+      const runs = await logs.write(this.#entriesOf(frozen.cache), () => this.#hasLightLoad);
       const sequence = this.#sequence + 1;
       await index.write(runs, [], sequence);
       const dead = logs.takeDead();
@@ -247,6 +247,11 @@ export class Checkpointer {
       await this.#journal.trim(mark);
     }
     this.#frozen = undefined;
+  }
+
+  /** Whether entries arrive during the checkpoint, but the cache has plenty of room for them. */
+  get #hasLightLoad(): boolean {
+    return !this.#active.empty && this.#active.bytes < this.#options.cacheBytesMax / 4;
   }
 
   /** Returns the entries sorted by ledger and entry id. Skips ledgers that have been deleted since. */

@@ -25,6 +25,8 @@ import { type OnLost, openEntryLog } from "./open-entry-log.ts";
 import { type Run, RunBuilder } from "./run.ts";
 
 const BUFFER_BYTES = 1024 * 1024;
+/** Size of a small sync. An SSD writes it in about a millisecond. */
+const STEP_BYTES = 256 * 1024;
 
 /**
  * All entry logs of a bookie. Entries are appended only to the last log, by one write at a time. Reads are possible at
@@ -95,21 +97,25 @@ export class EntryLogs {
     return log === this.#current;
   }
 
-  /** Appends entries. Returns their locations once they are durable. */
-  async write(entries: Iterable<LedgerEntry>): Promise<Run[]> {
+  /**
+   * Appends entries. Returns their locations once they are durable.
+   * @param inSteps Returns whether to sync in small steps. This takes longer, but the journal does not have to wait for
+   *   one large sync. Default: never.
+   */
+  async write(entries: Iterable<LedgerEntry>, inSteps: () => boolean = () => false): Promise<Run[]> {
     const runs = new RunBuilder(this.#settings.dbStorage_readAheadCacheBatchSize);
     try {
       for (const entry of entries) {
         const length = RECORD_HEAD_BYTES + entry.payload.length;
+        if (this.#buffered >= STEP_BYTES && inSteps()) await this.#sync();
         if (this.#buffered + length > this.#buffer.length) await this.#flush();
-        const log = await this.#logWithRoom();
+        const log = this.#logWithRoom() ?? (await this.#nextLog());
         const offset = log.file.sizeBytes + this.#buffered;
         this.#put(entry, length);
         log.ledgers.set(entry.ledgerId, (log.ledgers.get(entry.ledgerId) ?? 0) + length);
         runs.add(entry.ledgerId, entry.entryId, log.logId, offset, length);
       }
-      await this.#flush();
-      await this.#current?.file.sync();
+      await this.#sync();
     } catch (error) {
       this.#abandonCurrent();
       throw error;
@@ -245,10 +251,20 @@ export class EntryLogs {
     this.#buffered = 0;
   }
 
-  async #logWithRoom(): Promise<EntryLog> {
+  async #sync(): Promise<void> {
+    await this.#flush();
+    await this.#current?.file.sync();
+  }
+
+  /** Returns the current log, or `undefined` if it is full or missing. */
+  #logWithRoom(): EntryLog | undefined {
+    const log = this.#current;
+    return log !== undefined && log.file.sizeBytes + this.#buffered < this.#settings.logSizeLimit ? log : undefined;
+  }
+
+  async #nextLog(): Promise<EntryLog> {
     const current = this.#current;
     if (current !== undefined) {
-      if (current.file.sizeBytes + this.#buffered < this.#settings.logSizeLimit) return current;
       await this.#flush();
       await this.#seal(current);
     }
