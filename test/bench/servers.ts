@@ -16,6 +16,11 @@ export interface BenchServer {
   stop(): Promise<void>;
 }
 
+/** Returns the flags of our command line for settings of the form `key=value`. */
+export function flagsOf(settings: readonly string[]): string[] {
+  return settings.flatMap((setting) => ["--set", setting]);
+}
+
 /** Starts our server from a bundle of its command line, or from its sources. */
 export async function startOurs(bundle: string | undefined, flags: readonly string[] = []): Promise<BenchServer> {
   const program = bundle === undefined ? [...TSX, cli] : [bundle];

@@ -1,9 +1,11 @@
 // Measures the server's CPU time for each message as a cluster grows. Works with every Pulsar server.
-// growth.ts URL PID topics|subscriptions|backlog|holes SIZE MESSAGES
+// growth.ts URL PID topics|subscriptions|consumers|backlog|holes SIZE MESSAGES BURST...
+// Prints a result for each BURST, the number of consecutive messages that go to the same topic.
 import { type Consumer, type Producer, PulsarClient } from "@pulsewire/client";
+import { deferred } from "@pulsewire/runtime";
 import { cpuSeconds } from "../program.ts";
 
-const [url = "", pid, growing = "", sizeText, messagesText] = process.argv.slice(2);
+const [url = "", pid, growing = "", sizeText, messagesText, ...bursts] = process.argv.slice(2);
 const size = Number(sizeText);
 const messages = Number(messagesText);
 
@@ -55,6 +57,10 @@ const loads: Readonly<Record<string, () => Promise<Load>>> = {
     const consumers = await inGroups(size, (i) => consumerOf(prefix, `s${i}`));
     return { consumers, producers: [await producerOf(prefix)] };
   },
+  async consumers() {
+    const consumers = await inGroups(size, () => consumerOf(prefix, "s"));
+    return { consumers, producers: [await producerOf(prefix)] };
+  },
   /** Another subscription keeps the messages. */
   async backlog() {
     await (await consumerOf(prefix, "away")).close();
@@ -81,35 +87,43 @@ const loads: Readonly<Record<string, () => Promise<Load>>> = {
   },
 };
 
-/** Sends messages to all producers in turn. */
-async function run(producers: readonly Producer[], count: number): Promise<void> {
+/** Sends messages to all producers in turn, `burst` messages to each. */
+async function run(producers: readonly Producer[], count: number, burst = 1): Promise<void> {
   for (let i = 0; i < count; i += WINDOW) {
     const group = Array.from({ length: Math.min(WINDOW, count - i) }, (_, j) =>
-      (producers[(i + j) % producers.length] as Producer).send(payload),
+      (producers[Math.floor((i + j) / burst) % producers.length] as Producer).send(payload),
     );
     await Promise.all(group);
   }
 }
 
-/** Sends messages, and receives and acknowledges them on all subscriptions. Returns the server's CPU time, in seconds. */
-async function measured({ producers, consumers }: Load, count: number): Promise<number> {
+const { producers, consumers } = await (loads[growing] as () => Promise<Load>)();
+const copies = growing === "subscriptions" ? size : 1;
+let missing = 0;
+let received = deferred<void>();
+const receiving = consumers.map(async (consumer) => {
+  for await (const message of consumer) {
+    void consumer.acknowledge(message);
+    if (--missing === 0) received.resolve();
+  }
+});
+
+/** Sends messages and waits for their deliveries. Returns the server's CPU seconds per million deliveries. */
+async function measured(deliveries: number, burst: number): Promise<number> {
   const before = cpuSeconds(Number(pid));
-  // Each topic gets the same number of messages, and each subscription receives all of its topic.
-  const each = producers.length > 1 ? count / producers.length : count;
-  const receiving = consumers.map(async (consumer) => {
-    for (let i = 0; i < each; i++) void consumer.acknowledge(await consumer.receive());
-  });
-  await run(producers, count);
-  await Promise.all(receiving);
-  return cpuSeconds(Number(pid)) - before;
+  const count = Math.ceil(deliveries / copies);
+  missing = count * copies;
+  received = deferred<void>();
+  await run(producers, count, burst);
+  await received.promise;
+  return (cpuSeconds(Number(pid)) - before) / ((count * copies) / 1e6);
 }
 
-const load = await (loads[growing] as () => Promise<Load>)();
-/** Rounded up, so that each topic gets the same number. */
-const sent = (count: number): number => Math.ceil(count / load.producers.length) * load.producers.length;
-const deliveries = growing === "subscriptions" ? size : 1;
-await measured(load, sent(messages / deliveries / 5));
-const count = sent(messages / deliveries);
-const seconds = await measured(load, count);
-console.log(JSON.stringify({ cpuSecondsPerMillion: seconds / ((count * deliveries) / 1e6) }));
+const costs: number[] = [];
+for (const burst of bursts.map(Number)) {
+  await measured(messages / 5, burst);
+  costs.push(await measured(messages, burst));
+}
+console.log(JSON.stringify(costs));
 await client.close();
+await Promise.all(receiving);

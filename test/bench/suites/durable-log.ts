@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
-import { output, residentMb, TSX } from "../program.ts";
-import { type BenchServer, realMissing, startDurable, startReal, subscribe } from "../servers.ts";
+import { cpuSeconds, output, residentMb, TSX } from "../program.ts";
+import { type BenchServer, flagsOf, realMissing, startDurable, startReal, subscribe } from "../servers.ts";
 
 const WRITERS = [1, 16, 256];
 const ENTRY_BYTES = 1024;
@@ -28,13 +28,9 @@ interface Kind {
 }
 
 const kinds: readonly Kind[] = [
-  { who: OURS, start: ({ bundles }) => startDurable(bundles.cli, ["--bookies", "1", ...sets(SMALL_CACHES)]) },
+  { who: OURS, start: ({ bundles }) => startDurable(bundles.cli, ["--bookies", "1", ...flagsOf(SMALL_CACHES)]) },
   { who: REAL, start: () => startReal(["journalSyncData=true", ...ONE_COPY, ...SMALL_CACHES]) },
 ];
-
-function sets(settings: readonly string[]): string[] {
-  return settings.flatMap((setting) => ["--set", setting]);
-}
 
 interface Measured {
   perSecond: number;
@@ -86,14 +82,17 @@ async function backlog(who: string, server: BenchServer, { quick, progress }: Co
   const topic = "persistent://public/default/bench-backlog";
   await subscribe(server, topic, "s");
   progress(`${who}: ${entries} entries`);
+  const beforeWrite = cpuSeconds(server.pid);
   const write = perSecond("catch-up.ts", server.serviceUrl, topic, entries, ENTRY_BYTES, "write");
   const written = await peakWhile(server.pid, write);
+  const writing = (cpuSeconds(server.pid) - beforeWrite) / (entries / 1e6);
   progress(`${who}: read from the start`);
   const read = await perSecond("catch-up.ts", server.serviceUrl, topic, entries, ENTRY_BYTES, "read");
   const count = entries.toLocaleString("en");
   return [
     { what: `memory at most, ${count} entries written`, who, value: written.peakMb, unit: "MB", more: false },
     { what: `written by one, ${count} entries`, who, value: written.value, unit: "entries/s" },
+    { what: "server's CPU for that", who, value: writing, unit: "s/M msg", more: false },
     { what: `caught up, ${count} entries`, who, value: read, unit: "entries/s" },
   ];
 }

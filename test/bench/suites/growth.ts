@@ -3,43 +3,58 @@ import type { Context, Suite } from "../context.ts";
 import { curvesOf, type Panel } from "../curves.ts";
 import { type Figure, type Findings, OURS } from "../figures.ts";
 import { output } from "../program.ts";
-import { type BenchServer, realMissing, startOurs, startReal } from "../servers.ts";
+import { type BenchServer, flagsOf, realMissing, startOurs, startReal } from "../servers.ts";
 
 const REAL = "Apache Pulsar";
 /** The cost of a message may grow by a fifth. */
 const GROWTH_MAX = 1.2;
 
-/** What grows, and its sizes. The first size is the smallest. */
-const GROWING = {
-  topics: [1, 100, 1000, 10_000],
-  subscriptions: [1, 10, 100, 1000],
-  backlog: [0, 100_000, 1_000_000, 10_000_000],
-  holes: [0, 1000, 10_000, 100_000],
-} as const;
+/** Something that grows. */
+interface Growing {
+  readonly what: string;
+  /** The first size is the smallest. */
+  readonly sizes: readonly number[];
+  /** For the name of each curve, the number of consecutive messages that go to the same topic. */
+  readonly bursts: Readonly<Record<string, number>>;
+}
+
+const GROWING: readonly Growing[] = [
+  {
+    what: "topics",
+    sizes: [1, 100, 1000, 10_000],
+    bursts: {
+      "topics, 1 message each in turn": 1,
+      "topics, 100 messages each in turn": 100,
+      "topics, all but one idle": Number.POSITIVE_INFINITY,
+    },
+  },
+  { what: "subscriptions", sizes: [1, 10, 100, 1000], bursts: { subscriptions: 1 } },
+  { what: "consumers", sizes: [1, 10, 100, 1000], bursts: { consumers: 1 } },
+  { what: "backlog", sizes: [0, 100_000, 1_000_000, 10_000_000], bursts: { backlog: 1 } },
+  { what: "holes", sizes: [0, 1000, 10_000, 100_000], bursts: { holes: 1 } },
+];
 const QUICK_SIZES = 3;
 /** Otherwise, the broker stops the delivery to a consumer with many holes. */
 const NO_LIMITS = ["maxUnackedMessagesPerConsumer=0", "maxUnackedMessagesPerSubscription=0"];
 
-async function measure(who: string, server: BenchServer, { quick, bundles, progress }: Context): Promise<Figure[]> {
-  const figures: Figure[] = [];
-  const cost = async (what: string, size: number): Promise<number> => {
-    const args = [server.serviceUrl, String(server.pid), what, String(size), quick ? "100000" : "300000"];
-    const { lines } = await output([process.execPath, bundles.growth, ...args], {}, 900_000);
-    return (JSON.parse(lines.at(-1) as string) as { cpuSecondsPerMillion: number }).cpuSecondsPerMillion;
+async function measure(who: string, server: BenchServer, growing: Growing, context: Context): Promise<Figure[]> {
+  const { what, sizes, bursts } = growing;
+  const { quick, bundles, progress } = context;
+  const costsAt = async (size: number): Promise<number[]> => {
+    const args = [server.serviceUrl, server.pid, what, size, quick ? 100_000 : 300_000, ...Object.values(bursts)];
+    const { lines } = await output([process.execPath, bundles.growth, ...args.map(String)], {}, 900_000);
+    const costs = JSON.parse(lines.at(-1) as string) as number[];
+    progress(`${who}: ${size} ${what}: ${costs.map((cost) => cost.toFixed(1)).join(", ")} s`);
+    return costs;
   };
   progress(`${who}: warm up`);
-  await cost("topics", 10);
-  for (const [what, sizes] of Object.entries(GROWING)) {
-    let smallest: number | undefined;
-    for (const size of quick ? sizes.slice(0, QUICK_SIZES) : sizes) {
-      const value = await cost(what, size);
-      progress(`${who}: ${size} ${what}: ${value.toFixed(1)} s`);
-      smallest ??= value;
-      const unit = "s/M msg";
-      figures.push({ what: nameOf(what, size), who, value, unit, more: false, target: smallest * GROWTH_MAX });
-    }
-  }
-  return figures;
+  await costsAt(2);
+  const results: { size: number; costs: number[] }[] = [];
+  for (const size of quick ? sizes.slice(0, QUICK_SIZES) : sizes) results.push({ size, costs: await costsAt(size) });
+  return Object.keys(bursts).flatMap((curve, i) => {
+    const figure = { who, unit: "s/M msg", more: false, target: Number(results[0]?.costs[i]) * GROWTH_MAX };
+    return results.map(({ size, costs }) => ({ ...figure, what: nameOf(curve, size), value: Number(costs[i]) }));
+  });
 }
 
 const nameOf = (what: string, size: number): string => `${what}: ${size.toLocaleString("en")}`;
@@ -48,14 +63,15 @@ const COLORS: Readonly<Record<string, string>> = { [OURS]: "#3b82f6", [REAL]: "#
 
 /** Returns the figures as a panel for each of the growing things. */
 function panelsOf(figures: readonly Figure[]): Panel[] {
-  return Object.entries(GROWING).map(([what, sizes]) => {
+  const all = GROWING.flatMap(({ sizes, bursts }) => Object.keys(bursts).map((what) => ({ what, sizes })));
+  return all.map(({ what, sizes }) => {
     const measured = sizes.filter((size) => figures.some((figure) => figure.what === nameOf(what, size)));
     const curves = [...new Set(figures.map(({ who }) => who))].map((who) => {
       const costAt = (size: number): number =>
         figures.find((figure) => figure.who === who && figure.what === nameOf(what, size))?.value ?? 0;
       return { name: who, color: COLORS[who] ?? "#808080", values: measured.map(costAt) };
     });
-    return { title: `${what}, CPU seconds per million messages`, sizes: measured, curves };
+    return { title: `${what} (µs per message)`, sizes: measured, curves };
   });
 }
 
@@ -63,18 +79,18 @@ async function run(context: Context): Promise<Findings> {
   const figures: Figure[] = [];
   const missing = realMissing();
   const starts: [who: string, start: () => Promise<BenchServer>][] = [
-    [
-      OURS,
-      () => startOurs(context.bundles.cli, ["--memory", "4000", ...NO_LIMITS.flatMap((limit) => ["--set", limit])]),
-    ],
+    [OURS, () => startOurs(context.bundles.cli, ["--memory", "4000", ...flagsOf(NO_LIMITS)])],
     [REAL, () => startReal(NO_LIMITS)],
   ];
   for (const [who, start] of missing === undefined ? starts : starts.slice(0, 1)) {
-    const server = await start();
-    try {
-      figures.push(...(await measure(who, server, context)));
-    } finally {
-      await server.stop();
+    for (const growing of GROWING) {
+      // Start a new server, so that the topics of one curve do not affect the next one.
+      const server = await start();
+      try {
+        figures.push(...(await measure(who, server, growing, context)));
+      } finally {
+        await server.stop();
+      }
     }
   }
   if (context.graphFile !== undefined) {

@@ -5,6 +5,7 @@ import { hasPulsarPerf, perfConsume, perfProduce } from "../pulsar-perf.ts";
 import {
   type BenchServer,
   deleteTopic,
+  flagsOf,
   realMissing,
   startDurable,
   startOurs,
@@ -25,10 +26,13 @@ const inMemory: readonly Kind[] = [
   { who: REAL, start: () => startReal() },
 ];
 
+/** Settings that both servers get. */
+const DURABLE = ["journalSyncData=true", "journalMaxSizeMB=256", "dbStorage_writeCacheMaxSizeMb=128"];
+
 const onDisk: readonly Kind[] = [
-  { who: OURS, start: ({ bundles }) => startDurable(bundles.cli, ["--bookies", "1"]) },
-  { who: `${OURS} 3/3/2`, start: ({ bundles }) => startDurable(bundles.cli) },
-  { who: REAL, start: () => startReal(["journalSyncData=true"]) },
+  { who: OURS, start: ({ bundles }) => startDurable(bundles.cli, ["--bookies", "1", ...flagsOf(DURABLE)]) },
+  { who: `${OURS} 3/3/2`, start: ({ bundles }) => startDurable(bundles.cli, flagsOf(DURABLE)) },
+  { who: REAL, start: () => startReal(DURABLE) },
 ];
 
 const LATENCY_PER_SECOND = 5000;
