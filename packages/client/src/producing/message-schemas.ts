@@ -3,7 +3,6 @@ import type { Connection } from "../connection/connection.ts";
 import { PulsarError } from "../errors.ts";
 import type { Schema } from "../schema/schema.ts";
 import { type SchemaInfo, schemaMessage } from "../schema/schema-info.ts";
-import { SendOrder } from "./send-order.ts";
 
 /** Registers a schema with the topic if necessary. Resolves with its version. */
 export type RegisterSchema = (info: SchemaInfo) => Promise<Uint8Array>;
@@ -15,7 +14,8 @@ export type RegisterSchema = (info: SchemaInfo) => Promise<Uint8Array>;
 export class MessageSchemas {
   readonly #register: RegisterSchema;
   readonly #versions = new Map<Schema<never, unknown>, Uint8Array>();
-  readonly #order = new SendOrder();
+  /** Resolves when the last waiting message has been sent. */
+  #turn: Promise<void> | undefined;
 
   constructor(register: RegisterSchema) {
     this.#register = register;
@@ -25,7 +25,7 @@ export class MessageSchemas {
    * Resolves once all waiting messages have been sent or rejected. `undefined` if no message is waiting. Never rejects.
    */
   get waiting(): Promise<void> | undefined {
-    return this.#order.waiting;
+    return this.#turn;
   }
 
   /** Returns the version of a registered schema. */
@@ -37,13 +37,29 @@ export class MessageSchemas {
    * Waits for earlier messages, registers the schema if necessary, and sends the message. Rejects with the registry's
    * error, such as `IncompatibleSchema`. A failure does not affect later messages.
    */
-  send<R>(schema: Schema<never, unknown> | undefined, send: () => Promise<R>): Promise<R> {
-    return this.#order.send(() => this.#registerIfNew(schema), send);
+  async send<R>(schema: Schema<never, unknown> | undefined, send: () => Promise<R>): Promise<R> {
+    const started = this.#inTurn(schema, send);
+    const done = (): void => {
+      if (this.#turn === turn) this.#turn = undefined;
+    };
+    const turn: Promise<void> = started.then(done, done);
+    this.#turn = turn;
+    return (await started).sent;
   }
 
-  #registerIfNew(schema: Schema<never, unknown> | undefined): Promise<void> | undefined {
-    if (schema?.info === undefined || this.#versions.has(schema)) return undefined;
-    return this.#register(schema.info).then((version) => void this.#versions.set(schema, version));
+  /**
+   * Runs `send` after all earlier messages have been sent. Returns its promise inside an object, so that later messages
+   * do not wait until this one is stored.
+   */
+  async #inTurn<R>(
+    schema: Schema<never, unknown> | undefined,
+    send: () => Promise<R>,
+  ): Promise<{ readonly sent: Promise<R> }> {
+    if (this.#turn !== undefined) await this.#turn;
+    if (schema?.info !== undefined && !this.#versions.has(schema)) {
+      this.#versions.set(schema, await this.#register(schema.info));
+    }
+    return { sent: send() };
   }
 }
 

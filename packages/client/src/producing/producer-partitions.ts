@@ -10,7 +10,7 @@ export interface MessageTarget {
   readonly topic: string;
   send(message: ProducerMessage): Promise<MessageId>;
   /**
-   * Keeps the place of a message that is sent later, when the topic has been added to a transaction. Partitions do not
+   * Keeps the place of a message that is sent later, when the topic has been added to its transaction. Partitions do not
    * have this method, because their messages cannot continue elsewhere.
    */
   reserve?(): void;
@@ -33,7 +33,7 @@ export interface ProducerPartitions {
   /** Returns the partitions without a connection, except for those that start lazily. */
   disconnected(): Pick<Disconnection, "topic" | "error">[];
   /**
-   * Returns the partition of a message. Before the next message is routed, this one must be sent or, if it waits for a
+   * Returns the partition of a message. Before the next message is routed, this one must be sent or, if it waits for its
    * transaction, its place reserved.
    */
   route(message: ProducerMessage): MessageTarget;

@@ -1,4 +1,4 @@
-import { isBytes } from "@pulsewire/runtime";
+import { deferred, isBytes } from "@pulsewire/runtime";
 import { forCaller } from "../caller-errors.ts";
 import type { ClientContext } from "../client-context.ts";
 import type { Disconnection } from "../connection/disconnection.ts";
@@ -16,7 +16,6 @@ import type { Producer } from "./producer.ts";
 import type { ProducerMessage, VersionedMessage } from "./producer-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
 import type { MessageTarget, ProducerPartitions } from "./producer-partitions.ts";
-import { SendOrder } from "./send-order.ts";
 
 /** Sends messages to one topic. Encodes their values, and passes them to the partition or segment of each. */
 export class TopicProducer implements Producer<unknown> {
@@ -29,8 +28,8 @@ export class TopicProducer implements Producer<unknown> {
   readonly #interceptors: InterceptorChain<ProducerInterceptor> | undefined;
   readonly #stats: ProducerStatsRecorder;
   readonly #onClosed: (producer: TopicProducer) => void;
-  /** Messages that wait until the topic has been added to their transaction, and all messages after them. */
-  readonly #joining = new SendOrder();
+  /** Messages that wait until the topic has been added to their transaction. */
+  readonly #joining = new Set<Promise<void>>();
   #closing: Promise<void> | undefined;
 
   constructor(
@@ -98,20 +97,13 @@ export class TopicProducer implements Producer<unknown> {
     schemas: MessageSchemas,
   ): Promise<MessageId> {
     const schema = checkSchema((message as Partial<ProducerMessage<unknown>> | undefined | null)?.schema);
-    const send = this.#unlessRejected(() => this.#route(message));
-    return schemas.send(schema, send);
-  }
-
-  /**
-   * Returns a function that sends a waiting message, or rejects it if a partition has timed out in the meantime. A timeout
-   * rejects all messages sent so far.
-   */
-  #unlessRejected(send: () => Promise<MessageId>): () => Promise<MessageId> {
     const rejection = this.#partitions.watchRejections();
-    return () => {
+    return schemas.send(schema, () => {
+      // Reject this message too if its partition has timed out in the meantime. A timeout rejects all messages sent so
+      // far.
       const rejected = rejection();
-      return rejected === undefined ? send() : Promise.reject(rejected);
-    };
+      return rejected === undefined ? this.#route(message) : Promise.reject(rejected);
+    });
   }
 
   #send(message: ProducerMessage<unknown> | Uint8Array | string): Promise<MessageId> {
@@ -129,23 +121,32 @@ export class TopicProducer implements Producer<unknown> {
     try {
       const whole = this.#encodeValue(message);
       const target = this.#partitions.route(whole);
-      const waits = whole?.transaction !== undefined || this.#joining.waiting !== undefined;
-      return waits ? this.#sendInTurn(whole, target) : target.send(whole);
+      return whole?.transaction === undefined ? target.send(whole) : this.#sendIn(whole, target);
     } catch (error) {
       return Promise.reject(error);
     }
   }
 
-  /** Sends a message of a transaction, or a message that waits behind one. */
-  #sendInTurn(message: ProducerMessage, target: MessageTarget): Promise<MessageId> {
-    const transaction = checkTransaction(message?.transaction);
+  /** Sends a message as part of its transaction. */
+  #sendIn(message: ProducerMessage, target: MessageTarget): Promise<MessageId> {
+    const transaction = checkTransaction(message.transaction);
+    if (transaction === undefined) return target.send(message);
     target.reserve?.();
-    const send = (): Promise<MessageId> => target.send(message);
-    const sent =
-      transaction === undefined
-        ? this.#joining.send(() => undefined, this.#unlessRejected(send))
-        : transaction.produce(target.topic, (joined) => this.#joining.send(() => joined, send));
-    sent.catch(() => target.cancel?.());
+    const joined = deferred<void>();
+    this.#joining.add(joined.promise);
+    const done = (): void => {
+      this.#joining.delete(joined.promise);
+      joined.resolve();
+    };
+    const sent = transaction.produce(target.topic, () => {
+      done();
+      return target.send(message);
+    });
+    // Also stop waiting for a message that is rejected before it is sent.
+    sent.catch(() => {
+      done();
+      target.cancel?.();
+    });
     return sent;
   }
 
@@ -190,7 +191,7 @@ export class TopicProducer implements Producer<unknown> {
 
   async flush(): Promise<void> {
     await this.#schemas?.waiting;
-    await this.#joining.waiting;
+    await Promise.all(this.#joining);
     await this.#partitions.flush();
   }
 
@@ -204,8 +205,6 @@ export class TopicProducer implements Producer<unknown> {
   }
 
   async #close(): Promise<void> {
-    const { waiting } = this.#joining;
-    if (waiting !== undefined && this.isConnected) await waiting;
     await this.#partitions.close();
     this.#interceptors?.notify("close", (i) => i.close?.());
     this.#onClosed(this);

@@ -6,7 +6,6 @@ import type { ProducerStatsRecorder } from "../observability/producer-stats.ts";
 import { PartitionProducer, type StoredEntries, type StoredEntriesQuery } from "../producing/partition-producer.ts";
 import type { ProducerMessage } from "../producing/producer-message.ts";
 import type { ResolvedProducerOptions } from "../producing/producer-options.ts";
-import { SendOrder } from "../producing/send-order.ts";
 import type { Segment } from "./layout.ts";
 import { storedEntries } from "./stored-entries.ts";
 
@@ -48,8 +47,6 @@ export class SegmentSender {
   #opening: Promise<void> | undefined;
   /** The number of messages that wait until the producer is open. */
   #waiting = 0;
-  /** Messages that wait until the segment has been added to their transaction, and all messages after them. */
-  readonly #joining = new SendOrder();
   #next = 0;
   /** The number of messages that have a place and are neither settled nor held. */
   #unsettled = 0;
@@ -100,25 +97,10 @@ export class SegmentSender {
     this.#onSettled();
   }
 
-  /**
-   * Sends a message, at its reserved place or after all others. This message and all later ones wait for `joined`, the
-   * registration of the segment with the message's transaction.
-   */
-  send(message: ProducerMessage, reserved?: number, joined?: Promise<void>): Promise<MessageId> {
+  /** Sends a message, at its reserved place or after all others. */
+  send(message: ProducerMessage, reserved?: number): Promise<MessageId> {
     if (this.#state === "released") return this.#options.sendAgain(message);
     const order = reserved ?? this.reserve();
-    if (joined === undefined && this.#joining.waiting === undefined) return this.#sendNow(message, order);
-    const cancel = (error: unknown): never => {
-      this.cancel();
-      throw error;
-    };
-    return this.#joining.send(
-      () => joined?.catch(cancel),
-      () => this.#sendNow(message, order),
-    );
-  }
-
-  #sendNow(message: ProducerMessage, order: number): Promise<MessageId> {
     if (this.#state === "sealed") {
       const id = this.#hold(order, message);
       this.#onSettled();
@@ -133,13 +115,8 @@ export class SegmentSender {
     );
   }
 
-  /** Sends the open batches, and those of the messages that wait for a transaction. */
+  /** Sends the open batches. */
   flush(): void {
-    this.#flushProducer();
-    void this.#joining.waiting?.then(() => this.#flushProducer());
-  }
-
-  #flushProducer(): void {
     const flush = (): Promise<void> => this.#producer.flush();
     (this.#isReady ? flush() : (this.#opening?.then(flush) ?? Promise.resolve())).catch(ignoreFailure);
   }

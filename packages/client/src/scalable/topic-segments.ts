@@ -245,7 +245,15 @@ export class TopicSegments implements ProducerPartitions {
     try {
       const sender = this.#senderFor(message);
       const transaction = checkTransaction(message.transaction);
-      return sender.send(message, undefined, transaction?.join(sender.segment.topic));
+      if (transaction === undefined) return sender.send(message);
+      const place = sender.reserve();
+      return transaction.join(sender.segment.topic).then(
+        () => sender.send(message, place),
+        (error) => {
+          sender.cancel();
+          throw error;
+        },
+      );
     } catch (error) {
       return Promise.reject(error);
     }

@@ -63,9 +63,9 @@ export class CoordinatedTransaction implements Transaction {
     return `transaction ${this.id}`;
   }
 
-  /** Sends a message as part of the transaction. `send` must wait for `joined`, the registration of the topic. */
-  produce<T>(topic: string, send: (joined: Promise<void>) => Promise<T>): Promise<T> {
-    return this.#take(() => send(this.join(topic)));
+  /** Sends a message as part of the transaction, after registering the topic with the coordinator. */
+  produce<T>(topic: string, send: () => Promise<T>): Promise<T> {
+    return this.#take(() => this.join(topic).then(send));
   }
 
   /**
@@ -114,7 +114,6 @@ export class CoordinatedTransaction implements Transaction {
     let joined = this.#joined.get(key);
     if (joined === undefined) {
       joined = join();
-      joined.catch(ignoreFailure);
       this.#joined.set(key, joined);
     }
     return joined;
@@ -162,8 +161,4 @@ export function migratedError(topic: string): PulsarError {
     "InvalidTxnStatus",
     `${topic} was migrated to another cluster, which has its own transactions`,
   );
-}
-
-function ignoreFailure(): void {
-  // Ignore the failure here. Each message reports it once the messages before it have been sent.
 }
