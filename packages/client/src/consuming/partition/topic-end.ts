@@ -22,7 +22,7 @@ export interface TopicEndParts {
   isLive(): boolean;
 }
 
-/** Decides whether a reader has read all messages of one partition, and whether further ones can follow. */
+/** Decides whether a reader has read all messages of one partition, and whether more messages can arrive. */
 export class TopicEnd {
   readonly #scope: PartitionScope;
   readonly #parts: TopicEndParts;

@@ -113,6 +113,20 @@ describe("negative acknowledgement", () => {
     expect([consumer.queuedMessages, redelivered(fixture)]).toEqual([1000, [[1]]]);
   });
 
+  it("holds back at most 8 MiB, and requests the other messages when they are due", async () => {
+    const fixture = await start({ type: "Shared" });
+    const { broker, consumer, clock, settle } = fixture;
+    const deliver = (): void => {
+      for (const entryId of [0, 1, 2]) broker.deliver({ entryId, texts: ["x".repeat(4 * 1024 * 1024)] });
+    };
+    deliver();
+    for (const m of await take(consumer, 3)) consumer.negativeAcknowledge(m);
+    deliver();
+    await settle();
+    await clock.advance(60_000);
+    expect([consumer.queuedMessages, redelivered(fixture)]).toEqual([2, [[2]]]);
+  });
+
   it("delays the redelivery as long as the configured backoff returns", async () => {
     const counts: number[] = [];
     const { broker, consumer } = await start({

@@ -23,6 +23,8 @@ const UNFINISHED_BATCH_MS = 100;
 
 /** Maximum number of messages that are held back until they are due, unless the receiver queue is larger. */
 const HELD_MAX = 1000;
+/** Size of the held messages at which no more are held back. */
+const HELD_BYTES_MAX = 8 * 1024 * 1024;
 
 /** Why a message is redelivered: a negative acknowledgement, or an ack timeout. */
 export type RedeliveryCause = "negative" | "timeout";
@@ -34,6 +36,7 @@ export class RedeliveryTracker {
   readonly #silent: DelayQueue<DueMessage> | undefined;
   /** Negatively acknowledged messages that the broker has redelivered before they are due. */
   readonly #held = new Map<string, ReceivedMessage>();
+  #heldBytes = 0;
 
   constructor(
     clock: Clock,
@@ -92,14 +95,14 @@ export class RedeliveryTracker {
     const key = placeKey(place);
     this.#silent?.delete(key);
     this.#negative.delete(key);
-    this.#held.delete(key);
+    this.takeHeld(place);
   }
 
   onAcknowledgedUpTo(place: AckPlace): void {
     const reached = (due: DueMessage): boolean => comparePlaces(due, place) <= 0;
     this.#silent?.deleteWhere(reached);
     this.#negative.deleteWhere(reached);
-    for (const [key, message] of this.#held) if (reached(message)) this.#held.delete(key);
+    for (const message of this.#held.values()) if (reached(message)) this.takeHeld(message);
   }
 
   onNegative(place: AckPlace, redeliveryCount: number): void {
@@ -134,17 +137,22 @@ export class RedeliveryTracker {
     return this.#negative.get(placeKey(dueMessage(message)));
   }
 
-  /** Keeps a message that was redelivered early. Beyond the limit, drops it, so that it is requested when it is due. */
+  /** Keeps a message that was redelivered early. At the limits, discards it. The client then requests it when it is due. */
   hold(message: ReceivedMessage): void {
-    if (this.#held.size < Math.max(HELD_MAX, this.#options.receiverQueueSize))
-      this.#held.set(placeKey(message), message);
+    this.takeHeld(message);
+    const countMax = Math.max(HELD_MAX, this.#options.receiverQueueSize);
+    if (this.#held.size >= countMax || this.#heldBytes >= HELD_BYTES_MAX) return;
+    this.#held.set(placeKey(message), message);
+    this.#heldBytes += message.data.length;
   }
 
   /** Removes and returns a message that `hold` has kept, if any. */
   takeHeld(due: DueMessage): ReceivedMessage | undefined {
+    if (this.#held.size === 0) return undefined;
     const key = placeKey(due);
     const message = this.#held.get(key);
     this.#held.delete(key);
+    this.#heldBytes -= message?.data.length ?? 0;
     return message;
   }
 
@@ -152,6 +160,7 @@ export class RedeliveryTracker {
     this.#silent?.clear();
     this.#negative.clear();
     this.#held.clear();
+    this.#heldBytes = 0;
   }
 }
 
