@@ -36,6 +36,7 @@ export function encodeClientFrame(command: ClientCommand): Uint8Array {
 }
 
 function finishFrame(writer: Writer, entrySize: number): Uint8Array {
+  // With `true`, the writer returns its own buffer instead of a copy.
   const frame = writer.finish(true);
   writeUint32(frame, 0, frame.length - 4 + entrySize);
   writeUint32(frame, 4, frame.length - 8);

@@ -2,14 +2,14 @@ import { type Command, encodeCommand } from "../gen/pulsar-api.ts";
 import { writeUint32 } from "./frame-encoder.ts";
 import { Writer } from "./protobufjs.ts";
 
-/** Number of bytes after which the next frame starts a new buffer. */
+/** Number of bytes after which the next frame starts a new buffer. The last frame then usually still fits in 2 KiB. */
 const BUFFER_BYTES = 1920;
 
 /** Encodes many frames faster than `encodeFrame`, because consecutive frames share a buffer. Bytes are never reused. */
 export class FrameWriter {
   #writer: Writer = Writer.create();
   #bytes: Uint8Array = this.#writer.buf;
-  /** The memory of `#bytes`. Asking an array for it is slow. */
+  /** The memory of `#bytes`. Cached because the `buffer` getter is slow. */
   #memory: ArrayBufferLike = this.#bytes.buffer;
 
   /** Returns the same bytes as `encodeFrame`. */

@@ -18,7 +18,8 @@ function joined(pieces: readonly Uint8Array[], sizeBytes: number): Buffer {
     all.set(piece, offset);
     offset += piece.length;
   }
-  return all;
+  // Never send uninitialized memory, even if a caller has resized a piece.
+  return offset < sizeBytes ? all.fill(0, offset) : all;
 }
 
 /** A TCP or TLS connection. Data written in one turn of the event loop is sent with one system call. */

@@ -134,8 +134,8 @@ export class AppendLog implements AppendOwner {
     this.#open(writer, this.#list.append({ ...openedLedger(ledgerId, metadata.createdMs), closedAtMs: undefined }));
   }
 
-  append(data: Uint8Array, listener: AppendListener, plainMessages?: number): void {
-    this.#accept(new PendingAppend(this, data, listener, plainMessages));
+  append(data: Uint8Array, listener: AppendListener, messageCountIfPlain?: number): void {
+    this.#accept(new PendingAppend(this, data, listener, messageCountIfPlain));
   }
 
   onAcknowledged(append: PendingAppend, entryId: number): void {
@@ -143,7 +143,7 @@ export class AppendLog implements AppendOwner {
     if (ledger === undefined)
       throw new Error(`${this.#options.name}: entry ${entryId} was acknowledged without a ledger`);
     const { ledgerId } = ledger.slot;
-    const entry = new Entry(ledgerId, entryId, append.data, append.plainMessages);
+    const entry = new Entry(ledgerId, entryId, append.data, append.messageCountIfPlain);
     const position: Position = { ledgerId, entryId };
     this.#list.grow(ledger.slot, append.data.length);
     this.#lastConfirmed = position;

@@ -125,8 +125,8 @@ export class LogManagedLedger extends ReadableLedger implements ManagedLedger {
     return this.#log.entriesAdded;
   }
 
-  append(data: Uint8Array, listener: AppendListener, plainMessages?: number): void {
-    this.#log.append(data, listener, plainMessages);
+  append(data: Uint8Array, listener: AppendListener, messageCountIfPlain?: number): void {
+    this.#log.append(data, listener, messageCountIfPlain);
   }
 
   openCursor(name: string, options: OpenCursorOptions = {}): Promise<ManagedCursor> {

@@ -92,9 +92,9 @@ export interface ManagedLedger {
    * acknowledged in the order of the calls.
    * @param data Checksum, metadata and payload as the producer sent them. The array is not copied, so it must not be
    *   modified afterwards.
-   * @param plainMessages The number of messages, if the caller knows that the entry is plain. See `Entry`.
+   * @param messageCountIfPlain The number of messages, if the caller knows that the entry is plain. See `Entry`.
    */
-  append(data: Uint8Array, listener: AppendListener, plainMessages?: number): void;
+  append(data: Uint8Array, listener: AppendListener, messageCountIfPlain?: number): void;
 
   /** Returns the durable cursor with this name. Creates the cursor if it does not exist. */
   openCursor(name: string, options?: OpenCursorOptions): Promise<ManagedCursor>;

@@ -12,14 +12,14 @@ export interface AppendOwner {
 export class PendingAppend implements LedgerAppendListener {
   readonly data: Uint8Array;
   readonly listener: AppendListener;
-  readonly plainMessages: number | undefined;
+  readonly messageCountIfPlain: number | undefined;
   readonly #owner: AppendOwner;
 
-  constructor(owner: AppendOwner, data: Uint8Array, listener: AppendListener, plainMessages: number | undefined) {
+  constructor(owner: AppendOwner, data: Uint8Array, listener: AppendListener, messageCountIfPlain: number | undefined) {
     this.#owner = owner;
     this.data = data;
     this.listener = listener;
-    this.plainMessages = plainMessages;
+    this.messageCountIfPlain = messageCountIfPlain;
   }
 
   onAcknowledged(entryId: number): void {

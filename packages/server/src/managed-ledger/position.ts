@@ -19,7 +19,7 @@ export function formatPosition(p: Position): string {
 /** The position before all entries. */
 export const EARLIEST_POSITION: Position = Object.freeze({ ledgerId: -1, entryId: -1 });
 
-/** Returns whether an entry needs no special handling: it is not a marker, a chunk or a delayed message. */
+/** Returns whether an entry is plain: not a marker, a chunk or a delayed message. */
 export function isPlain({ markerType, uuid, deliverAtTime }: MessageMetadata): boolean {
   return markerType === undefined && uuid === undefined && deliverAtTime === undefined;
 }
@@ -32,18 +32,18 @@ export class Entry implements Position {
   readonly ledgerId: number;
   readonly entryId: number;
   readonly data: Uint8Array;
-  readonly #plainMessages: number | undefined;
+  readonly #messageCountIfPlain: number | undefined;
   #metadata: Decoded<MessageMetadata> | undefined;
 
   /**
-   * @param plainMessages The number of messages, if the entry is known to be plain. Most subscriptions then deliver the
+   * @param messageCountIfPlain The number of messages, if the entry is known to be plain. Most subscriptions then deliver the
    *   entry without decoding its metadata.
    */
-  constructor(ledgerId: number, entryId: number, data: Uint8Array, plainMessages?: number) {
+  constructor(ledgerId: number, entryId: number, data: Uint8Array, messageCountIfPlain?: number) {
     this.ledgerId = ledgerId;
     this.entryId = entryId;
     this.data = data;
-    this.#plainMessages = plainMessages;
+    this.#messageCountIfPlain = messageCountIfPlain;
   }
 
   /** The decoded metadata. Throws a `ProtocolError` if the entry is malformed. */
@@ -54,12 +54,12 @@ export class Entry implements Position {
 
   /** Whether the entry is not a marker, a chunk or a delayed message. Throws a `ProtocolError` if it is malformed. */
   get isPlain(): boolean {
-    return this.#plainMessages !== undefined || isPlain(this.metadata);
+    return this.#messageCountIfPlain !== undefined || isPlain(this.metadata);
   }
 
   /** Number of messages in the entry. 1 if the number in the metadata is invalid. */
   get messageCount(): number {
-    if (this.#plainMessages !== undefined) return this.#plainMessages;
+    if (this.#messageCountIfPlain !== undefined) return this.#messageCountIfPlain;
     const { numMessagesInBatch = 1 } = this.metadata;
     return isBatchSize(numMessagesInBatch) ? numMessagesInBatch : 1;
   }

@@ -30,8 +30,6 @@ export class TopicLimits implements PublishLimits {
   readonly #publish: RateLimit;
   readonly #dispatch: RateLimit;
   #policies: EffectivePolicies;
-  /** Incremented with each change of the policies. */
-  #version = 0;
   #publishing: readonly RateLimit[] = [];
   #dispatching: readonly DispatchLimit[] = [];
   #limitedTimes = 0;
@@ -55,7 +53,6 @@ export class TopicLimits implements PublishLimits {
     const { groups, own } = this.#options.broker;
     const group = resourceGroup && groups.get(resourceGroup);
     this.#policies = policies;
-    this.#version++;
     this.#publish.configure({
       messages: publishRate.publishThrottlingRateInMsg,
       bytes: publishRate.publishThrottlingRateInByte,
@@ -96,16 +93,10 @@ export class TopicLimits implements PublishLimits {
   /** Returns a function that returns the current dispatch limits of a subscription. */
   dispatchLimitsOf(subscription: string): () => readonly DispatchLimit[] {
     const rate = new RateLimit(this.#options.clock);
-    let limits: readonly DispatchLimit[] = [];
-    let version = -1;
     return () => {
-      if (version !== this.#version) {
-        version = this.#version;
-        const { dispatchRates, subscriptionDispatchRate } = this.#policies;
-        rate.configure(this.#rateOf(ownValue(dispatchRates, subscription) ?? subscriptionDispatchRate));
-        limits = rate.active ? [{ scope: "Subscription", rate }, ...this.#dispatching] : this.#dispatching;
-      }
-      return limits;
+      const { dispatchRates, subscriptionDispatchRate } = this.#policies;
+      rate.configure(this.#rateOf(ownValue(dispatchRates, subscription) ?? subscriptionDispatchRate));
+      return rate.active ? [{ scope: "Subscription", rate }, ...this.#dispatching] : this.#dispatching;
     };
   }
 

@@ -263,7 +263,7 @@ export interface SubscriptionContext {
   /** Returns the current dispatch rates. Default: none. */
   dispatchLimits?: () => readonly DispatchLimit[];
   /** Returns whether the dispatch rates apply at the moment. Default: they always apply. */
-  isThrottled?: () => boolean;
+  dispatchLimitsApply?: () => boolean;
   /** The setting `dispatchThrottlingOnBatchMessageEnabled`. Default: false. */
   countsBatches?: boolean;
   /** Called with each marker, which consumers do not receive. */

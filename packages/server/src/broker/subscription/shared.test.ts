@@ -31,7 +31,7 @@ describe("a Shared subscription", () => {
     expect(consumers.map((c) => c.session.got.length)).toEqual([0, 0, 2, 2, 2, 0]);
   });
 
-  it("does not count the gaps between acknowledgements unless they can pause it", async () => {
+  it("does not count the gaps between acknowledgements unless the policy to pause is enabled", async () => {
     const f = await SubscriptionFixture.start();
     const counting = vi.spyOn(f.subscription.cursor, "canStoreAllAcks", "get");
     const { session } = f.join("Shared");

@@ -69,7 +69,7 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
     this.rates = new DispatchPacing({
       clock: context.clock,
       limits: () => context.dispatchLimits?.() ?? [],
-      applies: () => context.isThrottled?.() ?? true,
+      applies: () => context.dispatchLimitsApply?.() ?? true,
       countsBatches: context.countsBatches ?? false,
       onReady: () => this.notify(),
     });

@@ -59,6 +59,7 @@ export class LedgerCursor implements ManagedCursor {
   /** Incremented when the read position moves during a read, so that the read's result is discarded. */
   #readEpoch = 0;
   #reading = false;
+  /** Starts as a number, so that V8 updates it without allocating memory. */
   #lastActiveMs = 0;
   #lastReadMs = Number.NEGATIVE_INFINITY;
   #closed = false;
@@ -279,6 +280,7 @@ export class LedgerCursor implements ManagedCursor {
   }
 
   record(): CursorRecord {
+    // List the fields, because a spread with further fields is much slower.
     const { markDeleted, acked, partial } = this.#acks.record(this.#host.maxRangesToPersist);
     return { markDeleted, acked, partial, properties: this.#properties, lastActiveMs: this.#lastActiveMs };
   }

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { add, entriesOf, StorageFixture, textsOf } from "../disk/storage-fixture.ts";
 import { entryLogPath } from "../entry-log/entry-log.ts";
 
-/** 16 entries of this text have 1 MiB. */
+/** Sixteen entries with this text total 1 MiB. */
 const TEXT = "x".repeat(64 * 1024);
 
 /** Returns a disk that records the size of each sync of an entry log with new entries. */

@@ -229,7 +229,7 @@ export class Checkpointer {
     if (always || !unchanged) {
       logs.forgetLedgers(frozen.deletedLedgers);
       await index.deleteLedgers(frozen.deletedLedgers);
-      const runs = await logs.write(this.#entriesOf(frozen.cache), () => this.#hasLightLoad);
+      const runs = await logs.write(this.#entriesOf(frozen.cache), () => this.#shouldSyncInSteps);
       const sequence = this.#sequence + 1;
       await index.write(runs, [], sequence);
       const dead = logs.takeDead();
@@ -249,8 +249,8 @@ export class Checkpointer {
     this.#frozen = undefined;
   }
 
-  /** Whether entries arrive during the checkpoint, but the cache has plenty of room for them. */
-  get #hasLightLoad(): boolean {
+  /** Whether entries arrive during the checkpoint, but fill less than a quarter of the cache. */
+  get #shouldSyncInSteps(): boolean {
     return !this.#active.empty && this.#active.bytes < this.#options.cacheBytesMax / 4;
   }
 

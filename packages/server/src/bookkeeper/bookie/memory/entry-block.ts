@@ -90,7 +90,7 @@ export class EntryBlock {
 
   /**
    * Returns the bytes to write to a file, as a view of `buffer`. Skips the content of entries that no bookie stores any
-   * more.
+   * more. Their places keep the previous bytes of the buffer, and are never read.
    */
   encode(buffer: ArrayBuffer): Uint8Array {
     const bytes = new Uint8Array(buffer, 0, this.encodedBytes);

@@ -40,7 +40,7 @@ export class EntryPool {
   readonly #full = new Set<EntryBlock>();
   readonly #recent: Int32Array = new Int32Array(RECENT).fill(-1);
   #current: EntryBlock;
-  /** The block that is being written. A new buffer for each block would cause frequent garbage collections. */
+  /** Reused for each block, which saves garbage collections. Only one block is written at a time. */
   #buffer = new ArrayBuffer(0);
   #memoryBytes = 0;
   #moving = false;

@@ -268,6 +268,7 @@ export abstract class QueueDispatcher implements Dispatcher {
 
   #mustWaitForAcks(): boolean {
     const { context, cursor } = this.subscription;
+    // Check the policy first, because the cursor has to count all its gaps.
     this.#waitsForAcks = context.pausesOnAckState === true && !cursor.canStoreAllAcks;
     return this.#waitsForAcks;
   }

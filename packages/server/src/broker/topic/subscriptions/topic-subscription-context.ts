@@ -82,7 +82,7 @@ export class TopicSubscriptionContext implements SubscriptionContext {
     this.pausesOnAckState = policies.dispatcherPauseOnAckStatePersistent;
   }
 
-  isThrottled(): boolean {
+  dispatchLimitsApply(): boolean {
     const always = this.#topic.settings.dispatchThrottlingOnNonBacklogConsumerEnabled;
     return always || this.#cursor.backlogEntries >= BACKLOG_ENTRIES;
   }
