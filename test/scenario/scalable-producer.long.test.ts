@@ -2,7 +2,7 @@ import { MessageId } from "@pulsewire/client";
 import type { TestCluster } from "@pulsewire/server/testing";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { expect, test } from "vitest";
-import { everyMessage, REST, Received, sendDuringChanges } from "./scalable-load.ts";
+import { everyMessage, REST, Received, sendDuringChanges, TOPIC } from "./scalable-load.ts";
 
 interface Layout {
   segments: Record<string, { hashRange: { start: number; end: number } }>;
@@ -30,4 +30,16 @@ test.each([
   await using t = await startTestCluster();
   const count = await sendDuringChanges(t, options);
   expect((await stored(t)).byKey).toEqual(everyMessage(count));
+});
+
+test("a producer that closes during a split stores its pending messages", async () => {
+  await using t = await startTestCluster({ network: "memory", clock: "virtual" });
+  const producer = await t.client.createProducer({ topic: TOPIC });
+  t.cluster.faults.commands.delay("SCALABLE_TOPIC_UPDATE", 5000);
+  t.cluster.faults.commands.delay("PRODUCER", 5000);
+  await t.admin.request("POST", `${REST}/split/0`);
+  await t.settle();
+  expect(producer.isConnected).toBe(false);
+  const [id] = await Promise.all([producer.send("last"), producer.close(), t.time.advance(20_000)]);
+  expect(id.entryId).toBe(0);
 });

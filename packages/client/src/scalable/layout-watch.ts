@@ -68,6 +68,11 @@ export class LayoutWatch implements WatchHandler {
     return this.#first.promise;
   }
 
+  /** Whether a broker would report the next layout. */
+  get isConnected(): boolean {
+    return this.#state.kind === "watching";
+  }
+
   /** Whether the layout has been read since the last call of `refresh`. */
   get isCurrent(): boolean {
     return this.#epoch >= 0;

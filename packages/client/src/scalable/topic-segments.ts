@@ -144,8 +144,10 @@ export class TopicSegments implements ProducerPartitions {
     const error = new AlreadyClosedError(`the producer of ${this.#options.topic} is closed`);
     const { waits, operationTimeoutMs } = this.#context;
     this.#closing = true;
-    // Also wait for messages that continue in the successors of a segment.
-    const isStoring = this.#ended === undefined && this.#pending.count > 0 && this.disconnected().length === 0;
+    // Also wait for messages that continue in the successors of a segment. The broker disconnects the producer of a
+    // segment before it reports the successors.
+    const isReachable = this.#watch.isConnected || this.disconnected().length === 0;
+    const isStoring = this.#ended === undefined && this.#pending.count > 0 && isReachable;
     if (isStoring) await waits.bounded(this.flush(), operationTimeoutMs, () => error).catch(ignoreFailure);
     this.#ended ??= error;
     this.#watch.close();
