@@ -31,6 +31,8 @@ export interface AttachedConsumer extends BrokerConsumer {
   settle(position: Position, pending: PendingAck, messages: number, done: boolean): void;
   /** Removes and returns a pending entry without acknowledging it. */
   release(position: Position): PendingAck | undefined;
+  /** Resumes a blocked consumer if it has at most half of the unacknowledged messages that its limit allows. */
+  unblock(): void;
   /** Stops sending to a consumer that is about to be disconnected. */
   stopDelivery(): void;
   /** Sends CLOSE_CONSUMER, so that the client reconnects, and removes the consumer. */

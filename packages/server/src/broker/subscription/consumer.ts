@@ -182,7 +182,7 @@ export class DispatchedConsumer implements AttachedConsumer {
     if (done) this.pendingAcks.delete(position);
     this.#removeUnacked(messages);
     this.#dispatcher.acknowledged(position, pending.hash, messages, done);
-    this.#unblock();
+    this.unblock();
   }
 
   acknowledgeCumulative({ position, ackSet }: AckRequest): void {
@@ -298,7 +298,7 @@ export class DispatchedConsumer implements AttachedConsumer {
     this.#unackedMessages = Math.max(0, this.#unackedMessages - messages);
   }
 
-  #unblock(): void {
+  unblock(): void {
     if (!this.#blocked) return;
     const max = this.subscription.context.maxUnackedMessagesPerConsumer;
     if (max > 0 && this.#unackedMessages > max / 2) return;

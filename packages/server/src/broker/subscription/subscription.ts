@@ -78,6 +78,7 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
   policiesChanged(): void {
     this.context.policiesChanged?.();
     this.rates.changed();
+    if (this.#state === "open") this.#dispatcher?.limitsChanged?.();
   }
 
   get consumers(): readonly AttachedConsumer[] {

@@ -39,6 +39,8 @@ export interface Dispatcher {
   notify(): void;
   /** Called when the cursor has moved. Discards all entries that were read before. */
   reset(): void;
+  /** Called when the limits for unacknowledged messages may have changed. Only for Shared and Key_Shared. */
+  limitsChanged?(): void;
   /** How keys are distributed. Only for Key_Shared. */
   readonly keySharing?: KeySharing;
   keyHashRanges(consumer: AttachedConsumer): readonly HashRange[] | undefined;

@@ -148,6 +148,11 @@ export abstract class QueueDispatcher implements Dispatcher {
     this.pump();
   }
 
+  limitsChanged(): void {
+    for (const consumer of this.#consumers) consumer.unblock();
+    if (this.#unblock()) this.pump();
+  }
+
   reset(): void {
     this.#startOver();
   }
@@ -333,8 +338,13 @@ export abstract class QueueDispatcher implements Dispatcher {
   /** Reduces the number of unacknowledged messages. Returns whether this unblocked the subscription. */
   #removeUnacked(messages: number): boolean {
     this.#unackedMessages = Math.max(0, this.#unackedMessages - messages);
+    return this.#unblock();
+  }
+
+  /** Resumes a blocked subscription if it is below half of its limit. Returns whether it did. */
+  #unblock(): boolean {
     const max = this.subscription.context.maxUnackedMessagesPerSubscription;
-    if (!this.#blocked || this.#unackedMessages >= max / 2) return false;
+    if (!this.#blocked || (max > 0 && this.#unackedMessages >= max / 2)) return false;
     this.#blocked = false;
     return true;
   }
