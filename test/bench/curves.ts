@@ -49,7 +49,7 @@ export function curvesOf(title: string, panels: readonly Panel[]): string {
   const names = panels[0]?.curves ?? [];
   const height = Math.ceil(panels.length / COLUMNS) * PANEL_HEIGHT;
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${COLUMNS * PANEL_WIDTH} ${height}" role="img" aria-label="${title}">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${COLUMNS * PANEL_WIDTH + RIGHT} ${height}" role="img" aria-label="${title}">`,
     ...names.map(({ name, color }, i) => text(LEFT + i * 100, 14, "start", name, color)),
     ...panels.flatMap(drawn),
     "</svg>\n",
