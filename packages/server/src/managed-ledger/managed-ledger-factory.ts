@@ -4,7 +4,6 @@ import { MetadataError, type MetadataStore } from "../metadata/metadata-store.ts
 import { OffloadError } from "../offload/offload-error.ts";
 import { Offloaders } from "../offload/offloaders.ts";
 import type { CursorMetadata } from "./cursor/cursor-record.ts";
-import { RecordEncoder } from "./cursor/record-encoder.ts";
 import { SharedTimers } from "./cursor/shared-timers.ts";
 import { EntryCacheBudget } from "./entry-cache.ts";
 import { settingsOf } from "./ledger-settings.ts";
@@ -12,7 +11,6 @@ import { LogManagedLedger } from "./log-managed-ledger.ts";
 import type { ManagedLedger, ManagedLedgerFactory, ManagedLedgerOptions, ShadowSource } from "./managed-ledger.ts";
 import { fromMetadataError, ManagedLedgerError } from "./managed-ledger-error.ts";
 import { decodeJson, type ManagedLedgerRecord, managedLedgerKey } from "./managed-ledger-record.ts";
-import type { CursorWriting } from "./readable-ledger.ts";
 import { ShadowManagedLedger } from "./shadow/shadow-managed-ledger.ts";
 import { DiscardedCopies } from "./tiered/discarded-copies.ts";
 import type { TieredStorage } from "./tiered/tiered-context.ts";
@@ -44,7 +42,7 @@ class LogManagedLedgerFactory implements ManagedLedgerFactory {
   readonly cache: EntryCacheBudget;
   readonly #options: ManagedLedgerFactoryOptions;
   readonly #tieredStorage: TieredStorage;
-  readonly #cursorWriting: CursorWriting;
+  readonly #cursorTimers: SharedTimers;
   readonly #open = new Map<string, Promise<ManagedLedger>>();
   #closed = false;
 
@@ -52,7 +50,7 @@ class LogManagedLedgerFactory implements ManagedLedgerFactory {
     this.#options = options;
     const { clock, metadata, offloaders = noOffloaders() } = options;
     this.#tieredStorage = { offloaders, discarded: new DiscardedCopies({ clock, metadata, offloaders }) };
-    this.#cursorWriting = { timers: new SharedTimers(clock), encoder: new RecordEncoder() };
+    this.#cursorTimers = new SharedTimers(clock);
     this.cache = new EntryCacheBudget(options.cacheBytesMax ?? CACHE_BYTES_MAX_DEFAULT);
   }
 
@@ -66,7 +64,7 @@ class LogManagedLedgerFactory implements ManagedLedgerFactory {
         metadata,
         cacheBudget: this.cache,
         settings: settingsOf(options),
-        cursorWriting: this.#cursorWriting,
+        cursorTimers: this.#cursorTimers,
         tieredStorage: this.#tieredStorage,
         onError,
         onClosed,
@@ -77,9 +75,9 @@ class LogManagedLedgerFactory implements ManagedLedgerFactory {
   openShadow(name: string, source: ShadowSource, options: ManagedLedgerOptions = {}): Promise<ManagedLedger> {
     const { clock, bookkeeper, metadata } = this.#options;
     const settings = settingsOf(options);
-    const cursorWriting = this.#cursorWriting;
+    const cursorTimers = this.#cursorTimers;
     return this.#openOnce(name, (onClosed) =>
-      ShadowManagedLedger.open({ name, clock, bookkeeper, metadata, settings, cursorWriting, source, onClosed }),
+      ShadowManagedLedger.open({ name, clock, bookkeeper, metadata, settings, cursorTimers, source, onClosed }),
     );
   }
 

@@ -4,7 +4,6 @@ import { AdvanceNotifier } from "./advance-notifier.ts";
 import { CompactedLedger } from "./compacted/compacted-ledger.ts";
 import { CursorRegistry } from "./cursor/cursor-registry.ts";
 import type { CursorHost, LedgerCursor } from "./cursor/ledger-cursor.ts";
-import type { RecordEncoder } from "./cursor/record-encoder.ts";
 import type { SharedTimers } from "./cursor/shared-timers.ts";
 import { CountingLedgerClient, type LedgerClient } from "./ledger-client.ts";
 import { LedgerList } from "./ledger-list.ts";
@@ -13,19 +12,14 @@ import type { LedgerInfo, ManagedCursor, ManagedLedger } from "./managed-ledger.
 import { fromBookKeeperError, type ManagedLedgerError } from "./managed-ledger-error.ts";
 import { comparePositions, type Entry, type Position } from "./position.ts";
 
-/** What all cursors of a broker share to store their states. */
-export interface CursorWriting {
-  readonly timers: SharedTimers;
-  readonly encoder: RecordEncoder;
-}
-
 export interface ReadableLedgerOptions {
   name: string;
   clock: Clock;
   bookkeeper: LedgerClient;
   metadata: MetadataStore;
   settings: ManagedLedgerSettings;
-  cursorWriting: CursorWriting;
+  /** The timers after which cursors store their states. All managed ledgers of a broker share them. */
+  cursorTimers: SharedTimers;
 }
 
 /** The common part of all managed ledgers: a list of ledgers, and cursors that read their entries. */
@@ -46,10 +40,10 @@ export abstract class ReadableLedger implements CursorHost {
   readonly #closedListeners = new Set<() => void>();
   #isClosed = false;
 
-  constructor({ name, clock, bookkeeper, metadata, settings, cursorWriting }: ReadableLedgerOptions) {
+  constructor({ name, clock, bookkeeper, metadata, settings, cursorTimers }: ReadableLedgerOptions) {
     this.name = name;
     this.clock = clock;
-    this.cursorTimers = cursorWriting.timers;
+    this.cursorTimers = cursorTimers;
     this.settings = settings;
     const data = new CountingLedgerClient(bookkeeper);
     const cursors = new CountingLedgerClient(bookkeeper);
@@ -65,7 +59,6 @@ export abstract class ReadableLedger implements CursorHost {
       ledgerName: name,
       metadata,
       bookkeeper: cursors,
-      encoder: cursorWriting.encoder,
       host: this,
       settings: () => this.settings,
     });

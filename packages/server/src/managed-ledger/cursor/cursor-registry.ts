@@ -9,13 +9,11 @@ import { type CursorClaims, claimCursors } from "./cursor-claims.ts";
 import type { CursorRecord } from "./cursor-record.ts";
 import { CursorStore } from "./cursor-store.ts";
 import { type CursorHost, LedgerCursor } from "./ledger-cursor.ts";
-import type { RecordEncoder } from "./record-encoder.ts";
 
 export interface CursorRegistryOptions {
   ledgerName: string;
   metadata: MetadataStore;
   bookkeeper: LedgerClient;
-  encoder: RecordEncoder;
   host: CursorHost;
   /** Returns the current settings, which can change at any time. */
   settings(): ManagedLedgerSettings;
@@ -131,9 +129,9 @@ export class CursorRegistry {
     { initialPosition = "latest", properties = {} }: OpenCursorOptions,
     claimed: number | undefined,
   ): Promise<LedgerCursor> {
-    const { host, ledgerName, metadata, bookkeeper, encoder, settings } = this.#options;
+    const { host, ledgerName, metadata, bookkeeper, settings } = this.#options;
     const { clock } = host;
-    const store = new CursorStore({ ledgerName, cursorName: name, metadata, bookkeeper, clock, encoder, settings });
+    const store = new CursorStore({ ledgerName, cursorName: name, metadata, bookkeeper, clock, settings });
     let record = await store.load(claimed);
     if (record === undefined) {
       const start = initialPosition === "latest" ? host.ledger.lastConfirmed : host.list.previous(host.list.first());

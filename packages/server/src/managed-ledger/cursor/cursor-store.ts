@@ -8,7 +8,6 @@ import { type ManagedLedgerSettings, quorumSizesOf } from "../ledger-settings.ts
 import { fromMetadataError, ManagedLedgerError } from "../managed-ledger-error.ts";
 import { decodeJson, encodeJson, managedLedgerKey } from "../managed-ledger-record.ts";
 import type { CursorMetadata, CursorRecord } from "./cursor-record.ts";
-import type { RecordEncoder } from "./record-encoder.ts";
 
 /**
  * Maximum number of acknowledged ranges in the metadata. A state with more ranges is stored only in the cursor's
@@ -22,7 +21,6 @@ export interface CursorStoreOptions {
   metadata: MetadataStore;
   bookkeeper: LedgerClient;
   clock: Clock;
-  encoder: RecordEncoder;
   /** Returns the current settings, which can change at any time. */
   settings(): ManagedLedgerSettings;
 }
@@ -88,7 +86,7 @@ export class CursorStore {
     const writer = this.#unconfirmedPut === undefined ? this.#writer : undefined;
     if (writer !== undefined && !this.#isFull(writer)) {
       try {
-        await append(writer, this.#options.encoder.encode(record));
+        await append(writer, record);
         return;
       } catch (error) {
         if (error instanceof BookKeeperError && error.code === "LedgerFenced") throw this.#fenced(error);
@@ -183,10 +181,10 @@ export class CursorStore {
   }
 
   async #newLedger(record: CursorRecord): Promise<LedgerWriter> {
-    const { bookkeeper, encoder, settings, cursorName, ledgerName } = this.#options;
+    const { bookkeeper, settings, cursorName, ledgerName } = this.#options;
     const properties = propertiesOf({ ledgerName, cursorName });
     const writer = await bookkeeper.createLedger({ ...quorumSizesOf(settings()), properties });
-    await append(writer, encoder.encode(record));
+    await append(writer, record);
     return writer;
   }
 
@@ -228,8 +226,8 @@ function equal(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && a.every((byte, i) => byte === b[i]);
 }
 
-function append(writer: LedgerWriter, record: Uint8Array): Promise<void> {
+function append(writer: LedgerWriter, record: CursorRecord): Promise<void> {
   return new Promise((resolve, reject) => {
-    writer.append(record, { onAcknowledged: () => resolve(), onFailed: reject });
+    writer.append(encodeJson(record), { onAcknowledged: () => resolve(), onFailed: reject });
   });
 }
