@@ -1,5 +1,5 @@
 import { ManualClock } from "@pulsewire/runtime";
-import { beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
 import { createMemoryMetadata, type MetadataService } from "../../metadata/index.ts";
 import { UnreliableMetadata } from "../../metadata/unreliable-metadata-fixture.ts";
 import { bundlesOf } from "./bundle.ts";
@@ -68,6 +68,21 @@ describe("a bundle", () => {
       expect(await ours.ownerOf(bundle)).toMatchObject({ brokerId: "other" });
     },
   );
+
+  it.each(["acquire", "release"] as const)("keeps its new owner if the session expires during %s", async (call) => {
+    await ours.acquire(bundle);
+    ours.forgetAll();
+    const get = session.get.bind(session);
+    vi.spyOn(session, "get").mockImplementationOnce(async (key) => {
+      const found = await get(key);
+      await session.delete(key);
+      ours.forgetAll();
+      await other.acquire(bundle);
+      return found;
+    });
+    await Promise.allSettled([ours[call](bundle)]);
+    expect(await ours.ownerOf(bundle)).toMatchObject({ brokerId: "other" });
+  });
 
   it.each(["close", "forgetAll"] as const)("is no longer corrected in the metadata store after %s", async (end) => {
     await ours.acquire(bundle);

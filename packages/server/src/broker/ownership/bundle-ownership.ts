@@ -43,7 +43,7 @@ export class BundleOwnership {
   /** Bundles whose key may be wrong because a request failed. The timer corrects the key. */
   readonly #unsettled = new Map<string, Timer>();
   #closed = false;
-  /** Incremented when a session expires, so that a pending `acquire` notices. */
+  /** Incremented when a session expires, so that pending requests notice. */
   #epoch = 0;
 
   constructor(store: MetadataStore, urls: BrokerUrls, clock: Clock) {
@@ -91,6 +91,8 @@ export class BundleOwnership {
     const owner = found && this.#owner(bundle, found.value);
     if (owner !== undefined && (owner.brokerId !== this.#urls.brokerId || owner.disabled)) return owner;
     if (this.#closed) throw new MetadataError("Unavailable", "this broker is closing and does not acquire bundles");
+    // The key that was read has expired with the session, and another broker may have created it again.
+    this.#checkSession(epoch, key);
     try {
       if (found !== undefined) await this.#store.delete(key, found.stat.version);
       const value = encodeOwner({ ...this.#urls, disabled: false });
@@ -102,22 +104,29 @@ export class BundleOwnership {
       return winner;
     }
     // Fail if the session expired during the request, because the new key expired with the session.
-    if (epoch !== this.#epoch)
-      throw new MetadataError("Unavailable", `the session expired while the broker acquired ${key}`);
+    this.#checkSession(epoch, key);
     this.#owned.set(bundle.name, bundle);
     return { ...this.#urls, disabled: false };
   }
 
+  #checkSession(epoch: number, key: string): void {
+    if (epoch === this.#epoch) return;
+    throw new MetadataError("Unavailable", `the session expired while the broker acquired ${key}`);
+  }
+
   /**
    * Marks a bundle as being released, so that clients stop connecting to this broker while the bundle's topics close.
-   * If the request fails, this broker keeps the bundle.
+   * If the request fails, this broker keeps the bundle, unless its session has expired.
    */
   async disable(bundle: Bundle): Promise<void> {
     if (!this.#owned.delete(bundle.name)) return;
     this.#leaving.add(bundle.name);
+    const epoch = this.#epoch;
     try {
       await this.#write(bundle, true);
     } catch (error) {
+      // Do not take the bundle back after the session has expired. It would then have two owners.
+      if (epoch !== this.#epoch) throw error;
       this.#leaving.delete(bundle.name);
       this.#owned.set(bundle.name, bundle);
       this.#settleLater(bundle, error);
@@ -166,7 +175,10 @@ export class BundleOwnership {
 
   async #remove(bundle: Bundle): Promise<void> {
     const key = paths.bundle(bundle.name);
+    const epoch = this.#epoch;
     const found = await this.#store.get(key);
+    // Keep the key if the session has expired since it was read, because it may now be that of another broker.
+    if (epoch !== this.#epoch) return;
     if (found !== undefined && decodeOwner(found.value).brokerId === this.#urls.brokerId) await this.#store.delete(key);
     this.#leaving.delete(bundle.name);
   }
