@@ -91,6 +91,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
         ["Admin REST API", "admin-rest"],
         ["Control API", "control-api"],
         ["Platforms", "platforms"],
+        ["Pulsar versions", "pulsar-versions"],
         ["Versions", "versioning"],
         ["Binary protocol", "protocol"],
         ["Benchmarks", "benchmarks"],

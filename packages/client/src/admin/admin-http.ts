@@ -1,7 +1,9 @@
 import { type FetchOptions, type Network, NetworkError } from "@pulsewire/runtime";
 import { authorizationHeaders } from "../auth/authorization-headers.ts";
 import { checkOptions, describe, text, trueOrFalse, wholeNumber } from "../check-options.ts";
-import { InvalidConfigurationError, PulsarError, toPulsarError } from "../errors.ts";
+import { InvalidConfigurationError, PulsarError } from "../errors.ts";
+import { HostRotation } from "../lookup/host-rotation.ts";
+import { hostAndPort, type ServiceHost } from "../lookup/service-url.ts";
 import { adminErrorOf } from "./admin-error.ts";
 import type { ResolvedAdminOptions } from "./admin-options.ts";
 
@@ -9,7 +11,7 @@ import type { ResolvedAdminOptions } from "./admin-options.ts";
 export interface RequestOptions {
   /** Rejects the request with code `Aborted` when the signal is aborted. */
   signal?: AbortSignal;
-  /** Time limit for the request, in ms. Default: the `timeoutMs` of the admin client. */
+  /** Time limit for the request to one host, in ms. Default: the `timeoutMs` of the admin client. */
   timeoutMs?: number;
 }
 
@@ -37,12 +39,12 @@ const NEVER_SENT: ReadonlySet<unknown> = new Set(["ECONNREFUSED", "ENOTFOUND", "
 export class AdminHttp {
   readonly #network: Network;
   readonly #options: ResolvedAdminOptions;
-  /** The index of the host that sent the latest response. */
-  #current = 0;
+  readonly #hosts: HostRotation;
 
   constructor(network: Network, options: ResolvedAdminOptions) {
     this.#network = network;
     this.#options = options;
+    this.#hosts = new HostRotation(options.serviceUrl.hosts);
   }
 
   /**
@@ -85,20 +87,24 @@ export class AdminHttp {
 
   async send(method: Method, path: string, request: AdminRequest = {}): Promise<Response> {
     checkRequest(method, path, request);
-    const { origins } = this.#options;
     const target = `${path}${queryText(request.query)}`;
-    for (let tried = 1; ; tried++) {
-      const origin = origins[this.#current % origins.length] as string;
-      try {
-        const response = await this.#follow(new URL(target, origin), method, request);
-        if (response.ok) return response;
-        throw await adminErrorOf(response, `${method} ${path}`);
-      } catch (error) {
-        if (!(error instanceof NetworkError)) throw error;
-        if (tried >= origins.length || !mayRepeat(method, error)) throw toPulsarError(error);
-        this.#current++;
-      }
-    }
+    const attempt = (host: ServiceHost): Promise<Response> => this.#follow(this.#urlOf(host, target), method, request);
+    if (method !== "GET" && this.#hosts.isGuessing) await this.#findPort(request);
+    const response = await (method === "GET"
+      ? this.#hosts.get(attempt)
+      : this.#hosts.first(attempt, (error) => mayRepeat(method, error)));
+    if (response.ok) return response;
+    throw await adminErrorOf(response, `${method} ${path}`);
+  }
+
+  /** Finds the port of a host with a request that is safe to repeat, so that a change is sent only once. */
+  async #findPort(request: AdminRequest): Promise<void> {
+    const limits = { ...request, body: undefined };
+    await this.#hosts.get((host) => this.#follow(this.#urlOf(host, "/admin/v2/clusters"), "GET", limits));
+  }
+
+  #urlOf(host: ServiceHost, target: string): URL {
+    return new URL(target, `${this.#options.serviceUrl.scheme}://${hostAndPort(host)}`);
   }
 
   async #follow(first: URL, method: Method, request: AdminRequest): Promise<Response> {
@@ -183,11 +189,11 @@ function queryText(query: AdminRequest["query"] = {}): string {
 }
 
 /**
- * Returns whether the request can be sent to the next host. A POST request can only be sent again if the first host
+ * Returns whether a change can be sent to the next host. A POST request can only be sent again if the first host
  * never received it.
  */
-function mayRepeat(method: Method, error: NetworkError): boolean {
-  if (error.code !== "ConnectFailed") return false;
+function mayRepeat(method: Method, error: unknown): boolean {
+  if (!(error instanceof NetworkError) || error.code !== "ConnectFailed") return false;
   if (method !== "POST") return true;
   const cause = error.cause as { code?: unknown; errors?: { code?: unknown }[] } | undefined;
   // Check all errors of a host with several addresses. Node reports them inside a single error.

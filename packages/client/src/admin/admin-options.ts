@@ -8,20 +8,20 @@ import {
 import { checkTls } from "../check-client-options.ts";
 import { describe, knownOptions, trueOrFalse, wholeNumber } from "../check-options.ts";
 import { InvalidConfigurationError } from "../errors.ts";
-import { hostAndPort, parseServiceUrl } from "../lookup/service-url.ts";
+import { parseServiceUrl, type ServiceUrl } from "../lookup/service-url.ts";
 
 /** Options of `new PulsarAdmin`. */
 export interface AdminOptions {
   /**
    * An `http://` or `https://` URL with one or more hosts, such as `http://a:8080,b:8080`. The client tries the hosts
-   * in turn.
+   * in turn. A host without a port is tried at 80 or 443, and then at 8080 or 8443.
    */
   serviceUrl: string;
   /** How the client authenticates, such as `tokenAuthentication(token)`. Default: no authentication. */
   authentication?: Authentication;
   /** Certificates and checks for `https://`. Not supported in browsers. */
   tls?: ClientTlsOptions;
-  /** Time limit for a request, in ms. Default 30,000. */
+  /** Time limit for a request to one host, in ms. Default 30,000. */
   timeoutMs?: number;
   /**
    * Whether to send the credentials to other brokers if a request is redirected to them. Needed for a cluster with
@@ -33,8 +33,7 @@ export interface AdminOptions {
 }
 
 export interface ResolvedAdminOptions {
-  /** The origins of all hosts, in the form `http://host:port`. */
-  readonly origins: readonly [string, ...string[]];
+  readonly serviceUrl: ServiceUrl;
   readonly authentication: BoundAuthentication | undefined;
   readonly tls: ClientTlsOptions | undefined;
   readonly timeoutMs: number;
@@ -61,10 +60,8 @@ export function resolveAdminOptions(o: AdminOptions, runtime: ClientRuntime): Re
       `serviceUrl must be an http:// or https:// URL, such as http://localhost:8080, not ${describe(o.serviceUrl)}`,
     );
   }
-  const url = parseServiceUrl(o.serviceUrl);
-  const [first, ...others] = url.hosts.map((host) => `${url.scheme}://${hostAndPort(host)}`);
   return {
-    origins: [first as string, ...others],
+    serviceUrl: parseServiceUrl(o.serviceUrl),
     authentication: bindAuthentication(checkAuthentication(o.authentication), runtime),
     tls: checkTls(o.tls),
     timeoutMs: wholeNumber("timeoutMs", o.timeoutMs, 30_000, 1),

@@ -36,7 +36,7 @@ async function cluster(
       },
     },
   );
-  const admin = new PulsarAdmin({ serviceUrl: "http://broker", runtime: { network }, ...options });
+  const admin = new PulsarAdmin({ serviceUrl: "http://broker:8080", runtime: { network }, ...options });
   return { admin, asked, network };
 }
 
@@ -179,10 +179,21 @@ describe("an admin client", () => {
           return Promise.reject(new NetworkError("ConnectFailed", "gone", { cause }));
         },
       };
-      const admin = new PulsarAdmin({ serviceUrl: "http://a,b", runtime: { network } });
+      const admin = new PulsarAdmin({ serviceUrl: "http://a:1,b:1", runtime: { network } });
       await expect(admin.subscriptions.skip("t", "s", 1)).rejects.toMatchObject({ code: "ConnectFailed" });
       expect(tried).toBe(expected);
     }
+  });
+
+  it("lists the brokers and the leader of Pulsar 2.10", async () => {
+    const answers: Record<string, unknown> = {
+      "/admin/v2/brokers/configuration/runtime": { clusterName: "west" },
+      "/admin/v2/brokers/west": ["b:8080"],
+      "/admin/v2/brokers/leaderBroker": { serviceUrl: "http://b:8080" },
+    };
+    const { admin } = await cluster(({ path }) => (path in answers ? json(answers[path]) : json({}, 404)));
+    expect(await admin.brokers.list()).toEqual(["b:8080"]);
+    expect((await admin.brokers.leader()).brokerId).toBe("b:8080");
   });
 
   it("sends the configured credentials with each request", async () => {

@@ -1,3 +1,4 @@
+import { AdminError } from "./admin-error.ts";
 import type { AdminHttp, RequestOptions } from "./admin-http.ts";
 import { segment, topicPath } from "./paths.ts";
 
@@ -20,13 +21,22 @@ export class Brokers {
 
   /** Resolves with the `host:port` of each active broker. `cluster` selects another cluster. Default: this cluster. */
   list(cluster?: string, options?: RequestOptions): Promise<string[]> {
-    const of = cluster === undefined ? "" : `/${segment("cluster", cluster)}`;
-    return this.#http.json("GET", `/admin/v2/brokers${of}`, options);
+    if (cluster !== undefined)
+      return this.#http.json("GET", `/admin/v2/brokers/${segment("cluster", cluster)}`, options);
+    return this.#http.json<string[]>("GET", "/admin/v2/brokers", options).catch(async (error: unknown) => {
+      if (!(error instanceof AdminError && error.status === 404)) throw error;
+      // Pulsar 2.10 needs the name of its cluster.
+      const { clusterName } = await this.runtimeConfiguration(options);
+      if (clusterName === undefined) throw error;
+      return this.list(clusterName, options);
+    });
   }
 
   /** Resolves with the broker that coordinates the cluster. */
-  leader(options?: RequestOptions): Promise<LeaderBroker> {
-    return this.#http.json("GET", "/admin/v2/brokers/leaderBroker", options);
+  async leader(options?: RequestOptions): Promise<LeaderBroker> {
+    const leader = await this.#http.json<LeaderBroker>("GET", "/admin/v2/brokers/leaderBroker", options);
+    // Pulsar 2.10 sends no id. Its ids are the host and port of the web service.
+    return { ...leader, brokerId: leader.brokerId ?? leader.serviceUrl.replace(/^https?:\/\//, "") };
   }
 
   /** Rejects with an `AdminError` if the broker that receives the request is not healthy. */

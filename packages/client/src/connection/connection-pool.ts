@@ -2,6 +2,7 @@ import type { ClientTlsOptions } from "@pulsewire/runtime";
 import type { BoundAuthentication } from "../auth/authentication.ts";
 import { AlreadyClosedError, type PulsarError, toPulsarError } from "../errors.ts";
 import type { CurrentService } from "../lookup/current-service.ts";
+import { HostRotation } from "../lookup/host-rotation.ts";
 import { addressOf, hostAndPort, type ServiceUrl } from "../lookup/service-url.ts";
 import type { Connection } from "./connection.ts";
 import { type OpenOptions, openConnection, type Target } from "./open-connection.ts";
@@ -21,8 +22,8 @@ export class ConnectionPool {
   readonly #open = new Set<Connection>();
   /** One abort controller per attempt, because Node warns of a leak if many listeners share a signal. */
   readonly #attempts = new Set<AbortController>();
+  readonly #rotations = new WeakMap<ServiceUrl, HostRotation>();
   #nextSlot = 0;
-  #hostIndex = 0;
   #closed = false;
 
   constructor(options: PoolOptions) {
@@ -52,19 +53,16 @@ export class ConnectionPool {
   /**
    * Connects to a host of a service URL. Starts with the host that was last reachable. Rejects if no host is reachable.
    */
-  async service(url: ServiceUrl): Promise<{ connection: Connection; target: Target }> {
-    let failure: unknown;
-    for (let tries = 0; tries < url.hosts.length; tries++) {
-      const host = url.hosts[this.#hostIndex % url.hosts.length] ?? url.hosts[0];
-      const target: Target = { address: addressOf(url, host, this.#options.service.tls) };
-      try {
+  service(url: ServiceUrl): Promise<{ connection: Connection; target: Target }> {
+    const hosts = this.#rotations.get(url) ?? new HostRotation(url.hosts);
+    this.#rotations.set(url, hosts);
+    return hosts.first(
+      async (host) => {
+        const target: Target = { address: addressOf(url, host, this.#options.service.tls) };
         return { connection: await this.get(target, 0), target };
-      } catch (error) {
-        failure = error;
-        this.#hostIndex++;
-      }
-    }
-    throw toPulsarError(failure);
+      },
+      () => true,
+    );
   }
 
   /** Returns whether any host of a service URL responds, even if it rejects the client. Never rejects. */

@@ -1,9 +1,9 @@
 import type { ClientTlsOptions, Network } from "@pulsewire/runtime";
-import { NetworkError } from "@pulsewire/runtime";
 import { accessErrorCode } from "../auth/access-error.ts";
 import type { BoundAuthentication } from "../auth/authentication.ts";
 import { authorizationHeaders } from "../auth/authorization-headers.ts";
-import { PulsarError, type PulsarErrorCode, toPulsarError } from "../errors.ts";
+import { PulsarError, type PulsarErrorCode } from "../errors.ts";
+import { HostRotation } from "./host-rotation.ts";
 import { hostAndPort, type ServiceUrl } from "./service-url.ts";
 
 export interface HttpRequestsOptions {
@@ -22,36 +22,25 @@ const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 /** Sends GET requests to the hosts of a service URL in turn, until one responds. Follows redirects. */
 export class HttpRequests {
   readonly #options: HttpRequestsOptions;
-  /** The index of the host that sent the latest response. */
-  #current = 0;
+  readonly #hosts: HostRotation;
 
   constructor(options: HttpRequestsOptions) {
     this.#options = options;
+    this.#hosts = new HostRotation(options.serviceUrl.hosts);
   }
 
   /** Resolves with the JSON response. Rejects with a `PulsarError` whose code corresponds to the HTTP status. */
   async get(path: string, what: string): Promise<Record<string, unknown>> {
-    const response = await this.#anyHost(path, what);
+    const { scheme } = this.#options.serviceUrl;
+    const response = await this.#hosts.get((host) =>
+      this.#follow(new URL(path, `${scheme}://${hostAndPort(host)}`), what),
+    );
     const text = await response.text();
     if (!response.ok) throw refusal(response, text, what);
     try {
       return JSON.parse(text) as Record<string, unknown>;
     } catch (error) {
       throw new PulsarError("ProtocolViolation", `the response to ${what} is not JSON`, { cause: error });
-    }
-  }
-
-  async #anyHost(path: string, what: string): Promise<Response> {
-    const { scheme, hosts } = this.#options.serviceUrl;
-    for (let tried = 1; ; tried++) {
-      const host = hosts[this.#current % hosts.length] ?? hosts[0];
-      try {
-        return await this.#follow(new URL(path, `${scheme}://${hostAndPort(host)}`), what);
-      } catch (error) {
-        if (!(error instanceof NetworkError)) throw error;
-        if (tried >= hosts.length) throw toPulsarError(error);
-        this.#current++;
-      }
     }
   }
 

@@ -1,11 +1,14 @@
 import {
   type CommandGetTopicsOfNamespace,
+  CommandGetTopicsOfNamespaceMode,
   type CommandGetTopicsOfNamespaceResponse,
   type CommandLookupTopicResponse,
   CommandLookupTopicResponseLookupType,
   CommandType,
+  TopicName,
 } from "@pulsewire/protocol";
 import type { ClientTlsOptions } from "@pulsewire/runtime";
+import { canAskWithoutCreating } from "../connection/broker-abilities.ts";
 import type { Connection } from "../connection/connection.ts";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
 import type { Target } from "../connection/open-connection.ts";
@@ -64,6 +67,7 @@ export class LookupService implements Lookup {
 
   async partitionCount(topic: string, autoCreate: boolean): Promise<number> {
     const { connection } = await this.#pool.service(this.#options.serviceUrl);
+    if (!autoCreate && !canAskWithoutCreating(connection)) await this.#checkListed(TopicName.parse(topic));
     const answer = await connection.request(`the partitions of ${topic}`, (requestId) => ({
       type: CommandType.PARTITIONED_METADATA,
       body: { topic, requestId, metadataAutoCreationEnabled: autoCreate },
@@ -103,6 +107,25 @@ export class LookupService implements Lookup {
       "ProtocolViolation",
       `the broker responded to GET_TOPICS_OF_NAMESPACE with a command of type ${answer.type}`,
     );
+  }
+
+  /**
+   * Rejects with `TopicNotFound` unless the namespace lists a topic or one of its partitions. Accepts topics that
+   * brokers do not list, and any topic if the role cannot list the namespace.
+   */
+  async #checkListed(name: TopicName): Promise<void> {
+    const { namespace, localName } = name;
+    if (!name.persistent || namespace === "pulsar/system" || localName.startsWith("__")) return;
+    const mode = CommandGetTopicsOfNamespaceMode.PERSISTENT;
+    // Brokers ignore patterns of more than 50 characters.
+    const topicsPattern = `persistent://.*/${/^[-\w]{0,30}/.exec(localName)?.[0]}.*`;
+    const answer = await this.topicsOfNamespace({ namespace, mode, topicsPattern }).catch((error: unknown) => {
+      if (toPulsarError(error).code !== "AuthorizationError") throw error;
+    });
+    const wanted = name.toString();
+    const isWanted = (topic: string): boolean => topic === wanted || topic.replace(/-partition-\d+$/, "") === wanted;
+    if (answer === undefined || answer.topics?.some(isWanted)) return;
+    throw new PulsarError("TopicNotFound", `${namespace} lists neither ${wanted} nor a partition of it`);
   }
 
   async #ask(connection: Connection, topic: string, authoritative: boolean): Promise<CommandLookupTopicResponse> {

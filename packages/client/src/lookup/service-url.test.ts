@@ -7,10 +7,13 @@ describe("a service URL", () => {
   it("uses the scheme's default port for hosts without one", () => {
     expect(hosts("pulsar://host1:6640,host2,host3:6660")).toEqual(["host1|6640", "host2|6650", "host3|6660"]);
     expect(hosts("pulsar+ssl://a,b:1")).toEqual(["a|6651", "b|1"]);
-    expect(hosts("http://a")).toEqual(["a|8080"]);
-    expect(hosts("https://a,b:8444")).toEqual(["a|8443", "b|8444"]);
-    expect(hosts("ws://a,b:1")).toEqual(["a|8080", "b|1"]);
-    expect(hosts("wss://a")).toEqual(["a|8443"]);
+  });
+
+  it("lists a web host without a port at the standard port, and then at Pulsar's", () => {
+    expect(hosts("http://a")).toEqual(["a|80", "a|8080"]);
+    expect(hosts("https://a,b:8444")).toEqual(["a|443", "a|8443", "b|8444"]);
+    expect(hosts("ws://a,b:1")).toEqual(["a|80", "a|8080", "b|1"]);
+    expect(hosts("wss://a")).toEqual(["a|443", "a|8443"]);
   });
 
   it("can contain IPv6 hosts in brackets", () => {
@@ -48,7 +51,7 @@ describe("a service URL", () => {
   it("for WebSocket keeps its path and query, or gets a default path", () => {
     const address = (url: string): unknown => addressOf(parseServiceUrl(url), parseServiceUrl(url).hosts[0], undefined);
     expect(address("ws://a:1")).toEqual({ transport: "websocket", url: "ws://a:1/ws/binary" });
-    expect(address("wss://a/x?token=1")).toEqual({ transport: "websocket", url: "wss://a:8443/x?token=1" });
+    expect(address("wss://a/x?token=1")).toEqual({ transport: "websocket", url: "wss://a:443/x?token=1" });
     expect(address("pulsar://a/")).toEqual({ transport: "tcp", host: "a", port: 6650 });
   });
 });

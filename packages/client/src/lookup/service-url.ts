@@ -13,6 +13,9 @@ const DEFAULT_PORTS: Readonly<Record<ServiceScheme, number>> = {
   https: 8443,
 };
 
+/** The ports of the web's schemes. A host without a port is tried there first, and then at Pulsar's port. */
+const STANDARD_PORTS: Readonly<Partial<Record<ServiceScheme, number>>> = { ws: 80, wss: 443, http: 80, https: 443 };
+
 /**
  * The path at which Pulsewire's server, and its gateway to real clusters, accept Pulsar's binary protocol over
  * WebSocket.
@@ -22,6 +25,8 @@ const WEBSOCKET_PATH = "/ws/binary";
 export interface ServiceHost {
   readonly host: string;
   readonly port: number;
+  /** Set if the URL has no port for this host, which is then listed once for each of its two possible ports. */
+  readonly guess?: "standard" | "pulsar";
 }
 
 /** A parsed service URL: a scheme, one or more hosts, and a path for WebSocket. */
@@ -51,7 +56,7 @@ export function parseServiceUrl(text: string): ServiceUrl {
   const authority = slash < 0 ? rest : rest.slice(0, slash);
   const path = slash < 0 ? "" : rest.slice(slash);
   if (authority === "") throw invalid(text, "the URL needs a host");
-  const hosts = authority.split(",").map((part) => parseHost(part, DEFAULT_PORTS[scheme], text));
+  const hosts = authority.split(",").flatMap((part) => parseHost(part, scheme, text));
   return { scheme, hosts: hosts as [ServiceHost, ...ServiceHost[]], path: checkPath(scheme, path, text), text };
 }
 
@@ -66,13 +71,19 @@ function checkPath(scheme: ServiceScheme, path: string, text: string): string {
 
 const HOST_AND_PORT = /^(\[[0-9a-fA-F:.]+\]|[^:[\]@\s]+)(?::(\d{1,5}))?$/;
 
-function parseHost(part: string, defaultPort: number, text: string): ServiceHost {
+function parseHost(part: string, scheme: ServiceScheme, text: string): ServiceHost[] {
   const match = HOST_AND_PORT.exec(part);
   if (match === null) throw invalid(text, `"${part}" is not a valid host`);
-  const [, host = "", digits] = match;
-  const port = digits === undefined ? defaultPort : Number(digits);
+  const [, name = "", digits] = match;
+  const host = name.startsWith("[") ? name.slice(1, -1) : name;
+  const port = digits === undefined ? DEFAULT_PORTS[scheme] : Number(digits);
   if (port < 1 || port > 65_535) throw invalid(text, `${digits} is not a valid port`);
-  return { host: host.startsWith("[") ? host.slice(1, -1) : host, port };
+  const standard = STANDARD_PORTS[scheme];
+  if (digits !== undefined || standard === undefined) return [{ host, port }];
+  return [
+    { host, port: standard, guess: "standard" },
+    { host, port, guess: "pulsar" },
+  ];
 }
 
 export function isWebSocket(url: ServiceUrl): boolean {

@@ -1,3 +1,4 @@
+import { PulsarError } from "../errors.ts";
 import type { ChunkPlace } from "../message-id.ts";
 import type { Frame } from "./frame.ts";
 
@@ -83,4 +84,10 @@ export class ChunkedEntry {
     this.#unanswered++;
     return this.#encode(index, this.#attempts);
   }
+}
+
+/** Returns the error for a message of which the broker has dropped a chunk as a duplicate. */
+export function droppedChunkError(topic: string): PulsarError {
+  const detail = `${topic}: the broker dropped a chunk as a duplicate, so the message is not stored`;
+  return new PulsarError("Unsupported", `${detail}; turn off deduplication or chunking, or use Pulsar 3.0.7 or later`);
 }

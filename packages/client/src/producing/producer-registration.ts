@@ -4,6 +4,7 @@ import {
   CommandType,
   ProducerAccessMode,
 } from "@pulsewire/protocol";
+import { canFence } from "../connection/broker-abilities.ts";
 import type { Connection } from "../connection/connection.ts";
 import type { ProducerHandler } from "../connection/handlers.ts";
 import { ConnectionError, PulsarError, type PulsarErrorCode, toPulsarError } from "../errors.ts";
@@ -50,6 +51,10 @@ export class ProducerRegistration {
 
   /** Registers the producer. An empty `name` lets the broker assign one. Rejects with a `PulsarError`. */
   async register(connection: Connection, handler: ProducerHandler, name: string): Promise<CommandProducerSuccess> {
+    if (this.#options.accessMode === "ExclusiveWithFencing" && !canFence(connection)) {
+      const detail = `${this.#topic}: the access mode ExclusiveWithFencing needs Pulsar 2.11 or later`;
+      throw new PulsarError("Unsupported", `${detail}; use Exclusive or WaitForExclusive`);
+    }
     connection.attachProducer(this.producerId, handler);
     try {
       const answer = await connection.request(`creating a producer on ${this.#topic}`, (requestId) => ({
@@ -102,6 +107,9 @@ export class ProducerRegistration {
       epoch: this.#epoch++,
       topicEpoch: this.#topicEpoch,
       producerAccessMode: ProducerAccessMode[accessMode],
+      // Any producer can send in a transaction later. Without this flag, Pulsar 2.10 to 3.2 do not prepare the topic's
+      // transaction buffer, and deliver aborted messages. Brokers without transactions ignore it.
+      txnEnabled: true,
       initialSubscriptionName,
       schema: schemaMessage(schema?.info),
     };

@@ -1,7 +1,9 @@
 import type { CommandSendReceipt } from "@pulsewire/protocol";
 import { type Clock, type Deferred, deferred, Ring, type Timer } from "@pulsewire/runtime";
+import { isPulsar2 } from "../connection/broker-abilities.ts";
 import { timedOut } from "../connection/disconnection.ts";
 import type { PulsarError } from "../errors.ts";
+import { type ChunkedEntry, droppedChunkError } from "./chunked-entry.ts";
 import { LateAnswers } from "./late-answers.ts";
 import type { PendingSend } from "./pending-send.ts";
 import type { ProducerWire } from "./producer-wire.ts";
@@ -142,6 +144,10 @@ export class SendQueue {
     this.#lateAnswers.onReceiptOf(send);
     const { ledgerId = -1, entryId = -1 } = receipt.messageId ?? {};
     if (send.chunks !== undefined) {
+      if (ledgerId < 0 && this.#dropsChunks(send.chunks)) {
+        this.reject(sequenceId, droppedChunkError(this.#options.topic));
+        return;
+      }
       const last = send.chunks.onStored({ ledgerId, entryId });
       if (last !== undefined) this.#options.wire.writeChunk(last);
     }
@@ -150,6 +156,15 @@ export class SendQueue {
       this.#resolve(send, receipt);
     }
     this.pump();
+  }
+
+  /**
+   * Returns whether a chunk that the broker took for a duplicate leaves its message incomplete. Current brokers
+   * deduplicate a message by its last chunk, but older ones drop every chunk after the first.
+   */
+  #dropsChunks(chunks: ChunkedEntry): boolean {
+    const { connection } = this.#options.wire;
+    return chunks.lastWaits || (connection !== undefined && isPulsar2(connection));
   }
 
   /**

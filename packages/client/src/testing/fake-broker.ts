@@ -211,7 +211,8 @@ export class FakeBroker {
     switch (command.type) {
       case CommandType.CONNECT: {
         const { maxMessageSize } = this;
-        const body = { serverVersion: "fake", protocolVersion: 21, maxMessageSize };
+        const featureFlags = { supportsGetPartitionedMetadataWithoutAutoCreation: true };
+        const body = { serverVersion: "fake", protocolVersion: 21, maxMessageSize, featureFlags };
         connection.send({ type: CommandType.CONNECTED, body });
         return;
       }

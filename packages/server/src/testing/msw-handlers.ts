@@ -96,8 +96,8 @@ function refuseUpgrade(webSocketUrl: string): HttpHandler {
 }
 
 /**
- * Returns all forms of a URL that a handler has to match. If the URL has no port, the client adds Pulsar's default
- * port, but msw expects the scheme's default port.
+ * Returns all forms of a URL that a handler has to match. If the URL has no port, a client can use the scheme's
+ * default port or Pulsar's.
  */
 function spellings(url: string): string[] {
   const match = /^(wss?|https?):\/\/([^/:]+|\[[^\]]+\])(\/.*)?$/.exec(url);

@@ -35,9 +35,12 @@ describe("a pattern", () => {
   });
 
   it("is sent to the broker only if both sides interpret it the same way", () => {
-    expect(resolvePattern("t/n/a.*", "PersistentOnly").forBroker).toBe("t/n/a.*");
-    expect(resolvePattern("t/n/a|b", "PersistentOnly").forBroker).toBe("t/n/.*");
-    expect(resolvePattern(/t\/n\/a/i, "PersistentOnly").forBroker).toBe("t/n/.*");
+    expect(resolvePattern("t/n/a.*", "PersistentOnly").forBroker).toBe("persistent://t/n/a.*");
+    expect(resolvePattern("t/n/a.*-eu", "PersistentOnly").forBroker).toBe("persistent://t/n/a.*-eu.*");
+    expect(resolvePattern(`t/${"n".repeat(40)}/a.*`, "PersistentOnly").forBroker).toBe("persistent://.*/a.*");
+    expect(resolvePattern(`t/n/${"a".repeat(40)}`, "PersistentOnly").forBroker).toBe("persistent://.*");
+    expect(resolvePattern("t/n/a|b", "PersistentOnly").forBroker).toBe("persistent://t/n/.*");
+    expect(resolvePattern(/t\/n\/a/i, "PersistentOnly").forBroker).toBe("persistent://t/n/.*");
   });
 
   it.each([[5], [""], ["t/a"], ["("], ["non-persistent://t/n/a"], ["t n/x/a"]])(

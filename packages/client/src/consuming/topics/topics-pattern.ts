@@ -19,10 +19,7 @@ export class TopicsPattern {
   /** The namespace in the form `tenant/namespace`. */
   readonly namespace: string;
   readonly mode: SubscriptionTopicsMode;
-  /**
-   * The expression for the broker, which compares it with names without their domain. It can match more topics than
-   * this pattern.
-   */
+  /** The expression for the broker. It can match more topics than this pattern. */
   readonly forBroker: string;
   readonly #expression: RegExp;
 
@@ -76,7 +73,20 @@ export function resolvePattern(pattern: unknown, mode: SubscriptionTopicsMode): 
   const expression = compile(`^${escaped(namespace)}/(?:${local})$`, flags, whole);
   // Send only simple expressions to the broker, because its regular expressions have a different syntax and no flags.
   const plain = flags === "" && /^[-\w.*+?:=]*$/.test(local);
-  return new TopicsPattern(namespace, mode, `${namespace}/${plain ? local : ".*"}`, expression);
+  return new TopicsPattern(namespace, mode, forBroker(namespace, plain ? local : ".*"), expression);
+}
+
+/** The default of the brokers' `subscriptionPatternMaxLength`. They do not watch longer patterns. */
+const PATTERN_LENGTH_MAX = 50;
+
+/**
+ * Returns the narrowest expression that brokers accept. Pulsar 3.0 and 3.2 compare it with the whole name of a new
+ * partition, including its domain and its suffix. Brokers ignore the domain when they list topics.
+ */
+function forBroker(namespace: string, local: string): string {
+  const open = local.endsWith(".*") ? local : `${local}.*`;
+  const choices = [`persistent://${namespace}/${open}`, `persistent://.*/${open}`];
+  return choices.find(({ length }) => length <= PATTERN_LENGTH_MAX) ?? "persistent://.*";
 }
 
 function checkDomain(domain: string | undefined, mode: SubscriptionTopicsMode, whole: string): void {

@@ -1,0 +1,26 @@
+import type { Connection } from "./connection.ts";
+
+/** The protocol version of Pulsar 3.0. Pulsar 2.10 and 2.11 both report 19. */
+const PULSAR_3 = 20;
+
+/** Returns whether the broker is older than Pulsar 3.0. */
+export function isPulsar2({ connected }: Connection): boolean {
+  return (connected?.protocolVersion ?? 0) < PULSAR_3;
+}
+
+/**
+ * Returns whether the broker knows the access mode `ExclusiveWithFencing`. It came with Pulsar 2.11, as did topic
+ * watchers. Older brokers read the mode as `Shared`.
+ */
+export function canFence(connection: Connection): boolean {
+  return !isPulsar2(connection) || connection.connected?.featureFlags?.supportsTopicWatchers === true;
+}
+
+/**
+ * Returns whether a request for the partitions of a missing topic can forbid its creation. Pulsar's proxy announces
+ * this but drops the field. Unlike a broker, it reports no maximum message size on a connection for lookups.
+ */
+export function canAskWithoutCreating({ connected }: Connection): boolean {
+  const isProxy = connected?.maxMessageSize === undefined;
+  return !isProxy && connected.featureFlags?.supportsGetPartitionedMetadataWithoutAutoCreation === true;
+}
