@@ -33,7 +33,7 @@ it("names a subscription without consumers", async () => {
   await publish(1);
   expect(await explain()).toMatchObject({
     reason: "NoConsumers",
-    summary: "No consumer is connected to s. 1 message waits.",
+    summary: "No consumer is connected to s. 1 entry (a message or a batch) waits.",
   });
 });
 
@@ -75,7 +75,8 @@ it("reports when the first delayed message is due", async () => {
   await publish(2, (i) => ({ deliverAfterMs: (2 - i) * 3_600_000 + 30_000 }));
   expect(await explain()).toMatchObject({
     reason: "Delayed",
-    summary: "2 messages wait for the delivery time that the producer has set. The first one is due in 1 hour.",
+    summary:
+      "2 entries (messages or batches) wait for the delivery time that the producer has set. The first one is due in 1 hour.",
   });
 });
 

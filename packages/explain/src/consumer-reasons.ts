@@ -1,7 +1,7 @@
 import type { Client } from "./explanation.ts";
 import type { EarlyRule, Finding, Rule } from "./rule.ts";
 import type { ConsumerStatistics, Glance, Look, SubscriptionStatistics } from "./statistics.ts";
-import { comparePositionTexts, count, duration, waiting } from "./text.ts";
+import { comparePositionTexts, count, duration, entries, waiting } from "./text.ts";
 
 export function clientOf({ consumerName = "", address = "" }: ConsumerStatistics): Client {
   return { name: consumerName, address };
@@ -147,10 +147,11 @@ export const unacknowledged: Rule = (look) => {
   const most = mostUnacknowledged(receivers(look));
   const { name } = clientOf(most);
   // Brokers count the unacknowledged messages only of consumers that share a subscription.
-  const held = most.unackedMessages > 0 ? most.unackedMessages : msgBacklog - (stats.msgDelayed ?? 0);
+  const held =
+    most.unackedMessages > 0 ? count(most.unackedMessages, "message") : entries(msgBacklog - (stats.msgDelayed ?? 0));
   return {
     reason: "Unacknowledged",
-    summary: `All messages${(stats.msgDelayed ?? 0) > 0 ? " that are due" : ""} are delivered. The consumer ${name} holds ${count(held, "message")} ${lastAcknowledgement(most, nowMs)}.`,
+    summary: `All messages${(stats.msgDelayed ?? 0) > 0 ? " that are due" : ""} are delivered. The consumer ${name} holds ${held} ${lastAcknowledgement(most, nowMs)}.`,
     remedy: `If ${name} hangs, restart it: its messages are delivered again. An ack timeout does this automatically.`,
     client: clientOf(most),
     evidence: {

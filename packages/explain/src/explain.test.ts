@@ -138,11 +138,12 @@ test.each<[string, string, Case]>([
   expect(await explained(of)).toMatchObject({ reason });
 });
 
-it("names an Exclusive consumer that hangs, with the number of its messages", async () => {
+it("names an Exclusive consumer that hangs, with the number of its entries", async () => {
   const hanging = { readPosition: "3:50", first: { type: "Exclusive", activeConsumerName: "worker" } };
   expect(await explained(hanging)).toMatchObject({
     client: { name: "worker" },
-    summary: "All messages are delivered. The consumer worker holds 50 messages and has not acknowledged any yet.",
+    summary:
+      "All messages are delivered. The consumer worker holds 50 entries (messages or batches) and has not acknowledged any yet.",
   });
 });
 
@@ -195,6 +196,9 @@ it("explains the partition with the worst problem", async () => {
   };
   expect(await explainWith(ask)).toMatchObject({
     reason: "NoConsumers",
+    summary:
+      "No consumer is connected to s. 3 entries (messages or batches) wait. This describes partition 1. " +
+      "In all 2 partitions, 503 entries (messages or batches) wait.",
     topic: "t-partition-1",
     partitions: { "t-partition-0": "Delayed", "t-partition-1": "NoConsumers" },
   });

@@ -17,6 +17,7 @@ import { drainingKeys, unassignedKeys } from "./key-reasons.ts";
 import { redelivered } from "./redelivered.ts";
 import type { EarlyRule, Finding, Rule } from "./rule.ts";
 import { type Ask, StatisticsReader, type SubscriptionOfTopic } from "./statistics-reader.ts";
+import { waiting } from "./text.ts";
 
 /** The rules that need only one look at the statistics. */
 const EARLY_RULES: readonly EarlyRule[] = [noConsumers, notStored, caughtUp];
@@ -69,10 +70,19 @@ export interface ExplainOptions {
 export async function explain(options: ExplainOptions): Promise<Explanation> {
   const reader = new StatisticsReader(options.ask);
   const isPartitioned = await reader.isPartitioned(options.topic);
-  const all = await explainTopics(reader, options, isPartitioned);
+  const first = await reader.subscriptions(options.topic, options.subscription, isPartitioned);
+  const all = await explainTopics(reader, options, isPartitioned, first);
   const [explanation] = all.sort((a, b) => severityOf(b) - severityOf(a)) as [Explanation, ...Explanation[]];
   if (!isPartitioned) return explanation;
-  return { ...explanation, partitions: Object.fromEntries(all.map(({ topic, reason }) => [topic, reason])) };
+  const partitions = Object.fromEntries(all.map(({ topic, reason }) => [topic, reason]));
+  return { ...explanation, summary: `${explanation.summary}${scopeOf(explanation.topic, first)}`, partitions };
+}
+
+/** Says that the numbers of a summary are those of one partition, if others have a backlog too. */
+function scopeOf(partition: string, all: ReadonlyMap<string, SubscriptionOfTopic>): string {
+  const total = [...all.values()].reduce((sum, { stats }) => sum + stats.msgBacklog, 0);
+  if (total === all.get(partition)?.stats.msgBacklog) return "";
+  return ` This describes partition ${partition.split("-").at(-1)}. In all ${all.size} partitions, ${waiting(total)}.`;
 }
 
 /** Returns how bad the state of a partition is. The worst one explains the topic. */
@@ -87,9 +97,9 @@ async function explainTopics(
   reader: StatisticsReader,
   options: ExplainOptions,
   isPartitioned: boolean,
+  first: ReadonlyMap<string, SubscriptionOfTopic>,
 ): Promise<Explanation[]> {
   const { topic: whole, subscription, pause, now } = options;
-  const first = await reader.subscriptions(whole, subscription, isPartitioned);
   const isPersistent = whole.startsWith("persistent:");
   const done: Explanation[] = [];
   const open: [topic: string, SubscriptionOfTopic][] = [];

@@ -1,6 +1,6 @@
 import { clientOf } from "./consumer-reasons.ts";
 import type { Rule } from "./rule.ts";
-import { count, waiting } from "./text.ts";
+import { count, entries, waiting } from "./text.ts";
 
 const HASHES = 65_536;
 
@@ -28,7 +28,7 @@ export const drainingKeys: Rule = ({ stats, later }) => {
     reason: "DrainingKeys",
     summary:
       `Delivery is blocked for ${count(blocking.length, "key")}. Later messages wait until the consumer ${name} has ` +
-      `acknowledged ${count(held, "message")} that it received before another consumer joined.`,
+      `acknowledged ${entries(held)} that it received before another consumer joined.`,
     remedy: `Let ${name} acknowledge its messages. If it hangs, restart it: its messages go to the other consumers.`,
     client: clientOf(consumer),
     evidence: { hash: hash.hash, unackMsgs: hash.unackMsgs, blockedAttempts: hash.blockedAttempts },

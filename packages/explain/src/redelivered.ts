@@ -2,7 +2,7 @@ import { lastAck } from "./broker-reasons.ts";
 import { clientOf, isDelivered, receivers } from "./consumer-reasons.ts";
 import type { Rule } from "./rule.ts";
 import type { ConsumerStatistics, Evidence } from "./statistics.ts";
-import { count } from "./text.ts";
+import { entries } from "./text.ts";
 
 /** Returns the consumers that have received messages between the two looks. */
 function recipients(evidence: Evidence): readonly ConsumerStatistics[] {
@@ -27,7 +27,7 @@ export const redelivered: Rule = (evidence) => {
     reason: "Redelivered",
     summary:
       `${known === undefined ? "The consumers receive" : `The consumer ${known.name} receives`} the same messages again ` +
-      `and again, and acknowledges none of the ${count(stats.msgBacklog, "message")} in the backlog.`,
+      `and again, and acknowledges none of the ${entries(stats.msgBacklog)} in the backlog.`,
     remedy:
       "Look for errors in the log of the application. A dead letter policy moves such messages to another topic after some attempts.",
     ...(known === undefined ? {} : { client: known }),

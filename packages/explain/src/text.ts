@@ -10,10 +10,17 @@ export function count(number: number, noun: string): string {
   return `${number.toLocaleString("en")} ${noun}${number === 1 ? "" : "s"}`;
 }
 
-/** Returns how many messages wait, such as `1 message waits` or `12 messages wait`. */
-export function waiting(messages: number): string {
-  if (messages === 0) return "No messages wait";
-  return `${count(messages, "message")} ${messages === 1 ? "waits" : "wait"}`;
+/** Returns a number of entries. Brokers count backlogs in entries, and do not say how many messages these contain. */
+export function entries(number: number): string {
+  return number === 1
+    ? "1 entry (a message or a batch)"
+    : `${number.toLocaleString("en")} entries (messages or batches)`;
+}
+
+/** Returns how many entries wait. */
+export function waiting(number: number): string {
+  if (number === 0) return "No messages wait";
+  return `${entries(number)} ${number === 1 ? "waits" : "wait"}`;
 }
 
 /** Returns a duration in its largest unit, such as `4 minutes`. */

@@ -8,6 +8,7 @@ import { controlledLabs } from "../../../packages/server/src/cli/controlled-labs
 import { startWithControl } from "../../../packages/server/src/cluster/start-cluster.ts";
 import { launchChromium } from "../chromium.ts";
 import { checkAccess, checkManyTopics } from "./check-access.ts";
+import { checkActions } from "./check-actions.ts";
 import { type Check, ConsolePage } from "./console-page.ts";
 
 const HOSTILE = '<img src=x onerror="document.title=1">';
@@ -37,6 +38,7 @@ export async function checkConsole(check: Check): Promise<void> {
     await checkFaults(view, cluster, check);
     await checkReconnection(view, cluster);
     await page.close();
+    await checkActions(browser, check);
     await checkAccess(browser, check);
     await checkManyTopics(browser, check);
   } finally {

@@ -1,5 +1,5 @@
 import type { Cluster } from "./cluster.ts";
-import { type SeenMessage, seenMessage } from "./seen-message.ts";
+import { type SeenMessage, seenMessage, withWriter } from "./seen-message.ts";
 import { CONSOLE_SUBSCRIPTION } from "./use-topic.ts";
 
 /** Number of dead letters to search for the copy of a message. */
@@ -28,7 +28,7 @@ export async function findLetter(cluster: Cluster, topic: string, message: SeenM
   await using reader = await client.createReader({
     topic,
     startMessageFromRollbackDurationMs: ageMs,
-    schema: autoConsumeSchema(),
+    schema: withWriter(autoConsumeSchema()),
     subscriptionRolePrefix: CONSOLE_SUBSCRIPTION,
   });
   for (let i = 0; i < SEARCHED_MAX && (await reader.hasMessageAvailable()); i++) {

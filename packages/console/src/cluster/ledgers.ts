@@ -1,6 +1,6 @@
 import type { InternalStats } from "@pulsewire/client/admin";
 import { ledgerSizes } from "./positions.ts";
-import type { TopicRef } from "./topic-name.ts";
+import { adminPath, type TopicRef } from "./topic-name.ts";
 import { type Answer, useAnswer } from "./use-answer.ts";
 
 /** Entries that are stored on the same bookies. */
@@ -63,7 +63,7 @@ export function useStorage({ name }: TopicRef): Answer<TopicStorage> {
   return useAnswer(
     ["storage", name],
     async ({ admin }, signal) => {
-      const path = `/admin/v2/${name.replace("://", "/").split("/").map(encodeURIComponent).join("/")}/internalStats`;
+      const path = `${adminPath(name)}/internalStats`;
       const stats = await admin.request<InternalStats>("GET", path, { query: { metadata: true }, signal });
       const ledgers = storedLedgers(stats);
       const used = ledgers.flatMap(({ fragments }) => fragments.flatMap(({ bookies }) => bookies));

@@ -1,21 +1,24 @@
-import { useMemo } from "react";
 import type { Cluster } from "./cluster.ts";
 import { originOf } from "./find-letter.ts";
-import { type OutgoingMessage, sendAll } from "./outgoing.ts";
-import { entryStates } from "./positions.ts";
-import type { SeenMessage } from "./seen-message.ts";
+import { LetterSchemas } from "./letter-schemas.ts";
+import { copyOf, type OutgoingMessage, sendAll } from "./outgoing.ts";
+import {
+  type CursorPlace,
+  comparePositions,
+  entriesIn,
+  entryStates,
+  ledgerSizes,
+  openRuns,
+  type Position,
+  positionIn,
+} from "./positions.ts";
+import { type SeenMessage, seenMessage, withWriter } from "./seen-message.ts";
 import { parseTopic, partitionNames, type TopicRef } from "./topic-name.ts";
-import { useAnswer } from "./use-answer.ts";
-import { RETURNED, useTopic } from "./use-topic.ts";
+import { CONSOLE_SUBSCRIPTION, RETURNED } from "./use-topic.ts";
 
 /** Properties that describe why a message is a dead letter. The returned message does not have them. */
 const LETTER_PROPERTIES =
   /^(REAL_TOPIC|REAL_SUBSCRIPTION|ORIGIN_MESSAGE_ID|ORIGIN_MESSAGE_IDY_TIME|RECONSUMETIMES|DELAY_TIME|EXCEPTION)$/;
-
-/** Returns whether a topic has the name of a dead-letter or retry topic. */
-export function isLetterTopic({ localName }: TopicRef): boolean {
-  return /-(DLQ|RETRY)$/.test(localName);
-}
 
 /** Returns the topic that a letter came from, or undefined if it does not say so. */
 export function sourceOf(letter: SeenMessage): TopicRef | undefined {
@@ -31,44 +34,140 @@ export function isFromHere(letter: SeenMessage, { namespace }: TopicRef): boolea
   return sourceOf(letter)?.namespace === namespace;
 }
 
-/** Returns the function that tells whether a letter was already returned, or undefined until this is known. */
-export function useReturned(topic: TopicRef): ((letter: SeenMessage) => boolean) | undefined {
-  const partitions = useTopic(topic).data?.partitions;
-  const { data } = useAnswer(
-    ["returned", topic.name, partitions],
-    async ({ admin }) => {
-      const names = partitionNames(topic, partitions ?? 0);
-      const all = await Promise.all(names.map((name) => admin.topics.internalStats(name)));
-      return all.map(({ cursors }) => cursors[RETURNED]);
-    },
-    { everyMs: 2000, enabled: partitions !== undefined },
-  );
-  return useMemo(() => {
-    const states = data?.map((cursor) => (cursor === undefined ? undefined : entryStates(cursor)));
-    return states && ((letter) => states[Math.max(0, letter.partition)]?.(letter) === "acknowledged");
-  }, [data]);
+/** Returns whether "Return all" includes a letter. */
+function isReturnable(letter: SeenMessage, topic: TopicRef): boolean {
+  return isFromHere(letter, topic) && letter.content.kind !== "encrypted";
+}
+
+/** The part of a partition that contains letters which are neither returned nor dismissed. */
+interface Stretch {
+  readonly name: string;
+  readonly first: Position;
+  readonly last: Position;
+  readonly cursor: CursorPlace;
+}
+
+/** The letters of a topic that are neither returned nor dismissed. */
+export interface OpenLetters {
+  readonly total: number;
+  /** The number of letters that `returnAll` returns. */
+  readonly returnable: number;
+  /** The oldest letters, as many as a page can keep. */
+  readonly oldest: readonly SeenMessage[];
+  readonly stretches: readonly Stretch[];
+}
+
+/** Number of letters that a page keeps, and their total size in bytes. */
+const KEPT_MAX = 2000;
+const KEPT_BYTES_MAX = 64 * 1024 * 1024;
+
+const NOTHING_RETURNED: CursorPlace = { markDeletePosition: "", readPosition: "", individuallyDeletedMessages: "" };
+
+async function stretchOf({ admin }: Cluster, name: string): Promise<Stretch[]> {
+  const stats = await admin.topics.internalStats(name);
+  const { markDeletePosition, individuallyDeletedMessages } = stats.cursors[RETURNED] ?? NOTHING_RETURNED;
+  const cursor = { ...NOTHING_RETURNED, markDeletePosition, individuallyDeletedMessages };
+  const sizes = ledgerSizes(stats);
+  const runs = openRuns(sizes, cursor);
+  const [first, last] = [positionIn(sizes, runs, 0), positionIn(sizes, runs, entriesIn(runs) - 1)];
+  return first === undefined || last === undefined ? [] : [{ name, first, last, cursor }];
+}
+
+/** Reads and counts the open letters of a topic. Resolves with `before` if nothing has changed since. */
+export async function findOpenLetters(
+  cluster: Cluster,
+  topic: TopicRef,
+  partitions: number,
+  signal: AbortSignal,
+  before: OpenLetters | undefined,
+): Promise<OpenLetters> {
+  const stretches = (
+    await Promise.all(partitionNames(topic, partitions).map((name) => stretchOf(cluster, name)))
+  ).flat();
+  if (before !== undefined && JSON.stringify(stretches) === JSON.stringify(before.stretches)) return before;
+  const oldest: SeenMessage[] = [];
+  let [total, returnable, bytes] = [0, 0, 0];
+  for (const stretch of stretches) {
+    for await (const letter of lettersIn(cluster, stretch)) {
+      signal.throwIfAborted();
+      total++;
+      if (isReturnable(letter, topic)) returnable++;
+      if (oldest.length < KEPT_MAX && bytes < KEPT_BYTES_MAX) oldest.push(letter);
+      bytes += letter.data.length;
+    }
+  }
+  return { total, returnable, oldest, stretches };
+}
+
+/** Reads the open letters of a stretch, oldest first. */
+async function* lettersIn(cluster: Cluster, { name, first, last, cursor }: Stretch): AsyncGenerator<SeenMessage> {
+  const { autoConsumeSchema, MessageId } = await import("@pulsewire/client");
+  const { protobufFormat } = await import("@pulsewire/client/protobuf");
+  const { avroValues } = await import("./avro-values.ts");
+  const client = await cluster.client();
+  await using reader = await client.createReader({
+    topic: name,
+    startMessageId: MessageId.of(first),
+    startMessageIdInclusive: true,
+    schema: withWriter(autoConsumeSchema(avroValues, protobufFormat())),
+    subscriptionRolePrefix: CONSOLE_SUBSCRIPTION,
+    cryptoFailureAction: "CONSUME",
+  });
+  const stateOf = entryStates(cursor);
+  while (await reader.hasMessageAvailable()) {
+    const letter = seenMessage(await reader.readNext({ timeoutMs: 10_000 }));
+    if (comparePositions(letter, last) > 0) return;
+    if (sourceOf(letter) !== undefined && stateOf(letter) !== "acknowledged") yield letter;
+  }
 }
 
 /** Number of letters that are sent before they are acknowledged. */
 const SENT_AT_ONCE = 100;
 
 /**
- * Sends letters to the topics that they came from. Acknowledges them on a subscription of the console, so that they are
- * not returned twice. Rejects if a letter cannot be sent; most of the earlier ones are then already returned.
+ * Returns the letters that were counted as returnable, oldest first. Leaves out those that have arrived or were returned
+ * since. Rejects as `returnLetters` does.
  */
-export async function returnLetters(cluster: Cluster, topic: TopicRef, letters: readonly SeenMessage[]): Promise<void> {
-  const bySource = new Map<string, SeenMessage[]>();
-  for (const letter of [...letters].sort((a, b) => a.ledgerId - b.ledgerId || a.entryId - b.entryId)) {
+export async function returnAll(cluster: Cluster, topic: TopicRef, { stretches }: OpenLetters): Promise<void> {
+  const schemas = new LetterSchemas(cluster);
+  for (const counted of stretches) {
+    const [now] = await stretchOf(cluster, counted.name);
+    if (now === undefined) continue;
+    let some: SeenMessage[] = [];
+    for await (const letter of lettersIn(cluster, { ...now, last: counted.last })) {
+      // Keep a batch together, because some brokers only remember that all of it is acknowledged.
+      if (some.length >= SENT_AT_ONCE && letter.batchIndex <= 0) {
+        await returnLetters(cluster, topic, some, schemas);
+        some = [];
+      }
+      if (isReturnable(letter, topic)) some.push(letter);
+    }
+    await returnLetters(cluster, topic, some, schemas);
+  }
+}
+
+/**
+ * Sends letters to the topics that they came from, in the given order. Acknowledges them on a subscription of the console,
+ * so that they are not returned twice. Rejects if a letter cannot be sent; earlier ones can then already be returned.
+ */
+export async function returnLetters(
+  cluster: Cluster,
+  topic: TopicRef,
+  letters: readonly SeenMessage[],
+  schemas: LetterSchemas = new LetterSchemas(cluster),
+): Promise<void> {
+  const bySource = new Map<string, { own: SeenMessage[]; originals: OutgoingMessage[] }>();
+  for (const letter of letters) {
     const source = sourceOf(letter);
     if (source === undefined) throw new TypeError(`Message ${letter.id} does not name the topic that it came from`);
-    bySource.set(source.name, [...(bySource.get(source.name) ?? []), letter]);
+    const group = bySource.get(source.name) ?? { own: [], originals: [] };
+    bySource.set(source.name, group);
+    group.own.push(letter);
+    group.originals.push(await originalOf(letter, source, schemas));
   }
-  for (const [name, all] of bySource) {
-    for (let i = 0; i < all.length; i += SENT_AT_ONCE) {
-      const some = all.slice(i, i + SENT_AT_ONCE);
-      await sendAll(cluster, parseTopic(name) as TopicRef, some.map(originalOf));
-      await dismissLetters(cluster, topic, some);
-    }
+  for (const [name, { own, originals }] of bySource) {
+    await sendAll(cluster, parseTopic(name) as TopicRef, originals);
+    await dismissLetters(cluster, topic, own);
   }
 }
 
@@ -88,6 +187,8 @@ export async function dismissLetters(
     subscription: RETURNED,
     type: "Shared",
     receiverQueueSize: 1,
+    ackReceiptEnabled: true,
+    cryptoFailureAction: "CONSUME",
   });
   const acknowledging = letters.map(({ ledgerId, entryId, partition, batchIndex, batchSize, topic: from }) =>
     consumer.acknowledge(MessageId.of({ ledgerId, entryId, partition, batchIndex, batchSize, topic: from })),
@@ -96,7 +197,9 @@ export async function dismissLetters(
 }
 
 /** Returns the message as it was before it became a dead letter. */
-function originalOf({ content, data, key, eventTime, properties }: SeenMessage): OutgoingMessage {
-  const own = Object.entries(properties).filter(([name]) => !LETTER_PROPERTIES.test(name));
-  return { data: content.kind === "nothing" ? null : data, key, eventTime, properties: Object.fromEntries(own) };
+async function originalOf(letter: SeenMessage, source: TopicRef, schemas: LetterSchemas): Promise<OutgoingMessage> {
+  const copy = copyOf(letter);
+  const own = Object.entries(letter.properties).filter(([name]) => !LETTER_PROPERTIES.test(name));
+  const schema = copy.schema === null ? await schemas.of(letter, source) : copy.schema;
+  return { ...copy, schema, properties: Object.fromEntries(own) };
 }

@@ -1,8 +1,8 @@
-import type { GenericRecord, MessageId, Reader, SchemaFormat } from "@pulsewire/client";
+import type { MessageId, Reader, SchemaFormat } from "@pulsewire/client";
 import type { Cluster } from "./cluster.ts";
 import { entriesOf, ledgerSizes, positionAt } from "./positions.ts";
-import { hasId, type SeenMessage, seenMessage } from "./seen-message.ts";
-import type { TopicRef } from "./topic-name.ts";
+import { hasId, type SeenMessage, seenMessage, type Written, withWriter } from "./seen-message.ts";
+import { type TopicRef, wholeName } from "./topic-name.ts";
 import { CONSOLE_SUBSCRIPTION } from "./use-topic.ts";
 
 /** Number of messages that a page keeps, and their total size in bytes. */
@@ -49,7 +49,7 @@ export const EMPTY_FEED: FeedState = { messages: [], read: 0, isOpen: false, isW
 export class MessageFeed {
   readonly #cluster: Cluster;
   readonly #options: FeedOptions;
-  readonly #readers = new Set<Reader<GenericRecord>>();
+  readonly #readers = new Set<Reader<Written>>();
   readonly #ended = new AbortController();
   #state: FeedState = { ...EMPTY_FEED, isWhole: true };
   #arrived: SeenMessage[] = [];
@@ -114,7 +114,7 @@ export class MessageFeed {
     const reader = await client.createReader({
       topic: partition,
       ...start,
-      schema: autoConsumeSchema(...formats),
+      schema: withWriter(autoConsumeSchema(...formats)),
       subscriptionRolePrefix: CONSOLE_SUBSCRIPTION,
       readerName: CONSOLE_SUBSCRIPTION,
       receiverQueueSize: 500,
@@ -191,10 +191,10 @@ export async function readMessage(cluster: Cluster, topic: TopicRef, id: string)
   const { avroValues } = await import("./avro-values.ts");
   const client = await cluster.client();
   await using reader = await client.createReader({
-    topic: partition < 0 ? topic.name : `${topic.name}-partition-${partition}`,
+    topic: partition < 0 ? topic.name : `${wholeName(topic.name)}-partition-${partition}`,
     startMessageId: MessageId.of({ ledgerId, entryId }),
     startMessageIdInclusive: true,
-    schema: autoConsumeSchema(avroValues, protobufFormat()),
+    schema: withWriter(autoConsumeSchema(avroValues, protobufFormat())),
     subscriptionRolePrefix: CONSOLE_SUBSCRIPTION,
     cryptoFailureAction: "CONSUME",
     receiverQueueSize: 10,

@@ -5,7 +5,7 @@ import { encodeAvro } from "./avro-encode.ts";
 import { type AvroType, decodeAvro } from "./avro-values.ts";
 import { fromJsonLines, toJsonLines } from "./json-lines.ts";
 import { encodeText } from "./outgoing.ts";
-import { entriesUpTo } from "./seek-effect.ts";
+import { entriesUpTo } from "./positions.ts";
 import { guessed, type SeenMessage } from "./seen-message.ts";
 
 const DEFINITION = {

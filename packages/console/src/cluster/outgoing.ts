@@ -1,6 +1,8 @@
+import type { SchemaInfo } from "@pulsewire/client";
 import type { StoredSchema } from "@pulsewire/client/admin";
 import type { AvroType } from "./avro-values.ts";
 import type { Cluster } from "./cluster.ts";
+import type { SeenMessage } from "./seen-message.ts";
 import type { TopicRef } from "./topic-name.ts";
 import { CONSOLE_SUBSCRIPTION } from "./use-topic.ts";
 
@@ -8,38 +10,80 @@ import { CONSOLE_SUBSCRIPTION } from "./use-topic.ts";
 export interface OutgoingMessage {
   /** The encoded value, or `null` for a message without a value. */
   readonly data: Uint8Array | null;
-  readonly key?: string | undefined;
+  /** The schema that `data` is written with, or `null` for none. Default: the latest one, which it must match. */
+  readonly schema?: SchemaInfo | null | undefined;
+  readonly key?: string | Uint8Array | undefined;
+  readonly orderingKey?: Uint8Array | undefined;
   readonly properties?: Readonly<Record<string, string>>;
   readonly eventTime?: number;
   readonly deliverAfterMs?: number;
 }
 
-/** Sends messages in order. Resolves with their ids. Rejects if one of them does not match the topic's schema. */
+/** Sends messages in order. Resolves with their ids. Rejects if the topic does not accept the schema of one. */
 export async function sendAll(
   cluster: Cluster,
   topic: TopicRef,
   messages: readonly OutgoingMessage[],
 ): Promise<string[]> {
-  const { autoProduceSchema } = await import("@pulsewire/client");
+  const ids: string[] = [];
+  for (let start = 0; start < messages.length; start = ids.length) {
+    const { schema } = messages[start] as OutgoingMessage;
+    let end = start + 1;
+    while (end < messages.length && messages[end]?.schema === schema) end++;
+    for (const id of await sendWith(cluster, topic, schema, messages.slice(start, end))) ids.push(id);
+  }
+  return ids;
+}
+
+async function sendWith(
+  cluster: Cluster,
+  topic: TopicRef,
+  info: OutgoingMessage["schema"],
+  messages: readonly OutgoingMessage[],
+): Promise<string[]> {
+  const { autoProduceSchema, bytesSchema } = await import("@pulsewire/client");
   const { protobufFormat } = await import("@pulsewire/client/protobuf");
   const { avroValues } = await import("./avro-values.ts");
   const client = await cluster.client();
   await using producer = await client.createProducer({
     topic: topic.name,
-    schema: autoProduceSchema(avroValues, protobufFormat()),
+    schema:
+      info === undefined
+        ? autoProduceSchema(avroValues, protobufFormat())
+        : { ...bytesSchema(), info: info ?? undefined },
     properties: { application: CONSOLE_SUBSCRIPTION },
     blockIfQueueFull: true,
+    // A batch with several keys would go to a single Key_Shared consumer.
+    batchingEnabled: false,
   });
-  const sending = messages.map(({ data, key, properties = {}, eventTime, deliverAfterMs }) =>
+  const sending = messages.map(({ data, key, orderingKey, properties = {}, eventTime, deliverAfterMs }) =>
     producer.send({
       ...(data === null ? { data } : { value: data }),
       properties,
       ...(key === undefined ? {} : { key }),
+      ...(orderingKey === undefined ? {} : { orderingKey }),
       ...(eventTime === undefined || eventTime === 0 ? {} : { eventTime }),
       ...(deliverAfterMs === undefined || deliverAfterMs === 0 ? {} : { deliverAfterMs }),
     }),
   );
   return (await Promise.all(sending)).map(String);
+}
+
+/**
+ * Returns a message that sends another one again as it is. Throws a `TypeError` if the copy would have another meaning:
+ * the console can neither encrypt nor send with a schema that is deleted.
+ */
+export function copyOf(message: SeenMessage): OutgoingMessage {
+  const { id, content, data, schema, schemaVersion, sentKey, orderingKey, properties, eventTime } = message;
+  if (content.kind === "encrypted") throw new TypeError(`Message ${id} is encrypted, so the console cannot send it`);
+  const rest = { key: sentKey, orderingKey, properties, eventTime };
+  if (content.kind === "nothing") return { ...rest, data: null };
+  if (schemaVersion !== undefined && schema === undefined) {
+    throw new TypeError(
+      `Version ${schemaVersion} of the schema, with which message ${id} was written, is not available`,
+    );
+  }
+  return { ...rest, data, schema: schema ?? null };
 }
 
 /** Returns the definition of a schema with fields, or undefined for other types. */

@@ -87,3 +87,58 @@ export function positionAt(sizes: readonly LedgerSize[], index: number): Positio
 export function entriesOf(sizes: readonly LedgerSize[]): number {
   return sizes.reduce((sum, { entries }) => sum + entries, 0);
 }
+
+/** Returns the number of entries up to and including a position. */
+export function entriesUpTo(sizes: readonly LedgerSize[], { ledgerId, entryId }: Position): number {
+  return sizes.reduce((sum, ledger) => {
+    if (ledger.ledgerId > ledgerId) return sum;
+    return sum + (ledger.ledgerId < ledgerId ? ledger.entries : Math.min(entryId + 1, ledger.entries));
+  }, 0);
+}
+
+/** Returns a position as Pulsar writes it. */
+export const keyOf = ({ ledgerId, entryId }: Position): string => `${ledgerId}:${entryId}`;
+
+/** Returns the cursor of a subscription. Pulsar encodes special characters in the names of cursors. */
+export function cursorOf<T>(cursors: Readonly<Record<string, T>>, subscription: string): T | undefined {
+  const encoded = new URLSearchParams({ "": subscription }).toString().slice(1);
+  const name = [encoded, subscription].find((candidate) => Object.hasOwn(cursors, candidate));
+  return name === undefined ? undefined : cursors[name];
+}
+
+/** Consecutive entries by their numbers in the topic, from `start` up to but not including `end`. */
+export interface Run {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Returns the entries that a cursor has not acknowledged, oldest first. */
+export function openRuns(sizes: readonly LedgerSize[], cursor: CursorPlace): Run[] {
+  const total = entriesOf(sizes);
+  const markDelete = parsePosition(cursor.markDeletePosition);
+  const acknowledged = parseRanges(cursor.individuallyDeletedMessages)
+    .map(({ after, upTo }) => ({ start: entriesUpTo(sizes, after), end: entriesUpTo(sizes, upTo) }))
+    .filter(({ start, end }) => end > start);
+  const runs: Run[] = [];
+  let next = markDelete === undefined ? 0 : entriesUpTo(sizes, markDelete);
+  for (const { start, end } of [...acknowledged, { start: total, end: total }]) {
+    if (start > next) runs.push({ start: next, end: start });
+    next = Math.max(next, end);
+  }
+  return runs;
+}
+
+/** Returns how many entries of the runs come before the entry with a number. Default: all of them. */
+export function entriesIn(runs: readonly Run[], before: number = Number.POSITIVE_INFINITY): number {
+  return runs.reduce((sum, { start, end }) => sum + Math.max(0, Math.min(end, before) - start), 0);
+}
+
+/** Returns the position of the `nth` entry of the runs, counted from 0. */
+export function positionIn(sizes: readonly LedgerSize[], runs: readonly Run[], nth: number): Position | undefined {
+  let left = nth;
+  for (const { start, end } of runs) {
+    if (left < end - start) return left < 0 ? undefined : positionAt(sizes, start + left);
+    left -= end - start;
+  }
+  return undefined;
+}

@@ -1,6 +1,15 @@
 import type { InternalStats } from "@pulsewire/client/admin";
 import type { Cluster } from "./cluster.ts";
-import { type LedgerSize, ledgerSizes, type Position, parsePosition } from "./positions.ts";
+import {
+  cursorOf,
+  entriesIn,
+  entriesOf,
+  entriesUpTo,
+  type LedgerSize,
+  ledgerSizes,
+  openRuns,
+  parsePosition,
+} from "./positions.ts";
 import { partitionNames, type TopicRef } from "./topic-name.ts";
 
 /** Where to move a subscription: to an end of the topic, or to a time in ms since 1970. */
@@ -12,14 +21,8 @@ export interface SeekEffect {
   readonly again: number;
   /** The number of entries that consumers never receive. */
   readonly skipped: number;
-}
-
-/** Returns the number of entries up to and including a position. */
-export function entriesUpTo(sizes: readonly LedgerSize[], { ledgerId, entryId }: Position): number {
-  return sizes.reduce((sum, ledger) => {
-    if (ledger.ledgerId > ledgerId) return sum;
-    return sum + (ledger.ledgerId < ledgerId ? ledger.entries : Math.min(entryId + 1, ledger.entries));
-  }, 0);
+  /** The number of entries that stay unacknowledged. The move forgets which messages of them were acknowledged. */
+  readonly kept: number;
 }
 
 /** Resolves with what happens when a subscription moves, summed up over all partitions. */
@@ -34,17 +37,31 @@ export async function seekEffect(
     partitionNames(topic, partitions).map(async (name) => {
       const stats = await admin.topics.internalStats(name);
       const sizes = ledgerSizes(stats);
-      const now = entriesUpTo(sizes, parsePosition(stats.cursors[subscription]?.markDeletePosition ?? "") ?? START);
-      return now - (await targetOf(admin, name, stats, sizes, target));
+      const cursor = cursorOf(stats.cursors, subscription);
+      if (cursor === undefined) return { again: 0, skipped: 0, kept: 0 };
+      const before = await targetOf(admin, name, stats, sizes, target);
+      const runs = openRuns(sizes, cursor);
+      const skipped = entriesIn(runs, before);
+      const kept = entriesIn(runs) - skipped;
+      return { again: entriesOf(sizes) - before - kept, skipped, kept };
     }),
   );
-  return {
-    again: effects.reduce((sum, moved) => sum + Math.max(0, moved), 0),
-    skipped: effects.reduce((sum, moved) => sum + Math.max(0, -moved), 0),
-  };
+  const total = (field: keyof SeekEffect): number => effects.reduce((sum, effect) => sum + effect[field], 0);
+  return { again: total("again"), skipped: total("skipped"), kept: total("kept") };
 }
 
-const START: Position = { ledgerId: -1, entryId: -1 };
+/** Moves a subscription on all partitions. */
+export async function seek(
+  { admin }: Cluster,
+  topic: TopicRef,
+  partitions: number,
+  subscription: string,
+  target: SeekTarget,
+): Promise<void> {
+  // The cluster accepts a position only for a single partition.
+  const names = typeof target === "number" ? [topic.name] : partitionNames(topic, partitions);
+  await Promise.all(names.map((name) => admin.subscriptions.resetCursor(name, subscription, target)));
+}
 
 /** Resolves with the number of entries before the target. */
 async function targetOf(
@@ -55,7 +72,7 @@ async function targetOf(
   target: SeekTarget,
 ): Promise<number> {
   if (target === "earliest") return 0;
-  const all = entriesUpTo(sizes, parsePosition(stats.lastConfirmedEntry) ?? START);
+  const all = entriesOf(sizes);
   if (target === "latest" || all === 0) return all;
   const first = await admin.topics.messageIdByTime(name, target);
   // Without a message after this time, the cluster returns the last one, or the end of the topic.

@@ -1,4 +1,4 @@
-import type { GenericRecord, Message } from "@pulsewire/client";
+import type { GenericRecord, Message, Schema, SchemaInfo } from "@pulsewire/client";
 
 /** What a message contains, as far as it could be decoded. */
 export type Content =
@@ -22,6 +22,9 @@ export interface SeenMessage {
   readonly batchIndex: number;
   readonly batchSize: number;
   readonly key: string | undefined;
+  /** The key as it was sent: bytes if `key` is their base64 form. */
+  readonly sentKey: string | Uint8Array | undefined;
+  readonly orderingKey: Uint8Array | undefined;
   readonly properties: Readonly<Record<string, string>>;
   readonly publishTime: number;
   /** 0 if the producer did not set it. */
@@ -30,6 +33,8 @@ export interface SeenMessage {
   readonly sequenceId: number;
   /** The number of the schema's version, or undefined for a message without a schema. */
   readonly schemaVersion: number | undefined;
+  /** The schema that the value was written with. Undefined if it has none, or if it cannot be loaded. */
+  readonly schema: SchemaInfo | undefined;
   readonly replicatedFrom: string | undefined;
   readonly data: Uint8Array;
   readonly content: Content;
@@ -45,8 +50,27 @@ const DEPTH_MAX = 100;
 
 const utf8 = new TextDecoder("utf-8", { fatal: true });
 
+/** A value that is not decoded yet, with the schema that it was written with. */
+export interface Written {
+  readonly writer: SchemaInfo | undefined;
+  decode(): GenericRecord;
+}
+
+/** Wraps an `autoConsumeSchema`, so that a message tells its schema even if its value cannot be decoded. */
+export function withWriter(auto: Schema<never, GenericRecord>): Schema<never, Written> {
+  const readerFor = (writer: SchemaInfo | undefined): Pick<Schema<never, Written>, "decode"> => {
+    let reader: Pick<typeof auto, "decode"> | undefined;
+    const decode = (data: Uint8Array, key?: Uint8Array): GenericRecord => {
+      reader ??= auto.readerFor?.(writer) ?? auto;
+      return reader.decode(data, key);
+    };
+    return { decode: (data, key) => ({ writer, decode: () => decode(data, key) }) };
+  };
+  return { info: undefined, encode: auto.encode, ...readerFor(undefined), readerFor };
+}
+
 /** Copies what the console shows of a message, so that the rest of its batch can be released. */
-export function seenMessage(message: Message<GenericRecord>): SeenMessage {
+export function seenMessage(message: Message<Written>): SeenMessage {
   const { messageId, schemaVersion, properties, key } = message;
   const { ledgerId, entryId, partition, batchIndex, batchSize } = messageId;
   const data = message.data.slice();
@@ -59,16 +83,28 @@ export function seenMessage(message: Message<GenericRecord>): SeenMessage {
     batchIndex,
     batchSize,
     key,
+    sentKey: message.hasBase64EncodedKey ? message.keyBytes?.slice() : key,
+    orderingKey: message.orderingKey?.slice(),
     properties: { ...properties },
     publishTime: message.publishTime,
     eventTime: message.eventTime,
     producerName: message.producerName,
     sequenceId: message.sequenceId,
     schemaVersion: versionOf(schemaVersion),
+    schema: writerOf(message),
     replicatedFrom: message.replicatedFrom,
     data,
     ...contentOf(message, data),
   };
+}
+
+function writerOf(message: Message<Written>): SchemaInfo | undefined {
+  try {
+    return message.value.writer;
+  } catch {
+    // The message has no value, or its version of the schema is deleted.
+    return undefined;
+  }
 }
 
 function versionOf(bytes: Uint8Array | undefined): number | undefined {
@@ -76,12 +112,12 @@ function versionOf(bytes: Uint8Array | undefined): number | undefined {
   return Number(new DataView(bytes.buffer, bytes.byteOffset, 8).getBigInt64(0));
 }
 
-function contentOf(message: Message<GenericRecord>, data: Uint8Array): Pick<SeenMessage, "content" | "problem"> {
+function contentOf(message: Message<Written>, data: Uint8Array): Pick<SeenMessage, "content" | "problem"> {
   if (message.encryptionContext?.isEncrypted === true) return { content: { kind: "encrypted" }, problem: undefined };
   if (message.hasNullValue) return { content: { kind: "nothing" }, problem: undefined };
   if (data.length > PARSED_BYTES_MAX) return { content: guessed(data), problem: undefined };
   try {
-    const { schemaType, nativeValue } = message.value;
+    const { schemaType, nativeValue } = message.value.decode();
     if (schemaType === "BYTES" || schemaType === "NONE") return { content: guessed(data), problem: undefined };
     if (typeof nativeValue === "string") return { content: { kind: "text", text: nativeValue }, problem: undefined };
     if (isNested(nativeValue, DEPTH_MAX)) throw new TypeError(`The value is nested more than ${DEPTH_MAX} times`);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isSystemTopic, listTopics, parseTopic, shortName } from "./topic-name.ts";
+import { isLetterTopic, isSystemTopic, listTopics, parseTopic, shortName, type TopicRef } from "./topic-name.ts";
 
 test("parses short and full names", () => {
   expect(parseTopic("orders")?.name).toBe("persistent://public/default/orders");
@@ -28,4 +28,10 @@ test("lists a partitioned topic once, and other topics with such names as they a
 test("recognizes topics of the cluster itself", () => {
   expect(isSystemTopic(parseTopic("__change_events")!)).toBe(true);
   expect(isSystemTopic(parseTopic("orders")!)).toBe(false);
+});
+
+test("recognizes dead-letter topics by their names, but no retry topics", () => {
+  const letters = ["a-s-DLQ", "jobs-dlq", "dlq.jobs", "jobs_dead_letters", "retry-s-DLQ"];
+  const others = ["a-s-RETRY", "dlq-s-RETRY", "jobs", "handlq", "a-DLQ-partition-0"];
+  expect([...letters, ...others].filter((name) => isLetterTopic(parseTopic(name) as TopicRef))).toEqual(letters);
 });

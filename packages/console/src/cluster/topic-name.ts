@@ -49,7 +49,32 @@ export function isSystemTopic({ namespace, localName }: TopicRef): boolean {
   return localName.startsWith("__") || namespace === "pulsar/system" || localName.startsWith("loadbalancer-");
 }
 
+/**
+ * Returns whether a topic has the name of a dead-letter topic. The messages of a retry topic look the same, but their
+ * consumers still process them, or already have.
+ */
+export function isLetterTopic({ localName }: TopicRef): boolean {
+  if (PARTITION.test(localName) || /retry$|retries$/i.test(localName)) return false;
+  return /(^|[-_.])(dl[qt]|dead[-_.]?letters?)([-_.]|$)/i.test(localName);
+}
+
 /** Returns the names of a topic's partitions, or its own name if it has none. */
 export function partitionNames({ name }: TopicRef, partitions: number): string[] {
   return partitions === 0 ? [name] : Array.from({ length: partitions }, (_, i) => `${name}-partition-${i}`);
+}
+
+/** Returns the number of a partition by its name, or -1 for another topic. */
+export function partitionIndex(name: string): number {
+  return Number(/-partition-(\d+)$/.exec(name)?.[1] ?? -1);
+}
+
+/** Returns the name of the topic that a partition belongs to. Returns other names unchanged. */
+export function wholeName(name: string): string {
+  return name.replace(PARTITION, "");
+}
+
+/** Returns the path of a topic or partition in the admin REST API. */
+export function adminPath(name: string): string {
+  const [, domain, tenant, namespace, localName] = /^([^:]+):\/\/([^/]+)\/([^/]+)\/(.+)$/s.exec(name) ?? [];
+  return `/admin/v2/${[domain, tenant, namespace, localName].map((part = "") => encodeURIComponent(part)).join("/")}`;
 }

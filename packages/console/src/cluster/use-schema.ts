@@ -1,20 +1,20 @@
 import type { StoredSchema } from "@pulsewire/client/admin";
+import type { Cluster } from "./cluster.ts";
 import { problemOf } from "./problem.ts";
-import type { TopicRef } from "./topic-name.ts";
+import { type TopicRef, wholeName } from "./topic-name.ts";
 import { type Answer, useAnswer } from "./use-answer.ts";
 
-/** Returns all versions of a topic's schema, oldest first. Empty for a topic without a schema. */
-export function useSchemas({ name }: TopicRef): Answer<StoredSchema[]> {
-  return useAnswer(
-    ["schemas", name],
-    async ({ admin }, signal) => {
-      try {
-        return await admin.schemas.list(name, { signal });
-      } catch (error) {
-        if (problemOf(error).kind === "not-found") return [];
-        throw error;
-      }
-    },
-    { everyMs: 5000 },
-  );
+/** Resolves with all versions of a topic's schema, oldest first. Empty for a topic without a schema. */
+export async function schemasOf({ admin }: Cluster, { name }: TopicRef): Promise<StoredSchema[]> {
+  try {
+    return await admin.schemas.list(wholeName(name));
+  } catch (error) {
+    if (problemOf(error).kind === "not-found") return [];
+    throw error;
+  }
+}
+
+/** Returns the versions of a topic's schema, and asks for them again and again. */
+export function useSchemas(topic: TopicRef): Answer<StoredSchema[]> {
+  return useAnswer(["schemas", topic.name], (cluster) => schemasOf(cluster, topic), { everyMs: 5000 });
 }

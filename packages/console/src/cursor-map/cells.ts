@@ -1,12 +1,13 @@
 import {
   type CursorPlace,
   entriesOf,
+  entriesUpTo,
   entryStates,
+  keyOf,
   type LedgerSize,
   type Position,
   positionAt,
 } from "../cluster/positions.ts";
-import { entriesUpTo } from "../cluster/seek-effect.ts";
 
 /** What a cell of the map shows: the state of its entries, and the consumer that holds one of them. */
 export interface Cell {
@@ -21,9 +22,6 @@ const CELLS = 192;
 
 /** Number of cells for entries before the first unacknowledged one. */
 const BEFORE = 24;
-
-/** Returns the key of a position in a map. */
-export const keyOf = ({ ledgerId, entryId }: Position): string => `${ledgerId}:${entryId}`;
 
 /**
  * Returns the cells around a cursor. Each cell shows the same number of entries, and the least finished of them.

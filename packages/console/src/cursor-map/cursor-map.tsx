@@ -2,13 +2,13 @@ import type { InternalStats } from "@pulsewire/client/admin";
 import type { ReactNode } from "react";
 import { topicView, ViewLink } from "../app/view-state.tsx";
 import { controlRequest, useControl } from "../cluster/control.ts";
-import { ledgerSizes, parsePosition } from "../cluster/positions.ts";
+import { cursorOf, keyOf, ledgerSizes, openRuns, parsePosition, positionIn } from "../cluster/positions.ts";
 import type { TopicRef } from "../cluster/topic-name.ts";
 import { useAnswer } from "../cluster/use-answer.ts";
 import { useTopic } from "../cluster/use-topic.ts";
 import { usePartition } from "../topics/partition-choice.tsx";
-import { count, countOf } from "../ui/format.ts";
-import { type Cell, cellsOf, keyOf } from "./cells.ts";
+import { count, countOf, entryCount } from "../ui/format.ts";
+import { type Cell, cellsOf } from "./cells.ts";
 
 /** The entries that a consumer has received and not acknowledged. */
 interface Held {
@@ -52,22 +52,28 @@ interface MapProps {
 }
 
 function Cells({ topic, stats, subscription, held }: MapProps): ReactNode {
-  const cursor = stats.cursors[subscription];
+  const cursor = cursorOf(stats.cursors, subscription);
   const markDelete = parsePosition(cursor?.markDeletePosition ?? "");
   if (cursor === undefined || markDelete === undefined) return null;
   const holders = new Map(held.flatMap(({ entries }, index) => entries.map((entry) => [entry, index] as const)));
-  const { cells, perCell } = cellsOf(ledgerSizes(stats), cursor, markDelete, holders);
+  const sizes = ledgerSizes(stats);
+  const { cells, perCell } = cellsOf(sizes, cursor, markDelete, holders);
   const waiting = cells.filter(({ state }) => state !== "acknowledged").length;
   if (waiting === 0) return null;
   const blocking = cells.find(({ state }) => state === "blocking");
+  const oldest = positionIn(sizes, openRuns(sizes, cursor), 0);
+  const isOldest = oldest === undefined || blocking === undefined || keyOf(oldest) === keyOf(blocking.first);
   const holding = held.filter(({ entries }) => entries.length > 0);
   return (
     <div className="map">
       {blocking !== undefined && (
         <p className="why">
           <span>
-            <b>{held[blocking.holder ?? 0]?.consumer}</b> holds the oldest unacknowledged message,{" "}
-            <span className="mono">{keyOf(blocking.first)}</span>. {holdingText(holding)}
+            <b>{held[blocking.holder ?? 0]?.consumer}</b> holds{" "}
+            {isOldest ? "the oldest unacknowledged entry," : "the entry"}{" "}
+            <span className="mono">{keyOf(blocking.first)}</span>.{" "}
+            {!isOldest && `Older entries, from ${keyOf(oldest)} on, are not delivered yet. `}
+            {holdingText(holding)}
           </span>
           <ViewLink
             className="button"
@@ -93,7 +99,7 @@ function Cells({ topic, stats, subscription, held }: MapProps): ReactNode {
 
 function holdingText(holding: readonly Held[]): string {
   const entries = holding.reduce((sum, held) => sum + held.entries.length, 0);
-  return `${countOf(holding.length, "consumer")} ${holding.length === 1 ? "holds" : "hold"} ${count(entries)} ${entries === 1 ? "entry" : "entries"}.`;
+  return `${countOf(holding.length, "consumer")} ${holding.length === 1 ? "holds" : "hold"} ${entryCount(entries)}.`;
 }
 
 function classOf({ state, holder = 0 }: Cell): string {
@@ -125,7 +131,7 @@ function Legend({
       {states.has("blocking") && (
         <span>
           <i className="blocking" />
-          oldest
+          oldest held
         </span>
       )}
       {states.has("delivered") && (

@@ -1,84 +1,99 @@
-import { type ReactNode, useCallback, useEffect, useMemo, useState } from "react";
+import { type ReactNode, useMemo, useState } from "react";
 import { topicView, ViewLink } from "../app/view-state.tsx";
 import { useCluster } from "../cluster/cluster-context.tsx";
-import { dismissLetters, isFromHere, returnLetters, sourceOf, useReturned } from "../cluster/letters.ts";
+import {
+  dismissLetters,
+  findOpenLetters,
+  isFromHere,
+  type OpenLetters,
+  returnAll,
+  returnLetters,
+  sourceOf,
+} from "../cluster/letters.ts";
 import { type SeenMessage, textOf } from "../cluster/seen-message.ts";
 import { shortName, type TopicRef } from "../cluster/topic-name.ts";
-import { useFeed } from "../messages/use-feed.ts";
+import { useAnswer } from "../cluster/use-answer.ts";
+import { useTopic } from "../cluster/use-topic.ts";
 import { ActionButton } from "../ui/action-button.tsx";
 import { type Column, DataTable } from "../ui/data-table.tsx";
-import { countOf, time } from "../ui/format.ts";
-import { Loading, Notice } from "../ui/notice.tsx";
-
-/** Number of stored entries to search for letters. */
-const BACK = 100_000;
+import { count, countOf, time } from "../ui/format.ts";
+import { Loaded } from "../ui/loaded.tsx";
+import { Notice } from "../ui/notice.tsx";
 
 /** Messages that consumers could not process, which can return to their topic. */
 export function DeadLettersPanel({ topic }: { topic: TopicRef }): ReactNode {
-  const isReturned = useReturned(topic);
-  return isReturned === undefined ? <Loading /> : <OpenLetters topic={topic} isReturned={isReturned} />;
-}
-
-interface OpenLettersProps {
-  topic: TopicRef;
-  isReturned: (letter: SeenMessage) => boolean;
-}
-
-function OpenLetters({ topic, isReturned }: OpenLettersProps): ReactNode {
-  const cluster = useCluster();
-  // The page keeps only the newest letters that match. When all of them are returned, it searches for older ones.
-  const [wasReturned, setWasReturned] = useState(() => isReturned);
-  const matches = useCallback(
-    (letter: SeenMessage) => sourceOf(letter) !== undefined && !wasReturned(letter),
-    [wasReturned],
+  const partitions = useTopic(topic).data?.partitions;
+  const [isBusy, setBusy] = useState(false);
+  const answer = useAnswer<OpenLetters>(
+    ["letters", topic.name, partitions],
+    (cluster, signal, before) => findOpenLetters(cluster, topic, partitions ?? 0, signal, before),
+    { everyMs: 2000, enabled: partitions !== undefined && !isBusy },
   );
-  const { messages, isOpen } = useFeed({ topic, matches, entriesBack: BACK, isPaused: false });
+  // Other actions wait until the list is current again, so that none returns a letter twice.
+  const act = async (action: () => Promise<void>): Promise<void> => {
+    setBusy(true);
+    try {
+      await action();
+    } finally {
+      await answer.refetch();
+      setBusy(false);
+    }
+  };
+  return (
+    <Loaded answer={answer} what="The list of dead letters">
+      {(open) =>
+        open.total === 0 ? (
+          <Notice title="There are no dead letters to return">
+            <p>Messages appear here when a consumer has failed to process them too often.</p>
+          </Notice>
+        ) : (
+          <LettersCard topic={topic} open={open} isBusy={isBusy} act={act} />
+        )
+      }
+    </Loaded>
+  );
+}
+
+interface LettersCardProps {
+  topic: TopicRef;
+  open: OpenLetters;
+  isBusy: boolean;
+  act: (action: () => Promise<void>) => Promise<void>;
+}
+
+function LettersCard({ topic, open, isBusy, act }: LettersCardProps): ReactNode {
+  const cluster = useCluster();
+  const { total, returnable, oldest } = open;
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
-  const open = messages.filter((letter) => !isReturned(letter));
-  const own = open.filter((letter) => isFromHere(letter, topic));
-  const isDone = messages.length > 0 && open.length === 0;
-  useEffect(() => {
-    if (isDone) setWasReturned(() => isReturned);
-  }, [isDone, isReturned]);
-  const wanted = open.filter(({ id }) => chosen.has(id));
+  const wanted = oldest.filter(({ id }) => chosen.has(id));
   const toggle = (id: string): void => {
     setChosen((before) => new Set(before.has(id) ? [...before].filter((other) => other !== id) : [...before, id]));
   };
-  const giveBack = async (letters: readonly SeenMessage[]): Promise<void> => {
-    await returnLetters(cluster, topic, letters);
-    setChosen(new Set());
-  };
-  const dismiss = async (): Promise<void> => {
-    await dismissLetters(cluster, topic, wanted);
-    setChosen(new Set());
-  };
-  if (!isOpen) return <Loading />;
-  if (open.length === 0) {
-    return (
-      <Notice title="There are no dead letters to return">
-        <p>Messages appear here when a consumer has failed to process them too often.</p>
-      </Notice>
-    );
-  }
+  const isIdle = isBusy || wanted.length === 0;
   return (
     <section className="card" aria-label="Dead letters">
       <header>
-        <h2>{countOf(open.length, "dead letter")}</h2>
+        <h2>{countOf(total, "dead letter")}</h2>
         <span className="soft">
-          A returned message is sent to its topic again, so all subscriptions of that topic receive it.
+          {oldest.length < total && `The list shows the oldest ${count(oldest.length)}. `}A returned message is sent to
+          its topic again, so all subscriptions of that topic receive it.
         </span>
         <span className="space" />
-        <ActionButton action={dismiss} isDisabled={wanted.length === 0}>
+        <ActionButton action={() => act(() => dismissLetters(cluster, topic, wanted))} isDisabled={isIdle}>
           Dismiss selected
         </ActionButton>
-        <ActionButton action={() => giveBack(wanted)} isDisabled={wanted.length === 0}>
-          Return selected{wanted.length > 0 && ` (${wanted.length})`}
+        <ActionButton action={() => act(() => returnLetters(cluster, topic, wanted))} isDisabled={isIdle}>
+          Return selected{wanted.length > 0 && ` (${count(wanted.length)})`}
         </ActionButton>
-        <ActionButton isMain action={() => giveBack(own)} isDisabled={own.length === 0}>
-          Return all {own.length}
+        <ActionButton
+          isMain
+          action={() => act(() => returnAll(cluster, topic, open))}
+          isDisabled={isBusy || returnable === 0}
+        >
+          Return all {count(returnable)}
         </ActionButton>
       </header>
-      <Letters topic={topic} letters={open} chosen={chosen} toggle={toggle} />
+      <Letters topic={topic} letters={oldest} chosen={chosen} toggle={toggle} />
     </section>
   );
 }
@@ -123,7 +138,12 @@ function Letters({ topic, letters, chosen, toggle }: LettersProps): ReactNode {
       {
         title: "Value",
         isWide: true,
-        cell: (letter) => <span className="mono line">{textOf(letter).slice(0, 300)}</span>,
+        cell: (letter) =>
+          letter.content.kind === "encrypted" ? (
+            <span className="warn">Encrypted, so the console cannot return it</span>
+          ) : (
+            <span className="mono line">{textOf(letter).slice(0, 300)}</span>
+          ),
       },
     ],
     [topic, chosen, toggle],

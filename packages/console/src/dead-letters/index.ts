@@ -1,5 +1,5 @@
 import { onDemand, type TopicPanel } from "../app/page.ts";
-import { isLetterTopic } from "../cluster/letters.ts";
+import { isLetterTopic } from "../cluster/topic-name.ts";
 
 export const deadLettersPanel: TopicPanel = {
   id: "letters",

@@ -1,3 +1,4 @@
+import type { StoredSchema } from "@pulsewire/client/admin";
 import { type ReactNode, useId, useState } from "react";
 import { useCluster } from "../cluster/cluster-context.tsx";
 import { fromJsonLines } from "../cluster/json-lines.ts";
@@ -12,7 +13,7 @@ type Import =
   | { readonly state: "wrong"; readonly reason: string };
 
 /** Sends the messages in a file, such as one that the console has exported. */
-export function ImportCard({ topic }: { topic: TopicRef }): ReactNode {
+export function ImportCard({ topic, schema }: { topic: TopicRef; schema: StoredSchema | undefined }): ReactNode {
   const cluster = useCluster();
   const id = useId();
   const [current, setCurrent] = useState<Import>();
@@ -48,6 +49,11 @@ export function ImportCard({ topic }: { topic: TopicRef }): ReactNode {
           >
             Send {countOf(current.messages.length, "message")}
           </ActionButton>
+        )}
+        {current?.state === "read" && schema !== undefined && schema.version > 0 && (
+          <span className="warn">
+            The values are sent as version {schema.version} of the schema. Import only values of this version.
+          </span>
         )}
         {current?.state === "sent" && <span role="status">{countOf(current.count, "message")} sent</span>}
         {current?.state === "wrong" && <span className="bad">{current.reason}</span>}

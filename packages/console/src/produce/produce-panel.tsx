@@ -4,7 +4,7 @@ import { topicView, useViewState, ViewLink } from "../app/view-state.tsx";
 import { type AvroType, avroNames } from "../cluster/avro-values.ts";
 import { useCluster } from "../cluster/cluster-context.tsx";
 import { readMessage } from "../cluster/message-feed.ts";
-import { definitionOf, encodeText, sendAll } from "../cluster/outgoing.ts";
+import { copyOf, definitionOf, encodeText, type OutgoingMessage, sendAll } from "../cluster/outgoing.ts";
 import { jsonOf, type SeenMessage, textOf } from "../cluster/seen-message.ts";
 import type { TopicRef } from "../cluster/topic-name.ts";
 import { useAnswer } from "../cluster/use-answer.ts";
@@ -29,14 +29,19 @@ export function ProducePanel({ topic }: { topic: TopicRef }): ReactNode {
         <Loaded answer={copy} what="The message">
           {(message) => (
             <>
-              <MessageForm key={message?.id ?? ""} topic={topic} schema={versions.at(-1) ?? null} copy={message} />
-              <ImportCard topic={topic} />
+              <MessageForm key={message?.id ?? ""} topic={topic} schema={schemaFor(versions, message)} copy={message} />
+              <ImportCard topic={topic} schema={versions.at(-1)} />
             </>
           )}
         </Loaded>
       )}
     </Loaded>
   );
+}
+
+/** Returns the schema of the form: the one that a copied message was written with, or the latest. */
+function schemaFor(versions: readonly StoredSchema[], copy: SeenMessage | null): StoredSchema | null {
+  return versions.find(({ version }) => version === copy?.schemaVersion) ?? versions.at(-1) ?? null;
 }
 
 interface MessageFormProps {
@@ -78,19 +83,23 @@ function MessageForm({ topic, schema, copy }: MessageFormProps): ReactNode {
   const [draft, setDraft] = useState(() => draftOf(schema, copy));
   const [sentId, setSentId] = useState<string>();
   const change = (part: Partial<Draft>): void => setDraft((before) => ({ ...before, ...part }));
-  const [original] = useState(draft.text);
+  const [original] = useState(draft);
   // Bytes cannot be edited, so the copy has the same ones.
   const isBinary = copy !== null && (copy.content.kind === "bytes" || copy.content.kind === "encrypted");
   const send = async (): Promise<void> => {
     setSentId(undefined);
-    const data = copy !== null && draft.text === original ? bytesOf(copy) : await encodeText(schema, draft.text);
-    const delaySeconds = Number(draft.delaySeconds);
+    const same = copy === null ? undefined : copyOf(copy);
+    const isSame = (field: keyof Draft): boolean => same !== undefined && draft[field] === original[field];
+    const edited = async (): Promise<OutgoingMessage> => ({
+      data: await encodeText(schema, draft.text),
+      schema: same?.schema ?? undefined,
+    });
     const message = {
-      data,
-      key: draft.key === "" ? undefined : draft.key,
-      properties: propertiesIn(draft.properties),
-      eventTime: copy?.eventTime ?? 0,
-      deliverAfterMs: delaySeconds * 1000,
+      ...same,
+      ...(isSame("text") ? (same as OutgoingMessage) : await edited()),
+      ...(isSame("key") ? {} : { key: draft.key === "" ? undefined : draft.key }),
+      ...(isSame("properties") ? {} : { properties: propertiesIn(draft.properties) }),
+      deliverAfterMs: Number(draft.delaySeconds) * 1000,
     };
     setSentId((await sendAll(cluster, topic, [message]))[0]);
   };
@@ -102,7 +111,11 @@ function MessageForm({ topic, schema, copy }: MessageFormProps): ReactNode {
       </header>
       <div className="form">
         {isBinary ? (
-          <p className="soft">The value has {copy.data.length} bytes that are not a text. They are sent unchanged.</p>
+          <p className="soft">
+            {copy.content.kind === "encrypted"
+              ? "The value is encrypted, so the console cannot send it."
+              : `The value has ${copy.data.length} bytes that are not a text. They are sent unchanged.`}
+          </p>
         ) : (
           <ValueEditor schema={schema} text={draft.text} onChange={(text) => change({ text })} />
         )}
@@ -120,11 +133,6 @@ function MessageForm({ topic, schema, copy }: MessageFormProps): ReactNode {
       </div>
     </section>
   );
-}
-
-/** Returns the payload of a message, which is sent again as it is if the person has not changed it. */
-function bytesOf({ content, data }: SeenMessage): Uint8Array | null {
-  return content.kind === "nothing" ? null : data;
 }
 
 function Metadata({ draft, change }: { draft: Draft; change: (part: Partial<Draft>) => void }): ReactNode {

@@ -74,7 +74,7 @@ const COLUMNS: readonly Column<ScalableSubscription>[] = [
           .join(" · ")
       ),
   },
-  { title: "Backlog", isNumber: true, cell: ({ backlog }) => count(backlog) },
+  { title: "Backlog in entries", isNumber: true, cell: ({ backlog }) => count(backlog) },
 ];
 
 function SegmentTree({ topic, segments }: { topic: string; segments: readonly Segment[] }): ReactNode {

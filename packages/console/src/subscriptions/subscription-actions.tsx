@@ -1,21 +1,12 @@
 import { type ReactNode, useId, useState } from "react";
-import type { Cluster } from "../cluster/cluster.ts";
-import { useCluster } from "../cluster/cluster-context.tsx";
-import { problemOf } from "../cluster/problem.ts";
-import { type SeekEffect, type SeekTarget, seekEffect } from "../cluster/seek-effect.ts";
-import type { TopicRef } from "../cluster/topic-name.ts";
-import { useAnswer } from "../cluster/use-answer.ts";
-import { ActionButton } from "../ui/action-button.tsx";
-import { Dialog } from "../ui/dialog.tsx";
-import { count, countOf } from "../ui/format.ts";
+import { type Backlog, clearBacklog, countBacklog } from "../cluster/backlog.ts";
+import { type SeekEffect, type SeekTarget, seek, seekEffect } from "../cluster/seek-effect.ts";
+import { type Answer, useAnswer } from "../cluster/use-answer.ts";
+import { countOf, ENTRY_HELP, entryCount } from "../ui/format.ts";
+import { Confirm, type DialogProps, previewOf } from "./confirm.tsx";
+import { SkipDialog } from "./skip-dialog.tsx";
 
-interface ActionsProps {
-  topic: TopicRef;
-  partitions: number;
-  subscription: string;
-  backlog: number;
-  hasConsumers: boolean;
-}
+type ActionsProps = Omit<DialogProps, "onClose"> & { hasBacklog: boolean };
 
 type Action = "seek" | "skip" | "clear" | "delete";
 
@@ -28,10 +19,10 @@ export function SubscriptionActions(props: ActionsProps): ReactNode {
       <button type="button" onClick={() => setAction("seek")}>
         Seek…
       </button>
-      <button type="button" disabled={props.backlog === 0} onClick={() => setAction("skip")}>
+      <button type="button" disabled={!props.hasBacklog} onClick={() => setAction("skip")}>
         Skip…
       </button>
-      <button type="button" disabled={props.backlog === 0} onClick={() => setAction("clear")}>
+      <button type="button" disabled={!props.hasBacklog} onClick={() => setAction("clear")}>
         Clear…
       </button>
       <button type="button" onClick={() => setAction("delete")}>
@@ -42,42 +33,6 @@ export function SubscriptionActions(props: ActionsProps): ReactNode {
       {action === "clear" && <ClearDialog {...props} onClose={close} />}
       {action === "delete" && <DeleteDialog {...props} onClose={close} />}
     </>
-  );
-}
-
-type DialogProps = ActionsProps & { onClose: () => void };
-
-interface ConfirmProps {
-  title: string;
-  effect: ReactNode;
-  verb: string;
-  isDisabled?: boolean;
-  run: (cluster: Cluster) => Promise<void>;
-  onClose: () => void;
-  children?: ReactNode;
-}
-
-function Confirm({ title, effect, verb, isDisabled = false, run, onClose, children }: ConfirmProps): ReactNode {
-  const cluster = useCluster();
-  const act = async (): Promise<void> => {
-    await run(cluster);
-    onClose();
-  };
-  return (
-    <Dialog title={title} onClose={onClose}>
-      {children}
-      <p className="effect" aria-live="polite">
-        {effect}
-      </p>
-      <div className="row end">
-        <button type="button" onClick={onClose}>
-          Cancel
-        </button>
-        <ActionButton isMain isDisabled={isDisabled} action={act}>
-          {verb}
-        </ActionButton>
-      </div>
-    </Dialog>
   );
 }
 
@@ -92,24 +47,25 @@ function SeekDialog({ topic, partitions, subscription, hasConsumers, onClose }: 
   const ms = new Date(text).getTime();
   const target: SeekTarget = place === "time" ? ms : place;
   const isValid = place !== "time" || !Number.isNaN(ms);
-  const { data, error } = useAnswer(
-    ["seek", topic.name, subscription, target],
+  const id = useId();
+  // The id keeps the preview of an earlier dialog out of this one.
+  const answer = useAnswer(
+    ["seek", id, target],
     (cluster) => seekEffect(cluster, topic, partitions, subscription, target),
     { enabled: isValid, everyMs: 2000 },
   );
-  const id = useId();
+  const isKnown = isValid && answer.data !== undefined && answer.error === null;
   return (
     <Confirm
       title={`Move ${subscription}`}
       effect={
         <>
-          {isValid ? (error === null ? effectText(data) : problemOf(error).message) : "Enter a time."}
+          {isValid ? previewOf(answer, effectText) : "Enter a time."}
           {hasConsumers && " Its consumers are disconnected for a moment."}
         </>
       }
       verb="Move the subscription"
-      isDisabled={!isValid}
-      run={({ admin }) => admin.subscriptions.resetCursor(topic.name, subscription, target)}
+      run={isKnown ? (cluster) => seek(cluster, topic, partitions, subscription, target) : undefined}
       onClose={onClose}
     >
       <fieldset className="choices">
@@ -154,73 +110,60 @@ function Choice({ name, isChosen, onChoose, children }: ChoiceProps): ReactNode 
   );
 }
 
-/** Says what a move does. A batch of messages counts as one entry. */
-export function effectText(effect: SeekEffect | undefined): string {
-  if (effect === undefined) return "Computing the effect …";
-  const { again, skipped } = effect;
-  if (again === 0 && skipped === 0) return "Nothing changes: the subscription is already there.";
+function effectText({ again, skipped, kept }: SeekEffect): string {
+  if (again + skipped + kept === 0) return "Nothing changes: the subscription is already there.";
   const parts = [
-    again > 0 ? `Consumers receive ${again === 1 ? "1 entry" : `${count(again)} entries`} again.` : "",
-    skipped > 0 ? `Consumers never receive the next ${skipped === 1 ? "entry" : `${count(skipped)} entries`}.` : "",
+    again > 0 && `Consumers receive ${entryCount(again)} again, although already acknowledged.`,
+    skipped > 0 && `Consumers never receive ${entryCount(skipped)} of the backlog.`,
+    kept > 0 && `The backlog keeps ${entryCount(kept)}, and a partly acknowledged batch is delivered whole.`,
+    ENTRY_HELP,
   ];
   return parts.filter(Boolean).join(" ");
 }
 
-function SkipDialog({ topic, subscription, backlog, onClose }: DialogProps): ReactNode {
-  const [text, setText] = useState("1");
-  const id = useId();
-  const wanted = Number(text);
-  const isValid = Number.isInteger(wanted) && wanted > 0;
-  const skipped = Math.min(wanted, backlog);
-  return (
-    <Confirm
-      title={`Skip messages of ${subscription}`}
-      effect={
-        isValid
-          ? `The backlog shrinks from ${count(backlog)} to ${count(backlog - skipped)}. Consumers never receive the skipped messages.`
-          : "Enter a whole number."
-      }
-      verb={isValid ? `Skip ${countOf(skipped, "message")}` : "Skip"}
-      isDisabled={!isValid}
-      run={({ admin }) => admin.subscriptions.skip(topic.name, subscription, wanted)}
-      onClose={onClose}
-    >
-      <div className="row">
-        <label htmlFor={id}>Number of messages</label>
-        <input
-          id={id}
-          type="number"
-          min={1}
-          max={backlog}
-          value={text}
-          onChange={({ target }) => setText(target.value)}
-        />
-      </div>
-    </Confirm>
-  );
+/** Counts the backlog once for a dialog. */
+function useBacklog({ topic, partitions, subscription }: DialogProps): Answer<Backlog> {
+  return useAnswer(["backlog", useId()], (cluster) => countBacklog(cluster, topic, partitions, subscription));
 }
 
-function ClearDialog({ topic, subscription, backlog, onClose }: DialogProps): ReactNode {
+function sizeOf({ entries, messagesMax }: Backlog): string {
+  if (messagesMax === undefined) return entryCount(entries);
+  return `${entryCount(entries)} with up to ${countOf(messagesMax, "message")}`;
+}
+
+function ClearDialog(props: DialogProps): ReactNode {
+  const { subscription, onClose } = props;
+  const answer = useBacklog(props);
+  const { data } = answer;
+  const effect = (backlog: Backlog): string =>
+    `Consumers never receive the ${sizeOf(backlog)} in the backlog. ${ENTRY_HELP} Messages that arrive from now on are kept.`;
   return (
     <Confirm
       title={`Clear the backlog of ${subscription}`}
-      effect={`Consumers never receive the ${count(backlog)} messages that are waiting. The subscription continues with the next new message.`}
-      verb={`Clear ${countOf(backlog, "message")}`}
-      run={({ admin }) => admin.subscriptions.skipAll(topic.name, subscription)}
+      effect={previewOf(answer, effect)}
+      verb={data === undefined ? "Clear" : `Clear ${sizeOf(data)}`}
+      run={data && ((cluster) => clearBacklog(cluster, subscription, data))}
       onClose={onClose}
     />
   );
 }
 
-function DeleteDialog({ topic, subscription, backlog, hasConsumers, onClose }: DialogProps): ReactNode {
-  const lost = backlog === 0 ? "It has no backlog." : `Its backlog of ${count(backlog)} messages is lost.`;
+function DeleteDialog(props: DialogProps): ReactNode {
+  const { topic, subscription, hasConsumers, onClose } = props;
+  const answer = useBacklog(props);
+  const lost = (backlog: Backlog): string =>
+    `${backlog.entries === 0 ? "It has no backlog." : `Its backlog of ${sizeOf(backlog)} is lost.`} It keeps no later messages either.`;
+  const isReady = !hasConsumers && (answer.data !== undefined || answer.error !== null);
   return (
     <Confirm
       title={`Delete ${subscription}`}
-      effect={hasConsumers ? "Close its consumers first. The cluster only deletes unused subscriptions." : lost}
+      effect={
+        hasConsumers
+          ? "Close its consumers first. The cluster only deletes unused subscriptions."
+          : previewOf(answer, lost)
+      }
       verb="Delete the subscription"
-      isDisabled={hasConsumers}
-      run={({ admin }) => admin.subscriptions.delete(topic.name, subscription)}
+      run={isReady ? ({ admin }) => admin.subscriptions.delete(topic.name, subscription) : undefined}
       onClose={onClose}
     />
   );

@@ -5,7 +5,7 @@ import { currentRate } from "../cluster/history.ts";
 import type { TopicRef } from "../cluster/topic-name.ts";
 import { consumerKey, type TopicSample, useTopic } from "../cluster/use-topic.ts";
 import { type Column, DataTable } from "../ui/data-table.tsx";
-import { count, countOf, duration, rate } from "../ui/format.ts";
+import { count, countOf, duration, ENTRY_HELP, entryCount, rate } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { SubscriptionActions } from "./subscription-actions.tsx";
@@ -56,8 +56,10 @@ function SubscriptionCard({ topic, name, subscription, history, partitions }: Su
         {type !== "None" && <span className="pill">{type}</span>}
         <span className="soft">
           {consumers.length === 0 ? "no consumers" : countOf(consumers.length, "consumer")} ·{" "}
-          <span className={msgBacklog > 0 ? "warn" : ""}>{count(msgBacklog)} behind</span>
-          {msgDelayed > 0 && ` · ${count(msgDelayed)} delayed`}
+          <span className={msgBacklog > 0 ? "warn" : ""} title={ENTRY_HELP}>
+            {entryCount(msgBacklog)} behind
+          </span>
+          {msgDelayed > 0 && ` · ${entryCount(msgDelayed)} delayed`}
         </span>
         <span className="space" />
         {topic.isPersistent && (
@@ -65,7 +67,8 @@ function SubscriptionCard({ topic, name, subscription, history, partitions }: Su
             topic={topic}
             partitions={partitions}
             subscription={name}
-            backlog={msgBacklog}
+            type={type}
+            hasBacklog={msgBacklog > 0}
             hasConsumers={consumers.length > 0}
           />
         )}

@@ -102,7 +102,7 @@ const COLUMNS: readonly Column<ListedTopic>[] = [
   },
   figure("In", ({ history }) => rate(currentRate(history, (s) => s.received)), true),
   figure("Out", ({ history }) => rate(currentRate(history, (s) => s.delivered)), true),
-  figure("Backlog", ({ stats }) => {
+  figure("Backlog in entries", ({ stats }) => {
     const backlog = backlogOf(stats);
     return <span className={backlog > 0 ? "warn" : ""}>{count(backlog)}</span>;
   }),

@@ -6,7 +6,7 @@ import { topicView, useViewState, ViewLink } from "../app/view-state.tsx";
 import { currentRate, ratesOf } from "../cluster/history.ts";
 import { parseTopic, type TopicRef } from "../cluster/topic-name.ts";
 import { backlogOf, type TopicState, useTopic } from "../cluster/use-topic.ts";
-import { bytes, count, countOf, rate } from "../ui/format.ts";
+import { bytes, count, countOf, ENTRY_HELP, rate } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Loading, Notice } from "../ui/notice.tsx";
 import { Sparkline } from "../ui/sparkline.tsx";
@@ -83,9 +83,9 @@ function Figures({ state: { stats, history } }: { state: TopicState }): ReactNod
         <Sparkline values={rates.out} color="c2" />
       </Figure>
       <Figure
-        title="Backlog"
+        title="Backlog in entries"
         value={count(backlogOf(stats))}
-        help="Entries that the slowest subscription has not acknowledged"
+        help={`What the slowest subscription has not acknowledged. ${ENTRY_HELP}`}
       >
         <Sparkline values={backlogs} color="warn" />
       </Figure>

@@ -164,9 +164,9 @@ function TopicLine({ topic, isFavourite }: { topic: ListedTopic; isFavourite: bo
         {topic.localName}
       </span>
       {backlog !== undefined && (
-        <span className={backlog > 0 ? "badge warn" : "badge"}>
+        <span className={backlog > 0 ? "badge warn" : "badge"} title="Backlog in entries">
           {shortCount(backlog)}
-          <span className="hidden"> messages behind{backlog >= 10_000 ? ` (${count(backlog)})` : ""}</span>
+          <span className="hidden"> entries behind{backlog >= 10_000 ? ` (${count(backlog)})` : ""}</span>
         </span>
       )}
     </ViewLink>

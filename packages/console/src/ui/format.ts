@@ -32,6 +32,14 @@ export function countOf(value: number, noun: string): string {
   return `${count(value)} ${noun}${value === 1 ? "" : "s"}`;
 }
 
+/** Returns a number of entries, such as `1 entry`. An entry is a message, a batch or a chunk. */
+export function entryCount(value: number): string {
+  return `${count(value)} ${value === 1 ? "entry" : "entries"}`;
+}
+
+/** Explains the unit of backlogs. */
+export const ENTRY_HELP = "An entry is one message, or a batch of messages.";
+
 const UNITS = [
   ["day", 86_400_000],
   ["h", 3_600_000],

@@ -1,0 +1,97 @@
+import type { Cluster } from "./cluster.ts";
+import {
+  cursorOf,
+  entriesIn,
+  type LedgerSize,
+  ledgerSizes,
+  openRuns,
+  type Position,
+  parsePosition,
+  positionIn,
+  type Run,
+} from "./positions.ts";
+import { adminPath, partitionIndex, partitionNames, type TopicRef } from "./topic-name.ts";
+
+/** The entries of a topic or partition that a subscription has not acknowledged. */
+export interface OpenEntries {
+  readonly sizes: readonly LedgerSize[];
+  readonly runs: readonly Run[];
+}
+
+/** Resolves with the unacknowledged entries, or with `undefined` if the partition lacks the subscription. */
+export async function openEntries(
+  { admin }: Cluster,
+  name: string,
+  subscription: string,
+): Promise<OpenEntries | undefined> {
+  const stats = await admin.topics.internalStats(name);
+  const [sizes, cursor] = [ledgerSizes(stats), cursorOf(stats.cursors, subscription)];
+  return cursor && { sizes, runs: openRuns(sizes, cursor) };
+}
+
+/** The backlog of a subscription at one moment. */
+export interface Backlog {
+  readonly entries: number;
+  /**
+   * An upper limit for the messages: it includes acknowledged messages of open batches, and each chunk. Undefined if
+   * the cluster cannot count them all.
+   */
+  readonly messagesMax: number | undefined;
+  /** The last entry of each partition that has a backlog. */
+  readonly ends: readonly { readonly name: string; readonly last: Position }[];
+}
+
+/** Resolves with the backlog of a subscription, summed up over all partitions. */
+export async function countBacklog(
+  cluster: Cluster,
+  topic: TopicRef,
+  partitions: number,
+  subscription: string,
+): Promise<Backlog> {
+  const all = await Promise.all(partitionNames(topic, partitions).map((name) => countOne(cluster, name, subscription)));
+  const isCounted = all.every(({ messagesMax }) => messagesMax !== undefined);
+  return {
+    entries: all.reduce((sum, { entries }) => sum + entries, 0),
+    messagesMax: isCounted ? all.reduce((sum, { messagesMax = 0 }) => sum + messagesMax, 0) : undefined,
+    ends: all.flatMap(({ ends }) => ends),
+  };
+}
+
+interface Analysis {
+  readonly entries: number;
+  readonly messages: number;
+  readonly aborted: boolean;
+  readonly lastMessageId?: string | null;
+}
+
+async function countOne(cluster: Cluster, name: string, subscription: string): Promise<Backlog> {
+  const { sizes, runs } = (await openEntries(cluster, name, subscription)) ?? { sizes: [], runs: [] };
+  const entries = entriesIn(runs);
+  const last = positionIn(sizes, runs, entries - 1);
+  if (last === undefined) return { entries: 0, messagesMax: 0, ends: [] };
+  // Pulsar 2.10 cannot analyze a backlog. The number of entries is still known then.
+  const analysis = await cluster.admin
+    .request<Analysis>("POST", `${subscriptionPath(name, subscription)}/analyzeBacklog`)
+    .catch(() => undefined);
+  const analyzed = parsePosition(analysis?.lastMessageId ?? "");
+  if (analysis === undefined || analysis.aborted || analyzed === undefined) {
+    return { entries, messagesMax: undefined, ends: [{ name, last }] };
+  }
+  return { entries: analysis.entries, messagesMax: analysis.messages, ends: [{ name, last: analyzed }] };
+}
+
+/** Acknowledges the entries of a backlog. Keeps those that have arrived since it was counted. */
+export async function clearBacklog(cluster: Cluster, subscription: string, { ends }: Backlog): Promise<void> {
+  await Promise.all(ends.map(({ name, last }) => dropUpTo(cluster, name, subscription, last)));
+}
+
+/** Acknowledges all entries of a topic or partition up to and including one. */
+export async function dropUpTo({ admin }: Cluster, name: string, subscription: string, last: Position): Promise<void> {
+  const body = { ...last, partitionIndex: partitionIndex(name) };
+  await admin.request("POST", `${subscriptionPath(name, subscription)}/expireMessages`, { body });
+}
+
+function subscriptionPath(name: string, subscription: string): string {
+  // Brokers decode the name of a subscription twice.
+  return `${adminPath(name)}/subscription/${encodeURIComponent(encodeURIComponent(subscription))}`;
+}

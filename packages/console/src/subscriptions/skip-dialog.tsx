@@ -1,0 +1,101 @@
+import { type ReactNode, useId, useState } from "react";
+import { topicView, ViewLink } from "../app/view-state.tsx";
+import { keyOf, parsePosition } from "../cluster/positions.ts";
+import { planSkip, type SkipPlan, type SkippedEntry, skip } from "../cluster/skip-plan.ts";
+import { partitionIndex } from "../cluster/topic-name.ts";
+import { useAnswer } from "../cluster/use-answer.ts";
+import { usePartition } from "../topics/partition-choice.tsx";
+import { countOf, ENTRY_HELP, entryCount, time } from "../ui/format.ts";
+import { Confirm, type DialogProps, previewOf } from "./confirm.tsx";
+
+/** Lists entries of the backlog of one partition, and drops exactly these. */
+export function SkipDialog({ topic, subscription, type, onClose }: DialogProps): ReactNode {
+  const { partition, choice } = usePartition(topic);
+  const [countText, setCountText] = useState("1");
+  const [firstText, setFirstText] = useState("");
+  const id = useId();
+  const [entries, first] = [Number(countText), parsePosition(firstText.trim())];
+  const mistake = mistakeIn(entries, firstText.trim());
+  const answer = useAnswer(
+    ["skip", id, partition.name, entries, first],
+    (cluster) => planSkip(cluster, { name: partition.name, subscription, entries, first }),
+    { enabled: mistake === undefined },
+  );
+  const plan = mistake === undefined && answer.error === null && answer.data?.entries !== 0 ? answer.data : undefined;
+  return (
+    <Confirm
+      title={`Skip messages of ${subscription}`}
+      effect={mistake ?? previewOf(answer, effectText)}
+      verb={plan === undefined ? "Skip" : `Skip ${sizeOf(plan)}`}
+      run={plan && ((cluster) => skip(cluster, plan, type === "Key_Shared" ? type : "Shared"))}
+      onClose={onClose}
+    >
+      <div className="row">
+        <label htmlFor={`${id}n`}>Number of entries</label>
+        <input
+          id={`${id}n`}
+          type="number"
+          min={1}
+          value={countText}
+          onChange={({ target }) => setCountText(target.value)}
+        />
+        {choice}
+      </div>
+      {(type === "Shared" || type === "Key_Shared") && (
+        <div className="row">
+          <label htmlFor={`${id}f`}>First entry</label>
+          <input
+            id={`${id}f`}
+            placeholder="the oldest"
+            value={firstText}
+            onChange={({ target }) => setFirstText(target.value)}
+          />
+        </div>
+      )}
+      <ul className="skipped" aria-label="Skipped entries">
+        {plan?.listed.map((entry) => (
+          <li key={keyOf(entry)}>
+            <ViewLink view={topicView(topic, "messages", { message: `${keyOf(entry)}:${partitionIndex(plan.name)}` })}>
+              {keyOf(entry)}
+            </ViewLink>{" "}
+            {contentOf(entry)}
+            {entry.dueMs !== undefined && `, delayed until ${time(entry.dueMs).slice(0, 19)}`}
+          </li>
+        ))}
+      </ul>
+    </Confirm>
+  );
+}
+
+function mistakeIn(entries: number, first: string): string | undefined {
+  if (!Number.isSafeInteger(entries) || entries < 1) return "Enter a whole number.";
+  return /^(\d+:\d+)?$/.test(first) ? undefined : "Enter the first entry as ledger:entry, such as 15:204.";
+}
+
+function contentOf({ kind, messages }: SkippedEntry): string {
+  if (kind === "batch") return `batch of ${countOf(messages, "message")}`;
+  if (kind === "chunk") return "chunk, without which its whole message is lost";
+  return kind === "message" ? kind : `${kind} entry`;
+}
+
+/** Counts messages only if every entry was read and consists of whole messages. */
+function sizeOf({ entries, listed }: SkipPlan): string {
+  const isCounted = listed.length === entries && listed.every(({ kind }) => kind !== "chunk" && kind !== "unreadable");
+  if (!isCounted) return entryCount(entries);
+  const messages = countOf(
+    listed.reduce((sum, entry) => sum + entry.messages, 0),
+    "message",
+  );
+  if (listed.every(({ kind }) => kind === "message")) return messages;
+  if (listed.every(({ kind }) => kind === "batch"))
+    return `${entries} ${entries === 1 ? "batch" : "batches"} of ${messages}`;
+  return `${entryCount(entries)} with ${messages}`;
+}
+
+function effectText(plan: SkipPlan): string {
+  const { entries, listed, last } = plan;
+  if (last === undefined) return "There is no backlog here.";
+  const more =
+    entries > listed.length ? ` The list shows the first ${listed.length}, and the last is ${keyOf(last)}.` : "";
+  return `The subscription drops ${sizeOf(plan)} for good.${more} ${ENTRY_HELP}`;
+}
