@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { spawn } from "node:child_process";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { must, type RunningServer } from "./process.ts";
@@ -19,23 +19,40 @@ export async function freePort(): Promise<number> {
   });
 }
 
-/**
- * Starts an Apache Pulsar broker on free ports and waits until it is healthy. Downloads it if necessary. Version 4 is
- * 4.2.4, and version 5 is 5.0.1, which needs Java 21.
- */
+/** The versions of Apache Pulsar that the tests can start. 5.0.1 needs Java 21. */
+export const VERSIONS = ["2.10.2", "3.0.7", "3.2.3", "4.0.8", "4.2.4", "5.0.1"] as const;
+export type Version = (typeof VERSIONS)[number];
+
+export interface RealBrokerOptions {
+  /** Default: a free port. */
+  readonly brokerPort?: number;
+  /** Default 4.2.4. */
+  readonly version?: Version;
+  /** Whether to use the default settings of the version instead of those of the reference broker. */
+  readonly hasDefaults?: boolean;
+}
+
+/** Downloads a broker, unless it is already there. */
+export function downloadBroker(version: Version): Promise<void> {
+  return must("bash", [join(realPulsarHome, "setup.sh"), "-v", version], { onLine: () => undefined });
+}
+
+/** Starts an Apache Pulsar broker on free ports and waits until it is healthy. Downloads it if necessary. */
 export async function startRealBroker(
   settings: readonly string[] = [],
-  brokerPort?: number,
-  version: 4 | 5 = 4,
+  { brokerPort, version = "4.2.4", hasDefaults = false }: RealBrokerOptions = {},
 ): Promise<RunningServer> {
-  const [library, setup] = version === 4 ? ["lib", []] : ["lib5", ["--with-5"]];
-  if (!existsSync(join(realPulsarHome, library, ".done")))
-    await must("bash", [join(realPulsarHome, "setup.sh"), "--no-tools", ...setup]);
-  const [broker, web, bookie] = [brokerPort ?? (await freePort()), await freePort(), await freePort()];
+  await downloadBroker(version);
+  const [broker, web] = [brokerPort ?? (await freePort()), await freePort()];
   const name = `interop-${broker}`;
-  const env = { BROKER_PORT: String(broker), WEB_PORT: String(web), BK_PORT: String(bookie) };
-  const flags = settings.flatMap((s) => ["-s", s]);
-  await must("bash", [join(realPulsarHome, "start.sh"), "-n", name, "-v", `${version}`, "--wipe", ...flags], { env });
+  const env = {
+    BROKER_PORT: `${broker}`,
+    WEB_PORT: `${web}`,
+    BK_PORT: `${await freePort()}`,
+    ZK_PORT: `${await freePort()}`,
+  };
+  const flags = [...settings.flatMap((s) => ["-s", s]), ...(hasDefaults ? ["--defaults"] : [])];
+  await must("bash", [join(realPulsarHome, "start.sh"), "-n", name, "-v", version, "--wipe", ...flags], { env });
   await namespaceReady(`http://127.0.0.1:${web}`);
   return {
     serviceUrl: `pulsar://127.0.0.1:${broker}`,
@@ -47,11 +64,32 @@ export async function startRealBroker(
   };
 }
 
+/** Starts the proxy of Pulsar 4.0.8 in front of a broker, and waits until it passes on requests. */
+export async function startRealProxy(broker: RunningServer): Promise<RunningServer> {
+  await downloadBroker("4.0.8");
+  const [port, web] = [await freePort(), await freePort()];
+  const ports = [port, web, new URL(broker.serviceUrl).port, new URL(broker.adminUrl).port].map(String);
+  const child = spawn("bash", [join(realPulsarHome, "proxy.sh"), ...ports], { stdio: "inherit" });
+  const ended = new Promise<void>((resolve) => child.once("close", () => resolve()));
+  const stop = (): Promise<void> => {
+    child.kill("SIGKILL");
+    return ended;
+  };
+  const adminUrl = `http://127.0.0.1:${web}`;
+  try {
+    await namespaceReady(adminUrl);
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+  return { ...broker, serviceUrl: `pulsar://127.0.0.1:${port}`, adminUrl, stop };
+}
+
 /** Waits for the default namespace, which a standalone broker creates shortly after it is healthy. */
 async function namespaceReady(adminUrl: string): Promise<void> {
-  for (let attempt = 0; attempt < 100; attempt++) {
-    const response = await fetch(`${adminUrl}/admin/v2/namespaces/public`);
-    if (response.ok && ((await response.json()) as string[]).includes("public/default")) return;
+  for (let attempt = 0; attempt < 900; attempt++) {
+    const response = await fetch(`${adminUrl}/admin/v2/namespaces/public`).catch(() => undefined);
+    if (response?.ok && ((await response.json()) as string[]).includes("public/default")) return;
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
   throw new Error(`${adminUrl} has no namespace public/default`);

@@ -110,7 +110,7 @@ async function main(): Promise<void> {
   const brokerPort = await freePort();
   const tapped = await tap(recorder, () => recording, brokerPort, tapPort);
   const settings = [`advertisedListeners=tap:pulsar://127.0.0.1:${tapPort}`, "internalListenerName=tap"];
-  const broker = await startRealBroker(settings, brokerPort);
+  const broker = await startRealBroker(settings, { brokerPort });
   try {
     for (const program of [python, java] as readonly Program[]) {
       await program.prepare();

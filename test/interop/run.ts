@@ -1,7 +1,7 @@
 // Runs the test programs of the official Python and Java clients and of our client against our server, and those of our
 // client against a real Apache Pulsar broker.
 
-import { chosenArgument, exitCodeOf, readArguments, wholeArgument } from "../run-arguments.ts";
+import { chosenArgument, exitCodeOf, readArguments, wholeArgument, wrongUsage } from "../run-arguments.ts";
 import { type CaseResult, judge, loadNotYet, parseLine, type Verdict } from "./expectations.ts";
 import { run, type ServerAddress, startGateway, startOurServer } from "./process.ts";
 import {
@@ -17,7 +17,8 @@ import {
   replication,
   root,
 } from "./programs.ts";
-import { startRealBroker } from "./real-broker.ts";
+import { startRealBroker, VERSIONS, type Version } from "./real-broker.ts";
+import { besideBroker } from "./versions/beside-broker.ts";
 
 /** Settings of the reference broker (real-pulsar/conf/standalone.conf), so that both behave the same, and a shorter wait. */
 const SETTINGS = [
@@ -31,24 +32,61 @@ const SETTINGS = [
 const USAGE = `npm run test:interop -- [options] [CASE...]
 
   --only WHICH       python, java, java-v5, client, exchange, mixed: our client and that of Pulsar 5 on the same
-                     scalable topics, or real: our client against a real broker. These only run if named:
+                     scalable topics, real: our client against a real broker of Pulsar 4.2.4, or older:
+                     our client against 3.2.3, and a sample against 2.10.2. These only run if named:
+                     versions: our client against each version of Pulsar, with its default settings
                      mixed-real: as mixed, on a real broker of Pulsar 5.0.1; needs Java 21
                      offload: exchanges offloaded ledgers with a real broker; needs MinIO
+  --version VERSION  limits "versions" to one of ${VERSIONS.join(", ")}; can be repeated
+  --proxy            connects through Pulsar's proxy in "versions"
   --timeout SECONDS  of a case (default 90)
-  --all              also all cases over WebSocket, instead of a sample
+  --all              also all cases over WebSocket and on 2.10.2, instead of a sample
   CASE               parts of the names of the cases to run
 `;
-const PARTS = ["python", "java", "java-v5", "client", "exchange", "mixed", "real", "mixed-real", "offload"] as const;
+const PARTS = [
+  "python",
+  "java",
+  "java-v5",
+  "client",
+  "exchange",
+  "mixed",
+  "real",
+  "older",
+  "versions",
+  "mixed-real",
+  "offload",
+] as const;
 
 const { values, positionals: cases } = readArguments(USAGE, {
   allowPositionals: true,
-  options: { only: { type: "string" }, timeout: { type: "string", default: "90" }, all: { type: "boolean" } },
+  options: {
+    only: { type: "string" },
+    timeout: { type: "string", default: "90" },
+    all: { type: "boolean" },
+    version: { type: "string", multiple: true },
+    proxy: { type: "boolean" },
+  },
 });
 
 /** Parts of the names of the cases that run over WebSocket by default. All cases already run over TCP. */
 const WEB_SOCKET_SAMPLE = ["transaction", "chunk", "reader", "seek"];
 
+/** Parts of the names of the cases that run on Pulsar 2.10 by default: those in which it differs from later versions. */
+const PULSAR_2_SAMPLE = [
+  "transaction",
+  "access modes",
+  "deduplication",
+  "missing topic",
+  "pattern",
+  "of a batch",
+  "brokers",
+];
+
 const only = values.only === undefined ? undefined : chosenArgument("--only", values.only, PARTS, USAGE);
+const versions = values.version?.map((text) => chosenArgument("--version", text, VERSIONS, USAGE)) ?? VERSIONS;
+if (only !== "versions" && (values.version !== undefined || values.proxy)) {
+  wrongUsage("--version and --proxy need --only versions", USAGE);
+}
 const timeoutSeconds = wholeArgument("--timeout", values.timeout, USAGE, 1);
 
 async function runProgram(
@@ -56,6 +94,7 @@ async function runProgram(
   label: string,
   server?: ServerAddress,
   chosen: readonly string[] = cases,
+  brokerEnv: Readonly<Record<string, string>> = {},
 ): Promise<Verdict> {
   const results: CaseResult[] = [];
   const { command, args, options } = program.command(chosen);
@@ -64,6 +103,7 @@ async function runProgram(
     ...(server === undefined ? {} : { PULSAR_URL: server.serviceUrl, PULSAR_ADMIN_URL: server.adminUrl }),
     CASE_TIMEOUT: `${timeoutSeconds}`,
     IS_APACHE: `${server?.isApache ?? false}`,
+    ...brokerEnv,
   };
   const onLine = (line: string): void => {
     console.log(`${label}: ${line}`);
@@ -122,11 +162,27 @@ async function againstReal(): Promise<Verdict[]> {
   }
 }
 
+/** Runs our client's cases on a version of Pulsar with its default settings. */
+function onVersion(version: Version, chosen: readonly string[]): Promise<Verdict> {
+  const label = `client-on-${version}${values.proxy ? "-through-proxy" : ""}`;
+  return besideBroker({ version, isProxied: values.proxy }, (env) => runProgram(client, label, undefined, chosen, env));
+}
+
+async function againstVersions(): Promise<Verdict[]> {
+  if (only === undefined || only === "older") {
+    const sample = cases.length > 0 || values.all ? cases : PULSAR_2_SAMPLE;
+    return [await onVersion("3.2.3", cases), await onVersion("2.10.2", sample)];
+  }
+  const verdicts: Verdict[] = [];
+  for (const version of only === "versions" ? versions : []) verdicts.push(await onVersion(version, cases));
+  return verdicts;
+}
+
 /** Tests scalable topics on a real broker of Pulsar 5. */
 async function againstReal5(): Promise<Verdict[]> {
   if (only !== "mixed-real") return [];
   await mixed.prepare();
-  const server = await startRealBroker([], undefined, 5);
+  const server = await startRealBroker([], { version: "5.0.1" });
   try {
     return [await runProgram(mixed, "mixed-on-real-broker", server)];
   } finally {
@@ -141,7 +197,8 @@ for (const program of new Set([...OURS, ...REAL])) {
     await program.prepare();
 }
 // The cases mostly wait, so both servers are tested at the same time.
-const verdicts = [...(await Promise.all([againstOurs(), againstReal(), againstReal5()])).flat(), ...offloading];
+const real = async (): Promise<Verdict[]> => [...(await againstReal()), ...(await againstVersions())];
+const verdicts = [...(await Promise.all([againstOurs(), real(), againstReal5()])).flat(), ...offloading];
 const total = (pick: (v: Verdict) => number): number => verdicts.reduce((sum, v) => sum + pick(v), 0);
 const problems = verdicts.flatMap((v) => v.problems);
 for (const problem of problems) console.error(problem);

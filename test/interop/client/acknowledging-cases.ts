@@ -1,5 +1,18 @@
 import { type Consumer, type Message, multiplierRedeliveryBackoff } from "@pulsewire/client";
-import { adminPath, type Case, check, equal, nothing, numbers, rejects, sendAll, sorted, take, texts } from "./kit.ts";
+import {
+  adminPath,
+  type Case,
+  check,
+  equal,
+  nothing,
+  numbers,
+  rejects,
+  sendAll,
+  sorted,
+  take,
+  takeRest,
+  texts,
+} from "./kit.ts";
 
 export const ACKNOWLEDGING: readonly Case[] = [
   {
@@ -61,7 +74,7 @@ export const ACKNOWLEDGING: readonly Case[] = [
   },
   {
     name: "acknowledgement timeout",
-    async run({ client, topic }) {
+    async run({ client, topic, limits }) {
       const t = topic("acktimeout");
       const consumer = await client.subscribe({ topic: t, subscription: "s", type: "Shared", ackTimeoutMs: 1500 });
       const producer = await client.createProducer({ topic: t });
@@ -69,9 +82,9 @@ export const ACKNOWLEDGING: readonly Case[] = [
       const first = await take(consumer, 3, { ack: false });
       await consumer.acknowledge(first[1] as Message);
       const startMs = Date.now();
-      const again = await take(consumer, 2);
-      equal(sorted(texts(again)), ["0", "2"], "redelivered messages");
+      const again = await take(consumer, 1);
       const tookMs = Date.now() - startMs;
+      equal([...texts(again), ...(await takeRest(consumer, 1, ["1"], limits))], ["0", "2"], "redelivered messages");
       check(tookMs >= 1400 && tookMs < 2600, `after ${tookMs} ms`);
       await nothing(consumer, 2000);
     },
@@ -145,7 +158,7 @@ export const ACKNOWLEDGING: readonly Case[] = [
   },
   {
     name: "cumulative acknowledgement inside a batch",
-    async run({ client, topic }) {
+    async run({ client, topic, limits }) {
       const t = topic("cumbatch");
       let consumer = await client.subscribe({ topic: t, subscription: "s", ackReceiptEnabled: true });
       const producer = await client.createProducer({ topic: t, batchingMaxPublishDelayMs: 200 });
@@ -155,7 +168,7 @@ export const ACKNOWLEDGING: readonly Case[] = [
       await consumer.acknowledgeCumulative(messages[5] as Message);
       await consumer.close();
       consumer = await client.subscribe({ topic: t, subscription: "s" });
-      equal(texts(await take(consumer, 4)), numbers(6, 10), "from the next index");
+      equal(await takeRest(consumer, 4, numbers(0, 6), limits), numbers(6, 10), "from the next index");
     },
   },
   {
@@ -186,7 +199,7 @@ export const ACKNOWLEDGING: readonly Case[] = [
   },
   {
     name: "acknowledgement of parts of a batch",
-    async run({ client, topic }) {
+    async run({ client, topic, limits }) {
       const t = topic("parts");
       const open = (): Promise<Consumer> => client.subscribe({ topic: t, subscription: "s", type: "Shared" });
       let consumer = await open();
@@ -201,13 +214,13 @@ export const ACKNOWLEDGING: readonly Case[] = [
       for (const m of messages) if (Number(m.text()) % 2 === 0) await consumer.acknowledge(m);
       await consumer.close();
       consumer = await open();
-      equal(sorted(texts(await take(consumer, 5))), ["1", "3", "5", "7", "9"], "redelivered messages");
-      await nothing(consumer);
+      const again = await takeRest(consumer, 5, ["0", "2", "4", "6", "8"], limits);
+      equal(sorted(again), ["1", "3", "5", "7", "9"], "redelivered messages");
     },
   },
   {
     name: "batch of 3 with two acknowledged messages and a negative acknowledgement",
-    async run({ client, topic }) {
+    async run({ client, topic, limits }) {
       const t = topic("three");
       const consumer = await client.subscribe({
         topic: t,
@@ -221,13 +234,12 @@ export const ACKNOWLEDGING: readonly Case[] = [
       await consumer.acknowledge(a);
       consumer.negativeAcknowledge(b);
       await consumer.acknowledge(c.messageId);
-      equal(texts(await take(consumer, 1)), ["1"], "redelivered messages");
-      await nothing(consumer);
+      equal(await takeRest(consumer, 1, ["0", "2"], limits), ["1"], "redelivered messages");
     },
   },
   {
     name: "permits with partly acknowledged batches",
-    async run({ client, topic }) {
+    async run({ client, topic, limits }) {
       const t = topic("permits");
       const consumer = await client.subscribe({
         topic: t,
@@ -235,6 +247,8 @@ export const ACKNOWLEDGING: readonly Case[] = [
         type: "Shared",
         receiverQueueSize: 5,
         negativeAckRedeliveryDelayMs: 50,
+        // Pulsar 2.10 resets the redelivery count of a batch whenever a part of it is acknowledged.
+        batchIndexAckEnabled: !limits.isPulsar2,
       });
       const producer = await client.createProducer({
         topic: t,

@@ -236,9 +236,10 @@ export const ADMIN: readonly Case[] = [
   },
   {
     name: "admin client: trim deletes unused ledgers of a topic",
-    async run({ client, topic }) {
+    async run({ client, topic, limits }) {
       const t = topic("admin-trim");
       await admin.topics.create(t);
+      if (limits.isPulsar2) return void (await refused(404, admin.topics.trim(t), "an unknown operation"));
       await admin.topics.setPolicy(t, "retention", { retentionTimeInMinutes: 60, retentionSizeInMB: 100 });
       await until("retention", 20_000, async () => (await admin.topics.getPolicy(t, "retention")) !== undefined);
       const producer = await client.createProducer({ topic: t, batchingEnabled: false });

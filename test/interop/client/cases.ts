@@ -3,7 +3,10 @@
  *
  * - `PULSAR_URL` and `PULSAR_ADMIN_URL` set the cluster.
  * - `IS_APACHE=true` means that the cluster is Apache Pulsar, whose known bugs the cases then work around.
+ * - `PULSAR_VERSION` means that it has the default settings of this version, and `IS_PROXIED=true` that it is behind
+ *   Pulsar's proxy. The cases then expect the documented limits.
  * - `CASE_TIMEOUT` limits the duration of a case in seconds. Default: 90.
+ * - `CASE_JOBS` is the number of cases that run at the same time. Default: 3.
  * - The arguments select cases by parts of their names.
  *
  * Prints `ok NAME` or `FAIL NAME reason` for each case, and the number of passed and failed cases.
@@ -11,6 +14,7 @@
 import { PulsarClient } from "@pulsewire/client";
 import { ACKNOWLEDGING } from "./acknowledging-cases.ts";
 import { ADMIN } from "./admin-cases.ts";
+import { limitsOf } from "./broker-limits.ts";
 import { COMPAT } from "./compat-cases.ts";
 import { CONNECTING } from "./connecting-cases.ts";
 import { CONSUMING } from "./consuming-cases.ts";
@@ -55,6 +59,7 @@ export const CASES: readonly Case[] = [
 const ADMIN_URL = (process.env.PULSAR_ADMIN_URL ?? "http://127.0.0.1:8080").replace(/\/$/, "");
 const SERVICE_URL = process.env.PULSAR_URL ?? "pulsar://127.0.0.1:6650";
 const TIMEOUT_MS = Number(process.env.CASE_TIMEOUT ?? "90") * 1000;
+const JOBS = Number(process.env.CASE_JOBS ?? "3");
 const RUN = (Date.now() % 1_000_000_000).toString();
 
 async function admin(method: string, path: string, body?: unknown): Promise<unknown> {
@@ -84,6 +89,7 @@ function contextOf(client: PulsarClient): Context {
   return {
     client,
     isApache: process.env.IS_APACHE === "true",
+    limits: limitsOf(process.env.PULSAR_VERSION, process.env.IS_PROXIED === "true"),
     topic: (name, namespace = "public/default") => `persistent://${namespace}/ts-${name}-${RUN}`,
     admin,
     namespace: () => {
@@ -115,20 +121,23 @@ async function main(wanted: readonly string[]): Promise<number> {
     failed++;
     console.log(`FAIL unhandled rejection: ${String(error)}`);
   });
-  for (const one of CASES) {
-    // One word, as in not-yet.json.
-    const name = one.name.replaceAll(" ", "_");
-    if (wanted.length > 0 && !wanted.some((w) => name.includes(w.replaceAll(" ", "_")))) continue;
-    const startMs = Date.now();
-    try {
-      await runCase(one);
-      passed++;
-      console.log(`ok ${name} (${Date.now() - startMs} ms)`);
-    } catch (error) {
-      failed++;
-      console.log(`FAIL ${name} ${String(error).replaceAll("\n", " ").slice(0, 400)} (${Date.now() - startMs} ms)`);
+  // One word, as in not-yet.json.
+  const word = (text: string): string => text.replaceAll(" ", "_");
+  const waiting = CASES.filter(({ name }) => wanted.length === 0 || wanted.some((w) => word(name).includes(word(w))));
+  const work = async (): Promise<void> => {
+    for (let one = waiting.shift(); one !== undefined; one = waiting.shift()) {
+      const [name, startMs] = [word(one.name), Date.now()];
+      try {
+        await runCase(one);
+        passed++;
+        console.log(`ok ${name} (${Date.now() - startMs} ms)`);
+      } catch (error) {
+        failed++;
+        console.log(`FAIL ${name} ${String(error).replaceAll("\n", " ").slice(0, 400)} (${Date.now() - startMs} ms)`);
+      }
     }
-  }
+  };
+  await Promise.all(Array.from({ length: JOBS }, work));
   console.log(`${passed} passed, ${failed} failed`);
   return failed === 0 ? 0 : 1;
 }

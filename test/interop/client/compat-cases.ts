@@ -153,7 +153,7 @@ export const COMPAT: readonly Case[] = [
   },
   {
     name: "official Node API: delayed delivery, KeyShared, schema",
-    run: ({ topic, admin }) =>
+    run: ({ topic, admin, limits }) =>
       withClient(async (client) => {
         const t = topic("compat-more");
         const schema = JSON.stringify({ type: "record", name: "R", fields: [{ name: "a", type: "string" }] });
@@ -166,7 +166,11 @@ export const COMPAT: readonly Case[] = [
         });
         const producer = await client.createProducer({ topic: t, schema: info });
         const startMs = Date.now();
-        await producer.send({ data: Buffer.from('{"a":"late"}'), deliverAfter: 1000, partitionKey: "k" });
+        await producer.send({
+          data: Buffer.from('{"a":"late"}'),
+          deliverAfter: 900 + limits.earlyMs,
+          partitionKey: "k",
+        });
         const msg = await consumer.receive(20_000);
         check(Date.now() - startMs >= 900, `it arrived after ${Date.now() - startMs} ms`);
         equal(msg.getData().toString(), '{"a":"late"}', "the bytes");

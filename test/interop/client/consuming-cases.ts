@@ -11,6 +11,7 @@ import {
   sleep,
   sorted,
   take,
+  takeRest,
   texts,
   until,
 } from "./kit.ts";
@@ -33,7 +34,7 @@ export const CONSUMING: readonly Case[] = [
   },
   {
     name: "failover: takeover",
-    async run({ client, topic }) {
+    async run({ client, topic, limits }) {
       const t = topic("failover");
       const open = (consumerName: string): Promise<Consumer> =>
         client.subscribe({ topic: t, subscription: "s", type: "Failover", consumerName, initialPosition: "Earliest" });
@@ -50,7 +51,7 @@ export const CONSUMING: readonly Case[] = [
       for (const m of got.slice(0, 5)) await active.acknowledge(m);
       await active.close();
       await sendAll(producer, numbers(10, 20));
-      equal(texts(await take(standby, 15)), numbers(5, 20), "messages after the takeover");
+      equal(await takeRest(standby, 15, numbers(0, 5), limits), numbers(5, 20), "messages after the takeover");
       check(standby.isActive, "the other consumer was not notified");
     },
   },

@@ -10,6 +10,7 @@ import {
   sendAll,
   sleep,
   take,
+  takeRest,
   texts,
   until,
 } from "./kit.ts";
@@ -69,7 +70,7 @@ export const DELIVERY: readonly Case[] = [
   },
   {
     name: "cumulative acknowledgement affects only one partition",
-    async run({ client, topic, admin }) {
+    async run({ client, topic, admin, limits }) {
       const t = topic("cumparts");
       await admin("PUT", `${adminPath(t)}/partitions`, 2);
       const consumer = await client.subscribe({ topic: t, subscription: "s" });
@@ -85,8 +86,13 @@ export const DELIVERY: readonly Case[] = [
       if (fourth === undefined) throw new Error("a message is missing");
       await consumer.acknowledgeCumulative(fourth.messageId);
       await consumer.close();
-      const again = await take(await client.subscribe({ topic: t, subscription: "s" }), 6);
-      equal(texts(again).sort(), ["04", "10", "11", "12", "13", "14"], "unacknowledged messages");
+      const again = await takeRest(
+        await client.subscribe({ topic: t, subscription: "s" }),
+        6,
+        ["00", "01", "02", "03"],
+        limits,
+      );
+      equal(again.sort(), ["04", "10", "11", "12", "13", "14"], "unacknowledged messages");
     },
   },
   {
@@ -142,11 +148,19 @@ export const DELIVERY: readonly Case[] = [
   {
     name: "partitions of a missing topic: an error, and the topic is not created",
     async run({ client, topic, admin }) {
-      const t = topic("missing");
+      const namespace = `public/${topic("missing").split("/").at(-1)}`;
+      const clusters = (await admin("GET", "/admin/v2/clusters")) as string[];
+      await admin("PUT", `/admin/v2/namespaces/${namespace}`, {
+        replication_clusters: clusters.slice(0, 1),
+        autoTopicCreationOverride: { allowAutoTopicCreation: true, topicType: "partitioned", defaultNumPartitions: 2 },
+      });
+      const t = topic("missing", namespace);
+      await client.createProducer({ topic: `${t}-not` });
+      equal((await client.getPartitionsForTopic(`${t}-not`)).length, 2, "partitions of a created topic");
       await rejects(client.getPartitionsForTopic(t), ["TopicNotFound"], "partitions");
-      const all = (await admin("GET", "/admin/v2/persistent/public/default")) as string[];
+      const all = (await admin("GET", `/admin/v2/persistent/${namespace}`)) as string[];
       check(!all.includes(t), "the topic was created");
-      const listed = (await admin("GET", "/admin/v2/persistent/public/default/partitioned")) as string[];
+      const listed = (await admin("GET", `/admin/v2/persistent/${namespace}/partitioned`)) as string[];
       check(!listed.includes(t), "the partitioned topic was created");
     },
   },

@@ -1,5 +1,6 @@
 import type { Consumer, Message, MessageId, Producer, ProducerMessage, PulsarClient, Reader } from "@pulsewire/client";
 import { PulsarError } from "@pulsewire/client";
+import type { BrokerLimits } from "./broker-limits.ts";
 
 /** A test case. It passes if `run` resolves. */
 export interface Case {
@@ -12,6 +13,7 @@ export interface Context {
   client: PulsarClient;
   /** The server is Apache Pulsar. */
   isApache: boolean;
+  limits: BrokerLimits;
   /** Returns a unique topic name. */
   topic(name: string, namespace?: string): string;
   admin(method: string, path: string, body?: unknown): Promise<unknown>;
@@ -78,6 +80,27 @@ export async function take(consumer: Consumer, count: number, options: TakeOptio
     if (options.ack !== false) await consumer.acknowledge(message);
   }
   return messages;
+}
+
+/**
+ * Receives `count` messages of batches that are partly acknowledged, and checks that no others follow. Returns their
+ * texts, without the `acknowledged` ones if the broker cannot remember these.
+ */
+export async function takeRest(
+  consumer: Consumer,
+  count: number,
+  acknowledged: readonly string[],
+  { keepsBatchIndexes }: BrokerLimits,
+): Promise<string[]> {
+  const rest: string[] = [];
+  for (;;) {
+    const message = await consumer.receive(rest.length < count ? 20_000 : 700).catch((error: unknown) => {
+      if (!(error instanceof PulsarError && error.code === "Timeout")) throw error;
+    });
+    if (message === undefined) return rest;
+    await consumer.acknowledge(message);
+    if (keepsBatchIndexes || !acknowledged.includes(message.text())) rest.push(message.text());
+  }
 }
 
 export async function read(reader: Reader, count: number): Promise<string[]> {

@@ -42,6 +42,8 @@ export const MOVING: readonly Case[] = [
     async run({ client, topic, admin }) {
       const t = topic("readunload");
       const producer = await client.createProducer({ topic: t, batchingMaxPublishDelayMs: 30 });
+      // Without a subscription, Pulsar 2.10 deletes the messages as soon as the topic is unloaded.
+      await admin("PUT", `${adminPath(t)}/subscription/keep`);
       await Promise.all(numbers(0, 10).map((text) => producer.send(text)));
       const reader = await client.createReader({ topic: t, startMessageId: MessageId.earliest });
       const got: string[] = [];

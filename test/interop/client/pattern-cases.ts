@@ -9,7 +9,6 @@ async function ownNamespace(admin: (m: string, p: string, b?: unknown) => Promis
 }
 
 const local = (topics: readonly string[]): string[] => topics.map((t) => t.slice(t.lastIndexOf("/") + 1)).sort();
-const everyMs = { patternAutoDiscoveryPeriodMs: 0 };
 
 export const PATTERNS: readonly Case[] = [
   {
@@ -29,7 +28,7 @@ export const PATTERNS: readonly Case[] = [
   },
   {
     name: "pattern: the broker reports new and deleted topics",
-    async run({ client, topic, admin }) {
+    async run({ client, topic, admin, limits }) {
       const ns = await ownNamespace(admin, topic("pat"));
       for (const name of ["a-one", "b-one"]) await admin("PUT", `/admin/v2/persistent/${ns}/${name}`);
       await admin("PUT", `/admin/v2/persistent/${ns}/a-parts/partitions`, 2);
@@ -37,7 +36,7 @@ export const PATTERNS: readonly Case[] = [
         topicsPattern: new RegExp(`persistent://${ns}/a-.*`),
         subscription: "s",
         initialPosition: "Earliest",
-        ...everyMs,
+        patternAutoDiscoveryPeriodMs: limits.reportsTopics ? 0 : 300,
       });
       equal(local(consumer.topics), ["a-one", "a-parts-partition-0", "a-parts-partition-1"], "at first");
       const producer = await client.createProducer({ topic: `persistent://${ns}/a-two` });
@@ -54,6 +53,24 @@ export const PATTERNS: readonly Case[] = [
       equal(texts(await take(consumer, 1)), ["still"], "messages of the other topics");
       const all = (await admin("GET", `/admin/v2/persistent/${ns}`)) as string[];
       check(!all.some((t) => t.endsWith("a-one")), "the deleted topic was created again");
+    },
+  },
+  {
+    name: "pattern: a long one with a fixed end finds existing and new partitions",
+    async run({ client, topic, admin, limits }) {
+      const ns = await ownNamespace(admin, topic("pat-with-a-long-namespace"));
+      for (const name of ["old-eu", "old-eux"]) await admin("PUT", `/admin/v2/persistent/${ns}/${name}/partitions`, 1);
+      const consumer = await client.subscribe({
+        topicsPattern: `persistent://${ns}/.*-eu`,
+        subscription: "s",
+        patternAutoDiscoveryPeriodMs: limits.reportsTopics ? 0 : 300,
+      });
+      equal(local(consumer.topics), ["old-eu-partition-0"], "at first");
+      // The first new topic can be found by the start of the watch, but the second one only by a notification.
+      for (const name of ["a-eu", "b-eu"]) {
+        await admin("PUT", `/admin/v2/persistent/${ns}/${name}/partitions`, 1);
+        await until(name, 20_000, () => local(consumer.topics).includes(`${name}-partition-0`));
+      }
     },
   },
   {

@@ -249,7 +249,7 @@ export const PRODUCING: readonly Case[] = [
   },
   {
     name: "access modes",
-    async run({ client, topic }) {
+    async run({ client, topic, limits }) {
       const t = topic("access");
       const first = await client.createProducer({ topic: t, accessMode: "Exclusive" });
       await first.send("1");
@@ -259,9 +259,11 @@ export const PRODUCING: readonly Case[] = [
         "second exclusive",
       );
       await rejects(client.createProducer({ topic: t }), ["ProducerBusy"], "a shared producer beside an exclusive one");
-      const fencing = await client.createProducer({ topic: t, accessMode: "ExclusiveWithFencing" });
-      await fencing.send("2");
-      await rejects(first.send("fenced"), ["ProducerFenced"], "the fenced one");
+      const fencing = client.createProducer({ topic: t, accessMode: "ExclusiveWithFencing" });
+      if (limits.isPulsar2) await rejects(fencing, ["Unsupported"], "fencing");
+      const owner = limits.isPulsar2 ? first : await fencing;
+      await owner.send("2");
+      if (owner !== first) await rejects(first.send("fenced"), ["ProducerFenced"], "the fenced one");
       let ready = false;
       const waiting = client.createProducer({ topic: t, accessMode: "WaitForExclusive" }).then((p) => {
         ready = true;
@@ -269,7 +271,7 @@ export const PRODUCING: readonly Case[] = [
       });
       await sleep(700);
       check(!ready, "WaitForExclusive did not wait");
-      await fencing.close();
+      await owner.close();
       await (await waiting).send("3");
     },
   },
@@ -309,14 +311,14 @@ export const PRODUCING: readonly Case[] = [
   },
   {
     name: "delayed delivery",
-    async run({ client, topic }) {
+    async run({ client, topic, limits }) {
       const t = topic("delay");
       const consumer = await client.subscribe({ topic: t, subscription: "s", type: "Shared" });
       const producer = await client.createProducer({ topic: t });
       const startMs = Date.now();
       await Promise.all([
-        producer.send({ data: "after", deliverAfterMs: 2000 }),
-        producer.send({ data: "at", deliverAt: startMs + 3000 }),
+        producer.send({ data: "after", deliverAfterMs: 1900 + limits.earlyMs }),
+        producer.send({ data: "at", deliverAt: startMs + 2900 + limits.earlyMs }),
         producer.send("now"),
       ]);
       const got: [string, number][] = [];

@@ -181,6 +181,8 @@ export const READING: readonly Case[] = [
     async run({ client, topic, admin }) {
       const t = topic("readago");
       const producer = await client.createProducer({ topic: t, batchingEnabled: false });
+      // Without a subscription, Pulsar 2.10 deletes the messages as soon as the topic is unloaded.
+      await admin("PUT", `${adminPath(t)}/subscription/keep`);
       await sendAll(producer, numbers(0, 5));
       await sleep(6000);
       const middleMs = Date.now();

@@ -3,8 +3,9 @@ import { adminPath, type Case, equal, nothing, take } from "./kit.ts";
 export const RETRYING: readonly Case[] = [
   {
     name: "reconsume later: redelivery after the delay, and then the dead-letter topic",
-    async run({ client, topic }) {
+    async run({ client, topic, limits }) {
       const t = topic("reconsume");
+      const delayMs = 400 + limits.earlyMs;
       const dead = await client.subscribe({ topic: `${t}-s-DLQ`, subscription: "d" });
       const consumer = await client.subscribe({
         topic: t,
@@ -27,11 +28,11 @@ export const RETRYING: readonly Case[] = [
         equal(message.topic, round === 0 ? t : `${t}-s-RETRY`, "topic");
         equal(message.properties.RECONSUMETIMES ?? "0", String(round), "count");
         const startMs = Date.now();
-        await consumer.reconsumeLater(message, { delayMs: 500 });
+        await consumer.reconsumeLater(message, { delayMs });
         if (round === 2) break;
         equal((await take(consumer, 1, { ack: false }))[0]?.messageId.topic, `${t}-s-RETRY`, "again");
         const waitedMs = Date.now() - startMs;
-        if (waitedMs < 450) throw new Error(`it arrived after only ${waitedMs} ms`);
+        if (waitedMs < delayMs - limits.earlyMs) throw new Error(`it arrived after only ${waitedMs} ms`);
         consumer.redeliverUnacknowledgedMessages();
       }
       const [letter] = await take(dead, 1);
@@ -45,7 +46,7 @@ export const RETRYING: readonly Case[] = [
         letter?.properties ?? {};
       equal(
         [mine, REAL_TOPIC, REAL_SUBSCRIPTION, ORIGIN_MESSAGE_ID, RECONSUMETIMES, DELAY_TIME],
-        ["kept", t, "s", String(id), "3", "500"],
+        ["kept", t, "s", String(id), "3", `${delayMs}`],
         "properties",
       );
       await nothing(consumer);

@@ -1,5 +1,5 @@
 import { acknowledging, messages$, sendTo } from "@pulsewire/client/rxjs";
-import { from, lastValueFrom, take, toArray } from "rxjs";
+import { distinct, from, identity, lastValueFrom, take, toArray } from "rxjs";
 import { adminPath, type Case, check, equal, numbers, sleep, sorted, until } from "./kit.ts";
 
 interface Stats {
@@ -9,7 +9,7 @@ interface Stats {
 export const RXJS: readonly Case[] = [
   {
     name: "rxjs: send, receive and acknowledge, and redelivery after an error",
-    async run({ client, topic, admin }) {
+    async run({ client, topic, admin, limits }) {
       const t = topic("rxjs");
       const consumer = await client.subscribe({
         topic: t,
@@ -32,6 +32,8 @@ export const RXJS: readonly Case[] = [
           },
           { concurrency: 5 },
         ),
+        // A broker without batch indexes delivers the neighbours of a failed message again.
+        limits.keepsBatchIndexes ? identity : distinct(),
         take(100),
         toArray(),
       );

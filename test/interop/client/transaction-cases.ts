@@ -25,6 +25,27 @@ export const TRANSACTIONS: readonly Case[] = [
     },
   },
   {
+    name: "transaction: aborted and open messages stay hidden behind plain ones and after an unload",
+    async run({ client, topic, admin }) {
+      const t = topic("txn-hidden");
+      const producer = await client.createProducer({ topic: t, batchingEnabled: false });
+      await admin("PUT", `${adminPath(t)}/subscription/s`);
+      const aborted = await client.newTransaction();
+      await producer.send({ data: "aborted", transaction: aborted });
+      await aborted.abort();
+      await producer.send("plain");
+      await admin("PUT", `${adminPath(t)}/unload`);
+      const open = await client.newTransaction();
+      await producer.send({ data: "open", transaction: open });
+      await producer.send("behind");
+      const consumer = await client.subscribe({ topic: t, subscription: "s" });
+      equal(texts(await take(consumer, 1)), ["plain"], "before the commit");
+      await nothing(consumer);
+      await open.commit();
+      equal(texts(await take(consumer, 2)), ["open", "behind"], "after the commit");
+    },
+  },
+  {
     name: "transaction: messages are acknowledged by a commit and redelivered after an abort",
     async run({ client, topic, admin }) {
       const t = topic("txn-ack");

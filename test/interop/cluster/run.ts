@@ -1,0 +1,87 @@
+// Disturbs a real cluster of ZooKeeper, a bookie and two brokers while our client uses it, with both load managers.
+
+import { join } from "node:path";
+import { PulsarClient } from "@pulsewire/client";
+import { PulsarAdmin } from "@pulsewire/client/admin";
+import { chosenArgument, exitCodeOf, readArguments } from "../../run-arguments.ts";
+import { until } from "../client/kit.ts";
+import { must } from "../process.ts";
+import { downloadBroker, realPulsarHome } from "../real-broker.ts";
+import { keyedLoad, type Load, NAMESPACE, transactionalLoad } from "./loads.ts";
+
+const MANAGERS = {
+  modular: "org.apache.pulsar.broker.loadbalance.impl.ModularLoadManagerImpl",
+  extensible: "org.apache.pulsar.broker.loadbalance.extensions.ExtensibleLoadManagerImpl",
+};
+const NAMES = ["modular", "extensible"] as const;
+
+const USAGE = `npm run test:cluster -- [--manager ${NAMES.join("|")}]
+
+Needs the ports 27181, 27182, 27651, 27652, 27801 and 27802.
+`;
+const { values } = readArguments(USAGE, { options: { manager: { type: "string" } } });
+const managers = values.manager === undefined ? NAMES : [chosenArgument("--manager", values.manager, NAMES, USAGE)];
+
+const cluster = (...args: string[]): Promise<void> => must("bash", [join(realPulsarHome, "cluster.sh"), ...args]);
+
+/** Time in which all loads must continue after a fault, in ms. */
+const RECOVERY_MS = 180_000;
+
+async function progress(loads: readonly Load[], after: string): Promise<void> {
+  const startMs = Date.now();
+  const goals = loads.map((load) => load.done() + 30);
+  for (const [i, load] of loads.entries()) {
+    await until(`${load.name} after ${after}`, RECOVERY_MS, () => load.done() >= (goals[i] as number));
+  }
+  console.log(`continued ${Date.now() - startMs} ms after ${after}`);
+}
+
+async function disturb(admin: PulsarAdmin, loads: readonly Load[]): Promise<void> {
+  await progress(loads, "the start");
+  for (const topic of loads.flatMap(({ topics }) => topics)) await admin.topics.unload(topic);
+  await progress(loads, "unloading the topics");
+  await admin.request("PUT", `/admin/v2/namespaces/${NAMESPACE}/unload`);
+  await progress(loads, "unloading the namespace");
+  // The second broker owns all topics and coordinators when it is killed.
+  for (const broker of ["1", "2"]) {
+    await cluster("kill", broker);
+    await progress(loads, `kill -9 of broker ${broker}`);
+    if (broker === "1") await cluster("start", broker);
+  }
+}
+
+let [passed, failed] = [0, 0];
+
+async function report(name: string, check: () => Promise<string>): Promise<void> {
+  try {
+    console.log(`ok ${name}: ${await check()}`);
+    passed++;
+  } catch (error) {
+    console.log(`FAIL ${name}: ${String(error)}`);
+    failed++;
+  }
+}
+
+async function withManager(manager: (typeof NAMES)[number]): Promise<string> {
+  await cluster("up", `loadManagerClassName=${MANAGERS[manager]}`, "brokerDeduplicationEnabled=true");
+  const admin = new PulsarAdmin({ serviceUrl: "http://127.0.0.1:27801,127.0.0.1:27802", timeoutMs: 90_000 });
+  await admin.namespaces.create(NAMESPACE, { numBundles: 8, replicationClusters: ["standalone"] });
+  await using client = new PulsarClient({ serviceUrl: "pulsar://127.0.0.1:27651,127.0.0.1:27652" });
+  const loads = [await keyedLoad(client, admin), await transactionalLoad(client, admin)];
+  try {
+    await disturb(admin, loads);
+  } finally {
+    for (const load of loads) await report(`${manager}: ${load.name}`, () => load.finish());
+  }
+  return "the client continued after each fault";
+}
+
+await downloadBroker("4.2.4");
+const interrupt = (): void => void cluster("down").finally(() => process.exit(130));
+process.once("SIGINT", interrupt).once("SIGTERM", interrupt);
+for (const manager of managers) {
+  await report(manager, () => withManager(manager));
+  await cluster("down");
+}
+console.log(`${passed} passed, ${failed} failed`);
+process.exit(exitCodeOf(passed, failed));

@@ -1,0 +1,77 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- An Apache Pulsar broker before 4.2. setup.sh passes the property pulsar.version. Java 17. -->
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>realpulsar</groupId>
+  <artifactId>server</artifactId>
+  <version>1</version>
+  <packaging>pom</packaging>
+  <properties>
+    <outputDirectory>${project.basedir}/../lib-${pulsar.version}</outputDirectory>
+    <includeScope>runtime</includeScope>
+    <!-- native jars of other platforms are of no use here -->
+    <excludeClassifiers>osx-aarch_64,osx-x86_64,windows-x86_64,linux-aarch_64</excludeClassifiers>
+  </properties>
+  <dependencyManagement>
+    <dependencies>
+      <!-- Pulsar's own parent as a BOM: gives the versions the release was built with -->
+      <dependency>
+        <groupId>org.apache.pulsar</groupId>
+        <artifactId>pulsar</artifactId>
+        <version>${pulsar.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+  <dependencies>
+    <dependency>
+      <groupId>org.apache.pulsar</groupId>
+      <artifactId>pulsar-broker</artifactId>
+      <version>${pulsar.version}</version>
+    </dependency>
+  </dependencies>
+  <profiles>
+    <!-- This version also provides the proxy. It needs no etcd, and it takes one small module from 4.2.4. -->
+    <profile>
+      <id>with-proxy</id>
+      <activation><property><name>pulsar.version</name><value>4.0.8</value></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.pulsar</groupId>
+          <artifactId>pulsar-broker</artifactId>
+          <version>${pulsar.version}</version>
+          <exclusions>
+            <exclusion><groupId>org.apache.pulsar</groupId><artifactId>jetcd-core-shaded</artifactId></exclusion>
+            <exclusion><groupId>org.apache.pulsar</groupId><artifactId>pulsar-opentelemetry</artifactId></exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.pulsar</groupId>
+          <artifactId>pulsar-proxy</artifactId>
+          <version>${pulsar.version}</version>
+          <exclusions>
+            <exclusion><groupId>org.apache.pulsar</groupId><artifactId>jetcd-core-shaded</artifactId></exclusion>
+            <exclusion><groupId>org.apache.pulsar</groupId><artifactId>pulsar-opentelemetry</artifactId></exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.pulsar</groupId>
+          <artifactId>pulsar-opentelemetry</artifactId>
+          <version>4.2.4</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+  <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>2.8</version>
+        </plugin>
+      </plugins>
+    </pluginManagement>
+  </build>
+</project>
