@@ -115,14 +115,6 @@ export class BookieLink {
     });
   }
 
-  /** Returns the result of a read, or `Timeout` as soon as the read is late. */
-  inTime(asked: Promise<CallResult>): Promise<CallResult> {
-    return new Promise((resolve) => {
-      this.whenLate(asked, () => resolve("Timeout"));
-      void asked.then(resolve);
-    });
-  }
-
   /** Calls back if a read has no result after `speculativeReadTimeoutMs`. */
   whenLate(asked: Promise<unknown>, callback: () => void): void {
     const { clock, speculativeReadTimeoutMs, statistics } = this.#options;

@@ -1,5 +1,6 @@
 import type { NodeId } from "@pulsewire/runtime";
 import { EntryDigest, type LedgerEntry } from "../wire/ledger-entry.ts";
+import type { CallResult } from "./bookie-link.ts";
 import type { BookiePool } from "./bookie-pool.ts";
 import { BookKeeperError } from "./bookkeeper-error.ts";
 import { type LedgerMetadata, writeSetOf } from "./ledger-metadata.ts";
@@ -11,6 +12,12 @@ export interface ReadableLedger {
   readonly metadata: LedgerMetadata;
   /** Id of the last entry that can be read, or -1 if the ledger is empty. */
   readonly lastConfirmed: number;
+}
+
+/** Entries that are requested together, and the bookies that store the first of them. */
+interface Batch {
+  readonly replicas: readonly NodeId[];
+  readonly entryIds: number[];
 }
 
 /** One bookie's copy of an entry, or the reason it cannot be read. */
@@ -82,14 +89,14 @@ export class ReplicaReader implements LedgerReader {
       throw new BookKeeperError("NoSuchEntry", `cannot read ${range}: the last entry is ${this.lastConfirmed}`);
     }
     const entries = new Array<LedgerEntry | undefined>(last - first + 1).fill(undefined);
-    const byBookie = new Map<NodeId, number[]>();
+    const batches = new Map<NodeId, Batch>();
     for (let entryId = first; entryId <= last; entryId++) {
-      const bookie = this.#replicas(entryId)[0] as NodeId;
-      const ids = byBookie.get(bookie);
-      if (ids === undefined) byBookie.set(bookie, [entryId]);
-      else ids.push(entryId);
+      const replicas = this.#replicas(entryId);
+      const batch = batches.get(replicas[0] as NodeId);
+      if (batch === undefined) batches.set(replicas[0] as NodeId, { replicas, entryIds: [entryId] });
+      else batch.entryIds.push(entryId);
     }
-    await Promise.all(Array.from(byBookie, ([bookie, ids]) => this.#readInto(entries, first, bookie, ids)));
+    await Promise.all(Array.from(batches.values(), (batch) => this.#readInto(entries, first, batch)));
     const missing = entries.flatMap((entry, i) => (entry === undefined ? [first + i] : []));
     await Promise.all(
       missing.map(async (entryId) => {
@@ -106,22 +113,38 @@ export class ReplicaReader implements LedgerReader {
     return set.sort((a, b) => this.#pool.link(a).slowness - this.#pool.link(b).slowness);
   }
 
-  /** Reads many entries from one bookie. Skips entries that the bookie does not return in time. */
-  async #readInto(
-    entries: (LedgerEntry | undefined)[],
-    first: number,
-    bookie: NodeId,
-    entryIds: readonly number[],
-  ): Promise<void> {
-    const ledgerId = this.ledgerId;
-    const link = this.#pool.link(bookie);
-    const call = link.call((requestId) => ({ type: "read", requestId, ledgerId, entryIds, fence: false }));
-    const result = await link.inTime(call);
+  /** Reads many entries with one request. Skips the entries that the first response lacks. */
+  async #readInto(entries: (LedgerEntry | undefined)[], first: number, batch: Batch): Promise<void> {
+    const { entryIds } = batch;
+    const result = await this.#firstResult(batch);
     if (typeof result === "string" || result.type !== "entries") return;
     for (let i = 0; i < entryIds.length; i++) {
       const entry = result.entries[i];
       if (isIntact(entry)) entries[(entryIds[i] as number) - first] = entry;
     }
+  }
+
+  /**
+   * Sends a request to the next bookie whenever the previous one is late. A late response still counts. On a busy
+   * machine, every response is late, and discarding it would only add more work.
+   */
+  #firstResult({ replicas, entryIds }: Batch): Promise<CallResult> {
+    const ledgerId = this.ledgerId;
+    return new Promise((resolve) => {
+      let answered = false;
+      const ask = (place: number): void => {
+        const link = this.#pool.link(replicas[place % replicas.length] as NodeId);
+        const call = link.call((requestId) => ({ type: "read", requestId, ledgerId, entryIds, fence: false }));
+        void call.then((result) => {
+          answered = true;
+          resolve(result);
+        });
+        link.whenLate(call, () => {
+          if (!answered && place + 1 < ROUNDS * replicas.length) ask(place + 1);
+        });
+      };
+      ask(0);
+    });
   }
 
   async #readAnyCopy(entryId: number): Promise<LedgerEntry> {

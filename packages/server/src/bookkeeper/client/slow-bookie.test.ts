@@ -169,3 +169,26 @@ describe("a damaged copy", () => {
     }
   });
 });
+
+it("a reader uses a late response if all bookies are slow, and requests no entry on its own", async () => {
+  const { fixture, bookkeeper } = await startWithSlow(undefined, 3);
+  const writer = await bookkeeper.createLedger(QUORUM);
+  await writeTimes(fixture, writer, 60);
+  fixture.messenger.delayMs = () => 75;
+  let requests = 0;
+  fixture.messenger.rule = (_from, _to, message) => {
+    if ((message as { type: string }).type === "read") requests++;
+    return "pass";
+  };
+  let read = 0;
+  void bookkeeper
+    .readerOf(writer)
+    .read(0, 59)
+    .then((entries) => {
+      read = entries.length;
+    });
+  await fixture.clock.advance(151);
+  expect(read).toBe(60);
+  // One request to each bookie, and one more when that is late.
+  expect(requests).toBe(6);
+});

@@ -351,3 +351,14 @@ describe("compaction", () => {
     expect(await textAt(storage, 2, 0)).toBe("2:0");
   });
 });
+
+it("concurrent reads of the entries of one run read it from the disk once", async () => {
+  const disk = new CountingDisk();
+  const { storage } = await StorageFixture.open({}, disk);
+  await add(storage, entriesOf(1, 0, 49));
+  await storage.checkpoint();
+  disk.reads.length = 0;
+  const texts = await Promise.all(Array.from({ length: 50 }, (_, entryId) => textAt(storage, 1, entryId)));
+  expect(texts).toEqual(textsFrom(1, 0, 49));
+  expect(disk.reads).toHaveLength(1);
+});

@@ -31,6 +31,8 @@ const ATTEMPTS = 3;
 export class EntryReader {
   readonly #options: EntryReaderOptions;
   readonly #cache: ReadCache;
+  /** The runs that are being read, by their place. Requests for entries of the same run share one read. */
+  readonly #reading = new Map<string, ReturnType<EntryLogs["read"]>>();
 
   constructor(options: EntryReaderOptions) {
     this.#options = options;
@@ -84,12 +86,27 @@ export class EntryReader {
   }
 
   async #readRun(run: Run, entryId: number): Promise<Found> {
+    // Another request may have read the run while this one searched the index.
+    const cached = this.#cache.get(run.ledgerId, entryId);
+    if (cached !== undefined) return cached;
+    const place = `${run.logId}:${run.offset}:${run.lengthBytes}`;
+    let reading = this.#reading.get(place);
+    if (reading === undefined) {
+      reading = this.#readAndCache(run).finally(() => this.#reading.delete(place));
+      this.#reading.set(place, reading);
+    }
+    const block = await reading;
+    if (block === undefined) return "moved";
+    return block.entries[entryId - run.firstEntryId] ?? "damaged";
+  }
+
+  async #readAndCache(run: Run): ReturnType<EntryLogs["read"]> {
     const { logs, table } = this.#options;
     const block = await logs.read(run);
-    if (block === undefined) return "moved";
+    if (block === undefined || table.get(run.ledgerId) === undefined) return block;
     const intact = block.entries.filter((entry) => entry !== undefined);
-    if (table.get(run.ledgerId) !== undefined) this.#cache.put(intact, block.bytes);
-    return block.entries[entryId - run.firstEntryId] ?? "damaged";
+    this.#cache.put(intact, block.bytes);
+    return block;
   }
 }
 
