@@ -148,6 +148,7 @@ interface BookieSettings {
     diskUsageThreshold: number;
     diskUsageLwmThreshold: number;
     diskCheckInterval: number;
+    diskReserveMb: number;
 }
 interface BookKeeperClientSettings {
     bookkeeperClientRackawarePolicyEnabled: boolean;

@@ -281,7 +281,9 @@ export class AppendLog implements AppendOwner {
     const state = this.#state;
     if (state.kind !== "switching") return;
     try {
-      const next = this.#spare ?? (await this.#createLedger());
+      // Replace a ledger with entries even if all disks are full, because only a closed ledger can be deleted.
+      const evenIfReadOnly = state.ledger !== undefined && state.ledger.slot.entries > 0;
+      const next = this.#spare ?? (await this.#createLedger({ evenIfReadOnly }));
       this.#spare = next;
       await this.#drain();
       await this.#closeLedgerOf(state);
@@ -408,15 +410,21 @@ export class AppendLog implements AppendOwner {
     for (const append of this.#takeWaiting()) append.listener.onAppendFailed(error);
   }
 
-  /** Creates a ledger that is in the stored list from the start. */
+  /**
+   * Creates a ledger that is in the stored list from the start. Succeeds even if all disks are full, so that consumers
+   * can free the space.
+   */
   async #createListed(others: readonly KeyWrite[]): Promise<LedgerWriter> {
     const { records, name } = this.#options;
     const { ledgers } = this.record();
     try {
-      const writer = await this.#createLedger(({ ledgerId, createdMs }) => [
-        records.writeOf({ ledgers: [...ledgers, openedLedger(ledgerId, createdMs)] }),
-        ...others,
-      ]);
+      const writer = await this.#createLedger({
+        evenIfReadOnly: true,
+        alongside: ({ ledgerId, createdMs }) => [
+          records.writeOf({ ledgers: [...ledgers, openedLedger(ledgerId, createdMs)] }),
+          ...others,
+        ],
+      });
       records.written();
       return writer;
     } catch (error) {
@@ -425,10 +433,9 @@ export class AppendLog implements AppendOwner {
     }
   }
 
-  #createLedger(alongside?: CreateLedgerOptions["alongside"]): Promise<LedgerWriter> {
+  #createLedger(options: Pick<CreateLedgerOptions, "alongside" | "evenIfReadOnly">): Promise<LedgerWriter> {
     const properties = propertiesOf({ ledgerName: this.#options.name });
-    const options = { ...quorumSizesOf(this.settings), properties };
-    return this.#options.bookkeeper.createLedger(alongside === undefined ? options : { ...options, alongside });
+    return this.#options.bookkeeper.createLedger({ ...quorumSizesOf(this.settings), properties, ...options });
   }
 
   /** Deletes a ledger that is not in the list. If that fails, the Auditor deletes it as an orphan. */

@@ -44,6 +44,7 @@ class LogManagedLedgerFactory implements ManagedLedgerFactory {
   readonly #tieredStorage: TieredStorage;
   readonly #cursorTimers: SharedTimers;
   readonly #open = new Map<string, Promise<ManagedLedger>>();
+  readonly #fullDisks: Disposable;
   #closed = false;
 
   constructor(options: ManagedLedgerFactoryOptions) {
@@ -52,6 +53,13 @@ class LogManagedLedgerFactory implements ManagedLedgerFactory {
     this.#tieredStorage = { offloaders, discarded: new DiscardedCopies({ clock, metadata, offloaders }) };
     this.#cursorTimers = new SharedTimers(clock);
     this.cache = new EntryCacheBudget(options.cacheBytesMax ?? CACHE_BYTES_MAX_DEFAULT);
+    this.#fullDisks = options.bookkeeper.pool.onAllReadOnly(() => this.#rollOverAll());
+  }
+
+  /** Closes the open ledgers, so that they are deleted as soon as their messages are acknowledged. */
+  #rollOverAll(): void {
+    // Ignore a failure here. The next append or takeover closes the ledger too.
+    for (const opening of this.#open.values()) opening.then((ledger) => ledger.rollover()).catch(() => undefined);
   }
 
   open(name: string, options: ManagedLedgerOptions = {}): Promise<ManagedLedger> {
@@ -117,6 +125,7 @@ class LogManagedLedgerFactory implements ManagedLedgerFactory {
 
   async close(): Promise<void> {
     this.#closed = true;
+    this.#fullDisks[Symbol.dispose]();
     const open = await Promise.allSettled(this.#open.values());
     await Promise.all(open.map((ledger) => (ledger.status === "fulfilled" ? ledger.value.close() : undefined)));
     this.#tieredStorage.discarded[Symbol.dispose]();

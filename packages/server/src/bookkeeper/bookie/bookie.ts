@@ -233,7 +233,9 @@ export class Bookie implements AsyncDisposable {
   }
 
   #store(from: NodeId, { entries, recovery, requestId }: AddRequest): void {
-    this.storage.add(entries, recovery, new PendingAnswer(this, from, requestId));
+    const answer = new PendingAnswer(this, from, requestId);
+    if (recovery && this.#readOnly && this.storage.addMissing !== undefined) this.storage.addMissing(entries, answer);
+    else this.storage.add(entries, recovery, answer);
   }
 
   /**

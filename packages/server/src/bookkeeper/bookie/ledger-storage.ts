@@ -54,6 +54,11 @@ export interface LedgerStorage {
    * `LedgerFenced` unless `recovery` is set.
    */
   add(entries: readonly LedgerEntry[], recovery: boolean, listener: AddListener): void;
+  /**
+   * Adds entries of a recovery like `add`, but does not write those again that are already stored. Slower than `add`, and
+   * used while the disk is full.
+   */
+  addMissing?(entries: readonly LedgerEntry[], listener: AddListener): void;
   /** Returns an entry, or the code `NoSuchLedger`, `NoSuchEntry` or `StorageFailed`. */
   read(ledgerId: number, entryId: number): LedgerEntry | ResultCode | Promise<LedgerEntry | ResultCode>;
   /**

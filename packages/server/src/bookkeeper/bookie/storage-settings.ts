@@ -68,6 +68,11 @@ export interface BookieSettings {
   diskUsageLwmThreshold: number;
   /** Milliseconds between checks of the disk usage. Default: 10,000. */
   diskCheckInterval: number;
+  /**
+   * Megabytes that a data directory sets aside, and frees when its disk is full. At most a twentieth of the disk is used.
+   * 0 disables the reserve. Pulsewire only. Default: 16.
+   */
+  diskReserveMb: number;
 }
 
 const SETTINGS: SettingTable<BookieSettings> = {
@@ -91,6 +96,7 @@ const SETTINGS: SettingTable<BookieSettings> = {
   diskUsageThreshold: [share, 0.95],
   diskUsageLwmThreshold: [share, 0.9],
   diskCheckInterval: [positive, 10_000],
+  diskReserveMb: [count, 16],
 };
 
 export function bookieSettingNames(): readonly string[] {

@@ -29,6 +29,7 @@ export class BookiePool {
   /** Bookies that have become read-only. They are no longer in the list of writable bookies, but still run. */
   readonly #readOnly = new Set<NodeId>();
   readonly #lostListeners = new Set<(bookie: NodeId) => void>();
+  readonly #allReadOnlyListeners = new Set<() => void>();
   #closed = false;
 
   constructor(options: BookiePoolOptions) {
@@ -46,6 +47,12 @@ export class BookiePool {
   onBookieLost(listener: (bookie: NodeId) => void): Disposable {
     this.#lostListeners.add(listener);
     return { [Symbol.dispose]: () => this.#lostListeners.delete(listener) };
+  }
+
+  /** Calls the listener when the last writable bookie has become read-only. */
+  onAllReadOnly(listener: () => void): Disposable {
+    this.#allReadOnlyListeners.add(listener);
+    return { [Symbol.dispose]: () => this.#allReadOnlyListeners.delete(listener) };
   }
 
   link(bookie: NodeId): BookieLink {
@@ -97,6 +104,18 @@ export class BookiePool {
     return this.#fill(places, inputs);
   }
 
+  /** Chooses an ensemble of read-only bookies. Returns undefined if they are too few. */
+  async readOnlyEnsemble(size: number, writeQuorum: number): Promise<NodeId[] | undefined> {
+    const { metadata, placement } = this.#options;
+    try {
+      const available = await metadata.children(READONLY_BOOKIES_KEY);
+      const places = new Array<undefined>(size).fill(undefined);
+      return placement.fill(places, { available, excluded: new Set(), writeQuorum });
+    } catch (error) {
+      throw BookKeeperError.from(error);
+    }
+  }
+
   /**
    * Fills the empty places of an ensemble. Never uses bookies that did not respond recently. Otherwise a writer without
    * a network connection would try these bookies forever instead of failing. Rejects with `NotEnoughBookies`.
@@ -125,7 +144,15 @@ export class BookiePool {
       // Fail the requests to a stopped bookie immediately instead of waiting for their timeout.
       else if (!this.#readOnly.has(bookie)) this.#links.get(bookie)?.lost();
       if (!readOnly) for (const listener of [...this.#lostListeners]) listener(bookie);
+      if (!readOnly && this.#readOnly.has(bookie)) void this.#reportIfAllReadOnly();
     }
+  }
+
+  async #reportIfAllReadOnly(): Promise<void> {
+    if (this.#allReadOnlyListeners.size === 0) return;
+    // Without the metadata, the listeners could not do anything either.
+    const writable = await this.available().catch(() => undefined);
+    if (writable?.length === 0) for (const listener of [...this.#allReadOnlyListeners]) listener();
   }
 
   #quarantined(bookies: readonly NodeId[]): Set<NodeId> {

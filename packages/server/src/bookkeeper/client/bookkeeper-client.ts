@@ -3,6 +3,7 @@ import type { KeyWrite, MetadataStore } from "../../metadata/metadata-store.ts";
 import type { LedgerEntry } from "../wire/ledger-entry.ts";
 import { BookiePool } from "./bookie-pool.ts";
 import { BookieRacks } from "./bookie-racks.ts";
+import { BookKeeperError } from "./bookkeeper-error.ts";
 import { type BookKeeperClientSettings, parseBookKeeperClientSettings } from "./client-settings.ts";
 import { checkQuorumSizes, type LedgerMetadata, type QuorumSizes } from "./ledger-metadata.ts";
 import { LedgerMetadataStore, type VersionedLedgerMetadata } from "./ledger-metadata-store.ts";
@@ -35,6 +36,11 @@ export interface BookKeeperClientOptions {
 export interface CreateLedgerOptions extends QuorumSizes {
   /** Properties to store in the ledger's metadata. */
   properties?: Readonly<Record<string, string>>;
+  /**
+   * Whether to use read-only bookies if too few are writable. The ledger accepts no entries while they are read-only.
+   * Default: false.
+   */
+  evenIfReadOnly?: boolean;
   /** Returns keys to write in the same transaction that creates the ledger. Default: none. */
   alongside?: (ledger: { ledgerId: number; createdMs: number }) => readonly KeyWrite[];
 }
@@ -70,7 +76,7 @@ export class BookKeeperClient {
   async createLedger(options: CreateLedgerOptions): Promise<LedgerWriter> {
     checkQuorumSizes(options);
     const { ensembleSize, writeQuorum, ackQuorum, properties = {} } = options;
-    const bookies = await this.#pool.newEnsemble(ensembleSize, writeQuorum);
+    const bookies = await this.#newEnsemble(options);
     const metadata: LedgerMetadata = {
       ensembleSize,
       writeQuorum,
@@ -86,6 +92,17 @@ export class BookKeeperClient {
     const others = options.alongside?.({ ledgerId, createdMs: metadata.createdMs });
     const ledger = await this.#store.create(ledgerId, metadata, others);
     return new LedgerWriter({ pool: this.#pool, store: this.#store, ledger });
+  }
+
+  async #newEnsemble({ ensembleSize, writeQuorum, evenIfReadOnly }: CreateLedgerOptions): Promise<NodeId[]> {
+    try {
+      return await this.#pool.newEnsemble(ensembleSize, writeQuorum);
+    } catch (error) {
+      if (evenIfReadOnly !== true || BookKeeperError.from(error).code !== "NotEnoughBookies") throw error;
+      const readOnly = await this.#pool.readOnlyEnsemble(ensembleSize, writeQuorum);
+      if (readOnly === undefined) throw error;
+      return readOnly;
+    }
   }
 
   /** Waits for the pending entries of a ledger and closes it. Rejects if the writer has failed. */

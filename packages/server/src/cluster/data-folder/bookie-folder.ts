@@ -5,6 +5,7 @@ import { CHECKPOINT_PATH } from "../../bookkeeper/bookie/checkpoint/checkpoint.t
 import { claimFolder } from "../../bookkeeper/bookie/disk/cookie.ts";
 import { DiskLedgerStorage } from "../../bookkeeper/bookie/disk/disk-ledger-storage.ts";
 import { DiskUsageMonitor } from "../../bookkeeper/bookie/disk/disk-usage-monitor.ts";
+import type { DiskSpace } from "../../bookkeeper/bookie/disk-space.ts";
 import { ENTRY_LOG_FOLDER } from "../../bookkeeper/bookie/entry-log/entry-log.ts";
 import type { JournalEnd } from "../../bookkeeper/bookie/journal/journal-end.ts";
 import { JOURNAL_FOLDER } from "../../bookkeeper/bookie/journal/journal-file.ts";
@@ -12,6 +13,7 @@ import { type LostLedgers, NO_LOST_LEDGERS } from "../../bookkeeper/bookie/ledge
 import { damageError, StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import type { BookieSettings } from "../../bookkeeper/bookie/storage-settings.ts";
 import { deleteFiles, INDEX_FOLDER, openIndex } from "./bookie-index.ts";
+import type { DiskReserve } from "./disk-reserve.ts";
 import { storageErrorOf, withPath } from "./path-errors.ts";
 import { healthReporter } from "./store-health.ts";
 
@@ -44,6 +46,8 @@ export interface BookieFolderOptions {
   lostLedgers?: () => Promise<LostLedgers>;
   /** Returns the end of the bookie's journal, which is stored outside the folder. */
   journalEnd: () => Promise<JournalEnd>;
+  /** What the folder shares with those of the other bookies. */
+  shared: { bookies: number; reserve: DiskReserve; monitors: Set<DiskUsageMonitor> };
   /** Called each time the storage has been opened. */
   onOpened: (storage: DiskLedgerStorage) => Promise<void>;
   onError: (error: unknown) => void;
@@ -51,6 +55,12 @@ export interface BookieFolderOptions {
 }
 
 const COOKIE_FILE = "VERSION";
+/**
+ * The part of the disk that one file of each bookie takes together. A few of them fit into the 5 % that are free when
+ * bookies become read-only.
+ */
+const FILES_SHARE = 1 / 128;
+const FILE_BYTES_MIN = 64 * 1024;
 
 /** Opens or creates the folder of a bookie. Rejects with a `StorageError` if the folder cannot be used. */
 export async function openBookieFolder(options: BookieFolderOptions): Promise<BookieFolder> {
@@ -63,13 +73,19 @@ export async function openBookieFolder(options: BookieFolderOptions): Promise<Bo
     options.onError(error);
   };
   let monitor: DiskUsageMonitor | undefined;
-  const storage = await openStorage(options, disk, { onDamage, onHealthChange: () => monitor?.update() });
+  const onHealthChange = (): void => {
+    options.shared.reserve.adjust();
+    monitor?.update();
+    monitor?.check();
+  };
+  const space = await withPath(path, () => spaceOf(options, disk, () => monitor?.check()));
+  const storage = await openStorage(options, disk, { space, onDamage, onHealthChange });
   const empty = (): Promise<void> => withPath(path, () => emptyFolder(disk));
   return {
     storage,
     damagedFiles: [...damagedFiles],
     watch: (bookie) => {
-      monitor = watchDisk(options, disk, bookie);
+      monitor = watchDisk(options, disk, bookie, () => void storage.reclaim());
       return monitor;
     },
     empty,
@@ -80,10 +96,22 @@ export async function openBookieFolder(options: BookieFolderOptions): Promise<Bo
   };
 }
 
+async function spaceOf({ shared }: BookieFolderOptions, disk: Disk, onChanged: () => void): Promise<DiskSpace> {
+  const totalBytes = (await disk.usage()).totalBytes || Number.POSITIVE_INFINITY;
+  const fileBytesMax = Math.max(FILE_BYTES_MIN, Math.floor((totalBytes * FILES_SHARE) / shared.bookies));
+  return { fileBytesMax, claim: (bytes) => shared.reserve.claim(disk, bytes), onChanged };
+}
+
+interface StorageHooks {
+  space: DiskSpace;
+  onDamage: (file: string, error: StorageError) => void;
+  onHealthChange: () => void;
+}
+
 async function openStorage(
   options: BookieFolderOptions,
   disk: Disk,
-  { onDamage, onHealthChange }: { onDamage: (file: string, error: StorageError) => void; onHealthChange: () => void },
+  { space, onDamage, onHealthChange }: StorageHooks,
 ): Promise<DiskLedgerStorage> {
   const { path, clock, settings, lostLedgers = async () => NO_LOST_LEDGERS } = options;
   const index = await openIndex(path, disk, (error) => onDamage(`${path}/${INDEX_FOLDER}`, error));
@@ -97,6 +125,7 @@ async function openStorage(
       settings,
       lostLedgers,
       end,
+      space,
       onDamage: (damage) => {
         const file = `${path}/${damage.file}`;
         onDamage(file, damageError({ ...damage, file }));
@@ -117,13 +146,15 @@ function reportWithPath({ path, onError }: BookieFolderOptions, error: unknown):
   onError(error instanceof StorageError ? storageErrorOf(error, path) : error);
 }
 
-function watchDisk(options: BookieFolderOptions, disk: Disk, bookie: Bookie): DiskUsageMonitor {
-  const { path, clock, settings, onRecovered } = options;
+function watchDisk(options: BookieFolderOptions, disk: Disk, bookie: Bookie, onFull: () => void): DiskUsageMonitor {
+  const { path, clock, settings, onRecovered, shared } = options;
   const monitor = new DiskUsageMonitor({
     clock,
     disk,
     bookie,
     settings,
+    onFull,
+    group: shared.monitors,
     onError: (error) => reportWithPath(options, error),
     onRecovered: (message) => onRecovered(`${path}: ${message}`),
   });

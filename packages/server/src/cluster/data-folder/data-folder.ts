@@ -14,6 +14,7 @@ import type { BackupReport } from "./backup/backup-report.ts";
 import { writeBackup } from "./backup/write-backup.ts";
 import { type BookieFolder, type BookieFolderOptions, openBookieFolder } from "./bookie-folder.ts";
 import { openDataFormat } from "./data-format.ts";
+import { DiskReserve } from "./disk-reserve.ts";
 import { JournalEnds } from "./journal-ends.ts";
 import { openLevel } from "./level-database.ts";
 import { createInstanceId, INSTANCE_KEY, MetadataEnd } from "./metadata-end.ts";
@@ -36,6 +37,7 @@ interface OpenedFolder {
   metadata: DiskMetadata;
   instanceId: string;
   end: MetadataEnd;
+  reserve: DiskReserve;
 }
 
 export interface BookieOptions extends Pick<BookieFolderOptions, "clock" | "lostLedgers"> {
@@ -58,18 +60,20 @@ export class DataFolder {
   readonly #instanceId: string;
   readonly #end: MetadataEnd;
   readonly #journalEnds: JournalEnds;
+  readonly #shared: BookieFolderOptions["shared"];
   /** The open storages of all bookies, by the numbers of their folders. */
   readonly #storages = new Map<number, { storage: DiskLedgerStorage; cookie: Cookie }>();
   #backup: Promise<BackupReport> | undefined;
   readonly #closing: AbortController = new AbortController();
 
-  private constructor(options: DataFolderOptions, { places, metadata, instanceId, end }: OpenedFolder) {
+  private constructor(options: DataFolderOptions, { places, metadata, instanceId, end, reserve }: OpenedFolder) {
     this.#options = options;
     this.places = places;
     this.metadata = metadata;
     this.#instanceId = instanceId;
     this.#end = end;
     this.#journalEnds = new JournalEnds(createNodeDisk(options.path), options.clock);
+    this.#shared = { bookies: places.length, reserve, monitors: new Set() };
   }
 
   /** The reason the metadata cannot be written, or `undefined` if it can. */
@@ -83,12 +87,14 @@ export class DataFolder {
    * @throws StorageError if the directory cannot be used.
    */
   static async open(options: DataFolderOptions): Promise<DataFolder> {
-    const { path, clusterName, clock, random } = options;
+    const { path, clusterName, clock, random, settings } = options;
     const disk = createNodeDisk(path);
     const format = await withPath(path, () => openDataFormat(disk, path, clusterName));
     const places = await withPath(path, () => placesOf(disk, options));
     await withPath(path, () => checkLevelLogs(disk, METADATA_FOLDER));
     const end = await withPath(path, () => MetadataEnd.read({ disk, path, clock, places }));
+    const reserve = await withPath(path, () => DiskReserve.open({ disk, clock, settings }));
+    const reportHealth = healthReporter(`${path}/${METADATA_FOLDER}`, options);
     const level = await openLevel<string>(`${path}/${METADATA_FOLDER}`, "utf8").catch(rejectMetadata);
     const opening = openDiskMetadata({
       clock,
@@ -99,7 +105,10 @@ export class DataFolder {
         await format.upgrade();
       },
       onWritten: (revision) => end.written(revision),
-      onHealthChange: healthReporter(`${path}/${METADATA_FOLDER}`, options),
+      onHealthChange: (failure) => {
+        reportHealth(failure);
+        reserve.adjust();
+      },
     });
     const metadata = await withPath(path, () => opening).catch(rejectMetadata);
     try {
@@ -108,7 +117,8 @@ export class DataFolder {
       const instanceId = await instanceOf(session, random);
       await session.close();
       end.named(new TextEncoder().encode(instanceId));
-      return new DataFolder(options, { places, metadata, instanceId, end });
+      reserve.start();
+      return new DataFolder(options, { places, metadata, instanceId, end, reserve });
     } catch (error) {
       await metadata.close();
       await end.close();
@@ -125,6 +135,7 @@ export class DataFolder {
       path: `${path}/bookies/${index}`,
       cookie,
       settings,
+      shared: this.#shared,
       journalEnd: () => this.#journalEnds.of(index),
       onOpened: async (storage) => {
         this.#storages.set(index, { storage, cookie });
@@ -190,6 +201,7 @@ export class DataFolder {
     await this.metadata.close();
     await this.#end.close();
     await this.#journalEnds.close();
+    await this.#shared.reserve.close();
   }
 }
 

@@ -1,7 +1,9 @@
 import { type Deferred, type Disk, deferred } from "@pulsewire/runtime";
 import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import { WriteCache } from "../cache/write-cache.ts";
+import { type DiskSpace, NoSpaceError } from "../disk-space.ts";
 import { LogCompaction } from "../entry-log/compaction.ts";
+import { liveBytesOf } from "../entry-log/entry-log.ts";
 import type { EntryLogs } from "../entry-log/entry-logs.ts";
 import type { IndexRecords, LocationIndex } from "../entry-log/location-index.ts";
 import type { JournalMark } from "../journal/journal-file.ts";
@@ -26,6 +28,7 @@ export interface CheckpointerOptions {
   last: Checkpoint;
   /** Size of the active cache at which a checkpoint is due. */
   cacheBytesMax: number;
+  space: DiskSpace | undefined;
   /** Called after each checkpoint with the position from which the journal is still needed. */
   onCheckpoint: (mark: JournalMark) => void;
 }
@@ -117,6 +120,7 @@ export class Checkpointer {
 
   deleteLedger(ledgerId: number): void {
     this.#active.deleteLedger(ledgerId);
+    this.#frozen?.cache.deleteLedger(ledgerId);
     this.#deletedLedgers.add(ledgerId);
   }
 
@@ -130,13 +134,18 @@ export class Checkpointer {
     return this.#run(() => this.#flush());
   }
 
-  compact(threshold: number): Promise<void> {
+  /**
+   * Rewrites the entry logs with few live entries. Skips a log if the disk has no space for its copy.
+   * @param alsoCurrent Whether to include the log that is being written. Default: false.
+   */
+  compact(threshold: number, alsoCurrent = false): Promise<void> {
     return this.#run(async () => {
       const { logs, index, table } = this.#options;
       await this.#flush();
+      if (alsoCurrent && (await logs.sealIfSparse(threshold))) await this.#flush(true);
       const compaction = new LogCompaction({ logs, index, table });
       for (const log of compaction.candidates(threshold)) {
-        await compaction.copy(log);
+        if (!(await this.#ifSpace(liveBytesOf(log), () => compaction.copy(log)))) continue;
         // Write a checkpoint before the index refers to the copies. Otherwise a crash would discard the copies.
         await this.#flush(true);
         await compaction.switchIndex(log, this.#sequence);
@@ -223,30 +232,62 @@ export class Checkpointer {
   }
 
   async #write(frozen: Frozen, always: boolean): Promise<void> {
-    const { disk, logs, index } = this.#options;
     const mark = await frozen.cut;
     const unchanged = mark.fileId === this.#mark.fileId && mark.offset === this.#mark.offset;
-    if (always || !unchanged) {
-      logs.forgetLedgers(frozen.deletedLedgers);
-      await index.deleteLedgers(frozen.deletedLedgers);
-      const runs = await logs.write(this.#entriesOf(frozen.cache), () => this.#shouldSyncInSteps);
-      const sequence = this.#sequence + 1;
-      await index.write(runs, [], sequence);
-      const dead = logs.takeDead();
-      const { ledgers, limboByDefault } = frozen;
-      const { limboEndsFrom } = this.#options.table;
-      const next = { sequence, mark, logs: logs.snapshot(), ledgers, limboByDefault };
-      // Keep `limboEndsFrom` while `mark` is in an older journal file, because that file is replayed again after a
-      // crash.
-      this.#last = mark.fileId < limboEndsFrom ? { ...next, limboEndsFrom } : next;
-      await writeCheckpoint(disk, this.#last);
-      this.#sequence = sequence;
-      this.#mark = mark;
-      this.#options.onCheckpoint(mark);
-      await logs.remove(dead);
-      await this.#journal.trim(mark);
+    const store = (): Promise<void> => this.#store(frozen, mark);
+    if ((always || !unchanged) && !(await this.#ifSpace(frozen.cache.bytes, store))) {
+      await this.#deleteDeadLogs(frozen);
+      if (!(await this.#ifSpace(frozen.cache.bytes, store))) throw new NoSpaceError(frozen.cache.bytes);
     }
     this.#frozen = undefined;
+  }
+
+  /** Runs a task that writes up to `bytes`, if the disk has space for them. Returns whether it ran. */
+  async #ifSpace(bytes: number, write: () => Promise<void>): Promise<boolean> {
+    const { space } = this.#options;
+    const isLimited = space !== undefined && bytes > 0;
+    const claim = isLimited ? await space.claim(bytes) : undefined;
+    if (isLimited && claim === undefined) return false;
+    try {
+      await write();
+    } finally {
+      claim?.[Symbol.dispose]();
+    }
+    return true;
+  }
+
+  /**
+   * Deletes the logs of deleted ledgers while the cached entries do not fit on the disk. The checkpoint for that keeps
+   * the previous position in the journal, so these entries are still replayed after a crash.
+   */
+  async #deleteDeadLogs(frozen: Frozen): Promise<void> {
+    const { logs } = this.#options;
+    const deletedLedgers = new Set([...frozen.deletedLedgers, ...this.#deletedLedgers]);
+    logs.forgetLedgers(deletedLedgers);
+    await logs.sealIfSparse(Number.EPSILON);
+    if (logs.dead().length > 0) await this.#store({ ...frozen, cache: new WriteCache(), deletedLedgers }, this.#mark);
+  }
+
+  async #store(frozen: Frozen, mark: JournalMark): Promise<void> {
+    const { disk, logs, index, table, space } = this.#options;
+    logs.forgetLedgers(frozen.deletedLedgers);
+    await index.deleteLedgers(frozen.deletedLedgers);
+    const runs = await logs.write(this.#entriesOf(frozen.cache), () => this.#shouldSyncInSteps);
+    const sequence = this.#sequence + 1;
+    await index.write(runs, [], sequence);
+    const dead = logs.takeDead();
+    const { ledgers, limboByDefault } = frozen;
+    const { limboEndsFrom } = table;
+    const next = { sequence, mark, logs: logs.snapshot(), ledgers, limboByDefault };
+    // Keep `limboEndsFrom` while `mark` is in an older journal file, because that file is replayed again after a crash.
+    this.#last = mark.fileId < limboEndsFrom ? { ...next, limboEndsFrom } : next;
+    await writeCheckpoint(disk, this.#last);
+    this.#sequence = sequence;
+    this.#mark = mark;
+    this.#options.onCheckpoint(mark);
+    await logs.remove(dead);
+    await this.#journal.trim(mark);
+    space?.onChanged();
   }
 
   /** Whether entries arrive during the checkpoint, but fill less than a quarter of the cache. */
@@ -254,10 +295,8 @@ export class Checkpointer {
     return !this.#active.empty && this.#active.bytes < this.#options.cacheBytesMax / 4;
   }
 
-  /** Returns the entries sorted by ledger and entry id. Skips ledgers that have been deleted since. */
+  /** Returns the entries sorted by ledger and entry id. */
   *#entriesOf(cache: WriteCache): Iterable<LedgerEntry> {
-    for (const ledgerId of cache.ledgerIds()) {
-      if (!this.#deletedLedgers.has(ledgerId)) yield* cache.entriesOf(ledgerId);
-    }
+    for (const ledgerId of cache.ledgerIds()) yield* cache.entriesOf(ledgerId);
   }
 }

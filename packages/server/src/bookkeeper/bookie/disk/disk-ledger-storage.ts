@@ -2,6 +2,7 @@ import { type Clock, type Deferred, deferred, Ring, type Timer } from "@pulsewir
 import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import type { ResultCode } from "../../wire/result-code.ts";
 import type { Checkpointer, StorageSnapshot } from "../checkpoint/checkpointer.ts";
+import { settingsWithin } from "../disk-space.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { JournalWaiter } from "../journal/journal-group.ts";
 import type { AddListener, LedgerStorage, StorageFigures } from "../ledger-storage.ts";
@@ -45,6 +46,9 @@ interface WaitingAdd {
 /** Milliseconds between a failed checkpoint and the next attempt. */
 const RETRY_MS = 1000;
 
+/** Fraction of live entries below which an entry log is compacted while the disk is full. */
+const RECLAIM_THRESHOLD = 0.8;
+
 /** Milliseconds between checks for adds that have waited too long. */
 const THROTTLE_CHECK_MS = 100;
 
@@ -79,7 +83,7 @@ export class DiskLedgerStorage implements LedgerStorage {
     this.#reader = reader;
     this.#health = health;
     this.#onError = onError;
-    this.#tickers = [clock.setTicker(settings.flushInterval, () => this.#checkpointSoon())];
+    this.#tickers = [clock.setTicker(settings.flushInterval, () => void this.#checkpointSoon())];
     const { minorCompactionInterval, minorCompactionThreshold } = settings;
     this.#compactEvery(minorCompactionInterval, minorCompactionThreshold);
     this.#compactEvery(settings.majorCompactionInterval, settings.majorCompactionThreshold);
@@ -91,7 +95,9 @@ export class DiskLedgerStorage implements LedgerStorage {
    * @throws StorageError `Foreign` if the files have an unknown format.
    */
   static async open(options: DiskLedgerStorageOptions): Promise<DiskLedgerStorage> {
-    return new DiskLedgerStorage(await recoverStorage(options, parseBookieSettings({ ...options.settings })));
+    const { space } = options;
+    const settings = parseBookieSettings({ ...options.settings });
+    return new DiskLedgerStorage(await recoverStorage(options, space ? settingsWithin(settings, space) : settings));
   }
 
   /** The current failure of the journal or of checkpoints, or `undefined` if both work. */
@@ -142,6 +148,25 @@ export class DiskLedgerStorage implements LedgerStorage {
     if (this.#closing !== undefined || !this.#journal.open) listener.onStored("StorageFailed");
     else if (this.#waiting.length > 0 || this.#checkpointer.full) this.#throttle(entries, recovery, listener);
     else this.#store(entries, recovery, listener);
+  }
+
+  addMissing(entries: readonly LedgerEntry[], listener: AddListener): void {
+    this.#missingOf(entries).then(
+      (missing) => {
+        if (this.#closing !== undefined || !this.#journal.open) listener.onStored("StorageFailed");
+        // Wait for the journal, because a cached entry may still be on its way to the disk.
+        else if (missing.length === 0) this.#journal.wait(new AddBatch(listener, "Ok"));
+        // Do not wait for space in the write cache. No checkpoint may fit on the disk until the recovery has ended.
+        else this.#store(missing, true, { onStored: (codes) => listener.onStored(firstFailureOf(codes)) });
+      },
+      () => listener.onStored("StorageFailed"),
+    );
+  }
+
+  async #missingOf(entries: readonly LedgerEntry[]): Promise<readonly LedgerEntry[]> {
+    const found = await Promise.all(entries.map(({ ledgerId, entryId }) => this.#reader.read(ledgerId, entryId)));
+    // The cache can contain entries that a failed journal did not store.
+    return this.#journal.hasFailedBefore ? entries : entries.filter((_, i) => typeof found[i] === "string");
   }
 
   read(ledgerId: number, entryId: number): LedgerEntry | ResultCode | Promise<LedgerEntry | ResultCode> {
@@ -214,6 +239,18 @@ export class DiskLedgerStorage implements LedgerStorage {
     this.#storeWaiting();
   }
 
+  /**
+   * Frees the space of deleted ledgers now, also in the journal file and the entry log that are being written. Used while
+   * the disk is full. Never rejects.
+   */
+  async reclaim(): Promise<void> {
+    if (this.#closing !== undefined) return;
+    this.#journal.rollWithNextGroup();
+    if (!(await this.#checkpointSoon()) || this.#closing !== undefined) return;
+    await this.#checkpointer.compact(RECLAIM_THRESHOLD, true).catch(this.#onError);
+    this.#storeWaiting();
+  }
+
   /** Closes the storage. First writes a checkpoint, so that the next start does not have to replay the journal. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
@@ -252,7 +289,7 @@ export class DiskLedgerStorage implements LedgerStorage {
     }
     if (stored === 0) listener.onStored(codes ?? "Ok");
     else this.#journal.wait(new AddBatch(listener, codes ?? "Ok"));
-    if (this.#checkpointer.due) this.#checkpointSoon();
+    if (this.#checkpointer.due) void this.#checkpointSoon();
   }
 
   #record(kind: RecordKind, ledgerId: number): Promise<void> {
@@ -260,20 +297,25 @@ export class DiskLedgerStorage implements LedgerStorage {
     return new Promise((resolve, reject) => this.#journal.wait({ onDurable: resolve, onFailed: reject }));
   }
 
-  #checkpointSoon(): void {
-    this.#checkpointer.checkpoint().then(
+  /** Writes a checkpoint, and repeats a failed one later. Resolves with whether it succeeded. */
+  #checkpointSoon(): Promise<boolean> {
+    return this.#checkpointer.checkpoint().then(
       () => {
         this.#health.works("checkpoint");
         this.#storeWaiting();
+        return true;
       },
-      (error: unknown) => this.#checkpointFailed(error),
+      (error: unknown) => {
+        this.#checkpointFailed(error);
+        return false;
+      },
     );
   }
 
   #checkpointFailed(cause: unknown): void {
     if (this.#closing !== undefined) return;
     this.#retryTimer?.cancel();
-    this.#retryTimer = this.#clock.setTimer(RETRY_MS, () => this.#checkpointSoon());
+    this.#retryTimer = this.#clock.setTimer(RETRY_MS, () => void this.#checkpointSoon());
     const reason =
       cause instanceof StorageError ? cause.detail : cause instanceof Error ? cause.message : String(cause);
     this.#health.failed("checkpoint", new StorageError("Failed", `writing a checkpoint failed: ${reason}`, { cause }));
@@ -307,7 +349,7 @@ export class DiskLedgerStorage implements LedgerStorage {
     }
     this.#stopThrottleTimer();
     // Write a checkpoint soon if adds are still waiting, because the previous checkpoint has failed.
-    if (this.#waiting.length > 0) this.#checkpointSoon();
+    if (this.#waiting.length > 0) void this.#checkpointSoon();
   }
 
   #stopThrottleTimer(): void {
@@ -315,4 +357,8 @@ export class DiskLedgerStorage implements LedgerStorage {
     this.#throttleTimer?.cancel();
     this.#throttleTimer = undefined;
   }
+}
+
+function firstFailureOf(codes: ResultCode | readonly ResultCode[]): ResultCode {
+  return typeof codes === "string" ? codes : (codes.find((code) => code !== "Ok") ?? "Ok");
 }

@@ -1,4 +1,5 @@
 import type { Clock, Disk } from "@pulsewire/runtime";
+import type { DiskSpace } from "../disk-space.ts";
 import type { IndexLevel } from "../entry-log/location-index.ts";
 import type { JournalEnd } from "../journal/journal-end.ts";
 import type { LostLedgers } from "../ledgers/deleted-ledgers.ts";
@@ -18,6 +19,8 @@ export interface DiskLedgerStorageOptions {
    * one.
    */
   lostLedgers?: () => Promise<LostLedgers>;
+  /** The free space of the disk. Default: the storage writes until the disk fails. */
+  space?: DiskSpace;
   /** Stores the end of the journal outside this disk, so that a truncated journal can be detected. */
   end?: JournalEnd;
   /** Called for each damaged part of a file that is found when the storage is opened. */

@@ -63,3 +63,17 @@ test("a disk monitor stops checking the disk after it has been disposed", async 
   monitor[Symbol.dispose]();
   expect(await use(1000)).toBe(false);
 });
+
+test("the monitors of one disk agree, although only one of them has seen it above the threshold", async () => {
+  const clock = new ManualClock();
+  const shares = [0.96];
+  const ignore = (): void => undefined;
+  const usage = async () => ({ usedBytes: shares.shift() ?? 0.92, totalBytes: 1 });
+  const disk: Disk = Object.assign(createMemoryDisk(), { usage });
+  const { bookies } = await BookKeeperFixture.start(3);
+  const shared = { clock, disk, settings, group: new Set<DiskUsageMonitor>(), onError: ignore, onRecovered: ignore };
+  const [first] = bookies.map((bookie) => new DiskUsageMonitor({ ...shared, bookie }));
+  first?.check();
+  await clock.settle();
+  expect(bookies.map(({ readOnly }) => readOnly)).toEqual([true, true, true]);
+});

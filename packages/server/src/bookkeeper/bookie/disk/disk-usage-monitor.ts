@@ -12,6 +12,10 @@ export interface DiskUsageMonitorOptions {
   onError: (error: unknown) => void;
   /** Called with a message when the disk has free space again. */
   onRecovered: (message: string) => void;
+  /** Called after each check that finds the disk full. */
+  onFull?: () => void;
+  /** The monitors of all bookies that can share the disk. The monitor adds itself. Default: no others. */
+  group?: Set<DiskUsageMonitor>;
 }
 
 /** Makes a bookie read-only while its disk is nearly full or its storage cannot write. */
@@ -21,20 +25,25 @@ export class DiskUsageMonitor implements Disposable {
   #full = false;
   #stopped = false;
   #checking = false;
+  #checksAgain = false;
 
   constructor(options: DiskUsageMonitorOptions) {
     this.#options = options;
     this.#ticker = options.clock.setTicker(options.settings.diskCheckInterval, () => this.check());
+    options.group?.add(this);
   }
 
   /** Checks the disk usage immediately. */
   check(): void {
+    if (this.#stopped) return;
+    this.#checksAgain = this.#checking;
     if (this.#checking) return;
     this.#checking = true;
     this.#check()
       .catch((error: unknown) => this.#options.onError(error))
       .finally(() => {
         this.#checking = false;
+        if (this.#checksAgain) this.check();
       });
   }
 
@@ -48,21 +57,32 @@ export class DiskUsageMonitor implements Disposable {
   [Symbol.dispose](): void {
     this.#stopped = true;
     this.#ticker.cancel();
+    this.#options.group?.delete(this);
   }
 
   async #check(): Promise<void> {
-    const { disk, settings, onError, onRecovered } = this.#options;
+    const { disk, settings, onFull, group = [this] } = this.#options;
     const { usedBytes, totalBytes } = await disk.usage();
     const share = totalBytes === 0 ? 0 : usedBytes / totalBytes;
-    const wasFull = this.#full;
-    if (wasFull ? share >= settings.diskUsageLwmThreshold : share < settings.diskUsageThreshold) return;
-    this.#full = !wasFull;
+    // Bookies of one disk must agree, although they check at different times. If only some of them were read-only, a
+    // ledger could be created neither on the writable ones nor on the others.
+    const wasAnyFull = [...group].some((monitor) => monitor.#full);
+    const { diskUsageThreshold: high, diskUsageLwmThreshold: low } = settings;
+    const isFull = share >= (wasAnyFull ? Math.min(low, high) : high);
+    if (isFull !== this.#full) {
+      this.#change(isFull, `${Math.floor(share * 100)} %`);
+      for (const monitor of group) if (monitor.#full !== isFull) monitor.check();
+    }
+    if (isFull && !this.#stopped) onFull?.();
+  }
+
+  #change(isFull: boolean, percent: string): void {
+    const { onError, onRecovered } = this.#options;
+    this.#full = isFull;
     this.update();
-    const percent = `${Math.floor(share * 100)} %`;
-    if (wasFull) onRecovered(`the disk has free space again (${percent} used)`);
-    else {
+    if (isFull) {
       const detail = `the disk is full (${percent} used); the bookie is read-only until space is free`;
       onError(new StorageError("Failed", detail));
-    }
+    } else onRecovered(`the disk has free space again (${percent} used)`);
   }
 }

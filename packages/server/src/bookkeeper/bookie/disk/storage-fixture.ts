@@ -2,6 +2,7 @@ import { createMemoryDisk, type Disk, ManualClock } from "@pulsewire/runtime";
 import { MemoryLevel } from "memory-level";
 import { EntryDigest, type LedgerEntry } from "../../wire/ledger-entry.ts";
 import type { ResultCode } from "../../wire/result-code.ts";
+import type { DiskSpace } from "../disk-space.ts";
 import type { IndexLevel } from "../entry-log/location-index.ts";
 import type { LedgerStorage } from "../ledger-storage.ts";
 import { DiskLedgerStorage } from "./disk-ledger-storage.ts";
@@ -85,6 +86,8 @@ export class StorageFixture {
   readonly events: string[] = [];
   index: IndexLevel | undefined;
   storage!: DiskLedgerStorage;
+  /** The space of the storage when it is opened the next time. Default: unlimited. */
+  space: DiskSpace | undefined;
   readonly #settings: DiskLedgerStorageOptions["settings"];
 
   constructor(settings: NonNullable<DiskLedgerStorageOptions["settings"]>, disk: Disk) {
@@ -141,6 +144,7 @@ export class StorageFixture {
       clock: this.clock,
       index,
       settings: this.#settings ?? {},
+      ...(this.space === undefined ? {} : { space: this.space }),
       onDamage: ({ file, fromOffset, toOffset, ledgerId }) =>
         this.damage.push(`${file} ${fromOffset}-${toOffset} ${ledgerId ?? "any"}`),
       onError: (error) => this.errors.push(error),

@@ -2,6 +2,7 @@ import type { Disk } from "@pulsewire/runtime";
 import { type Checkpoint, FIRST_CHECKPOINT, readCheckpoint, writeCheckpoint } from "../checkpoint/checkpoint.ts";
 import { type CheckpointedJournal, Checkpointer } from "../checkpoint/checkpointer.ts";
 import { checkpointDamage, rebuiltCheckpoint } from "../checkpoint/rebuilt-checkpoint.ts";
+import { NoSpaceError } from "../disk-space.ts";
 import { listEntryLogs } from "../entry-log/entry-log.ts";
 import { EntryLogs } from "../entry-log/entry-logs.ts";
 import { LocationIndex } from "../entry-log/location-index.ts";
@@ -110,6 +111,7 @@ async function recover(
     journal: replayed,
     last: checkpoint,
     cacheBytesMax,
+    space: options.space,
     onCheckpoint: (mark) => end?.checkpointed(mark),
   });
   const target = new Replay(table, checkpointer, replayed, onDamage);
@@ -234,6 +236,7 @@ class Replay implements ReplayTarget {
   readonly #table: LedgerTable;
   readonly #checkpointer: Checkpointer;
   readonly #journal: ReplayedJournal;
+  #hasSpace = true;
 
   constructor(
     table: LedgerTable,
@@ -250,7 +253,12 @@ class Replay implements ReplayTarget {
   onRecord(head: RecordHead, payload: Uint8Array, next: JournalMark): void | Promise<void> {
     this.#apply(head, payload, next.fileId);
     this.#journal.position = next;
-    if (this.#checkpointer.due) return this.#checkpointer.checkpoint();
+    if (!this.#hasSpace || !this.#checkpointer.due) return;
+    return this.#checkpointer.checkpoint().catch((error: unknown) => {
+      // Keep the entries in memory if the disk is full, so that consumers can read them and free the space.
+      if (!(error instanceof NoSpaceError)) throw error;
+      this.#hasSpace = false;
+    });
   }
 
   #apply(head: RecordHead, payload: Uint8Array, fileId: number): void {

@@ -2,7 +2,7 @@ import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import type { LedgerTable } from "../ledgers/ledger-table.ts";
 import { entryOf, RecordKind } from "../records/entry-record.ts";
 import { RecordScanner } from "../records/record-scanner.ts";
-import { ENTRY_LOG_HEADER_BYTES, type EntryLog } from "./entry-log.ts";
+import { ENTRY_LOG_HEADER_BYTES, type EntryLog, isSparse } from "./entry-log.ts";
 import type { EntryLogs } from "./entry-logs.ts";
 import type { LocationIndex } from "./location-index.ts";
 import type { Run } from "./run.ts";
@@ -36,12 +36,7 @@ export class LogCompaction {
 
   candidates(threshold: number): EntryLog[] {
     const { logs } = this.#options;
-    return [...logs.all()].filter((log) => {
-      if (logs.isCurrent(log) || log.lengthBytes <= ENTRY_LOG_HEADER_BYTES) return false;
-      let livingBytes = 0;
-      for (const bytes of log.ledgers.values()) livingBytes += bytes;
-      return livingBytes < threshold * (log.lengthBytes - ENTRY_LOG_HEADER_BYTES);
-    });
+    return [...logs.all()].filter((log) => !logs.isCurrent(log) && isSparse(log, threshold));
   }
 
   async copy(log: EntryLog): Promise<void> {

@@ -22,6 +22,18 @@ export interface EntryLog {
   readonly ledgers: Map<number, number>;
 }
 
+/** Returns the size of a log's records that belong to existing ledgers. */
+export function liveBytesOf(log: EntryLog): number {
+  let live = 0;
+  for (const bytes of log.ledgers.values()) live += bytes;
+  return live;
+}
+
+/** Returns whether less than a fraction of a log's stored entries belong to existing ledgers. */
+export function isSparse(log: EntryLog, threshold: number): boolean {
+  return liveBytesOf(log) < threshold * (log.lengthBytes - ENTRY_LOG_HEADER_BYTES);
+}
+
 /** An entry log as stored in a checkpoint. `ledgers` is set only if the log does not have a ledger map yet. */
 export interface EntryLogSnapshot {
   readonly logId: number;

@@ -19,6 +19,7 @@ import {
   type EntryLogSnapshot,
   encodeLedgerMap,
   entryLogPath,
+  isSparse,
   listEntryLogs,
 } from "./entry-log.ts";
 import { type OnLost, openEntryLog } from "./open-entry-log.ts";
@@ -104,6 +105,8 @@ export class EntryLogs {
    */
   async write(entries: Iterable<LedgerEntry>, inSteps: () => boolean = () => false): Promise<Run[]> {
     const runs = new RunBuilder(this.#settings.dbStorage_readAheadCacheBatchSize);
+    const first = this.#current;
+    const sizeBefore = first?.file.sizeBytes ?? 0;
     try {
       for (const entry of entries) {
         const length = RECORD_HEAD_BYTES + entry.payload.length;
@@ -117,10 +120,29 @@ export class EntryLogs {
       }
       await this.#sync();
     } catch (error) {
+      const failed = this.#current;
       this.#abandonCurrent();
+      // Free the space of the incomplete write, which may have filled the disk. If this fails, the next start frees it.
+      await failed?.file.truncate(failed === first ? sizeBefore : 0).catch(() => undefined);
       throw error;
     }
     return runs.end();
+  }
+
+  /**
+   * Stops appending to the current log if few of its entries are live, so that it can be compacted or deleted. Returns
+   * whether it did.
+   */
+  async sealIfSparse(threshold: number): Promise<boolean> {
+    const log = this.#current;
+    if (log === undefined || !isSparse(log, threshold)) return false;
+    try {
+      await this.#seal(log);
+    } catch (error) {
+      this.#abandonCurrent();
+      throw error;
+    }
+    return true;
   }
 
   /** Returns the current state for a checkpoint. */
@@ -139,11 +161,16 @@ export class EntryLogs {
     for (const ledgerId of ledgerIds) for (const log of this.#logs.values()) log.ledgers.delete(ledgerId);
   }
 
+  /** Returns the logs without live entries. */
+  dead(): EntryLog[] {
+    return [...this.#logs.values()].filter((log) => log !== this.#current && log.ledgers.size === 0);
+  }
+
   /**
    * Removes logs without live entries from the list and returns them. Pass them to `remove` after the next checkpoint.
    */
   takeDead(): EntryLog[] {
-    const dead = [...this.#logs.values()].filter((log) => log !== this.#current && log.ledgers.size === 0);
+    const dead = this.dead();
     for (const { logId } of dead) this.#logs.delete(logId);
     return dead;
   }

@@ -3,7 +3,13 @@ import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import type { RecordKind } from "../records/entry-record.ts";
 import { StorageError } from "../storage-error.ts";
 import type { BookieSettings } from "../storage-settings.ts";
-import { createJournalFile, type JournalMark, journalPath, listJournalFiles } from "./journal-file.ts";
+import {
+  createJournalFile,
+  JOURNAL_HEADER_BYTES,
+  type JournalMark,
+  journalPath,
+  listJournalFiles,
+} from "./journal-file.ts";
 import { JournalGroup, type JournalWaiter } from "./journal-group.ts";
 
 export interface JournalOptions {
@@ -57,6 +63,8 @@ export class Journal {
   #writing = false;
   #timer: Timer | undefined;
   #scheduled = false;
+  #rollWanted = false;
+  #hasFailedBefore = false;
   #syncs = 0;
   #writtenBytes = 0;
 
@@ -74,6 +82,11 @@ export class Journal {
   /** Whether records can be appended. */
   get open(): boolean {
     return this.#state.kind === "open";
+  }
+
+  /** Whether the journal has ever lost records in a failure. */
+  get hasFailedBefore(): boolean {
+    return this.#hasFailedBefore;
   }
 
   /** Number of synced groups. */
@@ -136,6 +149,11 @@ export class Journal {
       this.#spare = undefined;
       this.#kick();
     });
+  }
+
+  /** Starts a new file before the next group or cut, so that the next checkpoint can delete the current one. */
+  rollWithNextGroup(): void {
+    this.#rollWanted = this.#file.sizeBytes > JOURNAL_HEADER_BYTES;
   }
 
   /** Deletes all files before the one that contains a position. */
@@ -205,6 +223,7 @@ export class Journal {
 
   async #write(group: JournalGroup): Promise<void> {
     this.#inFlight = group;
+    if (this.#rollWanted) await this.#roll();
     if (group.hasRecords) {
       if (this.#file.sizeBytes >= this.#options.settings.journalMaxSizeMB * 1024 * 1024) await this.#roll();
       const bytes = group.sealed(this.#fileId, this.#file.sizeBytes);
@@ -251,6 +270,7 @@ export class Journal {
   #begin(next: DiskFile): void {
     this.#file = next;
     this.#fileId++;
+    this.#rollWanted = false;
     this.#allocatedEnd = 0;
     this.#durableEnd = next.sizeBytes;
   }
@@ -259,6 +279,7 @@ export class Journal {
     const reason = cause instanceof Error ? cause.message : String(cause);
     const error = new StorageError("Failed", `writing ${journalPath(this.#fileId)} failed: ${reason}`, { cause });
     this.#state = { kind: "failed", error };
+    this.#hasFailedBefore = true;
     const groups = [...(this.#inFlight === undefined ? [] : [this.#inFlight]), ...this.#sealed, this.#building];
     for (const group of groups) for (const waiter of group.waiters.splice(0)) waiter.onFailed(error);
     this.#options.onFailed(error);
