@@ -93,6 +93,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
         ["Platforms", "platforms"],
         ["Pulsar versions", "pulsar-versions"],
         ["Versions", "versioning"],
+        ["Upgrading", "upgrading"],
         ["Binary protocol", "protocol"],
         ["Benchmarks", "benchmarks"],
         ["Changelog", "changelog"],

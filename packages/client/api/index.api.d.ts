@@ -231,6 +231,7 @@ interface PulsarClient extends AsyncDisposable {
     health(): ClientHealth;
     close(options: DrainOptions): Promise<CloseResult>;
     close(options?: CloseOptions): Promise<void>;
+    [Symbol.asyncDispose](): Promise<void>;
 }
 declare const PulsarClient: {
     new (options: PulsarClientOptions): PulsarClient;

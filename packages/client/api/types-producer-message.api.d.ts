@@ -52,6 +52,7 @@ interface Transaction extends AsyncDisposable {
     readonly state: TransactionState;
     commit(): Promise<void>;
     abort(): Promise<void>;
+    [Symbol.asyncDispose](): Promise<void>;
 }
 interface ProducerMessage<T = Uint8Array> {
     value?: T | undefined;

@@ -89,6 +89,7 @@ interface Consumer<T = Uint8Array> extends AsyncDisposable, AsyncIterable<Messag
     unsubscribe(options?: UnsubscribeOptions): Promise<void>;
     close(options: DrainOptions): Promise<CloseResult>;
     close(options?: CloseOptions): Promise<void>;
+    [Symbol.asyncDispose](): Promise<void>;
 }
 interface ConsumerInterceptor {
     onArrival?(consumer: Consumer<unknown>, message: Message<unknown>): void;
@@ -222,6 +223,7 @@ interface Producer<T = Uint8Array> extends AsyncDisposable {
     send(message: ProducerMessage<T> | BareMessage<T>): Promise<MessageId>;
     flush(): Promise<void>;
     close(): Promise<void>;
+    [Symbol.asyncDispose](): Promise<void>;
 }
 interface Reader<T = Uint8Array> extends AsyncDisposable, AsyncIterable<Message<T>> {
     readonly topic: string;
@@ -234,6 +236,7 @@ interface Reader<T = Uint8Array> extends AsyncDisposable, AsyncIterable<Message<
     getLastMessageIds(): Promise<MessageId[]>;
     [Symbol.asyncIterator](): AsyncGenerator<Message<T>, void, undefined>;
     close(): Promise<void>;
+    [Symbol.asyncDispose](): Promise<void>;
 }
 export { fixedKeys as G, multiplierRedeliveryBackoff as J };
 export type { AcknowledgeOptions as A, BatchReceivePolicy as B, CryptoKeyReader as C, DrainOptions as D, EncryptionKeyInfo as E, FailureAction as F, HandlerContext as H, InitialPosition as I, KeySharedPolicy as K, MessageHandler as M, Producer as P, Reader as R, SeekFunction as S, UnsubscribeOptions as U, ConsumerPayloadOptions as a, ConsumerInterceptor as b, ConsumerOptions as c, Consumer as d, CloseResult as e, CloseOptions as f, AutoSplitPolicy as g, ConsumerCryptoFailureAction as h, ConsumerEventListener as i, ConsumerStats as j, DeadLetterPolicy as k, FailureDecision as l, FixedKeys as m, MessageListener as n, MultiplierBackoffOptions as o, ProducerStats as p, ReceiveOptions as q, ReconsumeOptions as r, RedeliveryBackoff as s, RunOptions as t, SeekOptions as u, SeekPosition as v, StickyPolicy as w, SubscriptionMode as x, SubscriptionTopicsMode as y, SubscriptionType as z };

@@ -166,3 +166,15 @@ export function describe(value: unknown): string {
   if (typeof value === "object" && value !== null) return Array.isArray(value) ? "an array" : "an object";
   return String(value);
 }
+
+/**
+ * Returns whether an argument is not meant as options. A method that is used as a listener gets such arguments, as in
+ * `process.on("SIGTERM", client.close.bind(client))`: a signal, an exit code, an error or an event.
+ * @param option An option by which instances of classes are recognized as options.
+ */
+export function isStrayArgument(argument: unknown, option: string): boolean {
+  if (typeof argument !== "object" || argument === null) return true;
+  const prototype: unknown = Object.getPrototypeOf(argument);
+  // Do not compare with `Object.prototype`, because the object can come from another realm.
+  return prototype !== null && Object.getPrototypeOf(prototype) !== null && !(option in argument);
+}

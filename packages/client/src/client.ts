@@ -2,6 +2,7 @@ import { type ClientRuntime, deferred } from "@pulsewire/runtime";
 import { type Authentication, type BoundAuthentication, bindAuthentication } from "./auth/authentication.ts";
 import { forCaller, forCallerOf } from "./caller-errors.ts";
 import { checkTls } from "./check-client-options.ts";
+import { isStrayArgument } from "./check-options.ts";
 import type { ClientContext } from "./client-context.ts";
 import type { ClientHealth } from "./client-health.ts";
 import { type PulsarClientOptions, resolveClientOptions } from "./client-options.ts";
@@ -171,7 +172,10 @@ export class CoreClient implements AsyncDisposable {
   close(options: DrainOptions): Promise<CloseResult>;
   close(options?: CloseOptions): Promise<void>;
   async close(options?: CloseOptions): Promise<unknown> {
-    const drainMs = resolveDrainMs(options, this.#context.operationTimeoutMs);
+    const drainMs = resolveDrainMs(
+      isStrayArgument(options, "drain") ? undefined : options,
+      this.#context.operationTimeoutMs,
+    );
     // A call without `drain` closes immediately, even while another call is still draining.
     const result = drainMs === undefined ? NOT_DRAINED : await this.#drained(drainMs);
     this.#closing ??= this.#close();

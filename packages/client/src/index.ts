@@ -111,6 +111,7 @@ export interface PulsarClient extends AsyncDisposable {
    * progress first, set `drain: true`.
    */
   close(options?: CloseOptions): Promise<void>;
+  [Symbol.asyncDispose](): Promise<void>;
 }
 
 /** A client of a Pulsar cluster. */

@@ -15,8 +15,11 @@ export interface DiskFile {
   appendDurably(bytes: Uint8Array, roomBytes?: number): Promise<void>;
   /** Reads up to `length` bytes. Returns fewer bytes if the file ends earlier. */
   read(offset: number, length: number): Promise<Uint8Array>;
+  /** Makes all appended bytes durable. */
   sync(): Promise<void>;
+  /** Removes the bytes after `sizeBytes`. */
   truncate(sizeBytes: number): Promise<void>;
+  /** Closes the file. */
   close(): Promise<void>;
 }
 
@@ -24,11 +27,19 @@ export interface DiskFile {
 export interface Disk {
   /** Opens a file. Creates the file and its folders if they do not exist. */
   open(path: string): Promise<DiskFile>;
+  /** Renames a file, and replaces a file that has the new name. */
   rename(from: string, to: string): Promise<void>;
+  /** Deletes a file if it exists. */
   remove(path: string): Promise<void>;
   /** Returns the sorted names in a folder, or an empty list if the folder does not exist. */
   list(path: string): Promise<string[]>;
   /** Makes creations, renames and removals in a folder durable. */
   syncFolder(path: string): Promise<void>;
-  usage(): Promise<{ usedBytes: number; totalBytes: number }>;
+  /** Returns how full the disk is. */
+  usage(): Promise<{
+    /** Bytes that are not available for new data. */
+    usedBytes: number;
+    /** The size of the disk. */
+    totalBytes: number;
+  }>;
 }

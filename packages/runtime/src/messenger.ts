@@ -9,5 +9,6 @@ export type NodeId = string;
 export interface Messenger {
   /** Calls `receive` for each message to a node, until the result is disposed. Each node can have only one handler. */
   attach(node: NodeId, receive: (from: NodeId, message: unknown) => void): Disposable;
+  /** Sends a message to a node. It can be lost. */
   send(from: NodeId, to: NodeId, message: unknown): void;
 }

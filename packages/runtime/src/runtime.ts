@@ -32,9 +32,11 @@ export interface ClientRuntime {
 
 /** The platform functions that a cluster needs. */
 export interface ServerRuntime extends ClientRuntime {
+  /** Delivers the messages between brokers and bookies. */
   readonly messenger: Messenger;
   /** Reads a whole file, such as a key. Rejects with the system error. Undefined in a browser. */
   readFile?(path: string): Promise<Uint8Array>;
+  /** The disk of a simulated node. A cluster itself stores its data in `dataDir`. */
   readonly disk?: Disk;
   /** Returns the CPU time that the process has used, in ms. Undefined if the platform does not measure it. */
   readonly cpuTimeMs?: (() => number) | undefined;

@@ -4,5 +4,6 @@ export interface ScratchFile {
   append(bytes: Uint8Array): Promise<number>;
   /** Reads up to `length` bytes. Returns fewer bytes if the file ends earlier. */
   read(offset: number, length: number): Promise<Uint8Array>;
+  /** Closes and deletes the file. */
   close(): Promise<void>;
 }

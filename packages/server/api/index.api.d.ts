@@ -1,11 +1,5 @@
-import { S as ServerError, C as ClusterOptions, a as Cluster } from './types-cluster-options.d.js';
-export { A as AuthenticatingPeer, b as Authentication, c as AuthenticationOutcome, d as Authenticator, B as BackupReport, e as BookieFaults, f as BookieInfo, g as BrokerFaults, h as BrokerInfo, i as BrokerUrls, j as ClusterFaults, k as ClusterRecovery, l as ClusterSettings, m as ClusterSnapshot, n as CommandFault, o as CommandFaults, p as CommandFilter, q as CommandName, D as DecommissionOptions, F as FailSendOptions, H as HeldCommands, r as HttpContext, s as HttpHandler, M as MetadataFaults, N as NetworkError, t as NetworkErrorCode, u as Nodes, O as OrphansFound, R as RecoveryProgress, v as RestartOptions, w as SeedMessage, x as SeedNamespace, y as SeedOptions, z as SeedRecord, E as SeedSchema, G as SeedTenant, I as SeedTopic, J as ServerErrorName, K as ServerTlsOptions, L as StorageError, P as StorageErrorCode, U as UnderReplicatedLedger, Q as UnstartedBookie } from './types-cluster-options.d.js';
-type MetadataErrorCode = "BadVersion" | "NotFound" | "SessionExpired" | "Unavailable" | "Corrupt";
-declare class MetadataError extends Error {
-    readonly code: MetadataErrorCode;
-    readonly detail: string;
-    constructor(code: MetadataErrorCode, detail: string, options?: ErrorOptions);
-}
+import { S as ServerError, B as BrokerUrls, C as ClusterOptions, a as Cluster } from './types-cluster-options.d.js';
+export { A as AuthenticatingPeer, b as Authentication, c as AuthenticationOutcome, d as Authenticator, e as BackupReport, f as BookieFaults, g as BookieInfo, h as Broker, i as BrokerFaults, j as BrokerInfo, k as BrokerSettings, l as ClusterFaults, m as ClusterRecovery, n as ClusterSettings, o as ClusterSnapshot, p as CommandFault, q as CommandFaults, r as CommandFilter, s as CommandName, D as DecommissionOptions, F as FailSendOptions, H as HeldCommands, t as HttpContext, u as HttpHandler, M as MetadataError, v as MetadataErrorCode, w as MetadataFaults, x as MetadataStore, N as NetworkError, y as NetworkErrorCode, z as Nodes, O as OrphansFound, R as RecoveryProgress, E as RestartOptions, G as SeedMessage, I as SeedNamespace, J as SeedOptions, K as SeedRecord, L as SeedSchema, P as SeedTenant, Q as SeedTopic, T as ServerErrorName, U as ServerTlsOptions, V as StorageError, W as StorageErrorCode, X as UnderReplicatedLedger, Y as UnstartedBookie, Z as settingNames } from './types-cluster-options.d.js';
 type BookKeeperErrorCode =
 "InvalidQuorum"
  | "NotEnoughBookies" | "NoSuchLedger" | "NoSuchEntry"
@@ -24,7 +18,16 @@ declare class BookKeeperError extends Error {
 declare class BrokerError extends Error {
     readonly code: ServerError;
     constructor(code: ServerError, message: string, options?: ErrorOptions);
+    static from(error: unknown): BrokerError;
 }
+type LookupAnswer = {
+    kind: "connect";
+    broker: BrokerUrls;
+} | {
+    kind: "redirect";
+    broker: BrokerUrls;
+    authoritative: boolean;
+};
 type SeedErrorCode =
 "Unreadable"
  | "Invalid"
@@ -46,5 +49,5 @@ declare class SnapshotError extends Error {
     constructor(code: SnapshotErrorCode, detail: string, options?: ErrorOptions);
 }
 declare function startCluster(options?: ClusterOptions): Promise<Cluster>;
-export { BookKeeperError, BrokerError, Cluster, ClusterOptions, MetadataError, SeedError, ServerError, SnapshotError, startCluster };
-export type { BookKeeperErrorCode, MetadataErrorCode, SeedErrorCode, SnapshotErrorCode };
+export { BookKeeperError, BrokerError, BrokerUrls, Cluster, ClusterOptions, SeedError, ServerError, SnapshotError, startCluster };
+export type { BookKeeperErrorCode, LookupAnswer, SeedErrorCode, SnapshotErrorCode };

@@ -1,28 +1,8 @@
 import { T as TestClusterOptions, a as TestCluster } from './types-start-test-cluster.d.js';
 export { M as MessagesOptions, S as SettleOptions, b as TestClientOptions, c as TopicMessage, V as VirtualTime, s as startTestCluster } from './types-start-test-cluster.d.js';
 import { PulsarClientOptions, PulsarClient } from '@pulsewire/client';
-import { C as ClusterOptions, a as Cluster } from './types-cluster-options.d.js';
+import { _ as NodeId, $ as Disk, a0 as Messenger, a1 as ServerRuntime, a2 as Clock, a3 as Random, C as ClusterOptions, a as Cluster } from './types-cluster-options.d.js';
 import '@pulsewire/client/admin';
-interface Timer {
-    cancel(): void;
-}
-interface TimerOptions {
-    keepAlive?: boolean | undefined;
-    recurring?: boolean | undefined;
-}
-interface Clock {
-    now(): number;
-    monotonicMs(): number;
-    setTimer(delayMs: number, callback: () => void, options?: TimerOptions): Timer;
-    setTicker(periodMs: number, callback: () => void, options?: TimerOptions): Timer;
-    soon(callback: () => void): void;
-}
-interface Random {
-    float(): number;
-    integer(below: number): number;
-    bytes(length: number): Uint8Array;
-    fork(name: string): Random;
-}
 interface TestHooks {
     before?: Hook | undefined;
     after?: Hook | undefined;
@@ -69,6 +49,19 @@ interface RemoteFaults {
     answerLossProbability: number;
     timeoutMs: number;
 }
+type CallName<T> = {
+    [K in keyof T]: T[K] extends (...args: never[]) => Promise<unknown> ? K : never;
+}[keyof T] & string;
+type WatchName<T> = {
+    [K in keyof T]: T[K] extends (...args: never[]) => Disposable ? K : never;
+}[keyof T] & string;
+interface RemoteOptions<T> {
+    caller: NodeId;
+    service: NodeId;
+    calls: readonly CallName<T>[];
+    watches: readonly WatchName<T>[];
+    unavailable: (detail: string) => Error;
+}
 interface RandomFaults {
     messenger?: Partial<MessengerFaults> | undefined;
     network?: Partial<NetworkFaults> | undefined;
@@ -82,23 +75,76 @@ interface LinkControl {
     block(from: SimulatedNodes, to: SimulatedNodes): void;
     heal(a?: SimulatedNodes, b?: SimulatedNodes): void;
     slow(node: string, delayMs: number): void;
+    isBlocked(from: string, to: string): boolean;
+    extraDelayMs(from: string, to: string): number;
+    onHealed(listener: () => void): Disposable;
 }
 interface ConnectionControl {
+    readonly faults: NetworkFaults;
+    readonly openConnections: number;
     cut(a: SimulatedNodes, b?: SimulatedNodes): number;
     stall(a: SimulatedNodes, b?: SimulatedNodes): number;
     refuse(node: string, refused: boolean): void;
+    isRefusing(node: string): boolean;
+}
+interface MessengerControl extends Messenger {
+    readonly faults: MessengerFaults;
+}
+interface DiskLosses {
+    readonly files: number;
+    readonly torn: number;
+    readonly names: number;
+}
+interface DiskControl extends Disk {
+    readonly faults: DiskFaults;
+    readonly losses: DiskLosses;
+    readonly files: Map<string, number>;
+    corrupt(path: string, bit?: number): void;
+    wipe(): void;
+}
+interface NodeRuntime extends ServerRuntime {
+    readonly disk: DiskControl;
+}
+interface RunTrace {
+    readonly count: number;
+    readonly lines: readonly string[];
+    readonly hash: string;
+    note(node: string, what: string): void;
+    mixNumber(value: number): void;
+    mixText(text: string): void;
+    mixBytes(bytes: Uint8Array): void;
+    mixValue(value: unknown): void;
+}
+interface CrashOptions {
+    silent?: boolean | undefined;
 }
 interface SimulationControl {
+    readonly seed: number;
+    readonly clock: Clock;
+    readonly random: Random;
+    readonly trace: RunTrace;
+    readonly events: number;
+    readonly messenger: MessengerControl;
+    readonly remoteFaults: RemoteFaults;
     readonly elapsedMs: number;
     readonly links: LinkControl;
     readonly network: ConnectionControl;
     pause(node: string): void;
     resume(node: string): void;
     skew(node: string, skewMs: number): void;
+    crash(node: string, options?: CrashOptions): void;
+    restart(node: string): void;
+    stateOf(node: string): "running" | "paused" | "crashed";
+    runtimeFor(node: string): NodeRuntime;
+    diskOf(node: string): DiskControl;
+    remote<T extends object>(target: T, options: RemoteOptions<T>): T;
+    run(durationMs: number): Promise<void>;
+    until(condition: () => boolean, limitMs?: number): Promise<void>;
+    finish<T>(promise: Promise<T>, limitMs?: number): Promise<T>;
 }
 interface SimulateOptions {
     faults?: RandomFaults | undefined;
-    cluster?: Omit<ClusterOptions, "dataDir" | "controlPort"> | undefined;
+    cluster?: Omit<ClusterOptions, "dataDir" | "controlPort" | "runtime" | "metadataFor"> | undefined;
     limitMs?: number | undefined;
     onLine?: ((line: string) => void) | undefined;
 }
@@ -117,4 +163,4 @@ interface SimulatedRun<T> {
 }
 declare function simulate<T>(seed: number, test: (world: SimulatedWorld) => Promise<T>, options?: SimulateOptions): Promise<SimulatedRun<T>>;
 export { TestCluster, TestClusterOptions, simulate, useTestCluster };
-export type { ConnectionControl, LinkControl, RandomFaults, SimulateOptions, SimulatedNodes, SimulatedRun, SimulatedWorld, SimulationControl, TestHooks };
+export type { ConnectionControl, CrashOptions, DiskControl, DiskLosses, LinkControl, MessengerControl, NodeRuntime, RandomFaults, RunTrace, SimulateOptions, SimulatedNodes, SimulatedRun, SimulatedWorld, SimulationControl, TestHooks };

@@ -101,12 +101,157 @@ declare const CommandType: {
     readonly SCALABLE_TOPIC_UNSUBSCRIBE: 82;
 };
 type CommandType = (typeof CommandType)[keyof typeof CommandType];
+interface Timer {
+    cancel(): void;
+}
+interface TimerOptions {
+    keepAlive?: boolean | undefined;
+    recurring?: boolean | undefined;
+}
+interface Clock {
+    now(): number;
+    monotonicMs(): number;
+    setTimer(delayMs: number, callback: () => void, options?: TimerOptions): Timer;
+    setTicker(periodMs: number, callback: () => void, options?: TimerOptions): Timer;
+    soon(callback: () => void): void;
+}
+interface DataKey {
+    encrypt(iv: Uint8Array, bytes: Uint8Array): Uint8Array | Promise<Uint8Array>;
+    decrypt(iv: Uint8Array, bytes: Uint8Array): Uint8Array | Promise<Uint8Array>;
+}
+interface Encryption {
+    dataKey(key: Uint8Array): DataKey;
+    wrap(publicKeyPem: string | Uint8Array, dataKey: Uint8Array): Uint8Array | Promise<Uint8Array>;
+    unwrap(privateKeyPem: string | Uint8Array, wrapped: Uint8Array, passphrase?: string): Uint8Array | Promise<Uint8Array>;
+}
+type CompressionName = "NONE" | "LZ4" | "ZLIB" | "ZSTD" | "SNAPPY";
+interface Codec {
+    readonly compressions: ReadonlySet<CompressionName>;
+    readonly encryption?: Encryption | undefined;
+    compress(type: CompressionName, bytes: Uint8Array): Uint8Array | Promise<Uint8Array>;
+    decompress(type: CompressionName, bytes: Uint8Array, uncompressedSize: number): Uint8Array | Promise<Uint8Array>;
+}
+interface DiskFile {
+    readonly sizeBytes: number;
+    append(bytes: Uint8Array, roomBytes?: number): Promise<void>;
+    appendDurably(bytes: Uint8Array, roomBytes?: number): Promise<void>;
+    read(offset: number, length: number): Promise<Uint8Array>;
+    sync(): Promise<void>;
+    truncate(sizeBytes: number): Promise<void>;
+    close(): Promise<void>;
+}
+interface Disk {
+    open(path: string): Promise<DiskFile>;
+    rename(from: string, to: string): Promise<void>;
+    remove(path: string): Promise<void>;
+    list(path: string): Promise<string[]>;
+    syncFolder(path: string): Promise<void>;
+    usage(): Promise<{
+        usedBytes: number;
+        totalBytes: number;
+    }>;
+}
+interface Random {
+    float(): number;
+    integer(below: number): number;
+    bytes(length: number): Uint8Array;
+    fork(name: string): Random;
+}
+type NodeId = string;
+interface Messenger {
+    attach(node: NodeId, receive: (from: NodeId, message: unknown) => void): Disposable;
+    send(from: NodeId, to: NodeId, message: unknown): void;
+}
 type Transport = "tcp" | "tls" | "websocket" | "memory";
+interface ClientTlsOptions {
+    ca?: string | Uint8Array | undefined;
+    cert?: string | Uint8Array | undefined;
+    key?: string | Uint8Array | undefined;
+    allowInsecure?: boolean | undefined;
+    verifyHostname?: boolean | undefined;
+    serverName?: string | undefined;
+}
 interface ServerTlsOptions {
     cert: string | Uint8Array;
     key: string | Uint8Array;
     ca?: string | Uint8Array | undefined;
     requireClientCertificate?: boolean | undefined;
+}
+interface TcpAddress {
+    transport: "tcp";
+    host: string;
+    port: number;
+}
+interface TlsAddress {
+    transport: "tls";
+    host: string;
+    port: number;
+    tls?: ClientTlsOptions | undefined;
+}
+interface WebSocketAddress {
+    transport: "websocket";
+    url: string;
+    headers?: Readonly<Record<string, string>> | undefined;
+    tls?: ClientTlsOptions | undefined;
+}
+interface MemoryAddress {
+    transport: "memory";
+    name: string;
+}
+type Address = TcpAddress | TlsAddress | WebSocketAddress | MemoryAddress;
+interface ChannelSink {
+    onData(chunk: Uint8Array): void;
+    onText?(text: string): void;
+    onDrain(): void;
+    onClose(error?: Error): void;
+}
+interface CloseStatus {
+    readonly code: number;
+    readonly reason: string;
+}
+interface Channel {
+    readonly transport: Transport;
+    readonly remoteAddress: string;
+    readonly localAddress: string;
+    readonly peerCertificate: Uint8Array | undefined;
+    setSink(sink: ChannelSink): void;
+    write(head: Uint8Array, body?: Uint8Array): boolean;
+    writeText(text: string): boolean;
+    ping?(onPong: () => void): void;
+    readonly queuedBytes: number;
+    pause(): void;
+    resume(): void;
+    close(status?: CloseStatus): void;
+    destroy(error?: Error): void;
+}
+interface ConnectOptions {
+    timeoutMs?: number | undefined;
+    signal?: AbortSignal | undefined;
+}
+interface Listener {
+    readonly host: string;
+    readonly port: number;
+    close(): Promise<void>;
+}
+interface ListenOptions {
+    host: string;
+    port: number;
+    tls?: ServerTlsOptions | undefined;
+    unreadAnswerMs?: number | undefined;
+}
+interface HttpHandlers {
+    fetch(request: Request, remoteAddress: string, peerCertificate?: Uint8Array): Promise<Response>;
+    upgrade?(url: URL, headers: Headers, remoteAddress: string, peerCertificate?: Uint8Array): WebSocketAnswer | Promise<WebSocketAnswer>;
+}
+type WebSocketAnswer = WebSocketAcceptor | WebSocketRefusal | undefined;
+interface WebSocketRefusal {
+    status?: number | undefined;
+    refusal: string;
+}
+interface WebSocketAcceptor {
+    messageBytesMax: number;
+    accept(channel: Channel): void;
+    abandon?(): void;
 }
 type NetworkErrorCode = "ConnectTimeout" | "ConnectFailed" | "AddressInUse" | "ListenFailed" | "TlsFailed" | "AnswerTooLarge" | "Aborted" | "Unsupported";
 declare class NetworkError extends Error {
@@ -114,6 +259,85 @@ declare class NetworkError extends Error {
     readonly detail: string;
     constructor(code: NetworkErrorCode, detail: string, options?: ErrorOptions);
     static [Symbol.hasInstance](value: unknown): boolean;
+}
+interface FetchOptions {
+    timeoutMs?: number | undefined;
+    answerBytesMax?: number | undefined;
+    tls?: ClientTlsOptions | undefined;
+}
+interface Network {
+    fetch(request: Request, options?: FetchOptions): Promise<Response>;
+    connect(address: Address, options?: ConnectOptions): Promise<Channel>;
+    listen(options: ListenOptions, onChannel: (channel: Channel) => void): Promise<Listener>;
+    listenHttp(options: ListenOptions, handlers: HttpHandlers): Promise<Listener>;
+}
+interface ScratchFile {
+    append(bytes: Uint8Array): Promise<number>;
+    read(offset: number, length: number): Promise<Uint8Array>;
+    close(): Promise<void>;
+}
+interface ClientRuntime {
+    readonly clock: Clock;
+    readonly random: Random;
+    readonly network: Network;
+    readonly codec: Codec;
+    readTextFile?(path: string): Promise<string>;
+    observeWork?(isBusy: () => boolean): () => void;
+    load?<T>(loading: Promise<T>): Promise<T>;
+}
+interface ServerRuntime extends ClientRuntime {
+    readonly messenger: Messenger;
+    readFile?(path: string): Promise<Uint8Array>;
+    readonly disk?: Disk | undefined;
+    readonly cpuTimeMs?: (() => number) | undefined;
+    openScratchFile?(): Promise<ScratchFile>;
+    forNode?(node: NodeId): ServerRuntime;
+}
+interface MetadataStat {
+    version: number;
+    createdMs: number;
+    modifiedMs: number;
+    ephemeral: boolean;
+}
+interface MetadataValue {
+    value: Uint8Array;
+    stat: MetadataStat;
+}
+interface PutOptions {
+    expectedVersion?: number | undefined;
+    ephemeral?: boolean | undefined;
+    sequential?: boolean | undefined;
+}
+interface KeyWrite {
+    readonly key: string;
+    readonly value: Uint8Array;
+    readonly expectedVersion: number;
+}
+type MetadataErrorCode = "BadVersion" | "NotFound" | "SessionExpired" | "Unavailable" | "Corrupt";
+declare class MetadataError extends Error {
+    readonly code: MetadataErrorCode;
+    readonly detail: string;
+    constructor(code: MetadataErrorCode, detail: string, options?: ErrorOptions);
+}
+interface MetadataEvent {
+    type: "created" | "modified" | "deleted" | "childrenChanged";
+    key: string;
+}
+interface MetadataStore {
+    readonly sessionId: number;
+    get(key: string): Promise<MetadataValue | undefined>;
+    exists(key: string): Promise<boolean>;
+    put(key: string, value: Uint8Array, options?: PutOptions): Promise<{
+        key: string;
+        stat: MetadataStat;
+    }>;
+    putAll(writes: readonly KeyWrite[]): Promise<void>;
+    delete(key: string, expectedVersion?: number): Promise<void>;
+    children(key: string): Promise<string[]>;
+    nextSequence(key: string): Promise<number>;
+    watch(prefix: string, listener: (event: MetadataEvent) => void): Disposable;
+    onSessionExpired(listener: () => void): Disposable;
+    close(): Promise<void>;
 }
 type StorageErrorCode =
 "InUse"
@@ -193,145 +417,6 @@ interface AuthenticatingPeer {
 interface Authenticator {
     authenticate(method: string, data: Uint8Array, peer: AuthenticatingPeer): Promise<AuthenticationOutcome>;
 }
-interface ListenerSettings {
-    advertisedListeners: readonly string[];
-    internalListenerName: string;
-    bindAddresses: readonly string[];
-}
-interface ListenerUrls {
-    readonly serviceUrl?: string | undefined;
-    readonly serviceUrlTls?: string | undefined;
-    readonly webServiceUrl?: string | undefined;
-    readonly webServiceUrlTls?: string | undefined;
-}
-type AdvertisedListeners = Readonly<Record<string, ListenerUrls>>;
-interface BrokerUrls {
-    readonly brokerId: string;
-    readonly serviceUrl: string;
-    readonly serviceUrlTls: string | undefined;
-    readonly webServiceUrl: string;
-    readonly webServiceUrlTls: string | undefined;
-    readonly listeners?: AdvertisedListeners | undefined;
-}
-interface BackupReport {
-    readonly files: number;
-    readonly sizeBytes: number;
-}
-type Nodes = string | readonly string[];
-type CommandName = keyof typeof CommandType;
-type ServerErrorName = keyof typeof ServerError;
-interface CommandFilter {
-    topic?: string | undefined;
-    count?: number | undefined;
-}
-interface FailSendOptions extends CommandFilter {
-    error?: ServerErrorName | undefined;
-    message?: string | undefined;
-}
-interface CommandFault extends Disposable {
-    readonly hits: number;
-}
-interface HeldCommands extends CommandFault {
-    readonly held: number;
-    arrived(count?: number): Promise<void>;
-    release(): void;
-}
-interface CommandFaults {
-    drop(name: CommandName, filter?: CommandFilter): CommandFault;
-    delay(name: CommandName, delayMs: number, filter?: CommandFilter): CommandFault;
-    reorder(name: CommandName, count: number, filter?: Omit<CommandFilter, "count">): CommandFault;
-    hold(name: CommandName, filter?: CommandFilter): HeldCommands;
-}
-interface BrokerFaults {
-    readonly node: string;
-    kill(): Promise<void>;
-    restart(): Promise<void>;
-    pause(): Disposable;
-    disconnectClients(): number;
-}
-interface RestartOptions {
-    wipe?: boolean | undefined;
-}
-interface BookieFaults {
-    readonly node: string;
-    kill(): void;
-    restart(options?: RestartOptions): Promise<void>;
-    pause(): Disposable;
-    slow(delayMs: number): Disposable;
-    fill(): Promise<AsyncDisposable>;
-    corrupt(ledgerId: number, entryId: number): Promise<boolean>;
-}
-interface MetadataFaults {
-    slow(delayMs: number): Disposable;
-    unavailable(): Disposable;
-    expireSession(node: string): void;
-}
-interface ClusterFaults {
-    readonly commands: CommandFaults;
-    readonly metadata: MetadataFaults;
-    broker(which: number | string): BrokerFaults;
-    bookie(which: number | string): BookieFaults;
-    partition(a: Nodes, b: Nodes): Disposable;
-    failNextSend(options?: FailSendOptions): CommandFault;
-    holdReceipt(options?: CommandFilter): HeldCommands;
-}
-interface UnderReplicatedLedger {
-    readonly ledgerId: number;
-    readonly missingReplicas: readonly string[];
-    readonly leavingReplicas: readonly string[];
-    readonly replicating: boolean;
-}
-interface RecoveryProgress {
-    readonly enabled: boolean;
-    readonly auditor: string | undefined;
-    readonly underReplicated: readonly UnderReplicatedLedger[];
-}
-interface DecommissionOptions {
-    timeoutMs?: number | undefined;
-}
-interface ClusterRecovery {
-    progress(): Promise<RecoveryProgress>;
-    setEnabled(enabled: boolean): Promise<void>;
-    audit(): Promise<boolean>;
-    checkAllLedgers(): Promise<boolean>;
-    collectOrphans(): Promise<OrphansFound | undefined>;
-    decommission(bookieId: string, options?: DecommissionOptions): Promise<void>;
-}
-interface SeedTenant {
-    tenant: string;
-    adminRoles?: readonly string[] | undefined;
-}
-interface SeedNamespace {
-    namespace: string;
-    policies?: Readonly<Record<string, unknown>> | undefined;
-}
-interface SeedSchema {
-    type: string;
-    schema?: unknown;
-    properties?: Readonly<Record<string, string>> | undefined;
-}
-interface SeedMessage {
-    value?: unknown;
-    base64?: string | undefined;
-    key?: string | undefined;
-    keyBase64?: string | undefined;
-    orderingKey?: string | undefined;
-    properties?: Readonly<Record<string, string>> | undefined;
-    eventTime?: number | undefined;
-    publishTime?: number | undefined;
-    deliverAt?: number | undefined;
-    deliverAfterMs?: number | undefined;
-    partition?: number | undefined;
-    schemaVersion?: number | undefined;
-}
-interface SeedTopic {
-    topic: string;
-    partitions?: number | undefined;
-    schema?: SeedSchema | undefined;
-    subscriptions?: readonly string[] | undefined;
-    messages?: readonly SeedMessage[] | undefined;
-}
-type SeedRecord = SeedTenant | SeedNamespace | SeedTopic;
 interface AccessSettings {
     authenticationEnabled: boolean;
     authenticationProviders: readonly string[];
@@ -405,6 +490,18 @@ interface MetricSettings {
     splitTopicAndPartitionLabelInPrometheus: boolean;
     replicationMetricsEnabled: boolean;
 }
+interface ListenerSettings {
+    advertisedListeners: readonly string[];
+    internalListenerName: string;
+    bindAddresses: readonly string[];
+}
+interface ListenerUrls {
+    readonly serviceUrl?: string | undefined;
+    readonly serviceUrlTls?: string | undefined;
+    readonly webServiceUrl?: string | undefined;
+    readonly webServiceUrlTls?: string | undefined;
+}
+type AdvertisedListeners = Readonly<Record<string, ListenerUrls>>;
 declare const SPLIT_ALGORITHM_NAMES: readonly ["range_equally_divide", "topic_count_equally_divide", "specified_positions_divide", "flow_or_qps_equally_divide"];
 type SplitAlgorithmName = (typeof SPLIT_ALGORITHM_NAMES)[number];
 declare const MODULAR = "org.apache.pulsar.broker.loadbalance.impl.ModularLoadManagerImpl";
@@ -572,6 +669,134 @@ interface BrokerSettings extends AccessSettings, ListenerSettings, PolicySetting
     defaultRetentionTimeInMinutes: number;
     defaultRetentionSizeInMB: number;
 }
+declare function settingNames(): (keyof BrokerSettings)[];
+interface BrokerUrls {
+    readonly brokerId: string;
+    readonly serviceUrl: string;
+    readonly serviceUrlTls: string | undefined;
+    readonly webServiceUrl: string;
+    readonly webServiceUrlTls: string | undefined;
+    readonly listeners?: AdvertisedListeners | undefined;
+}
+interface BackupReport {
+    readonly files: number;
+    readonly sizeBytes: number;
+}
+type Nodes = string | readonly string[];
+type CommandName = keyof typeof CommandType;
+type ServerErrorName = keyof typeof ServerError;
+interface CommandFilter {
+    topic?: string | undefined;
+    count?: number | undefined;
+}
+interface FailSendOptions extends CommandFilter {
+    error?: ServerErrorName | undefined;
+    message?: string | undefined;
+}
+interface CommandFault extends Disposable {
+    readonly hits: number;
+}
+interface HeldCommands extends CommandFault {
+    readonly held: number;
+    arrived(count?: number): Promise<void>;
+    release(): void;
+}
+interface CommandFaults {
+    drop(name: CommandName, filter?: CommandFilter): CommandFault;
+    delay(name: CommandName, delayMs: number, filter?: CommandFilter): CommandFault;
+    reorder(name: CommandName, count: number, filter?: Omit<CommandFilter, "count">): CommandFault;
+    hold(name: CommandName, filter?: CommandFilter): HeldCommands;
+}
+interface BrokerFaults {
+    readonly node: string;
+    kill(): Promise<void>;
+    restart(): Promise<void>;
+    pause(): Disposable;
+    disconnectClients(): number;
+}
+interface RestartOptions {
+    wipe?: boolean | undefined;
+}
+interface BookieFaults {
+    readonly node: string;
+    kill(): void;
+    restart(options?: RestartOptions): Promise<void>;
+    pause(): Disposable;
+    slow(delayMs: number): Disposable;
+    fill(): Promise<AsyncDisposable>;
+    corrupt(ledgerId: number, entryId: number): Promise<boolean>;
+}
+interface MetadataFaults {
+    slow(delayMs: number): Disposable;
+    unavailable(): Disposable;
+    expireSession(node: string): void;
+}
+interface ClusterFaults {
+    readonly commands: CommandFaults;
+    readonly metadata: MetadataFaults;
+    broker(which: number | string): BrokerFaults;
+    bookie(which: number | string): BookieFaults;
+    partition(a: Nodes, b: Nodes): Disposable;
+    failNextSend(options?: FailSendOptions): CommandFault;
+    holdReceipt(options?: CommandFilter): HeldCommands;
+}
+interface UnderReplicatedLedger {
+    readonly ledgerId: number;
+    readonly missingReplicas: readonly string[];
+    readonly leavingReplicas: readonly string[];
+    readonly replicating: boolean;
+}
+interface RecoveryProgress {
+    readonly enabled: boolean;
+    readonly auditor: string | undefined;
+    readonly underReplicated: readonly UnderReplicatedLedger[];
+}
+interface DecommissionOptions {
+    timeoutMs?: number | undefined;
+}
+interface ClusterRecovery {
+    progress(): Promise<RecoveryProgress>;
+    setEnabled(enabled: boolean): Promise<void>;
+    audit(): Promise<boolean>;
+    checkAllLedgers(): Promise<boolean>;
+    collectOrphans(): Promise<OrphansFound | undefined>;
+    decommission(bookieId: string, options?: DecommissionOptions): Promise<void>;
+}
+interface SeedTenant {
+    tenant: string;
+    adminRoles?: readonly string[] | undefined;
+}
+interface SeedNamespace {
+    namespace: string;
+    policies?: Readonly<Record<string, unknown>> | undefined;
+}
+interface SeedSchema {
+    type: string;
+    schema?: unknown;
+    properties?: Readonly<Record<string, string>> | undefined;
+}
+interface SeedMessage {
+    value?: unknown;
+    base64?: string | undefined;
+    key?: string | undefined;
+    keyBase64?: string | undefined;
+    orderingKey?: string | undefined;
+    properties?: Readonly<Record<string, string>> | undefined;
+    eventTime?: number | undefined;
+    publishTime?: number | undefined;
+    deliverAt?: number | undefined;
+    deliverAfterMs?: number | undefined;
+    partition?: number | undefined;
+    schemaVersion?: number | undefined;
+}
+interface SeedTopic {
+    topic: string;
+    partitions?: number | undefined;
+    schema?: SeedSchema | undefined;
+    subscriptions?: readonly string[] | undefined;
+    messages?: readonly SeedMessage[] | undefined;
+}
+type SeedRecord = SeedTenant | SeedNamespace | SeedTopic;
 interface SeedOptions {
     skipExisting?: boolean | undefined;
 }
@@ -585,7 +810,10 @@ declare class ClusterSnapshot {
 }
 interface BrokerInfo {
     readonly urls: BrokerUrls;
+    readonly settings: BrokerSettings;
+    close(): Promise<void>;
 }
+type Broker = BrokerInfo;
 interface BookieInfo {
     readonly id: string;
 }
@@ -610,7 +838,9 @@ interface Cluster extends AsyncDisposable {
     seed(source: string | readonly SeedRecord[], options?: SeedOptions): Promise<void>;
     exportTopics(topics: readonly string[]): Promise<SeedRecord[]>;
     backUp(folder: string): Promise<BackupReport>;
+    sessionOf(broker: BrokerInfo): MetadataStore;
     close(): Promise<void>;
+    [Symbol.asyncDispose](): Promise<void>;
 }
 interface HttpContext {
     readonly broker: BrokerInfo;
@@ -624,6 +854,9 @@ interface AllSettings extends BrokerSettings, BookieSettings, BookKeeperClientSe
 type ClusterSettings = {
     readonly [Name in keyof AllSettings]?: AllSettings[Name] | string | undefined;
 };
+interface AnySettings {
+    readonly [name: string]: any;
+}
 interface ClusterOptions {
     clusterName?: string | undefined;
     brokers?: number | undefined;
@@ -645,12 +878,14 @@ interface ClusterOptions {
     allowedHosts?: readonly string[] | undefined;
     allowedOrigins?: readonly string[] | undefined;
     memoryLimitBytes?: number | undefined;
-    settings?: ClusterSettings | undefined;
+    settings?: ClusterSettings & AnySettings | undefined;
     authenticator?: Authenticator | undefined;
     http?: HttpHandler | undefined;
     onError?: ((error: unknown) => void) | undefined;
     onRecovered?: ((message: string) => void) | undefined;
     onClientRejected?: ((message: string) => void) | undefined;
+    runtime?: ServerRuntime | undefined;
+    metadataFor?: ((session: MetadataStore, nodeId: string) => MetadataStore) | undefined;
 }
-export { StorageError as L, NetworkError as N, ServerError as S, ClusterSnapshot as m };
-export type { AuthenticatingPeer as A, BackupReport as B, ClusterOptions as C, DecommissionOptions as D, SeedSchema as E, FailSendOptions as F, SeedTenant as G, HeldCommands as H, SeedTopic as I, ServerErrorName as J, ServerTlsOptions as K, MetadataFaults as M, OrphansFound as O, StorageErrorCode as P, UnstartedBookie as Q, RecoveryProgress as R, UnderReplicatedLedger as U, Cluster as a, Authentication as b, AuthenticationOutcome as c, Authenticator as d, BookieFaults as e, BookieInfo as f, BrokerFaults as g, BrokerInfo as h, BrokerUrls as i, ClusterFaults as j, ClusterRecovery as k, ClusterSettings as l, CommandFault as n, CommandFaults as o, CommandFilter as p, CommandName as q, HttpContext as r, HttpHandler as s, NetworkErrorCode as t, Nodes as u, RestartOptions as v, SeedMessage as w, SeedNamespace as x, SeedOptions as y, SeedRecord as z };
+export { MetadataError as M, NetworkError as N, ServerError as S, StorageError as V, settingNames as Z, ClusterSnapshot as o };
+export type { Disk as $, AuthenticatingPeer as A, BrokerUrls as B, ClusterOptions as C, DecommissionOptions as D, RestartOptions as E, FailSendOptions as F, SeedMessage as G, HeldCommands as H, SeedNamespace as I, SeedOptions as J, SeedRecord as K, SeedSchema as L, OrphansFound as O, SeedTenant as P, SeedTopic as Q, RecoveryProgress as R, ServerErrorName as T, ServerTlsOptions as U, StorageErrorCode as W, UnderReplicatedLedger as X, UnstartedBookie as Y, NodeId as _, Cluster as a, Messenger as a0, ServerRuntime as a1, Clock as a2, Random as a3, Authentication as b, AuthenticationOutcome as c, Authenticator as d, BackupReport as e, BookieFaults as f, BookieInfo as g, Broker as h, BrokerFaults as i, BrokerInfo as j, BrokerSettings as k, ClusterFaults as l, ClusterRecovery as m, ClusterSettings as n, CommandFault as p, CommandFaults as q, CommandFilter as r, CommandName as s, HttpContext as t, HttpHandler as u, MetadataErrorCode as v, MetadataFaults as w, MetadataStore as x, NetworkErrorCode as y, Nodes as z };

@@ -1,6 +1,6 @@
 import { Schema, MessageId, PulsarClientOptions, PulsarClient } from '@pulsewire/client';
 import { PulsarAdmin } from '@pulsewire/client/admin';
-import { a as Cluster, m as ClusterSnapshot, C as ClusterOptions } from './types-cluster-options.d.js';
+import { a as Cluster, o as ClusterSnapshot, C as ClusterOptions } from './types-cluster-options.d.js';
 interface TopicMessage<T = Uint8Array> {
     readonly value: T;
     readonly key: string | undefined;
@@ -22,7 +22,7 @@ interface MessagesOptions<T = Uint8Array> {
     filter?: ((message: TopicMessage<T>) => boolean) | undefined;
     limit?: number | undefined;
 }
-interface TestClusterOptions extends ClusterOptions {
+interface TestClusterOptions extends Omit<ClusterOptions, "runtime"> {
     clock?: "real" | "virtual" | undefined;
     network?: "ports" | "memory" | undefined;
 }

@@ -14,8 +14,10 @@ export type {
   Authenticator,
 } from "./broker/auth/authenticator.ts";
 export { BrokerError } from "./broker/broker-error.ts";
+export { type BrokerSettings, settingNames } from "./broker/broker-settings.ts";
 export type { BrokerUrls } from "./broker/ownership/broker-registry.ts";
-export type { BookieInfo, BrokerInfo, Cluster, UnstartedBookie } from "./cluster/cluster.ts";
+export type { LookupAnswer } from "./broker/ownership/topic-lookup.ts";
+export type { BookieInfo, Broker, BrokerInfo, Cluster, UnstartedBookie } from "./cluster/cluster.ts";
 export type { ClusterOptions, ClusterSettings, HttpContext, HttpHandler } from "./cluster/cluster-options.ts";
 export type { BackupReport } from "./cluster/data-folder/backup/backup-report.ts";
 export type {
@@ -53,4 +55,4 @@ export type { SeedOptions } from "./cluster/seed/seeder.ts";
 export { ClusterSnapshot } from "./cluster/snapshot/cluster-snapshot.ts";
 export { SnapshotError, type SnapshotErrorCode } from "./cluster/snapshot/snapshot-error.ts";
 export { startCluster } from "./cluster/start-cluster.ts";
-export { MetadataError, type MetadataErrorCode } from "./metadata/metadata-store.ts";
+export { MetadataError, type MetadataErrorCode, type MetadataStore } from "./metadata/metadata-store.ts";

@@ -11,6 +11,7 @@ type CallName<T> = { [K in keyof T]: T[K] extends (...args: never[]) => Promise<
 /** Names of the methods of T whose last argument is a listener and that return a disposable. */
 type WatchName<T> = { [K in keyof T]: T[K] extends (...args: never[]) => Disposable ? K : never }[keyof T] & string;
 
+/** Describes a service that is called over a link. */
 export interface RemoteOptions<T> {
   /** The name of the node that calls the service. */
   caller: NodeId;

@@ -189,4 +189,5 @@ export interface Consumer<T = Uint8Array> extends AsyncDisposable, AsyncIterable
    * To finish the messages in progress, set `drain: true`.
    */
   close(options?: CloseOptions): Promise<void>;
+  [Symbol.asyncDispose](): Promise<void>;
 }

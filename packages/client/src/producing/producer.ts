@@ -44,4 +44,5 @@ export interface Producer<T = Uint8Array> extends AsyncDisposable {
    * reject with code `AlreadyClosed`. Can be called more than once.
    */
   close(): Promise<void>;
+  [Symbol.asyncDispose](): Promise<void>;
 }

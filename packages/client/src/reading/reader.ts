@@ -38,4 +38,5 @@ export interface Reader<T = Uint8Array> extends AsyncDisposable, AsyncIterable<M
   [Symbol.asyncIterator](): AsyncGenerator<Message<T>, void, undefined>;
   /** Closes the reader. Can be called more than once. */
   close(): Promise<void>;
+  [Symbol.asyncDispose](): Promise<void>;
 }

@@ -35,4 +35,5 @@ export interface Transaction extends AsyncDisposable {
    * Rejects with `InvalidTxnStatus` if the transaction is not open.
    */
   abort(): Promise<void>;
+  [Symbol.asyncDispose](): Promise<void>;
 }

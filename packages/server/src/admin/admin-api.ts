@@ -5,7 +5,7 @@ import { AdminError, adminErrorOf } from "./admin-error.ts";
 import { accessOf, requireAccess } from "./admin-permission.ts";
 import type { Method, Operation } from "./operation.ts";
 import { OperationRouter } from "./operation-router.ts";
-import { OPERATIONS } from "./operation-table.ts";
+import { FORMER_OPERATIONS, OPERATIONS } from "./operation-table.ts";
 import type { RequestBindings } from "./request-bindings.ts";
 import { limitedBody } from "./request-body.ts";
 
@@ -21,7 +21,7 @@ const METHODS: readonly Method[] = ["GET", "PUT", "POST", "DELETE"];
 export function createAdminApi(server: AdminServer): RequestHandler {
   const app = new Hono<RequestBindings>({ router: new OperationRouter() });
   const limit = limitedBody();
-  for (const operation of OPERATIONS) {
+  for (const operation of [...OPERATIONS, ...FORMER_OPERATIONS]) {
     app.on(operation.method, operation.path, limit, (c) => perform(operation, new AdminCall(c, server)));
   }
   app.onError((error, c) => {

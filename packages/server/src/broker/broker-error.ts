@@ -12,10 +12,7 @@ export class BrokerError extends Error {
     this.code = code;
   }
 
-  /**
-   * @internal Returns a `BrokerError` unchanged, and wraps any other error in a `BrokerError` with the code
-   *   `UnknownError`.
-   */
+  /** Returns a `BrokerError` unchanged, and wraps any other error in a `BrokerError` with the code `UnknownError`. */
   static from(error: unknown): BrokerError {
     if (error instanceof BrokerError) return error;
     return new BrokerError(ServerError.UnknownError, error instanceof Error ? error.message : String(error), {

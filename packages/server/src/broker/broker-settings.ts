@@ -212,7 +212,7 @@ const SETTINGS: SettingTable<BrokerSettings> = {
   defaultRetentionSizeInMB: [orUnlimited, 0],
 };
 
-/** Returns the names of all settings, sorted. */
+/** Returns the names of all settings of a broker, sorted. */
 export function settingNames(): (keyof BrokerSettings)[] {
   return (Object.keys(SETTINGS) as (keyof BrokerSettings)[]).sort();
 }

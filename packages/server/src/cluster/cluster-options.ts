@@ -1,7 +1,8 @@
-import type { ServerTlsOptions } from "@pulsewire/runtime";
+import type { ServerRuntime, ServerTlsOptions } from "@pulsewire/runtime";
 import type { AutoRecoverySettings, BookieSettings, BookKeeperClientSettings } from "../bookkeeper/index.ts";
 import type { Authenticator } from "../broker/auth/authenticator.ts";
 import type { BrokerSettings } from "../broker/broker-settings.ts";
+import type { MetadataStore } from "../metadata/metadata-store.ts";
 import type { BrokerInfo } from "./cluster.ts";
 import type { ClusterSnapshot } from "./snapshot/cluster-snapshot.ts";
 
@@ -28,6 +29,12 @@ interface AllSettings extends BrokerSettings, BookieSettings, BookKeeperClientSe
  * Each value can also be given as a string, as in these files.
  */
 export type ClusterSettings = { readonly [Name in keyof AllSettings]?: AllSettings[Name] | string };
+
+/** Lets a program use names of settings that it only knows when it runs. */
+interface AnySettings {
+  // biome-ignore lint/suspicious/noExplicitAny: With `unknown`, TypeScript would reject values whose type is an interface.
+  readonly [name: string]: any;
+}
 
 /**
  * Options of `startCluster`. By default, a cluster has one broker and three bookies, and keeps everything in memory.
@@ -103,7 +110,7 @@ export interface ClusterOptions {
    */
   memoryLimitBytes?: number;
   /** Settings of Pulsar and BookKeeper. `startCluster` rejects unknown settings. */
-  settings?: ClusterSettings;
+  settings?: ClusterSettings & AnySettings;
   /**
    * Authenticates clients, including those of the admin REST API, WebSocket and metrics. Replaces the settings
    * `authenticationEnabled` and `authenticationProviders`. Default: as these settings say. Without them, all clients may
@@ -121,4 +128,15 @@ export interface ClusterOptions {
   onRecovered?: (message: string) => void;
   /** Called with the reason when the cluster rejects the credentials of a client. Default: the reason is not reported. */
   onClientRejected?: (message: string) => void;
+  /**
+   * Clock, randomness, network and disk. Several clusters can share them, but each cluster needs its own messenger,
+   * because the names of nodes are unique only in one cluster. Default: the runtime of Node.js.
+   */
+  runtime?: ServerRuntime;
+  /**
+   * Wraps the metadata session of a node to delay its requests or make them fail. The node id is `broker-0` or a
+   * bookie's `host:port`. Default: sessions are not wrapped.
+   * @deprecated Use `cluster.faults.metadata`.
+   */
+  metadataFor?: (session: MetadataStore, nodeId: string) => MetadataStore;
 }

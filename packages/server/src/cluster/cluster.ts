@@ -1,5 +1,7 @@
 import type { StorageError } from "../bookkeeper/bookie/storage-error.ts";
+import type { BrokerSettings } from "../broker/broker-settings.ts";
 import type { BrokerUrls } from "../broker/ownership/broker-registry.ts";
+import type { MetadataStore } from "../metadata/metadata-store.ts";
 import type { BackupReport } from "./data-folder/backup/backup-report.ts";
 import type { ClusterFaults } from "./faults/contracts.ts";
 import type { ClusterRecovery } from "./recovery.ts";
@@ -11,7 +13,14 @@ import type { ClusterSnapshot } from "./snapshot/cluster-snapshot.ts";
 export interface BrokerInfo {
   /** The addresses that the broker listens on. */
   readonly urls: BrokerUrls;
+  /** The settings that the broker uses. */
+  readonly settings: BrokerSettings;
+  /** Hands the broker's topics over to the other brokers, and leaves the cluster. */
+  close(): Promise<void>;
 }
+
+/** @deprecated Use `BrokerInfo`. */
+export type Broker = BrokerInfo;
 
 /** A bookie of a cluster. */
 export interface BookieInfo {
@@ -111,6 +120,12 @@ export interface Cluster extends AsyncDisposable {
    * await cluster.backUp("/backups/2027-01-31");
    */
   backUp(folder: string): Promise<BackupReport>;
+  /**
+   * Returns the current metadata session of a broker.
+   * @deprecated The keys of the metadata store can change. Use the admin REST API and `faults.metadata`.
+   */
+  sessionOf(broker: BrokerInfo): MetadataStore;
   /** Closes the topics, disconnects all clients, and then stops the bookies. Further calls return the same promise. */
   close(): Promise<void>;
+  [Symbol.asyncDispose](): Promise<void>;
 }

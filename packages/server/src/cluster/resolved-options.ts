@@ -1,4 +1,4 @@
-import { type Clock, nearestName, type ServerRuntime, type ServerTlsOptions } from "@pulsewire/runtime";
+import { type Clock, nearestName, type ServerTlsOptions } from "@pulsewire/runtime";
 import type { LostLedgers } from "../bookkeeper/index.ts";
 import type { Authenticator } from "../broker/auth/authenticator.ts";
 import type { Authorizer } from "../broker/auth/authorizer.ts";
@@ -36,16 +36,6 @@ export interface BookieOpening {
 
 /** Additional options for the tests and the test kit of this repository. */
 export interface InternalClusterOptions extends ClusterOptions {
-  /**
-   * Clock, randomness, network and disk. Several clusters can share them, but each cluster needs its own messenger,
-   * because the names of nodes are unique only in one cluster. Default: the runtime of Node.js.
-   */
-  runtime?: ServerRuntime;
-  /**
-   * Wraps the metadata session of a node to delay its requests or make them fail. The node id is `broker-0` or a
-   * bookie's `host:port`. Default: sessions are not wrapped.
-   */
-  metadataFor?: (session: MetadataStore, nodeId: string) => MetadataStore;
   /** Connects brokers to other clusters. Default: topics are not replicated. */
   connectToCluster?: ConnectToCluster;
   /** Decides which operations a client may perform. Default: as the setting `authorizationEnabled` says. */

@@ -6,7 +6,7 @@ import type { BrokerListeners } from "../listeners/broker-listeners.ts";
 import type { MetadataService, MetadataStore } from "../metadata/index.ts";
 import { checkNames } from "./check-names.ts";
 import { authenticatorOf } from "./client-access.ts";
-import type { Cluster, UnstartedBookie } from "./cluster.ts";
+import type { BrokerInfo, Cluster, UnstartedBookie } from "./cluster.ts";
 import type { HttpHandler } from "./cluster-options.ts";
 import { backUp, closeParts, type Parts, startParts } from "./cluster-parts.ts";
 import type { BackupReport } from "./data-folder/backup/backup-report.ts";
@@ -123,7 +123,7 @@ export class RunningCluster implements Cluster {
   }
 
   /** Returns the current metadata session of a broker. */
-  sessionOf(broker: Broker): MetadataStore {
+  sessionOf(broker: BrokerInfo): MetadataStore {
     const node = this.#parts.brokers.find((n) => n.broker === broker);
     if (node === undefined) throw new TypeError(`${broker.urls.brokerId} is not a broker of this cluster`);
     return node.session;

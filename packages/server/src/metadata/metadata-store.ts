@@ -2,16 +2,23 @@
 export interface MetadataStat {
   /** Version of the value: 0 when the key is created, and incremented by each put. */
   version: number;
+  /** When the key was created, in ms since 1970. */
   createdMs: number;
+  /** When the key was last written, in ms since 1970. */
   modifiedMs: number;
+  /** Whether the key is deleted when its session ends. */
   ephemeral: boolean;
 }
 
+/** A stored value with its attributes. */
 export interface MetadataValue {
+  /** The stored bytes. */
   value: Uint8Array;
+  /** The attributes. */
   stat: MetadataStat;
 }
 
+/** Options of `put`. */
 export interface PutOptions {
   /**
    * Writes the value only if the key has this version (compare-and-set). -1 means that the key must not exist. Default:
@@ -26,8 +33,11 @@ export interface PutOptions {
 
 /** A key of a transaction. The key must have this version, where -1 means that it does not exist. */
 export interface KeyWrite {
+  /** The key. */
   readonly key: string;
+  /** The new value. */
   readonly value: Uint8Array;
+  /** The version that the key must have. */
   readonly expectedVersion: number;
 }
 
@@ -49,8 +59,11 @@ export class MetadataError extends Error {
   }
 }
 
+/** A change of a key. */
 export interface MetadataEvent {
+  /** What has changed. */
   type: "created" | "modified" | "deleted" | "childrenChanged";
+  /** The changed key. */
   key: string;
 }
 
@@ -59,14 +72,26 @@ export interface MetadataEvent {
  * session and are deleted when the session expires or closes. All methods reject with a `MetadataError`.
  */
 export interface MetadataStore {
+  /** Identifies the session. */
   readonly sessionId: number;
+  /** Returns the value of a key, or `undefined` if the key does not exist. */
   get(key: string): Promise<MetadataValue | undefined>;
+  /** Returns whether a key exists. */
   exists(key: string): Promise<boolean>;
   /**
    * Writes a value. Returns the new attributes and the key. With the option `sequential`, the returned key ends in a
    * number. Rejects with `BadVersion` if the key does not have the expected version.
    */
-  put(key: string, value: Uint8Array, options?: PutOptions): Promise<{ key: string; stat: MetadataStat }>;
+  put(
+    key: string,
+    value: Uint8Array,
+    options?: PutOptions,
+  ): Promise<{
+    /** The key that was written. */
+    key: string;
+    /** The new attributes. */
+    stat: MetadataStat;
+  }>;
   /**
    * Writes several keys in one transaction, which increments the version of each. Rejects with `BadVersion` if one of
    * them does not have its expected version. In that case, no key changes.

@@ -8,8 +8,14 @@ export { type TestHooks, useTestCluster } from "./hooks.ts";
 export { type SimulatedRun, type SimulatedWorld, type SimulateOptions, simulate } from "./simulate.ts";
 export type {
   ConnectionControl,
+  CrashOptions,
+  DiskControl,
+  DiskLosses,
   LinkControl,
+  MessengerControl,
+  NodeRuntime,
   RandomFaults,
+  RunTrace,
   SimulatedNodes,
   SimulationControl,
 } from "./simulation-control.ts";

@@ -1,4 +1,12 @@
-import type { ClockFaults, DiskFaults, MessengerFaults, NetworkFaults, RemoteFaults } from "@pulsewire/simulator";
+import type { Clock, Disk, Messenger, Random, ServerRuntime } from "@pulsewire/runtime";
+import type {
+  ClockFaults,
+  DiskFaults,
+  MessengerFaults,
+  NetworkFaults,
+  RemoteFaults,
+  RemoteOptions,
+} from "@pulsewire/simulator";
 
 /** Failures that happen at random. All values are 0 by default, so nothing is delayed, lost or broken. */
 export interface RandomFaults {
@@ -30,10 +38,20 @@ export interface LinkControl {
   heal(a?: SimulatedNodes, b?: SimulatedNodes): void;
   /** Delays everything sent to and from a node by `delayMs` ms. 0 ends the delay. */
   slow(node: string, delayMs: number): void;
+  /** Returns whether the link from one node to another is blocked. */
+  isBlocked(from: string, to: string): boolean;
+  /** Returns the delay that `slow` has added between two nodes, in ms. */
+  extraDelayMs(from: string, to: string): number;
+  /** Calls the listener after each `heal`, until the result is disposed. */
+  onHealed(listener: () => void): Disposable;
 }
 
 /** Breaks the connections between clients and brokers. */
 export interface ConnectionControl {
+  /** The random failures of connections. They can be changed at any time. */
+  readonly faults: NetworkFaults;
+  /** Number of open connections. */
+  readonly openConnections: number;
   /**
    * Resets all connections of a node, or only the connections between two nodes. Data in transit is lost. Returns the
    * number of reset connections.
@@ -46,10 +64,88 @@ export interface ConnectionControl {
   stall(a: SimulatedNodes, b?: SimulatedNodes): number;
   /** Makes a node refuse new connections, or accept them again. */
   refuse(node: string, refused: boolean): void;
+  /** Returns whether a node refuses new connections. */
+  isRefusing(node: string): boolean;
+}
+
+/** Delivers the messages between brokers and bookies. */
+export interface MessengerControl extends Messenger {
+  /** The random failures of messages. They can be changed at any time. */
+  readonly faults: MessengerFaults;
+}
+
+/** What crashes have removed from a disk. */
+export interface DiskLosses {
+  /** Number of files that lost unsynced bytes. */
+  readonly files: number;
+  /** Number of writes of which only the beginning was kept. */
+  readonly torn: number;
+  /** Number of creations, renames and removals that were undone. */
+  readonly names: number;
+}
+
+/** The disk of a node. The cluster of `simulate` keeps its data in memory, so only the test's own code uses disks. */
+export interface DiskControl extends Disk {
+  /** The random failures of this disk. They can be changed at any time. */
+  readonly faults: DiskFaults;
+  /** What crashes have removed so far. */
+  readonly losses: DiskLosses;
+  /** The sizes of all files in bytes, by path. */
+  readonly files: Map<string, number>;
+  /** Flips one bit of a file permanently. Default: the first bit. */
+  corrupt(path: string, bit?: number): void;
+  /** Replaces the disk with an empty one. No file may be open. */
+  wipe(): void;
+}
+
+/** The clock, random numbers, network and disk of a node. */
+export interface NodeRuntime extends ServerRuntime {
+  /** The disk, which survives crashes of the node. */
+  readonly disk: DiskControl;
+}
+
+/** The events of a run. */
+export interface RunTrace {
+  /** Number of lines since the start. */
+  readonly count: number;
+  /** The latest lines. Each has the virtual time in ms, the node and the event. */
+  readonly lines: readonly string[];
+  /** A hash of the run so far. */
+  readonly hash: string;
+  /** Adds a line. */
+  note(node: string, what: string): void;
+  /** Adds a number to the hash. */
+  mixNumber(value: number): void;
+  /** Adds a text to the hash. */
+  mixText(text: string): void;
+  /** Adds bytes to the hash. */
+  mixBytes(bytes: Uint8Array): void;
+  /** Adds a plain value to the hash. */
+  mixValue(value: unknown): void;
+}
+
+/** Options of `crash`. */
+export interface CrashOptions {
+  /** Whether the other ends of the node's connections notice nothing. Default: false. */
+  silent?: boolean;
 }
 
 /** Causes failures at a chosen moment of a simulated run. */
 export interface SimulationControl {
+  /** The seed of the run. */
+  readonly seed: number;
+  /** A clock that belongs to no node, and is therefore never paused. */
+  readonly clock: Clock;
+  /** Random numbers for the test. They do not affect the failures. */
+  readonly random: Random;
+  /** The events of the run. */
+  readonly trace: RunTrace;
+  /** Number of events since the start, such as expired timers and received messages. */
+  readonly events: number;
+  /** The messages between brokers and bookies. */
+  readonly messenger: MessengerControl;
+  /** The random failures of requests to the metadata store and to `remote` services. They can be changed at any time. */
+  readonly remoteFaults: RemoteFaults;
   /** Virtual time since the start of the run, in ms. */
   readonly elapsedMs: number;
   /** The links between nodes. */
@@ -64,4 +160,25 @@ export interface SimulationControl {
   resume(node: string): void;
   /** Sets the wall clock of a node ahead by `skewMs` ms, or back if `skewMs` is negative. */
   skew(node: string, skewMs: number): void;
+  /**
+   * Crashes a node. Its timers never expire, and its disk can lose unsynced data. Its connections are reset, or hang with
+   * `silent`. For brokers and bookies, use `cluster.faults`, which also starts them again.
+   */
+  crash(node: string, options?: CrashOptions): void;
+  /** Restarts a crashed node. `runtimeFor` then returns the runtime of its next process. */
+  restart(node: string): void;
+  /** Returns whether a node runs. */
+  stateOf(node: string): "running" | "paused" | "crashed";
+  /** Returns the runtime of a node, for example for the option `runtime` of a client. */
+  runtimeFor(node: string): NodeRuntime;
+  /** Returns the disk of a node. */
+  diskOf(node: string): DiskControl;
+  /** Returns a version of a service that one node calls over a link, which can delay and lose the calls. */
+  remote<T extends object>(target: T, options: RemoteOptions<T>): T;
+  /** Advances the time by `durationMs`. Rejects while the test runs, because `simulate` then advances the time itself. */
+  run(durationMs: number): Promise<void>;
+  /** Advances the time until a condition is true, by default for up to 300,000 ms. Rejects like `run`. */
+  until(condition: () => boolean, limitMs?: number): Promise<void>;
+  /** Advances the time until a promise settles, and returns its result. Rejects like `run`. */
+  finish<T>(promise: Promise<T>, limitMs?: number): Promise<T>;
 }

@@ -19,7 +19,7 @@ import { openControl } from "../control/open-control.ts";
 import { type MessagesOptions, messagesOf, type TopicMessage } from "./topic-message.ts";
 
 /** Options of `startTestCluster`. */
-export interface TestClusterOptions extends ClusterOptions {
+export interface TestClusterOptions extends Omit<ClusterOptions, "runtime"> {
   /**
    * `virtual` lets the test move time ahead with `time.advance(ms)`. Otherwise time passes as usual. Default: `real`.
    */
@@ -233,7 +233,7 @@ export async function startTestClusterOn(
   options: TestClusterOptions,
   observeTraffic?: () => Traffic,
 ): Promise<TestCluster> {
-  checkNames("startTestCluster", options, ["clock", "network", ...CLUSTER_OPTION_NAMES]);
+  checkNames("startTestCluster", options, ["clock", "network", ...CLUSTER_OPTION_NAMES], ["metadataFor", "storageFor"]);
   const { clock: kind = "real", network = "ports", ...clusterOptions } = options;
   oneOf("clock", kind, ["real", "virtual"]);
   oneOf("network", network, ["ports", "memory"]);

@@ -103,5 +103,8 @@ function damageJson({ error, failure, damagedFiles, limboLedgers }: BookieHealth
     damagedFiles,
     ledgersInLimbo: limboLedgers.length,
     limboLedgers,
+    // The names of version 0.1.0.
+    ledgersInDoubt: limboLedgers.length,
+    doubtfulLedgers: limboLedgers,
   };
 }

@@ -9,13 +9,20 @@ import type { NamespaceBundles } from "./namespace-bundles.ts";
 
 /** The result of a lookup. */
 export type LookupAnswer =
-  /** This broker owns the topic. */
-  | { kind: "connect"; broker: BrokerUrls }
-  /**
-   * Another broker owns the topic. If `authoritative` is set, the topic has no owner yet, and that broker should
-   * acquire it.
-   */
-  | { kind: "redirect"; broker: BrokerUrls; authoritative: boolean };
+  | {
+      /** This broker owns the topic. */
+      kind: "connect";
+      /** This broker. */
+      broker: BrokerUrls;
+    }
+  | {
+      /** Another broker owns the topic, or should acquire it. */
+      kind: "redirect";
+      /** The broker to ask next. */
+      broker: BrokerUrls;
+      /** Whether the topic has no owner yet, so that the broker should acquire it. */
+      authoritative: boolean;
+    };
 
 export interface TopicLookupOptions {
   urls: BrokerUrls;

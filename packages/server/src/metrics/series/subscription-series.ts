@@ -1,7 +1,7 @@
 import type { ConsumerStats, SubscriptionStats } from "../../broker/subscription/contracts.ts";
 import type { ProducerStats } from "../../broker/topic/topic.ts";
 import type { TopicRates } from "../rate-sampler.ts";
-import { gauge, type Series } from "./series.ts";
+import { counter, gauge, type Series } from "./series.ts";
 
 /** The statistics of a subscription, consumer or producer, with its rates. */
 export interface Rated<T> {
@@ -54,7 +54,7 @@ export const SUBSCRIPTION_SERIES: readonly Series<Subscription>[] = [
   ),
   ...throttledSeries("pulsar_subscription_dispatch_throttled_msg_events", MESSAGE_EVENTS, "Msg"),
   ...throttledSeries("pulsar_subscription_dispatch_throttled_bytes_events", BYTE_EVENTS, "Bytes"),
-  gauge(
+  counter(
     "pulsewire_subscription_read_failures_total",
     "Failed reads of entries for consumers (Pulsewire only)",
     ({ stats }) => stats.readFailures,
