@@ -14,7 +14,7 @@ const config: ViteUserConfigFnObject = defineConfig(({ mode }) => ({
       "protocol/**/*.test.ts",
       "packages/*/src/**/*.test.ts",
       "test/*.test.ts",
-      "test/{scenario,simulation,hostile}/**/*.test.ts",
+      "test/{scenario,simulation,hostile,releases}/**/*.test.ts",
     ],
     exclude: mode === "test" ? [...configDefaults.exclude, ...LONG] : configDefaults.exclude,
     // Modules have no state, and loading them again for each file would take longer than the tests.

@@ -1,0 +1,44 @@
+const missing = (type: string, members: string): string[] =>
+  members.split(/\s+/).map((member) => `${type}.${member} is missing`);
+
+const OF_FIRST_RELEASE: readonly string[] = [
+  // Internals, which its types showed by accident.
+  ...missing("BookieNode", "bookie folder metadata monitor recovery session"),
+  ...missing(
+    "Broker",
+    `[asyncDispose] abandon accept authenticator bundles clock connections entryCache interceptor lookup lookupTopic
+    lookups ownership peer policiesOf resources throughServiceUrl topics topicsOf unloadBundle`,
+  ),
+  ...missing(
+    "BrokerConnection",
+    `answerError answerSuccess authentication broker channel client close connected connecting consumers fail keepAlive
+    onClose onData onDrain onFrame producers proxy publishGate routeTo send sendEntry session state watchers writable write`,
+  ),
+  ...missing("Cluster", "admin metadata"),
+  ...missing("ClusterFaults", "metadataFor runtimeFor serve"),
+  ...missing("ClusterOptions", "storageFor"),
+  ...missing("TestClusterOptions", "storageFor"),
+  ...missing("ClusterRecovery", "[dispose] statistics"),
+  ...missing("CommandFaults", "active failSend incoming outgoing"),
+  ...missing("RecoveryProgress.underReplicated", "version"),
+  ...missing("SimulatedDisk", "checkSpace crashed hasSpace operate rot"),
+  ...missing("SimulatedHosts", "crashed find pair register unregister world"),
+  ...missing("WebSocketAcceptor", "accept messageBytesMax"),
+  "HttpHandlers.upgrade needs more arguments",
+  // A producer with a schema takes encoded bytes only as `{ data }`.
+  "Producer.send(message) has another type",
+  "Sendable has another type",
+  "ConsumerEventListener.becameActive(consumer) has another type",
+  // Pulsar prints these as gauges.
+  ...["in_messages", "in_bytes", "out_messages", "out_bytes"].map((name) => `metric pulsar_${name}_total counter`),
+];
+
+/**
+ * What a program of each release can no longer use. `docs/reference/upgrading.md` names all of it. Do not add to these
+ * lists: keep the old name, and mark it as `@deprecated`.
+ */
+export const ACCEPTED_DIFFERENCES: Readonly<Record<string, readonly string[]>> = {
+  "0.1.0": OF_FIRST_RELEASE,
+  // It is a counter again, as in the release before.
+  "0.1.0+380a327": ["metric pulsewire_subscription_read_failures_total gauge"],
+};

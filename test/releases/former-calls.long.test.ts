@@ -1,0 +1,42 @@
+import { startTestCluster } from "@pulsewire/server/testing";
+import { describe, expect, it } from "vitest";
+
+describe("as in release 0.1.0", () => {
+  it("a client closes with the arguments of a listener, but still rejects a misspelt option", async () => {
+    await using t = await startTestCluster({ network: "memory" });
+    for (const args of [["SIGTERM", 15], [0], [null], [new Error("failed")], [new Event("unload")]]) {
+      const client = t.createClient();
+      await Reflect.apply(client.close, client, args);
+      expect(client.health().state).toBe("closed");
+    }
+    await expect(t.client.close({ drian: true } as never)).rejects.toMatchObject({ code: "InvalidConfiguration" });
+  });
+
+  it.each([
+    ["schemaCompatibilityStrategy", "FORWARD", "UNDEFINED"],
+    ["schemaValidationEnforced", true, false],
+    ["isAllowAutoUpdateSchema", false, true],
+  ] as const)("the policy %s of a namespace can be removed", async (policy, value, unset) => {
+    await using t = await startTestCluster({ network: "memory" });
+    await t.admin.namespaces.setPolicy("public/default", policy, value);
+    await t.admin.namespaces.removePolicy("public/default", policy);
+    expect(await t.admin.namespaces.getPolicy("public/default", policy)).toBe(unset);
+  });
+
+  it("policies can be set with the other method, and damage has its former names", async () => {
+    await using t = await startTestCluster({ network: "memory" });
+    const send = (path: string, init?: RequestInit) =>
+      t.clientOptions.runtime.network.fetch(new Request(`${t.adminUrl}${path}`, init));
+    await t.client.createProducer({ topic: "t" });
+    for (const [method, path, value] of [
+      ["PUT", "namespaces/public/default/messageTTL", 60],
+      ["PUT", "persistent/public/default/t/maxProducers", 3],
+      ["POST", "namespaces/public/default/schemaCompatibilityStrategy", "FULL"],
+    ] as const) {
+      expect((await send(`/admin/v2/${path}`, { method, body: JSON.stringify(value) })).status).toBe(204);
+      expect(await (await send(`/admin/v2/${path}`)).json()).toBe(value);
+    }
+    const damage = await (await send("/api/v1/bookie/damage")).json();
+    expect(damage).toMatchObject({ "127.0.0.1:3181": { ledgersInDoubt: 0, doubtfulLedgers: [] } });
+  });
+});

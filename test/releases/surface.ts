@@ -1,0 +1,128 @@
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Cluster } from "@pulsewire/server";
+import type { Operation } from "../../packages/server/src/admin/operation.ts";
+import type { Checkout } from "./checkout.ts";
+import { writeContent } from "./content.ts";
+
+const OPERATION_TABLE = "packages/server/src/admin/operation-table.ts";
+const HONO_ROUTER = "node_modules/hono/dist/router/smart-router/index.js";
+
+/**
+ * Returns the exported values, commands, flags, settings, routes and metrics of a version, one sorted line each. Patches
+ * shared modules, so it needs a process of its own.
+ */
+export async function surfaceOf(checkout: Checkout): Promise<string[]> {
+  const lines = [
+    ...(await exportsOf(checkout)),
+    ...(await commandLineOf(checkout, [])),
+    ...(await operationsOf(checkout)),
+    ...(await servedBy(checkout)),
+  ];
+  return [...new Set(lines)].sort();
+}
+
+async function exportsOf(checkout: Checkout): Promise<string[]> {
+  const lines: string[] = [];
+  for (const [entry, path] of checkout.entries()) {
+    // This entry can only be imported in a test. The API reports cover it.
+    if (entry.endsWith("/vitest")) continue;
+    lines.push(...Object.keys(await checkout.import<object>(path)).map((name) => `export ${entry} ${name}`));
+  }
+  return lines;
+}
+
+/** Returns what the help of a command and of its own commands lists. */
+async function commandLineOf(checkout: Checkout, command: readonly string[]): Promise<string[]> {
+  const help = await helpOf(checkout, command);
+  const name = ["pulsewire", ...command].join(" ");
+  const flags = [...help.matchAll(/^ {2}(-\w)?(?:, )?(--[\w-]+)/gm)].flatMap(([, ...names]) => names);
+  const settings = /^Settings: (.*)/m.exec(help)?.[1]?.split(", ") ?? [];
+  const lines = [
+    `command ${name}`,
+    ...flags.filter((flag) => flag !== undefined).map((flag) => `flag ${name} ${flag}`),
+    ...settings.map((setting) => `setting ${setting}`),
+  ];
+  const commands = /^Commands:(.*\n(?: {2}.*\n)*)/m.exec(help)?.[1] ?? "";
+  for (const [, own = ""] of commands.matchAll(/^ {1,2}([a-z][\w-]*)/gm)) {
+    if (own !== "help") lines.push(...(await commandLineOf(checkout, [...command, own])));
+  }
+  return lines;
+}
+
+async function helpOf(checkout: Checkout, command: readonly string[]): Promise<string> {
+  const { main } = await checkout.import<{ main(args: string[]): Promise<number> }>("packages/server/src/cli/main.ts");
+  const { write } = process.stdout;
+  let help = "";
+  process.stdout.write = (text) => {
+    help += String(text);
+    return true;
+  };
+  try {
+    await main([...command, "--help"]);
+  } finally {
+    process.stdout.write = write;
+  }
+  return help;
+}
+
+/** Returns the supported routes of the admin REST API. The first release has no table, but adds them to a router. */
+async function operationsOf(checkout: Checkout): Promise<string[]> {
+  if (!existsSync(join(checkout.root, OPERATION_TABLE))) return [];
+  const tables = await checkout.import<Record<string, readonly Operation[]>>(OPERATION_TABLE);
+  const supported = Object.values(tables).flatMap((table) => table.filter(({ action }) => typeof action !== "string"));
+  return supported.map(({ method, path }) => routeLine(method, path));
+}
+
+function routeLine(method: string, path: string): string {
+  return `route ${method} ${path.replaceAll(/:\w+(\{[^}]*\})?/g, "{}").replace(/(?<=.)\/$/, "")}`;
+}
+
+/** Returns the metrics of a cluster in use, and the routes of the routers that answer its requests. */
+async function servedBy(checkout: Checkout): Promise<string[]> {
+  const routes = await watchRouters(checkout);
+  const dataDir = mkdtempSync(join(tmpdir(), "pulsewire-surface-"));
+  try {
+    const cluster = await startWithAllParts(checkout, dataDir);
+    const client = await writeContent(checkout, cluster);
+    await fetch(`${cluster.adminUrl}/api/v1/bookie/damage`);
+    if (cluster.controlUrl !== undefined) await fetch(cluster.controlUrl);
+    const metrics = await (await fetch(`${cluster.adminUrl}/metrics/`)).text();
+    await client.close();
+    await cluster.close();
+    if (!metrics.includes("# TYPE")) throw new Error(`the cluster has no metrics: ${metrics}`);
+    return [...routes, ...Array.from(metrics.matchAll(/^# TYPE (.*)/gm), ([, metric]) => `metric ${metric}`)];
+  } finally {
+    rmSync(dataDir, { recursive: true, force: true });
+  }
+}
+
+async function startWithAllParts(checkout: Checkout, dataDir: string): Promise<Cluster> {
+  const { startCluster } = await checkout.server();
+  if (!existsSync(join(checkout.root, "packages/server/src/control"))) return startCluster({ dataDir });
+  const settings = { exposeConsumerLevelMetricsInPrometheus: true, exposeProducerLevelMetricsInPrometheus: true };
+  return startCluster({ dataDir, controlPort: 0, settings });
+}
+
+interface Router {
+  add(method: string, path: string, handler: unknown): void;
+  match(method: string, path: string): unknown;
+}
+
+/** Returns a set that receives the routes of each router when the router gets its first request. */
+async function watchRouters(checkout: Checkout): Promise<ReadonlySet<string>> {
+  const { prototype } = (await checkout.import<{ SmartRouter: { prototype: Router } }>(HONO_ROUTER)).SmartRouter;
+  const { add, match } = prototype;
+  const added = new WeakMap<Router, string[]>();
+  const served = new Set<string>();
+  prototype.add = function (method, path, handler) {
+    if (method !== "ALL") added.set(this, [...(added.get(this) ?? []), routeLine(method, path)]);
+    add.call(this, method, path, handler);
+  };
+  prototype.match = function (method, path) {
+    for (const route of added.get(this) ?? []) served.add(route);
+    return match.call(this, method, path);
+  };
+  return served;
+}
