@@ -10,6 +10,8 @@ export interface InactivityOptions {
   hasSubscriptions(): boolean;
   /** Returns whether any subscription has unacknowledged messages. */
   hasBacklog(): boolean;
+  /** Returns for how long the stored messages must be kept, in minutes. Negative means forever. Default 0. */
+  retentionMinutes?(): number;
 }
 
 /** Measures for how long a topic has not been used. */
@@ -32,6 +34,8 @@ export class Inactivity {
       this.#lastActiveMs = nowMs;
       return false;
     }
-    return nowMs - this.#lastActiveMs >= maxInactiveDurationSeconds * 1000;
+    const retentionMinutes = this.#options.retentionMinutes?.() ?? 0;
+    if (retentionMinutes < 0) return false;
+    return nowMs - this.#lastActiveMs >= Math.max(maxInactiveDurationSeconds, retentionMinutes * 60) * 1000;
   }
 }

@@ -38,6 +38,25 @@ describe("an inactive topic", () => {
     expect(await remaining(inactive("delete_when_subscriptions_caught_up"))).toEqual(["backlog", "used"]);
   });
 
+  it.each([
+    [60, ["backlog"], []],
+    [-1, ["backlog"], ["backlog"]],
+  ])("keeps its messages for a retention time of %i minutes", async (retentionTimeInMinutes, before, after) => {
+    const retention_policies = { retentionTimeInMinutes, retentionSizeInMB: -1 };
+    const namespace = { ...inactive("delete_when_no_subscriptions"), retention_policies };
+    await using fixture = await LimitsFixture.start({}, { namespace });
+    const { client, runtime, cluster } = fixture;
+    const names = (): string[] => [...(cluster.brokers[0]?.topics.loaded.values() ?? [])].map((t) => t.name.localName);
+    await client.producer("empty", 0);
+    await client.producer("backlog", 1);
+    client.publish(1, 0);
+    for (const producerId of [0, 1]) await client.request(CommandType.CLOSE_PRODUCER, { producerId });
+    await runtime.clock.advance(59 * MINUTE);
+    expect(names()).toEqual(before);
+    await runtime.clock.advance(3 * MINUTE);
+    expect(names()).toEqual(after);
+  });
+
   it("is kept by default, and if the policy says so", async () => {
     const all = ["backlog", "empty", "n", "subscribed", "used"];
     expect(await remaining({})).toEqual(all);

@@ -55,6 +55,7 @@ export class TopicHousekeeping {
       hasClients: () => hasProducers() || subscriptions.consumerCount > 0 || replication.isActive,
       hasSubscriptions: () => subscriptions.byName.size > 0,
       hasBacklog: () => !this.#isConsumed,
+      retentionMinutes: () => (ledger.entryCount === 0 ? 0 : policies().retention.retentionTimeInMinutes),
     });
   }
 
