@@ -30,3 +30,9 @@ export function isUnacked(ackSet: AckSet, index: number): boolean {
   const half = (index & 32) === 0 ? word?.low : word?.high;
   return (((half ?? 0) >>> (index & 31)) & 1) === 1;
 }
+
+/** Returns the index of the first unacknowledged message of a batch, or infinity if all are acknowledged. */
+export function firstUnacked(ackSet: AckSet = []): number {
+  for (let index = 0; index < ackSet.length * 64; index++) if (isUnacked(ackSet, index)) return index;
+  return Number.POSITIVE_INFINITY;
+}

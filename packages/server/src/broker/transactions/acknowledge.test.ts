@@ -172,6 +172,21 @@ describe("acknowledgements in a transaction", () => {
     expect(backlog()).toBe(2);
   });
 
+  it("can move cumulatively through a batch up to its end, but not back", async () => {
+    await fixture.client.consumer("t", 1, { subType: 0 });
+    await publishBatch();
+    await fixture.received();
+    const txn = await fixture.begin({ acks });
+    const leaving = (low?: number): Promise<string> =>
+      fixture.acknowledge("t", 1, [{ entryId: 0, ackSet: low === undefined ? [] : [{ low, high: 0 }] }], txn, 1);
+    expect([await leaving(0b110), await leaving(0b100)]).toEqual(["ok", "ok"]);
+    expect(await leaving(0b110)).toBe("TransactionConflict");
+    expect(await leaving()).toBe("ok");
+    expect(await leaving(0b100)).toBe("TransactionConflict");
+    await fixture.commit(txn);
+    expect(backlog()).toBe(0);
+  });
+
   it("are forgotten with their subscription", async () => {
     await fixture.client.consumer("t", 1);
     await publishAll("a");

@@ -8,7 +8,7 @@ import {
 } from "../../managed-ledger/index.ts";
 import { BrokerError } from "../broker-error.ts";
 import { PositionMap } from "../subscription/dispatch/position-map.ts";
-import { countAcked, intersection, isComplete, isUnacked, overlap } from "./ack-bits.ts";
+import { countAcked, firstUnacked, intersection, isComplete, isUnacked, overlap } from "./ack-bits.ts";
 
 /** An acknowledgement in a transaction that has not ended yet. */
 export interface HeldAck {
@@ -38,7 +38,7 @@ export class HeldAcks {
   readonly #cursor: AcknowledgedCursor;
   readonly #entries = new PositionMap<HeldAck[]>();
   readonly #transactions = new Map<string, TransactionAcks>();
-  #cumulative: { readonly transaction: string; readonly position: Position } | undefined;
+  #cumulative: { readonly transaction: string; readonly ack: HeldAck } | undefined;
 
   /** @param label The topic and subscription, for the messages of errors. */
   constructor(label: string, cursor: AcknowledgedCursor) {
@@ -80,17 +80,18 @@ export class HeldAcks {
    * after the last one.
    */
   checkCumulative(transaction: string, { position, ackSet }: HeldAck): void {
-    const current = this.#cumulative?.position ?? this.#cursor.markDeleted;
+    const held = this.#cumulative?.ack;
+    const current = held?.position ?? this.#cursor.markDeleted;
     const isOther = this.#cumulative !== undefined && this.#cumulative.transaction !== transaction;
     const order = comparePositions(position, current);
-    if (!isOther && (order > 0 || (order === 0 && ackSet !== undefined))) return;
+    if (!isOther && (order > 0 || (order === 0 && firstUnacked(ackSet) > firstUnacked(held?.ackSet)))) return;
     const range = `within range of current currentPosition: ${formatPosition(current)}`;
     throw this.#conflict(transaction, `try to cumulative batch ack position: ${formatPosition(position)} ${range}`);
   }
 
   /** Holds a cumulative acknowledgement. */
   holdCumulative(transaction: string, ack: HeldAck): void {
-    this.#cumulative = { transaction, position: ack.position };
+    this.#cumulative = { transaction, ack };
     this.#acksOf(transaction).cumulative = ack;
   }
 
