@@ -91,3 +91,89 @@ describe("a compacted topic", () => {
     expect(textOf(await (await t.client.subscribe(options)).receive())).toBe("k0=new");
   });
 });
+
+describe("a compacted topic whose log is deleted", () => {
+  const start = (): Promise<TestCluster> => startTestCluster({ network: "memory", clock: "virtual" });
+  const keys = (from: number, to: number): string[] => Array.from({ length: to - from }, (_, i) => `k${from + i}`);
+
+  async function send(t: TestCluster, names: readonly string[]): Promise<void> {
+    await using producer = await t.client.createProducer({ topic: "t", batchingEnabled: false });
+    for (const key of names) await producer.send({ key, data: "x" });
+  }
+
+  /** Closes the current ledger, and deletes the ledgers that no subscription needs. */
+  async function trim(t: TestCluster): Promise<void> {
+    await t.admin.topics.unload("t");
+    await t.admin.topics.stats("t");
+    await t.time.advance(5 * 60_000);
+  }
+
+  it.each(["threshold", "compaction"])("keeps messages from the first %s on", async (cause) => {
+    await using t = await start();
+    await send(t, []);
+    if (cause === "threshold") await t.admin.topics.setPolicy("t", "compactionThreshold", 1_000_000);
+    else await compact(t);
+    await t.settle();
+    await send(t, keys(0, 5));
+    await trim(t);
+    expect(await readAll(t)).toHaveLength(5);
+  });
+
+  it("keeps uncompacted messages when all subscriptions expire", async () => {
+    await using t = await start();
+    await send(t, ["a"]);
+    await compact(t);
+    await send(t, ["b"]);
+    await t.time.advance(5000);
+    await t.admin.request("POST", "/admin/v2/persistent/public/default/t/all_subscription/expireMessages/1");
+    await trim(t);
+    await compact(t);
+    expect(await readAll(t)).toEqual(["a=x", "b=x"]);
+  });
+
+  it.each([true, false])("gives a slow reader all keys (compacted before it starts: %s)", async (isCompacted) => {
+    const settings = { managedLedgerMaxEntriesPerLedger: 10, managedLedgerMinLedgerRolloverTimeMinutes: 0 };
+    await using t = await startTestCluster({ network: "memory", clock: "virtual", settings });
+    await send(t, []);
+    await compact(t);
+    await send(t, keys(0, 30));
+    if (isCompacted) await compact(t);
+    const options = { startMessageId: MessageId.earliest, readCompacted: true, receiverQueueSize: 4 };
+    await using reader = await t.client.createReader({ topic: "t", ...options });
+    await send(t, keys(30, 60));
+    await compact(t);
+    await t.time.advance(5 * 60_000);
+    const found: (string | undefined)[] = [];
+    while (await reader.hasMessageAvailable()) found.push((await reader.readNext()).key);
+    expect(found).toEqual(keys(0, 60));
+  });
+
+  it.each(["acknowledge", "acknowledgeCumulative"] as const)("resumes a new subscription after %s", async (method) => {
+    await using t = await start();
+    await send(t, keys(0, 6));
+    await compact(t);
+    await trim(t);
+    await send(t, keys(6, 8));
+    const take = async (count: number, seekTo?: MessageId): Promise<(string | undefined)[]> => {
+      const options = { readCompacted: true, initialPosition: "Earliest" } as const;
+      await using consumer = await t.client.subscribe({ topic: "t", subscription: "s", ...options });
+      if (seekTo !== undefined) await consumer.seek(seekTo);
+      const found: (string | undefined)[] = [];
+      while (found.length < count) {
+        const message = await consumer.receive();
+        found.push(message.key);
+        await consumer[method](message);
+      }
+      return found;
+    };
+    expect(await take(3)).toEqual(keys(0, 3));
+    expect((await t.admin.topics.stats("t")).subscriptions.s?.subscriptionProperties).toEqual({});
+    await trim(t);
+    expect(await take(5)).toEqual(keys(3, 8));
+    await compact(t);
+    await trim(t);
+    await send(t, ["k8"]);
+    expect(await take(1)).toEqual(["k8"]);
+    expect(await take(9, MessageId.earliest)).toEqual(keys(0, 9));
+  });
+});

@@ -21,3 +21,16 @@ test.each([
   await limitTo(limit);
   expect(consumer.queuedMessages).toBe(20);
 });
+
+test.each(["Shared", "Key_Shared"] as const)("a %s consumer gets no more of a backlog than its limit", async (type) => {
+  const settings = { maxUnackedMessagesPerConsumer: 10 };
+  await using t = await startTestCluster({ network: "memory", clock: "virtual", settings });
+  const messages = Array.from({ length: 50 }, (_, i) => ({ key: `k${i}`, value: "x" }));
+  await t.cluster.seed([{ topic: "t", subscriptions: ["s"], messages }]);
+  const consumer = await t.client.subscribe({ topic: "t", subscription: "s", type });
+  await t.settle();
+  expect(consumer.queuedMessages).toBe(10);
+  for (let i = 0; i < 5; i++) await consumer.acknowledge(await consumer.receive());
+  await t.time.advance(1000);
+  expect(consumer.queuedMessages).toBe(10);
+});

@@ -1,3 +1,4 @@
+import type { AckSet } from "./managed-ledger.ts";
 import type { Entry, Position } from "./position.ts";
 
 /** A source of entries for a dispatcher, in order of position. For example, a cursor. */
@@ -20,4 +21,6 @@ export interface EntrySource {
   readAt(positions: readonly Position[]): Entry[] | Promise<Entry[]>;
   /** Moves the read position back to the first unacknowledged entry. */
   rewind(): void;
+  /** Called after each acknowledgement on the cursor, for a source with entries that the cursor does not track. */
+  acknowledged?(position: Position, ackSet: AckSet | undefined, cumulative: boolean): void;
 }

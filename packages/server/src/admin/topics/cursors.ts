@@ -1,6 +1,6 @@
 import type { Replicator } from "../../broker/replication/replicator.ts";
 import type { Subscription } from "../../broker/subscription/contracts.ts";
-import { comparePositions } from "../../managed-ledger/index.ts";
+import { COMPACTION_CURSOR, comparePositions } from "../../managed-ledger/index.ts";
 import type { AdminCall } from "../admin-call.ts";
 import type { AdminTopic } from "../admin-context.ts";
 import { AdminError } from "../admin-error.ts";
@@ -72,7 +72,10 @@ async function expireBefore(topic: AdminTopic, subscription: Subscription, befor
 export async function expireAllByAge(call: AdminCall): Promise<void> {
   const before = call.context.clock.now() - call.integerParam("seconds") * 1000;
   await eachPartition(call.context, call.topic, async (topic) => {
-    for (const subscription of topic.subscriptions.values()) await expireBefore(topic, subscription, before);
+    for (const subscription of topic.subscriptions.values()) {
+      // Its backlog is the only copy of the messages that are not compacted yet.
+      if (subscription.name !== COMPACTION_CURSOR) await expireBefore(topic, subscription, before);
+    }
   });
 }
 

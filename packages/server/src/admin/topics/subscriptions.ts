@@ -1,6 +1,6 @@
 import { ServerError } from "@pulsewire/protocol";
 import { BrokerError } from "../../broker/broker-error.ts";
-import { isReplicated, ownProperties, withReplication } from "../../broker/subscription/replicated-state.ts";
+import { ownProperties, setOwnProperties, withReplication } from "../../broker/subscription/replicated-state.ts";
 import type { AdminCall } from "../admin-call.ts";
 import { AdminError } from "../admin-error.ts";
 import { textMap } from "../policies/values.ts";
@@ -69,6 +69,6 @@ export async function setSubscriptionProperties(call: AdminCall): Promise<void> 
   const properties = textMap((await call.json()) ?? {}, "The properties of a subscription");
   await eachPartition(call.context, call.topic, (topic) => {
     const { cursor } = existingSubscription(topic, call.subscription);
-    return cursor.setProperties(withReplication(properties, isReplicated(cursor)));
+    return setOwnProperties(cursor, properties);
   });
 }

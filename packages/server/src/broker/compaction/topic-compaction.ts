@@ -77,6 +77,12 @@ export class TopicCompaction {
     return { ...this.#stats, entries, sizeBytes };
   }
 
+  /** Keeps the messages until they are compacted, if a threshold is set. */
+  async configure(thresholdBytes: number): Promise<void> {
+    const { ledger, subscriptions } = this.#options;
+    if (thresholdBytes > 0 && !ledger.readOnly) await subscriptions.open(COMPACTION_CURSOR, "earliest");
+  }
+
   /** Starts a compaction. Throws `NotAllowedError` if one is running. */
   start(): void {
     if (this.#status.status === "RUNNING") {
@@ -143,10 +149,10 @@ export class TopicCompaction {
 
   async #compact(): Promise<number> {
     const { ledger, subscriptions, clock, codec, retainsNullKeys, transactions } = this.#options;
-    const isEmpty = ledger.entryCount === 0 || comparePositions(transactions.maxReadPosition, ledger.firstPosition) < 0;
-    if (isEmpty && ledger.compacted.record === undefined) return 0;
     // The subscription keeps the log from being deleted before it is compacted.
     const subscription = await subscriptions.open(COMPACTION_CURSOR, "earliest");
+    const isEmpty = ledger.entryCount === 0 || comparePositions(transactions.maxReadPosition, ledger.firstPosition) < 0;
+    if (isEmpty && ledger.compacted.record === undefined) return 0;
     if (subscription.consumers.length > 0) {
       throw new BrokerError(ServerError.ConsumerBusy, "Exclusive consumer is already connected");
     }

@@ -18,6 +18,8 @@ export interface AttachedConsumer extends BrokerConsumer {
   readonly pendingAcks: PositionMap<PendingAck>;
   readonly permits: number;
   readonly unackedMessages: number;
+  /** Number of further messages that its limit of unacknowledged messages allows. */
+  readonly unackedRoom: number;
   /** Whether the consumer can receive entries now. */
   readonly available: boolean;
   /** Counters that the subscription keeps after the consumer is removed. */

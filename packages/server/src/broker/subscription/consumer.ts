@@ -1,5 +1,5 @@
 import { CommandSubscribeSubType, isBatchSize, ServerError } from "@pulsewire/protocol";
-import type { ManagedCursor } from "../../managed-ledger/index.ts";
+import type { EntrySource, ManagedCursor } from "../../managed-ledger/index.ts";
 import type { Position } from "../../managed-ledger/position.ts";
 import { BrokerError } from "../broker-error.ts";
 import type { Destination } from "../ownership/destination.ts";
@@ -23,6 +23,7 @@ import type { EndNotices } from "./end-notices.ts";
 export interface ConsumerOwner {
   readonly name: string;
   readonly cursor: ManagedCursor;
+  readonly entries: EntrySource;
   readonly context: SubscriptionContext;
   /** When messages were last delivered and acknowledged, in ms since 1970. */
   readonly lastConsumedMs: number;
@@ -82,12 +83,18 @@ export class DispatchedConsumer implements AttachedConsumer {
     return this.#unackedMessages;
   }
 
+  get unackedRoom(): number {
+    const max = this.subscription.context.maxUnackedMessagesPerConsumer;
+    return max > 0 ? max - this.#unackedMessages : Number.POSITIVE_INFINITY;
+  }
+
   get closed(): boolean {
     return this.#closed;
   }
 
   get available(): boolean {
-    return this.#permits > 0 && !this.#blocked && this.options.session.writable && !this.#leaving;
+    const hasRoom = this.#permits > 0 && !this.#blocked && this.unackedRoom > 0;
+    return hasRoom && this.options.session.writable && !this.#leaving;
   }
 
   flow(messages: number): void {
@@ -167,6 +174,7 @@ export class DispatchedConsumer implements AttachedConsumer {
     const owner = this.#holderOf(position);
     const pending = owner.pendingAcks.get(position);
     const outcome = this.subscription.cursor.acknowledge(position, ackSet, pending?.batchSize);
+    this.subscription.entries.acknowledged?.(position, ackSet, false);
     this.#messagesAcked += outcome.messages;
     if (pending === undefined) {
       if (outcome.completed) this.#dispatcher.acknowledged(position, NO_HASH, 0, true);
@@ -188,6 +196,7 @@ export class DispatchedConsumer implements AttachedConsumer {
   acknowledgeCumulative({ position, ackSet }: AckRequest): void {
     this.#checkCumulative();
     this.subscription.cursor.acknowledgeCumulative(position, ackSet);
+    this.subscription.entries.acknowledged?.(position, ackSet, true);
     this.#acknowledged();
   }
 
@@ -219,6 +228,7 @@ export class DispatchedConsumer implements AttachedConsumer {
       this.#redelivered += positions.length;
       this.#dispatcher.redeliver(this, positions);
     }
+    if (this.unackedRoom <= 0) this.#blocked = true;
     this.#releaseBlockedPermits();
   }
 
@@ -290,8 +300,7 @@ export class DispatchedConsumer implements AttachedConsumer {
 
   #addUnacked(messages: number): void {
     this.#unackedMessages += messages;
-    const max = this.subscription.context.maxUnackedMessagesPerConsumer;
-    if (max > 0 && this.#unackedMessages >= max) this.#blocked = true;
+    if (this.unackedRoom <= 0) this.#blocked = true;
   }
 
   #removeUnacked(messages: number): void {
@@ -299,6 +308,8 @@ export class DispatchedConsumer implements AttachedConsumer {
   }
 
   unblock(): void {
+    // The limit may have been lowered.
+    if (this.unackedRoom <= 0) this.#blocked = true;
     if (!this.#blocked) return;
     const max = this.subscription.context.maxUnackedMessagesPerConsumer;
     if (max > 0 && this.#unackedMessages > max / 2) return;

@@ -1,4 +1,4 @@
-import type { ManagedCursor } from "../../managed-ledger/index.ts";
+import { COMPACTED_PROGRESS, type ManagedCursor } from "../../managed-ledger/index.ts";
 
 /** The property of a cursor whose subscription has the same position in all clusters. */
 const REPLICATED = "pulsar.replicated.subscription";
@@ -11,7 +11,7 @@ export function isReplicated({ properties }: Pick<ManagedCursor, "properties">):
 
 /** Returns the properties that users have set. */
 export function ownProperties({ properties }: Pick<ManagedCursor, "properties">): Properties {
-  const { [REPLICATED]: _state, ...own } = properties;
+  const { [REPLICATED]: _state, [COMPACTED_PROGRESS]: _progress, ...own } = properties;
   return own;
 }
 
@@ -22,6 +22,15 @@ export function withReplication(own: Properties, replicated: boolean): Propertie
 
 /** Changes whether a subscription is replicated. */
 export async function setReplicated(cursor: ManagedCursor, replicated: boolean): Promise<void> {
-  if (isReplicated(cursor) !== replicated)
-    await cursor.setProperties(withReplication(ownProperties(cursor), replicated));
+  if (isReplicated(cursor) === replicated) return;
+  const { [REPLICATED]: _state, ...others } = cursor.properties;
+  await cursor.setProperties(withReplication(others, replicated));
+}
+
+/** Replaces the properties that users have set, and keeps those of the broker. */
+export function setOwnProperties(cursor: ManagedCursor, own: Properties): Promise<void> {
+  const internal = Object.entries(cursor.properties).filter(
+    ([key]) => key === REPLICATED || key === COMPACTED_PROGRESS,
+  );
+  return cursor.setProperties({ ...own, ...Object.fromEntries(internal) });
 }

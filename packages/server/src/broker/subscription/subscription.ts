@@ -1,5 +1,11 @@
-import { CommandSubscribeSubType, type MessageIdData, ServerError } from "@pulsewire/protocol";
-import { type Entry, type EntrySource, type ManagedCursor, ManagedLedgerError } from "../../managed-ledger/index.ts";
+import { CommandSubscribeSubType, ServerError } from "@pulsewire/protocol";
+import {
+  type Entry,
+  type EntrySource,
+  type ManagedCursor,
+  ManagedLedgerError,
+  storeCompactedProgress,
+} from "../../managed-ledger/index.ts";
 import type { AckSet } from "../../managed-ledger/managed-ledger.ts";
 import { comparePositions, EARLIEST_POSITION, type Position } from "../../managed-ledger/position.ts";
 import { BrokerError } from "../broker-error.ts";
@@ -107,7 +113,11 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
   }
 
   /** Consumers with `readCompacted` get only the last message of each key. */
-  #selectEntries({ readCompacted, startMessageId }: ConsumerOptions): void {
+  #selectEntries({ type, readCompacted, startMessageId }: ConsumerOptions): void {
+    // Keep the source that is being read, because a new one would start again at the first unacknowledged entry.
+    const isSame = readCompacted === (this.entries !== this.cursor);
+    if (this.consumers.length > 0 && (isSame || type === CommandSubscribeSubType.Exclusive)) return;
+    if (!readCompacted) storeCompactedProgress(this.cursor, undefined);
     const { compactedSource } = this.context;
     const start = this.cursor.durable || startMessageId === undefined ? undefined : positionBefore(startMessageId);
     this.entries = readCompacted ? (compactedSource?.(this.cursor, start) ?? this.cursor) : this.cursor;
@@ -243,6 +253,9 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
     this.#state = "seeking";
     try {
       this.disconnectConsumers();
+      const { compacted, firstPosition } = this.context.ledger;
+      const isDeleted = compacted.record !== undefined && position.ledgerId < firstPosition.ledgerId;
+      storeCompactedProgress(this.cursor, isDeleted ? positionBefore(position) : undefined);
       await this.cursor.reset(position);
       // Fail if the subscription closed in the meantime, because the new position may be lost.
       this.#throwUnlessSeeking();
@@ -278,9 +291,13 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
   async commit({ individual, cumulative }: TransactionAcks): Promise<void> {
     for (const { position, ackSet, batchSize } of individual) {
       const { completed } = this.cursor.acknowledge(position, ackSet, batchSize);
+      this.entries.acknowledged?.(position, ackSet, false);
       if (completed) this.#dispatcher?.acknowledged(position, NO_HASH, 0, true);
     }
-    if (cumulative !== undefined) this.cursor.acknowledgeCumulative(cumulative.position, cumulative.ackSet);
+    if (cumulative !== undefined) {
+      this.cursor.acknowledgeCumulative(cumulative.position, cumulative.ackSet);
+      this.entries.acknowledged?.(cumulative.position, cumulative.ackSet, true);
+    }
     this.acknowledged();
     await this.cursor.flush();
   }
@@ -326,6 +343,7 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
 
   /** Called after the broker itself has acknowledged entries. */
   #moved(): void {
+    storeCompactedProgress(this.cursor, undefined);
     this.reads.moved();
     this.#dispatcher?.acknowledgedElsewhere();
     this.notify();
@@ -392,6 +410,6 @@ export function createSubscription(context: SubscriptionContext, name: string, c
 }
 
 /** Returns the position before the entry with a reader's start message. The client skips earlier messages of a batch. */
-function positionBefore({ ledgerId, entryId }: MessageIdData): Position {
+function positionBefore({ ledgerId, entryId }: Position): Position {
   return ledgerId < 0 ? EARLIEST_POSITION : { ledgerId, entryId: entryId - 1 };
 }

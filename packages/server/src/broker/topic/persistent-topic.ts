@@ -1,5 +1,10 @@
 import { type Decoded, type Int64, type MessageMetadata, ServerError, type TopicName } from "@pulsewire/protocol";
-import { type ManagedLedger, ManagedLedgerError, type Position } from "../../managed-ledger/index.ts";
+import {
+  EARLIEST_POSITION,
+  type ManagedLedger,
+  ManagedLedgerError,
+  type Position,
+} from "../../managed-ledger/index.ts";
 import { BrokerError } from "../broker-error.ts";
 import type { TopicCompaction } from "../compaction/topic-compaction.ts";
 import type { Inactivity } from "../limits/inactivity.ts";
@@ -119,6 +124,7 @@ export class PersistentTopic implements Topic {
     const topic = new PersistentTopic(name, ledger, context, policies, epoch, source);
     topic.#subscriptions.recover();
     await topic.transactions.recover();
+    await topic.compaction.configure(policies.compactionThresholdBytes);
     await topic.#configureDeduplication();
     await topic.replication.configure();
     await topic.#migration.configure(policies.migratedTo);
@@ -277,7 +283,9 @@ export class PersistentTopic implements Topic {
     return this.#whileOpen(async () => {
       const subscription = this.#subscriptions.get(name);
       const position = await positionOfTarget(this.ledger, target);
-      await subscription.seek(position);
+      // Compacted entries can be older than the first entry of the log.
+      const isEarliest = target.kind === "id" && target.messageId.ledgerId < 0 && this.ledger.compacted.record;
+      await subscription.seek(isEarliest ? EARLIEST_POSITION : position);
       if (target.kind === "id" && target.messageId.ackSet !== undefined && target.messageId.ackSet.length > 0) {
         const { ackSet, batchSize } = target.messageId;
         subscription.cursor.acknowledge(position, ackSet, batchSize);
@@ -342,6 +350,7 @@ export class PersistentTopic implements Topic {
       this.#context.onLost(this);
       return;
     }
+    await this.compaction.configure(this.#policies.compactionThresholdBytes);
     await this.#configureDeduplication();
     await this.replication.configure();
     await this.#migration.configure(this.#policies.migratedTo);

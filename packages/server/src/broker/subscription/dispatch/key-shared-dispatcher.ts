@@ -114,7 +114,7 @@ export class KeySharedDispatcher extends QueueDispatcher {
   }
 
   #canSend(hash: number, consumer: AttachedConsumer, share: Share | undefined, entry: Entry): boolean {
-    if (!consumer.available || share?.hasRoom === false) return false;
+    if (!consumer.available || share?.hasRoomFor(entry) === false) return false;
     if (this.#outOfOrderAllowed) return true;
     // Hold the entry back if the queue has an earlier entry with the same key. The entry itself is not in the queue
     // while it is being dispatched.

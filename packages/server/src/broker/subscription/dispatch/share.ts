@@ -1,3 +1,4 @@
+import type { Entry } from "../../../managed-ledger/index.ts";
 import type { AttachedConsumer } from "../attached-consumer.ts";
 import type { Delivery } from "../contracts.ts";
 
@@ -12,8 +13,11 @@ export class Share {
     this.consumer = consumer;
   }
 
-  /** Whether the consumer has permits for more messages. */
-  get hasRoom(): boolean {
-    return this.messages < this.consumer.permits;
+  /** Returns whether the consumer's permits and its limit of unacknowledged messages allow another entry. */
+  hasRoomFor(entry: Entry): boolean {
+    const { permits, unackedRoom } = this.consumer;
+    if (this.messages >= permits) return false;
+    // The consumer cannot acknowledge a chunk before it has the rest of the message.
+    return this.messages < unackedRoom || (!entry.isPlain && (entry.metadata.chunkId ?? 0) > 0);
   }
 }

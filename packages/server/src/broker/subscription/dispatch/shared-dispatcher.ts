@@ -57,7 +57,7 @@ export class SharedDispatcher extends QueueDispatcher {
         continue;
       }
       const owner = hash === NO_HASH ? undefined : this.held.ownerOf(hash);
-      if (share === undefined || isFull(share) || (owner ?? share.consumer) !== share.consumer) {
+      if (share === undefined || isFull(share, entry) || (owner ?? share.consumer) !== share.consumer) {
         if (share !== undefined) this.send(share);
         share = this.#shareFor(owner);
       }
@@ -103,6 +103,6 @@ function endOfLevel(sorted: readonly AttachedConsumer[], start: number): number 
   return low;
 }
 
-function isFull(share: Share): boolean {
-  return share.deliveries.length >= ROUND_ROBIN_ENTRIES || !share.hasRoom;
+function isFull(share: Share, next: Entry): boolean {
+  return share.deliveries.length >= ROUND_ROBIN_ENTRIES || !share.hasRoomFor(next);
 }

@@ -1,5 +1,11 @@
 import { ServerError } from "@pulsewire/protocol";
-import { type ManagedCursor, ManagedLedgerError } from "../../../managed-ledger/index.ts";
+import {
+  COMPACTION_CURSOR,
+  EARLIEST_POSITION,
+  type ManagedCursor,
+  ManagedLedgerError,
+  withCompactedProgress,
+} from "../../../managed-ledger/index.ts";
 import type { InitialPosition } from "../../../managed-ledger/managed-ledger.ts";
 import { BrokerError } from "../../broker-error.ts";
 import type { BrokerUrls } from "../../ownership/broker-registry.ts";
@@ -88,7 +94,13 @@ export class Subscriptions {
     properties: Readonly<Record<string, string>>,
   ): Promise<Subscription> {
     this.#checkMayAdd(name);
-    const cursor = await this.#options.ledger.openCursor(name, { initialPosition, properties });
+    const { ledger } = this.#options;
+    // Compacted entries can be older than the first entry of the log.
+    const after = initialPosition === "earliest" && ledger.compacted.record ? EARLIEST_POSITION : undefined;
+    const cursor = await ledger.openCursor(name, {
+      initialPosition,
+      properties: withCompactedProgress(properties, after),
+    });
     return this.#add(name, cursor);
   }
 
@@ -170,7 +182,7 @@ export class Subscriptions {
       throw new BrokerError(ServerError.ProducerBusy, "Subscription with reserved subscription name attempted");
     }
     const { maxSubscriptions } = this.#options.policies();
-    if (maxSubscriptions > 0 && this.#byName.size >= maxSubscriptions) {
+    if (maxSubscriptions > 0 && name !== COMPACTION_CURSOR && this.#byName.size >= maxSubscriptions) {
       const message = `Exceed the maximum number of subscriptions of the topic: ${this.#options.topic}`;
       throw new BrokerError(ServerError.NotAllowedError, message);
     }
