@@ -20,6 +20,7 @@ export {
 } from "./frame-encoder.ts";
 export { FrameWriter } from "./frame-writer.ts";
 export { javaStringHash, murmur3, murmur3Hash } from "./hash.ts";
+export { joinLengthPrefixed, splitLengthPrefixed } from "./length-prefixed.ts";
 export { FRAME_PADDING, isBatchSize, MAX_MESSAGE_SIZE_DEFAULT, PROTOCOL_VERSION } from "./limits.ts";
 export { decodeMarker, encodeMarker, type Marker, type MarkerPosition, SOURCE_POSITION } from "./markers.ts";
 export { compareMessageIds, deserializeMessageId, EARLIEST, LATEST, serializeMessageId } from "./message-id.ts";

@@ -31,7 +31,8 @@ export class ProducerWire {
 
   /** Starts using a connection after its broker has accepted the producer. */
   use(connection: Connection, { producerName, schemaVersion }: CommandProducerSuccess): void {
-    this.#source = { ...this.#source, producerName, schemaVersion };
+    // Brokers give a producer without a schema an empty version. Consumers would try to load it from the registry.
+    this.#source = { ...this.#source, producerName, schemaVersion: schemaVersion?.length ? schemaVersion : undefined };
     this.#maxMessageSize = connection.maxMessageSize;
     this.#connection = connection;
   }

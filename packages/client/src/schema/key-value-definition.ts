@@ -1,4 +1,4 @@
-import { joinLengthPrefixed } from "./length-prefixed.ts";
+import { joinLengthPrefixed } from "@pulsewire/protocol";
 
 /**
  * Converts the definition of a KEY_VALUE schema from the JSON of the REST API to the form of the protocol. The JSON

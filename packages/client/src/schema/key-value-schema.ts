@@ -1,7 +1,7 @@
+import { joinLengthPrefixed, splitLengthPrefixed } from "@pulsewire/protocol";
 import { checkOptions, oneOf } from "../check-options.ts";
 import { InvalidConfigurationError } from "../errors.ts";
 import { checkSchema } from "./check-schema.ts";
-import { joinLengthPrefixed, splitLengthPrefixed } from "./length-prefixed.ts";
 import type { Schema, SchemaReader } from "./schema.ts";
 import { isSchemaTypeName, type SchemaInfo } from "./schema-info.ts";
 

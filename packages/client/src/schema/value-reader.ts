@@ -40,7 +40,7 @@ export class ValueReader {
     if (known?.kind === "loading") return known.done;
     // Try again after a retryable failure, because the registry may be reachable again.
     if (known?.kind === "ready" || (known?.kind === "failed" && !known.error.retryable)) return undefined;
-    if (version === undefined) {
+    if (version === undefined || version.length === 0) {
       // Create the reader immediately for messages without a schema. There is no schema to load.
       this.#make(key, undefined);
       return undefined;
@@ -118,7 +118,8 @@ export function valueReaderOf(
 
 /** Converts a schema version, which brokers send as eight bytes, to text. */
 function versionKey(version: Uint8Array | undefined): string {
-  if (version === undefined) return "none";
+  // Some producers without a schema send an empty version.
+  if (version === undefined || version.length === 0) return "none";
   let hex = "";
   for (const byte of version) hex += byte.toString(16).padStart(2, "0");
   return hex.replace(/^0+(?=.)/, "");

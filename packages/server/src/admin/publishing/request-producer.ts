@@ -1,4 +1,11 @@
-import { encodeEntry, type MessageMetadata, parseMetadata, type Schema, ServerError } from "@pulsewire/protocol";
+import {
+  encodeEntry,
+  type MessageMetadata,
+  parseMetadata,
+  type Schema,
+  SchemaType,
+  ServerError,
+} from "@pulsewire/protocol";
 import { type Deferred, deferred } from "@pulsewire/runtime";
 import { BrokerError } from "../../broker/broker-error.ts";
 import type { PublishDelay, PublishLimits } from "../../broker/limits/publish-delay.ts";
@@ -35,7 +42,8 @@ export class RequestProducer implements ProducerSession {
       accessMode: 0,
       topicEpoch: undefined,
       metadata: {},
-      schema,
+      // Plain bytes need no schema, and can go to a topic of any type.
+      schema: schema.type === SchemaType.None ? undefined : schema,
       encrypted: false,
       initialSubscriptionName: undefined,
       session,

@@ -3,6 +3,7 @@ import { BrokerError } from "../../broker/broker-error.ts";
 import { effectivePolicies } from "../../broker/resources/effective-policies.ts";
 import type { SchemaCompatibilityStrategy } from "../../broker/resources/policies.ts";
 import { schemaTypeName, whyInvalid } from "../../broker/resources/schema-compatibility.ts";
+import { definitionBytes, definitionText } from "../../broker/resources/schema-definition.ts";
 import type { SchemaInfo, SchemaVersion } from "../../broker/resources/schema-info.ts";
 import type { AdminCall } from "../admin-call.ts";
 import type { AdminContext } from "../admin-context.ts";
@@ -14,7 +15,7 @@ function schemaJson(schema: SchemaVersion): Record<string, unknown> {
     version: schema.version,
     type: adminTypeName(schema.type),
     timestamp: schema.timestampMs,
-    data: new TextDecoder().decode(schema.data),
+    data: definitionText(schema),
     properties: schema.properties,
   };
 }
@@ -34,11 +35,14 @@ export function schemaTypeOf(name: unknown): number {
 }
 
 function schemaOf(body: Record<string, unknown>): SchemaInfo {
-  return {
-    type: schemaTypeOf(body.type),
-    data: new TextEncoder().encode(String(body.schema ?? "")),
-    properties: isRecord(body.properties) ? (body.properties as Record<string, string>) : {},
-  };
+  const type = schemaTypeOf(body.type);
+  const properties = isRecord(body.properties) ? (body.properties as Record<string, string>) : {};
+  try {
+    return { type, data: definitionBytes(type, String(body.schema ?? "")), properties };
+  } catch (cause) {
+    const message = `Invalid schema definition data for ${adminTypeName(type)} schema: ${(cause as Error).message}`;
+    throw new AdminError(422, message, { cause });
+  }
 }
 
 /** Returns the compatibility that new schemas of a topic must have. */

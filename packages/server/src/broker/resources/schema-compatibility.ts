@@ -73,7 +73,7 @@ function whyAvroIncompatible(
   return backward ?? forward;
 }
 
-function hasAvroDefinition(type: number): boolean {
+export function hasAvroDefinition(type: number): boolean {
   return type === SchemaType.Avro || type === SchemaType.Json || type === SchemaType.Protobuf;
 }
 

@@ -2,11 +2,13 @@ import { ServerError, type TopicName } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/runtime";
 import type { MetadataStore } from "../../metadata/metadata-store.ts";
 import { BrokerError } from "../broker-error.ts";
+import { avroIdentity } from "./avro-identity.ts";
 import { fromBase64, toBase64 } from "./base64.ts";
 import { JsonResource } from "./json-resource.ts";
 import { paths } from "./names.ts";
 import type { SchemaCompatibilityStrategy } from "./policies.ts";
-import { whyIncompatible, whyInvalid } from "./schema-compatibility.ts";
+import { hasAvroDefinition, whyIncompatible, whyInvalid } from "./schema-compatibility.ts";
+import { storedDefinition } from "./schema-definition.ts";
 import type { SchemaInfo, SchemaVersion } from "./schema-info.ts";
 
 interface StoredVersion {
@@ -132,7 +134,11 @@ function live(stored: readonly StoredVersion[]): readonly StoredVersion[] {
 }
 
 function findSame(versions: readonly SchemaVersion[], schema: SchemaInfo): number | undefined {
-  return versions.find((v) => v.type === schema.type && sameBytes(v.data, schema.data))?.version;
+  const ofType = versions.filter(({ type }) => type === schema.type);
+  const exact = ofType.find(({ data }) => sameBytes(data, schema.data));
+  if (exact !== undefined || ofType.length === 0 || !hasAvroDefinition(schema.type)) return exact?.version;
+  const identity = avroIdentity(schema.data);
+  return identity === undefined ? undefined : ofType.find(({ data }) => avroIdentity(data) === identity)?.version;
 }
 
 function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
@@ -143,5 +149,6 @@ function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
 
 function decodeStored(stored: StoredVersion): SchemaVersion {
   const { version, type, properties, deleted } = stored;
-  return { version, type, properties, deleted, data: fromBase64(stored.data), timestampMs: stored.timestamp };
+  const data = storedDefinition(type, fromBase64(stored.data));
+  return { version, type, properties, deleted, data, timestampMs: stored.timestamp };
 }

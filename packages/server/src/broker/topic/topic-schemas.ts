@@ -1,15 +1,10 @@
 import { type Schema, SchemaType, ServerError, type TopicName } from "@pulsewire/protocol";
 import { BrokerError } from "../broker-error.ts";
 import type { EffectivePolicies } from "../resources/effective-policies.ts";
-import { encodeSchemaVersion, schemaInfoOf } from "../resources/schema-info.ts";
+import { encodeSchemaVersion, type SchemaInfo, schemaInfoOf } from "../resources/schema-info.ts";
 import type { Schemas } from "../resources/schemas.ts";
 
 const NO_VERSION: Uint8Array = new Uint8Array(0);
-
-/** Returns whether a schema describes a format. The type `None` stands for plain bytes, without a format. */
-function meaningful(schema: Schema | undefined): schema is Schema {
-  return schema !== undefined && schema.type !== SchemaType.None;
-}
 
 /**
  * Checks the schema of a new producer and registers it. Returns the schema's version, or an empty version if the
@@ -21,20 +16,27 @@ export async function admitProducerSchema(
   schema: Schema | undefined,
   policies: EffectivePolicies,
 ): Promise<Uint8Array> {
-  if (!meaningful(schema)) {
+  if (schema === undefined) {
     if (policies.schemaValidationEnforced && (await schemas.get(topic)) !== undefined) {
       throw incompatible("Producers cannot connect or send message without a schema to topics with a schema");
     }
     return NO_VERSION;
   }
   if (schema.type === SchemaType.AutoConsume) throw incompatible("Schema AUTO_CONSUME is a client-side schema type");
-  const info = schemaInfoOf(schema);
-  if (policies.autoUpdateSchema)
-    return encodeSchemaVersion(await schemas.add(topic, info, policies.schemaCompatibility));
-  await schemas.check(topic, info, policies.schemaCompatibility);
-  const same = (await schemas.versions(topic)).find((v) => v.type === info.type);
-  if (same === undefined) throw incompatible("Schema not found and schema auto updating is disabled.");
-  return encodeSchemaVersion(same.version);
+  return encodeSchemaVersion(await register(schemas, topic, schemaInfoOf(schema), policies));
+}
+
+/** Returns the version of a client's schema. Adds the schema if it is new and the policies allow it. */
+async function register(
+  schemas: Schemas,
+  topic: TopicName,
+  info: SchemaInfo,
+  policies: EffectivePolicies,
+): Promise<number> {
+  if (policies.autoUpdateSchema) return schemas.add(topic, info, policies.schemaCompatibility);
+  const version = await schemas.versionOf(topic, info);
+  if (version === undefined) throw incompatible("Schema not found and schema auto updating is disabled.");
+  return version;
 }
 
 /**
@@ -48,11 +50,11 @@ export async function admitConsumerSchema(
   policies: EffectivePolicies,
   idle: boolean,
 ): Promise<void> {
-  if (!meaningful(schema) || schema.type === SchemaType.AutoConsume) return;
+  if (schema === undefined || schema.type === SchemaType.AutoConsume) return;
   const info = schemaInfoOf(schema);
   const known = (await schemas.get(topic)) !== undefined;
   if (!known && idle) {
-    await schemas.add(topic, info, policies.schemaCompatibility);
+    await register(schemas, topic, info, policies);
     return;
   }
   if (!known) throw incompatible("Topic does not have schema to check");

@@ -3,6 +3,7 @@ import type { AdminContext } from "../../admin/admin-context.ts";
 import { adminTypeName } from "../../admin/schemas/schemas.ts";
 import { eachPartition, topicExists } from "../../admin/topics/existing-topic.ts";
 import { toBase64 } from "../../broker/resources/base64.ts";
+import { definitionText } from "../../broker/resources/schema-definition.ts";
 import { decodeSchemaVersion, type SchemaVersion } from "../../broker/resources/schema-info.ts";
 import type { StoredMessage } from "../../control/stored-message.ts";
 import { topicMessages } from "../../control/topic-messages.ts";
@@ -51,7 +52,7 @@ function nameOf(topic: unknown): TopicName {
 }
 
 function seedSchema({ type, data, properties }: SchemaVersion): SeedSchema {
-  const text = new TextDecoder().decode(data);
+  const text = definitionText({ type, data });
   return {
     type: adminTypeName(type),
     ...(text === "" ? {} : { schema: text }),
