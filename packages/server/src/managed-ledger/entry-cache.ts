@@ -1,4 +1,3 @@
-import { Ring } from "@pulsewire/runtime";
 import type { Entry, Position } from "./position.ts";
 
 const CHUNK_BITS = 6;
@@ -24,7 +23,8 @@ const SEARCH_SHARE = 1 / 16;
  */
 export class EntryCacheBudget {
   readonly bytesMax: number;
-  readonly #chunks = new Ring<Chunk>();
+  /** The oldest chunk is first. */
+  readonly #chunks = new Set<Chunk>();
   #usedBytes = 0;
   #sinceSearchBytes = Number.POSITIVE_INFINITY;
   /** Number of entries found in the cache, number of entries read from ledgers, and number of evicted bytes. */
@@ -40,7 +40,7 @@ export class EntryCacheBudget {
   }
 
   opened(chunk: Chunk): void {
-    this.#chunks.push(chunk);
+    this.#chunks.add(chunk);
   }
 
   grew(bytes: number): void {
@@ -48,31 +48,28 @@ export class EntryCacheBudget {
     this.#sinceSearchBytes += bytes;
     if (this.#usedBytes <= this.bytesMax) return;
     if (this.#sinceSearchBytes >= this.bytesMax * SEARCH_SHARE) this.#evictPassed();
-    while (this.#usedBytes > this.bytesMax) {
-      const oldest = this.#chunks.shift();
-      if (oldest === undefined) return;
+    for (const oldest of this.#chunks) {
+      if (this.#usedBytes <= this.bytesMax) return;
       this.stats.evictedBytes += oldest.bytes;
       oldest.cache.evict(oldest);
     }
   }
 
-  shrank(bytes: number): void {
-    this.#usedBytes -= bytes;
+  /** Forgets a chunk, so that it does not keep a closed topic in memory. */
+  evicted(chunk: Chunk): void {
+    if (this.#chunks.delete(chunk)) this.#usedBytes -= chunk.bytes;
   }
 
   #evictPassed(): void {
     this.#sinceSearchBytes = 0;
     // Ask each cache only once, because it has to look at all its cursors.
     const readers = new Map<EntryCache, Position | undefined>();
-    for (let left = this.#chunks.length; left > 0; left--) {
-      const chunk = this.#chunks.shift() as Chunk;
-      // Skip an empty chunk. It was evicted earlier, when its ledger was deleted.
-      if (chunk.entries.length === 0) continue;
+    for (const chunk of this.#chunks) {
       if (!readers.has(chunk.cache)) readers.set(chunk.cache, chunk.cache.slowestReader());
       if (chunk.cache.isPassed(chunk, readers.get(chunk.cache))) {
         this.stats.evictedBytes += chunk.bytes;
         chunk.cache.evict(chunk);
-      } else this.#chunks.push(chunk);
+      }
     }
   }
 }
@@ -136,10 +133,7 @@ export class EntryCache {
       if (chunks.size === 0) this.#ledgers.delete(chunk.ledgerId);
     }
     if (this.#newest === chunk) this.#newest = undefined;
-    this.#budget.shrank(chunk.bytes);
-    // Release the entries now, because the chunk itself may stay in the budget's queue for a while.
-    chunk.bytes = 0;
-    chunk.entries = [];
+    this.#budget.evicted(chunk);
   }
 
   #chunk(ledgerId: number, index: number): Chunk {
