@@ -29,6 +29,16 @@ function headersOf(request: IncomingMessage): Headers {
   return headers;
 }
 
+/**
+ * Returns a native request for a chunked body. A handler reads such a body to limit its size, and then copies the
+ * request, which the constructor of `Request` cannot do with the lightweight request of the adapter.
+ */
+function withNativeStream(request: Request): Request {
+  if (!request.headers.has("transfer-encoding")) return request;
+  const { url, method, headers, body, signal } = request;
+  return new Request(url, { method, headers, body, signal, duplex: "half" } as RequestInit);
+}
+
 function reject(socket: Socket, status: number, reason: string = ""): void {
   const body = Buffer.from(reason);
   const head = ["Connection: close", "Content-Type: text/plain; charset=utf-8", `Content-Length: ${body.length}`];
@@ -42,7 +52,7 @@ export function listenHttp(options: ListenOptions, handlers: HttpHandlers): Prom
   const answer = getRequestListener(
     async (request, { incoming, outgoing }) => {
       const socket = incoming.socket as Socket;
-      const response = await handlers.fetch(request, addressOf(socket), peerCertificateOf(socket));
+      const response = await handlers.fetch(withNativeStream(request), addressOf(socket), peerCertificateOf(socket));
       // Otherwise a client that reads nothing would keep the response in memory.
       (outgoing as ServerResponse).setTimeout(options.unreadAnswerMs ?? UNREAD_ANSWER_MS);
       return response;

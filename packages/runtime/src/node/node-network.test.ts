@@ -40,6 +40,13 @@ function collect(channel: Channel, count: number): Promise<number[]> {
 const local = { host: "127.0.0.1", port: 0 };
 
 describe("the network of Node", () => {
+  it("passes on a request with a chunked body that a handler can copy", async () => {
+    const fetch = async (request: Request): Promise<Response> => new Response(await new Request(request).text());
+    const { port } = await listening(network.listenHttp(local, { fetch, upgrade: () => undefined }));
+    const init = { method: "PUT", body: new Blob(["ab", "c"]).stream(), duplex: "half" } as RequestInit;
+    expect(await (await globalThis.fetch(`http://127.0.0.1:${port}/`, init)).text()).toBe("abc");
+  });
+
   it("sends bytes over TCP, even from many writes at once", async () => {
     const { port } = await listening(network.listen(local, echo));
     const channel = await network.connect({ transport: "tcp", host: "127.0.0.1", port });
