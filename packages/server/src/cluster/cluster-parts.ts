@@ -31,6 +31,7 @@ import { OffloadStorage } from "./offload-storage.ts";
 import { PolicyEventLog } from "./policy-events/policy-event-log.ts";
 import { RecoveryControl } from "./recovery-control.ts";
 import type { ResolvedOptions } from "./resolved-options.ts";
+import { OffloadedObjects } from "./snapshot/offloaded-objects.ts";
 import {
   type BookieNode,
   type BookiesOptions,
@@ -66,6 +67,7 @@ interface Base extends BookiesOptions {
   dynamicSettings: DynamicSettings;
   faults: ClusterFaultControl;
   offloadStorage: OffloadStorage;
+  offloadedObjects: OffloadedObjects;
 }
 
 /** The running parts of a cluster. */
@@ -84,6 +86,7 @@ export interface Parts {
   recovery: RecoveryControl;
   http: ClusterHttp;
   pool: EntryPool;
+  offloadedObjects: OffloadedObjects;
   authorizer: Authorizer;
   rates: RateSampler;
   loadManager: LoadManager<Broker>;
@@ -134,6 +137,7 @@ async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise
     onError: (error) => options.onError?.(error),
   });
   const resources = new Resources(session, clock, options.settings, policyEvents.changed);
+  const offloadedObjects = new OffloadedObjects(session, options.from !== undefined);
   return {
     options,
     clock,
@@ -167,11 +171,13 @@ async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise
       onChange: () => applySettings(directory, options),
     }),
     faults,
+    offloadedObjects,
     offloadStorage: new OffloadStorage({
       clusterName: options.clusterName,
       maxMessageSize: options.settings.maxMessageSize,
       metadata: session,
       clock,
+      objects: folder === undefined ? offloadedObjects : undefined,
       openStore: options.offloadStoreFor,
     }),
   };
@@ -274,7 +280,7 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
     fallback: options.http,
     control: options.controlRequests,
   });
-  const { authorizer } = base;
+  const { authorizer, offloadedObjects } = base;
   return {
     brokers,
     shutdown,
@@ -288,6 +294,7 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
     recovery,
     http,
     pool,
+    offloadedObjects,
     authorizer,
     rates,
     loadManager,

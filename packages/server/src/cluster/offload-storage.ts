@@ -8,6 +8,7 @@ import type { ObjectStore } from "../offload/object-store.ts";
 import { OffloadStatistics } from "../offload/offload-statistics.ts";
 import type { OffloadTarget } from "../offload/offload-target.ts";
 import { ReadBuffers } from "../offload/read-buffers.ts";
+import type { OffloadedObjects } from "./snapshot/offloaded-objects.ts";
 
 /** Memory for recently read parts of offloaded ledgers, for all brokers of a cluster together. */
 const READ_BYTES_MAX = 32 * 1024 * 1024;
@@ -18,6 +19,8 @@ export interface OffloadStorageOptions {
   maxMessageSize: number;
   /** Contains which folders are in use. */
   metadata: MetadataStore;
+  /** Tracks the objects for snapshots. Undefined if the cluster cannot have any. */
+  objects: OffloadedObjects | undefined;
   /** The clock of the statistics. */
   clock: Clock;
   /** Opens the object store of a target. Default: the storage that the target names. */
@@ -37,8 +40,9 @@ export class OffloadStorage {
 
   /** Opens a storage for a node with the given clock. Rejects with an `OffloadError` if the target is not valid. */
   async open(target: OffloadTarget, clock: Clock): Promise<LedgerOffloader> {
-    const { clusterName, maxMessageSize, metadata, openStore } = this.#options;
-    const store = await (openStore === undefined ? openNamed(target, clock, metadata) : openStore(target, clock));
+    const { clusterName, maxMessageSize, metadata, openStore, objects } = this.#options;
+    const open = (): Promise<ObjectStore> => openStore?.(target, clock) ?? openNamed(target, clock, metadata);
+    const store = await (objects?.view(open) ?? open());
     // Old messages can be larger than the current setting allows.
     const entryBytesMax = BLOCK_BYTES_MAX + maxMessageSize;
     const offloader = new BlockOffloader({ store, buffers: this.#buffers, clusterName, entryBytesMax });

@@ -4,7 +4,7 @@ export type SnapshotErrorCode =
   | "UnsupportedVersion"
   /** The bytes are damaged, incomplete or not a snapshot. */
   | "Corrupt"
-  /** The file cannot be read or written. */
+  /** The file cannot be read or written, or tiered storage cannot be read. */
   | "Unreadable"
   /** The cluster or the options do not allow this operation. */
   | "NotAllowed";

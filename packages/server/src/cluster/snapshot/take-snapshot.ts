@@ -5,6 +5,7 @@ import { PersistentTopic } from "../../broker/topic/persistent-topic.ts";
 import type { MetadataService } from "../../metadata/index.ts";
 import type { BookieNode } from "../storage-nodes.ts";
 import { ClusterSnapshot } from "./cluster-snapshot.ts";
+import type { OffloadedObjects } from "./offloaded-objects.ts";
 import { SnapshotError } from "./snapshot-error.ts";
 
 /** The parts of a cluster that a snapshot needs. */
@@ -14,6 +15,7 @@ interface SnapshotSource {
   brokers: readonly { broker: Broker }[];
   bookies: readonly BookieNode[];
   metadata: MetadataService;
+  offloadedObjects: OffloadedObjects;
 }
 
 /**
@@ -32,10 +34,11 @@ export async function takeSnapshot(source: SnapshotSource): Promise<ClusterSnaps
   });
   await Promise.all(brokers.map(({ broker }) => storeAcknowledgements(broker)));
   const takenAtMs = clock.now();
-  // Do not await anything between these two lines. The images would otherwise belong to different moments.
+  // Do not await anything between these three lines. The images would otherwise belong to different moments.
   const images = storages.map(async ([id, storage]) => [id, await storage.image()] as const);
   const image = metadata.image();
-  return new ClusterSnapshot({ clusterName, takenAtMs, metadata: image, bookies: new Map(await Promise.all(images)) });
+  const [stored] = await Promise.all([Promise.all(images), source.offloadedObjects.copyTo(image, takenAtMs)]);
+  return new ClusterSnapshot({ clusterName, takenAtMs, metadata: image, bookies: new Map(stored) });
 }
 
 async function storeAcknowledgements({ topics }: Broker): Promise<void> {
