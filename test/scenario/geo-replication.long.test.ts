@@ -60,6 +60,55 @@ describe("two regions", () => {
     expect(await receive(inWest, 1)).toEqual(["west"]);
   });
 
+  it.each([true, false])("wait at a rejected message, and say why (deduplication: %s)", async (isDeduplicated) => {
+    const errors: string[] = [];
+    await using clusters = await startClusters({
+      regions: ["east", "west"],
+      replicatedNamespaces: ["public/default"],
+      clock: "virtual",
+      settings: { brokerDeduplicationEnabled: isDeduplicated },
+      onError: (error) => errors.push(String(error)),
+    });
+    await using east = clientOf(clusters, "east");
+    await using west = clientOf(clusters, "west");
+    const consumer = await west.subscribe({ topic: TOPIC, subscription: "s" });
+    await adminOf(clusters, "west").topics.setPolicy(TOPIC, "maxMessageSize", 1000);
+    const producer = await east.createProducer({ topic: TOPIC, batchingEnabled: false });
+    const sent = ["1", "2".repeat(5000), "3", "4".repeat(5000), "5"];
+    await Promise.all(sent.map((text) => producer.send(text)));
+    const state = async (): Promise<unknown> => {
+      await clusters.time.advance(20_000);
+      return (await replicationOf(clusters, "east")).west;
+    };
+    const lastError = expect.stringContaining("Exceed maximum message size");
+    for (let i = 0; i < 3; i++) await expect.poll(state).toMatchObject({ replicationBacklog: 4, lastError });
+    expect(errors).toEqual([lastError]);
+    await adminOf(clusters, "west").topics.removePolicy(TOPIC, "maxMessageSize");
+    await expect.poll(state, { timeout: 10_000 }).toMatchObject({ replicationBacklog: 0 });
+    expect(await state()).not.toHaveProperty("lastError");
+    expect(await receive(consumer, 5)).toEqual(sent);
+  });
+
+  it("send the messages before one with a rejected schema only once", async () => {
+    const options = { regions: ["east", "west"], replicatedNamespaces: ["public/default"], onError: () => undefined };
+    await using clusters = await startClusters({ ...options, clock: "virtual" });
+    await using east = clientOf(clusters, "east");
+    await using west = clientOf(clusters, "west");
+    const consumer = await west.subscribe({ topic: TOPIC, subscription: "s" });
+    await adminOf(clusters, "west").schemas.post(TOPIC, { type: "INT32", schema: "" });
+    const plain = await east.createProducer({ topic: TOPIC, batchingEnabled: false });
+    const typed = await east.createProducer({ topic: TOPIC, batchingEnabled: false, schema: stringSchema() });
+    await Promise.all([plain.send("1"), typed.send({ value: "2" }), plain.send("3")]);
+    const state = async (): Promise<unknown> => {
+      await clusters.time.advance(20_000);
+      return (await replicationOf(clusters, "east")).west;
+    };
+    await expect.poll(state).toMatchObject({ lastError: expect.stringContaining("Incompatible schema") });
+    await adminOf(clusters, "west").schemas.delete(TOPIC);
+    await expect.poll(state, { timeout: 10_000 }).toMatchObject({ replicationBacklog: 0 });
+    expect((await receive(consumer, 3)).sort()).toEqual(["1", "2", "3"]);
+  });
+
   it("continue after an outage of hours, and deliver each message once", async () => {
     await using clusters = await startClusters({
       regions: ["east", "west"],

@@ -82,6 +82,27 @@ const CASES: Readonly<Record<string, () => Promise<void>>> = {
     equal(texts(await take(consumer, 900)), bodies, "messages");
     await nothing(consumer);
   },
+  async a_rejected_message_arrives_later() {
+    const t = topic("rejected");
+    const [, consumer] = await subscribeBoth(t);
+    await otherAdmin.request("POST", `/admin/v2/namespaces/${TENANT}/ns/deduplication`, { body: true });
+    await otherAdmin.topics.setPolicy(t, "maxMessageSize", 1000);
+    await until(
+      "the limit is set",
+      10_000,
+      async () => (await otherAdmin.topics.getPolicy(t, "maxMessageSize")) === 1000,
+    );
+    const producer = await here.createProducer({ topic: t, batchingEnabled: false });
+    const bodies = ["1", "2".repeat(5000), "3", "4".repeat(5000), "5"];
+    await Promise.all(bodies.map((data) => producer.send(data)));
+    await until("the replicator says why it waits", 10_000, async () =>
+      JSON.stringify((await admin.topics.stats(t)).replication).includes("rejected a message"),
+    );
+    await otherAdmin.topics.removePolicy(t, "maxMessageSize");
+    // Pulsar stores the messages behind a rejected one, so the order can change.
+    equal(texts(await take(consumer, 5)).sort(), bodies, "messages");
+    await nothing(consumer);
+  },
   async replicated_subscriptions() {
     for (const [from, to, local] of [
       [here, there, "out"],

@@ -10,8 +10,13 @@ export interface EntryProducerOptions {
   readonly producerName: string;
   /** Incremented with each attempt, so that the producer replaces an earlier one. */
   readonly epoch: number;
-  /** Called with the ids in each receipt, in the order of the entries. */
-  onReceipt(sequenceId: number | bigint, highestSequenceId: number | bigint): void;
+  /**
+   * Called with the ids in each receipt, in the order of the entries. `isDuplicate` is true if the broker has not stored
+   * the entry, because it takes it for one that it already has.
+   */
+  onReceipt(sequenceId: number | bigint, highestSequenceId: number | bigint, isDuplicate: boolean): void;
+  /** Called for each entry that the broker rejects. Default: the first rejection ends the producer. */
+  onRejected?(error: PulsarError): void;
   /** Called once when the connection or the remote broker has ended the producer. Not called after `close`. */
   onClosed(error: PulsarError): void;
 }
@@ -60,11 +65,13 @@ export class ConnectedEntryProducer implements EntryProducer {
   static async open(connection: Connection, producerId: number, options: EntryProducerOptions): Promise<EntryProducer> {
     const { topic, producerName, epoch } = options;
     connection.attachProducer(producerId, {
-      onSendReceipt: ({ sequenceId, highestSequenceId = 0 }: CommandSendReceipt) =>
-        options.onReceipt(sequenceId, highestSequenceId),
+      onSendReceipt: ({ sequenceId, highestSequenceId = 0, messageId }: CommandSendReceipt) =>
+        options.onReceipt(sequenceId, highestSequenceId, messageId !== undefined && messageId.ledgerId < 0),
       onSendError: ({ message }) => {
+        const error = new PulsarError("UnknownError", `${topic}: the remote broker rejected a message: ${message}`);
+        if (options.onRejected !== undefined) return options.onRejected(error);
         connection.detachProducer(producerId);
-        options.onClosed(new PulsarError("UnknownError", `${topic}: the remote broker rejected a message: ${message}`));
+        options.onClosed(error);
       },
       onDetached: ({ error }) => options.onClosed(error),
     });

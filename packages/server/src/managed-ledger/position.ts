@@ -16,6 +16,12 @@ export function formatPosition(p: Position): string {
   return `${p.ledgerId}:${p.entryId}`;
 }
 
+/** Parses the result of `formatPosition`. Returns undefined for other text. */
+export function parsePosition(text: string | undefined): Position | undefined {
+  const [, ledgerId, entryId] = /^(-?\d+):(-?\d+)$/.exec(text ?? "") ?? [];
+  return ledgerId === undefined ? undefined : { ledgerId: Number(ledgerId), entryId: Number(entryId) };
+}
+
 /** The position before all entries. */
 export const EARLIEST_POSITION: Position = Object.freeze({ ledgerId: -1, entryId: -1 });
 

@@ -86,6 +86,7 @@ export class ConnectionSession implements ProducerSession, ConsumerSession {
   publishFailed(producer: AttachedProducer, sequenceId: Int64, error: ServerError, message: string): void {
     this.#connection.publishGate.end();
     const { producerId } = producer;
+    producer.rejected?.set({ error, message });
     this.#connection.send({ type: CommandType.SEND_ERROR, body: { producerId, sequenceId, error, message } });
   }
 

@@ -42,8 +42,10 @@ export interface RemoteProducerOptions {
   readonly producerName: string;
   /** Incremented with each attempt. */
   readonly epoch: number;
-  /** Called for each stored message, in the order of the messages. */
-  onReceipt(sequenceId: Int64, highestSequenceId: Int64): void;
+  /** Called for each stored message and each supposed duplicate, in the order of the messages. */
+  onReceipt(sequenceId: Int64, highestSequenceId: Int64, isDuplicate: boolean): void;
+  /** Called for each rejected message. Receipts of earlier messages can follow. */
+  onRejected(error: Error): void;
   /** Called once if the producer ends before it is closed. */
   onClosed(error: Error): void;
 }

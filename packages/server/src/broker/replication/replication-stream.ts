@@ -10,9 +10,18 @@ import {
   parseEntry,
 } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/runtime";
-import { type Entry, formatPosition, type ManagedCursor, type Position } from "../../managed-ledger/index.ts";
+import {
+  comparePositions,
+  EARLIEST_POSITION,
+  type Entry,
+  formatPosition,
+  type ManagedCursor,
+  type Position,
+  parsePosition,
+} from "../../managed-ledger/index.ts";
 import type { DispatchPacing } from "../limits/dispatch-pacing.ts";
 import type { TransactionBuffer } from "../transactions/transaction-buffer.ts";
+import { PendingEntries } from "./pending-entries.ts";
 import type { RemoteProducer } from "./remote-cluster.ts";
 import type { RemoteSchemas } from "./remote-schemas.ts";
 import { replicatedMetadata } from "./replicated-message.ts";
@@ -22,6 +31,9 @@ import type { ReplicatorCounters } from "./replicator-stats.ts";
 const READ_BYTES = 4 * 1024 * 1024;
 /** Size of the messages without a receipt from which the stream reads no further ones, in bytes. */
 const PENDING_BYTES_MAX = 16 * 1024 * 1024;
+
+/** The property of the cursor with the last entry that later ones may have overtaken. */
+const DOUBTED = "doubtedUpTo";
 
 /** The types of markers that other clusters receive. */
 const TRAVELLING: ReadonlySet<number> = new Set([
@@ -48,16 +60,14 @@ export interface ReplicationStreamOptions {
   messageTtlSeconds(): number;
   /** Called with each marker that comes from the other cluster. */
   onMarker(marker: Entry): void;
+  /** Whether the other cluster has rejected an entry of the previous stream. */
+  readonly wasRejected: boolean;
+  /** Called when the other cluster has stored an entry, and no failure is known. */
+  onStored(): void;
   /** Called when the stream has read all available messages. */
   onRead(): void;
   /** Called when the stream cannot continue. The messages without a receipt have to be sent again. */
   onFailed(error: unknown): void;
-}
-
-interface Pending extends Position {
-  readonly messages: number;
-  readonly bytes: number;
-  readonly publishedMs: number;
 }
 
 /**
@@ -66,29 +76,37 @@ interface Pending extends Position {
  */
 export class ReplicationStream {
   readonly #options: ReplicationStreamOptions;
-  readonly #pending: Pending[] = [];
-  #pendingMessages = 0;
-  #pendingBytes = 0;
+  readonly #pending = new PendingEntries();
+  /** The entry up to which a receipt for a duplicate proves nothing. */
+  readonly #doubtedUpTo: Position;
+  /** Whether to send the next entry alone. */
+  #isProbing: boolean;
+  /** Receives the answer to an entry that is sent alone. */
+  #onAnswer: ((isDuplicate: boolean) => void) | undefined;
+  /** Why the stream ends once the other cluster has answered all entries. */
+  #failure: { error: unknown } | undefined;
   #reading: Promise<void> | undefined;
   #ended = false;
 
   constructor(options: ReplicationStreamOptions) {
     this.#options = options;
+    this.#doubtedUpTo = doubtedUpTo(options.cursor);
+    this.#isProbing = options.wasRejected;
   }
 
   /** When the oldest message without a receipt was published, in ms since 1970. Undefined if none is pending. */
   get oldestPendingMs(): number | undefined {
-    return this.#pending[0]?.publishedMs;
+    return this.#pending.first?.publishedMs;
   }
 
   /** Whether the other cluster has confirmed all messages that were read. */
   get isIdle(): boolean {
-    return this.#pending.length === 0 && this.#reading === undefined;
+    return this.#pending.first === undefined && this.#reading === undefined;
   }
 
   /** Starts to send if messages are available. */
   notify(): void {
-    if (this.#ended || this.#reading !== undefined || !this.#mayRead()) return;
+    if (this.#isStopped || this.#reading !== undefined || !this.#mayRead()) return;
     this.#reading = this.#send().then(
       () => {
         this.#reading = undefined;
@@ -103,42 +121,80 @@ export class ReplicationStream {
     );
   }
 
-  /** Called for each receipt. The other cluster stores the messages in order. */
-  received(sequenceId: Int64, highestSequenceId: Int64): void {
+  /** Called for each receipt. */
+  received(sequenceId: Int64, highestSequenceId: Int64, isDuplicate: boolean): void {
     if (this.#ended) return;
-    const first = this.#pending.shift();
-    if (first === undefined) {
-      this.#fail(
-        new Error(`${this.#options.to} confirmed a message that was not sent: ${sequenceId}:${highestSequenceId}`),
-      );
+    const { to, cursor, onStored } = this.#options;
+    if (this.#pending.unanswered === 0) {
+      this.#fail(new Error(`${to} confirmed a message that was not sent: ${sequenceId}:${highestSequenceId}`));
       return;
     }
-    this.#pendingMessages -= first.messages;
-    this.#pendingBytes -= first.bytes;
-    this.#options.cursor.acknowledge(first);
-    this.notify();
+    const entry = this.#pending.confirmed(sequenceId, highestSequenceId);
+    if (entry !== undefined && !(isDuplicate && this.#isDoubted(entry))) {
+      cursor.acknowledge(entry);
+      if (this.#failure === undefined) onStored();
+    }
+    this.#onAnswer?.(isDuplicate);
+    if (this.#failure === undefined) this.notify();
+    else this.#fail(this.#failure.error);
+  }
+
+  /** Called for each entry that the other cluster rejects. */
+  rejected(error: Error): void {
+    if (this.#ended) return;
+    this.#pending.rejected();
+    this.#fail(error);
+    this.#onAnswer?.(false);
+  }
+
+  /** Whether the other cluster has rejected an entry. */
+  get wasRejected(): boolean {
+    return this.#pending.hasRejected;
   }
 
   /** Stops sending. Resolves when the cursor can be read again. */
   async end(): Promise<void> {
     this.#ended = true;
+    this.#onAnswer?.(false);
+    this.#recordDoubts();
     await this.#reading;
+  }
+
+  /**
+   * Example: Pulsar rejects entry 2, and stores entry 3, which was already on its way. Its deduplication then answers
+   * entry 2 with a receipt, without storing it.
+   */
+  #recordDoubts(): void {
+    const { cursor } = this.#options;
+    const { last, hasRejected, isOvertaken, unanswered } = this.#pending;
+    const mayBeOvertaken = isOvertaken || (hasRejected && unanswered > 0);
+    if (!mayBeOvertaken || last === undefined || comparePositions(last, doubtedUpTo(cursor)) <= 0) return;
+    // Ignore a failure here. The next write of the cursor includes the properties.
+    cursor.setProperties({ ...cursor.properties, [DOUBTED]: formatPosition(last) }).catch(() => undefined);
+  }
+
+  #isDoubted(entry: Position): boolean {
+    return comparePositions(entry, this.#doubtedUpTo) <= 0;
+  }
+
+  get #isStopped(): boolean {
+    return this.#ended || this.#failure !== undefined;
   }
 
   #mayRead(): boolean {
     const { cursor, pacing, pendingMax } = this.#options;
-    const hasRoom = this.#pendingMessages < pendingMax && this.#pendingBytes < PENDING_BYTES_MAX;
+    const hasRoom = this.#pending.messages < pendingMax && this.#pending.bytes < PENDING_BYTES_MAX;
     return hasRoom && cursor.hasMoreEntries() && !pacing.mustWait();
   }
 
   async #send(): Promise<void> {
     const { cursor, pacing, pendingMax } = this.#options;
-    const { entries, bytes } = pacing.readable(pendingMax - this.#pendingMessages, READ_BYTES, 1);
+    const { entries, bytes } = pacing.readable(pendingMax - this.#pending.messages, READ_BYTES, 1);
     for (const entry of await cursor.read(entries, bytes)) {
-      if (this.#ended) return;
-      // Avoid a promise for each message. Only a new schema needs one.
-      const registering = this.#forward(entry);
-      if (registering !== undefined) await registering;
+      if (this.#isStopped) return;
+      // Avoid a promise for each message. Only a new schema and an entry that is sent alone need one.
+      const waiting = this.#forward(entry);
+      if (waiting !== undefined) await waiting;
     }
   }
 
@@ -154,13 +210,33 @@ export class ReplicationStream {
       return undefined;
     }
     const remote = this.#options.schemas.versionOf(parsed.metadata.schemaVersion);
-    if (!(remote instanceof Promise)) {
-      this.#write(entry, parsed, remote);
-      return undefined;
+    if (!(remote instanceof Promise)) return this.#deliver(entry, parsed, remote);
+    return remote.then((version) => (this.#isStopped ? undefined : this.#deliver(entry, parsed, version)));
+  }
+
+  #deliver(entry: Entry, parsed: ParsedEntry, schemaVersion: Uint8Array | undefined): Promise<void> | undefined {
+    const metadata = replicatedMetadata(parsed.metadata, this.#options.from, entry, schemaVersion);
+    if (this.#isProbing || this.#isDoubted(entry)) return this.#deliverAlone(entry, parsed, metadata);
+    this.#write(entry, metadata, parsed.payload);
+    return undefined;
+  }
+
+  /** Sends an entry that may be rejected, and waits for the answer, so that no later entry overtakes it. */
+  async #deliverAlone(entry: Entry, parsed: ParsedEntry, metadata: MessageMetadata): Promise<void> {
+    const isDuplicate = (sent: MessageMetadata): Promise<boolean> =>
+      new Promise((resolve) => {
+        this.#onAnswer = resolve;
+        this.#write(entry, sent, parsed.payload);
+      });
+    this.#isProbing = false;
+    if (!(await isDuplicate(metadata)) || !this.#isDoubted(entry) || this.#isStopped) return;
+    const { cursor, to } = this.#options;
+    // A late marker has no use.
+    if (metadata.markerType !== undefined) cursor.acknowledge(entry);
+    // Deduplication compares the position in the properties, so leave it out.
+    else if (await isDuplicate({ ...metadata, properties: parsed.metadata.properties })) {
+      throw new Error(`${to} takes the rejected message ${formatPosition(entry)} for a duplicate`);
     }
-    return remote.then((version) => {
-      if (!this.#ended) this.#write(entry, parsed, version);
-    });
   }
 
   /** Decides whether the other cluster receives a message. Messages of other clusters are skipped, which prevents loops. */
@@ -173,9 +249,8 @@ export class ReplicationStream {
     return ttlMs > 0 && publishTime + ttlMs < clock.now() ? "expired" : "send";
   }
 
-  #write(entry: Entry, { metadata: original, payload }: ParsedEntry, schemaVersion: Uint8Array | undefined): void {
-    const { producer, counters, pacing, from, to } = this.#options;
-    const metadata = replicatedMetadata(original, from, entry, schemaVersion);
+  #write(entry: Entry, metadata: MessageMetadata, payload: Uint8Array): void {
+    const { producer, counters, pacing, to } = this.#options;
     const { numMessagesInBatch, sequenceId, highestSequenceId, publishTime, chunkId } = metadata;
     const body = {
       producerId: producer.producerId,
@@ -194,19 +269,23 @@ export class ReplicationStream {
     }
     const messages = entry.messageCount;
     const { ledgerId, entryId } = entry;
-    this.#pending.push({ ledgerId, entryId, messages, bytes: payload.length, publishedMs: publishTime });
-    this.#pendingMessages += messages;
-    this.#pendingBytes += payload.length;
+    this.#pending.add({ ledgerId, entryId, sequenceId, messages, bytes: payload.length, publishedMs: publishTime });
     producer.write(head, payload);
     pacing.delivered(1, messages, payload.length);
     counters.sent(payload.length);
   }
 
+  /** Stops sending, and ends after the last answer. Otherwise, stored entries would be sent again with each attempt. */
   #fail(error: unknown): void {
-    if (this.#ended) return;
+    this.#failure ??= { error };
+    if (this.#ended || this.#pending.unanswered > 0) return;
     this.#ended = true;
-    this.#options.onFailed(error);
+    this.#options.onFailed(this.#failure.error);
   }
+}
+
+function doubtedUpTo({ properties }: ManagedCursor): Position {
+  return parsePosition(properties[DOUBTED]) ?? EARLIEST_POSITION;
 }
 
 /** Returns the content of an entry, or undefined if it is damaged. */

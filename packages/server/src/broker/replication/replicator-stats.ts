@@ -12,6 +12,8 @@ export interface ReplicationStats {
   replicationBacklog: number;
   /** Whether the topic is connected to the other cluster. */
   connected: boolean;
+  /** Why the replication does not continue. Pulsewire only. */
+  lastError?: string | undefined;
   /** Age of the oldest message that the other cluster has not stored yet, in seconds. */
   replicationDelayInSeconds: number;
   /** The connection of the other cluster to this topic. */

@@ -54,6 +54,8 @@ export class Replicator {
   #lastActiveMs: number;
   /** The reason the last attempt failed. Repeated failures with the same reason are reported once. */
   #reported = "";
+  /** Whether the other cluster has rejected an entry, and stored none since. */
+  #wasRejected = false;
   /** When the oldest unreplicated message was published, as far as known. */
   #oldestMs: number | undefined;
 
@@ -169,6 +171,7 @@ export class Replicator {
       msgExpiredCount,
       replicationBacklog: backlogEntries,
       connected: started !== undefined,
+      lastError: this.#reported === "" || (started && backlogEntries === 0) ? undefined : this.#reported,
       replicationDelayInSeconds: oldestMs === undefined ? 0 : Math.max(0, Math.floor((clock.now() - oldestMs) / 1000)),
       outbound: started && {
         address: `[L:/${started.producer.localAddress} - R:${started.producer.remoteAddress}]`,
@@ -188,11 +191,8 @@ export class Replicator {
         topic: topic.toString(),
         producerName: replicatorProducerName(context.clusterName, cluster),
         epoch: this.#epoch++,
-        onReceipt: (sequenceId, highest) => {
-          this.#lastActiveMs = context.clock.monotonicMs();
-          this.#backoff.reset();
-          stream?.received(sequenceId, highest);
-        },
+        onReceipt: (sequenceId, highest, isDuplicate) => stream?.received(sequenceId, highest, isDuplicate),
+        onRejected: (error) => stream?.rejected(error),
         onClosed: (error) => this.#disconnected(error),
       });
       if (this.#state.kind !== "starting") {
@@ -203,7 +203,7 @@ export class Replicator {
       cursor.rewind();
       stream = this.#streamTo(producer);
       this.#state = { kind: "started", producer, stream, sinceMs: context.clock.now() };
-      this.#reported = "";
+      if (cursor.backlogEntries === 0) this.#reported = "";
       this.#oldestMs = undefined;
       stream.notify();
       this.#options.onProgress();
@@ -226,6 +226,13 @@ export class Replicator {
       counters: this.#counters,
       pendingMax: context.settings.replicationProducerQueueSize,
       onMarker,
+      wasRejected: this.#wasRejected,
+      onStored: () => {
+        this.#lastActiveMs = context.clock.monotonicMs();
+        this.#backoff.reset();
+        this.#reported = "";
+        this.#wasRejected = false;
+      },
       onRead: onProgress,
       messageTtlSeconds: () => policies().messageTtlSeconds,
       onFailed: (error) => {
@@ -255,6 +262,7 @@ export class Replicator {
     this.#state = retry;
     if (before.kind === "started") {
       this.#oldestMs = before.stream.oldestPendingMs;
+      this.#wasRejected ||= before.stream.wasRejected;
       this.#end(before);
     }
     this.#findOldest();

@@ -1,6 +1,6 @@
 import { AckedEntries } from "../cursor/acked-entries.ts";
 import type { ManagedCursor } from "../managed-ledger.ts";
-import { comparePositions, formatPosition, type Position } from "../position.ts";
+import { comparePositions, formatPosition, type Position, parsePosition } from "../position.ts";
 
 /** The property of a durable cursor that still has to consume compacted entries which the log has deleted. */
 export const COMPACTED_PROGRESS = "pulsewire.compacted.after";
@@ -43,9 +43,8 @@ export class CompactedProgress {
   get consumed(): Position {
     const { durable, properties, markDeleted } = this.#cursor;
     if (!durable) return this.#consumed;
-    const [, ledgerId, entryId] = /^(-?\d+):(-?\d+)$/.exec(properties[COMPACTED_PROGRESS] ?? "") ?? [];
     // The log deletes only entries that its durable cursors have acknowledged.
-    return ledgerId === undefined ? markDeleted : { ledgerId: Number(ledgerId), entryId: Number(entryId) };
+    return parsePosition(properties[COMPACTED_PROGRESS]) ?? markDeleted;
   }
 
   /** Returns the unacknowledged ones of these entries, which are about to be delivered. */

@@ -7,8 +7,10 @@
 import {
   type CommandSend,
   CommandType,
+  encodeEntry,
   isBatchSize,
   ProtocolError,
+  parseEntry,
   parseMetadata,
   ServerError,
   verifyChecksum,
@@ -42,6 +44,11 @@ export function handleSend(connection: BrokerConnection, body: CommandSend, entr
     refuse(connection, body, ServerError.NotAllowedError, `The metadata of the message is invalid: ${error.message}`);
     return;
   }
+  const rejection = producer.rejected?.blocks(metadata);
+  if (rejection !== undefined) {
+    refuse(connection, body, rejection.error, rejection.message);
+    return;
+  }
   const { numMessagesInBatch = 1 } = metadata;
   if (!isBatchSize(numMessagesInBatch)) {
     refuse(
@@ -63,6 +70,11 @@ export function handleSend(connection: BrokerConnection, body: CommandSend, entr
     return;
   }
   if (body.txnidLeastBits !== undefined || metadata.txnidLeastBits !== undefined) {
+    if (metadata.txnidLeastBits === undefined) {
+      // The Go client names the transaction only in the command. Readers of the log need it to hide aborted messages.
+      metadata = { ...metadata, txnidMostBits: body.txnidMostBits, txnidLeastBits: body.txnidLeastBits };
+      entry = encodeEntry(metadata, parseEntry(entry).payload);
+    }
     const problem = transactionProblem(producer.topic, body, metadata);
     if (problem !== undefined) {
       refuse(connection, body, ServerError.NotAllowedError, problem);
@@ -83,5 +95,6 @@ function transactionProblem(topic: ProducerTopic, body: CommandSend, metadata: T
 
 function refuse(connection: BrokerConnection, body: CommandSend, error: ServerError, message: string): void {
   const { producerId, sequenceId } = body;
+  connection.producers.get(producerId)?.rejected?.set({ error, message });
   connection.send({ type: CommandType.SEND_ERROR, body: { producerId, sequenceId, error, message } });
 }

@@ -1,6 +1,7 @@
 import type { Decoded, Int64, MessageMetadata, ServerError, TopicName } from "@pulsewire/protocol";
 import type { PublishLimits } from "../../limits/publish-delay.ts";
 import type { Destination } from "../../ownership/destination.ts";
+import { RejectedEntry } from "../../replication/rejected-entry.ts";
 import { sourceClusterOf } from "../../replication/replicated-message.ts";
 
 /** The topic as its producers use it. */
@@ -79,6 +80,8 @@ export class AttachedProducer {
   readonly connectedSinceMs: number;
   /** The cluster whose messages the producer replicates. Undefined for the producer of a client. */
   readonly remoteCluster: string | undefined;
+  /** Keeps the order of a replicator's messages after a rejection. Undefined for the producer of a client. */
+  readonly rejected: RejectedEntry | undefined;
   /** The topic accepts messages only from attached producers, and drops all others. */
   state: ProducerState = "waiting";
   /** The epoch of the producer's exclusive access. Undefined for shared access. */
@@ -99,6 +102,7 @@ export class AttachedProducer {
     this.session = options.session;
     this.connectedSinceMs = options.connectedSinceMs;
     this.remoteCluster = sourceClusterOf(options.name);
+    this.rejected = this.remoteCluster === undefined ? undefined : new RejectedEntry();
   }
 
   /**
