@@ -45,6 +45,11 @@ async function roundTrip(options: PulsarClientOptions): Promise<string> {
 }
 
 describe("TLS", () => {
+  it("names its address in the field of a lookup that official clients read", async () => {
+    const answer = await fetch(`${stranger.adminUrl}/lookup/v2/topic/persistent/public/default/t`);
+    expect(await answer.json()).toMatchObject({ brokerUrlTls: stranger.serviceUrlTls });
+  });
+
   it("supports the binary protocol, also to the owner of a topic", async () => {
     const serviceUrl = cluster.serviceUrlTls as string;
     expect(serviceUrl).toMatch(/^pulsar\+ssl:/);

@@ -50,3 +50,13 @@ it("other regions receive the messages of a transaction after its commit, and no
   await committed.commit();
   expect(await receive(inWest, 2)).toEqual(["committed", "last"]);
 });
+
+it("transactions work with an HTTP service URL", async () => {
+  await using t = await startTestCluster();
+  await using client = new PulsarClient({ serviceUrl: t.cluster.adminUrl });
+  const consumer = await client.subscribe({ topic: "t", subscription: "s" });
+  const transaction = await client.newTransaction();
+  await (await client.createProducer({ topic: "t" })).send({ data: "a", transaction });
+  await transaction.commit();
+  expect(await receive(consumer, 1)).toEqual(["a"]);
+});

@@ -12,8 +12,15 @@ async function topicOf({ context, topic }: AdminCall): Promise<TopicName> {
 export async function lookUp(call: AdminCall): Promise<unknown> {
   const owner = await call.context.lookup(await topicOf(call));
   const listener = call.query("listenerName") ?? call.c.req.header("x-pulsar-listenername");
-  const { serviceUrl, serviceUrlTls = "", webServiceUrl } = urlsFor(owner, listener);
-  return { brokerUrl: serviceUrl, httpUrl: webServiceUrl, nativeUrl: serviceUrl, brokerUrlSsl: serviceUrlTls };
+  const { serviceUrl, serviceUrlTls, webServiceUrl, webServiceUrlTls } = urlsFor(owner, listener);
+  return {
+    brokerUrl: serviceUrl,
+    httpUrl: webServiceUrl,
+    nativeUrl: serviceUrl,
+    brokerUrlTls: serviceUrlTls,
+    httpUrlTls: webServiceUrlTls,
+    brokerUrlSsl: serviceUrlTls ?? "",
+  };
 }
 
 export async function lookUpBundle(call: AdminCall): Promise<Response> {

@@ -1,4 +1,5 @@
 import type { TopicName } from "@pulsewire/protocol";
+import { ASSIGN_TOPIC } from "../../broker/transactions/coordinators.ts";
 import type { AdminCall } from "../admin-call.ts";
 import type { AdminContext } from "../admin-context.ts";
 import { AdminError } from "../admin-error.ts";
@@ -32,6 +33,10 @@ export async function updatePartitions(call: AdminCall): Promise<void> {
 export async function getPartitions(call: AdminCall): Promise<unknown> {
   const { context, topic } = call;
   const partitions = await context.resources.partitionedTopics.partitions(topic);
+  // The number of partitions is the number of transaction coordinators. 0 tells clients that transactions are disabled.
+  if (topic.toString() === ASSIGN_TOPIC.toString()) {
+    return { partitions: context.settings.transactionCoordinatorEnabled ? Math.max(1, partitions) : 0, deleted: false };
+  }
   if (partitions > 0 || (await topicExists(context, topic))) return { partitions, deleted: false };
   // Clients with an HTTP service URL ask before they create the topic.
   const created = call.flag("checkAllowAutoCreation") ? await context.partitionsByPolicy(topic) : undefined;

@@ -34,6 +34,24 @@ describe("messages in a transaction", () => {
     expect(fixture.topic("t").subscriptions.get("s")?.cursor.backlogEntries).toBe(0);
   });
 
+  it("belong to the transaction that only the command names, also after an unload", async () => {
+    const [aborted, committed] = [await fixture.begin({ topics }), await fixture.begin({ topics })];
+    for (const [sequenceId, txn] of [aborted, committed].entries()) {
+      fixture.client.send(
+        CommandType.SEND,
+        { producerId: 1, sequenceId, ...txn },
+        entryOf(sequenceId, `${sequenceId}`),
+      );
+      await fixture.client.next(CommandType.SEND_RECEIPT);
+    }
+    await fixture.unload("t");
+    await fixture.client.consumer("t", 2);
+    await fixture.abort(aborted);
+    expect(await fixture.received()).toBe("");
+    await fixture.commit(committed);
+    expect(await fixture.received()).toBe("1");
+  });
+
   it("block later messages until the oldest transaction ends", async () => {
     const first = await fixture.begin({ topics });
     const second = await fixture.begin({ topics });
