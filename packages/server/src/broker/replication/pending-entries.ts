@@ -4,6 +4,7 @@ import type { Position } from "../../managed-ledger/index.ts";
 /** An entry that was sent to another cluster. */
 export interface PendingEntry extends Position {
   readonly sequenceId: Int64;
+  readonly isMarker: boolean;
   readonly messages: number;
   readonly bytes: number;
   readonly publishedMs: number;

@@ -12,12 +12,10 @@ import {
 import type { Clock } from "@pulsewire/runtime";
 import {
   comparePositions,
-  EARLIEST_POSITION,
   type Entry,
   formatPosition,
   type ManagedCursor,
   type Position,
-  parsePosition,
 } from "../../managed-ledger/index.ts";
 import type { DispatchPacing } from "../limits/dispatch-pacing.ts";
 import type { TransactionBuffer } from "../transactions/transaction-buffer.ts";
@@ -31,9 +29,6 @@ import type { ReplicatorCounters } from "./replicator-stats.ts";
 const READ_BYTES = 4 * 1024 * 1024;
 /** Size of the messages without a receipt from which the stream reads no further ones, in bytes. */
 const PENDING_BYTES_MAX = 16 * 1024 * 1024;
-
-/** The property of the cursor with the last entry that later ones may have overtaken. */
-const DOUBTED = "doubtedUpTo";
 
 /** The types of markers that other clusters receive. */
 const TRAVELLING: ReadonlySet<number> = new Set([
@@ -62,11 +57,16 @@ export interface ReplicationStreamOptions {
   onMarker(marker: Entry): void;
   /** Whether the other cluster has rejected an entry of the previous stream. */
   readonly wasRejected: boolean;
+  /** The last entry to send, if the stream resends entries that later ones have overtaken. */
+  readonly resendsUpTo: Position | undefined;
   /** Called when the other cluster has stored an entry, and no failure is known. */
   onStored(): void;
   /** Called when the stream has read all available messages. */
   onRead(): void;
-  /** Called when the stream cannot continue. The messages without a receipt have to be sent again. */
+  /**
+   * Called when the stream cannot continue. The messages without a receipt have to be sent again.
+   * @param error Undefined if the stream has passed `resendsUpTo`.
+   */
   onFailed(error: unknown): void;
 }
 
@@ -77,12 +77,10 @@ export interface ReplicationStreamOptions {
 export class ReplicationStream {
   readonly #options: ReplicationStreamOptions;
   readonly #pending = new PendingEntries();
-  /** The entry up to which a receipt for a duplicate proves nothing. */
-  readonly #doubtedUpTo: Position;
   /** Whether to send the next entry alone. */
   #isProbing: boolean;
-  /** Receives the answer to an entry that is sent alone. */
-  #onAnswer: ((isDuplicate: boolean) => void) | undefined;
+  /** Called with the answer to an entry that is sent alone. */
+  #onAnswer: (() => void) | undefined;
   /** Why the stream ends once the other cluster has answered all entries. */
   #failure: { error: unknown } | undefined;
   #reading: Promise<void> | undefined;
@@ -90,7 +88,6 @@ export class ReplicationStream {
 
   constructor(options: ReplicationStreamOptions) {
     this.#options = options;
-    this.#doubtedUpTo = doubtedUpTo(options.cursor);
     this.#isProbing = options.wasRejected;
   }
 
@@ -124,17 +121,21 @@ export class ReplicationStream {
   /** Called for each receipt. */
   received(sequenceId: Int64, highestSequenceId: Int64, isDuplicate: boolean): void {
     if (this.#ended) return;
-    const { to, cursor, onStored } = this.#options;
+    const { to, cursor, onStored, resendsUpTo } = this.#options;
     if (this.#pending.unanswered === 0) {
       this.#fail(new Error(`${to} confirmed a message that was not sent: ${sequenceId}:${highestSequenceId}`));
       return;
     }
     const entry = this.#pending.confirmed(sequenceId, highestSequenceId);
-    if (entry !== undefined && !(isDuplicate && this.#isDoubted(entry))) {
+    // Old brokers deduplicate by the original producer, so another name of the replicator's producer does not help.
+    const isDiscarded = isDuplicate && resendsUpTo !== undefined && entry?.isMarker === false;
+    if (isDiscarded && (entry.ledgerId !== sequenceId || entry.entryId !== highestSequenceId)) {
+      this.#fail(new Error(`${to} takes the rejected message ${formatPosition(entry)} for a duplicate`));
+    } else if (entry !== undefined) {
       cursor.acknowledge(entry);
       if (this.#failure === undefined) onStored();
     }
-    this.#onAnswer?.(isDuplicate);
+    this.#onAnswer?.();
     if (this.#failure === undefined) this.notify();
     else this.#fail(this.#failure.error);
   }
@@ -144,7 +145,7 @@ export class ReplicationStream {
     if (this.#ended) return;
     this.#pending.rejected();
     this.#fail(error);
-    this.#onAnswer?.(false);
+    this.#onAnswer?.();
   }
 
   /** Whether the other cluster has rejected an entry. */
@@ -152,29 +153,17 @@ export class ReplicationStream {
     return this.#pending.hasRejected;
   }
 
+  /** The last unconfirmed entry, if the other cluster may have stored entries behind a rejected one. */
+  get overtaken(): Position | undefined {
+    const { last, hasRejected, isOvertaken, unanswered } = this.#pending;
+    return isOvertaken || (hasRejected && unanswered > 0) ? last : undefined;
+  }
+
   /** Stops sending. Resolves when the cursor can be read again. */
   async end(): Promise<void> {
     this.#ended = true;
-    this.#onAnswer?.(false);
-    this.#recordDoubts();
+    this.#onAnswer?.();
     await this.#reading;
-  }
-
-  /**
-   * Example: Pulsar rejects entry 2, and stores entry 3, which was already on its way. Its deduplication then answers
-   * entry 2 with a receipt, without storing it.
-   */
-  #recordDoubts(): void {
-    const { cursor } = this.#options;
-    const { last, hasRejected, isOvertaken, unanswered } = this.#pending;
-    const mayBeOvertaken = isOvertaken || (hasRejected && unanswered > 0);
-    if (!mayBeOvertaken || last === undefined || comparePositions(last, doubtedUpTo(cursor)) <= 0) return;
-    // Ignore a failure here. The next write of the cursor includes the properties.
-    cursor.setProperties({ ...cursor.properties, [DOUBTED]: formatPosition(last) }).catch(() => undefined);
-  }
-
-  #isDoubted(entry: Position): boolean {
-    return comparePositions(entry, this.#doubtedUpTo) <= 0;
   }
 
   get #isStopped(): boolean {
@@ -215,28 +204,18 @@ export class ReplicationStream {
   }
 
   #deliver(entry: Entry, parsed: ParsedEntry, schemaVersion: Uint8Array | undefined): Promise<void> | undefined {
-    const metadata = replicatedMetadata(parsed.metadata, this.#options.from, entry, schemaVersion);
-    if (this.#isProbing || this.#isDoubted(entry)) return this.#deliverAlone(entry, parsed, metadata);
-    this.#write(entry, metadata, parsed.payload);
-    return undefined;
-  }
-
-  /** Sends an entry that may be rejected, and waits for the answer, so that no later entry overtakes it. */
-  async #deliverAlone(entry: Entry, parsed: ParsedEntry, metadata: MessageMetadata): Promise<void> {
-    const isDuplicate = (sent: MessageMetadata): Promise<boolean> =>
-      new Promise((resolve) => {
-        this.#onAnswer = resolve;
-        this.#write(entry, sent, parsed.payload);
-      });
-    this.#isProbing = false;
-    if (!(await isDuplicate(metadata)) || !this.#isDoubted(entry) || this.#isStopped) return;
-    const { cursor, to } = this.#options;
-    // A late marker has no use.
-    if (metadata.markerType !== undefined) cursor.acknowledge(entry);
-    // Deduplication compares the position in the properties, so leave it out.
-    else if (await isDuplicate({ ...metadata, properties: parsed.metadata.properties })) {
-      throw new Error(`${to} takes the rejected message ${formatPosition(entry)} for a duplicate`);
+    const { from, resendsUpTo } = this.#options;
+    if (resendsUpTo !== undefined && comparePositions(entry, resendsUpTo) > 0) {
+      this.#fail(undefined);
+      return undefined;
     }
+    this.#write(entry, replicatedMetadata(parsed.metadata, from, entry, schemaVersion), parsed.payload);
+    if (!this.#isProbing && resendsUpTo === undefined) return undefined;
+    // The entry may be rejected again. Wait for the answer, so that no later entry overtakes it.
+    this.#isProbing = false;
+    return new Promise((resolve) => {
+      this.#onAnswer = resolve;
+    });
   }
 
   /** Decides whether the other cluster receives a message. Messages of other clusters are skipped, which prevents loops. */
@@ -269,7 +248,16 @@ export class ReplicationStream {
     }
     const messages = entry.messageCount;
     const { ledgerId, entryId } = entry;
-    this.#pending.add({ ledgerId, entryId, sequenceId, messages, bytes: payload.length, publishedMs: publishTime });
+    const isMarker = metadata.markerType !== undefined;
+    this.#pending.add({
+      ledgerId,
+      entryId,
+      sequenceId,
+      isMarker,
+      messages,
+      bytes: payload.length,
+      publishedMs: publishTime,
+    });
     producer.write(head, payload);
     pacing.delivered(1, messages, payload.length);
     counters.sent(payload.length);
@@ -282,10 +270,6 @@ export class ReplicationStream {
     this.#ended = true;
     this.#options.onFailed(this.#failure.error);
   }
-}
-
-function doubtedUpTo({ properties }: ManagedCursor): Position {
-  return parsePosition(properties[DOUBTED]) ?? EARLIEST_POSITION;
 }
 
 /** Returns the content of an entry, or undefined if it is damaged. */

@@ -1,6 +1,13 @@
 import type { TopicName } from "@pulsewire/protocol";
 import { Backoff, type Timer } from "@pulsewire/runtime";
-import type { Entry, ManagedCursor, Position } from "../../managed-ledger/index.ts";
+import {
+  comparePositions,
+  type Entry,
+  formatPosition,
+  type ManagedCursor,
+  type Position,
+  parsePosition,
+} from "../../managed-ledger/index.ts";
 import { DispatchPacing } from "../limits/dispatch-pacing.ts";
 import { RateLimit } from "../limits/rate-limit.ts";
 import type { EffectivePolicies } from "../resources/effective-policies.ts";
@@ -13,6 +20,13 @@ import type { ReplicationContext } from "./replication-context.ts";
 import { ReplicationError } from "./replication-error.ts";
 import { ReplicationStream } from "./replication-stream.ts";
 import { type ReplicationStats, ReplicatorCounters } from "./replicator-stats.ts";
+
+/**
+ * The property of the cursor with the last entry that later ones may have overtaken. Example: Pulsar rejects entry 2, and
+ * stores entry 3, which was already on its way. Its deduplication would then confirm entry 2 without storing it. So a
+ * producer with another name, which deduplication does not know yet, resends the entries up to this one.
+ */
+const OVERTAKEN = "overtakenUpTo";
 
 export interface ReplicatorOptions {
   readonly context: ReplicationContext;
@@ -129,8 +143,22 @@ export class Replicator {
   }
 
   #end({ stream, producer }: Extract<State, { kind: "started" }>): void {
+    this.#recordOvertaken(stream);
     void stream.end();
     void producer.close();
+  }
+
+  #recordOvertaken({ overtaken }: ReplicationStream): void {
+    if (overtaken === undefined || this.#resendsUpTo !== undefined) return;
+    const { cursor } = this;
+    // Ignore a failure here. The next write of the cursor includes the properties.
+    cursor.setProperties({ ...cursor.properties, [OVERTAKEN]: formatPosition(overtaken) }).catch(() => undefined);
+  }
+
+  /** The last overtaken entry, until the other cluster has stored it. */
+  get #resendsUpTo(): Position | undefined {
+    const position = parsePosition(this.cursor.properties[OVERTAKEN]);
+    return position && comparePositions(this.cursor.markDeleted, position) < 0 ? position : undefined;
   }
 
   /** Acknowledges messages that were published before a time, in ms since 1970. */
@@ -153,6 +181,7 @@ export class Replicator {
     this.#pacing.stop();
     if (before.kind === "waiting") before.timer.cancel();
     if (before.kind !== "started") return;
+    this.#recordOvertaken(before.stream);
     // Do not wait for an answer of the other cluster, which can be unreachable.
     void before.producer.close();
     await before.stream.end();
@@ -187,9 +216,11 @@ export class Replicator {
     try {
       const remote = await context.remote(cluster);
       await prepareRemoteTopic(remote, topic, context);
+      const resendsUpTo = this.#resendsUpTo;
+      const suffix = resendsUpTo === undefined ? "" : `-resend-${resendsUpTo.ledgerId}-${resendsUpTo.entryId}`;
       const producer = await remote.openProducer({
         topic: topic.toString(),
-        producerName: replicatorProducerName(context.clusterName, cluster),
+        producerName: replicatorProducerName(context.clusterName, cluster) + suffix,
         epoch: this.#epoch++,
         onReceipt: (sequenceId, highest, isDuplicate) => stream?.received(sequenceId, highest, isDuplicate),
         onRejected: (error) => stream?.rejected(error),
@@ -201,7 +232,7 @@ export class Replicator {
       }
       // Send everything without a receipt again.
       cursor.rewind();
-      stream = this.#streamTo(producer);
+      stream = this.#streamTo(producer, resendsUpTo);
       this.#state = { kind: "started", producer, stream, sinceMs: context.clock.now() };
       if (cursor.backlogEntries === 0) this.#reported = "";
       this.#oldestMs = undefined;
@@ -212,7 +243,7 @@ export class Replicator {
     }
   }
 
-  #streamTo(producer: RemoteProducer): ReplicationStream {
+  #streamTo(producer: RemoteProducer, resendsUpTo: Position | undefined): ReplicationStream {
     const { context, topic, cluster, cursor, transactions, policies, onMarker, onProgress } = this.#options;
     const stream: ReplicationStream = new ReplicationStream({
       clock: context.clock,
@@ -226,6 +257,7 @@ export class Replicator {
       counters: this.#counters,
       pendingMax: context.settings.replicationProducerQueueSize,
       onMarker,
+      resendsUpTo,
       wasRejected: this.#wasRejected,
       onStored: () => {
         this.#lastActiveMs = context.clock.monotonicMs();
@@ -266,7 +298,7 @@ export class Replicator {
       this.#end(before);
     }
     this.#findOldest();
-    this.#report(error);
+    if (error !== undefined) this.#report(error);
   }
 
   #report(error: unknown): void {
