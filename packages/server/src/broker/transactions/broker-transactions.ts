@@ -75,8 +75,8 @@ export class BrokerTransactions implements TopicTransactionContext, Participants
     await coordinator.join(id, member);
   }
 
-  async prepare(topic: string): Promise<void> {
-    await (await this.#topic(topic))?.transactions.prepare();
+  async prepare(topic: string, id: TransactionId): Promise<void> {
+    await (await this.#topic(topic))?.transactions.expect(id);
   }
 
   async endMessages(topic: string, id: TransactionId, action: TransactionAction): Promise<void> {

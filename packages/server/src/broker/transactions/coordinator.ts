@@ -134,7 +134,7 @@ export class TransactionCoordinator {
       await this.#stored;
       return;
     }
-    await Promise.all(added.map((topic) => this.#options.participants.prepare(topic)));
+    await Promise.all(added.map((topic) => this.#options.participants.prepare(topic, id)));
     this.#open(id);
     await this.#write({ kind: "topics", id: id.leastSigBits, topics: added });
   }

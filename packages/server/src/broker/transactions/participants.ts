@@ -3,8 +3,8 @@ import type { TopicSubscription } from "./transaction-table.ts";
 
 /** The topics and subscriptions of a cluster, as the coordinators of transactions see them. */
 export interface Participants {
-  /** Prepares a topic for messages in transactions. Does nothing if the topic does not exist. */
-  prepare(topic: string): Promise<void>;
+  /** Prepares a topic for the messages of a transaction. Does nothing if the topic does not exist. */
+  prepare(topic: string, id: TransactionId): Promise<void>;
   /**
    * Commits or aborts the messages that a topic stores for a transaction. Does nothing if the topic does not exist.
    * Rejects with a `BrokerError` if the topic is not available now.

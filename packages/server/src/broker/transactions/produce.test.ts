@@ -52,6 +52,19 @@ describe("messages in a transaction", () => {
     expect(await fixture.received()).toBe("1");
   });
 
+  it.each(["commit", "abort"] as const)("do not include a batch whose command names them after the %s", async (end) => {
+    const txn = await fixture.begin({ topics });
+    const sendBatch = async (sequenceId: number): Promise<void> => {
+      const entry = entryOf(sequenceId, `${sequenceId}`, { numMessagesInBatch: 1 });
+      fixture.client.send(CommandType.SEND, { producerId: 1, sequenceId, ...txn }, entry);
+      await fixture.client.next(CommandType.SEND_RECEIPT);
+    };
+    await sendBatch(0);
+    await fixture[end](txn);
+    await sendBatch(1);
+    expect(await fixture.received()).toBe(end === "commit" ? "01" : "1");
+  });
+
   it("block later messages until the oldest transaction ends", async () => {
     const first = await fixture.begin({ topics });
     const second = await fixture.begin({ topics });

@@ -6,7 +6,7 @@ import { RetryLoop } from "./retry-loop.ts";
 import type { SubscriptionTransactions } from "./subscription-transactions.ts";
 import { TopicSubscriptionTransactions } from "./topic-subscription-transactions.ts";
 import { TransactionBuffer } from "./transaction-buffer.ts";
-import type { TransactionAction, TransactionId } from "./transaction-id.ts";
+import { formatTransactionId, type TransactionAction, type TransactionId } from "./transaction-id.ts";
 import type { TransactionLogs } from "./transaction-logs.ts";
 import { type JoinTransaction, joinTransaction } from "./transaction-member.ts";
 import type { TransactionSettings } from "./transaction-settings.ts";
@@ -37,6 +37,8 @@ export class TopicTransactions {
   readonly acks: PendingAcks;
   readonly #options: TopicTransactionsOptions;
   readonly #retries: RetryLoop;
+  /** The open transactions that have added the topic since it was loaded. */
+  #added: Set<string> | undefined;
   /** When the topic was loaded, and when its transactions were restored, in ms since 1970. */
   recovered: { readonly startMs: number; readonly endMs: number } = { startMs: 0, endMs: 0 };
 
@@ -80,8 +82,21 @@ export class TopicTransactions {
     return this.messages.snapshots.prepare();
   }
 
+  /** Prepares the topic for the messages of a transaction. Rejects with a `ManagedLedgerError`. */
+  async expect(id: TransactionId): Promise<void> {
+    await this.prepare();
+    this.#added ??= new Set();
+    this.#added.add(formatTransactionId(id));
+  }
+
+  /** Returns whether a transaction is known to be open. */
+  isOpen(id: TransactionId): boolean {
+    return this.#added?.has(formatTransactionId(id)) === true || this.messages.has(id);
+  }
+
   /** Ends the messages of a transaction. Called by its coordinator. */
   async endMessages(id: TransactionId, action: TransactionAction): Promise<void> {
+    this.#added?.delete(formatTransactionId(id));
     if (!this.messages.has(id)) await this.#options.ledger.confirmOwner();
     await this.messages.end(id, action);
   }

@@ -9,6 +9,7 @@ import {
   CommandType,
   encodeEntry,
   isBatchSize,
+  type MessageMetadata,
   ProtocolError,
   parseEntry,
   parseMetadata,
@@ -16,7 +17,7 @@ import {
   verifyChecksum,
 } from "@pulsewire/protocol";
 import type { ProducerTopic } from "../../topic/publishing/producer.ts";
-import { isTransactionId, type TransactionBits } from "../../transactions/transaction-id.ts";
+import { isTransactionId, type TransactionBits, transactionIdOf } from "../../transactions/transaction-id.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
 
 export function handleSend(connection: BrokerConnection, body: CommandSend, entry: Uint8Array | undefined): void {
@@ -69,7 +70,7 @@ export function handleSend(connection: BrokerConnection, body: CommandSend, entr
     refuse(connection, body, ServerError.NotAllowedError, "Only brokers can replicate messages");
     return;
   }
-  if (body.txnidLeastBits !== undefined || metadata.txnidLeastBits !== undefined) {
+  if (metadata.txnidLeastBits !== undefined || isInTransaction(producer.topic, body, metadata)) {
     if (metadata.txnidLeastBits === undefined) {
       // The Go client names the transaction only in the command. Readers of the log need it to hide aborted messages.
       metadata = { ...metadata, txnidMostBits: body.txnidMostBits, txnidLeastBits: body.txnidLeastBits };
@@ -83,6 +84,15 @@ export function handleSend(connection: BrokerConnection, body: CommandSend, entr
   }
   connection.publishGate.begin();
   producer.topic.publish(producer, sequenceId, body.highestSequenceId ?? 0, metadata, entry);
+}
+
+/**
+ * Returns whether a message belongs to the transaction that only its command names. The Go client leaves the id of its
+ * last transaction in the commands of all later batches.
+ */
+function isInTransaction(topic: ProducerTopic, body: CommandSend, metadata: MessageMetadata): boolean {
+  const id = transactionIdOf(body);
+  return id !== undefined && (metadata.numMessagesInBatch === undefined || topic.transactions?.isOpen(id) !== false);
 }
 
 /** Returns why a topic cannot store a message in a transaction, or undefined if it can. */

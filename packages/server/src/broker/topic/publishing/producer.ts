@@ -3,12 +3,15 @@ import type { PublishLimits } from "../../limits/publish-delay.ts";
 import type { Destination } from "../../ownership/destination.ts";
 import { RejectedEntry } from "../../replication/rejected-entry.ts";
 import { sourceClusterOf } from "../../replication/replicated-message.ts";
+import type { TransactionId } from "../../transactions/transaction-id.ts";
 
 /** The topic as its producers use it. */
 export interface ProducerTopic {
   readonly name: TopicName;
   /** Whether the topic can store messages in transactions now. */
   readonly acceptsTransactions: boolean;
+  /** Undefined for a topic that never has transactions. */
+  readonly transactions?: { isOpen(id: TransactionId): boolean };
   /** Stores or delivers one entry and reports the outcome to the producer's session. Called for each message. */
   publish(
     producer: AttachedProducer,
