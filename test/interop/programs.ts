@@ -77,6 +77,14 @@ export const javaV5: Program = {
   }),
 };
 
+const goProgram = join(cache, "go-cases");
+
+export const go: Program = {
+  name: "go",
+  prepare: () => must("bash", [join(here, "go", "build.sh"), goProgram]),
+  command: (cases) => ({ command: goProgram, args: [...cases], options: {} }),
+};
+
 export const client: Program = {
   name: "client",
   prepare: async () => undefined,

@@ -7,6 +7,7 @@ import { run, type ServerAddress, startGateway, startOurServer } from "./process
 import {
   client,
   exchange,
+  go,
   java,
   javaV5,
   mixed,
@@ -31,7 +32,7 @@ const SETTINGS = [
 
 const USAGE = `npm run test:interop -- [options] [CASE...]
 
-  --only WHICH       python, java, java-v5, client, exchange, mixed: our client and that of Pulsar 5 on the same
+  --only WHICH       python, go, java, java-v5, client, exchange, mixed: our client and that of Pulsar 5 on the same
                      scalable topics, real: our client against a real broker of Pulsar 4.2.4, or older:
                      our client against 3.2.3, and a sample against 2.10.2. These only run if named:
                      versions: our client against each version of Pulsar, with its default settings
@@ -45,6 +46,7 @@ const USAGE = `npm run test:interop -- [options] [CASE...]
 `;
 const PARTS = [
   "python",
+  "go",
   "java",
   "java-v5",
   "client",
@@ -115,7 +117,7 @@ async function runProgram(
 }
 
 /** Programs that run against our server. */
-const OURS = [python, java, javaV5, client, exchange, mixed];
+const OURS = [python, go, java, javaV5, client, exchange, mixed];
 /** Programs that run against the real broker. */
 const REAL = [client, exchange, replication, moving];
 
