@@ -39,7 +39,8 @@ interface EntryProducerOptions {
     readonly topic: string;
     readonly producerName: string;
     readonly epoch: number;
-    onReceipt(sequenceId: number | bigint, highestSequenceId: number | bigint): void;
+    onReceipt(sequenceId: number | bigint, highestSequenceId: number | bigint, isDuplicate: boolean): void;
+    onRejected?(error: PulsarError): void;
     onClosed(error: PulsarError): void;
 }
 interface EntrySchema {

@@ -1,4 +1,4 @@
-import type { AckSet } from "./managed-ledger.ts";
+import type { Bits64 } from "@pulsewire/protocol";
 import type { Entry, Position } from "./position.ts";
 
 /** A source of entries for a dispatcher, in order of position. For example, a cursor. */
@@ -22,5 +22,5 @@ export interface EntrySource {
   /** Moves the read position back to the first unacknowledged entry. */
   rewind(): void;
   /** Called after each acknowledgement on the cursor, for a source with entries that the cursor does not track. */
-  acknowledged?(position: Position, ackSet: AckSet | undefined, cumulative: boolean): void;
+  acknowledged?(position: Position, ackSet: readonly Bits64[] | undefined, cumulative: boolean): void;
 }
