@@ -12,7 +12,7 @@ export interface EntryProducerOptions {
   readonly epoch: number;
   /**
    * Called with the ids in each receipt, in the order of the entries. `isDuplicate` is true if the broker has not stored
-   * the entry, because it takes it for one that it already has.
+   * the entry, because it treats it as one that it already has.
    */
   onReceipt(sequenceId: number | bigint, highestSequenceId: number | bigint, isDuplicate: boolean): void;
   /** Called for each entry that the broker rejects. Default: the first rejection ends the producer. */

@@ -130,7 +130,7 @@ export class ReplicationStream {
     // Old brokers deduplicate by the original producer, so another name of the replicator's producer does not help.
     const isDiscarded = isDuplicate && resendsUpTo !== undefined && entry?.isMarker === false;
     if (isDiscarded && (entry.ledgerId !== sequenceId || entry.entryId !== highestSequenceId)) {
-      this.#fail(new Error(`${to} takes the rejected message ${formatPosition(entry)} for a duplicate`));
+      this.#fail(new Error(`${to} treats the rejected message ${formatPosition(entry)} as a duplicate`));
     } else if (entry !== undefined) {
       cursor.acknowledge(entry);
       if (this.#failure === undefined) onStored();

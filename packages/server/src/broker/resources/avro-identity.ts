@@ -3,7 +3,7 @@ import { type AvroComplex, type AvroSchema, parseAvroSchema } from "./avro-schem
 const PRIMITIVE = /^(null|boolean|int|long|float|double|bytes|string)$/;
 
 /**
- * Returns a text that is the same for Avro definitions that Pulsar takes for one version. Layout, the order of
+ * Returns a text that is the same for Avro definitions that Pulsar treats as one version. Layout, the order of
  * attributes, documentation, aliases and the way of writing a full name do not matter. Returns undefined for an invalid
  * definition.
  */

@@ -94,7 +94,7 @@ function keyOf(name: string): string {
   return `${KEY}/${name}`;
 }
 
-/** Returns undefined if the object is gone. The cluster of the snapshot lacks it too. */
+/** Returns undefined if the object was deleted. The cluster of the snapshot lacks it too. */
 async function readWhole(open: OwnObject["open"], name: string, sizeBytes: number): Promise<Uint8Array | undefined> {
   let store: ObjectStore | undefined;
   try {
