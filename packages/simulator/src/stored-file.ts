@@ -6,6 +6,10 @@ export class StoredFile {
   #durableBytes = 0;
   /** The synced bytes after `#durableBytes`, which have been truncated or overwritten since the last sync. */
   #cutOff: Uint8Array = new Uint8Array(0);
+  /** Number of synced zeros after `#cutOff`. A journal overwrites its allocated space with each write. */
+  #cutOffZeros = 0;
+  /** The offset from which the file contains only zeros. */
+  #zerosFrom = 0;
 
   get length(): number {
     return this.#length;
@@ -26,6 +30,7 @@ export class StoredFile {
     this.#bytes.set(bytes, offset);
     if (roomBytes > 0) this.#bytes.fill(0, offset + bytes.length, end);
     this.#length = Math.max(this.#length, end);
+    this.#zerosFrom = Math.max(this.#zerosFrom, offset + bytes.length);
   }
 
   read(offset: number, length: number): Uint8Array {
@@ -36,18 +41,23 @@ export class StoredFile {
     if (sizeBytes >= this.#length) return;
     this.#keepDurable(sizeBytes);
     this.#length = sizeBytes;
+    this.#zerosFrom = Math.min(this.#zerosFrom, sizeBytes);
   }
 
   sync(): void {
     this.#durableBytes = this.#length;
     this.#cutOff = new Uint8Array(0);
+    this.#cutOffZeros = 0;
   }
 
   /** Restores the last synced state, but keeps the first `survivingBytes` of the bytes written since. */
   loseUnsynced(survivingBytes: number): void {
     const surviving = Math.min(this.#length, this.#durableBytes + survivingBytes);
-    const kept = this.#cutOff.subarray(Math.min(this.#cutOff.length, surviving - this.#durableBytes));
+    const synced = new Uint8Array(this.#cutOff.length + this.#cutOffZeros);
+    synced.set(this.#cutOff);
+    const kept = synced.subarray(Math.min(synced.length, surviving - this.#durableBytes));
     this.#length = surviving + kept.length;
+    this.#zerosFrom = this.#length;
     this.#reserve(this.#length);
     this.#bytes.set(kept, surviving);
     this.sync();
@@ -55,13 +65,18 @@ export class StoredFile {
 
   flipBit(bit: number): void {
     const at = bit >> 3;
-    if (at < this.#length) this.#bytes[at] = (this.#bytes[at] as number) ^ (1 << (bit & 7));
+    if (at >= this.#length) return;
+    this.#bytes[at] = (this.#bytes[at] as number) ^ (1 << (bit & 7));
+    this.#zerosFrom = Math.max(this.#zerosFrom, at + 1);
   }
 
   /** Saves the synced bytes after an offset, so that they can be restored after a crash. */
   #keepDurable(offset: number): void {
     if (offset >= this.#durableBytes) return;
-    const removed = this.#bytes.slice(offset, this.#durableBytes);
+    const end =
+      this.#cutOff.length > 0 ? this.#durableBytes : Math.min(this.#durableBytes, Math.max(offset, this.#zerosFrom));
+    const removed = this.#bytes.subarray(offset, end);
+    this.#cutOffZeros += this.#durableBytes - end;
     const cutOff = new Uint8Array(removed.length + this.#cutOff.length);
     cutOff.set(removed);
     cutOff.set(this.#cutOff, removed.length);
