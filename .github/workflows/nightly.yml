@@ -1,0 +1,36 @@
+# Simulates seeds that no earlier run has used. A failure prints the command that replays it on the same commit.
+name: nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  simulate:
+    if: github.repository == 'pulsewire/pulsewire'
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        part:
+          - --seeds 1000
+          - --seeds 400 --seconds 60 --of cluster --storage disks
+          - --seeds 200 --seconds 60 --of offload
+          - --seeds 200 --seconds 60 --of scalable
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - run: npm ci
+      # Each run has its own 10,000 seeds, and each part 1,000 of them. A repeated run uses the same ones.
+      - run: |
+          seed=$((100000000 + GITHUB_RUN_NUMBER * 10000 + ${{ strategy.job-index }} * 1000))
+          npm run sim -- --seed "$seed" ${{ matrix.part }} --jobs "$(nproc)" --quiet
