@@ -50,6 +50,8 @@ export async function startRealBroker(
     WEB_PORT: `${web}`,
     BK_PORT: `${await freePort()}`,
     ZK_PORT: `${await freePort()}`,
+    // These brokers run briefly and are never measured, so Java's optimizing compiler would only cost time.
+    ...(hasDefaults ? { JAVA_EXTRA: "-XX:TieredStopAtLevel=1" } : {}),
   };
   const flags = [...settings.flatMap((s) => ["-s", s]), ...(hasDefaults ? ["--defaults"] : [])];
   await must("bash", [join(realPulsarHome, "start.sh"), "-n", name, "-v", version, "--wipe", ...flags], { env });

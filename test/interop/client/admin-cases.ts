@@ -169,7 +169,9 @@ export const ADMIN: readonly Case[] = [
       await admin.resourceGroups.delete(group);
       await admin.namespaces.grantOnSubscription(namespace, "s", ["a", "b"]);
       await admin.namespaces.revokeOnSubscription(namespace, "s", "a");
-      equal(await admin.namespaces.subscriptionPermissions(namespace), { s: ["b"] }, "roles of the subscription");
+      await until("only the other role is left", 20_000, async () => {
+        return JSON.stringify(await admin.namespaces.subscriptionPermissions(namespace)) === '{"s":["b"]}';
+      });
       await admin.namespaces.delete(namespace);
     },
   },

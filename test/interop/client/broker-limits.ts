@@ -4,6 +4,8 @@ export interface BrokerLimits {
   readonly isPulsar2: boolean;
   /** Whether the broker remembers acknowledged messages of a batch. Otherwise it can deliver them again. */
   readonly keepsBatchIndexes: boolean;
+  /** Whether a joining Key_Shared consumer waits for its keys even if the queue of another consumer is full. */
+  readonly drainsKeys: boolean;
   /** Whether the client is notified of new topics. */
   readonly reportsTopics: boolean;
   /** How much too early a delayed message can arrive, in ms. */
@@ -16,6 +18,7 @@ export function limitsOf(version: string | undefined, isProxied: boolean): Broke
   return {
     isPulsar2: major === 2,
     keepsBatchIndexes: major > 4 || (major === 4 && minor >= 2),
+    drainsKeys: major >= 4,
     reportsTopics: major > 2 && !isProxied,
     earlyMs: version === undefined ? 100 : 1300,
   };

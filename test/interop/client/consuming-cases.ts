@@ -81,7 +81,7 @@ export const CONSUMING: readonly Case[] = [
   },
   {
     name: "key_shared: order while a consumer joins",
-    async run({ client, topic }) {
+    async run({ client, topic, limits }) {
       const t = topic("ks");
       const log: { who: string; key: string; n: number }[] = [];
       const join = (who: string): Promise<Consumer> =>
@@ -89,7 +89,7 @@ export const CONSUMING: readonly Case[] = [
           topic: t,
           subscription: "s",
           type: "Key_Shared",
-          receiverQueueSize: 20,
+          receiverQueueSize: limits.drainsKeys ? 20 : 1000,
           consumerName: who,
           messageListener: async (m, consumer) => {
             log.push({ who, key: m.key ?? "", n: Number(m.text()) });
@@ -156,6 +156,10 @@ export const CONSUMING: readonly Case[] = [
       const producer = await client.createProducer({ topic: t, batchingMaxMessages: 5, batchingMaxPublishDelayMs: 50 });
       await sendAll(producer, numbers(0, 10));
       equal(texts(await take(consumer, 10)), numbers(0, 10), "batches of 5");
+      await until("the acknowledgements have arrived", 20_000, async () => {
+        const stats = (await admin("GET", `${adminPath(t)}/stats`)) as { subscriptions: { s: { msgBacklog: number } } };
+        return stats.subscriptions.s.msgBacklog === 0;
+      });
       const waiting = consumer.receive(20_000);
       await admin("PUT", `${adminPath(t)}/unload`);
       await producer.send("after");

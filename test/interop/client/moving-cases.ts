@@ -25,6 +25,8 @@ export const MOVING: readonly Case[] = [
       })();
       for (let i = 0; i < 2; i++) {
         await sleep(600);
+        // Pulsar 2.10 never answers a producer if the topic is unloaded while it loads.
+        await until("the producer is connected", 20_000, () => producer.isConnected);
         await admin("PUT", `${adminPath(t)}/unload`);
       }
       await producing;

@@ -5,9 +5,9 @@ const SERVICE_URL = process.env.PULSAR_URL ?? "pulsar://127.0.0.1:6650";
 const MESSAGES = 400;
 const TYPES: readonly SubscriptionType[] = ["Shared", "Key_Shared", "Failover"];
 
-/** Sends messages in batches and with a few keys. */
-async function produce({ client }: Context, topic: string, from: number, below: number): Promise<void> {
-  const producer = await client.createProducer({ topic, batchingMaxMessages: 8 });
+/** Sends messages with a few keys. Uses batches, unless the broker would repeat those that are partly acknowledged. */
+async function produce({ client, limits }: Context, topic: string, from: number, below: number): Promise<void> {
+  const producer = await client.createProducer({ topic, batchingMaxMessages: limits.keepsBatchIndexes ? 8 : 1 });
   await sendAll(producer, numbers(from, below), (i) => ({ key: `key-${i % 5}` }));
   await producer.close();
 }

@@ -1,6 +1,6 @@
 import { acknowledging, messages$, sendTo } from "@pulsewire/client/rxjs";
 import { distinct, from, identity, lastValueFrom, take, toArray } from "rxjs";
-import { adminPath, type Case, check, equal, numbers, sleep, sorted, until } from "./kit.ts";
+import { adminPath, type Case, check, equal, numbers, sleep, sorted, takeRest, until } from "./kit.ts";
 
 interface Stats {
   subscriptions: Record<string, { msgBacklog: number; consumers: { unackedMessages: number }[] }>;
@@ -39,6 +39,8 @@ export const RXJS: readonly Case[] = [
       );
       equal(sorted(await lastValueFrom(done)), sorted(numbers(0, 100)), "processed messages");
       equal(failed.size, 10, "ten failed once");
+      // Acknowledge the repeated messages that had not been processed yet.
+      if (!limits.keepsBatchIndexes) await takeRest(consumer, 0, [], limits);
       await until("everything acknowledged", 20_000, async () => {
         const stats = (await admin("GET", `${adminPath(t)}/stats`)) as Stats;
         return stats.subscriptions.s?.msgBacklog === 0;

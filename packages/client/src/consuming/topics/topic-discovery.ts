@@ -52,6 +52,11 @@ export class TopicDiscovery {
         pattern,
         onTopics: (topics) => this.#replace(topics),
         onChange: (added, deleted) => this.#change(added, deleted),
+        onUnsupported: () => {
+          if (everyMs > 0) return;
+          const detail = "the broker does not report them, so set patternAutoDiscoveryPeriodMs above 0";
+          context.logger.warn(`new topics in ${pattern.namespace} will not be found: ${detail}`);
+        },
       });
       this.#watcher.start();
     }

@@ -12,6 +12,8 @@ export interface TopicListWatcherOptions {
   /** Called with all current topics after each successful start of the watch. */
   onTopics(topics: readonly string[]): void;
   onChange(added: readonly string[], deleted: readonly string[]): void;
+  /** Called if the broker or its proxy has no watches. */
+  onUnsupported(): void;
 }
 
 /**
@@ -75,6 +77,7 @@ export class TopicListWatcher implements WatchHandler {
       if (this.#ended) return;
       if (connection.connected?.featureFlags?.supportsTopicWatchers !== true) {
         this.#state = { kind: "unsupported" };
+        this.#options.onUnsupported();
         return;
       }
       connection.attachWatch(this.#watcherId, this);

@@ -61,8 +61,10 @@ async function start(
   topics: string[],
   options: Partial<ConsumerOptions> = {},
   supportsTopicWatchers = true,
+  warn: (text: string) => void = () => undefined,
 ): Promise<WithConsumer> {
-  const fixture = await startFixture();
+  const ignore = (): void => undefined;
+  const fixture = await startFixture({ logger: { debug: ignore, info: ignore, warn, error: ignore } });
   const { broker, client, settle } = fixture;
   broker.on(CommandType.CONNECT, (_, connection) => {
     const body = { serverVersion: "fake", protocolVersion: 21, featureFlags: { supportsTopicWatchers } };
@@ -112,6 +114,14 @@ describe("a pattern consumer", () => {
     const named = { ...options, deadLetterPolicy: { maxRedeliverCount: 1, deadLetterTopic: "a-dead" } };
     expect(subscribed(await start([`${BASE}a1`, `${BASE}a-dead`], named))).toEqual(["a1"]);
     expect(subscribed(await start([`${BASE}a1`, `${BASE}a1-s-DLQ`]))).toEqual(["a1", "a1-s-DLQ"]);
+  });
+
+  it("warns if neither the broker nor a regular check can find new topics", async () => {
+    const warnings: string[] = [];
+    await start([], {}, false, (text) => warnings.push(text));
+    await start([], { patternAutoDiscoveryPeriodMs: 0 }, true, (text) => warnings.push(text));
+    await start([], { patternAutoDiscoveryPeriodMs: 0 }, false, (text) => warnings.push(text));
+    expect(warnings).toEqual([expect.stringContaining("new topics in public/default will not be found")]);
   });
 
   it("follows new and deleted topics", async () => {
