@@ -42,7 +42,8 @@ export const PATTERNS: readonly Case[] = [
       const producer = await client.createProducer({ topic: `persistent://${ns}/a-two` });
       await sendAll(producer, numbers(0, 5));
       equal(texts(await take(consumer, 5)), numbers(0, 5), "messages of a new topic");
-      await admin("POST", `/admin/v2/persistent/${ns}/a-parts/partitions`, 3);
+      // Without `force`, Pulsar 2.10 fails if the consumer subscribes to the new partition before the broker does.
+      await admin("POST", `/admin/v2/persistent/${ns}/a-parts/partitions?force=${limits.isPulsar2}`, 3);
       await until("the third partition", 20_000, () => local(consumer.topics).includes("a-parts-partition-2"));
       const grown = await client.createProducer({ topic: `persistent://${ns}/a-parts`, messageRouter: () => 2 });
       await grown.send("third");
