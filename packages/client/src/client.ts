@@ -9,11 +9,16 @@ import { type PulsarClientOptions, resolveClientOptions } from "./client-options
 import { ConnectionPool } from "./connection/connection-pool.ts";
 import type { Disconnection } from "./connection/disconnection.ts";
 import { retrying } from "./connection/retry.ts";
-import { type CloseOptions, type CloseResult, type DrainOptions, resolveDrainMs } from "./consuming/close-options.ts";
-import type { Consumer } from "./consuming/consumer.ts";
-import type { ConsumerOptions } from "./consuming/consumer-options.ts";
 import { openConsumer } from "./consuming/open-consumer.ts";
-import { resolveConsumerOptions } from "./consuming/resolve-consumer-options.ts";
+import {
+  type CloseOptions,
+  type CloseResult,
+  type DrainOptions,
+  resolveDrainMs,
+} from "./consuming/options/close-options.ts";
+import type { Consumer } from "./consuming/options/consumer.ts";
+import type { ConsumerOptions } from "./consuming/options/consumer-options.ts";
+import { resolveConsumerOptions } from "./consuming/options/resolve-consumer-options.ts";
 import { SubscriptionConsumer } from "./consuming/subscription-consumer.ts";
 import { AlreadyClosedError } from "./errors.ts";
 import { ServiceSwitch } from "./failover/service-switch.ts";

@@ -19,7 +19,7 @@ export type { ClientHealth } from "./client-health.ts";
 export type { PulsarClientOptions } from "./client-options.ts";
 export type { ConnectionChange, ConnectionSubject } from "./connection/connection-change.ts";
 export type { Disconnection } from "./connection/disconnection.ts";
-export type { CloseOptions, CloseResult, DrainOptions } from "./consuming/close-options.ts";
+export type { CloseOptions, CloseResult, DrainOptions } from "./consuming/options/close-options.ts";
 export type {
   AcknowledgeOptions,
   BatchReceivePolicy,
@@ -29,32 +29,32 @@ export type {
   SeekOptions,
   SeekPosition,
   UnsubscribeOptions,
-} from "./consuming/consumer.ts";
+} from "./consuming/options/consumer.ts";
 export type {
   ConsumerEventListener,
   ConsumerOptions,
   InitialPosition,
   MessageListener,
   SubscriptionMode,
-} from "./consuming/consumer-options.ts";
-export type { ConsumerCryptoFailureAction } from "./consuming/intake/payload-options.ts";
-export type { AutoSplitPolicy, KeySharedPolicy, StickyPolicy } from "./consuming/key-shared-policy.ts";
+} from "./consuming/options/consumer-options.ts";
+export type { DeadLetterPolicy } from "./consuming/options/dead-letter-policy.ts";
+export type { AutoSplitPolicy, KeySharedPolicy, StickyPolicy } from "./consuming/options/key-shared-policy.ts";
+export type { ConsumerCryptoFailureAction } from "./consuming/options/payload-options.ts";
+export type { ReconsumeOptions } from "./consuming/options/reconsume-options.ts";
+export {
+  type MultiplierBackoffOptions,
+  multiplierRedeliveryBackoff,
+  type RedeliveryBackoff,
+} from "./consuming/options/redelivery-backoff.ts";
 export type {
   FailureAction,
   FailureDecision,
   HandlerContext,
   MessageHandler,
   RunOptions,
-} from "./consuming/processing/run-options.ts";
-export type { DeadLetterPolicy } from "./consuming/redelivery/dead-letter-policy.ts";
-export type { ReconsumeOptions } from "./consuming/redelivery/reconsume-options.ts";
-export {
-  type MultiplierBackoffOptions,
-  multiplierRedeliveryBackoff,
-  type RedeliveryBackoff,
-} from "./consuming/redelivery/redelivery-backoff.ts";
-export type { SubscriptionType } from "./consuming/subscription-type.ts";
-export type { SubscriptionTopicsMode } from "./consuming/topics/topics-pattern.ts";
+} from "./consuming/options/run-options.ts";
+export type { SubscriptionType } from "./consuming/options/subscription-type.ts";
+export type { SubscriptionTopicsMode } from "./consuming/options/topics-pattern.ts";
 export { type CryptoKeyReader, type EncryptionKeyInfo, type FixedKeys, fixedKeys } from "./crypto/crypto-key-reader.ts";
 export type { EncryptedDataKey, EncryptionContext } from "./crypto/encryption-context.ts";
 export {

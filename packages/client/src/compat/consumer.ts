@@ -1,4 +1,4 @@
-import type { Consumer as CoreConsumer } from "../consuming/consumer.ts";
+import type { Consumer as CoreConsumer } from "../consuming/options/consumer.ts";
 import { Message } from "./message.ts";
 import { MessageId } from "./message-id.ts";
 import { done, settled } from "./result.ts";

@@ -3,17 +3,17 @@ import type { ClientContext } from "../client-context.ts";
 import { retrying } from "../connection/retry.ts";
 import { type PulsarError, toPulsarError } from "../errors.ts";
 import { MessageId } from "../message-id.ts";
-import type { ResolvedConsumerOptions } from "./consumer-options.ts";
+import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
 import type { ConsumerSink } from "./partition/consumer-sink.ts";
 import { PartitionConsumer } from "./partition/partition-consumer.ts";
 import type { StartPosition } from "./partition/start-position.ts";
-import { DeadLetters } from "./redelivery/dead-letters.ts";
-import { LetterProducers, type OpenLetterProducer } from "./redelivery/letter-producers.ts";
-import { LetterSchemas } from "./redelivery/letter-schemas.ts";
+import { DeadLetters } from "./subscription/letters/dead-letters.ts";
+import { LetterProducers, type OpenLetterProducer } from "./subscription/letters/letter-producers.ts";
+import { LetterSchemas } from "./subscription/letters/letter-schemas.ts";
+import { topicSource } from "./subscription/topics/consumed-topics.ts";
+import type { CheckedPartitions, PartitionSource } from "./subscription/topics/consumer-partitions.ts";
+import type { Partition, StartOf, TopicSource } from "./subscription/topics/topic-source.ts";
 import { SubscriptionConsumer } from "./subscription-consumer.ts";
-import { topicSource } from "./topics/consumed-topics.ts";
-import type { CheckedPartitions, PartitionSource } from "./topics/consumer-partitions.ts";
-import type { Partition, StartOf, TopicSource } from "./topics/topic-source.ts";
 
 /** Delays in ms after which a stream consumer tries again to subscribe to a segment of another consumer. */
 const TAKEN_RETRY = { initialMs: 50, maxMs: 1000 };

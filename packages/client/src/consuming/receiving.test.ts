@@ -6,7 +6,7 @@ import type { Message } from "../message.ts";
 import { MessageId } from "../message-id.ts";
 import { raise, start, take } from "../testing/consumer-fixture.ts";
 import { isSettled, outcome, startFixture } from "../testing/fixture.ts";
-import type { Consumer } from "./consumer.ts";
+import type { Consumer } from "./options/consumer.ts";
 
 describe("a consumer", () => {
   it("returns all fields of a single message and of a batched message", async () => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Message } from "../message.ts";
 import { start, take } from "../testing/consumer-fixture.ts";
 import { outcome, startFixture } from "../testing/fixture.ts";
-import type { ConsumerOptions } from "./consumer-options.ts";
+import type { ConsumerOptions } from "./options/consumer-options.ts";
 
 describe("subscribing", () => {
   it("sends all options to the broker", async () => {

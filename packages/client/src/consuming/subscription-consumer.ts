@@ -6,8 +6,9 @@ import { AlreadyClosedError, type PulsarError, toPulsarError } from "../errors.t
 import type { Message } from "../message.ts";
 import type { MessageId } from "../message-id.ts";
 import { type ConsumerStats, ConsumerStatsRecorder } from "../observability/consumer-stats.ts";
-import { ConsumerAcknowledger } from "./acknowledging/consumer-acknowledger.ts";
-import { type CloseOptions, type CloseResult, type DrainOptions, resolveDrainMs } from "./close-options.ts";
+import { Draining } from "./draining.ts";
+import { messagesUntilClosed } from "./handling/messages-until-closed.ts";
+import { type CloseOptions, type CloseResult, type DrainOptions, resolveDrainMs } from "./options/close-options.ts";
 import type {
   AcknowledgeOptions,
   BatchReceivePolicy,
@@ -17,22 +18,21 @@ import type {
   SeekOptions,
   SeekPosition,
   UnsubscribeOptions,
-} from "./consumer.ts";
-import { ConsumerHooks } from "./consumer-hooks.ts";
-import type { ResolvedConsumerOptions } from "./consumer-options.ts";
-import { Draining } from "./draining.ts";
-import { Inbox, type Returned } from "./intake/inbox.ts";
-import { messagesUntilClosed } from "./intake/messages-until-closed.ts";
-import { NO_OPTIONS } from "./intake/receive-queue.ts";
-import type { ReceivedMessage } from "./intake/received-message.ts";
+} from "./options/consumer.ts";
+import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
+import type { ReconsumeOptions } from "./options/reconsume-options.ts";
+import { type MessageHandler, type RunOptions, resolveRunOptions } from "./options/run-options.ts";
 import type { ConsumedPartition, ConsumerSink } from "./partition/consumer-sink.ts";
+import type { ReceivedMessage } from "./partition/intake/received-message.ts";
 import type { PartitionConsumer } from "./partition/partition-consumer.ts";
-import { type MessageHandler, type RunOptions, resolveRunOptions } from "./processing/run-options.ts";
-import { sendDeadLetter } from "./redelivery/dead-letters.ts";
-import type { LetterProducers } from "./redelivery/letter-producers.ts";
-import type { ReconsumeOptions } from "./redelivery/reconsume-options.ts";
-import { RetryLetters } from "./redelivery/retry-letters.ts";
-import { ConsumerPartitions, type PartitionSource } from "./topics/consumer-partitions.ts";
+import { ConsumerAcknowledger } from "./subscription/consumer-acknowledger.ts";
+import { ConsumerHooks } from "./subscription/consumer-hooks.ts";
+import { Inbox, type Returned } from "./subscription/inbox.ts";
+import { sendDeadLetter } from "./subscription/letters/dead-letters.ts";
+import type { LetterProducers } from "./subscription/letters/letter-producers.ts";
+import { RetryLetters } from "./subscription/letters/retry-letters.ts";
+import { NO_OPTIONS } from "./subscription/receive-queue.ts";
+import { ConsumerPartitions, type PartitionSource } from "./subscription/topics/consumer-partitions.ts";
 
 export interface SubscriptionConsumerParts {
   readonly source: PartitionSource;

@@ -3,7 +3,7 @@ import { CommandType, type MessageMetadata } from "@pulsewire/protocol";
 import { deferred } from "@pulsewire/runtime";
 import { createWebEncryption } from "@pulsewire/runtime/web";
 import { describe, expect, it } from "vitest";
-import type { ConsumerOptions } from "../consuming/consumer-options.ts";
+import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
 import type { Producer } from "../producing/producer.ts";
 import type { ProducerOptions } from "../producing/producer-options.ts";
 import { type Fixture, outcome, startFixture } from "../testing/fixture.ts";

@@ -1,4 +1,4 @@
-import type { Consumer } from "../consuming/consumer.ts";
+import type { Consumer } from "../consuming/options/consumer.ts";
 import type { PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import type { MessageId } from "../message-id.ts";

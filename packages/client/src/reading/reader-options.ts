@@ -8,12 +8,16 @@ import {
   wholeNumber,
 } from "../check-options.ts";
 import type { ClientContext } from "../client-context.ts";
-import type { ConsumerOptions, MessageListener, ResolvedConsumerOptions } from "../consuming/consumer-options.ts";
-import { type ConsumerPayloadOptions, PAYLOAD_OPTIONS } from "../consuming/intake/payload-options.ts";
-import { checkHashRanges, type KeySharedPolicy } from "../consuming/key-shared-policy.ts";
 import { randomName } from "../consuming/open-consumer.ts";
+import type {
+  ConsumerOptions,
+  MessageListener,
+  ResolvedConsumerOptions,
+} from "../consuming/options/consumer-options.ts";
+import { checkHashRanges, type KeySharedPolicy } from "../consuming/options/key-shared-policy.ts";
+import { type ConsumerPayloadOptions, PAYLOAD_OPTIONS } from "../consuming/options/payload-options.ts";
+import { resolveConsumerOptions } from "../consuming/options/resolve-consumer-options.ts";
 import { isEarliest, type StartPosition } from "../consuming/partition/start-position.ts";
-import { resolveConsumerOptions } from "../consuming/resolve-consumer-options.ts";
 import { InvalidConfigurationError } from "../errors.ts";
 import type { ConsumerInterceptor } from "../interceptors/consumer-interceptor.ts";
 import type { Message } from "../message.ts";

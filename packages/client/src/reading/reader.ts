@@ -1,4 +1,4 @@
-import type { ReceiveOptions, SeekFunction, SeekOptions, SeekPosition } from "../consuming/consumer.ts";
+import type { ReceiveOptions, SeekFunction, SeekOptions, SeekPosition } from "../consuming/options/consumer.ts";
 import type { Message } from "../message.ts";
 import type { MessageId } from "../message-id.ts";
 

@@ -1,7 +1,7 @@
 import type { ClientContext } from "../client-context.ts";
-import type { ReceiveOptions, SeekFunction, SeekOptions, SeekPosition } from "../consuming/consumer.ts";
-import { messagesUntilClosed } from "../consuming/intake/messages-until-closed.ts";
+import { messagesUntilClosed } from "../consuming/handling/messages-until-closed.ts";
 import { openConsumer } from "../consuming/open-consumer.ts";
+import type { ReceiveOptions, SeekFunction, SeekOptions, SeekPosition } from "../consuming/options/consumer.ts";
 import { isLatest } from "../consuming/partition/start-position.ts";
 import type { SubscriptionConsumer } from "../consuming/subscription-consumer.ts";
 import { InvalidConfigurationError } from "../errors.ts";

@@ -1,6 +1,6 @@
 import { defer, finalize, mergeMap, Observable, type OperatorFunction, tap } from "rxjs";
 import { checkOptions, oneOf, optionalFunction, trueOrFalse, wholeNumber } from "../check-options.ts";
-import { orderKeyOf } from "../consuming/processing/message-key.ts";
+import { orderKeyOf } from "../consuming/handling/message-key.ts";
 import { InvalidConfigurationError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import { Delivery } from "./delivery.ts";

@@ -7,7 +7,7 @@ import {
   type Subscription,
 } from "rxjs";
 import { checkOptions, optionalFunction, wholeNumber } from "../check-options.ts";
-import { KeyLanes, type Lane } from "../consuming/processing/key-lanes.ts";
+import { KeyLanes, type Lane } from "../consuming/handling/key-lanes.ts";
 import { InvalidConfigurationError } from "../errors.ts";
 
 /** Options of `mergeMapByKey`. */

@@ -1,7 +1,7 @@
 import { CommandType } from "@pulsewire/protocol";
 import { lastValueFrom, take, toArray } from "rxjs";
 import { describe, expect, it } from "vitest";
-import type { Consumer } from "../consuming/consumer.ts";
+import type { Consumer } from "../consuming/options/consumer.ts";
 import { consumerOf, deliver, fixture, open, permits } from "../testing/rxjs-fixture.ts";
 import { type Delivery, messages$ } from "./index.ts";
 

@@ -1,7 +1,7 @@
 import { Observable, type Subscriber } from "rxjs";
 import { checkOptions, describe, wholeNumber } from "../check-options.ts";
-import type { Consumer, ReceiveOptions } from "../consuming/consumer.ts";
-import type { ConsumerOptions } from "../consuming/consumer-options.ts";
+import type { Consumer, ReceiveOptions } from "../consuming/options/consumer.ts";
+import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
 import type { SubscriptionConsumer } from "../consuming/subscription-consumer.ts";
 import { AlreadyClosedError, InvalidConfigurationError } from "../errors.ts";
 import type { Message } from "../message.ts";

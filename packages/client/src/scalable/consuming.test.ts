@@ -2,7 +2,7 @@ import { CommandAckAckType, CommandType, type ScalableTopicDAG, ServerError } fr
 import { drainMicrotasks } from "@pulsewire/runtime/node";
 import { describe, expect, it, vi } from "vitest";
 import type { CoreClient } from "../client.ts";
-import type { Consumer } from "../consuming/consumer.ts";
+import type { Consumer } from "../consuming/options/consumer.ts";
 import { MessageId } from "../message-id.ts";
 import { parseTopic } from "../parse-topic.ts";
 import type { Reader } from "../reading/reader.ts";

@@ -1,4 +1,4 @@
-import type { Partition, TopicSource } from "../consuming/topics/topic-source.ts";
+import type { Partition, TopicSource } from "../consuming/subscription/topics/topic-source.ts";
 import type { Segment, TopicLayout } from "./layout.ts";
 import { LayoutWatch } from "./layout-watch.ts";
 import type { SegmentSourceOptions } from "./segment-source-options.ts";

@@ -1,5 +1,5 @@
 import { isEarliest, isLatest, type StartPosition } from "../consuming/partition/start-position.ts";
-import type { Partition, StartOf, TopicSource } from "../consuming/topics/topic-source.ts";
+import type { Partition, StartOf, TopicSource } from "../consuming/subscription/topics/topic-source.ts";
 import { InvalidConfigurationError } from "../errors.ts";
 import { MessageId } from "../message-id.ts";
 import { isRecreated, type Segment, type TopicLayout } from "./layout.ts";

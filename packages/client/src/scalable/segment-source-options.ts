@@ -1,6 +1,6 @@
 import type { TopicName } from "@pulsewire/protocol";
 import type { ClientContext } from "../client-context.ts";
-import type { ResolvedConsumerOptions } from "../consuming/consumer-options.ts";
+import type { ResolvedConsumerOptions } from "../consuming/options/consumer-options.ts";
 import type { StartPosition } from "../consuming/partition/start-position.ts";
 
 /** What determines the segments of a scalable topic that a consumer or a reader subscribes to. */

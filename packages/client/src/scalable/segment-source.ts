@@ -1,4 +1,4 @@
-import type { TopicSource } from "../consuming/topics/topic-source.ts";
+import type { TopicSource } from "../consuming/subscription/topics/topic-source.ts";
 import { QueueSegments } from "./queue-segments.ts";
 import { ReaderSegments } from "./reader-segments.ts";
 import type { SegmentSourceOptions } from "./segment-source-options.ts";

@@ -1,6 +1,6 @@
 import type { ScalableAssignedSegment, ScalableConsumerAssignment } from "@pulsewire/protocol";
-import type { ResolvedConsumerOptions } from "../consuming/consumer-options.ts";
-import type { Partition, TopicSource } from "../consuming/topics/topic-source.ts";
+import type { ResolvedConsumerOptions } from "../consuming/options/consumer-options.ts";
+import type { Partition, TopicSource } from "../consuming/subscription/topics/topic-source.ts";
 import type { SegmentSourceOptions } from "./segment-source-options.ts";
 import { StreamRegistration } from "./stream-registration.ts";
 

@@ -2,7 +2,7 @@ import { type Decoded, isBatchSize, type MessageMetadata, parseMetadata } from "
 import { type Deferred, deferred } from "@pulsewire/runtime";
 import type { ClientContext } from "../client-context.ts";
 import type { Connection } from "../connection/connection.ts";
-import { chunkRole, isChunk } from "../consuming/chunks/chunk-role.ts";
+import { chunkRole, isChunk } from "../consuming/partition/chunks/chunk-role.ts";
 import { type PulsarError, TimeoutError } from "../errors.ts";
 import type { ChunkPlace } from "../message-id.ts";
 import { parseTopic, wholeTopic } from "../parse-topic.ts";

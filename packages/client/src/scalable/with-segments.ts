@@ -1,4 +1,4 @@
-import type { Partition, StartOf, TopicSource } from "../consuming/topics/topic-source.ts";
+import type { Partition, StartOf, TopicSource } from "../consuming/subscription/topics/topic-source.ts";
 import { isScalable, parseTopic } from "../parse-topic.ts";
 import { segmentSource } from "./segment-source.ts";
 import type { SegmentSourceOptions } from "./segment-source-options.ts";

@@ -1,6 +1,6 @@
 import { describe, knownOptions, trueOrFalse } from "../check-options.ts";
-import type { ConsumerPayloadOptions } from "../consuming/intake/payload-options.ts";
-import { PAYLOAD_OPTIONS } from "../consuming/intake/payload-options.ts";
+import type { ConsumerPayloadOptions } from "../consuming/options/payload-options.ts";
+import { PAYLOAD_OPTIONS } from "../consuming/options/payload-options.ts";
 import { InvalidConfigurationError } from "../errors.ts";
 import { MessageId } from "../message-id.ts";
 import { parseTopic } from "../parse-topic.ts";

@@ -1,6 +1,6 @@
 import { CommandAckAckType, CommandType } from "@pulsewire/protocol";
-import type { Consumer } from "../consuming/consumer.ts";
-import type { ConsumerOptions } from "../consuming/consumer-options.ts";
+import type { Consumer } from "../consuming/options/consumer.ts";
+import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
 import type { Message } from "../message.ts";
 import { type Fixture, startFixture } from "./fixture.ts";
 

@@ -1,6 +1,6 @@
 import { CommandType } from "@pulsewire/protocol";
 import { afterEach } from "vitest";
-import type { Consumer } from "../consuming/consumer.ts";
+import type { Consumer } from "../consuming/options/consumer.ts";
 import { type Fixture, startFixture } from "./fixture.ts";
 
 /** The fixture of the current test. Its client is closed after the test. */

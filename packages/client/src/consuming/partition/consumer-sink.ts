@@ -1,7 +1,7 @@
 import type { PulsarError } from "../../errors.ts";
 import type { ConsumerStatsRecorder } from "../../observability/consumer-stats.ts";
-import type { ReceivedMessage } from "../intake/received-message.ts";
-import type { DueMessage, RedeliveryCause } from "../redelivery/redelivery-tracker.ts";
+import type { DueMessage, RedeliveryCause } from "../subscription/redelivery-tracker.ts";
+import type { ReceivedMessage } from "./intake/received-message.ts";
 
 /** A topic or partition that a consumer reads. */
 export interface ConsumedPartition {

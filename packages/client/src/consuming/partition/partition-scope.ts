@@ -1,9 +1,9 @@
 import type { ClientContext } from "../../client-context.ts";
 import type { ConsumerTelemetry } from "../../observability/telemetry.ts";
-import type { AckPlace } from "../acknowledging/ack-tracker.ts";
-import type { ResolvedConsumerOptions } from "../consumer-options.ts";
-import type { MessageOwner } from "../intake/received-message.ts";
+import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
+import type { AckPlace } from "./acknowledging/ack-tracker.ts";
 import type { ConsumerSink } from "./consumer-sink.ts";
+import type { MessageOwner } from "./intake/received-message.ts";
 
 /** The objects shared by all parts of one partition's consumer. */
 export interface PartitionScope {

@@ -1,6 +1,6 @@
 import type { MessageIdData } from "@pulsewire/protocol";
 import { type ChunkPlace, MessageId, messageIdOf } from "../../message-id.ts";
-import type { ReceivedMessage } from "../intake/received-message.ts";
+import type { ReceivedMessage } from "./intake/received-message.ts";
 import {
   isBeforeStart,
   isBehindStart,

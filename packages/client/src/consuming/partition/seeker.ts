@@ -5,7 +5,7 @@ import type { Detachment } from "../../connection/handlers.ts";
 import { retrying } from "../../connection/retry.ts";
 import { PulsarError } from "../../errors.ts";
 import type { ChunkPlace, MessageId } from "../../message-id.ts";
-import type { AckTracker } from "../acknowledging/ack-tracker.ts";
+import type { AckTracker } from "./acknowledging/ack-tracker.ts";
 import type { ConsumerWire } from "./consumer-wire.ts";
 import type { PartitionScope } from "./partition-scope.ts";
 import type { ReadingPlace } from "./reading-place.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { MessageId } from "../../message-id.ts";
 import { start, type WithConsumer } from "../../testing/consumer-fixture.ts";
 import { type Fixture, outcome } from "../../testing/fixture.ts";
-import type { Consumer } from "../consumer.ts";
+import type { Consumer } from "../options/consumer.ts";
 
 describe("a seek", () => {
   /** Makes the broker close the consumer before it responds to a seek, as Pulsar does. */

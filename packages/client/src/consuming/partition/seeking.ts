@@ -3,7 +3,7 @@ import { describe } from "../../check-options.ts";
 import type { Detachment } from "../../connection/handlers.ts";
 import { InvalidConfigurationError } from "../../errors.ts";
 import { MessageId } from "../../message-id.ts";
-import type { SeekPosition } from "../consumer.ts";
+import type { SeekPosition } from "../options/consumer.ts";
 import { type StartPosition, seekIdData } from "./start-position.ts";
 
 /** Returns the start position for a seek. Throws `InvalidConfigurationError` if `position` is invalid. */

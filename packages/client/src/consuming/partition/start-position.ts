@@ -1,6 +1,6 @@
 import { EARLIEST, LATEST, type MessageIdData } from "@pulsewire/protocol";
 import { type ChunkPlace, MessageId } from "../../message-id.ts";
-import { AckSet } from "../acknowledging/ack-set.ts";
+import { AckSet } from "./acknowledging/ack-set.ts";
 
 /**
  * The position where reading starts. It is either a message id, inclusive or exclusive, or a publish time, which only

@@ -7,7 +7,7 @@ import {
 } from "@pulsewire/protocol";
 import type { PulsarErrorCode } from "../../errors.ts";
 import { schemaMessage } from "../../schema/schema-info.ts";
-import type { ResolvedConsumerOptions } from "../consumer-options.ts";
+import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 
 /** The fields of SUBSCRIBE that differ between attempts. */
 export interface SubscribeArguments {

@@ -1,8 +1,8 @@
 import { type Deferred, deferred } from "@pulsewire/runtime";
 import { TimeoutError } from "../../errors.ts";
 import type { MessageId } from "../../message-id.ts";
-import type { AckTracker } from "../acknowledging/ack-tracker.ts";
-import type { MessageIntake } from "../intake/message-intake.ts";
+import type { AckTracker } from "./acknowledging/ack-tracker.ts";
+import type { MessageIntake } from "./intake/message-intake.ts";
 import type { PartitionScope } from "./partition-scope.ts";
 import type { ReadingPlace } from "./reading-place.ts";
 import type { Seeker } from "./seeker.ts";

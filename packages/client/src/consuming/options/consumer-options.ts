@@ -1,0 +1,240 @@
+import type { ConsumerInterceptor } from "../../interceptors/consumer-interceptor.ts";
+import type { Message } from "../../message.ts";
+import type { Schema } from "../../schema/schema.ts";
+import type { ResolvedBatchPolicy } from "./batch-receive-policy.ts";
+import type { BatchReceivePolicy, Consumer } from "./consumer.ts";
+import type { DeadLetterPolicy, RetryPolicy } from "./dead-letter-policy.ts";
+import type { KeySharedPolicy } from "./key-shared-policy.ts";
+import type { ConsumerPayloadOptions, ResolvedConsumerPayloadOptions } from "./payload-options.ts";
+import type { RedeliveryBackoff } from "./redelivery-backoff.ts";
+import type { SubscriptionType } from "./subscription-type.ts";
+import type { SubscriptionTopicsMode, TopicsPattern } from "./topics-pattern.ts";
+
+/** Whether a subscription outlives its consumers (`Durable`) or is deleted when they disconnect (`NonDurable`). */
+export type SubscriptionMode = "Durable" | "NonDurable";
+/** Where a new subscription starts: after the last message, or at the first message that the topic still has. */
+export type InitialPosition = "Latest" | "Earliest";
+
+/**
+ * Called for each message. If the listener returns a promise, the next message waits until the promise has settled,
+ * unless `messageListenerConcurrency` allows several messages at a time. `consumer.run` is an alternative that also
+ * acknowledges the messages.
+ *
+ * Call `consumer.acknowledge` or `consumer.negativeAcknowledge` in the listener. If the listener throws or rejects, the
+ * client logs the error and continues with the next message. The failed message stays unacknowledged: it is redelivered
+ * after `ackTimeoutMs`, if set, or after a reconnection.
+ */
+export type MessageListener<T = Uint8Array> = (message: Message<T>, consumer: Consumer<T>) => unknown;
+
+/** Callbacks of a consumer on a Failover subscription. `partition` is -1 for a topic without partitions. */
+export interface ConsumerEventListener {
+  /** Called when the broker starts to send the partition's messages to this consumer. */
+  becameActive(consumer: Consumer<unknown>, partition: number): void;
+  /** Called when the broker starts to send the partition's messages to another consumer. */
+  becameInactive(consumer: Consumer<unknown>, partition: number): void;
+}
+
+/**
+ * Options of `client.subscribe`. Needs `subscription`, and one of `topic`, `topics` and `topicsPattern`.
+ *
+ * @typeParam T - the type of `message.value`, from `schema`
+ * @example
+ * const consumer = await client.subscribe({ topic: "orders", subscription: "billing", type: "Shared" });
+ */
+export interface ConsumerOptions<T = Uint8Array> extends ConsumerPayloadOptions {
+  /**
+   * The topic to consume, such as `orders` or `persistent://tenant/namespace/orders`, or a scalable topic, such as
+   * `topic://tenant/namespace/orders`. Includes all partitions.
+   */
+  topic?: string;
+  /** Several topics to consume with one subscription name. */
+  topics?: readonly string[];
+  /**
+   * A regular expression for the topics of one namespace: `tenant/namespace/expression`, or `expression` for topics of
+   * `public/default`. It has to match the whole name of a topic. Matching topics that are created later are consumed
+   * from `initialPosition`.
+   */
+  topicsPattern?: RegExp | string;
+  /** The topics that `topicsPattern` can match. Default `PersistentOnly`. */
+  subscriptionTopicsMode?: SubscriptionTopicsMode;
+  /**
+   * Interval in ms between checks for new topics that match `topicsPattern`. 0 disables them. The broker also reports new
+   * persistent topics itself. Default 60,000.
+   */
+  patternAutoDiscoveryPeriodMs?: number;
+  /**
+   * The name of the subscription. The broker creates the subscription if it does not exist, and stores its position.
+   * Consumers with the same subscription name share the messages as defined by `type`.
+   *
+   * @example
+   * await client.subscribe({ topic: "orders", subscription: "billing" });
+   */
+  subscription: string;
+  /**
+   * How consumers of the subscription share its messages. Default `Exclusive`. Scalable topics support only `Shared` and
+   * `Key_Shared`, which is their default.
+   */
+  type?: SubscriptionType;
+  /**
+   * `NonDurable` deletes the subscription when the consumer disconnects. After a reconnection, the consumer continues
+   * after the last message it received. Default `Durable`.
+   */
+  subscriptionMode?: SubscriptionMode;
+  /** Where a new subscription starts. Existing subscriptions continue at their position. Default `Latest`. */
+  initialPosition?: InitialPosition;
+  /** The name of this consumer. Failover subscriptions choose the active consumer by name. Default: a random name. */
+  consumerName?: string;
+  /**
+   * Number of messages to fetch per partition before the application receives them. With 0, a message is fetched only
+   * when a receive is waiting. Default 1000.
+   */
+  receiverQueueSize?: number;
+  /**
+   * Starts with a receiver queue of one message. Doubles the queue, up to `receiverQueueSize`, each time the
+   * application empties it faster than the broker fills it. Default false.
+   */
+  autoScaledReceiverQueueSizeEnabled?: boolean;
+  /** Maximum number of messages to fetch ahead over all partitions together. Default 50,000. */
+  maxTotalReceiverQueueSizeAcrossPartitions?: number;
+  /**
+   * Time in ms to collect acknowledgements before they are sent together. 0 sends each acknowledgement immediately.
+   * Default 100.
+   */
+  acknowledgmentGroupTimeMs?: number;
+  /**
+   * Maximum number of acknowledgements to collect. Once this number is reached, they are sent immediately. Default
+   * 1000.
+   */
+  maxAcknowledgmentGroupSize?: number;
+  /** Makes acknowledgements resolve only after the broker has confirmed them. Default false. */
+  ackReceiptEnabled?: boolean;
+  /**
+   * Reports the acknowledged messages of partly acknowledged batches to the broker, so that it does not redeliver them
+   * with the rest of the batch. Brokers without this feature ignore it. Default true.
+   */
+  batchIndexAckEnabled?: boolean;
+  /**
+   * Time in ms after which a received but unacknowledged message is redelivered. 0 disables the timeout. Other values
+   * must be at least 1000. Default 0.
+   */
+  ackTimeoutMs?: number;
+  /** Returns the ack timeout of redelivered messages. Replaces `ackTimeoutMs` after the first delivery. */
+  ackTimeoutRedeliveryBackoff?: RedeliveryBackoff;
+  /** Time in ms between a negative acknowledgement and the redelivery. Default 60,000. */
+  negativeAckRedeliveryDelayMs?: number;
+  /** Returns the redelivery delay. Replaces `negativeAckRedeliveryDelayMs`. See `multiplierRedeliveryBackoff`. */
+  negativeAckRedeliveryBackoff?: RedeliveryBackoff;
+  /**
+   * Moves messages that were redelivered too often to a dead-letter topic. Needs a Shared or Key_Shared subscription, or
+   * `retryEnable`. Default: messages are redelivered without limit.
+   *
+   * @example
+   * await client.subscribe({
+   *   topic: "orders",
+   *   subscription: "billing",
+   *   type: "Shared",
+   *   deadLetterPolicy: { maxRedeliverCount: 3 },
+   * });
+   */
+  deadLetterPolicy?: DeadLetterPolicy;
+  /**
+   * Enables `consumer.reconsumeLater`, which stores messages in a retry topic. The consumer also reads this topic.
+   * Without a `deadLetterPolicy`, a message is retried up to 16 times. Default false.
+   */
+  retryEnable?: boolean;
+  /** How a Key_Shared subscription distributes keys to its consumers. Default: the broker splits them evenly. */
+  keySharedPolicy?: KeySharedPolicy;
+  /**
+   * The priority of this consumer; a lower value is a higher priority. On Shared subscriptions, consumers with the
+   * highest priority receive messages first. On Failover subscriptions, one of them is active. Default 0.
+   */
+  priorityLevel?: number;
+  /** Metadata of the consumer, shown in the statistics of the topic. */
+  properties?: Readonly<Record<string, string>>;
+  /** Metadata of the subscription. Stored only if this consumer creates it. */
+  subscriptionProperties?: Readonly<Record<string, string>>;
+  /** Reads only the last message of each key from the compacted part of the topic. Default false. */
+  readCompacted?: boolean;
+  /** Replicates the position of the subscription to the other clusters of a geo-replicated topic. Default false. */
+  replicateSubscriptionState?: boolean;
+  /** Fetches no messages until `consumer.resume` is called. Default false. */
+  startPaused?: boolean;
+  /** Default limits of `consumer.batchReceive`. */
+  batchReceivePolicy?: BatchReceivePolicy;
+  /**
+   * A function that receives all messages, instead of `consumer.receive`. See `MessageListener` for errors and
+   * acknowledgements.
+   *
+   * @example
+   * await client.subscribe({
+   *   topic: "orders",
+   *   subscription: "billing",
+   *   messageListener: async (message, consumer) => {
+   *     await handle(message);
+   *     await consumer.acknowledge(message);
+   *   },
+   * });
+   */
+  messageListener?: MessageListener<T>;
+  /**
+   * Maximum number of messages that `messageListener` processes at the same time. On Key_Shared subscriptions, messages
+   * with the same key are still processed in order. Default 1.
+   */
+  messageListenerConcurrency?: number;
+  /** The schema that decodes `message.value`. Without a schema, `message.value` is the payload. */
+  schema?: Schema<never, T>;
+  /** Called when this consumer becomes active or inactive for a partition of a Failover subscription. */
+  onActiveConsumerChange?: (topic: string, active: boolean) => void;
+  /** An alternative to `onActiveConsumerChange` with the interface of Pulsar's Java client. */
+  consumerEventListener?: ConsumerEventListener;
+  /** Interceptors that observe and change received messages and acknowledgements, in the order of their calls. */
+  interceptors?: readonly ConsumerInterceptor[];
+  /** Called when the consumer has reached the end of a terminated topic. */
+  onReachedEndOfTopic?: (topic: string) => void;
+  /** Interval in ms between checks for new partitions. 0 disables them. Default 60,000. */
+  autoUpdatePartitionsIntervalMs?: number;
+}
+
+/** The options, with defaults. */
+export interface ResolvedConsumerOptions extends ResolvedConsumerPayloadOptions {
+  readonly topics: readonly string[];
+  readonly topicsPattern: TopicsPattern | undefined;
+  readonly patternAutoDiscoveryPeriodMs: number;
+  readonly subscription: string;
+  readonly type: SubscriptionType;
+  readonly durable: boolean;
+  readonly initialPosition: InitialPosition;
+  readonly consumerName: string | undefined;
+  readonly receiverQueueSize: number;
+  readonly autoScaledReceiverQueueSizeEnabled: boolean;
+  readonly maxTotalReceiverQueueSizeAcrossPartitions: number;
+  readonly acknowledgmentGroupTimeMs: number;
+  readonly maxAcknowledgmentGroupSize: number;
+  readonly ackReceiptEnabled: boolean;
+  readonly batchIndexAckEnabled: boolean;
+  readonly ackTimeoutMs: number;
+  readonly ackTimeoutRedeliveryBackoff: RedeliveryBackoff | undefined;
+  readonly negativeAckRedeliveryDelayMs: number;
+  readonly negativeAckRedeliveryBackoff: RedeliveryBackoff | undefined;
+  readonly deadLetterPolicy: DeadLetterPolicy | undefined;
+  /** Set if `reconsumeLater` is enabled. */
+  readonly retryPolicy: RetryPolicy | undefined;
+  readonly keySharedPolicy: KeySharedPolicy | undefined;
+  /** Whether the broker distributes whole entries by their key hashes. Only for a segment of a scalable topic. */
+  readonly entryBucketDispatch?: boolean;
+  readonly priorityLevel: number;
+  readonly properties: Readonly<Record<string, string>> | undefined;
+  readonly subscriptionProperties: Readonly<Record<string, string>> | undefined;
+  readonly readCompacted: boolean;
+  readonly replicateSubscriptionState: boolean;
+  readonly startPaused: boolean;
+  readonly batchReceivePolicy: ResolvedBatchPolicy;
+  readonly messageListener: MessageListener<unknown> | undefined;
+  readonly messageListenerConcurrency: number;
+  readonly schema: Schema<never, unknown> | undefined;
+  readonly onActiveConsumerChange: ((topic: string, active: boolean) => void) | undefined;
+  readonly consumerEventListener: ConsumerEventListener | undefined;
+  readonly interceptors: readonly ConsumerInterceptor[];
+  readonly onReachedEndOfTopic: ((topic: string) => void) | undefined;
+  readonly autoUpdatePartitionsIntervalMs: number;
+}

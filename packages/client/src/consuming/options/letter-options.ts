@@ -1,0 +1,87 @@
+import { describe, knownOptions, optionalText, trueOrFalse, wholeNumber } from "../../check-options.ts";
+import { InvalidConfigurationError } from "../../errors.ts";
+import { parseTopic } from "../../parse-topic.ts";
+import { deadLetterTopic, retryLetterTopic } from "../subscription/letters/dead-letters.ts";
+import type { ConsumerOptions, ResolvedConsumerOptions } from "./consumer-options.ts";
+import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
+import { isShared, type SubscriptionType } from "./subscription-type.ts";
+
+/** Default number of retries, as in Pulsar's clients. */
+const RETRIES_DEFAULT = 16;
+
+const POLICY_OPTIONS: Readonly<Record<keyof DeadLetterPolicy, true>> = {
+  maxRedeliverCount: true,
+  deadLetterTopic: true,
+  retryLetterTopic: true,
+  initialSubscriptionName: true,
+};
+
+/** Returns the policies for dead letters and retries. Throws `InvalidConfigurationError` for an invalid option. */
+export function resolveLetters(
+  o: ConsumerOptions<unknown>,
+  type: SubscriptionType,
+  topics: readonly string[],
+  subscription: string,
+): Pick<ResolvedConsumerOptions, "deadLetterPolicy" | "retryPolicy"> {
+  const retryEnable = trueOrFalse("retryEnable", o.retryEnable, false);
+  const given = checkPolicy(o.deadLetterPolicy);
+  if (given !== undefined && !isShared(type) && !retryEnable) {
+    throw new InvalidConfigurationError(
+      `deadLetterPolicy needs a Shared or Key_Shared subscription, because the broker does not count redeliveries ` +
+        `on ${type} subscriptions; alternatively, set retryEnable: true and call reconsumeLater for failed messages`,
+    );
+  }
+  if (!retryEnable) {
+    if (given?.retryLetterTopic !== undefined) {
+      throw new InvalidConfigurationError("deadLetterPolicy.retryLetterTopic needs the option retryEnable: true");
+    }
+    return { deadLetterPolicy: given, retryPolicy: undefined };
+  }
+  const [first] = topics;
+  const named = (name: string | undefined, make: typeof retryLetterTopic, option: string): string => {
+    if (name !== undefined) return parseTopic(name).toString();
+    if (first !== undefined) return make(parseTopic(first).partitionedTopicName, subscription);
+    throw new InvalidConfigurationError(
+      `deadLetterPolicy.${option} is required if retryEnable is used with topicsPattern`,
+    );
+  };
+  const retryPolicy = {
+    ...given,
+    maxRedeliverCount: given?.maxRedeliverCount ?? RETRIES_DEFAULT,
+    retryLetterTopic: named(given?.retryLetterTopic, retryLetterTopic, "retryLetterTopic"),
+    deadLetterTopic: named(given?.deadLetterTopic, deadLetterTopic, "deadLetterTopic"),
+  };
+  return { deadLetterPolicy: isShared(type) ? retryPolicy : undefined, retryPolicy };
+}
+
+function checkPolicy(policy: DeadLetterPolicy | undefined): DeadLetterPolicy | undefined {
+  if (policy === undefined) return undefined;
+  if (typeof policy !== "object" || policy === null) {
+    throw new InvalidConfigurationError(
+      `deadLetterPolicy must be an object with maxRedeliverCount, not ${describe(policy)}`,
+    );
+  }
+  knownOptions("deadLetterPolicy", policy, POLICY_OPTIONS);
+  if (policy.maxRedeliverCount === undefined) {
+    throw new InvalidConfigurationError("deadLetterPolicy.maxRedeliverCount must be a whole number of at least 1");
+  }
+  wholeNumber("deadLetterPolicy.maxRedeliverCount", policy.maxRedeliverCount, 0, 1);
+  if (policy.deadLetterTopic !== undefined) parseTopic(policy.deadLetterTopic);
+  if (policy.retryLetterTopic !== undefined) parseTopic(policy.retryLetterTopic);
+  optionalText("deadLetterPolicy.initialSubscriptionName", policy.initialSubscriptionName);
+  return policy;
+}
+
+/**
+ * Returns whether a topic is the consumer's own dead-letter or retry topic. A pattern must not match these topics.
+ * Otherwise, the consumer would receive its own dead letters and send them to yet another dead-letter topic, and so on.
+ */
+export function isOwnLetterTopic(options: ResolvedConsumerOptions, topic: string): boolean {
+  const { subscription, deadLetterPolicy, retryPolicy } = options;
+  const policy = retryPolicy ?? deadLetterPolicy;
+  if (policy === undefined) return false;
+  const base = parseTopic(topic).partitionedTopicName;
+  const named = [policy.deadLetterTopic, policy.retryLetterTopic].filter((name) => name !== undefined);
+  if (named.some((name) => parseTopic(name).partitionedTopicName === base)) return true;
+  return [deadLetterTopic, retryLetterTopic].some((nameOf) => base.endsWith(nameOf("", subscription)));
+}

@@ -1,0 +1,321 @@
+import { type Bits64, type CommandAck, CommandAckAckType, CommandType, type MessageIdData } from "@pulsewire/protocol";
+import { type Clock, type Deferred, deferred, type Timer } from "@pulsewire/runtime";
+import type { Connection } from "../../../connection/connection.ts";
+import { AlreadyClosedError, ConnectionError, PulsarError } from "../../../errors.ts";
+import type { ChunkPlace } from "../../../message-id.ts";
+import { AckSet } from "./ack-set.ts";
+
+/** The position of a message to acknowledge. */
+export interface AckPlace {
+  readonly ledgerId: number;
+  readonly entryId: number;
+  /** -1 for a message without a batch. */
+  readonly batchIndex: number;
+  readonly batchSize: number;
+  /** The positions of the chunks of a chunked message. The last chunk has this position itself. */
+  readonly chunks?: readonly ChunkPlace[] | undefined;
+}
+
+export interface AckTrackerOptions {
+  readonly clock: Clock;
+  readonly consumerId: number;
+  readonly topic: string;
+  /** Time in ms to collect acknowledgements. 0 sends each acknowledgement immediately. */
+  readonly groupTimeMs: number;
+  /** Number of collected acknowledgements that triggers sending them early. */
+  readonly groupSize: number;
+  /** Whether partly acknowledged batches are reported to the broker. */
+  readonly batchIndexAckEnabled: boolean;
+  /** Whether the broker confirms acknowledgements. */
+  readonly receiptEnabled: boolean;
+  connection(): Connection | undefined;
+}
+
+/** Maximum number of partly acknowledged batches to remember. */
+const BATCHES_KEPT = 10_000;
+/** The protocol version that introduced receipts for acknowledgements. */
+const RECEIPTS_SINCE = 17;
+/** Maximum number of entries in an ACK command. */
+const GROUP_SIZE = 1000;
+/** Returned for acknowledgements that the broker does not confirm. */
+export const UNCONFIRMED: Promise<void> = Promise.resolve();
+
+/**
+ * Collects acknowledgements and sends them in a few commands. Without a connection, they are kept and sent after the
+ * next attachment, before the first permits.
+ */
+export class AckTracker {
+  readonly #options: AckTrackerOptions;
+  readonly #batches = new Map<string, AckSet>();
+  #last: AckSet | undefined;
+  #individual: MessageIdData[] = [];
+  #partial: AckSet[] = [];
+  #cumulative: MessageIdData | undefined;
+  #group: Deferred<void> | undefined;
+  #timer: Timer | undefined;
+  #closed = false;
+  /** Whether acknowledgements that are lost with their connection are sent again. */
+  #resends = false;
+  /** Groups that have been sent, but not confirmed. Only used if `#resends` is set. */
+  readonly #unconfirmed = new Set<Promise<void>>();
+
+  constructor(options: AckTrackerOptions) {
+    this.#options = options;
+  }
+
+  /** Whether acknowledgements wait for the broker's confirmation. */
+  get receiptEnabled(): boolean {
+    return this.#options.receiptEnabled;
+  }
+
+  /**
+   * Acknowledges a message. Resolves immediately or, with receipts enabled, once the broker has confirmed the
+   * acknowledgement.
+   */
+  acknowledge(place: AckPlace): Promise<void> {
+    if (this.#closed) return Promise.reject(this.#closedError());
+    const { ledgerId, entryId, batchIndex } = place;
+    if (place.chunks !== undefined) this.#individual.push(...place.chunks.map((c) => ({ ...c })));
+    else if (batchIndex < 0) this.#individual.push({ ledgerId, entryId });
+    else if (!this.#acknowledgeIndex(place)) return this.#options.receiptEnabled ? this.#collected() : UNCONFIRMED;
+    return this.#collected();
+  }
+
+  /** Acknowledges all messages up to and including this one. */
+  acknowledgeCumulative(place: AckPlace): Promise<void> {
+    if (this.#closed) return Promise.reject(this.#closedError());
+    const next = this.#cumulativeId(place);
+    if (this.#cumulative === undefined || isLater(next, this.#cumulative)) this.#cumulative = next;
+    return this.#collected();
+  }
+
+  /**
+   * Records the delivery of a batch. Drops earlier acknowledgements of the batch, except for those in `known`, which
+   * the broker has stored.
+   */
+  onDelivered(ledgerId: number, entryId: number, batchSize: number, known: readonly Bits64[]): void {
+    if (this.#batches.size === 0 && known.length === 0) return;
+    const key = `${ledgerId}:${entryId}`;
+    const existing = this.#batches.get(key);
+    // Keep acknowledgements that have not been sent yet. All others belong to an earlier delivery.
+    if (this.#options.batchIndexAckEnabled && existing?.dirty === true) return;
+    if (this.#last === existing) this.#last = undefined;
+    if (known.length === 0) this.#batches.delete(key);
+    else this.#batches.set(key, new AckSet(ledgerId, entryId, batchSize, known));
+  }
+
+  /** Whether any acknowledgement has not been sent or, with receipts enabled, not been confirmed. */
+  get pending(): boolean {
+    const collected = this.#individual.length + this.#partial.length > 0 || this.#cumulative !== undefined;
+    return collected || this.#group !== undefined || this.#unconfirmed.size > 0;
+  }
+
+  /** Sends all further acknowledgements again if they are lost with their connection. Called before closing. */
+  resendLost(): void {
+    this.#resends = true;
+  }
+
+  /** Sends all collected acknowledgements, and resolves once the broker has confirmed them. Rejects with its error. */
+  async confirm(): Promise<void> {
+    if (this.#hasReceipts()) this.#openGroup();
+    const confirmed = this.#group?.promise;
+    this.flush();
+    await Promise.all([...this.#unconfirmed, confirmed]);
+  }
+
+  /** Sends all collected acknowledgements, if connected. */
+  flush(): void {
+    this.#timer?.cancel();
+    this.#timer = undefined;
+    const connection = this.#options.connection();
+    if (connection === undefined) return;
+    if (this.#resends && this.pending && this.#hasReceipts()) this.#openGroup();
+    const ids = this.#takeIndividual();
+    const cumulative = this.#cumulative;
+    this.#cumulative = undefined;
+    const group = this.#group;
+    this.#group = undefined;
+    const receipt = group !== undefined;
+    const sent: Promise<unknown>[] = [];
+    if (cumulative !== undefined)
+      sent.push(this.#send(connection, CommandAckAckType.Cumulative, [cumulative], receipt));
+    for (let from = 0; from < ids.length; from += GROUP_SIZE) {
+      sent.push(this.#send(connection, CommandAckAckType.Individual, ids.slice(from, from + GROUP_SIZE), receipt));
+    }
+    if (group === undefined) return;
+    Promise.all(sent).then(
+      () => group.resolve(),
+      (error) => {
+        if (this.#resends && error instanceof ConnectionError) this.#takeBack(ids, cumulative);
+        group.reject(error);
+      },
+    );
+    if (!this.#resends) return;
+    this.#unconfirmed.add(group.promise);
+    const remove = (): void => void this.#unconfirmed.delete(group.promise);
+    group.promise.then(remove, remove);
+  }
+
+  #hasReceipts(): boolean {
+    const { protocolVersion = 0 } = this.#options.connection()?.connected ?? {};
+    return protocolVersion >= RECEIPTS_SINCE;
+  }
+
+  /** Collects acknowledgements again that were lost with their connection. */
+  #takeBack(ids: readonly MessageIdData[], cumulative: MessageIdData | undefined): void {
+    this.#individual.push(...ids);
+    if (cumulative !== undefined) this.#cumulative ??= cumulative;
+  }
+
+  /** Drops all acknowledgements, for example after a seek. */
+  clear(): void {
+    this.#individual = [];
+    this.#partial = [];
+    this.#cumulative = undefined;
+    this.#batches.clear();
+    this.#last = undefined;
+    this.#group?.resolve();
+    this.#group = undefined;
+  }
+
+  /** Sends all collected acknowledgements. Without a connection, they are lost and their promises reject. */
+  close(): void {
+    if (this.#closed) return;
+    this.flush();
+    this.#closed = true;
+    this.#group?.reject(
+      new PulsarError(
+        "AlreadyClosed",
+        `${this.#options.topic}: the consumer was closed before the acknowledgement was sent`,
+      ),
+    );
+    this.#group = undefined;
+  }
+
+  /** Acknowledges one message of a batch. Returns whether this adds anything to send. */
+  #acknowledgeIndex(place: AckPlace): boolean {
+    const { ledgerId, entryId, batchIndex, batchSize } = place;
+    const set = this.#setOf(ledgerId, entryId, Math.max(batchSize, batchIndex + 1));
+    const before = set.dirty;
+    set.acknowledge(batchIndex);
+    if (set.complete) {
+      this.#batches.delete(`${ledgerId}:${entryId}`);
+      this.#last = undefined;
+      this.#individual.push({ ledgerId, entryId });
+      return true;
+    }
+    if (!this.#options.batchIndexAckEnabled || before === set.dirty) return false;
+    this.#partial.push(set);
+    return true;
+  }
+
+  #setOf(ledgerId: number, entryId: number, batchSize: number): AckSet {
+    const last = this.#last;
+    // Try the latest batch first, because the messages of a batch are usually acknowledged in a row.
+    if (last !== undefined && last.entryId === entryId && last.ledgerId === ledgerId) return last;
+    const key = `${ledgerId}:${entryId}`;
+    let set = this.#batches.get(key);
+    if (set === undefined) {
+      this.#makeRoom();
+      set = new AckSet(ledgerId, entryId, batchSize);
+      this.#batches.set(key, set);
+    }
+    this.#last = set;
+    return set;
+  }
+
+  /**
+   * Forgets the oldest batch without unsent acknowledgements. This client never completes a batch if another consumer
+   * acknowledges its other messages. Forgetting the batch is safe, because the broker combines partial
+   * acknowledgements.
+   */
+  #makeRoom(): void {
+    if (!this.#options.batchIndexAckEnabled || this.#batches.size < BATCHES_KEPT) return;
+    for (const [key, set] of this.#batches) {
+      if (set.dirty) continue;
+      this.#batches.delete(key);
+      if (this.#last === set) this.#last = undefined;
+      return;
+    }
+  }
+
+  #cumulativeId(place: AckPlace): MessageIdData {
+    const { ledgerId, entryId, batchIndex, batchSize } = place;
+    if (batchIndex < 0 || batchIndex >= batchSize - 1) return { ledgerId, entryId };
+    // Report a part of the batch if `batchIndexAckEnabled` is set. Otherwise, acknowledge only up to the entry before
+    // the batch.
+    if (!this.#options.batchIndexAckEnabled) return { ledgerId, entryId: entryId - 1 };
+    const set = new AckSet(ledgerId, entryId, batchSize);
+    set.acknowledgeUpTo(batchIndex);
+    return { ledgerId, entryId, batchIndex, batchSize, ackSet: set.toBits() };
+  }
+
+  #collected(): Promise<void> {
+    const { groupTimeMs, groupSize, clock, receiptEnabled } = this.#options;
+    const promise = receiptEnabled ? this.#openGroup().promise : UNCONFIRMED;
+    if (groupTimeMs === 0 || this.#individual.length + this.#partial.length >= groupSize) this.flush();
+    else this.#timer ??= clock.setTimer(groupTimeMs, this.#onTimer);
+    return promise;
+  }
+
+  /** Returns the group whose promise settles once its acknowledgements are confirmed. */
+  #openGroup(): Deferred<void> {
+    if (this.#group === undefined) {
+      this.#group = deferred();
+      // Handle a rejection here too. Otherwise it would end the process if the application ignores the promise.
+      this.#group.promise.catch(ignoreFailure);
+    }
+    return this.#group;
+  }
+
+  readonly #onTimer = (): void => {
+    this.#timer = undefined;
+    this.flush();
+  };
+
+  #takeIndividual(): MessageIdData[] {
+    const ids = this.#individual;
+    this.#individual = [];
+    for (const set of this.#partial) {
+      if (set.complete) continue;
+      set.dirty = false;
+      ids.push({ ledgerId: set.ledgerId, entryId: set.entryId, ackSet: set.toBits() });
+    }
+    this.#partial = [];
+    return ids;
+  }
+
+  #send(
+    connection: Connection,
+    ackType: CommandAck["ackType"],
+    messageId: MessageIdData[],
+    receipt: boolean,
+  ): Promise<unknown> {
+    const { consumerId, topic } = this.#options;
+    if (!receipt) {
+      connection.send({ type: CommandType.ACK, body: { consumerId, ackType, messageId } });
+      return UNCONFIRMED;
+    }
+    return connection.request(`acknowledging on ${topic}`, (requestId) => ({
+      type: CommandType.ACK,
+      body: { consumerId, ackType, messageId, requestId },
+    }));
+  }
+
+  #closedError(): PulsarError {
+    return new AlreadyClosedError(`the consumer of ${this.#options.topic} is closed`);
+  }
+}
+
+function isLater(a: MessageIdData, b: MessageIdData): boolean {
+  return (a.ledgerId - b.ledgerId || a.entryId - b.entryId || indexOrEnd(a) - indexOrEnd(b)) > 0;
+}
+
+/** Returns the batch index for comparisons. A fully acknowledged entry comes after all parts of the entry. */
+function indexOrEnd(id: MessageIdData): number {
+  return id.batchIndex ?? Number.MAX_SAFE_INTEGER;
+}
+
+function ignoreFailure(): void {
+  // Ignore the failure here. Each acknowledgement's own promise reports it.
+}

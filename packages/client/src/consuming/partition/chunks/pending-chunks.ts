@@ -1,0 +1,155 @@
+import { Backoff, type Timer } from "@pulsewire/runtime";
+import { loaded } from "../../../loaded.ts";
+import type { ChunkPlace } from "../../../message-id.ts";
+import type { AckTracker } from "../acknowledging/ack-tracker.ts";
+import type { ConsumerWire } from "../consumer-wire.ts";
+import type { PartitionScope } from "../partition-scope.ts";
+import type { ReadingPlace } from "../reading-place.ts";
+
+/** Delays in ms between checks whether the missing chunks can still arrive. */
+const CHECK = { initialMs: 1000, maxMs: 10_000 };
+/** Time in ms without another chunk before a check. */
+const QUIET_MS_MIN = 500;
+/** Maximum number of messages to remember. */
+const MESSAGES_MAX = 1000;
+
+export interface PendingChunksParts {
+  readonly wire: ConsumerWire;
+  readonly acks: AckTracker;
+  readonly place: ReadingPlace;
+}
+
+/**
+ * The received chunks of incomplete messages in a segment of a scalable topic. If the segment was sealed in the middle of a
+ * message, the producer has sent the whole message again to the next segment. The chunks at the end of this one would stay
+ * unacknowledged forever, and the consumer could not continue. They are therefore acknowledged here.
+ */
+export class PendingChunks {
+  readonly #scope: PartitionScope;
+  readonly #parts: PendingChunksParts;
+  /** Called for a message that can never be completed. */
+  readonly #onUnfinished: (uuid: string) => void;
+  readonly #backoff: Backoff;
+  /** By the uuid of the message. */
+  readonly #received = new Map<string, ChunkPlace[]>();
+  #lastMs = 0;
+  #timer: Timer | undefined;
+  #checking: Promise<void> | undefined;
+
+  constructor(scope: PartitionScope, parts: PendingChunksParts, onUnfinished: (uuid: string) => void) {
+    this.#scope = scope;
+    this.#parts = parts;
+    this.#onUnfinished = onUnfinished;
+    this.#backoff = new Backoff(scope.context.runtime.random, CHECK);
+  }
+
+  /** Records a chunk that does not complete its message. */
+  add(uuid: string, place: ChunkPlace): void {
+    const places = this.#received.get(uuid) ?? [];
+    this.#received.set(uuid, places);
+    if (!isAmong(place, places)) places.push(place);
+    const [oldest] = this.#received.keys();
+    if (this.#received.size > MESSAGES_MAX && oldest !== undefined) this.#received.delete(oldest);
+    this.#lastMs = this.#scope.context.runtime.clock.monotonicMs();
+    this.#checkLater();
+  }
+
+  /** Called when a message is complete. */
+  delete(uuid: string): void {
+    this.#received.delete(uuid);
+    this.#backoff.reset();
+    if (this.#received.size === 0) this.#cancel();
+  }
+
+  /** Drops all chunks, because the broker redelivers them. */
+  clear(): void {
+    this.#received.clear();
+    this.#cancel();
+  }
+
+  /** Acknowledges a chunk if its message can no longer be completed. Does nothing for other entries. */
+  async check(place: ChunkPlace): Promise<void> {
+    if ([...this.#received.values()].some((places) => isAmong(place, places))) await this.#check();
+  }
+
+  #checkLater(): void {
+    const { clock } = this.#scope.context.runtime;
+    this.#timer ??= clock.setTimer(this.#backoff.nextMs(), () => {
+      this.#timer = undefined;
+      // Chunks usually arrive quickly, one after the other.
+      if (clock.monotonicMs() - this.#lastMs < QUIET_MS_MIN) this.#checkLater();
+      else void this.#check();
+    });
+  }
+
+  #cancel(): void {
+    this.#timer?.cancel();
+    this.#timer = undefined;
+  }
+
+  #check(): Promise<void> {
+    this.#checking ??= this.#acknowledgeUnfinished()
+      .catch((error) => {
+        this.#scope.context.logger.debug(`${this.#scope.topic}: cannot check for missing chunks: ${String(error)}`);
+      })
+      .finally(() => {
+        this.#checking = undefined;
+        if (this.#received.size > 0) this.#checkLater();
+      });
+    return this.#checking;
+  }
+
+  async #acknowledgeUnfinished(): Promise<void> {
+    const { context, topic, base } = this.#scope;
+    const { wire, acks, place: readingPlace } = this.#parts;
+    const { connection } = wire;
+    if (connection === undefined) return;
+    const { markDelete } = await wire.lastMessageId();
+    const { unfinishedChunks } = await loaded(context.runtime, import("../../../scalable/unfinished-chunks.ts"));
+    const unfinished = await unfinishedChunks(context, { topic, base, connection, after: this.#beforeAll(markDelete) });
+    for (const [uuid, places] of unfinished === undefined ? [] : [...this.#received]) {
+      // Other consumers of a Shared subscription acknowledge the chunks that they have received.
+      const [own, others] = split(places, (place) => isAmong(place, unfinished as readonly ChunkPlace[]));
+      for (const place of own) {
+        acks.acknowledge({ ...place, batchIndex: -1, batchSize: 0 }).catch(ignoreFailure);
+        readingPlace.onPassed(place.ledgerId, place.entryId);
+      }
+      this.#received.set(uuid, others);
+      if (others.length > 0) continue;
+      this.#received.delete(uuid);
+      this.#onUnfinished(uuid);
+      context.logger.info(`${topic}: the segment was sealed in the middle of message ${uuid}, which is skipped here`);
+    }
+  }
+
+  /**
+   * Returns a position before all chunks that matter. Other consumers of the subscription can have earlier chunks of the
+   * same messages, which are unacknowledged. A cumulative acknowledgement can already include chunks of this consumer.
+   */
+  #beforeAll(markDelete: ChunkPlace | undefined): ChunkPlace | undefined {
+    if (markDelete === undefined || markDelete.ledgerId < 0) return undefined;
+    let { ledgerId, entryId } = markDelete;
+    for (const [first] of this.#received.values()) {
+      if (first === undefined || first.ledgerId > ledgerId) continue;
+      if (first.ledgerId < ledgerId || first.entryId <= entryId) ({ ledgerId, entryId } = before(first));
+    }
+    return { ledgerId, entryId };
+  }
+}
+
+function before({ ledgerId, entryId }: ChunkPlace): ChunkPlace {
+  return { ledgerId, entryId: entryId - 1 };
+}
+
+function split<T>(items: readonly T[], isFirst: (item: T) => boolean): [T[], T[]] {
+  return [items.filter(isFirst), items.filter((item) => !isFirst(item))];
+}
+
+/** Returns whether a position is in a list. */
+export function isAmong(place: ChunkPlace, places: readonly ChunkPlace[]): boolean {
+  return places.some((p) => p.entryId === place.entryId && p.ledgerId === place.ledgerId);
+}
+
+function ignoreFailure(): void {
+  // Ignore the failure, because the chunks are then delivered and acknowledged again.
+}

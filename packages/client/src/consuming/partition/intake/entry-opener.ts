@@ -1,0 +1,185 @@
+import { CommandAckValidationError } from "@pulsewire/protocol";
+import { type Codec, Ring } from "@pulsewire/runtime";
+import { EntryDecryptor } from "../../../crypto/entry-decryptor.ts";
+import type { ChunkPlace } from "../../../message-id.ts";
+import type { ValueReader } from "../../../schema/value-reader.ts";
+import type { ConsumerCryptoFailureAction } from "../../options/payload-options.ts";
+import { ChunkAssembler, type ChunkAssemblerParts } from "../chunks/chunk-assembler.ts";
+import { isChunk } from "../chunks/chunk-role.ts";
+import type { PartitionScope } from "../partition-scope.ts";
+import {
+  BrokenEntryError,
+  type Compressed,
+  checkBatchSize,
+  compressionOf,
+  permitsOf,
+  type ReceivedEntry,
+  uncompress,
+} from "./entry-reader.ts";
+import type { MessageDelivery } from "./message-delivery.ts";
+import type { UncompressGate } from "./uncompress-gate.ts";
+
+export interface EntryOpenerParts extends ChunkAssemblerParts {
+  readonly gate: UncompressGate;
+  /** Set if the consumer has a schema. */
+  readonly values: ValueReader | undefined;
+  /** The next stage. */
+  readonly delivery: MessageDelivery;
+}
+
+/** An entry that is ready for delivery. The last entry of a chunked message represents the whole message. */
+interface Opened {
+  readonly entry: ReceivedEntry;
+  readonly payload: Uint8Array;
+}
+
+/**
+ * Opens entries: decrypts them, reassembles chunks, and uncompresses the payload. Keeps the entries in order, even if
+ * the codec works asynchronously.
+ */
+export class EntryOpener {
+  readonly #parts: EntryOpenerParts;
+  readonly #codec: Codec;
+  readonly #decryptor: EntryDecryptor;
+  readonly #cryptoFailureAction: ConsumerCryptoFailureAction;
+  readonly #chunks: ChunkAssembler;
+  /** Entries that arrived while an earlier one is being opened. */
+  readonly #waiting = new Ring<ReceivedEntry>();
+  #current: ReceivedEntry | undefined;
+
+  constructor(scope: PartitionScope, parts: EntryOpenerParts) {
+    this.#parts = parts;
+    const { context, options, topic } = scope;
+    const { codec } = context.runtime;
+    this.#codec = codec;
+    this.#decryptor = new EntryDecryptor({
+      topic,
+      keyReader: options.cryptoKeyReader,
+      encryption: codec.encryption,
+      waits: context.waits,
+      timeoutMs: context.operationTimeoutMs,
+    });
+    this.#cryptoFailureAction = options.cryptoFailureAction;
+    this.#chunks = new ChunkAssembler(scope, parts);
+  }
+
+  /** Whether an entry is being opened. Later entries wait until it has been opened. */
+  get busy(): boolean {
+    return this.#current !== undefined;
+  }
+
+  /** See `PendingChunks.check`. */
+  checkChunk(place: ChunkPlace): Promise<void> {
+    return this.#chunks.check(place);
+  }
+
+  push(entry: ReceivedEntry): void {
+    if (this.#current === undefined) this.#take(entry);
+    else this.#waiting.push(entry);
+  }
+
+  /** Drops all entries. Returns the number of permits the broker deducted for them. */
+  clear(): number {
+    let messages = this.#current === undefined ? 0 : permitsOf(this.#current);
+    for (const entry of this.#waiting) messages += permitsOf(entry);
+    this.#waiting.clear();
+    this.#current = undefined;
+    // Clear the gate first. Otherwise the freed memory would open it for a dropped entry.
+    this.#parts.gate.clear();
+    this.#chunks.clear();
+    return messages;
+  }
+
+  #take(entry: ReceivedEntry): void {
+    try {
+      const ready = this.#parts.values?.prepare(entry.parsed.metadata.schemaVersion);
+      if (ready !== undefined) {
+        void this.#takeLater(
+          entry,
+          ready.then(() => this.#open(entry)),
+        );
+        return;
+      }
+      const opened = this.#open(entry);
+      if (opened instanceof Promise) void this.#takeLater(entry, opened);
+      else this.#deliver(entry, opened);
+    } catch (error) {
+      this.#parts.delivery.onFailed(entry, error);
+    }
+  }
+
+  async #takeLater(entry: ReceivedEntry, opening: Promise<Opened | undefined>): Promise<void> {
+    this.#current = entry;
+    try {
+      const opened = await opening;
+      if (this.#current === entry) this.#deliver(entry, opened);
+    } catch (error) {
+      if (this.#current === entry) this.#parts.delivery.onFailed(entry, error);
+    }
+    // Stop if the opener has been cleared in the meantime. It may already be opening other entries.
+    if (this.#current !== entry) return;
+    this.#current = undefined;
+    while (this.#current === undefined) {
+      const next = this.#waiting.shift();
+      if (next === undefined) return;
+      this.#take(next);
+    }
+  }
+
+  #deliver(entry: ReceivedEntry, opened: Opened | undefined): void {
+    const { delivery } = this.#parts;
+    if (opened === undefined) delivery.onIncomplete(entry);
+    else delivery.deliver(opened.entry, opened.payload);
+  }
+
+  /** Opens an entry. Returns `undefined` if the entry does not complete a message. */
+  #open(entry: ReceivedEntry): Opened | undefined | Promise<Opened | undefined> {
+    checkBatchSize(entry);
+    const { metadata, payload } = entry.parsed;
+    if (metadata.encryptionKeys.length === 0) return this.#assemble(entry, payload);
+    let plain: Uint8Array | Promise<Uint8Array>;
+    try {
+      plain = this.#decryptor.decrypt(metadata, payload);
+    } catch (error) {
+      return this.#undecryptable(entry, error);
+    }
+    if (!(plain instanceof Promise)) return this.#assemble(entry, plain);
+    return plain.then(
+      // Drop the chunk if `clear` was called in the meantime, so that it does not mix with later chunks.
+      (bytes) => (this.#current === entry ? this.#assemble(entry, bytes) : undefined),
+      (error) => this.#undecryptable(entry, error),
+    );
+  }
+
+  /**
+   * Handles an entry that cannot be decrypted. With `CONSUME`, returns the encrypted payload as one message, even if it
+   * is a batch or a chunk.
+   */
+  #undecryptable(entry: ReceivedEntry, error: unknown): Opened {
+    if (this.#cryptoFailureAction === "CONSUME") {
+      return { entry: { ...entry, encrypted: true }, payload: entry.parsed.payload };
+    }
+    const reason = this.#cryptoFailureAction === "DISCARD" ? CommandAckValidationError.DecryptionError : undefined;
+    throw new BrokenEntryError(reason, String(error), { cause: error });
+  }
+
+  #assemble(entry: ReceivedEntry, payload: Uint8Array): Opened | undefined | Promise<Opened | undefined> {
+    if (!isChunk(entry.parsed.metadata)) return this.#uncompress(entry, payload);
+    const assembled = this.#chunks.add(entry, payload);
+    return assembled === undefined ? undefined : this.#uncompress(assembled.entry, assembled.payload);
+  }
+
+  #uncompress(entry: ReceivedEntry, payload: Uint8Array): Opened | Promise<Opened> {
+    const compressed = compressionOf(entry, this.#codec);
+    if (compressed === undefined) return { entry, payload };
+    const entered = this.#parts.gate.enter(compressed.size);
+    if (entered !== undefined) return entered.then(() => this.#inflate(entry, payload, compressed));
+    return this.#inflate(entry, payload, compressed);
+  }
+
+  #inflate(entry: ReceivedEntry, payload: Uint8Array, compressed: Compressed): Opened | Promise<Opened> {
+    const bytes = uncompress(entry, payload, compressed, this.#codec);
+    if (bytes instanceof Promise) return bytes.then((done) => ({ entry, payload: done }));
+    return { entry, payload: bytes };
+  }
+}

@@ -1,0 +1,125 @@
+import type { ChunkPlace } from "../../../message-id.ts";
+import type { ValueReader } from "../../../schema/value-reader.ts";
+import type { AckTracker } from "../acknowledging/ack-tracker.ts";
+import type { DeliveredEntries } from "../acknowledging/delivered-entries.ts";
+import type { PartitionScope } from "../partition-scope.ts";
+import type { Permits } from "../permits.ts";
+import type { ReadingPlace } from "../reading-place.ts";
+import type { Redelivery } from "../redelivery.ts";
+import type { Seeker } from "../seeker.ts";
+import type { BrokenEntries } from "./broken-entries.ts";
+import {
+  batchSizeOf,
+  checkBatchFits,
+  type EntryOrigin,
+  messagesOf,
+  permitsOf,
+  type ReceivedEntry,
+} from "./entry-reader.ts";
+import type { ReceivedMessage } from "./received-message.ts";
+
+export interface MessageDeliveryParts {
+  readonly acks: AckTracker;
+  readonly permits: Permits;
+  readonly place: ReadingPlace;
+  readonly seeker: Seeker;
+  readonly delivered: DeliveredEntries;
+  readonly redelivery: Redelivery;
+}
+
+/** The last stage of the intake: splits opened entries into messages, and delivers those that the application needs. */
+export class MessageDelivery {
+  readonly #scope: PartitionScope;
+  readonly #parts: MessageDeliveryParts;
+  readonly #broken: BrokenEntries;
+  readonly #origin: EntryOrigin;
+
+  constructor(
+    scope: PartitionScope,
+    parts: MessageDeliveryParts,
+    broken: BrokenEntries,
+    values: ValueReader | undefined,
+  ) {
+    this.#scope = scope;
+    this.#parts = parts;
+    this.#broken = broken;
+    const { consumer, topic, partition } = scope;
+    this.#origin = { owner: consumer, topic, partition, values };
+  }
+
+  /**
+   * Delivers the messages of an entry with a decrypted and uncompressed payload. Throws a `BrokenEntryError` for an
+   * invalid batch.
+   */
+  deliver(entry: ReceivedEntry, payload: Uint8Array): void {
+    const { acks, permits, place } = this.#parts;
+    const { sink, telemetry, consumer } = this.#scope;
+    const { ledgerId, entryId } = entry.command.messageId;
+    checkBatchFits(entry, payload);
+    const batchSize = batchSizeOf(entry);
+    if (batchSize > 0) acks.onDelivered(ledgerId, entryId, batchSize, entry.command.ackSet ?? []);
+    const needed = (batchIndex: number): boolean =>
+      this.#isNeeded(ledgerId, entryId, batchIndex, batchSize, entry.chunks);
+    const messages = messagesOf(entry, payload, this.#origin, needed);
+    const skipped = permitsOf(entry) - messages.length;
+    if (skipped > 0) permits.onReleased(skipped);
+    if (messages.length === 0) place.onPassed(ledgerId, entryId);
+    sink.stats.onReceived(messages.length, payload.length);
+    telemetry?.received(messages.length, payload.length);
+    this.#push(messages);
+    if (skipped > 0) consumer.demand();
+  }
+
+  /** Handles a chunk that does not complete a message. The chunk takes up no place in the receiver queue. */
+  onIncomplete(entry: ReceivedEntry): void {
+    this.#parts.redelivery.onWithheld(entry.command.messageId);
+    this.#parts.permits.onReleased(permitsOf(entry));
+    this.#scope.consumer.demand();
+  }
+
+  /** Handles an entry that could not be opened or split into messages. */
+  onFailed(entry: ReceivedEntry, error: unknown): void {
+    this.#broken.handle(entry.command, error, permitsOf(entry));
+  }
+
+  #push(messages: readonly ReceivedMessage[]): void {
+    const { delivered, redelivery } = this.#parts;
+    const [first] = messages;
+    if (first !== undefined) delivered.add(first.entry);
+    const now = redelivery.onDelivered(messages);
+    this.#scope.sink.deliver(now);
+    // Request more messages if some are held back for their redelivery delay. They used up permits, and a receive may
+    // still be waiting.
+    if (now.length < messages.length) this.#scope.consumer.demand();
+  }
+
+  #isNeeded(
+    ledgerId: number,
+    entryId: number,
+    batchIndex: number,
+    batchSize: number,
+    chunks: readonly ChunkPlace[] | undefined,
+  ): boolean {
+    return (
+      !this.#parts.seeker.movingBack &&
+      !this.#isConsumed(ledgerId, entryId, batchIndex, batchSize, chunks) &&
+      !this.#parts.redelivery.isLeaving(ledgerId, entryId, batchIndex, batchSize)
+    );
+  }
+
+  /** Returns whether a message is before the start position, or was acknowledged by a stored id before it arrived. */
+  #isConsumed(
+    ledgerId: number,
+    entryId: number,
+    batchIndex: number,
+    batchSize: number,
+    chunks: readonly ChunkPlace[] | undefined,
+  ): boolean {
+    const { delivered, place, acks } = this.#parts;
+    const acknowledged = chunks !== undefined && delivered.chunks.takeAcknowledged(ledgerId, entryId);
+    if (!acknowledged && !place.skips(ledgerId, entryId, batchIndex)) return false;
+    // The broker reports the end of a terminated topic only once everything is acknowledged, also for a reader.
+    void acks.acknowledge({ ledgerId, entryId, batchIndex, batchSize, chunks });
+    return true;
+  }
+}

@@ -1,0 +1,109 @@
+import type { CommandMessage } from "@pulsewire/protocol";
+import { PulsarError } from "../../../errors.ts";
+import type { ChunkPlace } from "../../../message-id.ts";
+import { valueReaderOf } from "../../../schema/value-reader.ts";
+import type { PartitionScope } from "../partition-scope.ts";
+import { BrokenEntries, type BrokenEntriesParts } from "./broken-entries.ts";
+import { EntryOpener } from "./entry-opener.ts";
+import { BrokenEntryError, permitsOf, type ReceivedEntry, receiveEntry } from "./entry-reader.ts";
+import { MessageDelivery, type MessageDeliveryParts } from "./message-delivery.ts";
+import { UncompressGate } from "./uncompress-gate.ts";
+
+export type MessageIntakeParts = BrokenEntriesParts & MessageDeliveryParts;
+
+/**
+ * Turns the entries that the broker pushes for one partition into messages for the application, in order:
+ *
+ *     MessageIntake → EntryOpener → MessageDelivery → receiver queue
+ */
+export class MessageIntake {
+  readonly #scope: PartitionScope;
+  readonly #parts: MessageIntakeParts;
+  readonly #gate: UncompressGate;
+  readonly #broken: BrokenEntries;
+  readonly #opener: EntryOpener;
+
+  constructor(scope: PartitionScope, parts: MessageIntakeParts) {
+    this.#scope = scope;
+    this.#parts = parts;
+    const { context, options, topic, sink } = scope;
+    this.#gate = new UncompressGate(context.receiveMemory, sink);
+    this.#broken = new BrokenEntries(scope, parts);
+    const values = valueReaderOf(context, options.schema, topic);
+    const delivery = new MessageDelivery(scope, parts, this.#broken, values);
+    this.#opener = new EntryOpener(scope, { ...parts, gate: this.#gate, values, delivery });
+  }
+
+  /**
+   * Accepts an entry from the broker. `stale` means that the broker sent the entry before it processed a seek or a
+   * redelivery request.
+   */
+  receive(command: CommandMessage, bytes: Uint8Array, stale: boolean): void {
+    const { permits } = this.#parts;
+    if (!permits.onEntry()) {
+      this.#endConnection();
+      return;
+    }
+    let entry: ReceivedEntry;
+    try {
+      entry = receiveEntry(command, bytes);
+    } catch (error) {
+      const taken = error instanceof BrokenEntryError ? error.permits : 1;
+      permits.onReceived(taken);
+      this.#broken.handle(command, error, taken);
+      return;
+    }
+    if (!stale && !this.#isInPlace(entry)) return;
+    const messages = permitsOf(entry);
+    permits.onReceived(messages);
+    if (stale) {
+      permits.onReleased(messages);
+      this.#scope.consumer.demand();
+    } else this.#opener.push(entry);
+  }
+
+  /** Whether an entry is kept compressed until the application receives messages. */
+  get heldBack(): boolean {
+    return this.#gate.waits;
+  }
+
+  /** Whether entries are being opened. */
+  get busy(): boolean {
+    return this.#opener.busy && !this.heldBack;
+  }
+
+  /** See `PendingChunks.check`. */
+  checkChunk(place: ChunkPlace): Promise<void> {
+    return this.#opener.checkChunk(place);
+  }
+
+  /** Called when the application starts to wait for a message. */
+  onAwaited(): void {
+    this.#gate.onMemoryFreed();
+  }
+
+  /** Drops the entries that are being opened. Returns the number of their messages. */
+  clear(): number {
+    return this.#opener.clear();
+  }
+
+  /**
+   * Returns whether the entry is at the expected position. If the broker has lost the position, subscribes again and
+   * returns false.
+   */
+  #isInPlace({ parsed: { metadata, brokerEntryMetadata } }: ReceivedEntry): boolean {
+    if (this.#parts.place.onEntry(brokerEntryMetadata?.brokerTimestamp ?? metadata.publishTime)) return true;
+    void this.#scope.consumer.reattach("the broker lost the position to read from");
+    return false;
+  }
+
+  /** Closes the connection of a broker that ignores permits, because its messages would fill the memory. */
+  #endConnection(): void {
+    const { context, topic } = this.#scope;
+    const { connection } = this.#parts.wire;
+    if (connection === undefined) return;
+    const detail = `${topic}: the broker sends messages without permits`;
+    context.logger.error(`${detail}; closing the connection`);
+    connection.fail(new PulsarError("ProtocolViolation", detail, { retryable: true }));
+  }
+}

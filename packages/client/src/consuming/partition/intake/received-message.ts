@@ -1,0 +1,248 @@
+import type { BrokerEntryMetadata, Decoded, MessageMetadata, SingleMessageMetadata } from "@pulsewire/protocol";
+import { type EncryptionContext, encryptionContextOf } from "../../../crypto/encryption-context.ts";
+import type { Message } from "../../../message.ts";
+import { type ChunkPlace, MessageId } from "../../../message-id.ts";
+import type { ValueReader } from "../../../schema/value-reader.ts";
+import type { AckPlace } from "../acknowledging/ack-tracker.ts";
+import { readBatchedMetadata } from "./batch-reader.ts";
+import { asJson, type ShownMessage, shortened, shown } from "./shown-message.ts";
+
+/** The consumer of the partition that delivered a message. */
+export interface MessageOwner {
+  readonly topic: string;
+  readonly partition: number;
+  /**
+   * Incremented when all messages received so far are dropped, either because they will be redelivered or because they
+   * are no longer wanted.
+   */
+  readonly generation: number;
+  /** Incremented when the topic is migrated to another cluster, where the ids of earlier messages have no meaning. */
+  readonly migrations: number;
+  close(): Promise<void>;
+  /** Acknowledges a message. See `AckTracker.acknowledge`. */
+  acknowledge(message: AckPlace): Promise<void>;
+  /** Called when the application receives a message. */
+  taken(message: ReceivedMessage): void;
+  /**
+   * Called when the application returns an unprocessed message that it received in `generation`. Returns whether the
+   * message goes back to the queue. If not, the broker redelivers it or the consumer has moved to another position.
+   * `isHeld` is true for a message without an ack timeout, because it was waiting for a retry.
+   */
+  returned(message: ReceivedMessage, generation: number, isHeld?: boolean): boolean;
+  /**
+   * Returns messages that the application has not received to the broker, if they can reach other consumers. Returns
+   * whether they were returned.
+   */
+  giveBack(messages: readonly ReceivedMessage[]): boolean;
+  /** Called when the application no longer processes a message that it has not settled. */
+  abandoned(message: ReceivedMessage): void;
+  /** Calls the application's function for a message and returns its result. `context` is its second argument. */
+  processing<C>(message: ReceivedMessage, run: (message: ReceivedMessage, context: C) => unknown, context: C): unknown;
+}
+
+/** The data shared by all messages of one entry. */
+export interface EntryContext {
+  readonly owner: MessageOwner;
+  /** The owner's number of migrations when it received the entry. */
+  readonly migrations: number;
+  readonly topic: string;
+  readonly partition: number;
+  readonly ledgerId: number;
+  readonly entryId: number;
+  readonly redeliveryCount: number;
+  readonly metadata: Decoded<MessageMetadata>;
+  readonly brokerEntryMetadata: BrokerEntryMetadata | undefined;
+  /** The number of messages in the batch, or 0 if the entry has no batch. */
+  readonly batchSize: number;
+  /** Whether the application has received any message of the entry. */
+  started: boolean;
+  /** The uncompressed batch. Empty if the entry has no batch. */
+  readonly batch: Uint8Array;
+  /** The positions of the chunks of a chunked message. */
+  readonly chunks: readonly ChunkPlace[] | undefined;
+  /** Whether decryption failed. */
+  readonly encrypted: boolean;
+  /** Set if the consumer has a schema. */
+  readonly values?: ValueReader | undefined;
+}
+
+const utf8 = new TextDecoder();
+const NO_PROPERTIES: Readonly<Record<string, string>> = Object.freeze({});
+
+/**
+ * How the application has settled a message. `returned` means that the broker may deliver it again: the message was
+ * negatively acknowledged, or acknowledged in a transaction, which can still abort.
+ */
+export type Settlement = "acknowledged" | "returned";
+
+/**
+ * A message delivered by the broker. Decodes its metadata on first access. Also is its own position, so that an
+ * acknowledgement creates no other object.
+ */
+export class ReceivedMessage implements Message<unknown>, AckPlace {
+  readonly data: Uint8Array;
+  readonly entry: EntryContext;
+  /** The index in the batch, or -1. */
+  readonly batchIndex: number;
+  /** Set once the application has settled this message. */
+  settlement: Settlement | undefined;
+  readonly #metadataStart: number;
+  #single: Decoded<SingleMessageMetadata> | undefined;
+  #messageId: MessageId | undefined;
+  #properties: Readonly<Record<string, string>> | undefined;
+
+  /** Creates a message of an entry. `metadataStart` is the offset of the message's own metadata in the batch. */
+  constructor(entry: EntryContext, batchIndex: number, data: Uint8Array, metadataStart: number) {
+    this.entry = entry;
+    this.batchIndex = batchIndex;
+    this.data = data;
+    this.settlement = undefined;
+    this.#metadataStart = metadataStart;
+  }
+
+  get value(): unknown {
+    const { values } = this.entry;
+    return values === undefined ? this.data : values.read(this);
+  }
+
+  toString(): string {
+    return `message ${this.messageId} of ${this.topic}`;
+  }
+
+  /** Returns what `JSON.stringify` writes. */
+  toJSON(): ShownMessage {
+    return asJson(this);
+  }
+
+  text(): string {
+    return utf8.decode(this.data);
+  }
+
+  get messageId(): MessageId {
+    if (this.#messageId === undefined) {
+      const { ledgerId, entryId, partition, batchSize, topic, chunks } = this.entry;
+      this.#messageId = new MessageId(ledgerId, entryId, partition, this.batchIndex, batchSize, topic, chunks);
+    }
+    return this.#messageId;
+  }
+
+  get ledgerId(): number {
+    return this.entry.ledgerId;
+  }
+
+  get entryId(): number {
+    return this.entry.entryId;
+  }
+
+  get batchSize(): number {
+    return this.entry.batchSize;
+  }
+
+  get chunks(): readonly ChunkPlace[] | undefined {
+    return this.entry.chunks;
+  }
+
+  get topic(): string {
+    return this.entry.topic;
+  }
+
+  get properties(): Readonly<Record<string, string>> {
+    if (this.#properties === undefined) {
+      const { properties } = this.#own;
+      this.#properties =
+        properties.length === 0 ? NO_PROPERTIES : Object.fromEntries(properties.map((p) => [p.key, p.value]));
+    }
+    return this.#properties;
+  }
+
+  get key(): string | undefined {
+    return this.#own.partitionKey;
+  }
+
+  get keyBytes(): Uint8Array | undefined {
+    const { partitionKey, partitionKeyB64Encoded } = this.#own;
+    if (partitionKey === undefined) return undefined;
+    if (partitionKeyB64Encoded !== true) return new TextEncoder().encode(partitionKey);
+    return Uint8Array.from(atob(partitionKey), (c) => c.charCodeAt(0));
+  }
+
+  get hasBase64EncodedKey(): boolean {
+    return this.#own.partitionKeyB64Encoded ?? false;
+  }
+
+  get orderingKey(): Uint8Array | undefined {
+    return this.#own.orderingKey;
+  }
+
+  get eventTime(): number {
+    return this.#own.eventTime ?? 0;
+  }
+
+  get publishTime(): number {
+    return this.entry.metadata.publishTime;
+  }
+
+  get producerName(): string {
+    return this.entry.metadata.producerName;
+  }
+
+  get sequenceId(): number {
+    if (this.batchIndex < 0) return Number(this.entry.metadata.sequenceId);
+    return Number(this.#batched.sequenceId ?? this.entry.metadata.sequenceId);
+  }
+
+  get redeliveryCount(): number {
+    return this.entry.redeliveryCount;
+  }
+
+  get hasNullValue(): boolean {
+    return this.#own.nullValue ?? false;
+  }
+
+  get schemaVersion(): Uint8Array | undefined {
+    return this.entry.metadata.schemaVersion;
+  }
+
+  get encryptionContext(): EncryptionContext | undefined {
+    return encryptionContextOf(this.entry.metadata, this.entry.encrypted);
+  }
+
+  get replicatedFrom(): string | undefined {
+    return this.entry.metadata.replicatedFrom;
+  }
+
+  get brokerPublishTime(): number | undefined {
+    return this.entry.brokerEntryMetadata?.brokerTimestamp;
+  }
+
+  get index(): number | undefined {
+    const last = this.entry.brokerEntryMetadata?.index;
+    if (last === undefined || this.batchIndex < 0) return last;
+    return last - this.entry.batchSize + 1 + this.batchIndex;
+  }
+
+  /**
+   * The metadata with the fields of this message: its own metadata in a batch, and otherwise the metadata of the entry.
+   */
+  get #own(): Decoded<SingleMessageMetadata> | Decoded<MessageMetadata> {
+    return this.batchIndex < 0 ? this.entry.metadata : this.#batched;
+  }
+
+  get #batched(): Decoded<SingleMessageMetadata> {
+    this.#single ??= readBatchedMetadata(this.entry.batch, this.#metadataStart);
+    return this.#single;
+  }
+}
+
+/** Returns the text that `console.log` prints for a message in Node, Bun and Deno. */
+function inspected(
+  this: ReceivedMessage,
+  _depth: number,
+  options: object,
+  inspect?: (value: object, options: object) => string,
+) {
+  const fields = shortened(shown(this));
+  return inspect === undefined ? fields : `Message ${inspect(fields, options)}`;
+}
+
+Object.defineProperty(ReceivedMessage.prototype, Symbol.for("nodejs.util.inspect.custom"), { value: inspected });

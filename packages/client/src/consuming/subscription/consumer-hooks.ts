@@ -1,0 +1,111 @@
+import { type PulsarError, toPulsarError } from "../../errors.ts";
+import type { ConsumerInterceptor } from "../../interceptors/consumer-interceptor.ts";
+import { chainOf, type InterceptorChain } from "../../interceptors/interceptor-chain.ts";
+import type { Logger } from "../../logger.ts";
+import type { Message } from "../../message.ts";
+import { MessageId } from "../../message-id.ts";
+import { wholeTopic } from "../../parse-topic.ts";
+import type { Consumer } from "../options/consumer.ts";
+import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
+import type { ConsumedPartition } from "../partition/consumer-sink.ts";
+import { ReceivedMessage } from "../partition/intake/received-message.ts";
+import type { DueMessage, RedeliveryCause } from "./redelivery-tracker.ts";
+
+/** Calls the application's callbacks and interceptors for a consumer. Logs the errors they throw. */
+export class ConsumerHooks {
+  readonly #consumer: Consumer<unknown>;
+  readonly #options: ResolvedConsumerOptions;
+  readonly #logger: Logger;
+  readonly #interceptors: InterceptorChain<ConsumerInterceptor> | undefined;
+
+  constructor(consumer: Consumer<unknown>, options: ResolvedConsumerOptions, logger: Logger) {
+    this.#consumer = consumer;
+    this.#options = options;
+    this.#logger = logger;
+    this.#interceptors = chainOf(options.interceptors, logger);
+  }
+
+  /** Passes messages from the broker to the interceptors. */
+  arrived(messages: readonly ReceivedMessage[]): void {
+    const chain = this.#interceptors;
+    if (chain === undefined) return;
+    for (const message of messages) chain.notify("onArrival", (i) => i.onArrival?.(this.#consumer, message));
+  }
+
+  /** Passes a message through the interceptors. Returns the message that the application receives. */
+  consumed(message: ReceivedMessage): ReceivedMessage {
+    const chain = this.#interceptors;
+    if (chain === undefined) return message;
+    const call = (i: ConsumerInterceptor, m: Message<unknown>): Message<unknown> | undefined =>
+      i.beforeConsume?.(this.#consumer, m);
+    const given = chain.pass<Message<unknown>>("beforeConsume", message, call);
+    return given instanceof ReceivedMessage ? given : message;
+  }
+
+  /** Reports an acknowledgement once it has finished. Returns its promise unchanged. */
+  acknowledged(
+    hook: "onAcknowledge" | "onAcknowledgeCumulative",
+    target: Message<unknown> | MessageId,
+    done: Promise<void>,
+  ): Promise<void> {
+    const chain = this.#interceptors;
+    if (chain === undefined) return done;
+    const id = target instanceof MessageId ? target : target.messageId;
+    const report = (error?: PulsarError): void => chain.notify(hook, (i) => i[hook]?.(this.#consumer, id, error));
+    done.then(
+      () => report(),
+      (error) => report(toPulsarError(error)),
+    );
+    return done;
+  }
+
+  activeChanged(partition: ConsumedPartition, active: boolean): void {
+    const { onActiveConsumerChange, consumerEventListener } = this.#options;
+    this.#call(() => onActiveConsumerChange?.(partition.topic, active));
+    if (consumerEventListener === undefined) return;
+    const become = active ? "becameActive" : "becameInactive";
+    this.#call(() => consumerEventListener[become](this.#consumer, partition.partition));
+  }
+
+  endOfTopic(topic: string): void {
+    this.#call(() => this.#options.onReachedEndOfTopic?.(topic));
+  }
+
+  /** Notifies the interceptors before the client requests redelivery of messages. */
+  redelivering(partition: ConsumedPartition, due: readonly DueMessage[], cause: RedeliveryCause): void {
+    const chain = this.#interceptors;
+    if (chain === undefined) return;
+    const ids = due.map(
+      (d) => new MessageId(d.ledgerId, d.entryId, partition.partition, d.batchIndex, d.batchSize, partition.topic),
+    );
+    if (cause === "negative") chain.notify("onNegativeAcksSend", (i) => i.onNegativeAcksSend?.(this.#consumer, ids));
+    else chain.notify("onAckTimeoutSend", (i) => i.onAckTimeoutSend?.(this.#consumer, ids));
+  }
+
+  /**
+   * Notifies the interceptors that the consumer has subscribed to more partitions. `topics` contains all its topics and
+   * partitions.
+   */
+  opened(opened: readonly ConsumedPartition[], topics: readonly string[]): void {
+    const chain = this.#interceptors;
+    if (chain === undefined) return;
+    const bases = new Set(opened.filter((p) => p.partition >= 0).map((p) => wholeTopic(p.topic)));
+    for (const base of bases) {
+      const count = topics.filter((topic) => wholeTopic(topic) === base).length;
+      chain.notify("onPartitionsChange", (i) => i.onPartitionsChange?.(base, count));
+    }
+  }
+
+  closed(): void {
+    this.#interceptors?.notify("close", (i) => i.close?.());
+  }
+
+  /** Calls a callback and logs any error, so that it does not affect the connection. */
+  #call(callback: () => void): void {
+    try {
+      callback();
+    } catch (error) {
+      this.#logger.error(`a callback of the application threw: ${String(error)}`);
+    }
+  }
+}

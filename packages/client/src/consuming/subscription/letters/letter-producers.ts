@@ -1,0 +1,95 @@
+import { toPulsarError } from "../../../errors.ts";
+import type { Logger } from "../../../logger.ts";
+import type { Producer } from "../../../producing/producer.ts";
+import type { ProducerMessage } from "../../../producing/producer-message.ts";
+import type { ReceivedMessage } from "../../partition/intake/received-message.ts";
+import type { LetterSchemas } from "./letter-schemas.ts";
+
+/** Opens the producer of a retry or dead-letter topic. */
+export type OpenLetterProducer = (topic: string, initialSubscriptionName: string | undefined) => Promise<Producer>;
+
+/**
+ * The producers of one consumer's retry and dead-letter topics. Each producer is opened when its first message is sent.
+ */
+export class LetterProducers {
+  readonly #open: OpenLetterProducer;
+  readonly #schemas: LetterSchemas | undefined;
+  readonly #logger: Logger;
+  readonly #producers = new Map<string, Promise<Producer>>();
+
+  /** Creates the producers of one consumer. `schemas` is set if the consumer has a schema. */
+  constructor(open: OpenLetterProducer, schemas: LetterSchemas | undefined, logger: Logger) {
+    this.#open = open;
+    this.#schemas = schemas;
+    this.#logger = logger;
+  }
+
+  /**
+   * Stores a message with the schema it was written with. If the topic rejects the schema, stores the message without a
+   * schema. Otherwise the message would be redelivered forever.
+   */
+  async send(
+    topic: string,
+    message: ReceivedMessage,
+    letter: ProducerMessage,
+    initialSubscriptionName?: string,
+  ): Promise<void> {
+    const producer = await this.#get(topic, initialSubscriptionName);
+    try {
+      await this.#store(producer, topic, message, letter);
+    } catch (error) {
+      // Replace a producer that has ended. Its topic may have been deleted, and a new producer can recreate it.
+      if (!producer.isConnected && !toPulsarError(error).retryable) await this.#forget(topic, producer);
+      throw error;
+    }
+  }
+
+  async #store(producer: Producer, topic: string, message: ReceivedMessage, letter: ProducerMessage): Promise<void> {
+    const schema = await this.#schemas?.of(message);
+    if (schema === undefined) {
+      await producer.send(letter);
+      return;
+    }
+    const { data, ...rest } = letter;
+    try {
+      // Pass the data as `value`. A message without a value then stays one, because `value` can be `null`.
+      await producer.send({ ...rest, value: data as Uint8Array, schema });
+    } catch (error) {
+      if (toPulsarError(error).code !== "IncompatibleSchema") throw error;
+      this.#logger.warn(`${topic}: storing ${message.messageId} without its schema: ${String(error)}`);
+      await producer.send(letter);
+    }
+  }
+
+  /**
+   * Returns the producer of a topic, and opens it if necessary. Rejects if opening fails. The next call then tries
+   * again.
+   */
+  async #get(topic: string, initialSubscriptionName?: string): Promise<Producer> {
+    let producer = this.#producers.get(topic);
+    if (producer === undefined) {
+      producer = this.#open(topic, initialSubscriptionName);
+      this.#producers.set(topic, producer);
+    }
+    try {
+      return await producer;
+    } catch (error) {
+      if (this.#producers.get(topic) === producer) this.#producers.delete(topic);
+      throw error;
+    }
+  }
+
+  async #forget(topic: string, ended: Producer): Promise<void> {
+    const cached = this.#producers.get(topic);
+    if (cached === undefined || (await cached.catch(() => undefined)) !== ended) return;
+    this.#producers.delete(topic);
+    await ended.close();
+  }
+
+  /** Waits for pending messages and closes the producers. */
+  async close(): Promise<void> {
+    const opened = await Promise.allSettled(this.#producers.values());
+    this.#producers.clear();
+    await Promise.all(opened.map((o) => (o.status === "fulfilled" ? o.value.close() : undefined)));
+  }
+}

@@ -1,0 +1,41 @@
+import { wholeTopic } from "../../../parse-topic.ts";
+import type { ProducerMessage } from "../../../producing/producer-message.ts";
+import type { ReceivedMessage } from "../../partition/intake/received-message.ts";
+
+/** Property with the number of retries through the retry topic. */
+export const RECONSUME_TIMES = "RECONSUMETIMES";
+/** Property with the delay in ms before the retry. */
+export const DELAY_TIME = "DELAY_TIME";
+const REAL_TOPIC = "REAL_TOPIC";
+const REAL_SUBSCRIPTION = "REAL_SUBSCRIPTION";
+const ORIGIN_MESSAGE_ID = "ORIGIN_MESSAGE_ID";
+/** The property for the original message id in older clients. */
+const ORIGIN_MESSAGE_ID_OLD = "ORIGIN_MESSAGE_IDY_TIME";
+
+/**
+ * Returns the message to store in a retry or dead-letter topic. It contains all fields from the original producer, and
+ * the topic and id of the original message. A message from a retry topic already has this information and keeps it.
+ */
+export function letterOf(
+  message: ReceivedMessage,
+  subscription: string,
+  extra: Readonly<Record<string, string>> = {},
+): ProducerMessage {
+  const { key, keyBytes, orderingKey, eventTime } = message;
+  const originId = message.properties[ORIGIN_MESSAGE_ID] ?? message.messageId.toString();
+  const sent = message.hasBase64EncodedKey ? keyBytes : key;
+  return {
+    data: message.hasNullValue ? null : message.data,
+    properties: {
+      [REAL_TOPIC]: wholeTopic(message.topic),
+      [REAL_SUBSCRIPTION]: subscription,
+      [ORIGIN_MESSAGE_ID]: originId,
+      [ORIGIN_MESSAGE_ID_OLD]: originId,
+      ...message.properties,
+      ...extra,
+    },
+    ...(sent === undefined ? {} : { key: sent }),
+    ...(orderingKey === undefined ? {} : { orderingKey }),
+    ...(eventTime === 0 ? {} : { eventTime }),
+  };
+}

@@ -1,0 +1,347 @@
+import { type Clock, type Deferred, deferred, Ring, type Timer } from "@pulsewire/runtime";
+import { failure, forCaller } from "../../caller-errors.ts";
+import { describe, suggestion } from "../../check-options.ts";
+import { timedOut } from "../../connection/disconnection.ts";
+import { InvalidConfigurationError, PulsarError } from "../../errors.ts";
+import type { MemoryLimit } from "../../producing/memory-limit.ts";
+import type { ResolvedBatchPolicy } from "../options/batch-receive-policy.ts";
+import type { ReceiveOptions } from "../options/consumer.ts";
+import type { ReceivedMessage } from "../partition/intake/received-message.ts";
+
+/** The options of a receive without arguments. They need no check. */
+export const NO_OPTIONS: ReceiveOptions = Object.freeze({});
+const RECEIVE_OPTIONS: Readonly<Record<keyof ReceiveOptions, true>> = { timeoutMs: true, signal: true };
+
+interface Waiter {
+  readonly answer: Deferred<ReceivedMessage>;
+  settled: boolean;
+}
+
+interface BatchWaiter {
+  readonly answer: Deferred<ReceivedMessage[]>;
+  readonly policy: ResolvedBatchPolicy;
+  timer: Timer | undefined;
+}
+
+/** The source of a receive queue's messages. */
+export interface MessageSource {
+  /** Whether no further message can arrive until the application receives messages or `fill` fetches more. */
+  readonly exhausted: boolean;
+  /** Why one of the topics has no connection. `undefined` while all of them are connected. */
+  readonly connectionError: PulsarError | undefined;
+  /** Fetches as many messages as fit into the queue. */
+  fill(): void;
+  /** Reacts to an increased number of waiting receives. */
+  demand(): void;
+}
+
+export interface ReceiveQueueOptions {
+  readonly clock: Clock;
+  /** Counts the bytes in the receiver queues of a client. */
+  readonly memory: MemoryLimit;
+  readonly source: MessageSource;
+  /** Called when a message leaves the queue. Returns the message that the application receives. */
+  taken(message: ReceivedMessage): ReceivedMessage;
+}
+
+/** Number of expired receives that accumulate before they are removed. */
+const SETTLED_MAX = 32;
+
+/** Holds messages that no receive has requested yet, or receives that wait for a message. Never holds both. */
+export class ReceiveQueue {
+  readonly #options: ReceiveQueueOptions;
+  #messages = new Ring<ReceivedMessage>();
+  #bytes = 0;
+  /** Number of messages that workers have claimed but not started to process. */
+  #claimed = 0;
+  /** The waiting receives. Expired receives are removed only once they are the majority. */
+  #waiters = new Ring<Waiter>();
+  readonly #batchWaiters: BatchWaiter[] = [];
+  #waiting = 0;
+  #ended: PulsarError | undefined;
+  /** Set if receives end once the queue is empty. */
+  #ending: PulsarError | undefined;
+
+  constructor(options: ReceiveQueueOptions) {
+    this.#options = options;
+  }
+
+  /** The number of messages in the queue. */
+  get length(): number {
+    return this.#messages.length + this.#claimed;
+  }
+
+  /**
+   * The messages in the queue that the application can receive now, without those that a worker has claimed. Empty while a
+   * batch receive without a timeout waits for more of them.
+   */
+  get messages(): Iterable<ReceivedMessage> {
+    return this.#batchWaiters.some(({ policy }) => policy.timeoutMs === 0) ? [] : this.#messages;
+  }
+
+  /** Payload bytes in the queue. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** The number of waiting receives. */
+  get waiting(): number {
+    return this.#waiting + this.#batchWaiters.length;
+  }
+
+  /** The number of receives in memory, including expired ones that have not been removed. */
+  get kept(): number {
+    return this.#waiters.length;
+  }
+
+  push(messages: readonly ReceivedMessage[]): void {
+    if (this.#ended !== undefined) return;
+    let bytes = 0;
+    for (const message of messages) {
+      const waiter = this.#nextWaiter();
+      if (waiter === undefined) {
+        this.#messages.push(message);
+        bytes += message.data.length;
+      } else {
+        waiter.answer.resolve(this.#options.taken(message));
+      }
+    }
+    this.#hold(bytes);
+    if (this.#batchWaiters.length > 0) this.#serveBatches();
+  }
+
+  /** Puts messages back into the queue in their original order, before later ones. */
+  putBack(messages: readonly ReceivedMessage[]): void {
+    if (this.waiting > 0) {
+      this.push(messages);
+      return;
+    }
+    if (this.#ended !== undefined) return;
+    const queued = this.#messages;
+    const merged = new Ring<ReceivedMessage>();
+    for (const message of messages) {
+      for (let next = queued.at(0); next !== undefined && precedes(next, message); next = queued.at(0)) {
+        merged.push(next);
+        queued.shift();
+      }
+      merged.push(message);
+      this.#hold(message.data.length);
+    }
+    for (const message of queued) merged.push(message);
+    this.#messages = merged;
+  }
+
+  /** Removes and returns the next message, if any. */
+  take(): ReceivedMessage | undefined {
+    const message = this.#messages.shift();
+    if (message === undefined) return undefined;
+    this.#hold(-message.data.length);
+    return this.#options.taken(message);
+  }
+
+  /** Removes and returns the next message, if any. The message still counts until `takeClaimed` or `unclaim`. */
+  claim(): ReceivedMessage | undefined {
+    const message = this.#messages.shift();
+    if (message !== undefined) this.#claimed++;
+    return message;
+  }
+
+  /** Returns a claimed message as the application receives it. */
+  takeClaimed(message: ReceivedMessage): ReceivedMessage {
+    this.unclaim(message);
+    return this.#options.taken(message);
+  }
+
+  /** Drops a claimed message. */
+  unclaim(message: ReceivedMessage): void {
+    if (this.#ended !== undefined) return;
+    this.#claimed--;
+    this.#hold(-message.data.length);
+  }
+
+  receive(options: ReceiveOptions): Promise<ReceivedMessage> {
+    if (this.#ended !== undefined) return Promise.reject(forCaller(this.#ended));
+    const invalid = options === NO_OPTIONS ? undefined : optionsError(options);
+    if (invalid !== undefined) return Promise.reject(invalid);
+    const { timeoutMs, signal } = options;
+    if (signal?.aborted === true) return Promise.reject(aborted(signal));
+    const message = this.take();
+    if (message !== undefined) return Promise.resolve(message);
+    if (this.#ending !== undefined) return Promise.reject(forCaller(this.#ending));
+    const waiter: Waiter = { answer: deferred<ReceivedMessage>(), settled: false };
+    this.#waiters.push(waiter);
+    this.#waiting++;
+    this.#options.source.demand();
+    if (timeoutMs === undefined && signal === undefined) return waiter.answer.promise;
+    return this.#bounded(waiter, timeoutMs, signal);
+  }
+
+  batchReceive(policy: ResolvedBatchPolicy): Promise<ReceivedMessage[]> {
+    const ended = this.#ended ?? (this.#messages.length === 0 ? this.#ending : undefined);
+    if (ended !== undefined) return Promise.reject(forCaller(ended));
+    const waiter: BatchWaiter = { answer: deferred<ReceivedMessage[]>(), policy, timer: undefined };
+    this.#batchWaiters.push(waiter);
+    if (policy.timeoutMs > 0) {
+      waiter.timer = this.#options.clock.setTimer(policy.timeoutMs, () => this.#serveBatch(waiter));
+    }
+    this.#serveBatches();
+    if (this.#batchWaiters.includes(waiter)) this.#options.source.demand();
+    return waiter.answer.promise;
+  }
+
+  /** Removes all messages for which `picked` returns true, without delivering them. Returns their number. */
+  discard(picked: (message: ReceivedMessage) => boolean): number {
+    if (this.#messages.length === 0) return 0;
+    const kept = new Ring<ReceivedMessage>();
+    let discardedBytes = 0;
+    for (const message of this.#messages) {
+      if (picked(message)) discardedBytes += message.data.length;
+      else kept.push(message);
+    }
+    const discarded = this.#messages.length - kept.length;
+    this.#messages = kept;
+    this.#hold(-discardedBytes);
+    return discarded;
+  }
+
+  /** Rejects all waiting receives, and later ones once the queue is empty. */
+  endWhenEmpty(error: PulsarError): void {
+    this.#ending = error;
+    if (this.#messages.length === 0) this.#rejectWaiting(error);
+  }
+
+  /** Drops all messages, and rejects all current and later receives. */
+  end(error: PulsarError): void {
+    if (this.#ended !== undefined) return;
+    this.#ended = error;
+    this.#messages.clear();
+    this.#claimed = 0;
+    this.#hold(-this.#bytes);
+    this.#rejectWaiting(error);
+  }
+
+  #rejectWaiting(error: PulsarError): void {
+    for (let waiter = this.#nextWaiter(); waiter !== undefined; waiter = this.#nextWaiter())
+      waiter.answer.resolve(failure(error));
+    for (const waiter of this.#batchWaiters.splice(0)) {
+      waiter.timer?.cancel();
+      waiter.answer.resolve(failure(error));
+    }
+  }
+
+  #hold(bytes: number): void {
+    this.#bytes += bytes;
+    if (bytes >= 0) this.#options.memory.add(bytes);
+    else this.#options.memory.release(-bytes);
+  }
+
+  #nextWaiter(): Waiter | undefined {
+    for (;;) {
+      const waiter = this.#waiters.shift();
+      if (waiter === undefined) return undefined;
+      if (waiter.settled) continue;
+      this.#settle(waiter);
+      return waiter;
+    }
+  }
+
+  #settle(waiter: Waiter): void {
+    waiter.settled = true;
+    this.#waiting--;
+  }
+
+  /** Removes expired receives, which would otherwise accumulate on a quiet topic. */
+  #forgetSettled(): void {
+    if (this.#waiters.length <= 2 * this.#waiting + SETTLED_MAX) return;
+    const kept = new Ring<Waiter>();
+    for (const waiter of this.#waiters) if (!waiter.settled) kept.push(waiter);
+    this.#waiters = kept;
+  }
+
+  #bounded(waiter: Waiter, timeoutMs: number | undefined, signal: AbortSignal | undefined): Promise<ReceivedMessage> {
+    const give = (error: PulsarError): void => {
+      if (waiter.settled) return;
+      this.#settle(waiter);
+      this.#forgetSettled();
+      waiter.answer.resolve(failure(error));
+    };
+    const onAbort = (): void => give(aborted(signal as AbortSignal));
+    signal?.addEventListener("abort", onAbort, { once: true });
+    const timer =
+      timeoutMs === undefined
+        ? undefined
+        : this.#options.clock.setTimer(timeoutMs, () =>
+            give(timedOut(`no message arrived within ${timeoutMs} ms`, this.#options.source.connectionError)),
+          );
+    return waiter.answer.promise.finally(() => {
+      timer?.cancel();
+      signal?.removeEventListener("abort", onAbort);
+    });
+  }
+
+  #serveBatches(): void {
+    for (;;) {
+      const waiter = this.#batchWaiters[0];
+      if (waiter === undefined) return;
+      const { maxNumMessages, maxNumBytes } = waiter.policy;
+      const enough = this.#messages.length >= maxNumMessages || this.#bytes >= maxNumBytes;
+      if (!enough) {
+        this.#options.source.fill();
+        if (this.#messages.length === 0 || !this.#options.source.exhausted) return;
+      }
+      this.#serveBatch(waiter);
+    }
+  }
+
+  #serveBatch(waiter: BatchWaiter): void {
+    const at = this.#batchWaiters.indexOf(waiter);
+    if (at < 0) return;
+    this.#batchWaiters.splice(at, 1);
+    waiter.timer?.cancel();
+    const { maxNumMessages, maxNumBytes } = waiter.policy;
+    const batch: ReceivedMessage[] = [];
+    let bytes = 0;
+    while (batch.length < maxNumMessages) {
+      const next = this.#messages.at(0);
+      // Always return at least one message, however large it is.
+      if (next === undefined || (batch.length > 0 && bytes + next.data.length > maxNumBytes)) break;
+      bytes += next.data.length;
+      batch.push(this.take() as ReceivedMessage);
+    }
+    waiter.answer.resolve(batch);
+  }
+}
+
+/** Returns whether the first message comes before the second in the same topic. */
+function precedes(a: ReceivedMessage, b: ReceivedMessage): boolean {
+  return a.entry.owner === b.entry.owner && a.messageId.compareTo(b.messageId) < 0;
+}
+
+/** Returns the error for invalid options, if any. */
+function optionsError(options: ReceiveOptions): PulsarError | undefined {
+  if (typeof options !== "object" || options === null) {
+    return new InvalidConfigurationError(
+      `receive accepts { timeoutMs, signal } or a timeout in ms, not ${describe(options)}`,
+    );
+  }
+  if (typeof (options as Partial<AbortSignal>).addEventListener === "function") {
+    return new InvalidConfigurationError("receive accepts { signal }, not the signal itself");
+  }
+  for (const name in options) {
+    if (name in RECEIVE_OPTIONS) continue;
+    const hint = suggestion(name, RECEIVE_OPTIONS);
+    return new InvalidConfigurationError(`receive has no option ${JSON.stringify(name)}${hint}`);
+  }
+  const { timeoutMs, signal } = options;
+  if (timeoutMs !== undefined && !(Number.isFinite(timeoutMs) && timeoutMs > 0)) {
+    return new InvalidConfigurationError(`timeoutMs must be a number above 0, not ${describe(timeoutMs)}`);
+  }
+  if (signal !== undefined && typeof (signal as AbortSignal | null)?.addEventListener !== "function") {
+    return new InvalidConfigurationError(`signal must be an AbortSignal, not ${describe(signal)}`);
+  }
+  return undefined;
+}
+
+function aborted(signal: AbortSignal): PulsarError {
+  return new PulsarError("Aborted", "receiving was aborted", { cause: signal.reason });
+}

@@ -1,0 +1,414 @@
+import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
+import { describe } from "../../../check-options.ts";
+import { AlreadyClosedError, InvalidConfigurationError, PulsarError } from "../../../errors.ts";
+import type { Logger } from "../../../logger.ts";
+import type { Message } from "../../../message.ts";
+import { MessageId } from "../../../message-id.ts";
+import { isSegment, wholeTopic } from "../../../parse-topic.ts";
+import type { SeekFunction, SeekPosition } from "../../options/consumer.ts";
+import type { TopicsPattern } from "../../options/topics-pattern.ts";
+import type { ConsumedPartition, ConsumerSink } from "../../partition/consumer-sink.ts";
+import { ReceivedMessage } from "../../partition/intake/received-message.ts";
+import { PartitionConsumer } from "../../partition/partition-consumer.ts";
+import type { MessageSource } from "../receive-queue.ts";
+import { Handovers } from "./handovers.ts";
+import { type OwnerOf, seekTargets, startOfSegment } from "./seek-targets.ts";
+import type { StartOf } from "./topic-source.ts";
+
+/** The result of a check for new and deleted topics and partitions. */
+export interface CheckedPartitions {
+  readonly opened: PartitionConsumer[];
+  /** The known partitions that were deleted. */
+  readonly deleted: readonly string[];
+  /** The known segments of scalable topics that other consumers get now, or that the consumer has to share. */
+  readonly moved: readonly string[];
+}
+
+/** Opens the consumers of partitions, at first and whenever topics or partitions are added. */
+export interface PartitionSource {
+  /** Whether the consumer has only some segments of a scalable topic at a time. */
+  readonly isPartial: boolean;
+  /**
+   * Subscribes to all existing topics and partitions. If any of them fails, closes all of them and rejects with a
+   * `PulsarError`.
+   */
+  openFirst(sink: ConsumerSink): Promise<PartitionConsumer[]>;
+  /**
+   * Subscribes to topics that are not in `known`. Resolves with the new partitions, and with the partitions in `known`
+   * that the consumer has to close.
+   */
+  check(known: ReadonlySet<string>, sink: ConsumerSink): Promise<CheckedPartitions>;
+  /** Starts to call `check` whenever topics or partitions may have changed. */
+  start(check: () => void): void;
+  /** Makes a reader of a scalable topic start again. Returns false for other consumers, and does nothing. */
+  restart(startOf: StartOf): boolean;
+  /**
+   * Called when a topic does not exist. Reads the segments of scalable topics again. Resolves with whether a scalable
+   * topic exists.
+   */
+  renew(): Promise<boolean>;
+  /** Returns whether a reader continues with other topics after a topic, which gets no more messages. */
+  isFollowed(topic: string): boolean;
+  /** Called at the end of a terminated topic. Returns whether other topics continue it. */
+  onEnd(topic: string): boolean;
+  close(): Promise<void>;
+}
+
+/** The topics that a consumer can consume. */
+export interface TopicSelection {
+  /** The topics given by name. Each of them can be partitioned. */
+  readonly named: readonly string[];
+  /** The topic in `named` that is the consumer's retry topic. */
+  readonly retry: string | undefined;
+  readonly pattern: TopicsPattern | undefined;
+}
+
+export interface ConsumerPartitionsOptions {
+  readonly source: PartitionSource;
+  readonly sink: ConsumerSink;
+  readonly subscription: string;
+  /** The topics that the consumer was created for. */
+  readonly topics: TopicSelection;
+  readonly logger: Logger;
+  readonly clock: Clock;
+  /** Returns whether the consumer is closed. Partitions that are still being opened are then closed again. */
+  closed(): boolean;
+  /** Called when more partitions have been opened after the first ones. */
+  onOpened(opened: readonly PartitionConsumer[]): void;
+}
+
+/** The partitions that a consumer currently consumes, and the partition of each message. */
+export class ConsumerPartitions implements MessageSource {
+  readonly #options: ConsumerPartitionsOptions;
+  readonly #byTopic = new Map<string, PartitionConsumer>();
+  /** The partitions of deleted topics. Created when the first topic is deleted. */
+  #dropped: WeakSet<ConsumedPartition> | undefined;
+  /** Terminated topics whose end the consumer has reached. */
+  readonly #ended = new Set<string>();
+  readonly #handovers: Handovers;
+  /** Whether a reader has to open all partitions again. */
+  #restarts = false;
+  /** Set while topics and partitions are being checked. `again` requests another check afterwards. */
+  #checking: { again: boolean; readonly done: Deferred<void> } | undefined;
+
+  constructor(options: ConsumerPartitionsOptions) {
+    this.#options = options;
+    this.#handovers = new Handovers(options.sink, options.clock);
+  }
+
+  [Symbol.iterator](): IterableIterator<PartitionConsumer> {
+    return this.#byTopic.values();
+  }
+
+  /** The full names of the topics and partitions. */
+  get topics(): readonly string[] {
+    return [...this.#byTopic.keys()];
+  }
+
+  fill(): void {
+    for (const partition of this.#byTopic.values()) partition.fill();
+  }
+
+  get exhausted(): boolean {
+    return [...this.#byTopic.values()].some((partition) => partition.exhausted);
+  }
+
+  get connectionError(): PulsarError | undefined {
+    return [...this.#byTopic.values()].find((partition) => !partition.connected)?.connectionError;
+  }
+
+  /** Whether the consumer has reached the end of all topics. */
+  get ended(): boolean {
+    return this.#ended.size > 0 && this.topics.every((topic) => this.#ended.has(topic));
+  }
+
+  /** Records the end of a terminated topic. Returns false if other topics continue it, or if the consumer reads it again. */
+  onEnd(partition: ConsumedPartition): boolean {
+    const { topic } = partition;
+    if (this.#isLeaving(partition)) return false;
+    if (!this.#options.source.onEnd(topic)) {
+      this.#ended.add(topic);
+      return true;
+    }
+    void this.#check();
+    return false;
+  }
+
+  /** Returns whether the application can receive messages. The consumer is about to lose their partition otherwise. */
+  accepts(messages: readonly ReceivedMessage[]): boolean {
+    return this.#handovers.accepts(messages);
+  }
+
+  /** Called when the application has settled a message that it had received. */
+  onSettled(): void {
+    this.#handovers.onSettled();
+  }
+
+  /** Resolves with whether any topic has a message that the application has not received. */
+  async hasMessageAvailable(): Promise<boolean> {
+    const { source } = this.#options;
+    for (;;) {
+      const partitions = [...this.#byTopic.values()];
+      // Look before asking, because a segment can get its last message and be sealed in the meantime.
+      const followed = partitions.filter(({ topic }) => source.isFollowed(topic));
+      const answers = await Promise.all(partitions.map((p) => this.#unlessDropped(p, p.end.hasMessageAvailable())));
+      const finished = followed.filter((partition) => answers[partitions.indexOf(partition)] === false);
+      const ending = Promise.all(finished.map((partition) => this.#finish(partition)));
+      if (answers.some((available) => available)) return true;
+      const hasNext = (await ending).includes(true) || answers.includes(undefined);
+      if (!hasNext || this.#options.closed()) return false;
+      await this.#check();
+    }
+  }
+
+  /** Resolves with `undefined` if the partition was closed in the meantime, because others replace it. */
+  async #unlessDropped<T>(partition: PartitionConsumer, answer: Promise<T>): Promise<T | undefined> {
+    try {
+      return await answer;
+    } catch (error) {
+      if (this.#dropped?.has(partition) === true && !this.#options.closed()) return undefined;
+      throw error;
+    }
+  }
+
+  /** Makes a reader continue after a sealed segment without available messages, unless the segment can get some later. */
+  async #finish(partition: PartitionConsumer): Promise<boolean> {
+    const isAtEnd = (await this.#unlessDropped(partition, partition.end.isReached())) ?? true;
+    if (isAtEnd && !this.#isLeaving(partition)) this.#options.source.onEnd(partition.topic);
+    return isAtEnd;
+  }
+
+  demand(): void {
+    for (const partition of this.#byTopic.values()) partition.demand();
+  }
+
+  /** Adapts the receiver queues to a number of workers. See `PartitionConsumer.followWorkers`. */
+  followWorkers(workers: number): void {
+    const share = Math.ceil(workers / Math.max(1, this.#byTopic.size));
+    for (const partition of this.#byTopic.values()) partition.followWorkers(share);
+  }
+
+  /** Sends all acknowledgements. Resolves with whether the brokers have confirmed them. Never rejects. */
+  async confirmAcknowledgements(): Promise<boolean> {
+    const confirmed = [...this.#byTopic.values()].map((partition) => partition.confirmAcknowledgements());
+    return (await Promise.all(confirmed)).every((done) => done);
+  }
+
+  async openFirst(): Promise<void> {
+    const { source, sink } = this.#options;
+    // The end of a topic can be reported before the others are open. Wait for them, because the check would open them again.
+    const checking = { again: false, done: deferred<void>() };
+    this.#checking = checking;
+    try {
+      this.#add(await source.openFirst(sink));
+    } finally {
+      this.#checking = undefined;
+      checking.done.resolve();
+    }
+    if (checking.again) void this.#check();
+  }
+
+  /** Moves partitions to a position. */
+  async seek(position: SeekPosition | SeekFunction, inclusive: boolean, ownerOf: OwnerOf): Promise<void> {
+    if (!this.#options.source.restart((topic) => startOfSegment(topic, position, inclusive))) {
+      const targets = seekTargets(this.whole("seek"), position, inclusive, ownerOf);
+      await Promise.all(targets.map(([partition, start]) => partition.seek(start)));
+      return;
+    }
+    this.#restarts = true;
+    await this.#check();
+  }
+
+  /** Starts to follow new and deleted topics. */
+  follow(): void {
+    this.#options.source.start(() => void this.#check());
+  }
+
+  /** Stops following new and deleted topics. The current partitions stay open. */
+  stopFollowing(): Promise<void> {
+    this.#handovers.close();
+    return this.#options.source.close();
+  }
+
+  /**
+   * Called when the topic of a partition does not exist. Resolves with false if the consumer has no other topic and cannot
+   * get one later.
+   */
+  async onMissing(partition: ConsumedPartition): Promise<boolean> {
+    const { topics, source } = this.#options;
+    const hasOthers = topics.pattern !== undefined || this.#byTopic.size > 1;
+    // The segment of a scalable topic may have been replaced and deleted while the consumer was disconnected.
+    const isScalable = source.renew();
+    if (!hasOthers && !(await isScalable)) return false;
+    await this.drop(partition);
+    if (await isScalable) await this.#check();
+    return true;
+  }
+
+  async drop(partition: ConsumedPartition): Promise<void> {
+    if (this.#byTopic.get(partition.topic) === partition) this.#byTopic.delete(partition.topic);
+    this.#dropped ??= new WeakSet();
+    this.#dropped.add(partition);
+    this.#ended.delete(partition.topic);
+    await partition.close();
+  }
+
+  /**
+   * Returns the partition of a message. `call` is the name of the calling method, for error messages. Throws a
+   * `PulsarError` if the message belongs to another consumer.
+   */
+  ownerOf(target: Message<unknown> | MessageId, call: string): PartitionConsumer {
+    if (target instanceof ReceivedMessage) return this.#ownerOfMessage(target);
+    if (!(target instanceof MessageId)) {
+      throw new InvalidConfigurationError(`${call} accepts a Message or a MessageId, not ${describe(target)}`);
+    }
+    if (target.topic !== undefined) return this.#partitionOf(target, target.topic);
+    const partition = this.#partitionWithout(target, call);
+    if (partition !== undefined) return partition;
+    throw new InvalidConfigurationError(
+      `message id ${target} has no topic, but this consumer reads several; create the id with MessageId.of({ ..., topic })`,
+    );
+  }
+
+  /**
+   * Returns all partitions, for a call that applies to the whole subscription. Throws if the consumer has only some
+   * segments of a scalable topic.
+   */
+  whole(call: string): PartitionConsumer[] {
+    if (!this.#options.source.isPartial) return [...this.#byTopic.values()];
+    const detail = `${call} needs all segments of a scalable topic, but Key_Shared consumers and readers have only some`;
+    throw new PulsarError("Unsupported", `${detail}; use the admin REST API`);
+  }
+
+  /** Returns the partition of a consumer with a single one. Throws if the consumer has several partitions. */
+  only(): PartitionConsumer {
+    const [partition] = this.#byTopic.values();
+    if (partition !== undefined && this.#byTopic.size === 1) return partition;
+    throw new InvalidConfigurationError("the consumer has several topics or partitions; use getLastMessageIds");
+  }
+
+  #ownerOfMessage(message: ReceivedMessage): PartitionConsumer {
+    const { owner } = message.entry;
+    if (this.#dropped?.has(owner) === true) throw notConsumed(owner.topic);
+    // Compare the consumer instead of searching the list. A new partition may deliver messages before it is in the
+    // list.
+    if (owner instanceof PartitionConsumer && owner.isOf(this.#options.sink)) return owner;
+    throw new InvalidConfigurationError(`the message of ${message.topic} belongs to another consumer`);
+  }
+
+  #partitionOf(id: MessageId, topic: string): PartitionConsumer {
+    const partition = this.#byTopic.get(topic);
+    if (partition !== undefined) return partition;
+    const { subscription, topics } = this.#options;
+    if (isOf(topic, topics.named) || topics.pattern?.matches(topic) === true) throw notConsumed(topic);
+    throw new InvalidConfigurationError(
+      `the message ${id} belongs to ${topic}, but the consumer of ${subscription} reads only ${this.topics.join(", ")}`,
+    );
+  }
+
+  /**
+   * Returns the partition of an id without a topic, such as a deserialized id. The current topics are not enough to
+   * determine the partition, because the id may belong to a deleted topic. A cumulative acknowledgement would then
+   * acknowledge the messages of another topic.
+   */
+  #partitionWithout({ ledgerId, partition }: MessageId, call: string): PartitionConsumer | undefined {
+    const numbered = [...this.#byTopic.values()].filter((p) => p.partition === partition);
+    const delivered = numbered.filter((p) => p.hasLedger(ledgerId));
+    if (delivered.length === 1) return delivered[0];
+    const { named, retry, pattern } = this.#options.topics;
+    if (pattern !== undefined) return undefined;
+    // Assume that a single message is in the topic itself. If it is in the retry topic instead, it is only delivered
+    // once more.
+    const single = call === "acknowledge" || call === "negativeAcknowledge";
+    const possible = single ? named.filter((topic) => topic !== retry) : named;
+    if (possible.length !== 1) return undefined;
+    const own = [...this.#byTopic.values()].filter((p) => isOf(p.topic, possible));
+    const [only] = own;
+    // Also accept an id without a partition number, for example from another client.
+    if (own.length === 1 && (partition < 0 || only?.partition === -1)) return only;
+    return own.find((p) => p.partition === partition);
+  }
+
+  /**
+   * Returns whether a partition is closed or about to be. After a seek, the reader reads the same topic again, so a late
+   * answer to the earlier partition must not end it.
+   */
+  #isLeaving(partition: ConsumedPartition): boolean {
+    return this.#restarts || this.#dropped?.has(partition) === true;
+  }
+
+  #add(partitions: readonly PartitionConsumer[]): void {
+    for (const partition of partitions) this.#byTopic.set(partition.topic, partition);
+  }
+
+  /**
+   * Subscribes to new topics and closes the partitions of deleted ones. Checks again if another check was requested in
+   * the meantime.
+   */
+  async #check(): Promise<void> {
+    if (this.#checking !== undefined) {
+      this.#checking.again = true;
+      return this.#checking.done.promise;
+    }
+    const checking = { again: true, done: deferred<void>() };
+    this.#checking = checking;
+    while (checking.again && !this.#options.closed()) {
+      checking.again = false;
+      await this.#checkOnce();
+    }
+    this.#checking = undefined;
+    checking.done.resolve();
+    // Skip topics without messages, because the broker may not report their end.
+    const isFollowed = [...this.#byTopic.keys()].some((topic) => this.#options.source.isFollowed(topic));
+    if (isFollowed && !this.#options.closed()) this.hasMessageAvailable().catch(ignoreFailure);
+  }
+
+  /** Closes a partition after the application has finished its messages. Then checks whether it has to be opened again. */
+  async #handOver(topic: string): Promise<void> {
+    const partition = this.#byTopic.get(topic);
+    if (partition === undefined || !(await this.#handovers.finish(partition))) return;
+    await this.drop(partition);
+    await this.#check();
+  }
+
+  async #checkOnce(): Promise<void> {
+    const { source, sink, subscription, logger } = this.#options;
+    try {
+      if (this.#restarts) {
+        this.#restarts = false;
+        await Promise.all([...this.#byTopic.values()].map((partition) => this.drop(partition)));
+      }
+      const { opened, deleted, moved } = await source.check(new Set(this.#byTopic.keys()), sink);
+      if (this.#options.closed()) {
+        await Promise.all(opened.map((p) => p.close()));
+        return;
+      }
+      this.#add(opened);
+      this.#options.onOpened(opened);
+      for (const topic of deleted) {
+        const partition = this.#byTopic.get(topic);
+        if (partition !== undefined) await this.drop(partition);
+      }
+      for (const topic of moved) void this.#handOver(topic);
+    } catch (error) {
+      logger.warn(`${subscription}: cannot check for new topics and partitions: ${String(error)}`);
+    }
+  }
+}
+
+function ignoreFailure(): void {
+  // Ignore the failure, because it only delays the next topics until the end of the current ones.
+}
+
+/** Returns whether a list contains a topic or, for a partition, its partitioned topic. */
+function isOf(topic: string, topics: readonly string[]): boolean {
+  return topics.includes(topic) || topics.includes(wholeTopic(topic));
+}
+
+function notConsumed(topic: string): AlreadyClosedError {
+  // A stream consumer or reader leaves a segment at its end, or when another consumer gets it.
+  const reason = isSegment(topic)
+    ? `the consumer has left ${topic}; messages that are not acknowledged are delivered again`
+    : `${topic} was deleted, so its messages can no longer be acknowledged`;
+  return new AlreadyClosedError(reason);
+}

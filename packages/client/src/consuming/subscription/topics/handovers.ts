@@ -1,0 +1,74 @@
+import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
+import type { ConsumedPartition, ConsumerSink } from "../../partition/consumer-sink.ts";
+import type { ReceivedMessage } from "../../partition/intake/received-message.ts";
+import type { PartitionConsumer } from "../../partition/partition-consumer.ts";
+
+/** Maximum time in ms that another consumer waits for the application to finish its messages. */
+const FINISH_MS = 30_000;
+
+/**
+ * The partitions that another consumer gets. The application first finishes the messages that it has received, so that
+ * they are not processed twice. The other consumer receives the rest.
+ */
+export class Handovers {
+  readonly #sink: ConsumerSink;
+  readonly #clock: Clock;
+  readonly #leaving = new Set<ConsumedPartition>();
+  readonly #closed: Deferred<"closed"> = deferred();
+  #settled: Deferred<void> = deferred();
+
+  constructor(sink: ConsumerSink, clock: Clock) {
+    this.#sink = sink;
+    this.#clock = clock;
+  }
+
+  /** Returns whether the application can receive messages. All of them are from the same partition. */
+  accepts(messages: readonly ReceivedMessage[]): boolean {
+    const [first] = messages;
+    return this.#leaving.size === 0 || first === undefined || !this.#leaving.has(first.entry.owner);
+  }
+
+  /** Called when the application has settled a message that it had received. */
+  onSettled(): void {
+    if (this.#leaving.size === 0) return;
+    this.#settled.resolve();
+    this.#settled = deferred();
+  }
+
+  /** Ends all waits, because the consumer closes its partitions itself. */
+  close(): void {
+    this.#closed.resolve("closed");
+  }
+
+  /**
+   * Resolves once the application has finished its messages of a partition, or after a time limit. Resolves with false if
+   * another call waits for the same partition, or if the consumer is being closed.
+   */
+  async finish(partition: PartitionConsumer): Promise<boolean> {
+    if (this.#leaving.has(partition)) return false;
+    this.#leaving.add(partition);
+    partition.pause();
+    // Let the application finish the batches that it has started, because the broker may redeliver only whole ones.
+    this.#sink.discard(partition, (message) => !message.entry.started);
+    const late = deferred<"late">();
+    const timer = this.#clock.setTimer(FINISH_MS, () => late.resolve("late"));
+    let over: "late" | "closed" | undefined;
+    while (over === undefined && (!partition.settled || this.#hasQueued(partition))) {
+      over = await Promise.race([this.#settled.promise.then(() => undefined), late.promise, this.#closed.promise]);
+    }
+    timer.cancel();
+    if (over === "closed") return false;
+    await partition.confirmAcknowledgements();
+    this.#leaving.delete(partition);
+    return true;
+  }
+
+  #hasQueued(partition: PartitionConsumer): boolean {
+    let isQueued = false;
+    this.#sink.discard(partition, () => {
+      isQueued = true;
+      return false;
+    });
+    return isQueued;
+  }
+}

@@ -1,0 +1,49 @@
+import { InvalidConfigurationError } from "../../../errors.ts";
+import { MessageId } from "../../../message-id.ts";
+import type { SeekFunction, SeekPosition } from "../../options/consumer.ts";
+import type { PartitionConsumer } from "../../partition/partition-consumer.ts";
+import { seekStart } from "../../partition/seeking.ts";
+import { isEarliest, isLatest, type StartPosition } from "../../partition/start-position.ts";
+
+/** Returns the partition of a message id. */
+export type OwnerOf = (id: MessageId) => PartitionConsumer;
+
+/** Returns the partitions that a call of `seek` moves, with their new positions. */
+export function seekTargets(
+  partitions: readonly PartitionConsumer[],
+  position: SeekPosition | SeekFunction,
+  inclusive: boolean,
+  ownerOf: OwnerOf,
+): [PartitionConsumer, StartPosition][] {
+  if (typeof position === "function") {
+    return partitions.flatMap((partition) => {
+      const own = position(partition.topic);
+      return own === undefined ? [] : [[partition, seekStart(own, inclusive)]];
+    });
+  }
+  const start = seekStart(position, inclusive);
+  const everywhere = start.kind === "time" || isEarliest(start.id) || isLatest(start.id);
+  const moved = everywhere ? partitions : [ownerOf(start.id)];
+  return moved.map((partition) => [partition, start]);
+}
+
+/** Returns where a reader starts in a segment of a scalable topic after a call of `seek`. */
+export function startOfSegment(
+  segment: string,
+  position: SeekPosition | SeekFunction,
+  inclusive: boolean,
+): StartPosition {
+  const own = typeof position === "function" ? position(segment) : position;
+  if (own === undefined) return { kind: "id", id: MessageId.earliest, inclusive: true };
+  const start = seekStart(own, inclusive);
+  if (start.kind === "time") return start;
+  if (isLatest(start.id) && inclusive) {
+    throw new InvalidConfigurationError(
+      "seek cannot find the last message of a scalable topic, which can be in any segment",
+    );
+  }
+  if (typeof position === "function" || isEarliest(start.id) || isLatest(start.id)) return start;
+  throw new InvalidConfigurationError(
+    "seek needs a function that returns the message id for each segment, because the reader reads a scalable topic",
+  );
+}
