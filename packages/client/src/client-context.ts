@@ -6,6 +6,7 @@ import type { CurrentService } from "./lookup/current-service.ts";
 import type { Lookup } from "./lookup/lookup.ts";
 import type { Telemetry } from "./observability/telemetry.ts";
 import type { MemoryLimit } from "./producing/memory-limit.ts";
+import type { Turn } from "./turn.ts";
 import type { Waits } from "./waits.ts";
 
 /** The objects and settings shared by all producers and consumers of a client. */
@@ -31,6 +32,8 @@ export interface ClientContext {
   readonly telemetry: Telemetry | undefined;
   /** Limits how long the client waits for the application's code, such as a key reader. */
   readonly waits: Waits;
+  /** Keeps consumers from blocking the event loop. */
+  readonly turn: Turn;
   /** Returns a new id, which is unique among the producers and consumers of this client. */
   nextId(): number;
 }

@@ -9,6 +9,7 @@ import { type PulsarClientOptions, resolveClientOptions } from "./client-options
 import { ConnectionPool } from "./connection/connection-pool.ts";
 import type { Disconnection } from "./connection/disconnection.ts";
 import { retrying } from "./connection/retry.ts";
+import { awaitingCalls } from "./consuming/handling/awaiting-calls.ts";
 import { openConsumer } from "./consuming/open-consumer.ts";
 import {
   type CloseOptions,
@@ -20,6 +21,7 @@ import type { Consumer } from "./consuming/options/consumer.ts";
 import type { ConsumerOptions } from "./consuming/options/consumer-options.ts";
 import { resolveConsumerOptions } from "./consuming/options/resolve-consumer-options.ts";
 import { SubscriptionConsumer } from "./consuming/subscription-consumer.ts";
+import { SubscriptionQueue } from "./consuming/subscription-queue.ts";
 import { AlreadyClosedError } from "./errors.ts";
 import { ServiceSwitch } from "./failover/service-switch.ts";
 import type { ServiceUrlProvider } from "./failover/service-url-provider.ts";
@@ -42,6 +44,7 @@ import { CoordinatedTransaction, resolveTransactionTimeout } from "./transaction
 import type { Transaction, TransactionOptions } from "./transactions/transaction.ts";
 import type { TransactionCoordinators } from "./transactions/transaction-coordinators.ts";
 import type { TransactionId } from "./transactions/transaction-id.ts";
+import { Turn } from "./turn.ts";
 import { Waits } from "./waits.ts";
 
 /** An open producer or consumer. */
@@ -61,6 +64,7 @@ export class CoreClient implements AsyncDisposable {
   /** Producers and consumers that are being opened. */
   readonly #opening = new Set<Promise<unknown>>();
   readonly #waits: Waits;
+  readonly #subscriptions: SubscriptionQueue;
   /** Functions that reject the pending calls for new producers and consumers. */
   readonly #refusals = new Set<(error: AlreadyClosedError) => void>();
   #coordinators: TransactionCoordinators | undefined;
@@ -73,6 +77,7 @@ export class CoreClient implements AsyncDisposable {
     const { clock, network } = runtime;
     const waits = new Waits(clock);
     this.#waits = waits;
+    this.#subscriptions = new SubscriptionQueue(clock);
     // Use the shorter time limit, so that the error of a timeout names the credentials as the cause.
     const credentialsMs = Math.min(o.connectionTimeoutMs, o.operationTimeoutMs);
     const bind = (authentication: Authentication | undefined): BoundAuthentication | undefined =>
@@ -103,6 +108,7 @@ export class CoreClient implements AsyncDisposable {
       maxPartitions: o.maxPartitions,
       telemetry: o.telemetry,
       waits,
+      turn: new Turn(clock),
       nextId: () => nextId++,
     };
   }
@@ -121,10 +127,15 @@ export class CoreClient implements AsyncDisposable {
   async subscribe<T = Uint8Array>(options: ConsumerOptions<T>): Promise<Consumer<T>> {
     this.#throwIfClosed();
     const resolved = resolveConsumerOptions(options);
-    const opening = openConsumer(this.#context, resolved, {
-      openLetterProducer: (topic, initialSubscriptionName) => this.#letterProducer(topic, initialSubscriptionName),
-      onClosed: (consumer) => void this.#open.delete(consumer),
-    });
+    const opening = this.#subscriptions.open(resolved, (onClosed) =>
+      openConsumer(this.#context, resolved, {
+        openLetterProducer: (topic, initialSubscriptionName) => this.#letterProducer(topic, initialSubscriptionName),
+        onClosed: (consumer) => {
+          this.#open.delete(consumer);
+          onClosed();
+        },
+      }),
+    );
     return (await this.#track(opening)) as Consumer<T>;
   }
 
@@ -182,7 +193,11 @@ export class CoreClient implements AsyncDisposable {
       this.#context.operationTimeoutMs,
     );
     // A call without `drain` closes immediately, even while another call is still draining.
-    const result = drainMs === undefined ? NOT_DRAINED : await this.#drained(drainMs);
+    const draining = drainMs === undefined ? undefined : this.#drained(drainMs);
+    if (draining === undefined) this.#closing ??= this.#close();
+    const calls = await awaitingCalls();
+    for (const consumer of this.#consumers()) consumer.excuse(calls);
+    const result = (await draining) ?? NOT_DRAINED;
     this.#closing ??= this.#close();
     await this.#closing;
     return result;

@@ -19,6 +19,11 @@ export interface ClientRuntime {
   /** Reads a text file, such as a key or a token. Undefined in a browser. */
   readTextFile?(path: string): Promise<string>;
   /**
+   * Returns a function that runs its argument in the current async context, with the current stores of
+   * `AsyncLocalStorage`. Undefined in a browser.
+   */
+  captureContext?(): (run: () => void) => void;
+  /**
    * Observes the application's code. The client passes a function for each consumer, which returns whether the code is
    * processing a message. Calling the result ends the observation. Only test clusters have this method.
    */

@@ -178,12 +178,14 @@ describe("consumer.close({ drain: true })", () => {
     expect(await closing).toEqual({ drained: false });
   });
 
-  it("logs soon that it waits for handlers, because a handler that awaits it waits for itself", async () => {
+  it("logs soon that it waits for handlers, because they may wait for it in a way that it cannot see", async () => {
     const f = await start(SHARED);
     const results: unknown[] = [];
     const running = f.consumer.run(async () => {
       await undefined;
-      results.push(await f.consumer.close({ drain: true, timeoutMs: 20_000 }));
+      const closed = deferred<unknown>();
+      void f.consumer.close({ drain: true, timeoutMs: 20_000 }).then((result) => closed.resolve(result));
+      results.push(await closed.promise);
     });
     await f.settle();
     f.broker.deliver({ entryId: 0, texts: ["a"] });

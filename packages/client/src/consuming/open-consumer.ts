@@ -1,15 +1,14 @@
 import { Backoff, type Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../client-context.ts";
 import { retrying } from "../connection/retry.ts";
-import { type PulsarError, toPulsarError } from "../errors.ts";
+import { type PulsarError, TimeoutError, toPulsarError } from "../errors.ts";
 import { MessageId } from "../message-id.ts";
 import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
-import type { ConsumerSink } from "./partition/consumer-sink.ts";
-import { PartitionConsumer } from "./partition/partition-consumer.ts";
+import { PartitionConsumer, type SubscriptionSink } from "./partition/partition-consumer.ts";
 import type { StartPosition } from "./partition/start-position.ts";
-import { DeadLetters } from "./subscription/letters/dead-letters.ts";
 import { LetterProducers, type OpenLetterProducer } from "./subscription/letters/letter-producers.ts";
 import { LetterSchemas } from "./subscription/letters/letter-schemas.ts";
+import { Letters } from "./subscription/letters/letters.ts";
 import { topicSource } from "./subscription/topics/consumed-topics.ts";
 import type { CheckedPartitions, PartitionSource } from "./subscription/topics/consumer-partitions.ts";
 import type { Partition, StartOf, TopicSource } from "./subscription/topics/topic-source.ts";
@@ -36,10 +35,11 @@ export async function openConsumer(
   options: ResolvedConsumerOptions,
   open: OpenConsumerOptions,
 ): Promise<SubscriptionConsumer> {
-  const letters = new LetterProducers(open.openLetterProducer, letterSchemas(context, options), context.logger);
+  const producers = new LetterProducers(open.openLetterProducer, letterSchemas(context, options), context);
+  const letters = new Letters(options, producers);
   const consumerName = options.consumerName ?? randomName(context);
   const topics = await topicSource(context, options, { consumerName, start: open.start });
-  const source = new OpeningSource(context, options, open, letters, { topics, consumerName });
+  const source = new OpeningSource(context, options, open, { topics, consumerName });
   const consumer = new SubscriptionConsumer(context, options, { source, letters, onClosed: open.onClosed });
   await consumer.open();
   return consumer;
@@ -58,7 +58,6 @@ class OpeningSource implements PartitionSource {
   readonly #context: ClientContext;
   readonly #options: ResolvedConsumerOptions;
   readonly #open: OpenConsumerOptions;
-  readonly #letters: LetterProducers;
   readonly #topics: TopicSource;
   readonly #consumerName: string;
   /** How the consumer shares its segments of scalable topics, by their names. */
@@ -71,26 +70,26 @@ class OpeningSource implements PartitionSource {
   #check: () => void = () => undefined;
   /** The next attempt to subscribe to topics after a failure. */
   #retry: { readonly timer: Timer; readonly atMs: number } | undefined;
+  /** The latest error of subscribing to a later topic, and the time of the first one. */
+  #failure: { readonly error: PulsarError; readonly sinceMs: number } | undefined;
   #closed = false;
 
   constructor(
     context: ClientContext,
     options: ResolvedConsumerOptions,
     open: OpenConsumerOptions,
-    letters: LetterProducers,
     { topics, consumerName }: { topics: TopicSource; consumerName: string },
   ) {
     this.#context = context;
     this.#options = options;
     this.#open = open;
-    this.#letters = letters;
     this.#consumerName = consumerName;
     this.#topics = topics;
     this.#backoff = new Backoff(context.runtime.random);
     this.#taken = new Backoff(context.runtime.random, TAKEN_RETRY);
   }
 
-  async openFirst(sink: ConsumerSink): Promise<PartitionConsumer[]> {
+  async openFirst(sink: SubscriptionSink): Promise<PartitionConsumer[]> {
     const found = await this.#topics.find(true);
     const queueSize = this.#queueSize(found.length);
     const partitions = found.map((p) => this.#make(p, queueSize, p.start ?? this.#start(), sink));
@@ -105,7 +104,7 @@ class OpeningSource implements PartitionSource {
     throw failed[0]?.error;
   }
 
-  async check(known: ReadonlySet<string>, sink: ConsumerSink): Promise<CheckedPartitions> {
+  async check(known: ReadonlySet<string>, sink: SubscriptionSink): Promise<CheckedPartitions> {
     const found = await this.#topics.find(false);
     const missing = found.filter((p) => !known.has(p.topic));
     const queueSize = this.#queueSize(known.size + missing.length);
@@ -114,7 +113,10 @@ class OpeningSource implements PartitionSource {
     const opening = missing.map((p) => this.#openLater(p, this.#make(p, queueSize, p.start ?? start, sink)));
     const results = await Promise.all(opening);
     if (results.includes("failed")) this.#retryIn(this.#backoff.nextMs());
-    else this.#backoff.reset();
+    else {
+      this.#backoff.reset();
+      this.#failure = undefined;
+    }
     if (results.includes("taken")) this.#retryTaken();
     else this.#forgetTaken();
     const opened = results.filter((result) => typeof result !== "string");
@@ -135,6 +137,25 @@ class OpeningSource implements PartitionSource {
 
   get isPartial(): boolean {
     return this.#topics.isPartial === true;
+  }
+
+  get readsSegments(): boolean {
+    return this.#topics.restart !== undefined;
+  }
+
+  async isCovered(known: ReadonlySet<string>): Promise<boolean> {
+    const { runtime, waits, operationTimeoutMs } = this.#context;
+    if ((await this.#topics.find(false)).every(({ topic }) => known.has(topic))) return true;
+    const failure = this.#failure;
+    if (failure === undefined) return false;
+    if (runtime.clock.monotonicMs() - failure.sinceMs >= operationTimeoutMs) throw failure.error;
+    await waits.pause(TAKEN_RETRY.maxMs);
+    return false;
+  }
+
+  async refresh(): Promise<void> {
+    const { waits, operationTimeoutMs: ms } = this.#context;
+    await waits.bounded(this.renew(), ms, () => new TimeoutError(`the segments were not reported within ${ms} ms`));
   }
 
   restart(startOf: StartOf): boolean {
@@ -176,6 +197,8 @@ class OpeningSource implements PartitionSource {
     } catch (error) {
       if (this.#isTaken(found, toPulsarError(error))) return "taken";
       this.#context.logger.warn(`${partition.topic}: cannot subscribe yet, retrying: ${toPulsarError(error).message}`);
+      const sinceMs = this.#failure?.sinceMs ?? this.#context.runtime.clock.monotonicMs();
+      this.#failure = { error: toPulsarError(error), sinceMs };
       return "failed";
     }
   }
@@ -222,16 +245,13 @@ class OpeningSource implements PartitionSource {
     partition: Partition,
     receiverQueueSize: number,
     start: StartPosition | undefined,
-    sink: ConsumerSink,
+    sink: SubscriptionSink,
   ): PartitionConsumer {
-    const { deadLetterPolicy, subscription } = this.#options;
     const { base, topic, index, sharing } = partition;
     this.#sharing.set(topic, sharing);
     const options = partition.options === undefined ? this.#options : { ...this.#options, ...partition.options };
-    const deadLetters =
-      deadLetterPolicy === undefined ? undefined : new DeadLetters(deadLetterPolicy, base, subscription, this.#letters);
     const consumerName = this.#consumerName;
-    const own = { topic, base, partition: index, consumerName, receiverQueueSize, start, deadLetters };
+    const own = { topic, base, partition: index, consumerName, receiverQueueSize, start };
     return new PartitionConsumer(this.#context, options, own, sink);
   }
 

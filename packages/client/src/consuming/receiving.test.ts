@@ -180,17 +180,19 @@ describe("a consumer", () => {
   it.each([
     ["throws", () => raise()],
     ["rejects", async () => raise()],
-  ])("logs the error of a listener that %s, and leaves the message unacknowledged", async (_how, messageListener) => {
+  ])("logs the error of a listener that %s, and has the message redelivered", async (_how, messageListener) => {
     const errors: string[] = [];
     const ignore = (): void => undefined;
     const logger = { debug: ignore, info: ignore, warn: ignore, error: (text: string) => void errors.push(text) };
-    const { broker, client, settle } = await startFixture({ logger });
+    const { broker, client, clock, settle } = await startFixture({ logger });
     await client.subscribe({ topic: "t", subscription: "s", messageListener });
     broker.deliver({ entryId: 4, texts: ["a"] });
     await settle();
     expect(errors).toEqual([
-      "persistent://public/default/t: the message listener failed for 1:4:-1, which stays unacknowledged: Error: on purpose",
+      "persistent://public/default/t: the message listener failed for 1:4:-1: Error: on purpose",
     ]);
+    await clock.advance(60_000);
+    expect(broker.of(CommandType.REDELIVER_UNACKNOWLEDGED_MESSAGES)).toHaveLength(1);
   });
 
   it("lets a running listener acknowledge its message before closing", async () => {

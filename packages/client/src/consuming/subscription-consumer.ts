@@ -7,7 +7,10 @@ import type { Message } from "../message.ts";
 import type { MessageId } from "../message-id.ts";
 import { type ConsumerStats, ConsumerStatsRecorder } from "../observability/consumer-stats.ts";
 import { Draining } from "./draining.ts";
+import { awaitingCalls } from "./handling/awaiting-calls.ts";
+import { Handlers } from "./handling/handlers.ts";
 import { messagesUntilClosed } from "./handling/messages-until-closed.ts";
+import { resolveBatchPolicy } from "./options/batch-receive-policy.ts";
 import { type CloseOptions, type CloseResult, type DrainOptions, resolveDrainMs } from "./options/close-options.ts";
 import type {
   AcknowledgeOptions,
@@ -22,22 +25,22 @@ import type {
 import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
 import type { ReconsumeOptions } from "./options/reconsume-options.ts";
 import { type MessageHandler, type RunOptions, resolveRunOptions } from "./options/run-options.ts";
-import type { ConsumedPartition, ConsumerSink } from "./partition/consumer-sink.ts";
+import type { ConsumedPartition } from "./partition/consumer-sink.ts";
 import type { ReceivedMessage } from "./partition/intake/received-message.ts";
-import type { PartitionConsumer } from "./partition/partition-consumer.ts";
+import type { PartitionConsumer, SubscriptionSink } from "./partition/partition-consumer.ts";
+import type { EndMarks } from "./partition/topic-end.ts";
 import { ConsumerAcknowledger } from "./subscription/consumer-acknowledger.ts";
 import { ConsumerHooks } from "./subscription/consumer-hooks.ts";
-import { Inbox, type Returned } from "./subscription/inbox.ts";
-import { sendDeadLetter } from "./subscription/letters/dead-letters.ts";
-import type { LetterProducers } from "./subscription/letters/letter-producers.ts";
-import { RetryLetters } from "./subscription/letters/retry-letters.ts";
+import { Inbox } from "./subscription/inbox.ts";
+import type { Letters } from "./subscription/letters/letters.ts";
+import { MessageStates } from "./subscription/message-states.ts";
 import { NO_OPTIONS } from "./subscription/receive-queue.ts";
 import { ConsumerPartitions, type PartitionSource } from "./subscription/topics/consumer-partitions.ts";
 
 export interface SubscriptionConsumerParts {
   readonly source: PartitionSource;
-  /** The producers of the retry and dead-letter topics. The consumer closes them when it is closed. */
-  readonly letters: LetterProducers;
+  /** The retry and dead-letter topics. The consumer closes their producers when it is closed. */
+  readonly letters: Letters;
   onClosed(consumer: SubscriptionConsumer): void;
 }
 
@@ -53,6 +56,7 @@ type State =
 /** Consumes the topics and partitions of one subscription, with one `PartitionConsumer` for each. */
 export class SubscriptionConsumer implements Consumer<unknown> {
   readonly subscription: string;
+  readonly handlers: Handlers;
   readonly #context: ClientContext;
   readonly #options: ResolvedConsumerOptions;
   readonly #parts: SubscriptionConsumerParts;
@@ -63,26 +67,30 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   readonly #stats = new ConsumerStatsRecorder();
   #state: State = { kind: "live" };
   #paused: boolean;
+  /** Whether a handler that awaits `close` has left its message unsettled. */
+  #hasAbandoned = false;
+  /** Set while the subscription is being deleted. Never rejects. */
+  #unsubscribing: Promise<unknown> | undefined;
 
   constructor(context: ClientContext, options: ResolvedConsumerOptions, parts: SubscriptionConsumerParts) {
-    const { retryPolicy, type, subscription } = options;
+    const { subscription } = options;
     this.subscription = subscription;
     this.#context = context;
     this.#options = options;
     this.#parts = parts;
     this.#paused = options.startPaused;
     this.#partitions = this.#createPartitions();
-    this.#hooks = new ConsumerHooks(this, options, context.logger);
-    this.#inbox = new Inbox(context, options, { consumer: this, hooks: this.#hooks, source: this.#partitions });
-    this.#acknowledger = new ConsumerAcknowledger({
-      type,
-      hooks: this.#hooks,
-      onSettled: (target, settlement) => this.#inbox.onSettled(target, settlement),
-      letters: retryPolicy === undefined ? undefined : new RetryLetters(retryPolicy, subscription, parts.letters),
-      sendDeadLetter: (message) =>
-        sendDeadLetter(retryPolicy ?? options.deadLetterPolicy ?? {}, message, subscription, parts.letters),
-      ownerOf: (target, call) => this.#ownerOf(target, call),
-    });
+    const source = this.#partitions;
+    const hooks = new ConsumerHooks(this, options, context);
+    this.#hooks = hooks;
+    const inbox = new Inbox(context, { subscription, hooks, source, accepts: (messages) => source.accepts(messages) });
+    this.#inbox = inbox;
+    const statesOf = (target: Message<unknown> | MessageId, call: string): MessageStates =>
+      this.#ownerOf(target, call).messages as MessageStates;
+    const acknowledger = new ConsumerAcknowledger({ options, hooks, letters: parts.letters, statesOf });
+    this.#acknowledger = acknowledger;
+    const onIdle = (): void => source.demand();
+    this.handlers = new Handlers({ context, options, consumer: this, inbox, hooks, acknowledger, onIdle });
     this.#stats.begin(context.runtime.clock.monotonicMs());
   }
 
@@ -92,13 +100,13 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       await this.#partitions.openFirst();
     } catch (error) {
       this.#state = { kind: "closed", closing: Promise.resolve({ drained: false }) };
-      this.#inbox.end(toPulsarError(error));
+      this.#endReceiving(toPulsarError(error));
       await this.#partitions.stopFollowing();
       throw error;
     }
     this.#partitions.follow();
     this.#partitions.demand();
-    this.#inbox.wake();
+    this.#inbox.workers?.wake();
   }
 
   get topics(): readonly string[] {
@@ -121,42 +129,60 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   stats(): ConsumerStats {
-    return this.#stats.snapshot(this.#context.runtime.clock.monotonicMs(), this.#inbox.length);
+    return this.#stats.snapshot(this.#context.runtime.clock.monotonicMs(), this.#inbox.queue.length);
   }
 
   get queuedMessages(): number {
-    return this.#inbox.length;
+    return this.#inbox.queue.length;
   }
 
   get hasReachedEndOfTopic(): boolean {
     return this.#partitions.ended;
   }
 
-  receive(options: number | ReceiveOptions = NO_OPTIONS): Promise<ReceivedMessage> {
-    return this.#inbox.receive(options);
+  /** Resolves once the consumer has left its subscription, if it is about to. Never rejects. */
+  get leaving(): Promise<unknown> | undefined {
+    return this.#state.kind === "live" ? this.#unsubscribing : this.#state.closing.catch(() => undefined);
   }
 
-  batchReceive(policy?: BatchReceivePolicy): Promise<ReceivedMessage[]> {
-    return this.#inbox.batchReceive(policy);
+  receive(options: number | ReceiveOptions = NO_OPTIONS): Promise<ReceivedMessage> {
+    if (!this.handlers.isReceiving) return Promise.reject(this.handlers.receivedElsewhere());
+    return this.#inbox.queue.receive(typeof options === "number" ? { timeoutMs: options } : options);
+  }
+
+  async batchReceive(policy?: BatchReceivePolicy): Promise<ReceivedMessage[]> {
+    if (!this.handlers.isReceiving) throw this.handlers.receivedElsewhere();
+    const resolved =
+      policy === undefined
+        ? this.#options.batchReceivePolicy
+        : resolveBatchPolicy(policy, "the policy of batchReceive");
+    return this.#inbox.queue.batchReceive(resolved);
   }
 
   async run(handler: MessageHandler<unknown>, options: RunOptions<unknown> = {}): Promise<void> {
     const resolved = resolveRunOptions(handler, options, this.#options);
     this.#throwIfClosed();
-    const { logger, runtime } = this.#context;
-    this.#inbox.throwIfReceiving();
+    // A run that has just been stopped finishes its handlers first.
+    while (this.handlers.stopping !== undefined) await this.handlers.stopping;
+    if (this.#state.kind !== "live") return;
+    this.handlers.throwIfReceiving();
     if (resolved.signal?.aborted === true) return;
     this.#partitions.followWorkers(resolved.concurrency);
-    const parts = { clock: runtime.clock, logger, acknowledger: this.#acknowledger, consumer: this.#options };
-    await this.#inbox.run(parts, handler, resolved);
+    await this.handlers.run(handler, resolved);
     if (this.#state.kind === "live") await this.#partitions.confirmAcknowledgements();
   }
 
   [Symbol.asyncIterator](): AsyncGenerator<ReceivedMessage, void, undefined> {
-    return messagesUntilClosed(
-      () => this.receive(),
-      (isBusy) => this.#inbox.onLoop(isBusy),
-    );
+    return messagesUntilClosed({
+      next: () => this.receive(),
+      cancel: (receive) => this.cancel(receive),
+      onProcessing: (isBusy) => this.handlers.onLoop(isBusy),
+    });
+  }
+
+  /** Ends a receive without options, if it is still waiting. */
+  cancel(receive: Promise<ReceivedMessage>): void {
+    this.#inbox.queue.cancel(receive, new AlreadyClosedError("the loop has ended"));
   }
 
   acknowledge(
@@ -182,18 +208,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     await this.#acknowledger.reconsumeLater(message, options, true);
   }
 
-  /** Returns the generation of a message that has just been received. `putBack` needs this value. */
-  generationOf(message: Message<unknown>): number {
-    return (message as ReceivedMessage).entry.owner.generation;
-  }
-
-  /** Returns unprocessed messages to the queue, so that they are received next. */
-  putBack(returned: readonly Returned[]): void {
-    if (this.#state.kind === "live") this.#inbox.putBack(returned);
-  }
-
   redeliverUnacknowledgedMessages(): void {
-    for (const partition of this.#partitions) partition.redeliverAll();
+    for (const partition of this.#partitions) partition.redelivery.all();
   }
 
   pause(): void {
@@ -211,7 +227,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     const inclusive = trueOrFalse("inclusive", options.inclusive, false);
     this.#throwIfClosed();
     await this.#partitions.seek(position, inclusive, (id) => this.#ownerOf(id, "seek"));
-    this.#inbox.wake();
+    this.#inbox.workers?.wake();
   }
 
   async getLastMessageIds(): Promise<MessageId[]> {
@@ -227,28 +243,52 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   async hasMessageAvailable(): Promise<boolean> {
     this.#throwIfClosed();
-    if (this.#inbox.length > 0) return true;
+    if (this.#inbox.queue.length > 0) return true;
     const available = await this.#partitions.hasMessageAvailable();
     // Check the queue again, because a message may have arrived in the meantime.
-    return this.#inbox.length > 0 || available;
+    return this.#inbox.queue.length > 0 || available;
+  }
+
+  /** Like `hasMessageAvailable`, but ignores the messages that were published after the first call with `marks`. */
+  async hasMessageBefore(marks: EndMarks): Promise<boolean> {
+    this.#throwIfClosed();
+    const available = await this.#partitions.hasMessageAvailable(marks);
+    this.#throwIfClosed();
+    return available;
   }
 
   async unsubscribe(options: UnsubscribeOptions = {}): Promise<void> {
     checkOptions("unsubscribe", options, { force: true });
     const force = trueOrFalse("force", options.force, false);
     this.#throwIfClosed();
-    await Promise.all(this.#partitions.whole("unsubscribe").map((p) => p.unsubscribe(force)));
+    const deleting = Promise.all(this.#partitions.whole("unsubscribe").map((p) => p.unsubscribe(force)));
+    this.#unsubscribing = deleting.catch(() => undefined);
+    try {
+      await deleting;
+    } finally {
+      this.#unsubscribing = undefined;
+    }
     await this.close();
   }
 
   close(options: DrainOptions): Promise<CloseResult>;
   close(options?: CloseOptions): Promise<void>;
   async close(options?: CloseOptions): Promise<unknown> {
-    const { operationTimeoutMs } = this.#context;
-    const drainMs = resolveDrainMs(options, operationTimeoutMs);
+    const closing = this.#beginClosing(resolveDrainMs(options, this.#context.operationTimeoutMs));
+    this.excuse(await awaitingCalls());
+    return closing;
+  }
+
+  /** Stops waiting for the handlers that are among the calls that await `close`. See `awaitingCalls`. */
+  excuse(calls: string): void {
+    if (this.handlers.excuse(calls)) this.#hasAbandoned = true;
+    this.#onSettled();
+  }
+
+  #beginClosing(drainMs: number | undefined): Promise<CloseResult> {
     const state = this.#state;
     if (state.kind === "live") {
-      return drainMs === undefined ? this.#end(operationTimeoutMs, false) : this.#startDraining(drainMs);
+      return drainMs === undefined ? this.#end(this.#context.operationTimeoutMs, false) : this.#startDraining(drainMs);
     }
     if (state.kind === "draining" && drainMs === undefined) state.draining.stop();
     else if (state.kind === "draining") state.draining.limit(drainMs as number);
@@ -264,9 +304,9 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     const draining = new Draining(
       {
         clock: this.#context.runtime.clock,
-        whenFinished: () => this.#inbox.whenFinished(),
-        isIdle: () => this.#inbox.running === 0 && [...partitions].every((p) => p.settled),
-        remaining: () => this.#inbox.receivable,
+        whenFinished: () => this.handlers.whenFinished(),
+        isIdle: () => this.handlers.running === 0 && this.#states().every((states) => states.settled),
+        remaining: () => (this.handlers.isReceiving ? this.#inbox.queue.length : 0),
         confirm: () => partitions.confirmAcknowledgements(),
         onSlow: () => this.#warnOfSlowHandlers(),
       },
@@ -276,39 +316,54 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     this.#state = { kind: "draining", draining, closing: closing.promise };
     this.pause();
     for (const partition of partitions) partition.resendLostAcknowledgements();
+    this.handlers.drain();
     this.#inbox.drain(this.#closedError());
     this.#closeAfter(draining).then(closing.resolve, closing.reject);
     return closing.promise;
   }
 
-  /** The client cannot know whether a handler awaits `close`, so it describes the symptom. */
+  /** The client cannot always know whether a handler awaits `close`, so it describes the symptom. */
   #warnOfSlowHandlers(): void {
-    const { running } = this.#inbox;
+    const { running } = this.handlers;
     if (running === 0) return;
     this.#context.logger.warn(
-      `${this.subscription}: close({ drain: true }) is waiting for running handlers: ${running}. A handler that awaits close waits for itself; call close without await there`,
+      `${this.subscription}: close({ drain: true }) is waiting for running handlers: ${running}. If one of them waits for this call, call close without await there`,
     );
   }
 
   async #closeAfter(draining: Draining): Promise<CloseResult> {
     const outcome = await draining.run();
     if (outcome === "late") {
-      const unsettled = [...this.#partitions].reduce((sum, partition) => sum + partition.unsettled, 0);
+      const unsettled = this.#states().reduce((sum, states) => sum + states.unsettled, 0);
       this.#context.logger.warn(
         `${this.subscription}: closing the consumer although ${unsettled} messages are not finished`,
       );
     }
-    return this.#end(0, outcome === "drained");
+    return this.#end(0, outcome === "drained" && !this.#hasAbandoned);
   }
 
   /** Ends the consumer. Waits at most `finishMs` for messages that are being processed. */
   #end(finishMs: number, drained: boolean): Promise<CloseResult> {
-    this.#inbox.end(this.#closedError());
-    const finished = this.#inbox.finished(finishMs);
+    this.#endReceiving(this.#closedError());
+    const finished = this.handlers.whenSettled(finishMs);
     const closing = this.#close(finished).then(() => ({ drained }));
     this.#state = { kind: finished === undefined ? "closed" : "finishing", closing };
     return closing;
   }
+
+  #endReceiving(error: PulsarError): void {
+    this.#inbox.end(error);
+    this.handlers.end(error);
+  }
+
+  #states(): MessageStates[] {
+    return [...this.#partitions].map(({ messages }) => messages as MessageStates);
+  }
+
+  readonly #onSettled = (): void => {
+    this.#partitions.onSettled();
+    if (this.#state.kind === "draining") this.#state.draining.onSettled();
+  };
 
   #closedError(): AlreadyClosedError {
     return new AlreadyClosedError(`the consumer of ${this.subscription} is closed`);
@@ -341,24 +396,17 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     });
   }
 
-  #createSink(): ConsumerSink {
+  #createSink(): SubscriptionSink {
     return {
       stats: this.#stats,
-      deliver: (messages) => {
-        if (this.#partitions.accepts(messages)) this.#inbox.push(messages);
+      messagesOf: (partition) => {
+        const [context, inbox, hooks, { letters }] = [this.#context, this.#inbox, this.#hooks, this.#parts];
+        return inbox.add(new MessageStates(partition, { context, inbox, hooks, letters, onSettled: this.#onSettled }));
       },
-      discard: (owner, picked) => this.#inbox.discard((m) => m.entry.owner === owner && picked(m)),
-      queued: (owner) => [...this.#inbox.queued()].filter((m) => m.entry.owner === owner),
-      onMoved: (owner) => this.#inbox.onMoved(new Set([owner])),
       waiting: () => this.#inbox.waiting,
-      awaited: () => this.#inbox.length === 0 && this.#inbox.waiting > 0,
+      awaited: () => this.#inbox.queue.length === 0 && this.#inbox.waiting > 0,
       paused: () => this.#paused,
       onActiveChange: (partition, active) => this.#hooks.activeChanged(partition, active),
-      onRedelivery: (partition, due, cause) => this.#hooks.redelivering(partition, due, cause),
-      onSettled: () => {
-        this.#partitions.onSettled();
-        if (this.#state.kind === "draining") this.#state.draining.onSettled();
-      },
       onEndOfTopic: (partition) => {
         if (this.#partitions.onEnd(partition)) this.#hooks.endOfTopic(partition.topic);
       },
@@ -375,7 +423,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   /** Ends the consumer, because it can receive no more messages. */
   #fail(error: PulsarError): void {
-    this.#inbox.end(error);
+    this.#endReceiving(error);
     void this.#partitions.stopFollowing();
   }
 

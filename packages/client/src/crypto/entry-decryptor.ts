@@ -36,6 +36,14 @@ export class EntryDecryptor {
    * rejects with code `CryptoError`.
    */
   decrypt(metadata: Decoded<MessageMetadata>, payload: Uint8Array): Uint8Array | Promise<Uint8Array> {
+    const key = this.dataKeyOf(metadata);
+    return key instanceof Promise
+      ? key.then((k) => this.#open(k, metadata, payload))
+      : this.#open(key, metadata, payload);
+  }
+
+  /** Returns the key that an entry is encrypted with. Throws or rejects with code `CryptoError`. */
+  dataKeyOf(metadata: Decoded<MessageMetadata>): DataKey | Promise<DataKey> {
     const { encryption, keyReader, topic } = this.#options;
     if (keyReader === undefined) throw new PulsarError("CryptoError", `${topic}: the consumer has no cryptoKeyReader`);
     if (encryption === undefined) throw new PulsarError("CryptoError", `${topic}: this platform cannot decrypt`);
@@ -44,9 +52,9 @@ export class EntryDecryptor {
       const known = this.#dataKeys.get(name);
       if (known === undefined) continue;
       this.#remember(name, known);
-      return this.#open(known, metadata, payload);
+      return known;
     }
-    return this.#fetch(metadata, encryption, keyReader).then((key) => this.#open(key, metadata, payload));
+    return this.#fetch(metadata, encryption, keyReader);
   }
 
   #open(key: DataKey, metadata: Decoded<MessageMetadata>, payload: Uint8Array): Uint8Array | Promise<Uint8Array> {

@@ -4,7 +4,7 @@ import type { ClientContext } from "../client-context.ts";
 import { AlreadyClosedError, PulsarError, TimeoutError } from "../errors.ts";
 import type { Logger } from "../logger.ts";
 import type { ResolvedProducerOptions } from "../producing/producer-options.ts";
-import type { Seal } from "../producing/send-frame.ts";
+import type { Seal, Sealed, Sealer } from "../producing/send-frame.ts";
 import type { Waits } from "../waits.ts";
 import { type CryptoKeyReader, checkKeyInfo } from "./crypto-key-reader.ts";
 
@@ -17,12 +17,6 @@ const DATA_KEY_AGE_MS_MAX = 4 * 60 * 60 * 1000;
 const RENEW_AGAIN_MS = 60_000;
 const DATA_KEY_BYTES = 32;
 const IV_BYTES = 12;
-
-/** An encrypted payload, and the metadata of its encryption. */
-export interface Sealed {
-  readonly bytes: Uint8Array;
-  readonly seal: Seal;
-}
 
 interface CurrentKey {
   readonly dataKey: DataKey;
@@ -48,7 +42,7 @@ export interface EntryEncryptorOptions {
  * Encrypts the payloads of one producer with a data key, which is replaced every four hours. Every entry contains the
  * data key, encrypted with each of the public keys.
  */
-export class EntryEncryptor {
+export class EntryEncryptor implements Sealer {
   readonly #options: EntryEncryptorOptions;
   #current: CurrentKey;
   #renewing = false;
@@ -68,26 +62,15 @@ export class EntryEncryptor {
     return new EntryEncryptor(options, await keyInTime(options));
   }
 
-  /** The largest metadata that encryption adds to an entry. */
   get largestSeal(): Seal {
     return { keys: this.#current.keys, param: new Uint8Array(IV_BYTES) };
   }
 
-  /** Encrypts each piece separately. Returns synchronously if the platform allows it. */
   seal(pieces: readonly Uint8Array[]): Sealed[] | Promise<Sealed[]> {
     const { clock } = this.#options;
     const current = this.#current;
     if (clock.monotonicMs() >= this.#renewAtMs && !this.#renewing) void this.#renew();
-    const sealed: Sealed[] = [];
-    const later: Promise<Sealed>[] = [];
-    for (const piece of pieces) {
-      const param = this.#options.randomBytes(IV_BYTES);
-      const seal: Seal = { keys: current.keys, param };
-      const bytes = current.dataKey.encrypt(param, piece);
-      if (bytes instanceof Promise) later.push(bytes.then((done) => ({ bytes: done, seal })));
-      else sealed.push({ bytes, seal });
-    }
-    return later.length > 0 ? Promise.all(later) : sealed;
+    return sealerOf(current, this.#options.randomBytes).seal(pieces);
   }
 
   /**
@@ -109,6 +92,27 @@ export class EntryEncryptor {
       this.#renewing = false;
     }
   }
+}
+
+/** Returns a sealer that uses one data key, with a new initialization vector for each piece. */
+export function sealerOf(
+  { dataKey, keys }: Pick<CurrentKey, "dataKey" | "keys">,
+  randomBytes: (length: number) => Uint8Array,
+): Sealer {
+  return {
+    largestSeal: { keys, param: new Uint8Array(IV_BYTES) },
+    seal(pieces) {
+      const sealed: Sealed[] = [];
+      const later: Promise<Sealed>[] = [];
+      for (const piece of pieces) {
+        const seal: Seal = { keys, param: randomBytes(IV_BYTES) };
+        const bytes = dataKey.encrypt(seal.param, piece);
+        if (bytes instanceof Promise) later.push(bytes.then((done) => ({ bytes: done, seal })));
+        else sealed.push({ bytes, seal });
+      }
+      return later.length > 0 ? Promise.all(later) : sealed;
+    },
+  };
 }
 
 /** Fetches the public keys, and rejects with a `TimeoutError` if the application's key reader takes too long. */

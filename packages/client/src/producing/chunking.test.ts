@@ -22,7 +22,7 @@ describe("a message sent in chunks", () => {
     expect(broker.sent.map((s) => s.texts[0])).toEqual([text.slice(0, 10), text.slice(10, 20), text.slice(20)]);
     broker.sent.forEach((s, chunkId) => {
       expect(s.body).toMatchObject({ sequenceId: 0, isChunk: true });
-      const uuid = "p1-0";
+      const uuid = "p1-0-1";
       expect(s.entry.metadata).toMatchObject({ uuid, chunkId, numChunksFromMsg: 3, totalChunkMsgSize: 25 });
       expect(s.entry.metadata).toMatchObject({ partitionKey: "k", properties: [{ key: "a", value: "b" }] });
     });

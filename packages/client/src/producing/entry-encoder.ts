@@ -1,13 +1,12 @@
 import { FRAME_PADDING } from "@pulsewire/protocol";
 import type { Codec } from "@pulsewire/runtime";
-import type { EntryEncryptor, Sealed } from "../crypto/entry-encryptor.ts";
 import { PulsarError, toPulsarError } from "../errors.ts";
 import { ChunkedEntry } from "./chunked-entry.ts";
 import type { Frame } from "./frame.ts";
 import type { PendingSend } from "./pending-send.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
 import type { ProducerWire } from "./producer-wire.ts";
-import { type ChunkPart, type FrameSource, frameHead } from "./send-frame.ts";
+import { type ChunkPart, type FrameSource, frameHead, ownSealer, type Sealed, type Sealer } from "./send-frame.ts";
 import type { SendQueue } from "./send-queue.ts";
 
 export interface EntryEncoderOptions {
@@ -25,7 +24,7 @@ export interface EntryEncoderOptions {
  */
 export class EntryEncoder {
   /** Set if entries are encrypted. */
-  encryptor: EntryEncryptor | undefined;
+  encryptor: Sealer | undefined;
   readonly #options: EntryEncoderOptions;
 
   constructor(options: EntryEncoderOptions) {
@@ -77,7 +76,7 @@ export class EntryEncoder {
   /** Returns the payload size of a chunk, or `undefined` if the entry must not be split. */
   #chunkBytes(send: PendingSend): number | undefined {
     const { chunkingEnabled, chunkMaxMessageSize } = this.#options.options;
-    if (!chunkingEnabled || send.single === undefined) return undefined;
+    if (!chunkingEnabled || send.single === undefined || ownSealer(send)?.content !== undefined) return undefined;
     const room = this.#options.wire.maxMessageSize - this.#overhead(send);
     // Do not split if the key and properties alone exceed the limit. The message is then rejected as too large.
     if (room <= 0) return undefined;
@@ -90,12 +89,12 @@ export class EntryEncoder {
     const huge = 0x7fffffff;
     const numbers = { index: huge, count: huge, totalBytes: huge, publishTimeMs: source.clock.now() };
     const part = { uuid: chunkUuid(send, source, huge), ...numbers };
-    const seal = this.encryptor?.largestSeal;
+    const seal = (ownSealer(send) ?? this.encryptor)?.largestSeal;
     return frameHead(send, NOTHING, source, part, seal).length + (seal === undefined ? 0 : TAG_BYTES);
   }
 
   #encrypt(send: PendingSend, body: Uint8Array, pieceBytes: number): void {
-    const { encryptor } = this;
+    const encryptor = ownSealer(send) ?? this.encryptor;
     if (encryptor === undefined) {
       this.#finish(send, body, pieceBytes, undefined);
       return;
@@ -177,14 +176,14 @@ const TAG_BYTES = 16;
 
 /**
  * Returns the uuid for the chunks of one attempt to send a message. It is unique because a producer's name is unique on
- * its topic.
+ * its topic. Consumers recognize this form, and know that the chunks have no other entry of the producer between them.
  */
 function chunkUuid(send: PendingSend, source: FrameSource, attempt: number): string {
   const first = `${source.producerName}-${send.sequenceId}`;
   // Make the uuid unique if the application reuses a sequence id. Consumers may still have chunks of the earlier
   // message.
   const uuid = send.order === "rising" ? first : `${first}.${send.index}`;
-  return attempt > 1 ? `${uuid}-${attempt}` : uuid;
+  return `${uuid}-${attempt}`;
 }
 
 function pieces(body: Uint8Array, pieceBytes: number): Uint8Array[] {

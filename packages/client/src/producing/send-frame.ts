@@ -38,6 +38,38 @@ export interface Seal {
   readonly param: Uint8Array;
 }
 
+/** An encrypted payload, and the metadata of its encryption. */
+export interface Sealed {
+  readonly bytes: Uint8Array;
+  readonly seal: Seal;
+}
+
+/** Encrypts payloads. */
+export interface Sealer {
+  /** The largest metadata that encryption adds to an entry. */
+  readonly largestSeal: Seal;
+  /** Describes a payload that is more than the data of one message. Such a payload cannot be split into chunks. */
+  readonly content?: Pick<
+    MessageMetadata,
+    "numMessagesInBatch" | "compression" | "uncompressedSize" | "encryptionAlgo"
+  >;
+  /** Encrypts each piece separately. Returns synchronously if the platform allows it. */
+  seal(pieces: readonly Uint8Array[]): Sealed[] | Promise<Sealed[]>;
+}
+
+/** The field of a message with its own sealer, which replaces that of the producer. */
+export const SEALER: unique symbol = Symbol("sealer");
+
+/** A message that is not batched, with its own encryption. */
+export interface SealedMessage extends ProducerMessage {
+  readonly [SEALER]?: Sealer;
+}
+
+/** Returns the sealer of an entry's message, if it has its own. */
+export function ownSealer({ single }: PendingSend): Sealer | undefined {
+  return (single as SealedMessage | undefined)?.[SEALER];
+}
+
 /**
  * Returns the first piece of an entry's frame. `body` is the final payload: compressed, encrypted if `seal` is set, and
  * only a part of the message if `chunk` is set.
@@ -50,13 +82,14 @@ export function frameHead(
   seal: Seal | undefined,
 ): Uint8Array {
   const batched = send.single === undefined;
+  const content = seal === undefined ? undefined : ownSealer(send)?.content;
   const transaction = send.first?.transaction;
   const command = {
     type: CommandType.SEND,
     body: {
       producerId: source.producerId,
       sequenceId: send.sequenceId,
-      numMessages: batched ? send.count : undefined,
+      numMessages: batched ? send.count : content?.numMessagesInBatch,
       highestSequenceId: batched ? send.highestSequenceId : undefined,
       txnidLeastBits: transaction?.id.leastSigBits,
       txnidMostBits: transaction?.id.mostSigBits,
@@ -73,6 +106,7 @@ export function frameHead(
   if (seal !== undefined) {
     metadata.encryptionKeys = seal.keys;
     metadata.encryptionParam = seal.param;
+    Object.assign(metadata, content);
   }
   return encodeMessageFrame(command, metadata, body);
 }

@@ -55,9 +55,6 @@ export interface ReaderSettings<T = Uint8Array> extends ConsumerPayloadOptions {
   /**
    * Reads only messages whose key hash, from 0 to 65,535, is in one of these ranges. The ranges include both ends.
    * Default: all messages.
-   *
-   * The broker skips all other messages, but `hasMessageAvailable` still counts them. To stop at the end of the topic, call
-   * `readNext` with a timeout.
    */
   keyHashRanges?: readonly (readonly [first: number, last: number])[];
   /** The name of the reader, shown in the statistics of the topic. Default: a random name. */
@@ -156,6 +153,7 @@ export function resolveReaderOptions<T>(
       ...base,
       type: "Exclusive",
       durable: false,
+      isReader: true,
       initialPosition,
       keySharedPolicy: keyRanges(o.keyHashRanges),
     },

@@ -174,7 +174,13 @@ describe("a reader", () => {
     expect(await earliest.hasMessageAvailable()).toBe(false);
     last = { ledgerId: 1, entryId: 4, batchIndex: 2 };
     markDelete = { ledgerId: 1, entryId: 4 };
-    expect(await earliest.hasMessageAvailable()).toBe(true);
+    const isAvailable = async (reader: Reader): Promise<boolean> => {
+      const available = reader.hasMessageAvailable();
+      await settle();
+      broker.deliver({ entryId: 4, texts: ["a", "b", "c"] });
+      return available;
+    };
+    expect(await isAvailable(earliest)).toBe(true);
     expect(await (await open(MessageId.latest)).hasMessageAvailable()).toBe(false);
     const at = (batchIndex: number): MessageId => MessageId.of({ ledgerId: 1, entryId: 4, batchIndex, batchSize: 3 });
     const answers: boolean[] = [];
@@ -183,7 +189,7 @@ describe("a reader", () => {
       [2, false],
       [2, true],
     ] as const) {
-      answers.push(await (await open(at(index), inclusive)).hasMessageAvailable());
+      answers.push(await isAvailable(await open(at(index), inclusive)));
     }
     expect(answers).toEqual([true, false, true]);
     const reader = await open(MessageId.earliest);

@@ -25,10 +25,7 @@ export interface Reader<T = Uint8Array> extends AsyncDisposable, AsyncIterable<M
    * Rejects with code `Timeout`, `Aborted` or `AlreadyClosed`.
    */
   readNext(options?: number | ReceiveOptions): Promise<Message<T>>;
-  /**
-   * Resolves with true if the topic has a message that has not been read yet. With `keyHashRanges`, this can be a message
-   * that the reader never receives.
-   */
+  /** Resolves with true if the topic has a message for this reader that has not been read yet. */
   hasMessageAvailable(): Promise<boolean>;
   /** Moves the reader to another position. See `Consumer.seek`. */
   seek(position: SeekPosition | SeekFunction, options?: SeekOptions): Promise<void>;

@@ -2,6 +2,7 @@ import type { ClientContext } from "../client-context.ts";
 import { messagesUntilClosed } from "../consuming/handling/messages-until-closed.ts";
 import { openConsumer } from "../consuming/open-consumer.ts";
 import type { ReceiveOptions, SeekFunction, SeekOptions, SeekPosition } from "../consuming/options/consumer.ts";
+import type { ReceivedMessage } from "../consuming/partition/intake/received-message.ts";
 import { isLatest } from "../consuming/partition/start-position.ts";
 import type { SubscriptionConsumer } from "../consuming/subscription-consumer.ts";
 import { InvalidConfigurationError } from "../errors.ts";
@@ -37,8 +38,12 @@ export class TopicReader implements Reader<unknown> {
     return this.#consumer.hasReachedEndOfTopic;
   }
 
-  async readNext(options: number | ReceiveOptions = {}): Promise<Message<unknown>> {
-    const message = await this.#consumer.receive(options);
+  readNext(options?: number | ReceiveOptions): Promise<Message<unknown>> {
+    return this.#read(this.#consumer.receive(options));
+  }
+
+  async #read(receive: Promise<ReceivedMessage>): Promise<Message<unknown>> {
+    const message = await receive;
     // Acknowledge the message only to update the position in the broker's statistics. The reader does not depend on it.
     this.#consumer.acknowledgeCumulative(message).catch(ignoreFailure);
     return message;
@@ -57,7 +62,12 @@ export class TopicReader implements Reader<unknown> {
   }
 
   [Symbol.asyncIterator](): AsyncGenerator<Message<unknown>, void, undefined> {
-    return messagesUntilClosed(() => this.readNext());
+    let receive: Promise<ReceivedMessage>;
+    const next = (): Promise<Message<unknown>> => {
+      receive = this.#consumer.receive();
+      return this.#read(receive);
+    };
+    return messagesUntilClosed({ next, cancel: () => this.#consumer.cancel(receive) });
   }
 
   close(): Promise<void> {

@@ -5,14 +5,7 @@ import { AdminHttp } from "../admin/admin-http.ts";
 import { type AdminOptions, resolveAdminOptions } from "../admin/admin-options.ts";
 import { subscriptionPath, topicPath } from "../admin/paths.ts";
 import type { InternalStats, TopicStats } from "../admin/stats.ts";
-
-/** The position of an entry. */
-export interface EntryPosition {
-  /** The id of the ledger. */
-  readonly ledgerId: number;
-  /** The number of the entry in the ledger, from 0. */
-  readonly entryId: number;
-}
+import type { EntryPosition } from "../consuming/partition/entry-consumer.ts";
 
 /** Maximum number of entries without a source that `find` skips. Clusters exchange such entries as markers. */
 const MARKERS_MAX = 16;

@@ -214,7 +214,12 @@ describe("acknowledging()", () => {
     deliver(["x1", "x2", "y1", "x3", "free1", "free2"], [x, x, y, x, {}, {}]);
     await fixture.settle();
     expect(started).toEqual(["x1", "y1", "free1", "free2"]);
-    gates.get("x1")?.reject(new Error("a failure does not hold its key up"));
+    gates.get("x1")?.reject(new Error("on purpose"));
+    await fixture.clock.advance(59_999);
+    expect(started).toHaveLength(4);
+    await fixture.clock.advance(1);
+    expect(started.slice(4)).toEqual(["x1"]);
+    gates.get("x1")?.resolve();
     await fixture.settle();
     expect(started.at(-1)).toBe("x2");
     expect(started).not.toContain("x3");

@@ -1,11 +1,9 @@
-import { defer, finalize, mergeMap, Observable, type OperatorFunction, tap } from "rxjs";
+import { Observable, type OperatorFunction } from "rxjs";
 import { checkOptions, oneOf, optionalFunction, trueOrFalse, wholeNumber } from "../check-options.ts";
-import { orderKeyOf } from "../consuming/handling/message-key.ts";
 import { InvalidConfigurationError } from "../errors.ts";
 import type { Message } from "../message.ts";
-import { Delivery } from "./delivery.ts";
+import type { Delivery } from "./delivery.ts";
 import { DeliveryWork, type Processing, type Work } from "./delivery-work.ts";
-import { mergeMapByKey } from "./merge-map-by-key.ts";
 
 /** Options of `acknowledging`. */
 export interface AcknowledgingOptions<T = Uint8Array> {
@@ -13,7 +11,8 @@ export interface AcknowledgingOptions<T = Uint8Array> {
   concurrency?: number;
   /**
    * `key` processes messages with the same key in order, and messages with different keys in parallel. If a message has
-   * an ordering key, it replaces the key. `none` ignores keys. Default `none`.
+   * an ordering key, it replaces the key. While a failed message waits for its next attempt, later messages with its key
+   * wait too. `none` ignores keys. Default `none`.
    */
   order?: "none" | "key";
   /**
@@ -57,21 +56,17 @@ export function acknowledging<Out, T = Uint8Array>(
     onError?.(error, message);
     if (stopOnError) throw error;
   };
-  const byKey = oneOf("order", options.order, ["none", "key"] as const, "none") === "key";
+  const orderedByKey = oneOf("order", options.order, ["none", "key"] as const, "none") === "key";
   return (source) =>
-    defer(() => {
-      const returnable = new Set<Delivery<T>>();
-      const processing = { project, failed, returnable };
-      const work = (delivery: Delivery<T>): Observable<Out> =>
-        new Observable((subscriber) => new DeliveryWork(delivery, processing, subscriber).start());
-      return source.pipe(
-        tap((delivery) => returnable.add(delivery)),
-        byKey ? mergeMapByKey(work, { keyOf: keyOfDelivery, concurrency }) : mergeMap(work, concurrency),
-        finalize(() => Delivery.putBack(returnable)),
-      );
+    new Observable((subscriber) => {
+      const work = new DeliveryWork({ project, failed, concurrency, orderedByKey }, subscriber);
+      const observer = {
+        next: (delivery: Delivery<T>) => work.add(delivery),
+        error: (error: unknown) => subscriber.error(error),
+        complete: () => work.complete(),
+      };
+      // Unsubscribe from the source first, so that it does not receive the returned messages.
+      subscriber.add(source.subscribe(observer));
+      return () => work.stop();
     });
-}
-
-function keyOfDelivery({ message }: Delivery<unknown>): string | undefined {
-  return orderKeyOf(message);
 }

@@ -1,8 +1,13 @@
-import { from, type Observable, type ObservableInput, type Subscriber, type Subscription } from "rxjs";
+import { from, type Observable, type ObservableInput, type Subscriber, Subscription } from "rxjs";
 import { describe } from "../check-options.ts";
+import type { Attempt } from "../consuming/handling/attempt.ts";
+import type { Handlers } from "../consuming/handling/handlers.ts";
+import { isThenable, type Workers } from "../consuming/handling/workers.ts";
+import type { ReceivedMessage } from "../consuming/partition/intake/received-message.ts";
+import type { Tracked } from "../consuming/subscription/tracked-messages.ts";
 import { InvalidConfigurationError } from "../errors.ts";
 import type { Message } from "../message.ts";
-import type { Delivery } from "./delivery.ts";
+import { Delivery } from "./delivery.ts";
 
 /**
  * The result of a function that processes a message: a promise, an observable, or `undefined` if it has finished
@@ -10,111 +15,140 @@ import type { Delivery } from "./delivery.ts";
  */
 export type Work<Out> = ObservableInput<Out> | undefined;
 
-/** The settings and state shared by all deliveries of a stream. */
+/** The settings of a stream. */
 export interface Processing<Out, T> {
   readonly project: (message: Message<T>, delivery: Delivery<T>) => Work<Out>;
   /** Reports a failure. Throws if the failure has to end the stream. */
   readonly failed: (error: unknown, message: Message<T>) => void;
-  /** Deliveries that have not been started or can be interrupted, in the order of their arrival. */
-  readonly returnable: Set<Delivery<T>>;
+  readonly concurrency: number;
+  readonly orderedByKey: boolean;
 }
 
-/** Processes one delivery and acknowledges it. */
+/** An observable of `project` that has not ended. */
+interface Running {
+  interrupt(): void;
+}
+
+/** Processes and acknowledges the deliveries of one subscriber, with the workers of `consumer.run`. */
 export class DeliveryWork<Out, T> {
-  readonly #delivery: Delivery<T>;
   readonly #processing: Processing<Out, T>;
-  readonly #subscriber: Subscriber<Out>;
+  readonly #to: Subscriber<Out>;
+  /** The latest delivery of each message that the workers have. */
+  readonly #deliveries = new WeakMap<Tracked, Delivery<T>>();
+  readonly #observed = new Map<Attempt, Running>();
+  /** Created for the first delivery, which brings its consumer. */
+  #workers: Workers | undefined;
+  #handlers: Handlers | undefined;
+  #isComplete = false;
 
-  constructor(delivery: Delivery<T>, processing: Processing<Out, T>, subscriber: Subscriber<Out>) {
-    this.#delivery = delivery;
+  constructor(processing: Processing<Out, T>, to: Subscriber<Out>) {
     this.#processing = processing;
-    this.#subscriber = subscriber;
+    this.#to = to;
   }
 
-  /** Starts processing. If `project` returned an observable, returns the subscription to it. */
-  start(): Subscription | undefined {
-    let result: Work<Out>;
+  add(delivery: Delivery<T>): void {
+    const workers = this.#workers ?? this.#start(delivery.source.handlers);
+    const tracked = workers.reserve(delivery.message as Message<unknown> as ReceivedMessage);
+    if (tracked === undefined) delivery.release();
+    else this.#deliveries.set(tracked, delivery);
+    workers.wake();
+  }
+
+  /** Called when the source has no more deliveries. */
+  complete(): void {
+    this.#isComplete = true;
+    this.#completeIfDone();
+  }
+
+  /** Returns the unprocessed messages to their consumers. A pending promise continues. */
+  stop(): void {
+    const interrupted = [...this.#observed.keys()].filter((attempt) => attempt.decides);
+    for (const running of [...this.#observed.values()]) running.interrupt();
+    this.#workers?.stop(interrupted.map(({ message }) => message));
+    if (this.#workers !== undefined) this.#handlers?.forget(this.#workers);
+  }
+
+  #start(handlers: Handlers): Workers {
+    const { concurrency, orderedByKey } = this.#processing;
+    this.#handlers = handlers;
+    this.#workers = handlers.operate({
+      concurrency,
+      orderedByKey,
+      keepsFailed: orderedByKey,
+      call: (attempt) => this.#process(attempt),
+      succeeded: () => undefined,
+      failed: (_attempt, error) => void this.#to.error(error),
+      onIdle: () => this.#completeIfDone(),
+      onProgress: () => undefined,
+      onDropped: (tracked) => this.#deliveries.get(tracked)?.release(),
+    });
+    return this.#workers;
+  }
+
+  #completeIfDone(): void {
+    if (this.#isComplete && this.#workers?.isEmpty !== false) this.#to.complete();
+  }
+
+  /** Processes and settles a message. Rejects if the stream has to end. */
+  async #process(attempt: Attempt): Promise<void> {
+    const delivery = this.#deliveryOf(attempt);
+    // The application can settle a delivery after its ack timeout too, like any other message.
+    const isExpired = (): boolean => attempt.tracked.attempt !== attempt && attempt.tracked.failures > failures;
+    const { failures } = attempt.tracked;
     try {
-      result = this.#processing.project(this.#delivery.message, this.#delivery);
+      const result = this.#processing.project(delivery.message, delivery);
+      const isPromise = isThenable(result);
+      const out = isPromise ? await result : undefined;
+      if (!isPromise && result !== undefined && !(await this.#observe(attempt, delivery, result))) return;
+      if (!delivery.isSettled && (attempt.acknowledges || isExpired())) await delivery.acknowledge();
+      // Emit after the acknowledgement, so that a subscriber can unsubscribe as soon as it gets the value.
+      if (isPromise) this.#to.next(out as Out);
     } catch (error) {
-      this.#fail(error);
-      return undefined;
+      if (!delivery.isSettled && attempt.fails) delivery.negativeAcknowledge();
+      this.#processing.failed(error, delivery.message);
+    } finally {
+      delivery.release();
     }
-    if (result === undefined) this.#succeed();
-    else if (isPromise(result)) this.#await(result);
-    else return this.#forward(result);
-    return undefined;
   }
 
-  /** Emits the value of a promise after the acknowledgement. */
-  #await(result: PromiseLike<Out>): void {
-    this.#processing.returnable.delete(this.#delivery);
-    result.then(
-      (out) => this.#succeed(() => this.#subscriber.next(out)),
-      (error) => this.#fail(error),
-    );
+  /** Returns the delivery from the source for a first attempt, and a new one for each retry. */
+  #deliveryOf({ tracked, message }: Attempt): Delivery<T> {
+    const latest = this.#deliveries.get(tracked) as Delivery<T>;
+    if ((latest.message as Message<unknown>) === message) return latest;
+    const again = new Delivery(message as Message<unknown> as Message<T>, latest.source);
+    latest.release();
+    this.#deliveries.set(tracked, again);
+    return again;
   }
 
-  /** Emits the values of an observable immediately. */
-  #forward(result: ObservableInput<Out>): Subscription | undefined {
+  /** Emits the values of an observable immediately. Resolves with false if the subscriber interrupts it. */
+  #observe(attempt: Attempt, delivery: Delivery<T>, result: ObservableInput<Out>): Promise<boolean> {
     const values = observableOf(result);
-    if (values === undefined) {
-      const given = describe(result);
-      const detail = `the function given to acknowledging must return a promise, an observable or undefined, not ${given}`;
-      this.#fail(new InvalidConfigurationError(detail));
-      return undefined;
-    }
-    return values.subscribe({
-      next: (out) => this.#subscriber.next(out),
-      error: (error) => this.#fail(error),
-      complete: () => this.#succeed(),
+    return new Promise<boolean>((resolve, reject) => {
+      const subscription = new Subscription(() => this.#observed.delete(attempt));
+      const interrupt = (): void => {
+        subscription.unsubscribe();
+        delivery.release();
+        resolve(false);
+      };
+      this.#observed.set(attempt, { interrupt });
+      const observer = { next: (out: Out) => this.#to.next(out), error: reject, complete: () => resolve(true) };
+      const observing = values.subscribe(observer);
+      observing.add(subscription);
+      subscription.add(observing);
     });
   }
-
-  /**
-   * Acknowledges the message, then calls `emit`. A subscriber can therefore unsubscribe as soon as it gets the value.
-   */
-  #succeed(emit?: () => void): void {
-    const delivery = this.#delivery;
-    this.#processing.returnable.delete(delivery);
-    const done = (): void => {
-      emit?.();
-      this.#subscriber.complete();
-    };
-    // Skip the acknowledgement if `project` has already settled the delivery itself.
-    if (delivery.isSettled) done();
-    else delivery.acknowledge().then(done, (error) => this.#fail(error));
-  }
-
-  /** Reports a failure and continues the stream, unless `failed` throws. */
-  #fail(error: unknown): void {
-    const delivery = this.#delivery;
-    this.#processing.returnable.delete(delivery);
-    try {
-      if (!delivery.isSettled) delivery.negativeAcknowledge();
-      this.#processing.failed(error, delivery.message);
-      this.#subscriber.complete();
-    } catch (last) {
-      this.#subscriber.error(last);
-    }
-  }
 }
 
-function isPromise<Out>(work: ObservableInput<Out>): work is PromiseLike<Out> {
-  return (
-    typeof work === "object" && work !== null && "then" in work && typeof (work as PromiseLike<Out>).then === "function"
-  );
-}
-
-/**
- * Returns a value as an observable, or `undefined` if that is not possible. Also returns `undefined` for a string,
- * which would emit its letters.
- */
-function observableOf<Out>(work: ObservableInput<Out>): Observable<Out> | undefined {
-  if (typeof work !== "object" || work === null) return undefined;
+/** Returns a value as an observable. Throws if that is not possible, and for a string, which would emit its letters. */
+function observableOf<Out>(work: ObservableInput<Out>): Observable<Out> {
+  const expected = "the function given to acknowledging must return a promise, an observable or undefined";
+  const error = (cause?: unknown): Error =>
+    new InvalidConfigurationError(`${expected}, not ${describe(work)}`, { cause });
+  if (typeof work !== "object" || work === null) throw error();
   try {
     return from(work);
-  } catch {
-    return undefined;
+  } catch (cause) {
+    throw error(cause);
   }
 }

@@ -1,19 +1,16 @@
+import type { Handlers } from "../consuming/handling/handlers.ts";
+import { putBack } from "../consuming/handling/workers.ts";
+import type { ReceivedMessage } from "../consuming/partition/intake/received-message.ts";
 import type { Message } from "../message.ts";
-
-/** A received message, and the generation in which it was received. See `SubscriptionConsumer.putBack`. */
-export interface Received<T> {
-  readonly message: Message<T>;
-  readonly generation: number;
-}
 
 /** The consumer or reader of a delivery. */
 export interface DeliverySource<T> {
   acknowledge(message: Message<T>): Promise<void>;
   negativeAcknowledge(message: Message<T>): void;
-  /** Returns unprocessed messages to the consumer, in order. */
-  putBack(received: readonly Received<T>[]): void;
-  /** Called when a delivery is no longer in flight. */
-  settled(): void;
+  /** Called when a delivery starts or ends to be in flight. */
+  onFlight(change: 1 | -1): void;
+  /** @internal */
+  readonly handlers: Handlers;
 }
 
 /**
@@ -23,17 +20,17 @@ export interface DeliverySource<T> {
 export class Delivery<T = Uint8Array> {
   /** The received message. */
   readonly message: Message<T>;
-  readonly #source: DeliverySource<T>;
-  readonly #generation: number;
+  /** @internal The consumer or reader. */
+  readonly source: DeliverySource<T>;
   #settled = false;
 
   /**
    * @internal Created by `messages$`.
    */
-  constructor({ message, generation }: Received<T>, source: DeliverySource<T>) {
+  constructor(message: Message<T>, source: DeliverySource<T>) {
     this.message = message;
-    this.#generation = generation;
-    this.#source = source;
+    this.source = source;
+    source.onFlight(1);
   }
 
   /** Whether the delivery is no longer in flight. */
@@ -44,13 +41,13 @@ export class Delivery<T = Uint8Array> {
   /** Acknowledges the message, like `consumer.acknowledge`. For a reader, only ends the delivery. */
   acknowledge(): Promise<void> {
     this.release();
-    return this.#source.acknowledge(this.message);
+    return this.source.acknowledge(this.message);
   }
 
   /** Requests redelivery of the message, like `consumer.negativeAcknowledge`. For a reader, only ends the delivery. */
   negativeAcknowledge(): void {
     this.release();
-    this.#source.negativeAcknowledge(this.message);
+    this.source.negativeAcknowledge(this.message);
   }
 
   /**
@@ -58,21 +55,9 @@ export class Delivery<T = Uint8Array> {
    * redelivers the message anyway.
    */
   putBack(): void {
-    Delivery.putBack([this]);
-  }
-
-  /** @internal Returns several messages in this order. Skips messages that are no longer in flight. */
-  static putBack<T>(deliveries: Iterable<Delivery<T>>): void {
-    const bySource = new Map<DeliverySource<T>, Received<T>[]>();
-    for (const delivery of deliveries) {
-      if (delivery.#settled) continue;
-      delivery.release();
-      const received = { message: delivery.message, generation: delivery.#generation };
-      const others = bySource.get(delivery.#source);
-      if (others === undefined) bySource.set(delivery.#source, [received]);
-      else others.push(received);
-    }
-    for (const [source, received] of bySource) source.putBack(received);
+    if (this.#settled) return;
+    this.release();
+    putBack([this.message as Message<unknown> as ReceivedMessage]);
   }
 
   /**
@@ -82,6 +67,6 @@ export class Delivery<T = Uint8Array> {
   release(): void {
     if (this.#settled) return;
     this.#settled = true;
-    this.#source.settled();
+    this.source.onFlight(-1);
   }
 }

@@ -7,8 +7,11 @@ import {
   type Subscription,
 } from "rxjs";
 import { checkOptions, optionalFunction, wholeNumber } from "../check-options.ts";
-import { KeyLanes, type Lane } from "../consuming/handling/key-lanes.ts";
+import { KeyLanes } from "../consuming/handling/key-lanes.ts";
+import type { ReceivedMessage } from "../consuming/partition/intake/received-message.ts";
+import { statesOf } from "../consuming/subscription/message-states.ts";
 import { InvalidConfigurationError } from "../errors.ts";
+import { Delivery } from "./delivery.ts";
 
 /** Options of `mergeMapByKey`. */
 export interface MergeMapByKeyOptions<In> {
@@ -51,12 +54,25 @@ export function mergeMapByKey<In, Out>(
     });
 }
 
+/** A waiting value. `resume` starts the ack timeout of a delivery. */
+interface Item<In> {
+  readonly value: In;
+  readonly resume: (() => void) | undefined;
+}
+
+/** Stops the ack timeout of a delivery while it waits, and returns a function that starts it again. */
+function paused(value: unknown): (() => void) | undefined {
+  if (!(value instanceof Delivery)) return undefined;
+  const message = value.message as unknown as ReceivedMessage;
+  return statesOf(message).pauseTimeout(message);
+}
+
 class KeyedWork<In, Out> {
   readonly #project: (value: In) => ObservableInput<Out>;
   readonly #keyOf: (value: In) => unknown;
   readonly #concurrency: number;
   readonly #to: Subscriber<Out>;
-  #lanes = new KeyLanes<In>();
+  #lanes = new KeyLanes<Item<In>>();
   readonly #running = new Set<Subscription>();
   #active = 0;
   #completed = false;
@@ -82,7 +98,7 @@ class KeyedWork<In, Out> {
       this.#to.error(error);
       return;
     }
-    this.#lanes.push(key, value);
+    this.#lanes.add(key, { value, resume: paused(value) });
     this.#start();
   }
 
@@ -92,6 +108,7 @@ class KeyedWork<In, Out> {
   }
 
   stop(): void {
+    for (const { resume } of this.#lanes.waiting()) resume?.();
     this.#lanes = new KeyLanes();
     for (const subscription of this.#running) subscription.unsubscribe();
     this.#running.clear();
@@ -105,16 +122,17 @@ class KeyedWork<In, Out> {
     if (this.#starting) return;
     this.#starting = true;
     while (this.#active < this.#concurrency && !this.#to.closed) {
-      const lane = this.#lanes.next();
-      if (lane === undefined) break;
-      this.#work(lane);
+      const item = this.#lanes.next();
+      if (item === undefined) break;
+      this.#work(item);
     }
     this.#starting = false;
     this.#completeIfDone();
   }
 
-  #work(lane: Lane<In>): void {
-    const value = lane.waiting.shift() as In;
+  #work(item: Item<In>): void {
+    const { value, resume } = item;
+    resume?.();
     let result: Observable<Out>;
     try {
       result = from(this.#project(value));
@@ -129,7 +147,7 @@ class KeyedWork<In, Out> {
       done = true;
       if (subscription !== undefined) this.#running.delete(subscription);
       this.#active--;
-      this.#lanes.finished(lane);
+      this.#lanes.finished(item);
       this.#start();
     };
     subscription = result.subscribe({
@@ -141,6 +159,6 @@ class KeyedWork<In, Out> {
   }
 
   #completeIfDone(): void {
-    if (this.#completed && this.#active === 0 && this.#lanes.blocked) this.#to.complete();
+    if (this.#completed && this.#active === 0 && this.#lanes.isEmpty) this.#to.complete();
   }
 }

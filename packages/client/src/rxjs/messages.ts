@@ -1,5 +1,6 @@
 import { Observable, type Subscriber } from "rxjs";
 import { checkOptions, describe, wholeNumber } from "../check-options.ts";
+import type { Handlers } from "../consuming/handling/handlers.ts";
 import type { Consumer, ReceiveOptions } from "../consuming/options/consumer.ts";
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
 import type { SubscriptionConsumer } from "../consuming/subscription-consumer.ts";
@@ -7,7 +8,7 @@ import { AlreadyClosedError, InvalidConfigurationError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import type { Reader } from "../reading/reader.ts";
 import type { TopicReader } from "../reading/topic-reader.ts";
-import { Delivery, type DeliverySource, type Received } from "./delivery.ts";
+import { Delivery, type DeliverySource } from "./delivery.ts";
 
 /** An object that can subscribe, such as a `PulsarClient`. */
 export interface Subscribing {
@@ -28,8 +29,7 @@ interface Source<T> {
   receive(options: ReceiveOptions): Promise<Message<T>>;
   acknowledge(message: Message<T>): Promise<void>;
   negativeAcknowledge(message: Message<T>): void;
-  generationOf(message: Message<T>): number;
-  putBack(received: readonly Received<T>[]): void;
+  readonly handlers: Handlers;
   close(): Promise<void>;
 }
 
@@ -83,14 +83,13 @@ function sourceOf<T>(source: Consumer<T> | Reader<T>): Source<T> {
     receive: (options) => source.readNext(options),
     acknowledge: () => Promise.resolve(),
     negativeAcknowledge: () => undefined,
-    generationOf: (message) => consumer.generationOf(message),
-    putBack: (received) => consumer.putBack(received),
+    handlers: consumer.handlers,
     close: () => source.close(),
   };
 }
 
 /**
- * Returns the source for a consumer. Uses `putBack`, which every consumer of the client has, but which is not part of
+ * Returns the source for a consumer. Uses `handlers`, which every consumer of the client has, but which is not part of
  * its public interface.
  */
 function consumerSource<T>(consumer: Consumer<T>): Source<T> {
@@ -114,6 +113,9 @@ function run<T>(
   const running = async (): Promise<void> => {
     let source: Source<T>;
     try {
+      // Wait for the end of this tick, in which React's StrictMode unsubscribes and subscribes again.
+      await undefined;
+      if (abort.signal.aborted) return;
       source = await open();
     } catch (error) {
       to.error(error);
@@ -151,9 +153,9 @@ class Pump<T> {
     const deliverySource: DeliverySource<T> = {
       acknowledge: (message) => source.acknowledge(message),
       negativeAcknowledge: (message) => source.negativeAcknowledge(message),
-      putBack: (received) => source.putBack(received),
-      settled: () => {
-        this.#inFlight--;
+      handlers: source.handlers,
+      onFlight: (change) => {
+        this.#inFlight += change;
         this.#wake();
       },
     };
@@ -163,15 +165,10 @@ class Pump<T> {
           await this.#room();
           continue;
         }
-        const message = await source.receive({ signal });
-        const received = { message, generation: source.generationOf(message) };
-        if (signal.aborted) {
-          // Return a message that arrived while the subscriber was unsubscribing, so that the next receiver gets it.
-          source.putBack([received]);
-          break;
-        }
-        this.#inFlight++;
-        this.#to.next(new Delivery(received, deliverySource));
+        const delivery = new Delivery(await source.receive({ signal }), deliverySource);
+        // Return a message that arrived while the subscriber was unsubscribing, so that the next receiver gets it.
+        if (signal.aborted) delivery.putBack();
+        else this.#to.next(delivery);
       }
       return { kind: "ended" };
     } catch (error) {

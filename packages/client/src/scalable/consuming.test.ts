@@ -117,6 +117,8 @@ it("reads a sealed segment again after a seek, although an earlier request is an
   await settle();
   isHeld = false;
   await reader.seek(MessageId.earliest);
+  await settle();
+  broker.deliver({ entryId: 0, texts: ["x"] });
   await asked;
   await settle();
   expect(subscribed(broker)).toEqual(["-0", "-0"]);

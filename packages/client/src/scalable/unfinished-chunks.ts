@@ -3,10 +3,10 @@ import { type Deferred, deferred } from "@pulsewire/runtime";
 import type { ClientContext } from "../client-context.ts";
 import type { Connection } from "../connection/connection.ts";
 import { chunkRole, isChunk } from "../consuming/partition/chunks/chunk-role.ts";
+import { ConnectedEntryConsumer, type EntryConsumer } from "../consuming/partition/entry-consumer.ts";
 import { type PulsarError, TimeoutError } from "../errors.ts";
 import type { ChunkPlace } from "../message-id.ts";
 import { parseTopic, wholeTopic } from "../parse-topic.ts";
-import { ConnectedEntryConsumer, type EntryConsumer } from "../replication/entry-consumer.ts";
 import { readLayout } from "./layout-watch.ts";
 
 /** Number of messages that the broker can send ahead. */

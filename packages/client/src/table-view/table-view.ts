@@ -1,29 +1,14 @@
-import { type Clock, type Deferred, deferred, isBytes, type Timer } from "@pulsewire/runtime";
+import { type Clock, isBytes } from "@pulsewire/runtime";
 import { optionalFunction } from "../check-options.ts";
-import {
-  AlreadyClosedError,
-  InvalidConfigurationError,
-  type PulsarError,
-  TimeoutError,
-  toPulsarError,
-} from "../errors.ts";
+import type { EndMarks } from "../consuming/partition/topic-end.ts";
+import { AlreadyClosedError, InvalidConfigurationError, type PulsarError, toPulsarError } from "../errors.ts";
 import type { Logger } from "../logger.ts";
 import type { Message } from "../message.ts";
-import type { MessageId } from "../message-id.ts";
 import type { Reader } from "../reading/reader.ts";
-
-/** Time in ms to wait for a message before checking again whether the topic has one. */
-const CHECK_AGAIN_MS = 1000;
+import type { TopicReader } from "../reading/topic-reader.ts";
 
 /** Called with a key and its new value, or with `undefined` if the key has been removed. */
 export type TableViewListener<T> = (key: string, value: T | undefined) => void;
-
-/** A pending call of `refresh`. It resolves once the view has read up to these ids, one for each topic or partition. */
-interface Refresh {
-  readonly until: Map<string, MessageId>;
-  readonly done: Deferred<void>;
-  timer: Timer | undefined;
-}
 
 /**
  * A view of a topic with the last value of each key. It is updated when messages arrive. A message without a payload
@@ -38,22 +23,18 @@ interface Refresh {
 export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[string, T]> {
   /** The full name of the topic. */
   readonly topic: string;
-  /** The last message read of each topic or partition. */
-  readonly #reader: Reader<T>;
+  readonly #reader: TopicReader;
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #values = new Map<string, T>();
   readonly #listeners = new Set<TableViewListener<T>>();
-  /** The id of the last message that was read from each topic or partition. */
-  readonly #read = new Map<string, MessageId>();
-  readonly #refreshes = new Set<Refresh>();
   #ended: PulsarError | undefined;
   #reading: Promise<void> | undefined;
 
   /** @internal Use `client.createTableView`. */
   constructor(reader: Reader<T>, clock: Clock, logger: Logger) {
     this.topic = reader.topic;
-    this.#reader = reader;
+    this.#reader = reader as Reader<unknown> as TopicReader;
     this.#clock = clock;
     this.#logger = logger;
   }
@@ -62,11 +43,8 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
    * @internal Reads all existing messages, and then follows new ones.
    */
   async start(): Promise<void> {
-    while (await this.#reader.hasMessageAvailable()) {
-      const message = await this.#nextIfAny();
-      if (message !== undefined) this.#apply(message);
-    }
     this.#reading = this.#readOn();
+    await this.refresh();
   }
 
   /** The number of keys. */
@@ -143,21 +121,18 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
    * closed.
    */
   async refresh(): Promise<void> {
-    if (this.#ended !== undefined) throw this.#ended;
-    const until = new Map<string, MessageId>();
-    for (const last of await this.#reader.getLastMessageIds())
-      if (last.topic !== undefined) until.set(last.topic, last);
-    if (this.#ended !== undefined) throw this.#ended;
-    const refresh: Refresh = { until, done: deferred(), timer: undefined };
-    this.#refreshes.add(refresh);
-    this.#checkLater(refresh);
-    this.#settle(refresh);
-    await refresh.done.promise;
+    const marks: EndMarks = new Map();
+    for (let isBehind = true; isBehind; ) {
+      if (this.#ended !== undefined) throw this.#ended;
+      isBehind = await this.#reader.consumer.hasMessageBefore(marks);
+      // Let the view apply the messages that have arrived.
+      await new Promise<void>((resolve) => this.#clock.soon(resolve));
+    }
   }
 
   /** Closes the view. Its values stay available. Can be called more than once. */
   async close(): Promise<void> {
-    this.#end(new AlreadyClosedError(`the table view of ${this.topic} is closed`));
+    this.#ended ??= new AlreadyClosedError(`the table view of ${this.topic} is closed`);
     await this.#reader.close();
     await this.#reading;
   }
@@ -166,35 +141,20 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
     return this.close();
   }
 
-  /**
-   * Returns the next message, or `undefined` if none arrives in time. This happens if the last message of a topic
-   * cannot be read.
-   */
-  async #nextIfAny(): Promise<Message<T> | undefined> {
-    try {
-      return await this.#reader.readNext({ timeoutMs: CHECK_AGAIN_MS });
-    } catch (error) {
-      if (error instanceof TimeoutError) return undefined;
-      throw error;
-    }
-  }
-
   async #readOn(): Promise<void> {
     try {
-      for await (const message of this.#reader) this.#apply(message);
-      this.#end(new AlreadyClosedError(`the table view of ${this.topic} is closed`));
+      for await (const message of this.#reader) this.#apply(message as Message<T>);
+      this.#ended ??= new AlreadyClosedError(`the table view of ${this.topic} is closed`);
     } catch (error) {
       this.#logger.error(`the table view of ${this.topic} ended: ${String(error)}`);
-      this.#end(toPulsarError(error));
+      this.#ended ??= toPulsarError(error);
     }
   }
 
   #apply(message: Message<T>): void {
-    this.#read.set(message.topic, message.messageId);
     const { key } = message;
     if (key === undefined) this.#logger.warn(`${message.topic}: the table view ignores a message without a key`);
     else this.#change(key, message);
-    for (const refresh of this.#refreshes) this.#settle(refresh);
   }
 
   #change(key: string, message: Message<T>): void {
@@ -216,48 +176,6 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
     } catch (error) {
       this.#logger.error(`a listener of the table view of ${this.topic} threw: ${String(error)}`);
     }
-  }
-
-  #settle(refresh: Refresh): void {
-    for (const [topic, last] of refresh.until) {
-      const read = this.#read.get(topic);
-      if (read !== undefined && read.compareTo(last) >= 0) refresh.until.delete(topic);
-    }
-    if (refresh.until.size === 0) this.#finish(refresh);
-  }
-
-  #finish(refresh: Refresh): void {
-    this.#refreshes.delete(refresh);
-    refresh.timer?.cancel();
-    refresh.done.resolve();
-  }
-
-  /**
-   * Checks again later whether a refresh is complete. The last message of a topic may be unreadable and never arrive.
-   */
-  #checkLater(refresh: Refresh): void {
-    refresh.timer = this.#clock.setTimer(CHECK_AGAIN_MS, () => void this.#check(refresh), { keepAlive: true });
-  }
-
-  async #check(refresh: Refresh): Promise<void> {
-    let available = true;
-    try {
-      available = await this.#reader.hasMessageAvailable();
-    } catch (error) {
-      this.#logger.debug(`${this.topic}: cannot check for more messages to refresh the table view: ${String(error)}`);
-    }
-    if (!this.#refreshes.has(refresh)) return;
-    if (available) this.#checkLater(refresh);
-    else this.#finish(refresh);
-  }
-
-  #end(error: PulsarError): void {
-    this.#ended ??= error;
-    for (const { done, timer } of this.#refreshes) {
-      timer?.cancel();
-      done.reject(this.#ended);
-    }
-    this.#refreshes.clear();
   }
 }
 

@@ -1,4 +1,4 @@
-import { CommandType } from "@pulsewire/protocol";
+import { CommandType, ServerError } from "@pulsewire/protocol";
 import type { PulsarClientOptions } from "../client-options.ts";
 import type { Consumer } from "../consuming/options/consumer.ts";
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
@@ -35,12 +35,20 @@ export async function start(
     ...options,
   });
   await settle();
+  const consumerId = broker.of(CommandType.SUBSCRIBE)[0]?.consumerId ?? 0;
+  // Reject the temporary subscriptions that read chunks from the topic, so that the consumer needs redeliveries.
+  broker.on(CommandType.SUBSCRIBE, ({ requestId, durable }, connection) => {
+    if (durable !== false) return false;
+    const body = { requestId, error: ServerError.AuthorizationError, message: "on purpose" };
+    connection.send({ type: CommandType.ERROR, body });
+    return true;
+  });
   return {
     ...fixture,
     consumer,
     chunk(entryId, text, { uuid = "p-0", id, of, total, publishTime = clock.now(), redeliveryCount = 0 }) {
       const metadata = { uuid, chunkId: id, numChunksFromMsg: of, totalChunkMsgSize: total, publishTime };
-      broker.deliver({ entryId, texts: [text], metadata, redeliveryCount });
+      broker.deliver({ consumerId, entryId, texts: [text], metadata, redeliveryCount });
     },
     async drain() {
       await settle();

@@ -32,9 +32,17 @@ export function memoryRuntime(): { clock: ManualClock; network: MemoryNetwork; r
 export async function startFixture(options: Partial<PulsarClientOptions> = {}): Promise<Fixture> {
   const { clock, network, runtime } = memoryRuntime();
   const broker = await FakeBroker.start(network);
-  const client = new CoreClient({ serviceUrl: broker.url, ...options }, runtime);
+  const loading: Promise<unknown>[] = [];
+  const load = <T>(module: Promise<T>): Promise<T> => {
+    loading.push(module);
+    return module;
+  };
+  const client = new CoreClient({ serviceUrl: broker.url, ...options }, { ...runtime, load });
   const settle = async (): Promise<void> => {
-    for (let i = 0; i < 5; i++) await clock.settle();
+    do {
+      await Promise.all(loading.splice(0));
+      for (let i = 0; i < 5; i++) await clock.settle();
+    } while (loading.length > 0);
   };
   return { clock, network, runtime, broker, client, settle };
 }

@@ -5,6 +5,9 @@ import type { Transaction, TransactionOptions, TransactionState } from "./transa
 import type { TransactionCoordinators } from "./transaction-coordinators.ts";
 import type { TransactionId } from "./transaction-id.ts";
 
+/** How a transaction has ended. `unknown` means that the coordinator has not confirmed the commit or the abort. */
+export type TransactionOutcome = "committed" | "aborted" | "unknown";
+
 /** A transaction that is managed by one of the cluster's transaction coordinators. */
 export class CoordinatedTransaction implements Transaction {
   readonly id: TransactionId;
@@ -16,6 +19,8 @@ export class CoordinatedTransaction implements Transaction {
   /** The topics that the next request adds to the transaction. */
   #added: string[] = [];
   #adding: Promise<void> | undefined;
+  /** `undefined` once they have been called. */
+  #listeners: ((outcome: TransactionOutcome) => void)[] | undefined = [];
   #state: TransactionState = "OPEN";
   #failure: PulsarError | undefined;
 
@@ -23,9 +28,7 @@ export class CoordinatedTransaction implements Transaction {
     this.id = id;
     this.#coordinators = coordinators;
     this.#timeoutMs = timeoutMs;
-    this.#timer = clock.setTimer(timeoutMs, () => {
-      if (this.#state === "OPEN") this.#state = "TIMED_OUT";
-    });
+    this.#timer = clock.setTimer(timeoutMs, () => void this.#onTimeout());
   }
 
   get state(): TransactionState {
@@ -82,6 +85,26 @@ export class CoordinatedTransaction implements Transaction {
     return this.#take(() => this.#join(`${topic} ${subscription}`, join).then(send));
   }
 
+  /** Calls a listener when the transaction has ended, before `commit` or `abort` settles. Not if it has already ended. */
+  onEnd(listener: (outcome: TransactionOutcome) => void): void {
+    this.#listeners?.push(listener);
+  }
+
+  #notify(outcome: TransactionOutcome): void {
+    const listeners = this.#listeners ?? [];
+    this.#listeners = undefined;
+    for (const listener of listeners) listener(outcome);
+  }
+
+  async #onTimeout(): Promise<void> {
+    if (this.#state !== "OPEN") return;
+    this.#state = "TIMED_OUT";
+    await Promise.allSettled(this.#pending);
+    // The coordinator's own timer can be late. A message's next attempt would then conflict with this transaction.
+    if (this.#listeners?.length !== 0) await this.#coordinators.end(this.id, "ABORT").catch(() => undefined);
+    this.#notify("aborted");
+  }
+
   #take<T>(start: () => Promise<T>): Promise<T> {
     try {
       this.#throwIfNotOpen();
@@ -124,8 +147,10 @@ export class CoordinatedTransaction implements Transaction {
     try {
       await this.#coordinators.end(this.id, action);
       this.#state = action === "COMMIT" ? "COMMITTED" : "ABORTED";
+      this.#notify(action === "COMMIT" ? "committed" : "aborted");
     } catch (error) {
       this.#state = "ERROR";
+      this.#notify("unknown");
       throw error;
     }
   }

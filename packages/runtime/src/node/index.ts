@@ -1,3 +1,4 @@
+import { AsyncResource } from "node:async_hooks";
 import { readFile, writeFile } from "node:fs/promises";
 import { createMemoryMessenger } from "../memory/memory-messenger.ts";
 import { type Network, NetworkError } from "../network.ts";
@@ -52,6 +53,7 @@ export function createNodeRuntime(): ServerRuntime {
     openScratchFile: openNodeScratchFile,
     readFile: readBytes,
     readTextFile,
+    captureContext,
   };
 }
 
@@ -60,5 +62,10 @@ export function createNodeRuntime(): ServerRuntime {
  */
 export function createNodeClientRuntime(): ClientRuntime {
   const network: Network = { connect, fetch: nodeFetch, listen: noListening, listenHttp: noListening };
-  return { clock: nodeClock, random: nodeRandom, network, codec: createNodeCodec(), readTextFile };
+  return { clock: nodeClock, random: nodeRandom, network, codec: createNodeCodec(), readTextFile, captureContext };
+}
+
+function captureContext(): (run: () => void) => void {
+  const resource = new AsyncResource("Pulsewire");
+  return (run) => resource.runInAsyncScope(run);
 }

@@ -1,20 +1,22 @@
-import type { Timer } from "@pulsewire/runtime";
 import type { HandlerContext } from "../options/run-options.ts";
-import { retriesOf } from "../subscription/letters/retry-letters.ts";
-import type { Task } from "./task.ts";
+import type { ReceivedMessage } from "../partition/intake/received-message.ts";
+import { retriesOf } from "../subscription/letters/letter.ts";
+import { statesOf } from "../subscription/message-states.ts";
+import type { Tracked } from "../subscription/tracked-messages.ts";
 
-/** One call of a message handler. */
+/** One call of the application's code for a message. */
 export class Attempt implements HandlerContext {
-  readonly task: Task;
-  /** The timer of `handlerTimeoutMs`. */
-  timer: Timer | undefined;
-  /** Whether the handler has finished or exceeded its time limit. Later results are ignored. */
-  over = false;
+  readonly tracked: Tracked;
+  readonly message: ReceivedMessage;
+  readonly #failures: number;
   /** Created on first access, because most handlers do not need the signal. */
   #controller: AbortController | undefined;
 
-  constructor(task: Task) {
-    this.task = task;
+  /** Starts an attempt for a claimed or ready message. */
+  constructor(tracked: Tracked) {
+    this.tracked = tracked;
+    this.message = statesOf(tracked.message as ReceivedMessage).start(tracked, this);
+    this.#failures = tracked.failures;
   }
 
   get signal(): AbortSignal {
@@ -23,16 +25,22 @@ export class Attempt implements HandlerContext {
   }
 
   get attempt(): number {
-    const { message, retries } = this.task;
-    return message.redeliveryCount + retriesOf(message) + retries + 1;
+    return this.#failures + retriesOf(this.message) + 1;
   }
 
-  /** Ends the attempt. Returns false if it has already ended. */
-  end(): boolean {
-    if (this.over) return false;
-    this.over = true;
-    this.timer?.cancel();
-    return true;
+  /** Whether the result of this attempt decides about the message, because nothing else has settled it. */
+  get decides(): boolean {
+    return this.tracked.attempt === this && this.tracked.stage === "application";
+  }
+
+  /** Whether a success acknowledges the message. It does not after a transaction has failed to do so. */
+  get acknowledges(): boolean {
+    return this.decides && this.tracked.failure === undefined;
+  }
+
+  /** Whether an error fails the message. In a transaction, it takes effect unless the transaction commits. */
+  get fails(): boolean {
+    return this.decides || (this.tracked.attempt === this && this.tracked.stage === "transaction");
   }
 
   abort(reason: unknown): void {

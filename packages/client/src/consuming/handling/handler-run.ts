@@ -1,76 +1,98 @@
 import { type Deferred, deferred } from "@pulsewire/runtime";
-import type { PulsarError } from "../../errors.ts";
-import type { MessageHandler, ResolvedRunOptions } from "../options/run-options.ts";
+import { describe } from "../../check-options.ts";
+import type { ClientContext } from "../../client-context.ts";
+import { InvalidConfigurationError, type PulsarError, TimeoutError } from "../../errors.ts";
+import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
+import { type ReconsumeOptions, resolveReconsume } from "../options/reconsume-options.ts";
+import { ackTimeoutMsOf, negativeAckDelayMs } from "../options/redelivery-backoff.ts";
+import type { FailureAction, FailureDecision, MessageHandler, ResolvedRunOptions } from "../options/run-options.ts";
+import { isShared } from "../options/subscription-type.ts";
+import { UNCONFIRMED } from "../partition/acknowledging/ack-tracker.ts";
 import type { ReceivedMessage } from "../partition/intake/received-message.ts";
-import type { MessageSource, ReceiveQueue } from "../subscription/receive-queue.ts";
-import { InterruptedMessages } from "./interrupted-messages.ts";
-import { MessageHandling, type MessageHandlingParts } from "./message-handling.ts";
-import { MessageWorkers } from "./message-workers.ts";
-import type { Task } from "./task.ts";
+import type { ConsumerAcknowledger } from "../subscription/consumer-acknowledger.ts";
+import type { ConsumerHooks } from "../subscription/consumer-hooks.ts";
+import { statesOf } from "../subscription/message-states.ts";
+import type { Attempt } from "./attempt.ts";
+import { type Work, Workers } from "./workers.ts";
 
-export interface HandlerRunParts extends Omit<MessageHandlingParts, "onStop"> {
-  readonly queue: ReceiveQueue;
-  readonly source: MessageSource;
-  /** Returns messages that the application has not processed to the queue. */
-  putBack(tasks: readonly Task[]): void;
+const ACTIONS: readonly FailureAction[] = [
+  "negativeAcknowledge",
+  "reconsumeLater",
+  "deadLetter",
+  "acknowledge",
+  "stop",
+];
+
+/** What to do with a failed message. `reconsume` is set if the application chose the options of `reconsumeLater`. */
+interface Decision {
+  readonly action: FailureAction;
+  readonly reconsume?: ReconsumeOptions;
 }
 
-/** One call of `consumer.run`, from its start until the last handler has finished. */
+export interface HandlerRunParts extends Pick<Work, "queue" | "onIdle" | "onProgress"> {
+  readonly context: ClientContext;
+  readonly options: ResolvedConsumerOptions;
+  readonly acknowledger: ConsumerAcknowledger;
+  readonly hooks: ConsumerHooks;
+}
+
+/** One call of `consumer.run`. Acknowledges each message whose handler succeeds, and lets `onError` decide otherwise. */
 export class HandlerRun {
-  readonly workers: MessageWorkers;
+  readonly workers: Workers;
   readonly #parts: HandlerRunParts;
-  readonly #handling: MessageHandling;
-  readonly #signal: AbortSignal | undefined;
+  readonly #options: ResolvedRunOptions;
   readonly #stopped: Deferred<void> = deferred();
+  /** Acknowledgements that the broker has to confirm. */
+  readonly #unconfirmed = new Set<Promise<void>>();
   #failure: { readonly error: unknown } | undefined;
 
   constructor(parts: HandlerRunParts, handler: MessageHandler<unknown>, options: ResolvedRunOptions) {
+    const { concurrency, orderedByKey, handlerTimeoutMs } = options;
     this.#parts = parts;
-    this.#signal = options.signal;
-    const onStop = (error: unknown, task: Task): void => {
-      this.stop({ error });
-      parts.putBack([task]);
-    };
-    const handling = new MessageHandling({ ...parts, onStop }, handler, options);
-    this.#handling = handling;
-    this.workers = new MessageWorkers({
-      clock: parts.clock,
-      concurrency: options.concurrency,
-      orderedByKey: options.orderedByKey,
-      queue: parts.queue,
-      interrupted: new InterruptedMessages({
-        acknowledgeAgain: (message) => handling.acknowledge(message),
-        hold: (message) => parts.acknowledger.hold(message),
-      }),
-      process: (task, workers) => handling.process(task, workers),
-      putBack: (task) => parts.putBack([task]),
-      onIdle: () => parts.source.demand(),
+    this.#options = options;
+    this.workers = new Workers(parts.context, {
+      ...parts,
+      concurrency,
+      orderedByKey,
+      // On Exclusive and Failover subscriptions, the broker would also redeliver all other unacknowledged messages.
+      keepsFailed: orderedByKey || !isShared(parts.options.type),
+      call: (attempt) => statesOf(attempt.message).partition.processing(attempt.message, handler, attempt),
+      succeeded: (attempt) => {
+        if (attempt.acknowledges) this.#acknowledge(attempt.message);
+      },
+      failed: (attempt, error, expired) => this.#failed(attempt, error, expired),
+      limit: {
+        msOf: ({ tracked }) =>
+          handlerTimeoutMs === undefined
+            ? ackTimeoutMsOf(parts.options, tracked.failures)
+            : handlerTimeoutMs || undefined,
+        errorOf: ({ message: { topic, messageId } }, ms) =>
+          new TimeoutError(`the handler did not finish ${messageId} of ${topic} within ${ms} ms`),
+      },
     });
   }
 
   /**
-   * Processes messages until `stop` is called. Resolves once all running handlers have finished. Rejects with the error
-   * given to `stop`, if any.
+   * Processes messages until `stop` is called. Resolves once `finished` has resolved and the acknowledgements are
+   * confirmed. Rejects with the error given to `stop`, if any.
    */
-  async run(): Promise<void> {
-    const signal = this.#signal;
+  async run(finished: () => Promise<void>): Promise<void> {
+    const { signal } = this.#options;
     const onAbort = (): void => this.stop();
     if (signal?.aborted === true) this.stop();
     signal?.addEventListener("abort", onAbort, { once: true });
     this.workers.wake();
     await this.#stopped.promise;
     signal?.removeEventListener("abort", onAbort);
-    await this.workers.whenFinished();
-    await this.#handling.whenConfirmed();
+    await finished();
+    await Promise.allSettled(this.#unconfirmed);
     if (this.#failure !== undefined) throw this.#failure.error;
   }
 
   /** Starts no more messages. Returns those that have not been started to the queue. */
-  stop(failure?: { readonly error: unknown }): void {
+  stop(failure?: { readonly error: unknown }, interrupted?: readonly ReceivedMessage[]): void {
     this.#failure ??= failure;
-    const { unstarted, postponed } = this.workers.stop();
-    this.#parts.queue.putBack(unstarted.sort(byPosition));
-    if (postponed.length > 0) this.#parts.putBack(postponed.sort((a, b) => byPosition(a.message, b.message)));
+    this.workers.stop(interrupted);
     this.#stopped.resolve();
   }
 
@@ -78,9 +100,95 @@ export class HandlerRun {
   end(error: PulsarError): void {
     this.stop(error.code === "AlreadyClosed" ? undefined : { error });
   }
+
+  /** Acknowledges a message. Logs an error, because the broker then redelivers the message. */
+  #acknowledge(message: ReceivedMessage): void {
+    const { hooks, context } = this.#parts;
+    const sent = hooks.acknowledged("onAcknowledge", message, statesOf(message).acknowledge(message));
+    if (sent === UNCONFIRMED) return;
+    const acknowledged = sent.catch((error: unknown) => {
+      context.logger.warn(`${message.topic}: cannot acknowledge ${message.messageId}: ${String(error)}`);
+    });
+    this.#unconfirmed.add(acknowledged);
+    void acknowledged.then(() => this.#unconfirmed.delete(acknowledged));
+  }
+
+  /** Settles a message after a failed attempt, unless the handler or `onError` has done it. Never rejects. */
+  async #failed(attempt: Attempt, error: unknown, expired: boolean): Promise<void> {
+    const { acknowledger, options } = this.#parts;
+    const { message, tracked } = attempt;
+    const isAckTimeout = expired && this.#options.handlerTimeoutMs === undefined;
+    const { action, reconsume } = await this.#decide(attempt, error);
+    const states = statesOf(message);
+    if (action === "stop") this.stop({ error }, attempt.decides ? [message] : []);
+    else if (!attempt.decides) {
+      if (attempt.fails) states.negativeAcknowledge(message);
+    } else if (action === "acknowledge") this.#acknowledge(message);
+    else if (action === "deadLetter") await this.#stored(message, "dead-letter", acknowledger.deadLetter(message));
+    else if (action === "reconsumeLater") {
+      const later = reconsume ?? { delayMs: Math.round(negativeAckDelayMs(options, attempt.attempt - 1)) };
+      await this.#stored(message, "retry", acknowledger.reconsumeLater(message, later, false));
+    } else if (isAckTimeout) states.expire(tracked);
+    else states.negativeAcknowledge(message);
+  }
+
+  async #decide(attempt: Attempt, error: unknown): Promise<Decision> {
+    const { context, options } = this.#parts;
+    const { onError, orderedByKey } = this.#options;
+    const { message } = attempt;
+    const retries = options.retryPolicy !== undefined && !orderedByKey;
+    const otherwise: Decision = { action: retries ? "reconsumeLater" : "negativeAcknowledge" };
+    const about = `${message.topic}: the handler failed for ${message.messageId} in attempt ${attempt.attempt}`;
+    if (onError === undefined) {
+      context.logger.error(`${about}: ${String(error)}`);
+      return otherwise;
+    }
+    try {
+      return decisionOf(await onError(error, message, attempt), options) ?? otherwise;
+    } catch (failure) {
+      context.logger.error(`${about}, and so did onError: ${String(failure)}`);
+      return otherwise;
+    }
+  }
+
+  /** Waits until a message is in the retry or dead-letter topic. If that fails, the message gets another attempt. */
+  async #stored(message: ReceivedMessage, topic: string, storing: Promise<void>): Promise<void> {
+    try {
+      await storing;
+    } catch (error) {
+      const { logger } = this.#parts.context;
+      logger.warn(`${message.topic}: cannot store ${message.messageId} in the ${topic} topic: ${String(error)}`);
+    }
+  }
 }
 
-function byPosition(a: ReceivedMessage, b: ReceivedMessage): number {
-  if (a.topic !== b.topic) return a.topic < b.topic ? -1 : 1;
-  return a.messageId.compareTo(b.messageId);
+/**
+ * Returns the decision of the application's `onError`, or `undefined` for the default. Throws
+ * `InvalidConfigurationError` if the value is unknown, or if the consumer lacks the option that the action needs.
+ */
+function decisionOf(
+  value: FailureDecision,
+  { retryPolicy, deadLetterPolicy }: ResolvedConsumerOptions,
+): Decision | undefined {
+  if (value === undefined) return undefined;
+  const decision = read(value);
+  if (decision.action === "reconsumeLater" && retryPolicy === undefined) {
+    throw new InvalidConfigurationError("reconsumeLater needs a consumer with the option retryEnable: true");
+  }
+  if (decision.action === "deadLetter" && (retryPolicy ?? deadLetterPolicy) === undefined) {
+    throw new InvalidConfigurationError("deadLetter needs a consumer with a deadLetterPolicy or retryEnable: true");
+  }
+  return decision;
+}
+
+function read(value: Exclude<FailureDecision, undefined>): Decision {
+  if (typeof value === "object" && value !== null && "reconsumeLater" in value) {
+    resolveReconsume(value.reconsumeLater);
+    return { action: "reconsumeLater", reconsume: value.reconsumeLater };
+  }
+  const action = ACTIONS.find((known) => known === value);
+  if (action !== undefined) return { action };
+  throw new InvalidConfigurationError(
+    `onError must return one of ${ACTIONS.join(", ")}, { reconsumeLater: options } or undefined, not ${describe(value)}`,
+  );
 }

@@ -1,71 +1,110 @@
 import { Ring } from "@pulsewire/runtime";
+import type { Message } from "../../message.ts";
 
-/** The values of one key that have not been started. */
-export interface Lane<T> {
+/** The values of one key. */
+interface Lane<T> {
   readonly key: unknown;
   readonly waiting: T[];
+  /** The value in progress. */
+  current: T | undefined;
+  /** Whether the lane is in the list of those that may have a value to start. */
+  isListed: boolean;
 }
 
 /**
- * Orders work by key: of each key, at most one value is in progress, and values start in the order they were added.
- * Values with the key `undefined` have no order.
+ * Orders work by key: of each key, at most one value is in progress, and values start in their order. A first value that
+ * cannot start yet holds back the others. Values with the key `undefined` have no order.
  */
-export class KeyLanes<T> {
-  /** The lanes of all keys with unfinished values. */
-  readonly #lanes = new Map<unknown, Lane<T>>();
-  /** Lanes whose next value can start. */
-  readonly #ready = new Ring<Lane<T>>();
+export class KeyLanes<T extends object> {
+  readonly #canStart: (value: T) => boolean;
+  readonly #byKey = new Map<unknown, Lane<T>>();
+  /** The lanes of the waiting values, in the order in which the values were added. */
+  readonly #waiting = new Map<T, Lane<T>>();
+  readonly #current = new Map<T, Lane<T>>();
+  readonly #listed = new Ring<Lane<T>>();
 
-  push(key: unknown, value: T): void {
-    const lane = key === undefined ? undefined : this.#lanes.get(key);
-    if (lane !== undefined) {
-      lane.waiting.push(value);
-      return;
-    }
-    const made: Lane<T> = { key, waiting: [value] };
-    if (key !== undefined) this.#lanes.set(key, made);
-    this.#ready.push(made);
+  constructor(canStart: (value: T) => boolean = () => true) {
+    this.#canStart = canStart;
   }
 
-  /** Returns a lane whose first value can start, if any. The caller removes the value and later calls `finished`. */
-  next(): Lane<T> | undefined {
-    for (;;) {
-      const lane = this.#ready.shift();
-      if (lane === undefined || lane.waiting.length > 0) return lane;
-      // All values of this lane have been removed.
-      this.#lanes.delete(lane.key);
-    }
-  }
-
-  /** Records that the value in progress has finished, so that the next value of its key can start. */
-  finished(lane: Lane<T>): void {
-    if (lane.waiting.length > 0) this.#ready.push(lane);
-    else if (lane.key !== undefined) this.#lanes.delete(lane.key);
-  }
-
-  /** Whether no value can start. */
-  get blocked(): boolean {
-    return this.#ready.length === 0;
+  /** Whether no value waits or is in progress. */
+  get isEmpty(): boolean {
+    return this.#waiting.size === 0 && this.#current.size === 0;
   }
 
   /** Returns all values that have not been started. */
-  *waiting(): Generator<T> {
-    for (const { waiting } of this.#all()) yield* waiting;
+  waiting(): IterableIterator<T> {
+    return this.#waiting.keys();
   }
 
-  /** Removes and returns all waiting values for which `picked` returns true. */
-  remove(picked: (value: T) => boolean): T[] {
-    const removed: T[] = [];
-    for (const { waiting } of this.#all()) {
-      const kept = waiting.filter((value) => !picked(value));
-      if (kept.length === waiting.length) continue;
-      removed.push(...waiting.filter(picked));
-      waiting.splice(0, waiting.length, ...kept);
+  has(value: T): boolean {
+    return this.#waiting.has(value);
+  }
+
+  /** Adds a value before the first one for which `precedes` returns true. Default: after all others. */
+  add(key: unknown, value: T, precedes?: (other: T) => boolean): void {
+    const lane = this.#byKey.get(key) ?? { key, waiting: [], current: undefined, isListed: false };
+    if (key !== undefined) this.#byKey.set(key, lane);
+    const at = precedes === undefined ? -1 : lane.waiting.findIndex(precedes);
+    if (at < 0) lane.waiting.push(value);
+    else lane.waiting.splice(at, 0, value);
+    this.#waiting.set(value, lane);
+    this.#review(lane);
+  }
+
+  /** Removes a value. Returns whether it was waiting. */
+  delete(value: T): boolean {
+    const lane = this.#waiting.get(value);
+    if (lane === undefined) return false;
+    this.#waiting.delete(value);
+    lane.waiting.splice(lane.waiting.indexOf(value), 1);
+    this.#review(lane);
+    return true;
+  }
+
+  /** Checks again whether a waiting value can start. */
+  review(value: T): void {
+    const lane = this.#waiting.get(value);
+    if (lane !== undefined) this.#review(lane);
+  }
+
+  /** Removes and returns the next value that can start, if any. The caller later calls `finished`. */
+  next(): T | undefined {
+    for (let lane = this.#listed.shift(); lane !== undefined; lane = this.#listed.shift()) {
+      lane.isListed = false;
+      if (!this.#isReady(lane)) continue;
+      const value = lane.waiting.shift() as T;
+      lane.current = value;
+      this.#waiting.delete(value);
+      this.#current.set(value, lane);
+      return value;
     }
-    return removed;
+    return undefined;
   }
 
-  #all(): Set<Lane<T>> {
-    return new Set([...this.#ready, ...this.#lanes.values()]);
+  /** Records that a value is no longer in progress, so that the next value of its key can start. */
+  finished(value: T): void {
+    const lane = this.#current.get(value);
+    if (lane === undefined) return;
+    this.#current.delete(value);
+    lane.current = undefined;
+    this.#review(lane);
   }
+
+  #isReady({ current, waiting: [first] }: Lane<T>): boolean {
+    return current === undefined && first !== undefined && this.#canStart(first);
+  }
+
+  #review(lane: Lane<T>): void {
+    if (lane.current === undefined && lane.waiting.length === 0) this.#byKey.delete(lane.key);
+    if (lane.isListed || !this.#isReady(lane)) return;
+    lane.isListed = true;
+    this.#listed.push(lane);
+  }
+}
+
+/** Returns the key that orders a message: its ordering key, or otherwise its key. */
+export function orderKeyOf({ orderingKey, key }: Pick<Message, "orderingKey" | "key">): string | undefined {
+  // Start with a character that keys hardly contain, so that an ordering key never equals the key of another message.
+  return orderingKey === undefined ? key : `\0${orderingKey.join()}`;
 }

@@ -6,7 +6,7 @@ import type { BatchReceivePolicy, Consumer } from "./consumer.ts";
 import type { DeadLetterPolicy, RetryPolicy } from "./dead-letter-policy.ts";
 import type { KeySharedPolicy } from "./key-shared-policy.ts";
 import type { ConsumerPayloadOptions, ResolvedConsumerPayloadOptions } from "./payload-options.ts";
-import type { RedeliveryBackoff } from "./redelivery-backoff.ts";
+import type { RedeliveryBackoff, RedeliveryDelays } from "./redelivery-backoff.ts";
 import type { SubscriptionType } from "./subscription-type.ts";
 import type { SubscriptionTopicsMode, TopicsPattern } from "./topics-pattern.ts";
 
@@ -21,17 +21,17 @@ export type InitialPosition = "Latest" | "Earliest";
  * acknowledges the messages.
  *
  * Call `consumer.acknowledge` or `consumer.negativeAcknowledge` in the listener. If the listener throws or rejects, the
- * client logs the error and continues with the next message. The failed message stays unacknowledged: it is redelivered
- * after `ackTimeoutMs`, if set, or after a reconnection.
+ * client logs the error and continues with the next message. The failed message is redelivered as after a negative
+ * acknowledgement, or after `ackTimeoutMs` if that is shorter.
  */
 export type MessageListener<T = Uint8Array> = (message: Message<T>, consumer: Consumer<T>) => unknown;
 
 /** Callbacks of a consumer on a Failover subscription. `partition` is -1 for a topic without partitions. */
 export interface ConsumerEventListener {
   /** Called when the broker starts to send the partition's messages to this consumer. */
-  becameActive(consumer: Consumer<unknown>, partition: number): void;
+  becameActive(consumer: Consumer, partition: number): void;
   /** Called when the broker starts to send the partition's messages to another consumer. */
-  becameInactive(consumer: Consumer<unknown>, partition: number): void;
+  becameInactive(consumer: Consumer, partition: number): void;
 }
 
 /**
@@ -120,7 +120,10 @@ export interface ConsumerOptions<T = Uint8Array> extends ConsumerPayloadOptions 
   ackTimeoutMs?: number;
   /** Returns the ack timeout of redelivered messages. Replaces `ackTimeoutMs` after the first delivery. */
   ackTimeoutRedeliveryBackoff?: RedeliveryBackoff;
-  /** Time in ms between a negative acknowledgement and the redelivery. Default 60,000. */
+  /**
+   * Time in ms between a negative acknowledgement and the redelivery. If you set it, it also applies after a transaction
+   * that has acknowledged the message is aborted. Default 60,000.
+   */
   negativeAckRedeliveryDelayMs?: number;
   /** Returns the redelivery delay. Replaces `negativeAckRedeliveryDelayMs`. See `multiplierRedeliveryBackoff`. */
   negativeAckRedeliveryBackoff?: RedeliveryBackoff;
@@ -177,8 +180,8 @@ export interface ConsumerOptions<T = Uint8Array> extends ConsumerPayloadOptions 
    */
   messageListener?: MessageListener<T>;
   /**
-   * Maximum number of messages that `messageListener` processes at the same time. On Key_Shared subscriptions, messages
-   * with the same key are still processed in order. Default 1.
+   * Maximum number of messages that `messageListener` processes at the same time. If you set it on a Key_Shared
+   * subscription, messages with the same key are processed in order, and wait while an earlier one is retried. Default 1.
    */
   messageListenerConcurrency?: number;
   /** The schema that decodes `message.value`. Without a schema, `message.value` is the payload. */
@@ -196,13 +199,15 @@ export interface ConsumerOptions<T = Uint8Array> extends ConsumerPayloadOptions 
 }
 
 /** The options, with defaults. */
-export interface ResolvedConsumerOptions extends ResolvedConsumerPayloadOptions {
+export interface ResolvedConsumerOptions extends ResolvedConsumerPayloadOptions, RedeliveryDelays {
   readonly topics: readonly string[];
   readonly topicsPattern: TopicsPattern | undefined;
   readonly patternAutoDiscoveryPeriodMs: number;
   readonly subscription: string;
   readonly type: SubscriptionType;
   readonly durable: boolean;
+  /** Whether the consumer belongs to a reader, whose messages are never redelivered. */
+  readonly isReader: boolean;
   readonly initialPosition: InitialPosition;
   readonly consumerName: string | undefined;
   readonly receiverQueueSize: number;
@@ -212,10 +217,6 @@ export interface ResolvedConsumerOptions extends ResolvedConsumerPayloadOptions 
   readonly maxAcknowledgmentGroupSize: number;
   readonly ackReceiptEnabled: boolean;
   readonly batchIndexAckEnabled: boolean;
-  readonly ackTimeoutMs: number;
-  readonly ackTimeoutRedeliveryBackoff: RedeliveryBackoff | undefined;
-  readonly negativeAckRedeliveryDelayMs: number;
-  readonly negativeAckRedeliveryBackoff: RedeliveryBackoff | undefined;
   readonly deadLetterPolicy: DeadLetterPolicy | undefined;
   /** Set if `reconsumeLater` is enabled. */
   readonly retryPolicy: RetryPolicy | undefined;
@@ -231,6 +232,8 @@ export interface ResolvedConsumerOptions extends ResolvedConsumerPayloadOptions 
   readonly batchReceivePolicy: ResolvedBatchPolicy;
   readonly messageListener: MessageListener<unknown> | undefined;
   readonly messageListenerConcurrency: number;
+  /** Whether the listener gets the messages of a key in order, even after a failure. */
+  readonly messageListenerOrdered: boolean;
   readonly schema: Schema<never, unknown> | undefined;
   readonly onActiveConsumerChange: ((topic: string, active: boolean) => void) | undefined;
   readonly consumerEventListener: ConsumerEventListener | undefined;

@@ -175,16 +175,15 @@ export interface Consumer<T = Uint8Array> extends AsyncDisposable, AsyncIterable
    * received messages. `receive`, `run` and `for await` loops end once they have finished the batches they have started.
    * Messages that they have not started return to the broker. A second call without `drain` closes immediately.
    *
-   * A handler or listener that awaits this call waits for itself until the time limit. Call `close` without `await`
-   * there.
+   * The call does not wait for a handler or listener that awaits it.
    */
   close(options: DrainOptions): Promise<CloseResult>;
   /**
    * Sends pending acknowledgements, rejects pending receives and closes the consumer. Can be called more than once.
    *
    * If a message listener is running, `close` waits until it returns or acknowledges its message, for at most the
-   * client's `operationTimeoutMs`. A listener that awaits `close` should acknowledge its message first. The same applies
-   * to the handler of `run`.
+   * client's `operationTimeoutMs`. The same applies to the handler of `run`. The call does not wait for a listener or
+   * handler that awaits it, whose message is delivered again unless it has been acknowledged.
    *
    * To finish the messages in progress, set `drain: true`.
    */

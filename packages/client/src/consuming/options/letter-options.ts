@@ -1,9 +1,8 @@
 import { describe, knownOptions, optionalText, trueOrFalse, wholeNumber } from "../../check-options.ts";
 import { InvalidConfigurationError } from "../../errors.ts";
 import { parseTopic } from "../../parse-topic.ts";
-import { deadLetterTopic, retryLetterTopic } from "../subscription/letters/dead-letters.ts";
 import type { ConsumerOptions, ResolvedConsumerOptions } from "./consumer-options.ts";
-import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
+import { type DeadLetterPolicy, deadLetterTopic, retryLetterTopic } from "./dead-letter-policy.ts";
 import { isShared, type SubscriptionType } from "./subscription-type.ts";
 
 /** Default number of retries, as in Pulsar's clients. */

@@ -1,7 +1,16 @@
+import { checkOptions, textRecord, wholeNumber } from "../../check-options.ts";
+
 /** Options of `consumer.reconsumeLater`. */
 export interface ReconsumeOptions {
   /** Delay in ms before the message is delivered again. Only Shared and Key_Shared subscriptions wait. Default 0. */
   delayMs?: number;
   /** Properties to add to the message. They replace existing properties with the same name. */
   properties?: Readonly<Record<string, string>>;
+}
+
+/** Returns the options with defaults. Throws `InvalidConfigurationError` for an invalid option. */
+export function resolveReconsume(options: ReconsumeOptions): Required<ReconsumeOptions> {
+  checkOptions("reconsumeLater", options, { delayMs: true, properties: true });
+  const delayMs = wholeNumber("delayMs", options.delayMs, 0);
+  return { delayMs, properties: { ...textRecord("properties", options.properties) } };
 }

@@ -54,3 +54,29 @@ export function backoffMs(backoff: RedeliveryBackoff, redeliveryCount: number, o
     return otherwiseMs;
   }
 }
+
+/** Ack timeout in ms if the application's backoff returns an invalid value. */
+const ACK_TIMEOUT_MS = 60_000;
+
+/** The options of a consumer that decide when a message is delivered again. */
+export interface RedeliveryDelays {
+  readonly ackTimeoutMs: number;
+  readonly ackTimeoutRedeliveryBackoff: RedeliveryBackoff | undefined;
+  readonly negativeAckRedeliveryDelayMs: number;
+  readonly negativeAckRedeliveryBackoff: RedeliveryBackoff | undefined;
+  /** Whether the application has chosen the delay of negative acknowledgements. It then also applies after an abort. */
+  readonly delaysAborted: boolean;
+}
+
+/** Returns the time in ms between a negative acknowledgement and the redelivery. */
+export function negativeAckDelayMs(options: RedeliveryDelays, redeliveryCount: number): number {
+  const { negativeAckRedeliveryBackoff: backoff, negativeAckRedeliveryDelayMs: delayMs } = options;
+  return backoff === undefined ? delayMs : backoffMs(backoff, redeliveryCount, delayMs);
+}
+
+/** Returns the time in ms that the application has for a message, or `undefined` if there is no limit. */
+export function ackTimeoutMsOf(options: RedeliveryDelays, redeliveryCount: number): number | undefined {
+  const { ackTimeoutMs, ackTimeoutRedeliveryBackoff: backoff } = options;
+  if (backoff === undefined || (redeliveryCount === 0 && ackTimeoutMs > 0)) return ackTimeoutMs || undefined;
+  return backoffMs(backoff, redeliveryCount, ackTimeoutMs || ACK_TIMEOUT_MS);
+}

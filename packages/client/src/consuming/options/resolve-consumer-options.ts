@@ -19,6 +19,7 @@ import type { ConsumerEventListener, ConsumerOptions, ResolvedConsumerOptions } 
 import { checkKeyShared } from "./key-shared-policy.ts";
 import { resolveLetters } from "./letter-options.ts";
 import { resolveConsumerPayload } from "./payload-options.ts";
+import type { RedeliveryDelays } from "./redelivery-backoff.ts";
 import type { SubscriptionType } from "./subscription-type.ts";
 import { resolvePattern } from "./topics-pattern.ts";
 
@@ -89,6 +90,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>): Resolved
     subscription,
     type,
     durable: oneOf("subscriptionMode", o.subscriptionMode, ["Durable", "NonDurable"] as const, "Durable") === "Durable",
+    isReader: false,
     initialPosition: oneOf("initialPosition", o.initialPosition, ["Latest", "Earliest"] as const, "Latest"),
     consumerName: optionalText("consumerName", o.consumerName),
     ...resolveQueue(o),
@@ -105,6 +107,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>): Resolved
     batchReceivePolicy: resolveBatchPolicy(o.batchReceivePolicy),
     messageListener: optionalFunction("messageListener", o.messageListener),
     messageListenerConcurrency: resolveListenerConcurrency(o),
+    messageListenerOrdered: type === "Key_Shared" && o.messageListenerConcurrency !== undefined,
     schema: checkSchema(o.schema),
     onActiveConsumerChange: optionalFunction("onActiveConsumerChange", o.onActiveConsumerChange),
     consumerEventListener: checkEventListener(o.consumerEventListener),
@@ -211,13 +214,7 @@ function resolveAcknowledging(o: ConsumerOptions<unknown>): Pick<ResolvedConsume
   };
 }
 
-type Redelivery =
-  | "ackTimeoutMs"
-  | "ackTimeoutRedeliveryBackoff"
-  | "negativeAckRedeliveryDelayMs"
-  | "negativeAckRedeliveryBackoff";
-
-function resolveRedelivery(o: ConsumerOptions<unknown>): Pick<ResolvedConsumerOptions, Redelivery> {
+function resolveRedelivery(o: ConsumerOptions<unknown>): RedeliveryDelays {
   const ackTimeoutMs = wholeNumber("ackTimeoutMs", o.ackTimeoutMs, 0);
   if (ackTimeoutMs > 0 && ackTimeoutMs < 1000) {
     throw new InvalidConfigurationError(`ackTimeoutMs must be 0 or at least 1000, not ${ackTimeoutMs}`);
@@ -227,6 +224,7 @@ function resolveRedelivery(o: ConsumerOptions<unknown>): Pick<ResolvedConsumerOp
     ackTimeoutRedeliveryBackoff: optionalFunction("ackTimeoutRedeliveryBackoff", o.ackTimeoutRedeliveryBackoff),
     negativeAckRedeliveryDelayMs: wholeNumber("negativeAckRedeliveryDelayMs", o.negativeAckRedeliveryDelayMs, 60_000),
     negativeAckRedeliveryBackoff: optionalFunction("negativeAckRedeliveryBackoff", o.negativeAckRedeliveryBackoff),
+    delaysAborted: (o.negativeAckRedeliveryDelayMs ?? o.negativeAckRedeliveryBackoff) !== undefined,
   };
 }
 

@@ -12,8 +12,8 @@ export interface HandlerContext {
    */
   readonly signal: AbortSignal;
   /**
-   * 1 for the first attempt. Includes redeliveries by the broker, except on Exclusive and Failover subscriptions, and
-   * retries through the retry topic.
+   * 1 for the first attempt. Includes the failed attempts of this consumer, retries through the retry topic and, on Shared
+   * and Key_Shared subscriptions, redeliveries by the broker.
    */
   readonly attempt: number;
 }
@@ -67,7 +67,7 @@ export interface RunOptions<T = Uint8Array> {
   ) => FailureDecision | Promise<FailureDecision>;
   /**
    * Time limit in ms for each call of the handler. After this time, its signal is aborted, the message counts as failed
-   * with code `Timeout`, and the next message starts. Default: the consumer's `ackTimeoutMs`, or no limit.
+   * with code `Timeout`, and the next message starts. Replaces the consumer's `ackTimeoutMs`, which is the default.
    */
   handlerTimeoutMs?: number;
   /** Ends `run` when it is aborted: no more messages start, and `run` resolves once the running handlers are done. */
@@ -79,7 +79,8 @@ export interface ResolvedRunOptions {
   readonly concurrency: number;
   readonly orderedByKey: boolean;
   readonly onError: RunOptions<unknown>["onError"];
-  readonly handlerTimeoutMs: number;
+  /** `undefined` stands for the ack timeout. */
+  readonly handlerTimeoutMs: number | undefined;
   readonly signal: AbortSignal | undefined;
 }
 
@@ -95,7 +96,7 @@ const OPTIONS: Readonly<Record<keyof RunOptions, true>> = {
 export function resolveRunOptions(
   handler: unknown,
   options: RunOptions<unknown>,
-  consumer: { readonly type: SubscriptionType; readonly ackTimeoutMs: number },
+  consumer: { readonly type: SubscriptionType },
 ): ResolvedRunOptions {
   if (typeof handler !== "function") {
     throw new InvalidConfigurationError(`run needs a function that processes a message, not ${describe(handler)}`);
@@ -109,7 +110,8 @@ export function resolveRunOptions(
     concurrency: wholeNumber("concurrency", options.concurrency, 1, 1),
     orderedByKey: trueOrFalse("orderedByKey", options.orderedByKey, consumer.type === "Key_Shared"),
     onError: optionalFunction("onError", options.onError),
-    handlerTimeoutMs: wholeNumber("handlerTimeoutMs", options.handlerTimeoutMs, consumer.ackTimeoutMs),
+    handlerTimeoutMs:
+      options.handlerTimeoutMs === undefined ? undefined : wholeNumber("handlerTimeoutMs", options.handlerTimeoutMs, 0),
     signal,
   };
 }

@@ -1,7 +1,22 @@
 import type { PulsarError } from "../../errors.ts";
 import type { ConsumerStatsRecorder } from "../../observability/consumer-stats.ts";
-import type { DueMessage, RedeliveryCause } from "../subscription/redelivery-tracker.ts";
 import type { ReceivedMessage } from "./intake/received-message.ts";
+
+/** Receives the messages of one partition, and keeps them from then on. */
+export interface MessageSink {
+  /** Accepts the messages of one entry. */
+  deliver(messages: readonly ReceivedMessage[]): void;
+  /** Removes the messages in the receiver queue for which `picked` returns true. Returns their number. */
+  discard(picked: (message: ReceivedMessage) => boolean): number;
+  /** Returns the messages in the receiver queue. */
+  queued(): Iterable<ReceivedMessage>;
+  /** Called before the broker delivers all unacknowledged messages again. */
+  onRedelivering(): void;
+  /** Called when all earlier messages have lost their meaning, after a seek or a migration. */
+  onMoved(): void;
+  /** Called when the partition's consumer has ended. */
+  onEnded(): void;
+}
 
 /** A topic or partition that a consumer reads. */
 export interface ConsumedPartition {
@@ -14,17 +29,6 @@ export interface ConsumedPartition {
 /** The methods of a subscription's consumer that the consumers of its partitions call. */
 export interface ConsumerSink {
   readonly stats: ConsumerStatsRecorder;
-  /** Adds messages to the receiver queue. */
-  deliver(messages: readonly ReceivedMessage[]): void;
-  /**
-   * Removes those messages of a partition from the receiver queue for which `picked` returns true. Returns their
-   * number.
-   */
-  discard(owner: ConsumedPartition, picked: (message: ReceivedMessage) => boolean): number;
-  /** Returns the messages of a partition in the receiver queue. */
-  queued(owner: ConsumedPartition): Iterable<ReceivedMessage>;
-  /** Called after a seek of a partition, before messages from the new position arrive. */
-  onMoved(owner: ConsumedPartition): void;
   /** Returns the number of waiting receives. */
   waiting(): number;
   /** Returns whether a receive is waiting and the receiver queue is empty. */
@@ -33,10 +37,6 @@ export interface ConsumerSink {
   paused(): boolean;
   /** Called when the partition's consumer becomes active or inactive on a Failover subscription. */
   onActiveChange(partition: ConsumedPartition, active: boolean): void;
-  /** Called before the client requests redelivery of messages. */
-  onRedelivery(partition: ConsumedPartition, due: readonly DueMessage[], cause: RedeliveryCause): void;
-  /** Called when the application has settled a message that it had received. */
-  onSettled(): void;
   onEndOfTopic(partition: ConsumedPartition): void;
   /** Called when the broker has rejected the partition's consumer with an error that a retry cannot resolve. */
   onFailed(partition: ConsumedPartition, error: PulsarError): void;

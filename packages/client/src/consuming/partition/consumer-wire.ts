@@ -10,9 +10,9 @@ import type { ConsumerHandler } from "../../connection/handlers.ts";
 import { ConnectionError, PulsarError, toPulsarError } from "../../errors.ts";
 import { type MessageId, messageIdOf } from "../../message-id.ts";
 import type { TransactionId } from "../../transactions/transaction-id.ts";
-import type { AckPlace } from "./acknowledging/ack-tracker.ts";
 import { sendTransactionalAck } from "./acknowledging/transactional-ack.ts";
 import type { PartitionScope } from "./partition-scope.ts";
+import type { AckPlace } from "./places.ts";
 
 /** Sends the commands of one partition's consumer over its current connection. */
 export class ConsumerWire {

@@ -2,10 +2,10 @@ import { createSeededRandom, ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { DelayQueue } from "./delay-queue.ts";
 
-function make(): { clock: ManualClock; queue: DelayQueue<string>; due: [number, string[]][] } {
+function make(): { clock: ManualClock; queue: DelayQueue<string, string>; due: [number, string[]][] } {
   const clock = new ManualClock();
   const due: [number, string[]][] = [];
-  const queue = new DelayQueue<string>(clock, (items) => due.push([clock.monotonicMs(), items]));
+  const queue = new DelayQueue<string, string>(clock, (items) => due.push([clock.monotonicMs(), items]));
   return { clock, queue, due };
 }
 

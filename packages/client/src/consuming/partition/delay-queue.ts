@@ -1,9 +1,9 @@
 import type { Clock, Timer } from "@pulsewire/runtime";
 
-interface Delayed<T> {
+interface Delayed<K, T> {
   readonly dueMs: number;
   readonly order: number;
-  readonly key: string;
+  readonly key: K;
   readonly item: T;
 }
 
@@ -14,11 +14,11 @@ const REMOVED_MAX = 64;
  * A queue of items that are due at different times, with at most one item per key. Calls `onDue` with all items that
  * are due together. Uses a single timer, and a heap, so adding and removing is fast even with many items.
  */
-export class DelayQueue<T> {
+export class DelayQueue<K, T> {
   readonly #clock: Clock;
   readonly #onDue: (items: T[]) => void;
-  readonly #heap: Delayed<T>[] = [];
-  readonly #byKey = new Map<string, Delayed<T>>();
+  readonly #heap: Delayed<K, T>[] = [];
+  readonly #byKey = new Map<K, Delayed<K, T>>();
   #order = 0;
   #timer: Timer | undefined;
   #timerDueMs = 0;
@@ -37,16 +37,16 @@ export class DelayQueue<T> {
     return this.#heap.length;
   }
 
-  has(key: string): boolean {
+  has(key: K): boolean {
     return this.#byKey.has(key);
   }
 
-  get(key: string): T | undefined {
+  get(key: K): T | undefined {
     return this.#byKey.get(key)?.item;
   }
 
   /** Adds an item, which replaces any item with the same key. */
-  add(key: string, delayMs: number, item: T): void {
+  add(key: K, delayMs: number, item: T): void {
     const delayed = { dueMs: this.#clock.monotonicMs() + delayMs, order: this.#order++, key, item };
     this.#byKey.set(key, delayed);
     this.#push(delayed);
@@ -54,7 +54,7 @@ export class DelayQueue<T> {
     this.#arm();
   }
 
-  delete(key: string): T | undefined {
+  delete(key: K): T | undefined {
     const delayed = this.#byKey.get(key);
     if (delayed === undefined) return undefined;
     // Leave the item in the heap. It is skipped when it is due.
@@ -114,13 +114,13 @@ export class DelayQueue<T> {
     if (due.length > 0) this.#onDue(due);
   }
 
-  #push(delayed: Delayed<T>): void {
+  #push(delayed: Delayed<K, T>): void {
     const heap = this.#heap;
     let at = heap.push(delayed) - 1;
     while (at > 0) {
       const parent = (at - 1) >> 1;
-      if (!before(delayed, heap[parent] as Delayed<T>)) break;
-      heap[at] = heap[parent] as Delayed<T>;
+      if (!before(delayed, heap[parent] as Delayed<K, T>)) break;
+      heap[at] = heap[parent] as Delayed<K, T>;
       at = parent;
     }
     heap[at] = delayed;
@@ -128,21 +128,21 @@ export class DelayQueue<T> {
 
   #pop(): void {
     const heap = this.#heap;
-    const last = heap.pop() as Delayed<T>;
+    const last = heap.pop() as Delayed<K, T>;
     if (heap.length === 0) return;
     let at = 0;
     for (;;) {
       let child = at * 2 + 1;
       if (child >= heap.length) break;
-      if (child + 1 < heap.length && before(heap[child + 1] as Delayed<T>, heap[child] as Delayed<T>)) child++;
-      if (!before(heap[child] as Delayed<T>, last)) break;
-      heap[at] = heap[child] as Delayed<T>;
+      if (child + 1 < heap.length && before(heap[child + 1] as Delayed<K, T>, heap[child] as Delayed<K, T>)) child++;
+      if (!before(heap[child] as Delayed<K, T>, last)) break;
+      heap[at] = heap[child] as Delayed<K, T>;
       at = child;
     }
     heap[at] = last;
   }
 }
 
-function before<T>(a: Delayed<T>, b: Delayed<T>): boolean {
+function before<K, T>(a: Delayed<K, T>, b: Delayed<K, T>): boolean {
   return a.dueMs < b.dueMs || (a.dueMs === b.dueMs && a.order < b.order);
 }

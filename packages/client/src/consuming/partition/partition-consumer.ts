@@ -1,18 +1,18 @@
-import { type CommandMessage, TopicName } from "@pulsewire/protocol";
+import type { CommandMessage } from "@pulsewire/protocol";
+import type { DataKey } from "@pulsewire/runtime";
 import type { ClientContext } from "../../client-context.ts";
 import { Attachment } from "../../connection/attachment.ts";
 import type { Connection } from "../../connection/connection.ts";
 import type { ConsumerHandler, Detachment } from "../../connection/handlers.ts";
 import { AlreadyClosedError, ConnectionError, type PulsarError, toPulsarError } from "../../errors.ts";
-import type { MessageId } from "../../message-id.ts";
+import type { ChunkPlace, MessageId } from "../../message-id.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { isShared } from "../options/subscription-type.ts";
-import type { DeadLetters } from "../subscription/letters/dead-letters.ts";
-import { UnsettledMessages } from "../subscription/unsettled-messages.ts";
-import { type AckPlace, AckTracker } from "./acknowledging/ack-tracker.ts";
+import { AckTracker } from "./acknowledging/ack-tracker.ts";
 import { DeliveredEntries } from "./acknowledging/delivered-entries.ts";
 import { PartitionAcknowledger } from "./acknowledging/partition-acknowledger.ts";
-import type { ConsumerSink } from "./consumer-sink.ts";
+import { OpenChunks } from "./chunks/open-chunks.ts";
+import type { ConsumerSink, MessageSink } from "./consumer-sink.ts";
 import { ConsumerWire } from "./consumer-wire.ts";
 import { MessageIntake } from "./intake/message-intake.ts";
 import type { ReceivedMessage } from "./intake/received-message.ts";
@@ -35,7 +35,12 @@ export interface PartitionConsumerOptions {
   readonly receiverQueueSize: number;
   /** The start position of a non-durable subscription. */
   readonly start: StartPosition | undefined;
-  readonly deadLetters: DeadLetters | undefined;
+}
+
+/** The consumer of a subscription, as the consumers of its partitions see it. */
+export interface SubscriptionSink extends ConsumerSink {
+  /** Returns the receiver of the messages of a new partition. */
+  messagesOf(partition: PartitionConsumer): MessageSink;
 }
 
 type State = { kind: "live" } | { kind: "closing" } | { kind: "ended"; error: PulsarError };
@@ -43,9 +48,13 @@ type State = { kind: "live" } | { kind: "closing" } | { kind: "ended"; error: Pu
 /** The consumer of one partition, or of a topic without partitions. */
 export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   readonly topic: string;
+  readonly base: string;
   readonly partition: number;
   readonly acknowledger: PartitionAcknowledger;
   readonly end: TopicEnd;
+  readonly redelivery: Redelivery;
+  readonly messages: MessageSink;
+  readonly options: ResolvedConsumerOptions;
   readonly #scope: PartitionScope;
   readonly #own: PartitionConsumerOptions;
   readonly #wire: ConsumerWire;
@@ -54,8 +63,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   readonly #permits: Permits;
   readonly #place: ReadingPlace;
   readonly #delivered = new DeliveredEntries();
-  readonly #unsettled = new UnsettledMessages();
-  readonly #redelivery: Redelivery;
+  readonly #openChunks = new OpenChunks();
   readonly #seeker: Seeker;
   readonly #intake: MessageIntake;
   #state: State = { kind: "live" };
@@ -69,11 +77,13 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     context: ClientContext,
     options: ResolvedConsumerOptions,
     own: PartitionConsumerOptions,
-    sink: ConsumerSink,
+    sink: SubscriptionSink,
   ) {
-    const { topic, base, partition, deadLetters, receiverQueueSize: queueSize } = own;
+    const { topic, base, partition, receiverQueueSize: queueSize } = own;
     this.topic = topic;
+    this.base = base;
     this.partition = partition;
+    this.options = options;
     this.#own = own;
     const telemetry = context.telemetry?.consumer({ topic, subscription: options.subscription });
     const scope = {
@@ -97,23 +107,20 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     const scales = options.autoScaledReceiverQueueSizeEnabled;
     const permits = new Permits(wire, { clock: context.runtime.clock, queueSize, scales, paused: sink.paused() });
     this.#permits = permits;
-    const redelivery = new Redelivery(scope, { wire, acks, permits, deadLetters });
-    this.#redelivery = redelivery;
+    const redelivery = new Redelivery(scope, { wire, acks, permits });
+    this.redelivery = redelivery;
     const attachment = this.#createAttachment();
     this.#attachment = attachment;
     const seeker = new Seeker(scope, { wire, acks, place, attachment });
     this.#seeker = seeker;
     const delivered = this.#delivered;
-    this.acknowledger = new PartitionAcknowledger(scope, {
-      wire,
-      acks,
-      redelivery,
-      delivered,
-      unsettled: this.#unsettled,
-    });
-    this.#intake = new MessageIntake(scope, { wire, acks, permits, place, redelivery, seeker, delivered });
+    const openChunks = this.#openChunks;
+    this.acknowledger = new PartitionAcknowledger(scope, { wire, acks, delivered, openChunks });
+    const intake = new MessageIntake(scope, { wire, acks, permits, place, redelivery, delivered, openChunks });
+    this.#intake = intake;
     const isLive = (): boolean => this.#state.kind === "live";
-    this.end = new TopicEnd(scope, { acks, place, seeker, intake: this.#intake, isLive });
+    this.end = new TopicEnd(scope, { wire, acks, place, seeker, intake, isLive, fetchesAhead: queueSize > 0 });
+    this.messages = sink.messagesOf(this);
   }
 
   /** Subscribes for the first time. Rejects with a `PulsarError` and ends the consumer if that fails. */
@@ -161,14 +168,34 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
 
   // ---- called for the application
 
+  /** Records a message that has left the receiver queue. */
   taken(message: ReceivedMessage): void {
     this.#used = true;
     message.entry.started = true;
-    if (this.#scope.options.durable) this.#unsettled.add(message);
     this.#place.onTaken(message);
-    this.#redelivery.onTaken(message);
     this.#scope.telemetry?.taken(message);
     this.#permits.onReleased(1);
+  }
+
+  /** Records a message that the application gets again without the receiver queue. */
+  retried(message: ReceivedMessage): void {
+    this.#scope.telemetry?.taken(message);
+  }
+
+  /** Records a message that is back in the receiver queue. */
+  returned(message: ReceivedMessage): void {
+    this.#place.onReturned(message);
+    this.#permits.onReturned(1);
+  }
+
+  /** Records delivered messages that take up no place in the receiver queue. */
+  skipped(messages: number): void {
+    this.#permits.onReleased(messages);
+    this.demand();
+  }
+
+  dataKeyOf(message: ReceivedMessage): Promise<DataKey> {
+    return this.#intake.dataKeyOf(message.entry.metadata);
   }
 
   get generation(): number {
@@ -179,37 +206,13 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     return this.#migrations;
   }
 
-  returned(message: ReceivedMessage, generation: number, isHeld = false): boolean {
-    if (this.#state.kind !== "live" || generation !== this.#generation) return false;
-    if (!isHeld && !this.#redelivery.onReturned(message)) return false;
-    this.#place.onReturned(message);
-    this.#permits.onReturned(1);
-    this.abandoned(message);
-    return true;
-  }
-
-  abandoned(message: ReceivedMessage): void {
-    this.#unsettled.settle(message);
-    this.#scope.sink.onSettled();
-  }
-
-  /** The number of messages that the application has received but not settled. */
-  get unsettled(): number {
-    return this.#unsettled.size;
-  }
-
-  /** Whether the application has settled all messages that it has received. */
-  get settled(): boolean {
-    return this.#unsettled.empty;
-  }
-
   /**
    * Returns fetched messages to the broker, for other consumers of a Shared subscription. Does nothing while the broker
    * has permits left, because it would send the messages back. They then return when the consumer is closed.
    */
   giveBack(messages: readonly ReceivedMessage[]): boolean {
     if (this.#scope.options.type !== "Shared" || !this.#permits.exhausted) return false;
-    this.#redelivery.giveBack(messages);
+    this.redelivery.request(messages);
     return true;
   }
 
@@ -225,11 +228,11 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   }
 
   pause(): void {
-    this.#permits.pause();
+    this.#permits.pause("application");
   }
 
   resume(): void {
-    this.#permits.resume();
+    this.#permits.resume("application");
     this.demand();
   }
 
@@ -245,7 +248,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     // to withdraw them. It also returns the messages that have been fetched, without counting a redelivery.
     const fetched = this.#own.receiverQueueSize > workers;
     // A non-persistent topic would lose the messages.
-    const { persistent } = TopicName.parse(this.topic);
+    const persistent = this.redelivery.isPossible;
     if (type === "Shared" && durable && persistent && fetched && !this.#used && this.connected) {
       this.dropReceived();
       void this.reattach("fetching fewer messages ahead", true);
@@ -271,15 +274,6 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       }
     }
     return true;
-  }
-
-  /** Requests redelivery of all unacknowledged messages. */
-  redeliverAll(): void {
-    this.#redelivery.all();
-  }
-
-  acknowledge(place: AckPlace): Promise<void> {
-    return this.acknowledger.acknowledge(place);
   }
 
   /**
@@ -322,9 +316,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   // ---- called by the connection
 
   onMessage(command: CommandMessage, bytes: Uint8Array): void {
-    const { consumerEpoch } = command;
-    const old = consumerEpoch !== undefined && consumerEpoch < this.#redelivery.epoch;
-    this.#intake.receive(command, bytes, old || this.#seeker.underway || this.#seeker.movingBack);
+    this.#intake.receive(command, bytes, this.redelivery.isStale(command.consumerEpoch) || this.#seeker.underway);
   }
 
   onActiveChange(active: boolean): void {
@@ -352,17 +344,24 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   dropReceived(): number {
     this.#generation++;
     this.#place.onForgotten();
-    return this.#intake.clear() + this.#scope.sink.discard(this, () => true);
+    const dropped = this.#intake.clear() + this.messages.discard(() => true);
+    this.messages.onRedelivering();
+    return dropped;
+  }
+
+  onPassed({ ledgerId, entryId }: ChunkPlace): void {
+    this.#place.onPassed(ledgerId, entryId);
+    this.end.onProgress();
   }
 
   onMoved(attached: boolean): void {
     this.#acks.clear();
     this.#delivered.chunks.takeUndelivered();
-    this.#unsettled.clear();
+    this.#openChunks.clear();
     const dropped = this.dropReceived();
-    this.#scope.sink.onMoved(this);
-    this.#redelivery.clear();
+    this.redelivery.clear();
     if (attached) this.#permits.onReleased(dropped);
+    this.messages.onMoved();
   }
 
   onMigrated(): void {
@@ -370,13 +369,6 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.onMoved(false);
     this.#delivered.clear();
     this.#place.onMigrated(this.#attachment.everAttached);
-    // A consumer that drains no longer waits for the messages of the old cluster.
-    this.#scope.sink.onSettled();
-  }
-
-  onExpired(places: readonly AckPlace[]): void {
-    for (const place of places) this.#unsettled.settle(place);
-    this.#scope.sink.onSettled();
   }
 
   async whenAttached(): Promise<void> {
@@ -427,7 +419,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   async #attach(connection: Connection): Promise<void> {
     const { options, topic, consumerId, sink } = this.#scope;
     this.dropReceived();
-    this.#redelivery.clear();
+    this.redelivery.clear();
+    this.#acks.onAttaching();
     this.#place.onAttaching();
     this.end.reset();
     await this.#wire.subscribe(connection, this, (requestId) =>
@@ -436,7 +429,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
         consumerId,
         consumerName: this.#own.consumerName,
         requestId,
-        consumerEpoch: this.#redelivery.epoch,
+        consumerEpoch: this.redelivery.epoch,
         ...this.#place.subscribeFields(),
       }),
     );
@@ -486,8 +479,9 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.#acks.close();
     this.#wire.release();
     this.#attachment.end();
-    this.#redelivery.end();
+    this.redelivery.clear();
     this.end.reset();
+    this.messages.onEnded();
     this.dropReceived();
   }
 }

@@ -1,7 +1,7 @@
 import type { ClientContext } from "../../client-context.ts";
+import type { ChunkPlace } from "../../message-id.ts";
 import type { ConsumerTelemetry } from "../../observability/telemetry.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
-import type { AckPlace } from "./acknowledging/ack-tracker.ts";
 import type { ConsumerSink } from "./consumer-sink.ts";
 import type { MessageOwner } from "./intake/received-message.ts";
 
@@ -34,6 +34,8 @@ export interface PartitionControl extends MessageOwner {
    * used permits.
    */
   dropReceived(): number;
+  /** Records an entry that has arrived, with or without messages for the application. */
+  onPassed(entry: ChunkPlace): void;
   /**
    * Drops all state of the old position after a seek. `attached` tells whether the consumer is still attached to its
    * broker.
@@ -41,8 +43,4 @@ export interface PartitionControl extends MessageOwner {
   onMoved(attached: boolean): void;
   /** Drops all state of the old cluster after the topic was migrated to another one. */
   onMigrated(): void;
-  /** Called when the ack timeout of messages has expired, so that they are redelivered. */
-  onExpired(places: readonly AckPlace[]): void;
-  /** Acknowledges a message on the application's behalf. */
-  acknowledge(place: AckPlace): Promise<void>;
 }

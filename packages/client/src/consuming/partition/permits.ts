@@ -10,6 +10,8 @@ const MISCOUNTED_ENTRIES = 10;
 /** Time in ms that the messages of a following queue should last. */
 const AHEAD_MS = 1000;
 
+type PauseReason = "application" | "redelivery";
+
 export interface PermitsOptions {
   readonly clock: Clock;
   /** Size of the receiver queue. With 0, messages are fetched only for waiting receives. */
@@ -44,7 +46,9 @@ export class Permits {
   /** Number of messages that have arrived but have not been received by the application. */
   #queued = 0;
   readonly #wire: ConsumerWire;
-  #paused: boolean;
+  /** Why no permits are granted. */
+  readonly #pauses = new Set<PauseReason>();
+  #paused = false;
   /** Number of permits that the broker has left. Negative after a batch that was larger than this number. */
   #available = 0;
   /** Number of entries that the broker can still push. Each entry uses at least one permit. */
@@ -60,7 +64,7 @@ export class Permits {
     this.#wire = wire;
     this.#sizeMax = queueSize;
     this.#queueSize = scales ? Math.min(1, queueSize) : queueSize;
-    this.#paused = paused;
+    if (paused) this.pause("application");
   }
 
   /** Resets the counts, because a new attachment starts without permits. */
@@ -153,12 +157,14 @@ export class Permits {
     if (missing > 0) this.#give(missing);
   }
 
-  pause(): void {
+  pause(reason: PauseReason): void {
+    this.#pauses.add(reason);
     this.#paused = true;
   }
 
-  resume(): void {
-    this.#paused = false;
+  resume(reason: PauseReason): void {
+    this.#pauses.delete(reason);
+    this.#paused = this.#pauses.size > 0;
     this.grantOwed();
   }
 

@@ -1,14 +1,8 @@
 import type { MessageIdData } from "@pulsewire/protocol";
 import { type ChunkPlace, MessageId, messageIdOf } from "../../message-id.ts";
 import type { ReceivedMessage } from "./intake/received-message.ts";
-import {
-  isBeforeStart,
-  isBehindStart,
-  isLatest,
-  type StartPosition,
-  startBeforeChunk,
-  startIdData,
-} from "./start-position.ts";
+import { compareEntries } from "./places.ts";
+import { isBeforeStart, isBehindStart, isLatest, type StartPosition, startIdData } from "./start-position.ts";
 import type { SubscribeArguments } from "./subscribe-command.ts";
 
 /**
@@ -47,8 +41,8 @@ export class ReadingPlace {
   #lastTaken: ReceivedMessage | undefined;
   /** The first message that the application has returned since it last received one. */
   #returned: ReceivedMessage | undefined;
-  /** The last entry without a message for the application, because it was unreadable or not needed. */
-  #passed: { readonly ledgerId: number; readonly entryId: number } | undefined;
+  /** The last entry that has arrived, with or without a message for the application. */
+  #passed: { ledgerId: number; entryId: number } | undefined;
   #atTime: AtTime = "no";
   #movesAgain = 0;
   /** Whether the consumer continues on another cluster, where its subscription may be missing. */
@@ -74,13 +68,20 @@ export class ReadingPlace {
     this.#returned = message;
   }
 
-  /** Records an entry without a message for the application. */
+  /** The last entry that has arrived. */
+  get passed(): ChunkPlace | undefined {
+    return this.#passed;
+  }
+
+  /** Records an entry that has arrived, or that the broker skips. */
   onPassed(ledgerId: number, entryId: number): void {
-    if (!this.#isPassed({ ledgerId, entryId })) this.#passed = { ledgerId, entryId };
+    const passed = this.#passed;
+    if (passed === undefined || ledgerId > passed.ledgerId) this.#passed = { ledgerId, entryId };
+    else if (ledgerId === passed.ledgerId && entryId > passed.entryId) passed.entryId = entryId;
   }
 
   /**
-   * Forgets the last entry without a message after all received messages have been dropped. These entries arrive again
+   * Forgets the last entry after all received messages have been dropped. These entries arrive again
    * or are no longer needed.
    */
   onForgotten(): void {
@@ -203,33 +204,23 @@ export class ReadingPlace {
     this.#onMoved(detached);
   }
 
-  /**
-   * Returns an earlier start position for a chunk whose earlier chunks are missing, if reading started inside its
-   * message.
-   */
-  beforeChunk(chunk: ChunkPlace, chunkId: number): StartPosition | undefined {
-    return startBeforeChunk(this.#start, chunk, chunkId);
-  }
-
   /** Returns whether a message is before the start. */
   skips(ledgerId: number, entryId: number, batchIndex: number): boolean {
     return isBeforeStart(this.#start, ledgerId, entryId, batchIndex);
   }
 
   /**
-   * Returns whether the topic has a message that the application has not received. `last` is the last message of the
+   * Returns whether the topic has an entry that has not arrived yet. `last` is the last message of the
    * topic.
    */
   hasMore(last: MessageId, markDelete: MessageIdData | undefined): boolean {
-    if (last.entryId < 0 || this.#isPassed(last)) return false;
+    if (last.entryId < 0 || this.isPassed(last)) return false;
     const taken = this.#lastTaken;
     return taken === undefined ? isBehindStart(last, this.#start, markDelete) : last.compareTo(taken.messageId) > 0;
   }
 
-  #isPassed({ ledgerId, entryId }: ChunkPlace): boolean {
-    const passed = this.#passed;
-    if (passed === undefined) return false;
-    return ledgerId < passed.ledgerId || (ledgerId === passed.ledgerId && entryId <= passed.entryId);
+  isPassed(place: ChunkPlace): boolean {
+    return this.#passed !== undefined && compareEntries(place, this.#passed) <= 0;
   }
 
   #onMoved(detached: boolean): void {

@@ -1,170 +1,108 @@
 import { CommandType, type MessageIdData, TopicName } from "@pulsewire/protocol";
 import type { ChunkPlace } from "../../message-id.ts";
+import { ackTimeoutMsOf, negativeAckDelayMs } from "../options/redelivery-backoff.ts";
 import { isShared } from "../options/subscription-type.ts";
-import type { DeadLetters } from "../subscription/letters/dead-letters.ts";
-import {
-  type DueMessage,
-  dueMessage,
-  type RedeliveryCause,
-  RedeliveryTracker,
-  type UndeliveredEntry,
-} from "../subscription/redelivery-tracker.ts";
-import type { AckPlace, AckTracker } from "./acknowledging/ack-tracker.ts";
+import type { AckTracker } from "./acknowledging/ack-tracker.ts";
 import type { ConsumerWire } from "./consumer-wire.ts";
-import type { ReceivedMessage } from "./intake/received-message.ts";
+import { DelayQueue } from "./delay-queue.ts";
 import type { PartitionScope } from "./partition-scope.ts";
 import type { Permits } from "./permits.ts";
-import { entryKey, RequestedEntries } from "./requested-entries.ts";
+import { type EntryPlace, entryKey } from "./places.ts";
 
 export interface RedeliveryParts {
   readonly wire: ConsumerWire;
   readonly acks: AckTracker;
   readonly permits: Permits;
-  /** Set if the consumer has a dead-letter policy. */
-  readonly deadLetters: DeadLetters | undefined;
 }
 
 /** Maximum number of ids in one REDELIVER_UNACKNOWLEDGED_MESSAGES command. */
 const REDELIVER_SIZE = 1000;
+/** Time in ms for which an entry counts as requested. After this time, another consumer may have received the entry. */
+const REQUESTED_MS = 1000;
 
-/**
- * Requests redelivery of one partition's messages. Sends messages that were redelivered too often to the dead-letter
- * topic.
- */
+/** Asks the broker to deliver entries of one partition again. */
 export class Redelivery {
+  /** False on non-persistent topics. Their messages are never redelivered, and all have the same id. */
+  readonly isPossible: boolean;
   readonly #scope: PartitionScope;
   readonly #parts: RedeliveryParts;
-  readonly #tracker: RedeliveryTracker;
   readonly #shared: boolean;
-  /** False on non-persistent topics. Their messages are never redelivered, and all have the same id. */
-  readonly #possible: boolean;
-  readonly #requested: RequestedEntries;
+  /** Entries that have not become messages: single chunks, and entries that this client cannot read. */
+  readonly #later: DelayQueue<string, EntryPlace>;
+  /**
+   * The time of each recent request by entry, oldest first. The messages of a batch can be due at slightly different
+   * times. With a request for each, the broker would count several redeliveries for one failure.
+   */
+  readonly #requestedAtMs = new Map<string, number>();
   #epoch = 0;
-  #ended = false;
+  #isSuspended = false;
 
   constructor(scope: PartitionScope, parts: RedeliveryParts) {
     this.#scope = scope;
     this.#parts = parts;
-    const { options, context } = scope;
-    const { clock } = context.runtime;
-    this.#shared = isShared(options.type);
-    this.#possible = TopicName.parse(scope.topic).persistent;
-    this.#requested = new RequestedEntries(clock);
-    this.#tracker = new RedeliveryTracker(clock, options, (due, cause) => void this.#redeliverDue(due, cause));
+    this.#shared = isShared(scope.options.type);
+    this.isPossible = TopicName.parse(scope.topic).persistent;
+    this.#later = new DelayQueue(scope.context.runtime.clock, (due) => this.request(due));
   }
 
-  /**
-   * Incremented with each request to redeliver everything. Messages with a lower epoch were sent before the broker
-   * processed the latest request.
-   */
+  /** Incremented with each request to redeliver everything. */
   get epoch(): number {
     return this.#epoch;
   }
 
-  /** Handles messages from the broker. Returns the messages that the application can receive now. */
-  onDelivered(messages: readonly ReceivedMessage[]): readonly ReceivedMessage[] {
-    if (!this.#possible) return messages;
-    const { deadLetters } = this.#parts;
-    const [first] = messages;
-    if (first !== undefined) this.#requested.onDelivered(first.entry);
-    this.#tracker.onDelivered(messages);
-    const now = this.#tracker.hasNegative ? messages.filter((message) => !this.#waits(message)) : messages;
-    if (deadLetters !== undefined) for (const message of messages) deadLetters.onDelivered(message);
-    return now;
+  /** Returns whether an entry with this epoch has to be dropped, because the broker delivers it again. */
+  isStale(consumerEpoch: number | undefined): boolean {
+    return this.#isSuspended || (consumerEpoch !== undefined && consumerEpoch < this.#epoch);
+  }
+
+  /** Records an entry from the broker. From now on, its redelivery can be requested again. */
+  onDelivered(entry: EntryPlace): void {
+    if (this.#requestedAtMs.size > 0) this.#requestedAtMs.delete(entryKey(entry));
+    if (this.#later.size > 0) this.cancel(entry.chunks ?? [entry]);
   }
 
   /** Starts the ack timeout of an entry that this client cannot read, as if the application had received it. */
-  onUndelivered(entry: UndeliveredEntry, redeliveryCount: number): void {
-    if (!this.#possible) return;
-    this.#requested.onDelivered(entry);
-    this.#tracker.onUndelivered(entry, redeliveryCount);
+  onUnreadable(entry: EntryPlace, redeliveryCount: number): void {
+    this.onDelivered(entry);
+    const timeoutMs = ackTimeoutMsOf(this.#scope.options, redeliveryCount);
+    if (timeoutMs !== undefined) this.#later.add(entryKey(entry), timeoutMs, entry);
   }
 
-  /**
-   * Records a chunk that is waiting for the other chunks of its message. From now on, its redelivery can be requested
-   * again.
-   */
-  onWithheld(chunk: ChunkPlace): void {
-    this.#requested.onDelivered(chunk);
-  }
-
-  /** Records a message that the application has received. */
-  onTaken(message: ReceivedMessage): void {
-    if (this.#possible) this.#tracker.onTaken(message);
-  }
-
-  /** Records a message that the application returns to the queue. Returns false if the broker redelivers it anyway. */
-  onReturned(message: ReceivedMessage): boolean {
-    return !this.#possible || this.#tracker.onReturned(message);
-  }
-
-  onAcknowledged(place: AckPlace): void {
-    this.#tracker.onAcknowledged(place);
-    this.#parts.deadLetters?.onAcknowledged(place);
-  }
-
-  onAcknowledgedUpTo(place: AckPlace): void {
-    this.#tracker.onAcknowledgedUpTo(place);
-  }
-
-  onNegative(place: AckPlace, message: ReceivedMessage | undefined): void {
-    if (this.#possible) this.#tracker.onNegative(place, message?.redeliveryCount ?? 0);
-  }
-
-  /** Requests redelivery of an untracked message after the delay of a negative acknowledgement. */
-  bringBack(place: AckPlace, message: ReceivedMessage | undefined): void {
-    if (this.#possible) this.#tracker.bringBack(place, message?.redeliveryCount ?? 0);
-  }
-
-  /**
-   * Requests redelivery of the chunks of an incomplete message, either now or after the delay of a negative
-   * acknowledgement.
-   */
+  /** Requests the chunks of an incomplete message, either now or after the delay of a negative acknowledgement. */
   chunks(places: readonly ChunkPlace[], when: "now" | "later"): void {
-    if (!this.#possible) return;
-    const due = places.map((place) => ({ ...place, batchIndex: -1, batchSize: 0 }));
-    if (when === "later") {
-      for (const place of due) this.#tracker.bringBack(place, 0);
+    if (when === "now") {
+      this.cancel(places);
+      this.request(places);
       return;
     }
-    for (const place of due) this.#tracker.onAcknowledged(place);
-    void this.#redeliverDue(due, "timeout");
+    const delayMs = negativeAckDelayMs(this.#scope.options, 0);
+    for (const place of places) this.#later.add(entryKey(place), delayMs, place);
   }
 
-  /** Returns whether a message is being sent to the dead-letter topic, so that it must not reach the application. */
-  isLeaving(ledgerId: number, entryId: number, batchIndex: number, batchSize: number): boolean {
-    const { deadLetters } = this.#parts;
-    // Return early without a policy, to avoid creating an object for each message.
-    if (deadLetters === undefined) return false;
-    return deadLetters.isLeaving({ ledgerId, entryId, batchIndex, batchSize });
+  /** Cancels the requests for chunks that are no longer needed. */
+  cancel(places: readonly ChunkPlace[]): void {
+    for (const place of places) this.#later.delete(entryKey(place));
   }
 
-  /**
-   * Cancels all redeliveries. Called when the broker redelivers everything anyway, or when the messages are no longer
-   * needed.
-   */
+  /** Cancels all requests. Called when the broker redelivers everything anyway, or when nothing is needed any more. */
   clear(): void {
-    this.#tracker.clear();
-    this.#requested.clear();
-    this.#parts.deadLetters?.clear();
+    this.#later.clear();
+    this.#requestedAtMs.clear();
   }
 
-  /** Stops requesting redeliveries. */
-  end(): void {
-    this.#ended = true;
-    this.clear();
+  /** Requests entries. On Exclusive and Failover subscriptions, the broker can only redeliver everything. */
+  request(places: readonly EntryPlace[]): void {
+    if (!this.isPossible || places.length === 0) return;
+    if (this.#shared) this.#requestEntries(places);
+    else if (!this.#isSuspended) this.all();
   }
 
-  /** Requests redelivery of messages that the application has not received. */
-  giveBack(messages: readonly ReceivedMessage[]): void {
-    if (this.#possible) this.#redeliverEntries(messages.map(dueMessage));
-  }
-
-  /** Requests redelivery of all unacknowledged messages. */
+  /** Requests all unacknowledged messages. */
   all(): void {
-    if (!this.#possible) return;
+    if (!this.isPossible) return;
     const { wire, acks, permits } = this.#parts;
     acks.flush();
+    acks.onReturned();
     const dropped = this.#scope.consumer.dropReceived();
     this.clear();
     if (!this.#shared) this.#epoch++;
@@ -176,84 +114,41 @@ export class Redelivery {
     permits.onReleased(dropped);
   }
 
-  /**
-   * Returns whether a message has to wait for its own delay. This happens if the broker has redelivered its whole batch
-   * because another message was due earlier, or if a transaction that acknowledged the message was aborted.
-   */
-  #waits(message: ReceivedMessage): boolean {
-    const due = this.#tracker.negative(message);
-    if (due === undefined) return false;
-    // Do not hold back a message on its last permitted delivery. It is sent to the dead-letter topic instead.
-    if (this.#parts.deadLetters?.isLastChance(due) !== true) this.#tracker.hold(message);
-    // Release the permit, because waiting messages would otherwise fill the receiver queue and block all others.
-    this.#parts.permits.onReleased(1);
-    return true;
+  /** Delivers no messages until `rewind` is called. */
+  suspend(): void {
+    if (this.#isSuspended) return;
+    const { permits } = this.#parts;
+    this.#isSuspended = true;
+    permits.pause("redelivery");
+    permits.onReleased(this.#scope.consumer.dropReceived());
   }
 
-  async #redeliverDue(all: readonly DueMessage[], cause: RedeliveryCause): Promise<void> {
-    const { deadLetters } = this.#parts;
-    const { sink, consumer } = this.#scope;
-    const due = this.#deliverHeld(all);
-    const left = deadLetters === undefined ? due : await this.#sendDeadLetters(due, deadLetters);
-    if (this.#ended) return;
-    const rest = cause === "negative" ? this.#postponeUnfinished(left) : left;
-    if (rest.length === 0) return;
-    sink.onRedelivery(consumer, rest, cause);
-    if (cause === "timeout") consumer.onExpired(rest);
-    // Request everything on Exclusive and Failover subscriptions. The broker can only return to the last acknowledged
-    // position.
-    if (this.#shared) this.#redeliverEntries(rest);
-    else this.all();
+  /** Ends `suspend`, and continues with the first unacknowledged message. */
+  rewind(): void {
+    if (!this.#isSuspended) return;
+    this.#isSuspended = false;
+    this.all();
+    this.#parts.permits.resume("redelivery");
+    this.#scope.consumer.demand();
   }
 
-  /** Adds the messages that the broker has already redelivered to the receiver queue, and returns the others. */
-  #deliverHeld(due: readonly DueMessage[]): readonly DueMessage[] {
-    const held: ReceivedMessage[] = [];
-    const others: DueMessage[] = [];
-    for (const one of due) {
-      const message = this.#tracker.takeHeld(one);
-      if (message === undefined) others.push(one);
-      else held.push(message);
-    }
-    this.#parts.permits.onReturned(held.length);
-    if (held.length > 0) this.#scope.sink.deliver(held);
-    return others;
-  }
-
-  /**
-   * Postpones the messages whose batches a Key_Shared consumer is still receiving, and returns the others. The broker
-   * redelivers whole batches, after the messages that are already in the queue. So the rest of the batch would arrive
-   * after later messages with the same keys.
-   */
-  #postponeUnfinished(due: readonly DueMessage[]): readonly DueMessage[] {
-    const { options, sink, consumer } = this.#scope;
-    if (options.type !== "Key_Shared" || due.every(({ batchSize }) => batchSize < 2)) return due;
-    const unfinished = new Set<string>();
-    for (const { entry } of sink.queued(consumer)) if (entry.started) unfinished.add(entryKey(entry));
-    const finished: DueMessage[] = [];
-    for (const one of due) {
-      if (unfinished.has(entryKey(one))) this.#tracker.postpone(one);
-      else finished.push(one);
-    }
-    return finished;
-  }
-
-  #redeliverEntries(due: readonly DueMessage[]): void {
-    const { consumerId, consumer, sink } = this.#scope;
+  #requestEntries(places: readonly EntryPlace[]): void {
+    const { consumerId, consumer } = this.#scope;
     const { wire, acks, permits } = this.#parts;
     acks.flush();
     // Skip the request without a connection. The broker redelivers everything after a reconnection.
     const { connection } = wire;
     if (connection === undefined) return;
     const entries = new Map<string, MessageIdData>();
-    for (const place of this.#requested.request(due)) {
-      // Request all chunks of a chunked message.
-      for (const { ledgerId, entryId } of place.chunks ?? [place])
+    for (const place of this.#notRequested(places)) {
+      acks.onReturned(place);
+      for (const { ledgerId, entryId } of place.chunks ?? [place]) {
         entries.set(entryKey({ ledgerId, entryId }), { ledgerId, entryId });
+      }
     }
     if (entries.size === 0) return;
     // Also remove other messages of these batches from the queue, because the broker redelivers whole batches.
-    const queued = sink.discard(consumer, ({ entry }) => entries.has(entryKey(entry)));
+    const queued = consumer.messages.discard(({ entry }) => entries.has(entryKey(entry)));
     const ids = [...entries.values()];
     for (let from = 0; from < ids.length; from += REDELIVER_SIZE) {
       const body = { consumerId, messageIds: ids.slice(from, from + REDELIVER_SIZE) };
@@ -262,38 +157,15 @@ export class Redelivery {
     permits.onReleased(queued);
   }
 
-  /** Sends messages to the dead-letter topic. Returns the messages that have to be redelivered instead. */
-  async #sendDeadLetters(due: readonly DueMessage[], deadLetters: DeadLetters): Promise<DueMessage[]> {
-    const rest: DueMessage[] = [];
-    const sending: Promise<void>[] = [];
-    for (const one of due) {
-      // Skip a message that is already being sent. Requesting it would redeliver its whole batch.
-      if (deadLetters.isLeaving(one)) continue;
-      const message = deadLetters.take(one);
-      if (message === undefined) rest.push(one);
-      else sending.push(this.#sendDeadLetter(one, message, deadLetters, rest));
+  /** Returns the entries that have not just been requested, and marks them as requested. */
+  #notRequested(places: readonly EntryPlace[]): EntryPlace[] {
+    const nowMs = this.#scope.context.runtime.clock.monotonicMs();
+    for (const [key, requestedAtMs] of this.#requestedAtMs) {
+      if (requestedAtMs + REQUESTED_MS > nowMs) break;
+      this.#requestedAtMs.delete(key);
     }
-    await Promise.all(sending);
-    return rest;
-  }
-
-  async #sendDeadLetter(
-    one: DueMessage,
-    message: ReceivedMessage,
-    letters: DeadLetters,
-    rest: DueMessage[],
-  ): Promise<void> {
-    const { context, topic, consumer } = this.#scope;
-    try {
-      await letters.send(message);
-      await consumer.acknowledge(one);
-    } catch (error) {
-      context.logger.warn(
-        `${topic}: cannot send a message to the dead-letter topic, so it is redelivered: ${String(error)}`,
-      );
-      rest.push(one);
-    } finally {
-      letters.left(one);
-    }
+    const fresh = places.filter((place) => !this.#requestedAtMs.has(entryKey(place)));
+    for (const place of fresh) this.#requestedAtMs.set(entryKey(place), nowMs);
+    return fresh;
   }
 }

@@ -4,7 +4,7 @@ import type { Connection } from "../../connection/connection.ts";
 import type { Detachment } from "../../connection/handlers.ts";
 import { retrying } from "../../connection/retry.ts";
 import { PulsarError } from "../../errors.ts";
-import type { ChunkPlace, MessageId } from "../../message-id.ts";
+import type { MessageId } from "../../message-id.ts";
 import type { AckTracker } from "./acknowledging/ack-tracker.ts";
 import type { ConsumerWire } from "./consumer-wire.ts";
 import type { PartitionScope } from "./partition-scope.ts";
@@ -26,8 +26,6 @@ export class Seeker {
   readonly #request = new SeekRequest();
   /** Pending until the consumer is attached at its new position. */
   #current: Promise<void> | undefined;
-  /** The generation of the messages that will be dropped by a move back to a first chunk. */
-  #leaving: number | undefined;
 
   constructor(scope: PartitionScope, parts: SeekerParts) {
     this.#scope = scope;
@@ -50,34 +48,6 @@ export class Seeker {
     } finally {
       this.#current = undefined;
     }
-  }
-
-  /**
-   * Whether the consumer is about to move back to a first chunk. Messages that arrive before the move are delivered
-   * again afterwards.
-   */
-  get movingBack(): boolean {
-    return this.#leaving !== undefined && this.#leaving === this.#scope.consumer.generation;
-  }
-
-  /**
-   * Handles a chunk whose earlier chunks are missing. If reading started inside its message, moves the consumer back to
-   * the start of the message, unless the application seeks first. Returns whether the consumer will move.
-   */
-  backToStartOf(chunk: ChunkPlace, chunkId: number): boolean {
-    const start = this.#parts.place.beforeChunk(chunk, chunkId);
-    if (start === undefined) return false;
-    const { context, topic, consumer } = this.#scope;
-    this.#leaving = consumer.generation;
-    const move = async (): Promise<void> => {
-      while (this.#current !== undefined) await this.#current.catch(ignoreFailure);
-      if (this.movingBack) await this.to(start);
-    };
-    move().catch((error) => {
-      context.logger.warn(`${topic}: cannot seek to the first chunk of a message: ${String(error)}`);
-      if (this.movingBack) void consumer.reattach("seeking to the first chunk of a message failed");
-    });
-    return true;
   }
 
   /** Moves a consumer to its start time while it is being attached, because SUBSCRIBE cannot contain a time. */
@@ -140,8 +110,4 @@ export class Seeker {
     if (detachment !== undefined) attachment.detached(detachment, true);
     if (failure !== undefined) throw failure;
   }
-}
-
-function ignoreFailure(): void {
-  // Ignore the failure here. The caller of `to()` has already received the error.
 }

@@ -1,5 +1,5 @@
 import { EARLIEST, LATEST, type MessageIdData } from "@pulsewire/protocol";
-import { type ChunkPlace, MessageId } from "../../message-id.ts";
+import { MessageId } from "../../message-id.ts";
 import { AckSet } from "./acknowledging/ack-set.ts";
 
 /**
@@ -102,29 +102,4 @@ function comparable(id: MessageId, like: MessageId): MessageId {
   const sameEntry = id.ledgerId === like.ledgerId && id.entryId === like.entryId;
   const batchIndex = id.batchIndex < 0 && sameEntry ? like.batchIndex : id.batchIndex;
   return new MessageId(id.ledgerId, id.entryId, like.partition, batchIndex, id.batchSize, id.topic);
-}
-
-/**
- * Returns an earlier start position for a consumer that started inside a chunked message, at chunk `chunkId`, and
- * therefore lacks the first chunks. The position of the first chunk is unknown, because entries of other producers may
- * be in between. Each call goes back twice as far as the previous one, and finally to the start of the topic. Returns
- * `undefined` if the consumer did not start at this chunk, or if the topic has no earlier entries.
- */
-export function startBeforeChunk(
-  start: StartPosition | undefined,
-  chunk: ChunkPlace,
-  chunkId: number,
-): StartPosition | undefined {
-  if (start?.kind !== "id" || !start.inclusive) return undefined;
-  const { ledgerId, entryId, partition, topic, chunks } = start.id;
-  if (chunk.ledgerId !== ledgerId || chunk.entryId !== entryId) return undefined;
-  const before = chunks?.[0];
-  if (before !== undefined && before.entryId < 0) return undefined;
-  const sameLedger = before === undefined || before.ledgerId === ledgerId;
-  const back = Math.max(chunkId, sameLedger && before !== undefined ? 2 * (entryId - before.entryId) : 0);
-  // Start at the beginning of the topic if the first chunk may be in an earlier ledger, whose id is unknown.
-  const atLedgerStart = entryId === 0 || before?.entryId === 0 || !sameLedger;
-  const first = atLedgerStart ? EARLIEST : { ledgerId, entryId: Math.max(0, entryId - back) };
-  const places = [{ ledgerId: first.ledgerId, entryId: first.entryId }, chunk];
-  return { ...start, id: new MessageId(ledgerId, entryId, partition, -1, 0, topic, places) };
 }

@@ -1,26 +1,48 @@
+import type { Decoded, MessageIdData, MessageMetadata } from "@pulsewire/protocol";
+import { murmur3Hash } from "@pulsewire/protocol";
 import { type Deferred, deferred } from "@pulsewire/runtime";
 import { TimeoutError } from "../../errors.ts";
-import type { MessageId } from "../../message-id.ts";
+import { loaded } from "../../loaded.ts";
+import type { ChunkPlace, MessageId } from "../../message-id.ts";
+import type { StickyPolicy } from "../options/key-shared-policy.ts";
 import type { AckTracker } from "./acknowledging/ack-tracker.ts";
+import type { ConsumerWire } from "./consumer-wire.ts";
 import type { MessageIntake } from "./intake/message-intake.ts";
 import type { PartitionScope } from "./partition-scope.ts";
+import { compareEntries, wholeEntry } from "./places.ts";
 import type { ReadingPlace } from "./reading-place.ts";
 import type { Seeker } from "./seeker.ts";
 
 /**
- * Maximum time in ms between an acknowledgement of the last message of a terminated topic and the broker's report. A real
- * broker needs a few milliseconds.
+ * Maximum time in ms between the confirmed acknowledgement of the last message of a terminated topic and the broker's
+ * report. A real broker needs a few milliseconds.
  */
 const REPORT_MS_MAX = 1000;
+/** Time in ms without an entry before a reader asks whether the broker has skipped the rest. */
+const QUIET_MS = 250;
+/** The same for the compacted part of a topic, which the broker can still send although the subscription is behind it. */
+const COMPACTED_QUIET_MS = 5000;
 
 export interface TopicEndParts {
+  readonly wire: ConsumerWire;
   readonly acks: AckTracker;
   readonly place: ReadingPlace;
   readonly seeker: Seeker;
   readonly intake: MessageIntake;
+  /** Whether the broker sends messages before the application asks for them. */
+  readonly fetchesAhead: boolean;
   /** Returns false once the consumer is closing or has ended. */
   isLive(): boolean;
 }
+
+/** The last message of a topic, and the position of the subscription. */
+export interface LastMessage {
+  readonly last: MessageId;
+  readonly markDelete: MessageIdData | undefined;
+}
+
+/** The ends of partitions at one time, so that a reader can reach them although more messages follow. */
+export type EndMarks = Map<TopicEnd, Promise<LastMessage>>;
 
 /** Decides whether a reader has read all messages of one partition, and whether more messages can arrive. */
 export class TopicEnd {
@@ -29,6 +51,11 @@ export class TopicEnd {
   /** The last message of the topic when a reader had read all messages. */
   #readUpTo: MessageId | undefined;
   #reported: Deferred<boolean> = deferred();
+  /** Set while a call waits for the next entry. */
+  #progress: Deferred<boolean> | undefined;
+  #scanning: Promise<void> | undefined;
+  /** An entry that may be in the reader's hash ranges, so that the reader waits for it. */
+  #expected: { readonly place: ChunkPlace; readonly isCertain: boolean } | undefined;
 
   constructor(scope: PartitionScope, parts: TopicEndParts) {
     this.#scope = scope;
@@ -36,18 +63,23 @@ export class TopicEnd {
   }
 
   /**
-   * Resolves with whether the topic has a message that the application has not received, apart from messages in the
-   * queue.
+   * Resolves with whether the topic has a message that the application has not received. With `marks`, ignores the
+   * messages that were published after the first call with them.
    */
-  async hasMessageAvailable(): Promise<boolean> {
-    const { place, seeker, intake } = this.#parts;
-    const { last, markDelete } = await seeker.lastMessageId();
+  async hasMessageAvailable(marks?: EndMarks): Promise<boolean> {
+    const { place, seeker } = this.#parts;
+    const asking = marks?.get(this) ?? seeker.lastMessageId();
+    marks?.set(this, asking);
+    const end = await asking;
     // The consumer has left the cluster that answered. Ask the new one.
-    if (place.isUnknown) return this.hasMessageAvailable();
-    // The last entry can be a chunk of a message that will never be complete.
-    if (place.hasMore(last, markDelete)) await intake.checkChunk(last);
-    const hasMore = place.hasMore(last, markDelete);
-    this.#readUpTo = hasMore ? undefined : last;
+    if (place.isUnknown) {
+      marks?.delete(this);
+      return this.hasMessageAvailable(marks);
+    }
+    const { isReader } = this.#scope.options;
+    const waits = isReader && this.#parts.fetchesAhead;
+    const hasMore = waits ? await this.#arrives(end) : this.#isQueued(end) || place.hasMore(end.last, end.markDelete);
+    this.#readUpTo = hasMore ? undefined : end.last;
     return hasMore;
   }
 
@@ -55,18 +87,29 @@ export class TopicEnd {
    * Resolves with whether a reader has reached the end of a terminated topic. Called after `hasMessageAvailable` has
    * returned false, which is not enough: an open transaction can hide further messages.
    */
-  async isReached(): Promise<boolean> {
-    const { context, topic, sink, consumer } = this.#scope;
-    const { acks, isLive } = this.#parts;
+  async isReached(): Promise<boolean | undefined> {
+    const { context, topic, consumer } = this.#scope;
+    const { acks, seeker, isLive } = this.#parts;
     const last = this.#readUpTo;
-    const [queued] = sink.queued(consumer);
-    if (!isLive() || last === undefined || queued !== undefined) return false;
+    const [queued] = consumer.messages.queued();
+    if (!isLive()) return false;
+    if (last === undefined || queued !== undefined) return undefined;
     // The broker reports the end when everything is acknowledged, also messages that the reader has skipped.
-    const place = { ledgerId: last.ledgerId, entryId: last.entryId, batchIndex: -1, batchSize: 0 };
-    if (last.entryId >= 0) acks.acknowledgeCumulative(place).catch(ignoreFailure);
-    acks.flush();
+    if (last.entryId >= 0) acks.acknowledgeCumulative(wholeEntry(last)).catch(ignoreFailure);
+    const reported = this.#reported.promise.then((isReported) => isReported || undefined);
     const late = (): TimeoutError => new TimeoutError(`${topic}: the end was not reported`);
-    return context.waits.bounded(this.#reported.promise, REPORT_MS_MAX, late).catch(() => false);
+    const silence = async (): Promise<boolean | undefined> => {
+      await acks.confirm();
+      // A slow broker has sent its report before it answers another request.
+      return context.waits.bounded(reported, REPORT_MS_MAX, late).catch(() => seeker.lastMessageId().then(() => false));
+    };
+    return Promise.race([reported, silence().catch(() => undefined)]);
+  }
+
+  /** Called when an entry has arrived, with or without messages for the application. */
+  onProgress(): void {
+    this.#progress?.resolve(true);
+    this.#progress = undefined;
   }
 
   /** Called when the broker reports the end of a terminated topic. */
@@ -77,8 +120,105 @@ export class TopicEnd {
   /** Called when the subscription ends. The broker reports the end again to the next one. */
   reset(): void {
     this.#readUpTo = undefined;
+    this.#expected = undefined;
     this.#reported.resolve(false);
     this.#reported = deferred();
+    this.onProgress();
+  }
+
+  #isQueued({ last }: LastMessage): boolean {
+    const [first] = this.#scope.consumer.messages.queued();
+    return first !== undefined && compareEntries(first, last) <= 0;
+  }
+
+  /**
+   * Waits until a message has arrived, or until all entries have arrived without one. The last entry is no proof of a
+   * message: it can be unreadable, incomplete, removed by compaction, or skipped by the broker.
+   */
+  async #arrives({ last, markDelete }: LastMessage): Promise<boolean> {
+    const { context, options, consumer } = this.#scope;
+    const { place, intake, seeker, acks, isLive } = this.#parts;
+    let end = { last, markDelete };
+    for (let quietMs = 0; quietMs < context.operationTimeoutMs; ) {
+      if (!isLive()) await consumer.whenAttached();
+      if (this.#isQueued(end) || intake.heldBack) return true;
+      if (!place.hasMore(last, end.markDelete)) return false;
+      if (options.keySharedPolicy?.mode === "Sticky") this.#scanFor(options.keySharedPolicy, end, quietMs);
+      quietMs = (await this.#nextEntry()) ? 0 : quietMs + QUIET_MS;
+      if (quietMs < (options.readCompacted ? COMPACTED_QUIET_MS : QUIET_MS) || intake.busy) continue;
+      // The broker acknowledges the entries that it hides, so the subscription passes them once all others are read.
+      acks.flush();
+      const now = await seeker.lastMessageId();
+      end = { last, markDelete: now.markDelete };
+      const isSkipped = now.markDelete !== undefined && compareEntries(now.markDelete, last) >= 0;
+      const isGone = compareEntries(now.last, last) < 0 && !place.hasMore(now.last, now.markDelete);
+      if (isSkipped || isGone) return this.#isQueued(end);
+    }
+    return true;
+  }
+
+  /** Resolves with whether an entry arrives soon. */
+  #nextEntry(): Promise<boolean> {
+    const { context, topic } = this.#scope;
+    this.#progress ??= deferred();
+    const late = (): TimeoutError => new TimeoutError(`${topic}: no entry arrived`);
+    return context.waits.bounded(this.#progress.promise, QUIET_MS, late).catch(() => false);
+  }
+
+  /**
+   * Looks for the next entry in a reader's hash ranges. The broker skips other entries silently, so the reader cannot
+   * tell their end from a slow broker.
+   */
+  #scanFor({ ranges }: StickyPolicy, { last, markDelete }: LastMessage, quietMs: number): void {
+    const { context, options, topic } = this.#scope;
+    const { wire, place } = this.#parts;
+    const { connection } = wire;
+    const expected = this.#expected;
+    if (this.#scanning !== undefined || connection === undefined) return;
+    if (expected !== undefined && !place.isPassed(expected.place)) {
+      if (expected.isCertain || quietMs < REPORT_MS_MAX) return;
+      place.onPassed(expected.place.ledgerId, expected.place.entryId);
+    }
+    const { generation } = this.#scope.consumer;
+    const scan = async (): Promise<void> => {
+      const { scanEntries } = await loaded(context.runtime, import("./entry-scan.ts"));
+      const isFound = await scanEntries(this.#scope, connection, {
+        after: place.passed ?? (options.readCompacted ? undefined : markDelete),
+        until: last,
+        readCompacted: options.readCompacted,
+        visit: (at, { metadata }) => {
+          const matches = hashesOf(metadata).map((hash) => ranges.some(([from, to]) => from <= hash && hash <= to));
+          if (matches.includes(true)) this.#expected = { place: at, isCertain: !matches.includes(false) };
+          return matches.includes(true);
+        },
+      });
+      if (!isFound && generation === this.#scope.consumer.generation) place.onPassed(last.ledgerId, last.entryId);
+      this.#scanning = undefined;
+      this.onProgress();
+    };
+    this.#scanning = scan().catch((error) => {
+      this.#scanning = undefined;
+      context.logger.debug(`${topic}: cannot look for messages in the reader's hash ranges: ${String(error)}`);
+    });
+  }
+}
+
+/** Returns the hashes that the versions of Pulsar can give to the key of an entry. */
+function hashesOf(metadata: Decoded<MessageMetadata>): number[] {
+  const { orderingKey, partitionKey, partitionKeyB64Encoded, producerName, sequenceId } = metadata;
+  const keys: (string | Uint8Array)[] = [];
+  if (orderingKey !== undefined) keys.push(orderingKey);
+  else if (partitionKey === undefined) keys.push(`${producerName}-${sequenceId}`, "NONE_KEY", "");
+  else keys.push(partitionKey, ...(partitionKeyB64Encoded === true ? decoded(partitionKey) : []));
+  return keys.map((key) => murmur3Hash(key) % 65_536).flatMap((hash) => (hash === 0 ? [0, 1] : [hash]));
+}
+
+function decoded(base64: string): Uint8Array[] {
+  try {
+    return [Uint8Array.from(atob(base64), (c) => c.charCodeAt(0))];
+  } catch {
+    // Brokers hash the text of a key that is not valid base64.
+    return [];
   }
 }
 

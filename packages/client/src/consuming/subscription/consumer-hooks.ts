@@ -1,3 +1,4 @@
+import type { ClientContext } from "../../client-context.ts";
 import { type PulsarError, toPulsarError } from "../../errors.ts";
 import type { ConsumerInterceptor } from "../../interceptors/consumer-interceptor.ts";
 import { chainOf, type InterceptorChain } from "../../interceptors/interceptor-chain.ts";
@@ -9,16 +10,19 @@ import type { Consumer } from "../options/consumer.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import type { ConsumedPartition } from "../partition/consumer-sink.ts";
 import { ReceivedMessage } from "../partition/intake/received-message.ts";
-import type { DueMessage, RedeliveryCause } from "./redelivery-tracker.ts";
+import type { AckPlace } from "../partition/places.ts";
 
 /** Calls the application's callbacks and interceptors for a consumer. Logs the errors they throw. */
 export class ConsumerHooks {
   readonly #consumer: Consumer<unknown>;
   readonly #options: ResolvedConsumerOptions;
   readonly #logger: Logger;
+  /** Runs a function in the async context in which the consumer was created. */
+  readonly #inContext: (run: () => void) => void;
   readonly #interceptors: InterceptorChain<ConsumerInterceptor> | undefined;
 
-  constructor(consumer: Consumer<unknown>, options: ResolvedConsumerOptions, logger: Logger) {
+  constructor(consumer: Consumer<unknown>, options: ResolvedConsumerOptions, { logger, runtime }: ClientContext) {
+    this.#inContext = runtime.captureContext?.() ?? ((run) => run());
     this.#consumer = consumer;
     this.#options = options;
     this.#logger = logger;
@@ -64,7 +68,7 @@ export class ConsumerHooks {
     this.#call(() => onActiveConsumerChange?.(partition.topic, active));
     if (consumerEventListener === undefined) return;
     const become = active ? "becameActive" : "becameInactive";
-    this.#call(() => consumerEventListener[become](this.#consumer, partition.partition));
+    this.#call(() => consumerEventListener[become](this.#consumer as Consumer, partition.partition));
   }
 
   endOfTopic(topic: string): void {
@@ -72,13 +76,13 @@ export class ConsumerHooks {
   }
 
   /** Notifies the interceptors before the client requests redelivery of messages. */
-  redelivering(partition: ConsumedPartition, due: readonly DueMessage[], cause: RedeliveryCause): void {
+  redelivering(partition: ConsumedPartition, due: readonly AckPlace[], isTimeout: boolean): void {
     const chain = this.#interceptors;
     if (chain === undefined) return;
     const ids = due.map(
       (d) => new MessageId(d.ledgerId, d.entryId, partition.partition, d.batchIndex, d.batchSize, partition.topic),
     );
-    if (cause === "negative") chain.notify("onNegativeAcksSend", (i) => i.onNegativeAcksSend?.(this.#consumer, ids));
+    if (!isTimeout) chain.notify("onNegativeAcksSend", (i) => i.onNegativeAcksSend?.(this.#consumer, ids));
     else chain.notify("onAckTimeoutSend", (i) => i.onAckTimeoutSend?.(this.#consumer, ids));
   }
 
@@ -103,7 +107,7 @@ export class ConsumerHooks {
   /** Calls a callback and logs any error, so that it does not affect the connection. */
   #call(callback: () => void): void {
     try {
-      callback();
+      this.#inContext(callback);
     } catch (error) {
       this.#logger.error(`a callback of the application threw: ${String(error)}`);
     }

@@ -14,6 +14,11 @@ export class IndexSet {
     return this.#size;
   }
 
+  has(index: number): boolean {
+    const word = index < SMALL ? this.#first : (this.#rest?.[(index >> 5) - 1] ?? 0);
+    return (word & (1 << (index & 31))) !== 0;
+  }
+
   /** Adds an index. `length` is the size of the batch. */
   add(index: number, length: number): void {
     const bit = 1 << (index & 31);

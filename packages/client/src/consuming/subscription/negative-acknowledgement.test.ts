@@ -179,7 +179,7 @@ describe("negative acknowledgement", () => {
     expect(redelivered(fixture)).toEqual([[0]]);
   });
 
-  it("also waits for the messages that a listener processes in the order of their keys", async () => {
+  it("retries a message of a listener that keeps the order of keys, without redelivering its batch", async () => {
     const received: string[] = [];
     const finish: (() => void)[] = [];
     const fixture = await start({
@@ -188,7 +188,7 @@ describe("negative acknowledgement", () => {
       messageListenerConcurrency: 2,
       messageListener: (message, consumer) => {
         received.push(message.text());
-        if (message.text() === "a") consumer.negativeAcknowledge(message);
+        if (message.text() === "a" && message.redeliveryCount === 0) consumer.negativeAcknowledge(message);
         else return new Promise<void>((resolve) => finish.push(resolve));
       },
     });
@@ -199,7 +199,7 @@ describe("negative acknowledgement", () => {
     for (const done of finish) done();
     await settle();
     await clock.advance(100);
-    expect([received, redelivered(fixture)]).toEqual([["a", "b", "c", "d"], [[0]]]);
+    expect([received, redelivered(fixture)]).toEqual([["a", "b", "c", "d", "a"], []]);
   });
 
   it("is cancelled by an acknowledgement", async () => {

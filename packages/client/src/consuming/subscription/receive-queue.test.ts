@@ -1,12 +1,14 @@
 import { ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { MemoryLimit } from "../../producing/memory-limit.ts";
+import { Turn } from "../../turn.ts";
 import { ReceiveQueue } from "./receive-queue.ts";
 
 function make(): { clock: ManualClock; queue: ReceiveQueue } {
   const clock = new ManualClock();
   const queue = new ReceiveQueue({
     clock,
+    turn: new Turn(clock),
     memory: new MemoryLimit(0),
     source: { exhausted: false, connectionError: undefined, fill: () => undefined, demand: () => undefined },
     taken: (message) => message,

@@ -4,6 +4,7 @@ import { describe, suggestion } from "../../check-options.ts";
 import { timedOut } from "../../connection/disconnection.ts";
 import { InvalidConfigurationError, PulsarError } from "../../errors.ts";
 import type { MemoryLimit } from "../../producing/memory-limit.ts";
+import type { Turn } from "../../turn.ts";
 import type { ResolvedBatchPolicy } from "../options/batch-receive-policy.ts";
 import type { ReceiveOptions } from "../options/consumer.ts";
 import type { ReceivedMessage } from "../partition/intake/received-message.ts";
@@ -37,6 +38,7 @@ export interface MessageSource {
 
 export interface ReceiveQueueOptions {
   readonly clock: Clock;
+  readonly turn: Turn;
   /** Counts the bytes in the receiver queues of a client. */
   readonly memory: MemoryLimit;
   readonly source: MessageSource;
@@ -47,7 +49,7 @@ export interface ReceiveQueueOptions {
 /** Number of expired receives that accumulate before they are removed. */
 const SETTLED_MAX = 32;
 
-/** Holds messages that no receive has requested yet, or receives that wait for a message. Never holds both. */
+/** Holds messages that no receive has requested yet, and receives that wait for a message or for the event loop. */
 export class ReceiveQueue {
   readonly #options: ReceiveQueueOptions;
   #messages = new Ring<ReceivedMessage>();
@@ -79,6 +81,11 @@ export class ReceiveQueue {
     return this.#batchWaiters.some(({ policy }) => policy.timeoutMs === 0) ? [] : this.#messages;
   }
 
+  /** All messages in the queue, without those that a worker has claimed. */
+  get all(): Iterable<ReceivedMessage> {
+    return this.#messages;
+  }
+
   /** Payload bytes in the queue. */
   get bytes(): number {
     return this.#bytes;
@@ -98,7 +105,7 @@ export class ReceiveQueue {
     if (this.#ended !== undefined) return;
     let bytes = 0;
     for (const message of messages) {
-      const waiter = this.#nextWaiter();
+      const waiter = this.#messages.length === 0 ? this.#nextWaiter() : undefined;
       if (waiter === undefined) {
         this.#messages.push(message);
         bytes += message.data.length;
@@ -112,11 +119,7 @@ export class ReceiveQueue {
 
   /** Puts messages back into the queue in their original order, before later ones. */
   putBack(messages: readonly ReceivedMessage[]): void {
-    if (this.waiting > 0) {
-      this.push(messages);
-      return;
-    }
-    if (this.#ended !== undefined) return;
+    if (this.#ended !== undefined || messages.length === 0) return;
     const queued = this.#messages;
     const merged = new Ring<ReceivedMessage>();
     for (const message of messages) {
@@ -129,6 +132,7 @@ export class ReceiveQueue {
     }
     for (const message of queued) merged.push(message);
     this.#messages = merged;
+    this.#serve();
   }
 
   /** Removes and returns the next message, if any. */
@@ -165,15 +169,26 @@ export class ReceiveQueue {
     if (invalid !== undefined) return Promise.reject(invalid);
     const { timeoutMs, signal } = options;
     if (signal?.aborted === true) return Promise.reject(aborted(signal));
-    const message = this.take();
-    if (message !== undefined) return Promise.resolve(message);
-    if (this.#ending !== undefined) return Promise.reject(forCaller(this.#ending));
+    const hasMessage = this.#messages.length > this.#waiting;
+    if (hasMessage && this.#waiting === 0 && !this.#options.turn.yields(this.#serve)) {
+      return Promise.resolve(this.take() as ReceivedMessage);
+    }
+    if (!hasMessage && this.#ending !== undefined) return Promise.reject(forCaller(this.#ending));
     const waiter: Waiter = { answer: deferred<ReceivedMessage>(), settled: false };
     this.#waiters.push(waiter);
     this.#waiting++;
-    this.#options.source.demand();
+    if (!hasMessage) this.#options.source.demand();
     if (timeoutMs === undefined && signal === undefined) return waiter.answer.promise;
     return this.#bounded(waiter, timeoutMs, signal);
+  }
+
+  /** Rejects a waiting receive. */
+  cancel(receive: Promise<ReceivedMessage>, error: PulsarError): void {
+    for (const waiter of this.#waiters) {
+      if (waiter.settled || waiter.answer.promise !== receive) continue;
+      this.#settle(waiter);
+      waiter.answer.resolve(failure(error));
+    }
   }
 
   batchReceive(policy: ResolvedBatchPolicy): Promise<ReceivedMessage[]> {
@@ -189,18 +204,14 @@ export class ReceiveQueue {
     return waiter.answer.promise;
   }
 
-  /** Removes all messages for which `picked` returns true, without delivering them. Returns their number. */
-  discard(picked: (message: ReceivedMessage) => boolean): number {
-    if (this.#messages.length === 0) return 0;
+  /** Removes and returns all messages for which `picked` returns true, without delivering them. */
+  discard(picked: (message: ReceivedMessage) => boolean): ReceivedMessage[] {
+    const discarded: ReceivedMessage[] = [];
+    if (this.#messages.length === 0) return discarded;
     const kept = new Ring<ReceivedMessage>();
-    let discardedBytes = 0;
-    for (const message of this.#messages) {
-      if (picked(message)) discardedBytes += message.data.length;
-      else kept.push(message);
-    }
-    const discarded = this.#messages.length - kept.length;
+    for (const message of this.#messages) (picked(message) ? discarded : kept).push(message);
     this.#messages = kept;
-    this.#hold(-discardedBytes);
+    this.#hold(-discarded.reduce((bytes, { data }) => bytes + data.length, 0));
     return discarded;
   }
 
@@ -219,6 +230,16 @@ export class ReceiveQueue {
     this.#hold(-this.#bytes);
     this.#rejectWaiting(error);
   }
+
+  /** Passes the messages in the queue to the waiting receives. */
+  readonly #serve = (): void => {
+    while (this.#messages.length > 0 && this.#waiting > 0) {
+      this.#nextWaiter()?.answer.resolve(this.take() as ReceivedMessage);
+    }
+    if (this.#waiting > 0) this.#options.source.demand();
+    if (this.#batchWaiters.length > 0) this.#serveBatches();
+    if (this.#ending !== undefined) this.endWhenEmpty(this.#ending);
+  };
 
   #rejectWaiting(error: PulsarError): void {
     for (let waiter = this.#nextWaiter(); waiter !== undefined; waiter = this.#nextWaiter())
@@ -260,6 +281,8 @@ export class ReceiveQueue {
 
   #bounded(waiter: Waiter, timeoutMs: number | undefined, signal: AbortSignal | undefined): Promise<ReceivedMessage> {
     const give = (error: PulsarError): void => {
+      // A receive that only waits for the event loop has not timed out.
+      if (error.code === "Timeout") this.#serve();
       if (waiter.settled) return;
       this.#settle(waiter);
       this.#forgetSettled();
@@ -289,6 +312,7 @@ export class ReceiveQueue {
         this.#options.source.fill();
         if (this.#messages.length === 0 || !this.#options.source.exhausted) return;
       }
+      if (this.#options.turn.yields(this.#serve)) return;
       this.#serveBatch(waiter);
     }
   }

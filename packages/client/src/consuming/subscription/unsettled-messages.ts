@@ -1,4 +1,4 @@
-import type { AckPlace } from "../partition/acknowledging/ack-tracker.ts";
+import type { AckPlace } from "../partition/places.ts";
 import { IndexSet } from "./index-set.ts";
 
 /** Number of entries to remember. An application that never acknowledges its messages must not fill the memory. */
@@ -8,6 +8,7 @@ const ENTRIES_MAX = 100_000;
 interface UnsettledEntry {
   ledgerId: number;
   entryId: number;
+  batchSize: number;
   readonly messages: IndexSet;
 }
 
@@ -17,7 +18,7 @@ export class UnsettledMessages {
    * The entry of the last received message. Stored separately, because most messages are settled before the next entry
    * is received.
    */
-  #last: UnsettledEntry = { ledgerId: -1, entryId: -1, messages: new IndexSet() };
+  #last: UnsettledEntry = { ledgerId: -1, entryId: -1, batchSize: 0, messages: new IndexSet() };
   /** The other entries with unsettled messages, by ledger and entry id. */
   readonly #ledgers = new Map<number, Map<number, UnsettledEntry>>();
   #entries = 0;
@@ -38,7 +39,24 @@ export class UnsettledMessages {
   add({ ledgerId, entryId, batchIndex, batchSize }: AckPlace): void {
     const last = this.#last;
     if (last.entryId !== entryId || last.ledgerId !== ledgerId) this.#start(ledgerId, entryId);
+    this.#last.batchSize = batchSize;
     this.#last.messages.add(batchIndex < 0 ? 0 : batchIndex, batchSize);
+  }
+
+  has({ ledgerId, entryId, batchIndex }: AckPlace): boolean {
+    const last = this.#last;
+    const entry =
+      last.entryId === entryId && last.ledgerId === ledgerId ? last : this.#ledgers.get(ledgerId)?.get(entryId);
+    return entry?.messages.has(Math.max(0, batchIndex)) === true;
+  }
+
+  *[Symbol.iterator](): Generator<AckPlace> {
+    const others = [...this.#ledgers.values()].flatMap((entries) => [...entries.values()]);
+    for (const { ledgerId, entryId, batchSize, messages } of [...others, this.#last]) {
+      for (let index = 0; index < Math.max(1, batchSize); index++) {
+        if (messages.has(index)) yield { ledgerId, entryId, batchIndex: batchSize === 0 ? -1 : index, batchSize };
+      }
+    }
   }
 
   /** Settles a message. A position without a batch index settles its whole entry. */
@@ -86,7 +104,7 @@ export class UnsettledMessages {
       return;
     }
     if (last.messages.size > 0) this.#store(last);
-    this.#last = known ?? { ledgerId, entryId, messages: new IndexSet() };
+    this.#last = known ?? { ledgerId, entryId, batchSize: 0, messages: new IndexSet() };
   }
 
   #store(entry: UnsettledEntry): void {

@@ -32,14 +32,6 @@ describe("an ack set", () => {
     expect(set.complete).toBe(true);
   });
 
-  it("starts with the acknowledgements known to the broker", () => {
-    const set = new AckSet(1, 2, 5, [{ low: 0b10010, high: 0 }]);
-    set.acknowledge(1);
-    expect(set.complete).toBe(false);
-    set.acknowledge(4);
-    expect(set.complete).toBe(true);
-  });
-
   it("acknowledges all messages up to an index", () => {
     const set = new AckSet(1, 2, 10);
     set.acknowledgeUpTo(6);

@@ -9,20 +9,31 @@ export class AckSet {
   /** Whether the set has acknowledgements that have not been sent to the broker. */
   dirty = false;
 
-  /**
-   * Creates the set of a batch. `known` contains the messages that the broker reports as unacknowledged. Default: all
-   * messages.
-   */
-  constructor(ledgerId: number, entryId: number, batchSize: number, known?: readonly Bits64[]) {
+  /** Whether the acknowledgements were made before the consumer last subscribed, so that the broker may lack them. */
+  isOld = false;
+  /** The messages that the broker has delivered, if it has left out others. */
+  delivered: readonly Bits64[] | undefined;
+
+  /** Creates the set of a batch without acknowledgements. */
+  constructor(ledgerId: number, entryId: number, batchSize: number) {
     this.ledgerId = ledgerId;
     this.entryId = entryId;
-    this.#words = new Uint32Array(Math.ceil(batchSize / 64) * 2);
-    this.#remaining = 0;
-    for (let index = 0; index < batchSize; index++) {
-      if (known !== undefined && !hasBit(known, index)) continue;
-      this.#words[index >> 5] = (this.#words[index >> 5] as number) | (1 << (index & 31));
-      this.#remaining++;
-    }
+    this.#words = new Uint32Array(Math.ceil(batchSize / 64) * 2).fill(0xffffffff, 0, batchSize >> 5);
+    if ((batchSize & 31) > 0) this.#words[batchSize >> 5] = 2 ** (batchSize & 31) - 1;
+    this.#remaining = batchSize;
+  }
+
+  isAcknowledged(index: number): boolean {
+    return ((this.#words[index >> 5] ?? 0) & (1 << (index & 31))) === 0;
+  }
+
+  /** Whether the broker has left out some messages, and all others are acknowledged. */
+  get isRestAcknowledged(): boolean {
+    return (
+      this.delivered?.every(({ low, high }, i) => {
+        return (low & (this.#words[2 * i] ?? 0)) === 0 && (high & (this.#words[2 * i + 1] ?? 0)) === 0;
+      }) === true
+    );
   }
 
   get complete(): boolean {

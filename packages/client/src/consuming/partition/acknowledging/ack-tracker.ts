@@ -3,18 +3,8 @@ import { type Clock, type Deferred, deferred, type Timer } from "@pulsewire/runt
 import type { Connection } from "../../../connection/connection.ts";
 import { AlreadyClosedError, ConnectionError, PulsarError } from "../../../errors.ts";
 import type { ChunkPlace } from "../../../message-id.ts";
+import { type AckPlace, compareEntries, entryKey } from "../places.ts";
 import { AckSet } from "./ack-set.ts";
-
-/** The position of a message to acknowledge. */
-export interface AckPlace {
-  readonly ledgerId: number;
-  readonly entryId: number;
-  /** -1 for a message without a batch. */
-  readonly batchIndex: number;
-  readonly batchSize: number;
-  /** The positions of the chunks of a chunked message. The last chunk has this position itself. */
-  readonly chunks?: readonly ChunkPlace[] | undefined;
-}
 
 export interface AckTrackerOptions {
   readonly clock: Clock;
@@ -31,7 +21,7 @@ export interface AckTrackerOptions {
   connection(): Connection | undefined;
 }
 
-/** Maximum number of partly acknowledged batches to remember. */
+/** Maximum number of partly acknowledged batches to remember after they have returned to the broker. */
 const BATCHES_KEPT = 10_000;
 /** The protocol version that introduced receipts for acknowledgements. */
 const RECEIPTS_SINCE = 17;
@@ -46,7 +36,13 @@ export const UNCONFIRMED: Promise<void> = Promise.resolve();
  */
 export class AckTracker {
   readonly #options: AckTrackerOptions;
+  /**
+   * The partly acknowledged batches. A broker with `acknowledgmentAtBatchIndexLevelEnabled=false` ignores partial
+   * acknowledgements, so only this client can tell when a batch is complete.
+   */
   readonly #batches = new Map<string, AckSet>();
+  /** The batches that another consumer may complete, because they have returned to the broker. Oldest first. */
+  readonly #returned = new Set<AckSet>();
   #last: AckSet | undefined;
   #individual: MessageIdData[] = [];
   #partial: AckSet[] = [];
@@ -90,18 +86,53 @@ export class AckTracker {
   }
 
   /**
-   * Records the delivery of a batch. Drops earlier acknowledgements of the batch, except for those in `known`, which
-   * the broker has stored.
+   * Records the delivery of a batch, of which the broker has left out all but the messages in `known`. Returns the
+   * acknowledgements that still apply, if any.
+   *
+   * A message that is left out is not necessarily acknowledged: an open transaction can hold it, and abort later. So
+   * only this client's own acknowledgements complete a batch. The broker combines them with the others.
    */
-  onDelivered(ledgerId: number, entryId: number, batchSize: number, known: readonly Bits64[]): void {
-    if (this.#batches.size === 0 && known.length === 0) return;
-    const key = `${ledgerId}:${entryId}`;
-    const existing = this.#batches.get(key);
-    // Keep acknowledgements that have not been sent yet. All others belong to an earlier delivery.
-    if (this.#options.batchIndexAckEnabled && existing?.dirty === true) return;
-    if (this.#last === existing) this.#last = undefined;
-    if (known.length === 0) this.#batches.delete(key);
-    else this.#batches.set(key, new AckSet(ledgerId, entryId, batchSize, known));
+  onDelivered(place: ChunkPlace, batchSize: number, known: readonly Bits64[]): AckSet | undefined {
+    if (this.#batches.size === 0 && known.length === 0) return undefined;
+    const existing = this.#batches.get(entryKey(place));
+    const applies = this.#options.batchIndexAckEnabled && existing !== undefined && (existing.dirty || !existing.isOld);
+    if (existing !== undefined && !applies) this.#forget(existing);
+    if (!applies && known.length === 0) return undefined;
+    const set = this.#setOf(place.ledgerId, place.entryId, batchSize);
+    this.#returned.delete(set);
+    set.isOld = false;
+    set.delivered = known.length === 0 ? undefined : known;
+    return set;
+  }
+
+  /** Records that a batch returns to the broker. Default: all batches. */
+  onReturned(place?: ChunkPlace): void {
+    for (const set of place === undefined ? this.#batches.values() : [this.#batches.get(entryKey(place))]) {
+      if (set !== undefined) this.#returned.add(set);
+    }
+    // Forgetting such a batch loses nothing, because the broker delivers its unacknowledged messages again.
+    for (const set of this.#returned) {
+      if (this.#returned.size <= BATCHES_KEPT) break;
+      this.#forget(set);
+    }
+  }
+
+  /** Called before the consumer subscribes. Acknowledgements may have been lost, and the subscription may have moved. */
+  onAttaching(): void {
+    for (const set of this.#batches.values()) set.isOld = true;
+    this.onReturned();
+  }
+
+  /** Records a message that a transaction has acknowledged. Acknowledges its batch once that is complete. */
+  onCommitted({ ledgerId, entryId, batchIndex, batchSize }: AckPlace): void {
+    if (this.#closed || batchSize < 2) return;
+    const set = this.#setOf(ledgerId, entryId, batchSize);
+    const { dirty } = set;
+    set.acknowledge(batchIndex);
+    set.dirty = dirty;
+    if (!set.complete) return;
+    this.#forget(set);
+    void this.acknowledge({ ledgerId, entryId, batchIndex: -1, batchSize: 0 });
   }
 
   /** Whether any acknowledgement has not been sent or, with receipts enabled, not been confirmed. */
@@ -132,6 +163,7 @@ export class AckTracker {
     if (this.#resends && this.pending && this.#hasReceipts()) this.#openGroup();
     const ids = this.#takeIndividual();
     const cumulative = this.#cumulative;
+    if (cumulative !== undefined) this.#forgetBefore(cumulative);
     this.#cumulative = undefined;
     const group = this.#group;
     this.#group = undefined;
@@ -173,6 +205,7 @@ export class AckTracker {
     this.#partial = [];
     this.#cumulative = undefined;
     this.#batches.clear();
+    this.#returned.clear();
     this.#last = undefined;
     this.#group?.resolve();
     this.#group = undefined;
@@ -199,9 +232,13 @@ export class AckTracker {
     const before = set.dirty;
     set.acknowledge(batchIndex);
     if (set.complete) {
-      this.#batches.delete(`${ledgerId}:${entryId}`);
-      this.#last = undefined;
+      this.#forget(set);
       this.#individual.push({ ledgerId, entryId });
+      return true;
+    }
+    if (set.delivered !== undefined && set.isRestAcknowledged) {
+      this.#forget(set);
+      if (!before || !this.#options.batchIndexAckEnabled) this.#partial.push(set);
       return true;
     }
     if (!this.#options.batchIndexAckEnabled || before === set.dirty) return false;
@@ -216,7 +253,6 @@ export class AckTracker {
     const key = `${ledgerId}:${entryId}`;
     let set = this.#batches.get(key);
     if (set === undefined) {
-      this.#makeRoom();
       set = new AckSet(ledgerId, entryId, batchSize);
       this.#batches.set(key, set);
     }
@@ -224,19 +260,14 @@ export class AckTracker {
     return set;
   }
 
-  /**
-   * Forgets the oldest batch without unsent acknowledgements. This client never completes a batch if another consumer
-   * acknowledges its other messages. Forgetting the batch is safe, because the broker combines partial
-   * acknowledgements.
-   */
-  #makeRoom(): void {
-    if (!this.#options.batchIndexAckEnabled || this.#batches.size < BATCHES_KEPT) return;
-    for (const [key, set] of this.#batches) {
-      if (set.dirty) continue;
-      this.#batches.delete(key);
-      if (this.#last === set) this.#last = undefined;
-      return;
-    }
+  #forget(set: AckSet): void {
+    this.#batches.delete(entryKey(set));
+    if (this.#returned.size > 0) this.#returned.delete(set);
+    if (this.#last === set) this.#last = undefined;
+  }
+
+  #forgetBefore(place: ChunkPlace): void {
+    for (const set of this.#batches.values()) if (compareEntries(set, place) < 0) this.#forget(set);
   }
 
   #cumulativeId(place: AckPlace): MessageIdData {

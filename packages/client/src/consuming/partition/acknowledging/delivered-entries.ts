@@ -1,7 +1,7 @@
 import { InvalidConfigurationError } from "../../../errors.ts";
 import { DeliveredChunks } from "../chunks/delivered-chunks.ts";
 import type { EntryContext } from "../intake/received-message.ts";
-import type { AckPlace } from "./ack-tracker.ts";
+import type { AckPlace } from "../places.ts";
 import { RecentMap } from "./recent-map.ts";
 
 /**

@@ -1,21 +1,20 @@
-import { type CoordinatedTransaction, migratedError } from "../../../transactions/coordinated-transaction.ts";
-import type { UnsettledMessages } from "../../subscription/unsettled-messages.ts";
+import { migratedError } from "../../../transactions/coordinated-transaction.ts";
+import type { TransactionId } from "../../../transactions/transaction-id.ts";
+import type { OpenChunks } from "../chunks/open-chunks.ts";
 import type { ConsumerWire } from "../consumer-wire.ts";
-import { ReceivedMessage } from "../intake/received-message.ts";
 import type { PartitionScope } from "../partition-scope.ts";
-import type { Redelivery } from "../redelivery.ts";
-import { type AckPlace, type AckTracker, UNCONFIRMED } from "./ack-tracker.ts";
+import type { AckPlace } from "../places.ts";
+import type { AckTracker } from "./ack-tracker.ts";
 import type { DeliveredEntries } from "./delivered-entries.ts";
 
 export interface PartitionAcknowledgerParts {
   readonly wire: ConsumerWire;
   readonly acks: AckTracker;
-  readonly redelivery: Redelivery;
   readonly delivered: DeliveredEntries;
-  readonly unsettled: UnsettledMessages;
+  readonly openChunks: OpenChunks;
 }
 
-/** Acknowledges and negatively acknowledges the messages of one partition. */
+/** Sends the acknowledgements of one partition, and counts them. */
 export class PartitionAcknowledger {
   readonly #scope: PartitionScope;
   readonly #parts: PartitionAcknowledgerParts;
@@ -25,81 +24,67 @@ export class PartitionAcknowledger {
     this.#parts = parts;
   }
 
-  acknowledge(target: AckPlace): Promise<void> {
-    if (this.#isOfOldCluster(target)) return UNCONFIRMED;
-    const { acks, delivered } = this.#parts;
-    const place = delivered.complete(target);
-    this.#acknowledged(place, false);
+  /** Returns a position with the details that an id can lack. See `DeliveredEntries.complete`. */
+  complete(target: AckPlace): AckPlace {
+    return this.#parts.delivered.complete(target);
+  }
+
+  /** Returns whether a cumulative acknowledgement would include the first chunks of a later message. */
+  splitsMessage(place: AckPlace): boolean {
+    return this.#parts.openChunks.surround(place);
+  }
+
+  acknowledge(place: AckPlace): Promise<void> {
+    const { acks, delivered, openChunks } = this.#parts;
+    this.#count(place, false);
+    if (place.chunks === undefined) return acks.acknowledge(place);
+    openChunks.close(place.chunks);
     // Postpone the acknowledgement of a stored id until the message is delivered. The id contains only the first and
     // last chunk, but all chunks must be acknowledged.
     if (!acks.receiptEnabled && delivered.chunks.acknowledgeLater(place)) return Promise.resolve();
     return acks.acknowledge(place);
   }
 
-  acknowledgeCumulative(target: AckPlace): Promise<void> {
-    if (this.#isOfOldCluster(target)) return UNCONFIRMED;
-    const place = this.#parts.delivered.complete(target);
-    this.#acknowledged(place, true);
+  /** Acknowledges another delivery of a message that the application has already acknowledged. */
+  repeat(place: AckPlace): void {
+    if (place.chunks !== undefined) this.#parts.openChunks.close(place.chunks);
+    void this.#parts.acks.acknowledge(place);
+  }
+
+  acknowledgeCumulative(place: AckPlace): Promise<void> {
+    this.#count(place, true);
+    this.#parts.openChunks.closeUpTo(place);
     return this.#parts.acks.acknowledgeCumulative(place);
   }
 
   /** Acknowledges a message as part of a transaction. Rejects with the broker's error. */
-  acknowledgeIn(transaction: CoordinatedTransaction, target: AckPlace, cumulative: boolean): Promise<void> {
-    const { topic, options, consumer } = this.#scope;
-    const { wire, delivered } = this.#parts;
-    const place = delivered.complete(target);
-    return transaction.acknowledge(topic, options.subscription, async () => {
-      await consumer.whenAttached();
-      if (consumer.migrations > 0) throw migratedError(topic);
-      await wire.acknowledgeIn(transaction.id, place, cumulative);
-      this.#acknowledged(place, cumulative);
-    });
+  async acknowledgeIn(transaction: TransactionId, place: AckPlace, cumulative: boolean): Promise<void> {
+    const { topic, consumer } = this.#scope;
+    const { wire, acks } = this.#parts;
+    await consumer.whenAttached();
+    if (consumer.migrations > 0) throw migratedError(topic);
+    // After an abort, the broker redelivers the messages whose acknowledgements it has not received.
+    acks.flush();
+    await wire.acknowledgeIn(transaction, place, cumulative);
+    this.#count(place, cumulative);
   }
 
-  negativeAcknowledge(target: AckPlace, message: ReceivedMessage | undefined): void {
-    if (this.#isOfOldCluster(target)) return;
-    const place = this.#parts.delivered.complete(target);
-    this.#negativelyAcknowledged(place);
-    this.#parts.redelivery.onNegative(place, message);
+  /** Records that a transaction has acknowledged a message for good. */
+  onCommitted(place: AckPlace, cumulative: boolean): void {
+    const { acks, openChunks } = this.#parts;
+    if (cumulative) openChunks.closeUpTo(place);
+    else if (place.chunks !== undefined) openChunks.close(place.chunks);
+    else acks.onCommitted(place);
   }
 
-  /** Requests redelivery of a message after `forget`, because it could not be stored in another topic. */
-  bringBack(place: AckPlace, message: ReceivedMessage | undefined): void {
-    if (this.#isOfOldCluster(place)) return;
-    this.#negativelyAcknowledged(place);
-    this.#parts.redelivery.bringBack(place, message);
+  /** Counts a negative acknowledgement. */
+  onNegative(place: AckPlace): void {
+    this.#scope.sink.stats.negativelyAcknowledged++;
+    this.#scope.telemetry?.negativelyAcknowledged(place);
   }
 
-  /** Cancels a message's redelivery and dead-lettering while it is stored in another topic. */
-  forget(place: AckPlace): void {
-    this.#parts.redelivery.onAcknowledged(place);
-  }
-
-  /**
-   * Returns whether a message was delivered before its topic was migrated to another cluster. The subscription had no
-   * backlog left then, and the message's id may belong to another message now.
-   */
-  #isOfOldCluster(target: AckPlace): boolean {
-    return target instanceof ReceivedMessage && target.entry.migrations !== this.#scope.consumer.migrations;
-  }
-
-  #acknowledged(place: AckPlace, cumulative: boolean): void {
-    const { sink, telemetry } = this.#scope;
-    const { redelivery, unsettled } = this.#parts;
-    sink.stats.acknowledged++;
-    telemetry?.acknowledged(place, cumulative);
-    if (cumulative) unsettled.settleUpTo(place);
-    else unsettled.settle(place);
-    sink.onSettled();
-    if (cumulative) redelivery.onAcknowledgedUpTo(place);
-    else redelivery.onAcknowledged(place);
-  }
-
-  #negativelyAcknowledged(place: AckPlace): void {
-    const { sink, telemetry } = this.#scope;
-    sink.stats.negativelyAcknowledged++;
-    telemetry?.negativelyAcknowledged(place);
-    this.#parts.unsettled.settle(place);
-    sink.onSettled();
+  #count(place: AckPlace, cumulative: boolean): void {
+    this.#scope.sink.stats.acknowledged++;
+    this.#scope.telemetry?.acknowledged(place, cumulative);
   }
 }

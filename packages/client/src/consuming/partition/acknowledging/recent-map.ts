@@ -1,12 +1,15 @@
 import { Ring } from "@pulsewire/runtime";
 
-/** Maximum number of entries to remember. */
-const REMEMBERED_MAX = 1000;
-
 /** A map that drops its oldest entries. */
 export class RecentMap<V> {
   readonly #values = new Map<string, V>();
   readonly #order = new Ring<string>();
+
+  readonly #sizeMax: number;
+
+  constructor(sizeMax = 1000) {
+    this.#sizeMax = sizeMax;
+  }
 
   get size(): number {
     return this.#values.size;
@@ -19,6 +22,6 @@ export class RecentMap<V> {
   set(key: string, value: V): void {
     if (!this.#values.has(key)) this.#order.push(key);
     this.#values.set(key, value);
-    if (this.#order.length > REMEMBERED_MAX) this.#values.delete(this.#order.shift() as string);
+    if (this.#order.length > this.#sizeMax) this.#values.delete(this.#order.shift() as string);
   }
 }

@@ -2,8 +2,8 @@ import { CommandAckAckType, CommandType, type MessageIdData } from "@pulsewire/p
 import type { Connection } from "../../../connection/connection.ts";
 import { bits } from "../../../transactions/transaction-bits.ts";
 import type { TransactionId } from "../../../transactions/transaction-id.ts";
+import type { AckPlace } from "../places.ts";
 import { AckSet } from "./ack-set.ts";
-import type { AckPlace } from "./ack-tracker.ts";
 
 export interface TransactionalAck {
   readonly consumerId: number;

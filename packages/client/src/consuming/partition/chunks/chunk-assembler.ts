@@ -1,21 +1,26 @@
-import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
+import type { Decoded, MessageMetadata, ParsedEntry } from "@pulsewire/protocol";
+import { loaded } from "../../../loaded.ts";
 import type { ChunkPlace } from "../../../message-id.ts";
 import { isSegment } from "../../../parse-topic.ts";
 import { isShared } from "../../options/subscription-type.ts";
 import { DelayQueue } from "../delay-queue.ts";
 import { type ReceivedEntry, UNCOMPRESSED_BYTES_MAX } from "../intake/entry-reader.ts";
 import type { PartitionScope } from "../partition-scope.ts";
+import { isAmong, wholeEntry } from "../places.ts";
 import type { Redelivery } from "../redelivery.ts";
-import type { Seeker } from "../seeker.ts";
+import { AbandonedChunks } from "./abandoned-chunks.ts";
 import { chunkRole } from "./chunk-role.ts";
 import { EarlyChunks } from "./early-chunks.ts";
 import { type IncompleteMessage, IncompleteMessages } from "./incomplete-messages.ts";
-import { isAmong, PendingChunks, type PendingChunksParts } from "./pending-chunks.ts";
+import { PendingChunks, type PendingChunksParts } from "./pending-chunks.ts";
+import type { StoredChunk } from "./stored-chunks.ts";
 
 export interface ChunkAssemblerParts extends PendingChunksParts {
   readonly redelivery: Redelivery;
-  readonly seeker: Seeker;
 }
+
+/** Returns the payload of a chunk without its encryption. */
+type Decrypt = (chunk: ParsedEntry) => Uint8Array | Promise<Uint8Array>;
 
 /** A reassembled message: the entry of its last chunk, and the whole payload. */
 export interface Assembled {
@@ -31,13 +36,19 @@ export interface Assembled {
  *
  * The chunks of a dropped message stay unacknowledged, unless `autoAckOldestChunkedMessageOnQueueFull` is set. The
  * missing chunks may still arrive at this consumer or, on Key_Shared subscriptions, at another one.
+ *
+ * If a last chunk arrives without the others, they are read from the topic. They are missing after a limit was reached,
+ * after a seek or a reconnection between the chunks, or if another consumer has them. A redelivery is only the fallback,
+ * because it changes the order and can reach the same limit again.
  */
 export class ChunkAssembler {
   readonly #scope: PartitionScope;
   readonly #parts: ChunkAssemblerParts;
   readonly #incomplete: IncompleteMessages;
-  readonly #expiring: DelayQueue<IncompleteMessage>;
+  readonly #expiring: DelayQueue<string, IncompleteMessage>;
   readonly #early = new EarlyChunks();
+  readonly #abandoned: AbandonedChunks;
+  readonly #decrypt: Decrypt;
   /** Set if the partition is a segment of a scalable topic, which can be sealed in the middle of a message. */
   readonly #pending: PendingChunks | undefined;
   /**
@@ -45,45 +56,93 @@ export class ChunkAssembler {
    * entry.
    */
   readonly #redeliversSingly: boolean;
+  /** Whether the next entry is the first unacknowledged one. */
+  #isRestarting = false;
 
-  constructor(scope: PartitionScope, parts: ChunkAssemblerParts) {
+  constructor(scope: PartitionScope, parts: ChunkAssemblerParts, decrypt: Decrypt) {
+    this.#decrypt = decrypt;
     this.#scope = scope;
     this.#parts = parts;
     const { context, options } = scope;
     this.#redeliversSingly = isShared(options.type);
     this.#incomplete = new IncompleteMessages(context.chunkMemory);
     if (isSegment(scope.base)) this.#pending = new PendingChunks(scope, parts, (uuid) => this.#forget(uuid));
+    this.#abandoned = new AbandonedChunks(scope, parts.wire, (uuid, places) => {
+      this.#forget(uuid);
+      this.#acknowledge(places);
+    });
     this.#expiring = new DelayQueue(context.runtime.clock, (due) => {
       for (const message of due) this.#expire(message);
     });
   }
 
-  /** Adds a chunk. Returns the message once it is complete. */
-  add(entry: ReceivedEntry, payload: Uint8Array): Assembled | undefined {
-    const assembled = this.#add(entry, payload);
-    if (this.#pending !== undefined) {
-      const { uuid = "" } = entry.parsed.metadata;
-      const { ledgerId, entryId } = entry.command.messageId;
-      if (assembled === undefined) this.#pending.add(uuid, { ledgerId, entryId });
-      else this.#pending.delete(uuid);
+  /** Called for each entry before it is opened. */
+  onEntry({ parsed, command }: ReceivedEntry): void {
+    if (this.#isRestarting) this.#parts.openChunks.closeBefore(command.messageId);
+    this.#isRestarting = false;
+    this.#abandoned.onEntry(parsed.metadata, command.messageId);
+  }
+
+  /** Adds a chunk. Returns the message once it is complete. Never rejects. */
+  add(entry: ReceivedEntry, payload: Uint8Array): Assembled | undefined | Promise<Assembled | undefined> {
+    const { metadata } = entry.parsed;
+    const { uuid = "", chunkId = 0, numChunksFromMsg } = metadata;
+    const place = { ledgerId: entry.command.messageId.ledgerId, entryId: entry.command.messageId.entryId };
+    const isLast = chunkId + 1 === numChunksFromMsg;
+    this.#parts.redelivery.onDelivered(place);
+    this.#pending?.add(uuid, place);
+    if (!isLast) this.#abandoned.add(metadata, place);
+    const role = chunkRole(metadata, this.#incomplete.get(uuid)?.places.length ?? 0);
+    if (!isLast || role === "last") return this.#add(entry, payload, place);
+    const { generation } = this.#scope.consumer;
+    return this.#readEarlier({ place, entry: entry.parsed }).then((earlier) => {
+      if (generation !== this.#scope.consumer.generation) return undefined;
+      if (earlier === undefined) return this.#add(entry, payload, place);
+      this.#forget(uuid);
+      if (earlier !== "copy") return this.#complete(entry, [...earlier.places, place], [...earlier.parts, payload]);
+      this.#pending?.delete(uuid);
+      this.#acknowledge([place]);
+      return undefined;
+    });
+  }
+
+  /** Reads the chunks before a last chunk from the topic. See `earlierChunks`. */
+  async #readEarlier(last: StoredChunk): Promise<Pick<IncompleteMessage, "places" | "parts"> | "copy" | undefined> {
+    const { context, options } = this.#scope;
+    const { connection } = this.#parts.wire;
+    const { uuid = "", totalChunkMsgSize = 0 } = last.entry.metadata;
+    const isDiscarded = options.autoAckOldestChunkedMessageOnQueueFull && this.#incomplete.wasDropped(uuid);
+    if (connection === undefined || isDiscarded || !this.#parts.redelivery.isPossible) return undefined;
+    try {
+      const { earlierChunks } = await loaded(context.runtime, import("./stored-chunks.ts"));
+      const first = this.#incomplete.firstOf(uuid);
+      const chunks = await earlierChunks(this.#scope, connection, last, first);
+      if (chunks === undefined || chunks === "copy") return chunks;
+      const parts = await Promise.all(chunks.map(({ entry }) => this.#decrypt(entry)));
+      const bytes = parts.reduce((sum, part) => sum + part.length, 0);
+      return bytes < totalChunkMsgSize ? { places: chunks.map(({ place }) => place), parts } : undefined;
+    } catch (error) {
+      this.#warn(`cannot read the earlier chunks of message ${uuid}: ${String(error)}`);
+      return undefined;
     }
-    return assembled;
   }
 
-  /** See `PendingChunks.check`. */
-  async check(place: ChunkPlace): Promise<void> {
-    await this.#pending?.check(place);
+  #complete(entry: ReceivedEntry, chunks: readonly ChunkPlace[], parts: readonly Uint8Array[]): Assembled {
+    const { uuid = "" } = entry.parsed.metadata;
+    this.#pending?.delete(uuid);
+    this.#abandoned.delete(uuid);
+    if (!this.#redeliversSingly) this.#parts.openChunks.complete(chunks);
+    return { entry: { ...entry, chunks }, payload: joined(parts) };
   }
 
-  #add(entry: ReceivedEntry, payload: Uint8Array): Assembled | undefined {
+  #add(entry: ReceivedEntry, payload: Uint8Array, place: ChunkPlace): Assembled | undefined {
     const { metadata } = entry.parsed;
     const { uuid = "", chunkId = 0, totalChunkMsgSize = 0 } = metadata;
-    const place = { ledgerId: entry.command.messageId.ledgerId, entryId: entry.command.messageId.entryId };
     const begun = this.#incomplete.get(uuid);
     const role = chunkRole(metadata, begun?.places.length ?? 0);
     const message = role === "first" ? this.#begin(uuid, place) : begun;
     if (message === undefined) {
-      if (!this.#parts.seeker.backToStartOf(place, chunkId)) this.#orphan(metadata, place);
+      this.#orphan(metadata, place);
       return undefined;
     }
     if (role === "repeated") {
@@ -108,7 +167,7 @@ export class ChunkAssembler {
       return undefined;
     }
     this.#remove(message);
-    return { entry: { ...entry, chunks: message.places }, payload: joined(message) };
+    return this.#complete(entry, message.places, message.parts);
   }
 
   /** Drops all chunks. Called when the broker redelivers them or the consumer has moved to another position. */
@@ -116,10 +175,12 @@ export class ChunkAssembler {
     this.#incomplete.clear();
     this.#expiring.clear();
     this.#early.clear();
+    this.#abandoned.clear();
+    this.#isRestarting = true;
     this.#pending?.clear();
   }
 
-  /** Drops a message that can never be completed. */
+  /** Drops the chunks of a message that are no longer needed. */
   #forget(uuid: string): void {
     const message = this.#incomplete.get(uuid);
     if (message !== undefined) this.#remove(message);
@@ -132,6 +193,7 @@ export class ChunkAssembler {
       if (!isAmong(place, before.places)) this.#acknowledge(before.places);
     }
     const message = this.#incomplete.begin(uuid);
+    if (!this.#redeliversSingly) this.#parts.openChunks.open(place);
     const expireMs = this.#scope.options.expireTimeOfIncompleteChunkedMessageMs;
     if (expireMs > 0) this.#expiring.add(uuid, expireMs, message);
     return message;
@@ -173,8 +235,12 @@ export class ChunkAssembler {
     reason: string,
     when: "now" | "later" = "later",
   ): void {
-    this.#warn(`dropping ${places.length} chunks of message ${uuid}: ${reason}`);
-    if (this.#scope.options.autoAckOldestChunkedMessageOnQueueFull) this.#acknowledge(places);
+    const { context, options, topic } = this.#scope;
+    const isLost = options.autoAckOldestChunkedMessageOnQueueFull;
+    context.logger[isLost ? "warn" : "info"](
+      `${topic}: dropping ${places.length} chunks of message ${uuid}: ${reason}`,
+    );
+    if (isLost) this.#acknowledge(places);
     else if (this.#redeliversSingly) this.#parts.redelivery.chunks(places, when);
   }
 
@@ -185,7 +251,10 @@ export class ChunkAssembler {
   #orphan(metadata: Decoded<MessageMetadata>, place: ChunkPlace): void {
     const { context, options } = this.#scope;
     const { uuid = "", chunkId = 0, numChunksFromMsg = 0, publishTime } = metadata;
-    this.#warn(`chunk ${chunkId} of message ${uuid} arrived without the chunks before it`);
+    const isLast = chunkId === numChunksFromMsg - 1;
+    context.logger[isLast ? "warn" : "debug"](
+      `${this.#scope.topic}: chunk ${chunkId} of message ${uuid} arrived without the chunks before it`,
+    );
     const expireMs = options.expireTimeOfIncompleteChunkedMessageMs;
     const late = expireMs > 0 && publishTime + expireMs < context.runtime.clock.now();
     const singly = this.#redeliversSingly;
@@ -193,13 +262,16 @@ export class ChunkAssembler {
     else if (singly) {
       this.#early.add(uuid, chunkId, place);
       this.#parts.redelivery.chunks([place], "later");
-    } else if (chunkId === numChunksFromMsg - 1 && this.#incomplete.claimRedelivery(uuid)) {
+    } else if (isLast && this.#incomplete.claimRedelivery(uuid)) {
       this.#parts.redelivery.chunks([place], "later");
     }
   }
 
   #acknowledge(places: readonly ChunkPlace[]): void {
-    for (const place of places) void this.#parts.acks.acknowledge({ ...place, batchIndex: -1, batchSize: 0 });
+    const { acks, openChunks, redelivery } = this.#parts;
+    openChunks.close(places);
+    redelivery.cancel(places);
+    for (const place of places) void acks.acknowledge(wholeEntry(place));
   }
 
   #warn(text: string): void {
@@ -207,10 +279,10 @@ export class ChunkAssembler {
   }
 }
 
-function joined(message: IncompleteMessage): Uint8Array {
-  const whole = new Uint8Array(message.bytes);
+function joined(parts: readonly Uint8Array[]): Uint8Array {
+  const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
   let at = 0;
-  for (const part of message.parts) {
+  for (const part of parts) {
     whole.set(part, at);
     at += part.length;
   }

@@ -28,3 +28,22 @@ export function chunkRole(
   if (chunkId > collected) return "afterGap";
   return chunkId + 1 < numChunksFromMsg ? "next" : "last";
 }
+
+/** The producer and the message of a chunk. */
+export interface ChunkOrigin extends Pick<Decoded<MessageMetadata>, "producerName" | "sequenceId"> {
+  readonly uuid: string;
+}
+
+/** Returns whether an entry is another message of the producer that has sent a chunk. */
+export function succeeds(metadata: Decoded<MessageMetadata>, origin: ChunkOrigin): boolean {
+  return metadata.producerName === origin.producerName && metadata.uuid !== origin.uuid;
+}
+
+/**
+ * Returns whether the producer sends nothing else between the chunks of a message. This client's producers never do. Their
+ * uuids end with the number of the attempt, while those of the official clients end with the sequence id.
+ */
+export function isSentAlone({ uuid, producerName, sequenceId }: ChunkOrigin): boolean {
+  const official = `${producerName}-${sequenceId}`;
+  return uuid.startsWith(official) && /^(\.\d+)?-\d+$/.test(uuid.slice(official.length));
+}

@@ -1,4 +1,4 @@
-import { CommandAckAckType, CommandType, ServerError } from "@pulsewire/protocol";
+import { CommandAckAckType, CommandType } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { Message } from "../../../message.ts";
 import { MessageId } from "../../../message-id.ts";
@@ -228,35 +228,6 @@ describe("a seek to a chunked message", () => {
     c.broker.deliver({ entryId: 11, texts: ["between"] });
     c.chunk(12, "defg", { id: 1, of: 2, total: 7 });
     expect(await c.drain()).toEqual(["abcdefg"]);
-  });
-
-  it("starts with the whole message even if only its last chunk is known", async () => {
-    const c = await start({ type: "Exclusive" });
-    await c.consumer.seek(MessageId.of({ ledgerId: 1, entryId: 12 }), { inclusive: true });
-    c.chunk(12, "g", { id: 2, of: 3, total: 7 });
-    c.broker.deliver({ entryId: 13, texts: ["next"] });
-    expect(await c.drain()).toEqual([]);
-    expect(c.broker.of(CommandType.SEEK).map((s) => s.messageId?.entryId)).toEqual([12, 10]);
-    three(c, 10);
-    c.broker.deliver({ entryId: 13, texts: ["next"] });
-    expect(await c.drain()).toEqual(["abcdefg", "next"]);
-  });
-
-  it("makes the consumer subscribe again if the broker rejects the position of the first chunk", async () => {
-    const c = await start({ type: "Exclusive" });
-    await c.consumer.seek(MessageId.of({ ledgerId: 1, entryId: 12 }), { inclusive: true });
-    c.broker.on(CommandType.SEEK, ({ requestId }, connection) => {
-      const body = { requestId, error: ServerError.NotAllowedError, message: "on purpose" };
-      connection.send({ type: CommandType.ERROR, body });
-      return true;
-    });
-    c.chunk(12, "g", { id: 2, of: 3, total: 7 });
-    c.broker.deliver({ entryId: 13, texts: ["next"] });
-    expect(await c.drain()).toEqual([]);
-    await c.clock.advance(1000);
-    expect(c.broker.of(CommandType.SUBSCRIBE)).toHaveLength(2);
-    c.broker.deliver({ entryId: 13, texts: ["next"] });
-    expect(await c.drain()).toEqual(["next"]);
   });
 
   it("skips the message if exclusive, but keeps messages that started between its chunks", async () => {

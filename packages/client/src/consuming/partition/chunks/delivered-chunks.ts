@@ -1,6 +1,6 @@
 import type { ChunkPlace } from "../../../message-id.ts";
-import type { AckPlace } from "../acknowledging/ack-tracker.ts";
 import { RecentMap } from "../acknowledging/recent-map.ts";
+import type { AckPlace } from "../places.ts";
 
 /** Maximum number of early acknowledgements to remember. */
 const ACKNOWLEDGED_MAX = 1000;

@@ -15,6 +15,8 @@ interface Dropped {
   readonly attempts: number;
   /** Whether the message's first chunk has arrived since the last request for redelivery. */
   readonly begun: boolean;
+  /** The position of the first chunk. */
+  readonly first: ChunkPlace | undefined;
 }
 
 /** Maximum number of dropped messages to remember. */
@@ -47,6 +49,15 @@ export class IncompleteMessages {
     return this.#messages.get(uuid);
   }
 
+  wasDropped(uuid: string): boolean {
+    return this.#dropped.has(uuid);
+  }
+
+  /** Returns the position of the first chunk of an incomplete or dropped message, if it is known. */
+  firstOf(uuid: string): ChunkPlace | undefined {
+    return this.#messages.get(uuid)?.places[0] ?? this.#dropped.get(uuid)?.first;
+  }
+
   begin(uuid: string): IncompleteMessage {
     const message: IncompleteMessage = { uuid, places: [], parts: [], bytes: 0 };
     this.#messages.set(uuid, message);
@@ -71,7 +82,11 @@ export class IncompleteMessages {
    */
   drop(message: IncompleteMessage, futile: boolean): void {
     this.#release(message);
-    this.#remember(message.uuid, { attempts: this.#attempts(message) + (futile ? 1 : 0), begun: true });
+    this.#remember(message.uuid, {
+      attempts: this.#attempts(message) + (futile ? 1 : 0),
+      begun: true,
+      first: message.places[0],
+    });
   }
 
   /** Drops all messages, because the broker redelivers them. */

@@ -4,7 +4,8 @@ import type { ChunkPlace } from "../../../message-id.ts";
 import type { AckTracker } from "../acknowledging/ack-tracker.ts";
 import type { ConsumerWire } from "../consumer-wire.ts";
 import type { PartitionScope } from "../partition-scope.ts";
-import type { ReadingPlace } from "../reading-place.ts";
+import { isAmong } from "../places.ts";
+import type { OpenChunks } from "./open-chunks.ts";
 
 /** Delays in ms between checks whether the missing chunks can still arrive. */
 const CHECK = { initialMs: 1000, maxMs: 10_000 };
@@ -16,7 +17,7 @@ const MESSAGES_MAX = 1000;
 export interface PendingChunksParts {
   readonly wire: ConsumerWire;
   readonly acks: AckTracker;
-  readonly place: ReadingPlace;
+  readonly openChunks: OpenChunks;
 }
 
 /**
@@ -67,11 +68,6 @@ export class PendingChunks {
     this.#cancel();
   }
 
-  /** Acknowledges a chunk if its message can no longer be completed. Does nothing for other entries. */
-  async check(place: ChunkPlace): Promise<void> {
-    if ([...this.#received.values()].some((places) => isAmong(place, places))) await this.#check();
-  }
-
   #checkLater(): void {
     const { clock } = this.#scope.context.runtime;
     this.#timer ??= clock.setTimer(this.#backoff.nextMs(), () => {
@@ -101,7 +97,7 @@ export class PendingChunks {
 
   async #acknowledgeUnfinished(): Promise<void> {
     const { context, topic, base } = this.#scope;
-    const { wire, acks, place: readingPlace } = this.#parts;
+    const { wire, acks, openChunks } = this.#parts;
     const { connection } = wire;
     if (connection === undefined) return;
     const { markDelete } = await wire.lastMessageId();
@@ -112,8 +108,8 @@ export class PendingChunks {
       const [own, others] = split(places, (place) => isAmong(place, unfinished as readonly ChunkPlace[]));
       for (const place of own) {
         acks.acknowledge({ ...place, batchIndex: -1, batchSize: 0 }).catch(ignoreFailure);
-        readingPlace.onPassed(place.ledgerId, place.entryId);
       }
+      openChunks.close(own);
       this.#received.set(uuid, others);
       if (others.length > 0) continue;
       this.#received.delete(uuid);
@@ -143,11 +139,6 @@ function before({ ledgerId, entryId }: ChunkPlace): ChunkPlace {
 
 function split<T>(items: readonly T[], isFirst: (item: T) => boolean): [T[], T[]] {
   return [items.filter(isFirst), items.filter((item) => !isFirst(item))];
-}
-
-/** Returns whether a position is in a list. */
-export function isAmong(place: ChunkPlace, places: readonly ChunkPlace[]): boolean {
-  return places.some((p) => p.entryId === place.entryId && p.ledgerId === place.ledgerId);
 }
 
 function ignoreFailure(): void {

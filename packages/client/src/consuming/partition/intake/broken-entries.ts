@@ -1,16 +1,16 @@
 import { CommandAckAckType, type CommandMessage, CommandType } from "@pulsewire/protocol";
+import type { OpenChunks } from "../chunks/open-chunks.ts";
 import type { ConsumerWire } from "../consumer-wire.ts";
 import type { PartitionScope } from "../partition-scope.ts";
 import type { Permits } from "../permits.ts";
-import type { ReadingPlace } from "../reading-place.ts";
 import type { Redelivery } from "../redelivery.ts";
 import { BrokenEntryError } from "./entry-reader.ts";
 
 export interface BrokenEntriesParts {
   readonly wire: ConsumerWire;
   readonly permits: Permits;
-  readonly place: ReadingPlace;
   readonly redelivery: Redelivery;
+  readonly openChunks: OpenChunks;
 }
 
 /** Handles entries that cannot be read. */
@@ -39,7 +39,7 @@ export class BrokenEntries {
       error.reason === undefined ? "cannot be read by this client and stays unacknowledged" : "is dropped";
     context.logger.error(`${topic}: entry ${ledgerId}:${entryId} ${outcome}: ${error.message}`);
     this.#settle(command, error);
-    this.#parts.place.onPassed(ledgerId, entryId);
+    consumer.onPassed(command.messageId);
     this.#parts.permits.onReleased(permits);
     consumer.demand();
     if (error.miscounted > 0) this.#onMiscounted(error.miscounted);
@@ -48,11 +48,12 @@ export class BrokenEntries {
   #settle({ messageId, redeliveryCount = 0 }: CommandMessage, { reason, chunks }: BrokenEntryError): void {
     const { ledgerId, entryId } = messageId;
     if (reason === undefined) {
-      this.#parts.redelivery.onUndelivered({ ledgerId, entryId, chunks }, redeliveryCount);
+      this.#parts.redelivery.onUnreadable({ ledgerId, entryId, chunks }, redeliveryCount);
       return;
     }
     const { consumerId } = this.#scope;
     const places = (chunks ?? [{ ledgerId, entryId }]).map((place) => ({ ...place }));
+    this.#parts.openChunks.close(places);
     const body = { consumerId, ackType: CommandAckAckType.Individual, messageId: places, validationError: reason };
     this.#parts.wire.connection?.send({ type: CommandType.ACK, body });
   }

@@ -1,7 +1,6 @@
-import { CommandAckValidationError } from "@pulsewire/protocol";
-import { type Codec, Ring } from "@pulsewire/runtime";
+import { CommandAckValidationError, type Decoded, type MessageMetadata } from "@pulsewire/protocol";
+import { type Codec, type DataKey, Ring } from "@pulsewire/runtime";
 import { EntryDecryptor } from "../../../crypto/entry-decryptor.ts";
-import type { ChunkPlace } from "../../../message-id.ts";
 import type { ValueReader } from "../../../schema/value-reader.ts";
 import type { ConsumerCryptoFailureAction } from "../../options/payload-options.ts";
 import { ChunkAssembler, type ChunkAssemblerParts } from "../chunks/chunk-assembler.ts";
@@ -60,7 +59,9 @@ export class EntryOpener {
       timeoutMs: context.operationTimeoutMs,
     });
     this.#cryptoFailureAction = options.cryptoFailureAction;
-    this.#chunks = new ChunkAssembler(scope, parts);
+    this.#chunks = new ChunkAssembler(scope, parts, ({ metadata, payload }) =>
+      metadata.encryptionKeys.length === 0 ? payload : this.#decryptor.decrypt(metadata, payload),
+    );
   }
 
   /** Whether an entry is being opened. Later entries wait until it has been opened. */
@@ -68,9 +69,9 @@ export class EntryOpener {
     return this.#current !== undefined;
   }
 
-  /** See `PendingChunks.check`. */
-  checkChunk(place: ChunkPlace): Promise<void> {
-    return this.#chunks.check(place);
+  /** See `EntryDecryptor.dataKeyOf`. */
+  async dataKeyOf(metadata: Decoded<MessageMetadata>): Promise<DataKey> {
+    return this.#decryptor.dataKeyOf(metadata);
   }
 
   push(entry: ReceivedEntry): void {
@@ -136,6 +137,7 @@ export class EntryOpener {
   #open(entry: ReceivedEntry): Opened | undefined | Promise<Opened | undefined> {
     checkBatchSize(entry);
     const { metadata, payload } = entry.parsed;
+    this.#chunks.onEntry(entry);
     if (metadata.encryptionKeys.length === 0) return this.#assemble(entry, payload);
     let plain: Uint8Array | Promise<Uint8Array>;
     try {
@@ -165,8 +167,10 @@ export class EntryOpener {
 
   #assemble(entry: ReceivedEntry, payload: Uint8Array): Opened | undefined | Promise<Opened | undefined> {
     if (!isChunk(entry.parsed.metadata)) return this.#uncompress(entry, payload);
+    const open = (whole: Opened | undefined): Opened | undefined | Promise<Opened> =>
+      whole && this.#uncompress(whole.entry, whole.payload);
     const assembled = this.#chunks.add(entry, payload);
-    return assembled === undefined ? undefined : this.#uncompress(assembled.entry, assembled.payload);
+    return assembled instanceof Promise ? assembled.then(open) : open(assembled);
   }
 
   #uncompress(entry: ReceivedEntry, payload: Uint8Array): Opened | Promise<Opened> {

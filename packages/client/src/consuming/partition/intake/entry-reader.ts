@@ -179,6 +179,7 @@ export function messagesOf(
   const batchSize = batchSizeOf(entry);
   const context: EntryContext = {
     owner: origin.owner,
+    generation: origin.owner.generation,
     migrations: origin.owner.migrations,
     topic: origin.topic,
     partition: origin.partition,

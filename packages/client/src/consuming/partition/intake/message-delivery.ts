@@ -2,11 +2,11 @@ import type { ChunkPlace } from "../../../message-id.ts";
 import type { ValueReader } from "../../../schema/value-reader.ts";
 import type { AckTracker } from "../acknowledging/ack-tracker.ts";
 import type { DeliveredEntries } from "../acknowledging/delivered-entries.ts";
+import type { OpenChunks } from "../chunks/open-chunks.ts";
 import type { PartitionScope } from "../partition-scope.ts";
 import type { Permits } from "../permits.ts";
 import type { ReadingPlace } from "../reading-place.ts";
 import type { Redelivery } from "../redelivery.ts";
-import type { Seeker } from "../seeker.ts";
 import type { BrokenEntries } from "./broken-entries.ts";
 import {
   batchSizeOf,
@@ -16,13 +16,12 @@ import {
   permitsOf,
   type ReceivedEntry,
 } from "./entry-reader.ts";
-import type { ReceivedMessage } from "./received-message.ts";
 
 export interface MessageDeliveryParts {
   readonly acks: AckTracker;
   readonly permits: Permits;
   readonly place: ReadingPlace;
-  readonly seeker: Seeker;
+  readonly openChunks: OpenChunks;
   readonly delivered: DeliveredEntries;
   readonly redelivery: Redelivery;
 }
@@ -52,59 +51,43 @@ export class MessageDelivery {
    * invalid batch.
    */
   deliver(entry: ReceivedEntry, payload: Uint8Array): void {
-    const { acks, permits, place } = this.#parts;
+    const { acks, permits, delivered, redelivery } = this.#parts;
     const { sink, telemetry, consumer } = this.#scope;
-    const { ledgerId, entryId } = entry.command.messageId;
+    const { messageId, ackSet = [] } = entry.command;
+    const { ledgerId, entryId } = messageId;
     checkBatchFits(entry, payload);
     const batchSize = batchSizeOf(entry);
-    if (batchSize > 0) acks.onDelivered(ledgerId, entryId, batchSize, entry.command.ackSet ?? []);
+    // A broker without batch indexes also redelivers the acknowledged messages of a batch.
+    const own = batchSize > 0 ? acks.onDelivered(messageId, batchSize, ackSet) : undefined;
     const needed = (batchIndex: number): boolean =>
-      this.#isNeeded(ledgerId, entryId, batchIndex, batchSize, entry.chunks);
+      own?.isAcknowledged(batchIndex) !== true &&
+      !this.#isConsumed(ledgerId, entryId, batchIndex, batchSize, entry.chunks);
     const messages = messagesOf(entry, payload, this.#origin, needed);
     const skipped = permitsOf(entry) - messages.length;
     if (skipped > 0) permits.onReleased(skipped);
-    if (messages.length === 0) place.onPassed(ledgerId, entryId);
     sink.stats.onReceived(messages.length, payload.length);
     telemetry?.received(messages.length, payload.length);
-    this.#push(messages);
+    const [first] = messages;
+    redelivery.onDelivered(first ?? messageId);
+    consumer.onPassed(messageId);
+    if (first !== undefined) {
+      delivered.add(first.entry);
+      consumer.messages.deliver(messages);
+    }
     if (skipped > 0) consumer.demand();
   }
 
   /** Handles a chunk that does not complete a message. The chunk takes up no place in the receiver queue. */
   onIncomplete(entry: ReceivedEntry): void {
-    this.#parts.redelivery.onWithheld(entry.command.messageId);
+    const { consumer } = this.#scope;
     this.#parts.permits.onReleased(permitsOf(entry));
-    this.#scope.consumer.demand();
+    consumer.onPassed(entry.command.messageId);
+    consumer.demand();
   }
 
   /** Handles an entry that could not be opened or split into messages. */
   onFailed(entry: ReceivedEntry, error: unknown): void {
     this.#broken.handle(entry.command, error, permitsOf(entry));
-  }
-
-  #push(messages: readonly ReceivedMessage[]): void {
-    const { delivered, redelivery } = this.#parts;
-    const [first] = messages;
-    if (first !== undefined) delivered.add(first.entry);
-    const now = redelivery.onDelivered(messages);
-    this.#scope.sink.deliver(now);
-    // Request more messages if some are held back for their redelivery delay. They used up permits, and a receive may
-    // still be waiting.
-    if (now.length < messages.length) this.#scope.consumer.demand();
-  }
-
-  #isNeeded(
-    ledgerId: number,
-    entryId: number,
-    batchIndex: number,
-    batchSize: number,
-    chunks: readonly ChunkPlace[] | undefined,
-  ): boolean {
-    return (
-      !this.#parts.seeker.movingBack &&
-      !this.#isConsumed(ledgerId, entryId, batchIndex, batchSize, chunks) &&
-      !this.#parts.redelivery.isLeaving(ledgerId, entryId, batchIndex, batchSize)
-    );
   }
 
   /** Returns whether a message is before the start position, or was acknowledged by a stored id before it arrived. */
@@ -119,6 +102,7 @@ export class MessageDelivery {
     const acknowledged = chunks !== undefined && delivered.chunks.takeAcknowledged(ledgerId, entryId);
     if (!acknowledged && !place.skips(ledgerId, entryId, batchIndex)) return false;
     // The broker reports the end of a terminated topic only once everything is acknowledged, also for a reader.
+    if (chunks !== undefined) this.#parts.openChunks.close(chunks);
     void acks.acknowledge({ ledgerId, entryId, batchIndex, batchSize, chunks });
     return true;
   }

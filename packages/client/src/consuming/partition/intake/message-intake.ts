@@ -1,6 +1,6 @@
-import type { CommandMessage } from "@pulsewire/protocol";
+import type { CommandMessage, Decoded, MessageMetadata } from "@pulsewire/protocol";
+import type { DataKey } from "@pulsewire/runtime";
 import { PulsarError } from "../../../errors.ts";
-import type { ChunkPlace } from "../../../message-id.ts";
 import { valueReaderOf } from "../../../schema/value-reader.ts";
 import type { PartitionScope } from "../partition-scope.ts";
 import { BrokenEntries, type BrokenEntriesParts } from "./broken-entries.ts";
@@ -72,9 +72,9 @@ export class MessageIntake {
     return this.#opener.busy && !this.heldBack;
   }
 
-  /** See `PendingChunks.check`. */
-  checkChunk(place: ChunkPlace): Promise<void> {
-    return this.#opener.checkChunk(place);
+  /** See `EntryDecryptor.dataKeyOf`. */
+  dataKeyOf(metadata: Decoded<MessageMetadata>): Promise<DataKey> {
+    return this.#opener.dataKeyOf(metadata);
   }
 
   /** Called when the application starts to wait for a message. */

@@ -1,9 +1,11 @@
 import type { BrokerEntryMetadata, Decoded, MessageMetadata, SingleMessageMetadata } from "@pulsewire/protocol";
+import type { DataKey } from "@pulsewire/runtime";
 import { type EncryptionContext, encryptionContextOf } from "../../../crypto/encryption-context.ts";
 import type { Message } from "../../../message.ts";
 import { type ChunkPlace, MessageId } from "../../../message-id.ts";
 import type { ValueReader } from "../../../schema/value-reader.ts";
-import type { AckPlace } from "../acknowledging/ack-tracker.ts";
+import type { MessageSink } from "../consumer-sink.ts";
+import type { AckPlace } from "../places.ts";
 import { readBatchedMetadata } from "./batch-reader.ts";
 import { asJson, type ShownMessage, shortened, shown } from "./shown-message.ts";
 
@@ -18,31 +20,19 @@ export interface MessageOwner {
   readonly generation: number;
   /** Incremented when the topic is migrated to another cluster, where the ids of earlier messages have no meaning. */
   readonly migrations: number;
-  close(): Promise<void>;
-  /** Acknowledges a message. See `AckTracker.acknowledge`. */
-  acknowledge(message: AckPlace): Promise<void>;
-  /** Called when the application receives a message. */
-  taken(message: ReceivedMessage): void;
-  /**
-   * Called when the application returns an unprocessed message that it received in `generation`. Returns whether the
-   * message goes back to the queue. If not, the broker redelivers it or the consumer has moved to another position.
-   * `isHeld` is true for a message without an ack timeout, because it was waiting for a retry.
-   */
-  returned(message: ReceivedMessage, generation: number, isHeld?: boolean): boolean;
-  /**
-   * Returns messages that the application has not received to the broker, if they can reach other consumers. Returns
-   * whether they were returned.
-   */
-  giveBack(messages: readonly ReceivedMessage[]): boolean;
-  /** Called when the application no longer processes a message that it has not settled. */
-  abandoned(message: ReceivedMessage): void;
-  /** Calls the application's function for a message and returns its result. `context` is its second argument. */
-  processing<C>(message: ReceivedMessage, run: (message: ReceivedMessage, context: C) => unknown, context: C): unknown;
+  /** The name of the partitioned or scalable topic, or of the topic itself. */
+  readonly base: string;
+  /** Resolves with the key that a message was encrypted with. Rejects with code `CryptoError`. */
+  dataKeyOf(message: ReceivedMessage): Promise<DataKey>;
+  /** Keeps the partition's messages. */
+  readonly messages: MessageSink;
 }
 
 /** The data shared by all messages of one entry. */
 export interface EntryContext {
   readonly owner: MessageOwner;
+  /** The owner's generation when it received the entry. */
+  readonly generation: number;
   /** The owner's number of migrations when it received the entry. */
   readonly migrations: number;
   readonly topic: string;
@@ -70,12 +60,6 @@ const utf8 = new TextDecoder();
 const NO_PROPERTIES: Readonly<Record<string, string>> = Object.freeze({});
 
 /**
- * How the application has settled a message. `returned` means that the broker may deliver it again: the message was
- * negatively acknowledged, or acknowledged in a transaction, which can still abort.
- */
-export type Settlement = "acknowledged" | "returned";
-
-/**
  * A message delivered by the broker. Decodes its metadata on first access. Also is its own position, so that an
  * acknowledgement creates no other object.
  */
@@ -84,8 +68,8 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
   readonly entry: EntryContext;
   /** The index in the batch, or -1. */
   readonly batchIndex: number;
-  /** Set once the application has settled this message. */
-  settlement: Settlement | undefined;
+  /** What the owner's `MessageSink` has noted about this delivery. */
+  note: unknown;
   readonly #metadataStart: number;
   #single: Decoded<SingleMessageMetadata> | undefined;
   #messageId: MessageId | undefined;
@@ -96,8 +80,14 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
     this.entry = entry;
     this.batchIndex = batchIndex;
     this.data = data;
-    this.settlement = undefined;
+    this.note = undefined;
     this.#metadataStart = metadataStart;
+  }
+
+  /** Returns another delivery of this message, which the client makes itself. */
+  again(redeliveryCount: number): ReceivedMessage {
+    const entry = { ...this.entry, redeliveryCount, generation: this.entry.owner.generation };
+    return new ReceivedMessage(entry, this.batchIndex, this.data, this.#metadataStart);
   }
 
   get value(): unknown {

@@ -1,5 +1,6 @@
+import type { ClientContext } from "../../../client-context.ts";
 import { toPulsarError } from "../../../errors.ts";
-import type { Logger } from "../../../logger.ts";
+import { loaded } from "../../../loaded.ts";
 import type { Producer } from "../../../producing/producer.ts";
 import type { ProducerMessage } from "../../../producing/producer-message.ts";
 import type { ReceivedMessage } from "../../partition/intake/received-message.ts";
@@ -14,14 +15,14 @@ export type OpenLetterProducer = (topic: string, initialSubscriptionName: string
 export class LetterProducers {
   readonly #open: OpenLetterProducer;
   readonly #schemas: LetterSchemas | undefined;
-  readonly #logger: Logger;
+  readonly #context: ClientContext;
   readonly #producers = new Map<string, Promise<Producer>>();
 
   /** Creates the producers of one consumer. `schemas` is set if the consumer has a schema. */
-  constructor(open: OpenLetterProducer, schemas: LetterSchemas | undefined, logger: Logger) {
+  constructor(open: OpenLetterProducer, schemas: LetterSchemas | undefined, context: ClientContext) {
     this.#open = open;
     this.#schemas = schemas;
-    this.#logger = logger;
+    this.#context = context;
   }
 
   /**
@@ -34,14 +35,22 @@ export class LetterProducers {
     letter: ProducerMessage,
     initialSubscriptionName?: string,
   ): Promise<void> {
+    const isEncrypted = message.entry.metadata.encryptionKeys.length > 0;
+    const stored = isEncrypted ? await this.#sealed(message, letter) : letter;
     const producer = await this.#get(topic, initialSubscriptionName);
     try {
-      await this.#store(producer, topic, message, letter);
+      await this.#store(producer, topic, message, stored);
     } catch (error) {
       // Replace a producer that has ended. Its topic may have been deleted, and a new producer can recreate it.
       if (!producer.isConnected && !toPulsarError(error).retryable) await this.#forget(topic, producer);
       throw error;
     }
+  }
+
+  async #sealed(message: ReceivedMessage, letter: ProducerMessage): Promise<ProducerMessage> {
+    const { runtime } = this.#context;
+    const { sealedLetter } = await loaded(runtime, import("./sealed-letter.ts"));
+    return sealedLetter(message, letter, runtime.random);
   }
 
   async #store(producer: Producer, topic: string, message: ReceivedMessage, letter: ProducerMessage): Promise<void> {
@@ -56,7 +65,7 @@ export class LetterProducers {
       await producer.send({ ...rest, value: data as Uint8Array, schema });
     } catch (error) {
       if (toPulsarError(error).code !== "IncompatibleSchema") throw error;
-      this.#logger.warn(`${topic}: storing ${message.messageId} without its schema: ${String(error)}`);
+      this.#context.logger.warn(`${topic}: storing ${message.messageId} without its schema: ${String(error)}`);
       await producer.send(letter);
     }
   }

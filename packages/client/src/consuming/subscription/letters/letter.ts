@@ -39,3 +39,9 @@ export function letterOf(
     ...(eventTime === 0 ? {} : { eventTime }),
   };
 }
+
+/** Returns the number of retries of a message through the retry topic. */
+export function retriesOf(message: ReceivedMessage): number {
+  const times = Number(message.properties[RECONSUME_TIMES] ?? 0);
+  return Number.isSafeInteger(times) && times > 0 ? times : 0;
+}

@@ -7,9 +7,10 @@ import { MessageId } from "../../../message-id.ts";
 import { isSegment, wholeTopic } from "../../../parse-topic.ts";
 import type { SeekFunction, SeekPosition } from "../../options/consumer.ts";
 import type { TopicsPattern } from "../../options/topics-pattern.ts";
-import type { ConsumedPartition, ConsumerSink } from "../../partition/consumer-sink.ts";
+import type { ConsumedPartition } from "../../partition/consumer-sink.ts";
 import { ReceivedMessage } from "../../partition/intake/received-message.ts";
-import { PartitionConsumer } from "../../partition/partition-consumer.ts";
+import { PartitionConsumer, type SubscriptionSink } from "../../partition/partition-consumer.ts";
+import type { EndMarks } from "../../partition/topic-end.ts";
 import type { MessageSource } from "../receive-queue.ts";
 import { Handovers } from "./handovers.ts";
 import { type OwnerOf, seekTargets, startOfSegment } from "./seek-targets.ts";
@@ -28,16 +29,25 @@ export interface CheckedPartitions {
 export interface PartitionSource {
   /** Whether the consumer has only some segments of a scalable topic at a time. */
   readonly isPartial: boolean;
+  /** Whether a reader goes through the segments of a scalable topic. */
+  readonly readsSegments: boolean;
+  /**
+   * Resolves with whether all topics that the consumer needs now are in `known`. If subscribing to the others has
+   * failed, waits a moment first, and rejects once that has lasted too long.
+   */
+  isCovered(known: ReadonlySet<string>): Promise<boolean>;
+  /** Reads the segments of scalable topics again. Rejects if the broker does not answer in time. */
+  refresh(): Promise<void>;
   /**
    * Subscribes to all existing topics and partitions. If any of them fails, closes all of them and rejects with a
    * `PulsarError`.
    */
-  openFirst(sink: ConsumerSink): Promise<PartitionConsumer[]>;
+  openFirst(sink: SubscriptionSink): Promise<PartitionConsumer[]>;
   /**
    * Subscribes to topics that are not in `known`. Resolves with the new partitions, and with the partitions in `known`
    * that the consumer has to close.
    */
-  check(known: ReadonlySet<string>, sink: ConsumerSink): Promise<CheckedPartitions>;
+  check(known: ReadonlySet<string>, sink: SubscriptionSink): Promise<CheckedPartitions>;
   /** Starts to call `check` whenever topics or partitions may have changed. */
   start(check: () => void): void;
   /** Makes a reader of a scalable topic start again. Returns false for other consumers, and does nothing. */
@@ -65,7 +75,7 @@ export interface TopicSelection {
 
 export interface ConsumerPartitionsOptions {
   readonly source: PartitionSource;
-  readonly sink: ConsumerSink;
+  readonly sink: SubscriptionSink;
   readonly subscription: string;
   /** The topics that the consumer was created for. */
   readonly topics: TopicSelection;
@@ -82,7 +92,7 @@ export class ConsumerPartitions implements MessageSource {
   readonly #options: ConsumerPartitionsOptions;
   readonly #byTopic = new Map<string, PartitionConsumer>();
   /** The partitions of deleted topics. Created when the first topic is deleted. */
-  #dropped: WeakSet<ConsumedPartition> | undefined;
+  #dropped: WeakSet<object> | undefined;
   /** Terminated topics whose end the consumer has reached. */
   readonly #ended = new Set<string>();
   readonly #handovers: Handovers;
@@ -93,7 +103,7 @@ export class ConsumerPartitions implements MessageSource {
 
   constructor(options: ConsumerPartitionsOptions) {
     this.#options = options;
-    this.#handovers = new Handovers(options.sink, options.clock);
+    this.#handovers = new Handovers(options.clock);
   }
 
   [Symbol.iterator](): IterableIterator<PartitionConsumer> {
@@ -144,21 +154,48 @@ export class ConsumerPartitions implements MessageSource {
     this.#handovers.onSettled();
   }
 
-  /** Resolves with whether any topic has a message that the application has not received. */
-  async hasMessageAvailable(): Promise<boolean> {
+  /**
+   * Resolves with whether any topic has a message that the application has not received. With `marks`, ignores the
+   * messages that were published after the first call with them.
+   */
+  async hasMessageAvailable(marks?: EndMarks): Promise<boolean> {
     const { source } = this.#options;
-    for (;;) {
+    if (await this.#hasMessage(marks)) return true;
+    if (!source.readsSegments || this.#options.closed()) return false;
+    // A segment that was sealed a moment ago can already have successors with messages.
+    const layout = (): string => this.topics.map((topic) => `${topic} ${source.isFollowed(topic)}`).join();
+    const before = layout();
+    await source.refresh();
+    await this.#checking?.done.promise;
+    return layout() !== before && this.#hasMessage(marks);
+  }
+
+  async #hasMessage(marks?: EndMarks): Promise<boolean> {
+    const { source, closed } = this.#options;
+    while (!closed()) {
+      if (source.readsSegments) await this.#checking?.done.promise;
       const partitions = [...this.#byTopic.values()];
-      // Look before asking, because a segment can get its last message and be sealed in the meantime.
-      const followed = partitions.filter(({ topic }) => source.isFollowed(topic));
-      const answers = await Promise.all(partitions.map((p) => this.#unlessDropped(p, p.end.hasMessageAvailable())));
-      const finished = followed.filter((partition) => answers[partitions.indexOf(partition)] === false);
-      const ending = Promise.all(finished.map((partition) => this.#finish(partition)));
-      if (answers.some((available) => available)) return true;
-      const hasNext = (await ending).includes(true) || answers.includes(undefined);
-      if (!hasNext || this.#options.closed()) return false;
+      const answer = await anyTrue(partitions.map((partition) => this.#hasMessageIn(partition, marks)));
+      if (answer === true) return true;
+      const asked = new Set(partitions.map(({ topic }) => topic));
+      if (answer === false && (!source.readsSegments || (await source.isCovered(asked)))) return false;
       await this.#check();
     }
+    return false;
+  }
+
+  /** Resolves with whether a partition has a message, and with `undefined` if other partitions replace it. */
+  async #hasMessageIn(partition: PartitionConsumer, marks: EndMarks | undefined): Promise<boolean | undefined> {
+    const { source } = this.#options;
+    // Look before asking, because a segment can get its last message and be sealed in the meantime.
+    const isFollowed = source.isFollowed(partition.topic);
+    const asking = partition.end.hasMessageAvailable(isFollowed ? undefined : marks);
+    const answer = await this.#unlessDropped(partition, asking);
+    if (answer !== false || !isFollowed) return answer;
+    // A reader continues after a sealed segment without available messages, unless the segment can get some later.
+    const isAtEnd = await this.#unlessDropped(partition, partition.end.isReached());
+    if (isAtEnd === true && !this.#isLeaving(partition)) source.onEnd(partition.topic);
+    return isAtEnd === false ? false : undefined;
   }
 
   /** Resolves with `undefined` if the partition was closed in the meantime, because others replace it. */
@@ -169,13 +206,6 @@ export class ConsumerPartitions implements MessageSource {
       if (this.#dropped?.has(partition) === true && !this.#options.closed()) return undefined;
       throw error;
     }
-  }
-
-  /** Makes a reader continue after a sealed segment without available messages, unless the segment can get some later. */
-  async #finish(partition: PartitionConsumer): Promise<boolean> {
-    const isAtEnd = (await this.#unlessDropped(partition, partition.end.isReached())) ?? true;
-    if (isAtEnd && !this.#isLeaving(partition)) this.#options.source.onEnd(partition.topic);
-    return isAtEnd;
   }
 
   demand(): void {
@@ -360,7 +390,7 @@ export class ConsumerPartitions implements MessageSource {
     checking.done.resolve();
     // Skip topics without messages, because the broker may not report their end.
     const isFollowed = [...this.#byTopic.keys()].some((topic) => this.#options.source.isFollowed(topic));
-    if (isFollowed && !this.#options.closed()) this.hasMessageAvailable().catch(ignoreFailure);
+    if (isFollowed && !this.#options.closed()) this.#hasMessage().catch(ignoreFailure);
   }
 
   /** Closes a partition after the application has finished its messages. Then checks whether it has to be opened again. */
@@ -394,6 +424,14 @@ export class ConsumerPartitions implements MessageSource {
       logger.warn(`${subscription}: cannot check for new topics and partitions: ${String(error)}`);
     }
   }
+}
+
+/** Resolves with true as soon as any answer is true. Otherwise, resolves with `undefined` if any answer is. */
+function anyTrue(answers: readonly Promise<boolean | undefined>[]): Promise<boolean | undefined> {
+  return new Promise((resolve, reject) => {
+    for (const answer of answers) answer.then((value) => value === true && resolve(true), reject);
+    Promise.all(answers).then((all) => resolve(all.includes(undefined) ? undefined : false), reject);
+  });
 }
 
 function ignoreFailure(): void {

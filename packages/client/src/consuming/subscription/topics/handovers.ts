@@ -1,7 +1,7 @@
 import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
-import type { ConsumedPartition, ConsumerSink } from "../../partition/consumer-sink.ts";
 import type { ReceivedMessage } from "../../partition/intake/received-message.ts";
 import type { PartitionConsumer } from "../../partition/partition-consumer.ts";
+import type { MessageStates } from "../message-states.ts";
 
 /** Maximum time in ms that another consumer waits for the application to finish its messages. */
 const FINISH_MS = 30_000;
@@ -11,14 +11,12 @@ const FINISH_MS = 30_000;
  * they are not processed twice. The other consumer receives the rest.
  */
 export class Handovers {
-  readonly #sink: ConsumerSink;
   readonly #clock: Clock;
-  readonly #leaving = new Set<ConsumedPartition>();
+  readonly #leaving = new Set<object>();
   readonly #closed: Deferred<"closed"> = deferred();
   #settled: Deferred<void> = deferred();
 
-  constructor(sink: ConsumerSink, clock: Clock) {
-    this.#sink = sink;
+  constructor(clock: Clock) {
     this.#clock = clock;
   }
 
@@ -49,11 +47,12 @@ export class Handovers {
     this.#leaving.add(partition);
     partition.pause();
     // Let the application finish the batches that it has started, because the broker may redeliver only whole ones.
-    this.#sink.discard(partition, (message) => !message.entry.started);
+    const states = partition.messages as MessageStates;
+    states.discard((message) => !message.entry.started);
     const late = deferred<"late">();
     const timer = this.#clock.setTimer(FINISH_MS, () => late.resolve("late"));
     let over: "late" | "closed" | undefined;
-    while (over === undefined && (!partition.settled || this.#hasQueued(partition))) {
+    while (over === undefined && (!states.settled || states.queued().next().done !== true)) {
       over = await Promise.race([this.#settled.promise.then(() => undefined), late.promise, this.#closed.promise]);
     }
     timer.cancel();
@@ -61,14 +60,5 @@ export class Handovers {
     await partition.confirmAcknowledgements();
     this.#leaving.delete(partition);
     return true;
-  }
-
-  #hasQueued(partition: PartitionConsumer): boolean {
-    let isQueued = false;
-    this.#sink.discard(partition, () => {
-      isQueued = true;
-      return false;
-    });
-    return isQueued;
   }
 }

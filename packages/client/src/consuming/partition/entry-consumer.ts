@@ -1,14 +1,23 @@
 import {
   CommandAckAckType,
+  type CommandGetLastMessageIdResponse,
   type CommandMessage,
   CommandSubscribeInitialPosition,
   CommandSubscribeSubType,
   CommandType,
   EARLIEST,
 } from "@pulsewire/protocol";
-import type { Connection } from "../connection/connection.ts";
-import { ConnectionError, type PulsarError, toPulsarError } from "../errors.ts";
-import type { EntryPosition } from "./remote-subscriptions.ts";
+import type { Connection } from "../../connection/connection.ts";
+import { ConnectionError, type PulsarError, toPulsarError } from "../../errors.ts";
+import { compareEntries } from "./places.ts";
+
+/** The position of an entry. */
+export interface EntryPosition {
+  /** The id of the ledger. */
+  readonly ledgerId: number;
+  /** The number of the entry in the ledger, from 0. */
+  readonly entryId: number;
+}
 
 /** Options of `RemoteCluster.openConsumer`. */
 export interface EntryConsumerOptions {
@@ -56,8 +65,12 @@ export class ConnectedEntryConsumer implements EntryConsumer {
   }
 
   /** Subscribes over a connection to the topic's broker. Rejects with a `PulsarError`. */
-  static async open(connection: Connection, consumerId: number, options: EntryConsumerOptions): Promise<EntryConsumer> {
-    const { topic, subscription, durable, after, onEntry, onClosed } = options;
+  static async open(
+    connection: Connection,
+    consumerId: number,
+    options: EntryConsumerOptions & { readonly rollbackMs?: number; readonly readCompacted?: boolean },
+  ): Promise<ConnectedEntryConsumer> {
+    const { topic, subscription, durable, after, rollbackMs, readCompacted, onEntry, onClosed } = options;
     connection.attachConsumer(consumerId, {
       onMessage: ({ messageId: { ledgerId, entryId } }: CommandMessage, entry) => onEntry({ ledgerId, entryId }, entry),
       onActiveChange: () => undefined,
@@ -65,7 +78,8 @@ export class ConnectedEntryConsumer implements EntryConsumer {
       onDetached: ({ error }) => onClosed(error),
     });
     const consumer = new ConnectedEntryConsumer(connection, topic, consumerId);
-    const start = after === undefined ? EARLIEST : { ledgerId: after.ledgerId, entryId: after.entryId + 1 };
+    const start =
+      after === undefined || after.ledgerId < 0 ? EARLIEST : { ledgerId: after.ledgerId, entryId: after.entryId + 1 };
     try {
       await connection.request(`subscribing to ${topic} as ${subscription}`, (requestId) => ({
         type: CommandType.SUBSCRIBE,
@@ -77,7 +91,9 @@ export class ConnectedEntryConsumer implements EntryConsumer {
           requestId,
           durable,
           initialPosition: CommandSubscribeInitialPosition.Earliest,
+          readCompacted,
           ...(durable ? {} : { startMessageId: start }),
+          ...(rollbackMs === undefined ? {} : { startMessageRollbackDurationSec: Math.ceil(rollbackMs / 1000) }),
         },
       }));
       if (connection.hasConsumer(consumerId)) return consumer;
@@ -107,12 +123,29 @@ export class ConnectedEntryConsumer implements EntryConsumer {
   }
 
   async last(): Promise<EntryPosition | undefined> {
+    const { ledgerId, entryId } = (await this.#positions()).lastMessageId;
+    return entryId < 0 ? undefined : { ledgerId, entryId };
+  }
+
+  /**
+   * Acknowledges all entries up to `received`. Resolves with whether the broker has skipped the entries from there to
+   * `until`. It acknowledges those that it hides from consumers.
+   */
+  async hasPassed(received: EntryPosition | undefined, until: EntryPosition): Promise<boolean> {
+    if (received !== undefined) {
+      const body = { consumerId: this.#consumerId, ackType: CommandAckAckType.Cumulative, messageId: [received] };
+      this.#connection.send({ type: CommandType.ACK, body });
+    }
+    const { consumerMarkDeletePosition: passed } = await this.#positions();
+    return passed !== undefined && compareEntries(passed, until) >= 0;
+  }
+
+  async #positions(): Promise<CommandGetLastMessageIdResponse> {
     const answer = await this.#connection.request(`the last message id of ${this.#topic}`, (requestId) => ({
       type: CommandType.GET_LAST_MESSAGE_ID,
       body: { consumerId: this.#consumerId, requestId },
     }));
-    const { ledgerId, entryId } = (answer.body as { lastMessageId: EntryPosition }).lastMessageId;
-    return entryId < 0 ? undefined : { ledgerId, entryId };
+    return answer.body as CommandGetLastMessageIdResponse;
   }
 
   async close(): Promise<void> {

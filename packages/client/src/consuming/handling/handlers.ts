@@ -1,0 +1,199 @@
+import { type Deferred, deferred } from "@pulsewire/runtime";
+import { AlreadyClosedError, InvalidConfigurationError, type PulsarError } from "../../errors.ts";
+import type { Consumer } from "../options/consumer.ts";
+import type { MessageListener } from "../options/consumer-options.ts";
+import { ackTimeoutMsOf } from "../options/redelivery-backoff.ts";
+import type { MessageHandler, ResolvedRunOptions } from "../options/run-options.ts";
+import type { Inbox } from "../subscription/inbox.ts";
+import { statesOf } from "../subscription/message-states.ts";
+import type { Attempt } from "./attempt.ts";
+import { HandlerRun, type HandlerRunParts } from "./handler-run.ts";
+import { type Work, Workers } from "./workers.ts";
+
+export interface HandlersParts extends Omit<HandlerRunParts, "queue" | "onProgress"> {
+  readonly consumer: Consumer<unknown>;
+  readonly inbox: Inbox;
+}
+
+/** A wait until no attempt in progress matters any more. */
+interface Waiter {
+  matters(attempt: Attempt): boolean;
+  readonly done: Deferred<void>;
+}
+
+/** The application's code that a consumer calls: its message listener, or the handler of `run`. */
+export class Handlers {
+  readonly #parts: HandlersParts;
+  readonly #waiters = new Set<Waiter>();
+  /** The workers of RxJS operators. The consumer does not wait for them, apart from their unsettled messages. */
+  readonly #operators = new Set<Workers>();
+  readonly #endObservation: (() => void) | undefined;
+  #workers: Workers | undefined;
+  #run: { readonly run: HandlerRun; readonly ended: Promise<unknown> } | undefined;
+  /** Number of `for await` loops of the application that are processing a message. */
+  #busyLoops = 0;
+
+  constructor(parts: HandlersParts) {
+    const { context, options } = parts;
+    this.#parts = parts;
+    this.#endObservation = context.runtime.observeWork?.(() => this.running > 0 || this.#busyLoops > 0);
+    if (options.messageListener !== undefined) this.#use(this.#listen(options.messageListener));
+  }
+
+  /** The number of running handlers, without those that wait for the consumer to close. */
+  get running(): number {
+    return this.#workers?.running().length ?? 0;
+  }
+
+  /** Whether the application gets its messages by calling `receive`. */
+  get isReceiving(): boolean {
+    return this.#workers === undefined;
+  }
+
+  /** Resolves once a run that has been stopped has ended. `undefined` if there is no such run. */
+  get stopping(): Promise<unknown> | undefined {
+    return this.#workers?.isStopped === true ? this.#run?.ended : undefined;
+  }
+
+  /** Returns the error for a call that cannot receive messages, because a handler or listener receives all of them. */
+  receivedElsewhere(): PulsarError {
+    if (this.#run !== undefined) {
+      return new InvalidConfigurationError("this consumer is already running a handler, which receives all messages");
+    }
+    return new InvalidConfigurationError("this consumer has a messageListener, which receives all messages");
+  }
+
+  /** Throws `InvalidConfigurationError` if something already receives the messages, so that `run` cannot start. */
+  throwIfReceiving(): void {
+    if (this.#workers !== undefined) throw this.receivedElsewhere();
+    if (this.#parts.inbox.queue.waiting === 0) return;
+    throw new InvalidConfigurationError("run cannot start while a receive of this consumer is waiting for a message");
+  }
+
+  /** Processes messages with a handler. Resolves once the run has ended and all its handlers have finished. */
+  async run(handler: MessageHandler<unknown>, options: ResolvedRunOptions): Promise<void> {
+    const { queue } = this.#parts.inbox;
+    const run = new HandlerRun({ ...this.#parts, queue, onProgress: this.#onProgress }, handler, options);
+    const ended = deferred<void>();
+    this.#run = { run, ended: ended.promise };
+    this.#use(run.workers);
+    try {
+      await run.run(() => this.whenFinished());
+    } finally {
+      this.#run = undefined;
+      this.#use(undefined);
+      ended.resolve();
+    }
+  }
+
+  /** Returns the workers of an RxJS operator. `forget` ends their use. */
+  operate(work: Work): Workers {
+    const workers = new Workers(this.#parts.context, work);
+    this.#operators.add(workers);
+    return workers;
+  }
+
+  forget(workers: Workers): void {
+    this.#operators.delete(workers);
+  }
+
+  /** Called when a `for await` loop of the application starts or ends the processing of a message. */
+  onLoop(isBusy: boolean): void {
+    this.#busyLoops += isBusy ? 1 : -1;
+  }
+
+  /** See `Workers.drain`. */
+  drain(): void {
+    this.#workers?.drain();
+  }
+
+  /** Starts no more messages. */
+  end(error: PulsarError): void {
+    if (this.#run !== undefined) this.#run.run.end(error);
+    else this.#workers?.stop();
+    this.#endObservation?.();
+  }
+
+  /**
+   * Stops waiting for the handlers that are among the calls that await `close`. Returns whether any of them has a message
+   * that is not settled.
+   */
+  excuse(calls: string): boolean {
+    const attempts = [this.#workers, ...this.#operators].flatMap((workers) => workers?.excuse(calls) ?? []);
+    const unsettled = attempts.filter(({ message }) => statesOf(message).abandon(message));
+    this.#onProgress();
+    return unsettled.length > 0;
+  }
+
+  /** Resolves when no handler is running. */
+  whenFinished(): Promise<void> {
+    return this.#when(() => true) ?? Promise.resolve();
+  }
+
+  /**
+   * Resolves once the messages in progress are settled or their handlers have finished, but after `timeoutMs` at the
+   * latest. Returns `undefined` if there is nothing to wait for, or if a handler makes this call before its first `await`.
+   */
+  whenSettled(timeoutMs: number): Promise<void> | undefined {
+    const { logger, runtime } = this.#parts.context;
+    const isUnsettled = ({ decides, tracked }: Attempt): boolean => decides || tracked.stage === "forwarding";
+    const settled = this.#workers?.isCalling === true ? undefined : this.#when(isUnsettled);
+    if (settled === undefined) return undefined;
+    const what = this.#run === undefined ? "the message listener" : "the handler";
+    const timer = runtime.clock.setTimer(timeoutMs, () => {
+      for (const attempt of this.#workers?.running().filter(isUnsettled) ?? []) {
+        const { topic, messageId } = attempt.message;
+        logger.warn(`${topic}: closing the consumer although ${what} is still processing ${messageId}`);
+        attempt.abort(new AlreadyClosedError("the consumer was closed"));
+      }
+      // Also end the wait of `run`, because some handlers may never finish.
+      for (const { done } of this.#waiters) done.resolve();
+      this.#waiters.clear();
+    });
+    return settled.finally(() => timer.cancel());
+  }
+
+  #when(matters: Waiter["matters"]): Promise<void> | undefined {
+    if (this.#workers?.running().some(matters) !== true) return undefined;
+    const done = deferred<void>();
+    this.#waiters.add({ matters, done });
+    return done.promise;
+  }
+
+  readonly #onProgress = (): void => {
+    if (this.#waiters.size === 0) return;
+    const running = this.#workers?.running() ?? [];
+    for (const waiter of this.#waiters) {
+      if (running.some(waiter.matters)) continue;
+      this.#waiters.delete(waiter);
+      waiter.done.resolve();
+    }
+  };
+
+  #use(workers: Workers | undefined): void {
+    this.#workers = workers;
+    this.#parts.inbox.workers = workers;
+  }
+
+  #listen(listener: MessageListener<unknown>): Workers {
+    const { context, options, consumer, inbox, onIdle } = this.#parts;
+    const { messageListenerConcurrency: concurrency, messageListenerOrdered: orderedByKey } = options;
+    return new Workers(context, {
+      concurrency,
+      orderedByKey,
+      keepsFailed: orderedByKey,
+      queue: inbox.queue,
+      call: ({ message }) => statesOf(message).partition.processing(message, listener, consumer),
+      succeeded: () => undefined,
+      failed: ({ message, fails, tracked }, error) => {
+        context.logger.error(
+          `${message.topic}: the message listener failed for ${message.messageId}: ${String(error)}`,
+        );
+        if (fails) statesOf(message).negativeAcknowledge(message, ackTimeoutMsOf(options, tracked.failures));
+        return undefined;
+      },
+      onIdle,
+      onProgress: this.#onProgress,
+    });
+  }
+}

@@ -1,4 +1,0 @@
-/** Returns whether a value is a promise of any library. */
-export function isThenable(value: unknown): value is PromiseLike<unknown> {
-  return typeof value === "object" && value !== null && "then" in value && typeof value.then === "function";
-}

@@ -1,0 +1,60 @@
+import type { Clock } from "@pulsewire/runtime";
+
+/** Time in ms for which the application's code may run before the event loop gets a turn. */
+const TURN_MS = 10;
+/** Maximum number of messages between two readings of the clock. */
+const STRIDE_MAX = 16;
+
+/**
+ * Tells the consumers of a client when to let the event loop run. Fetched messages need no I/O, so handlers and
+ * `receive` loops would otherwise block it for a whole receiver queue, and the broker would close the silent connection.
+ */
+export class Turn {
+  readonly #clock: Clock;
+  #waiting: (() => void)[] = [];
+  /** When the event loop last ran, or when the client began to wait for it. */
+  #sinceMs: number;
+  #checkedMs: number;
+  #isProbing = false;
+  #isOver = false;
+  #stride = 1;
+  #skipped = 0;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+    this.#sinceMs = clock.monotonicMs();
+    this.#checkedMs = this.#sinceMs;
+  }
+
+  /** Returns whether the next message has to wait. `resume` is then called once the event loop has run. */
+  yields(resume: () => void): boolean {
+    if (!this.#isOver && ++this.#skipped >= this.#stride) this.#check();
+    if (this.#isOver && !this.#waiting.includes(resume)) this.#waiting.push(resume);
+    return this.#isOver;
+  }
+
+  #check(): void {
+    const nowMs = this.#clock.monotonicMs();
+    // Read the clock less often while messages are fast, because that takes as long as a short handler.
+    this.#stride = nowMs - this.#checkedMs < 1 ? Math.min(STRIDE_MAX, 2 * this.#stride) : 1;
+    this.#skipped = 0;
+    this.#checkedMs = nowMs;
+    if (nowMs - this.#sinceMs < TURN_MS) return;
+    // The time may have passed while the process was idle. Only a callback that has not run yet proves otherwise.
+    this.#isOver = this.#isProbing;
+    if (this.#isProbing) return;
+    this.#isProbing = true;
+    this.#sinceMs = nowMs;
+    this.#clock.soon(() => this.#onEventLoop());
+  }
+
+  #onEventLoop(): void {
+    const [first, ...others] = this.#waiting;
+    this.#waiting = [];
+    this.#isProbing = false;
+    this.#isOver = false;
+    this.#sinceMs = this.#clock.monotonicMs();
+    // The first one has used up the last turn.
+    for (const resume of first === undefined ? [] : [...others, first]) resume();
+  }
+}
