@@ -26,6 +26,11 @@ export class Turn {
     this.#checkedMs = this.#sinceMs;
   }
 
+  /** Whether messages are waiting for the event loop. */
+  get isOver(): boolean {
+    return this.#isOver;
+  }
+
   /** Returns whether the next message has to wait. `resume` is then called once the event loop has run. */
   yields(resume: () => void): boolean {
     if (!this.#isOver && ++this.#skipped >= this.#stride) this.#check();

@@ -29,8 +29,8 @@ export interface ClientRuntime {
    */
   observeWork?(isBusy: () => boolean): () => void;
   /**
-   * Waits for code that is loaded on demand. A simulation stops its time meanwhile, because loading takes real time. Other
-   * runtimes do not have this method.
+   * Waits for code that is loaded on demand. Simulations and test clusters stop their time meanwhile, because loading
+   * takes real time. Other runtimes do not have this method.
    */
   load?<T>(loading: Promise<T>): Promise<T>;
 }

@@ -45,8 +45,10 @@ export class Stillness implements Disposable {
   readonly #clientPorts = new Set<number>();
   /** For each consumer, whether the application's code is processing a message. */
   readonly #handlers = new Set<() => boolean>();
-  /** Number of payloads that are being compressed or decompressed. */
+  /** Number of payloads that are being compressed, encrypted or decoded again. */
   #coding = 0;
+  /** Number of modules that clients are loading on demand. */
+  #loading = 0;
 
   /**
    * @param clock A clock whose time always passes.
@@ -63,7 +65,17 @@ export class Stillness implements Disposable {
       this.#handlers.add(isBusy);
       return () => this.#handlers.delete(isBusy);
     };
-    return { ...runtime, network: this.#network(runtime.network), codec: this.#codec(runtime.codec), observeWork };
+    const load = <T>(loading: Promise<T>): Promise<T> => {
+      this.#loading++;
+      return (runtime.load?.(loading) ?? loading).finally(() => this.#loading--);
+    };
+    return {
+      ...runtime,
+      load,
+      network: this.#network(runtime.network),
+      codec: this.#codec(runtime.codec),
+      observeWork,
+    };
   }
 
   /**
@@ -100,7 +112,9 @@ export class Stillness implements Disposable {
   #pending({ isDue, silenceMs = 10, includesHandlers = false }: StillnessOptions): readonly string[] {
     const busy = includesHandlers ? [...this.#handlers].filter((isBusy) => isBusy()).length : 0;
     if (busy > 0) return [`the application is processing messages of ${busy} consumers`];
-    if (this.#coding > 0) return [`${this.#coding} payloads are being compressed or decompressed`];
+    if (this.#coding > 0)
+      return [`${this.#coding} payloads are being compressed, decompressed, encrypted or decrypted`];
+    if (this.#loading > 0) return ["a client is loading code"];
     if (isDue?.() === true) return ["a timer is about to expire"];
     return this.#traffic?.pending(this.#ports, this.#clientPorts, silenceMs) ?? [];
   }
@@ -134,9 +148,20 @@ export class Stillness implements Disposable {
       this.#coding++;
       return result.finally(() => this.#coding--);
     };
+    const { encryption } = codec;
     return {
       compressions: codec.compressions,
-      encryption: codec.encryption,
+      encryption: encryption && {
+        dataKey(key) {
+          const dataKey = encryption.dataKey(key);
+          return {
+            encrypt: (iv, bytes) => counted(dataKey.encrypt(iv, bytes)),
+            decrypt: (iv, bytes) => counted(dataKey.decrypt(iv, bytes)),
+          };
+        },
+        wrap: (...parts) => counted(encryption.wrap(...parts)),
+        unwrap: (...parts) => counted(encryption.unwrap(...parts)),
+      },
       compress: (type, bytes) => counted(codec.compress(type, bytes)),
       decompress: (type, bytes, uncompressedSize) => counted(codec.decompress(type, bytes, uncompressedSize)),
     };

@@ -36,7 +36,9 @@ export class Handlers {
   constructor(parts: HandlersParts) {
     const { context, options } = parts;
     this.#parts = parts;
-    this.#endObservation = context.runtime.observeWork?.(() => this.running > 0 || this.#busyLoops > 0);
+    this.#endObservation = context.runtime.observeWork?.(
+      () => this.running > 0 || this.#busyLoops > 0 || context.turn.isOver,
+    );
     if (options.messageListener !== undefined) this.#use(this.#listen(options.messageListener));
   }
 

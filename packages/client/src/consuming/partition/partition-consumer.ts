@@ -118,7 +118,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.acknowledger = new PartitionAcknowledger(scope, { wire, acks, delivered, openChunks });
     const intake = new MessageIntake(scope, { wire, acks, permits, place, redelivery, delivered, openChunks });
     this.#intake = intake;
-    const isLive = (): boolean => this.#state.kind === "live";
+    const isLive = (): boolean => this.isLive;
     this.end = new TopicEnd(scope, { wire, acks, place, seeker, intake, isLive, fetchesAhead: queueSize > 0 });
     this.messages = sink.messagesOf(this);
   }
@@ -150,6 +150,11 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   /** Whether no further message can arrive until the application receives messages or `fill` fetches more. */
   get exhausted(): boolean {
     return (this.#permits.exhausted || this.#intake.heldBack) && !this.#intake.busy;
+  }
+
+  /** False once the consumer is closing or has ended. */
+  get isLive(): boolean {
+    return this.#state.kind === "live";
   }
 
   get connected(): boolean {
@@ -481,8 +486,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.#attachment.end();
     this.redelivery.clear();
     this.end.reset();
-    this.messages.onEnded();
     this.dropReceived();
+    this.messages.onEnded();
   }
 }
 

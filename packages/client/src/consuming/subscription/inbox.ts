@@ -97,13 +97,11 @@ export class Inbox {
     return this.queue.discard(picked);
   }
 
-  /** Returns the batch indexes of the messages of an entry that are in the queue. */
-  indexesOf(entry: EntryContext): Set<number> {
-    const indexes = new Set<number>();
-    for (const { entry: other, batchIndex } of this.queue.all) {
-      if (other.owner === entry.owner && compareEntries(other, entry) === 0) indexes.add(batchIndex);
+  /** Returns the messages of an entry that are in the queue. */
+  *messagesOf(entry: EntryContext): Generator<ReceivedMessage> {
+    for (const message of this.queue.all) {
+      if (message.entry.owner === entry.owner && compareEntries(message, entry) === 0) yield message;
     }
-    return indexes;
   }
 
   /**

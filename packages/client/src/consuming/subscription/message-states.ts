@@ -109,9 +109,16 @@ export class MessageStates implements MessageSink {
     }
     // An abort redelivers whole batches, or all unacknowledged messages, although this client still has them.
     const isUnasked = isRepeated && this.#repeated.followsAborts;
+    for (const queued of isUnasked ? inbox.messagesOf(first.entry) : []) {
+      if (this.#resumed(queued) === undefined) this.#track(queued).stage = "queued";
+    }
     if (isUnasked) this.#tracked.indexAll();
-    const queued = isUnasked ? inbox.indexesOf(first.entry) : undefined;
-    const fresh = messages.filter((message) => queued?.has(message.batchIndex) !== true && this.#admits(message));
+    // The broker also counts the redelivery for messages of the batch that it leaves out.
+    for (let batchIndex = 0; isRepeated && batchIndex < first.batchSize; batchIndex++) {
+      const tracked = this.#tracked.get({ ...placeOf(first), batchIndex });
+      if (tracked !== undefined) countRedeliveries(tracked, first);
+    }
+    const fresh = messages.filter((message) => this.#admits(message));
     if (fresh.length > 0) inbox.push(fresh, isUnasked);
     if (fresh.length < messages.length) this.partition.skipped(messages.length - fresh.length);
   }
@@ -125,7 +132,13 @@ export class MessageStates implements MessageSink {
       inbox.queue.unclaim(message);
       removed.push(message);
     }
-    for (const { note } of removed) if (note instanceof Tracked && !note.isOver) this.#leave(note);
+    for (const message of removed) {
+      const note = message.note instanceof Tracked && !message.note.isOver ? message.note : undefined;
+      // The broker counts a redelivery of the whole batch, which must not bring this message nearer to the limit.
+      const isCounted = this.#isShared && message.batchSize > 1 && Number.isFinite(this.#failuresMax);
+      if (isCounted && this.#canRedeliver) this.#enter(note ?? this.#track(message), "requested");
+      else if (note !== undefined) this.#leave(note);
+    }
     return removed.length;
   }
 
@@ -146,7 +159,7 @@ export class MessageStates implements MessageSink {
         this.#leave(tracked);
       } else if (stage === "application" && tracked.attempt === undefined) this.#leave(tracked);
       else if (stage === "waiting" && !tracked.isKept && !this.#rewinding.has(tracked)) {
-        if (this.#isExhausted(tracked)) void this.#deadLetter(tracked);
+        if (this.#isExhausted(tracked) && this.partition.isLive) void this.#deadLetter(tracked);
         else this.#leave(tracked);
       }
     }
@@ -161,7 +174,6 @@ export class MessageStates implements MessageSink {
   }
 
   onEnded(): void {
-    this.discard(() => true);
     this.#rewinding.clear();
     this.#transactions.clear();
     for (const tracked of this.#tracked.all()) this.#enter(tracked, "released");
@@ -177,7 +189,7 @@ export class MessageStates implements MessageSink {
     const isWatched = this.#timesOut || message.entry.redeliveryCount >= this.#failuresMax;
     if (tracked === undefined && isWatched) tracked = this.#track(message);
     if (this.partition.options.durable) this.#unsettled.add(message);
-    if (tracked !== undefined) this.#give(tracked, message);
+    if (tracked !== undefined) this.#give(tracked);
   }
 
   /** Assigns a message that is claimed in the receiver queue to a processor. `waits` is false if it starts at once. */
@@ -216,7 +228,7 @@ export class MessageStates implements MessageSink {
     if (tracked.stage === "claimed") return inbox.queue.takeClaimed(message);
     const isRetry = tracked.failure !== undefined;
     if (this.partition.options.durable) this.#unsettled.add(message);
-    this.#give(tracked, message);
+    this.#give(tracked);
     if (!isRetry) return message;
     this.partition.retried(message);
     return hooks.consumed(message);
@@ -227,8 +239,8 @@ export class MessageStates implements MessageSink {
     if (tracked.attempt !== attempt) return;
     tracked.attempt = undefined;
     if (tracked.stage === "application") {
-      const { failure, isRepeated, isComing, failures, message } = tracked;
-      const isWatched = this.#timesOut || failures > (message?.redeliveryCount ?? 0) || failures >= this.#failuresMax;
+      const { failure, isRepeated, isComing, failures } = tracked;
+      const isWatched = this.#timesOut || failures !== tracked.redeliveries || failures >= this.#failuresMax;
       if (failure !== undefined) this.#retry(this.#fail(tracked, failure.cause));
       else if (isRepeated && !isComing) this.#requeue([tracked]);
       // Only the bit remains of a message that the application settles later.
@@ -370,9 +382,7 @@ export class MessageStates implements MessageSink {
     tracked.message = undefined;
   }
 
-  #give(tracked: Tracked, message: ReceivedMessage): void {
-    const { redeliveryCount } = message.entry;
-    if (redeliveryCount > tracked.failures) tracked.failures = redeliveryCount;
+  #give(tracked: Tracked): void {
     if (tracked.attempt === undefined) tracked.processor = undefined;
     tracked.failure = undefined;
     tracked.isRepeated = false;
@@ -415,9 +425,7 @@ export class MessageStates implements MessageSink {
   #fail(tracked: Tracked, cause: FailureCause, delayMsMax = Number.POSITIVE_INFINITY): Tracked[] {
     if (this.#unqueue(tracked)) this.#copies.add(tracked, tracked.message as ReceivedMessage);
     const { options } = this.partition;
-    if (tracked.failure?.isCounted !== true) {
-      tracked.failures = Math.max(tracked.failures, tracked.message?.redeliveryCount ?? 0) + 1;
-    }
+    if (tracked.failure?.isCounted !== true) tracked.failures++;
     tracked.failure = { cause, isCounted: true };
     const waits = cause === "negative" || (cause === "aborted" && options.delaysAborted);
     const delayMs = waits ? Math.min(negativeAckDelayMs(options, this.#failuresOf(tracked) - 1), delayMsMax) : 0;
@@ -467,8 +475,8 @@ export class MessageStates implements MessageSink {
 
   /** Replaces the delivery of a failed message with the next one. */
   #renew(tracked: Tracked): void {
-    const message = (tracked.message as ReceivedMessage).again(this.#isShared ? tracked.failures : 0);
-    this.#link(tracked, message);
+    const redeliveryCount = this.#isShared ? Math.max(tracked.failures, tracked.redeliveries) : 0;
+    this.#link(tracked, (tracked.message as ReceivedMessage).again(redeliveryCount));
   }
 
   /** Adds messages that this client has to the receiver queue again, in order. */
@@ -584,7 +592,6 @@ export class MessageStates implements MessageSink {
     }
     this.#transactions.get(transaction)?.push(tracked);
     this.#unqueue(tracked);
-    tracked.failures = Math.max(tracked.failures, tracked.message?.redeliveryCount ?? 0);
     Object.assign(tracked, { pending, failure: undefined, isRepeated: false, isComing: false });
     this.#copies.delete(tracked);
     // The broker would redeliver the message after those in the queue. With a copy, it keeps its place.
@@ -656,14 +663,20 @@ export class MessageStates implements MessageSink {
     const tracked = this.#tracked.get(message) ?? (isSecond ? this.#track(message) : undefined);
     if (tracked === undefined) return true;
     this.#tracked.index(tracked);
+    countRedeliveries(tracked, message);
     const { stage, attempt, isComing, failure } = tracked;
-    if (stage === "requested" || (stage === "application" && attempt === undefined && !isComing)) {
+    if (
+      stage === "requested" ||
+      (stage === "application" && attempt === undefined && !isComing && !this.#timers.has(tracked))
+    ) {
       tracked.isComing = false;
       this.#link(tracked, message);
       this.#enter(tracked, "queued");
       return true;
     }
     tracked.isRepeated = true;
+    // A message with an ack timeout keeps its time, although another message of its batch has failed.
+    if (stage === "application" && attempt === undefined && !isComing) this.#copies.add(tracked, message);
     const isNeeded =
       stage === "waiting" || stage === "transaction" || (stage === "application" && failure !== undefined);
     if (!isNeeded || tracked.isKept) return false;
@@ -675,7 +688,9 @@ export class MessageStates implements MessageSink {
   #track(target: AckPlace): Tracked {
     const tracked = this.#tracked.add(new Tracked(target, undefined));
     tracked.stage = "application";
-    if (target instanceof ReceivedMessage) this.#link(tracked, target);
+    if (!(target instanceof ReceivedMessage)) return tracked;
+    this.#link(tracked, target);
+    countRedeliveries(tracked, target);
     return tracked;
   }
 
@@ -746,4 +761,14 @@ export class MessageStates implements MessageSink {
   #isOfOldCluster(target: AckPlace): boolean {
     return target instanceof ReceivedMessage && target.entry.migrations !== this.partition.migrations;
   }
+}
+
+/**
+ * Adds the failures in other consumers. One redelivery is this consumer's own: either its failure is counted, or another
+ * message of the batch has caused it.
+ */
+function countRedeliveries(tracked: Tracked, { entry: { redeliveryCount } }: ReceivedMessage): void {
+  if (tracked.redeliveries < 0) tracked.failures = Math.max(tracked.failures, redeliveryCount);
+  else tracked.failures += Math.max(0, redeliveryCount - tracked.redeliveries - 1);
+  tracked.redeliveries = redeliveryCount;
 }

@@ -56,6 +56,8 @@ export class Tracked {
   attempt: object | undefined;
   /** The number of failed attempts. */
   failures = 0;
+  /** The broker's count of redeliveries at its latest delivery, or -1. */
+  redeliveries = -1;
   /** Set once the latest attempt has failed. It is counted when it takes effect, and only once. */
   failure: { readonly cause: FailureCause; readonly isCounted: boolean } | undefined;
   /** The transaction's acknowledgement. `rewinds` means that an abort also undoes those of earlier messages. */

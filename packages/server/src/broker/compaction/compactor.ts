@@ -103,23 +103,31 @@ export class Compactor {
     add: (entry: Entry, data: Uint8Array) => Promise<void>,
   ): Promise<number> {
     let kept = 0;
+    let keepsTombstones = false;
     for await (const entry of this.#entries(horizon, this.#marks)) {
       const place = this.#placeOf(entry);
       const { messages, withOnly } = await openEntry(this.#options.codec, entry);
       if (messages === undefined) {
+        // The entry can contain any key, so later tombstones are still needed.
+        keepsTombstones = true;
         await add(entry, entry.data);
         continue;
       }
-      const wanted = messages.filter((message) => this.#isWanted(message, place, latest));
+      const wanted = messages.filter((message) => this.#isWanted(message, place, latest, keepsTombstones));
       kept += wanted.length;
       if (wanted.length > 0) await add(entry, await withOnly(new Set(wanted.map(({ batchIndex }) => batchIndex))));
     }
     return kept;
   }
 
-  #isWanted({ key, batchIndex, isTombstone }: KeyedMessage, place: Position, latest: KeyTable): boolean {
+  #isWanted(
+    { key, batchIndex, isTombstone }: KeyedMessage,
+    place: Position,
+    latest: KeyTable,
+    keepsTombstones: boolean,
+  ): boolean {
     if (key === undefined) return this.#options.retainsNullKeys;
-    return !isTombstone && latest.isLast(key, place, batchIndex);
+    return (keepsTombstones || !isTombstone) && latest.isLast(key, place, batchIndex);
   }
 
   /** Returns the position of an entry, or that of the first chunk for the chunks of a large message. */
