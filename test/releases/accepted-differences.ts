@@ -28,7 +28,6 @@ const OF_FIRST_RELEASE: readonly string[] = [
   // A producer with a schema takes encoded bytes only as `{ data }`.
   "Producer.send(message) has another type",
   "Sendable has another type",
-  "ConsumerEventListener.becameActive(consumer) has another type",
   // Pulsar prints these as gauges.
   ...["in_messages", "in_bytes", "out_messages", "out_bytes"].map((name) => `metric pulsar_${name}_total counter`),
 ];

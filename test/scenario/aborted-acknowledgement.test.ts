@@ -1,4 +1,5 @@
-import { startTestCluster } from "@pulsewire/server/testing";
+import type { Consumer } from "@pulsewire/client";
+import { startTestCluster, type TestCluster } from "@pulsewire/server/testing";
 import { expect, it } from "vitest";
 
 it("a consumer continues while a message of an aborted transaction waits for its redelivery delay", async () => {
@@ -19,4 +20,85 @@ it("a consumer continues while a message of an aborted transaction waits for its
   expect(await drain()).toEqual(["b", "c"]);
   await t.time.advance(60_000);
   expect(await drain()).toEqual(["a"]);
+});
+
+const VIRTUAL = { network: "memory", clock: "virtual" } as const;
+
+async function queued(t: TestCluster, consumer: Consumer): Promise<string[]> {
+  const texts: string[] = [];
+  for (await t.settle(); consumer.queuedMessages > 0; await t.settle()) texts.push((await consumer.receive()).text());
+  return texts;
+}
+
+it.each([
+  ["Exclusive", "abort", false],
+  ["Failover", "timeout", false],
+  ["Exclusive", "timeout", true],
+  ["Failover", "abort", true],
+] as const)("%s: an %s delivers each message once and in order (cumulative: %s)", async (type, end, cumulative) => {
+  await using t = await startTestCluster(VIRTUAL);
+  const consumer = await t.client.subscribe({ topic: "t", subscription: "s", type });
+  const producer = await t.client.createProducer({ topic: "t", batchingEnabled: false });
+  for (const text of ["a", "b", "c", "d"]) await producer.send(text);
+  await t.time.advance(2000);
+  const transaction = await t.client.newTransaction({ timeoutMs: 1000 });
+  const [a, b] = [await consumer.receive(), await consumer.receive()];
+  await (cumulative ? consumer.acknowledgeCumulative(b, { transaction }) : consumer.acknowledge([a, b], { transaction }));
+  await (end === "abort" ? transaction.abort() : t.time.advance(1500));
+  expect(await queued(t, consumer)).toEqual(["a", "b", "c", "d"]);
+});
+
+it("no message overtakes those of an aborted cumulative acknowledgement while they wait for their delay", async () => {
+  await using t = await startTestCluster(VIRTUAL);
+  const consumer = await t.client.subscribe({ topic: "t", subscription: "s", negativeAckRedeliveryDelayMs: 5000 });
+  const producer = await t.client.createProducer({ topic: "t", batchingEnabled: false });
+  for (const text of ["a", "b"]) await producer.send(text);
+  const transaction = await t.client.newTransaction();
+  await consumer.acknowledgeCumulative(await consumer.receive(), { transaction });
+  await transaction.abort();
+  await producer.send("c");
+  expect(await queued(t, consumer)).toEqual([]);
+  await t.time.advance(5000);
+  expect(await queued(t, consumer)).toEqual(["a", "b", "c"]);
+});
+
+it.each(["Shared", "Key_Shared"] as const)("%s: an abort does not repeat the queued rest of a batch", async (type) => {
+  await using t = await startTestCluster(VIRTUAL);
+  const consumer = await t.client.subscribe({ topic: "t", subscription: "s", type });
+  const producer = await t.client.createProducer({ topic: "t" });
+  await Promise.all([producer.send("a"), producer.send("b"), producer.flush()]);
+  const transaction = await t.client.newTransaction();
+  await consumer.acknowledge(await consumer.receive(), { transaction });
+  await transaction.abort();
+  expect(await queued(t, consumer)).toEqual(["a", "b"]);
+});
+
+it("acknowledging the rest of a batch does not acknowledge the message of an open transaction", async () => {
+  await using t = await startTestCluster(VIRTUAL);
+  const options = { topic: "t", subscription: "s", type: "Shared" } as const;
+  const crashing = await t.client.subscribe(options);
+  const producer = await t.client.createProducer({ topic: "t" });
+  await Promise.all([producer.send("a"), producer.send("b"), producer.flush()]);
+  const transaction = await t.client.newTransaction();
+  await crashing.acknowledge(await crashing.receive(), { transaction });
+  await crashing.close();
+  const next = await t.client.subscribe(options);
+  await next.acknowledge(await next.receive());
+  await t.time.advance(200);
+  await transaction.abort();
+  expect(await queued(t, next)).toEqual(["a"]);
+});
+
+it("handlers can add several messages of a key to one transaction", async () => {
+  await using t = await startTestCluster(VIRTUAL);
+  const consumer = await t.client.subscribe({ topic: "t", subscription: "s", type: "Key_Shared" });
+  const producer = await t.client.createProducer({ topic: "t", batchingEnabled: false });
+  for (const data of "abc") await producer.send({ key: "k", data });
+  const transaction = await t.client.newTransaction();
+  void consumer.run(async (message) => {
+    await consumer.acknowledge(message, { transaction });
+    if (message.text() === "c") await transaction.commit();
+  });
+  await t.time.advance(5500);
+  expect(transaction.state).toBe("COMMITTED");
 });

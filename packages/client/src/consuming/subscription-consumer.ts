@@ -1,5 +1,5 @@
 import { deferred } from "@pulsewire/runtime";
-import { checkOptions, trueOrFalse } from "../check-options.ts";
+import { checkOptions, isStrayArgument, trueOrFalse } from "../check-options.ts";
 import type { ClientContext } from "../client-context.ts";
 import type { Disconnection } from "../connection/disconnection.ts";
 import { AlreadyClosedError, type PulsarError, toPulsarError } from "../errors.ts";
@@ -274,7 +274,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   close(options: DrainOptions): Promise<CloseResult>;
   close(options?: CloseOptions): Promise<void>;
   async close(options?: CloseOptions): Promise<unknown> {
-    const closing = this.#beginClosing(resolveDrainMs(options, this.#context.operationTimeoutMs));
+    const given = isStrayArgument(options, "drain") ? undefined : options;
+    const closing = this.#beginClosing(resolveDrainMs(given, this.#context.operationTimeoutMs));
     this.excuse(await awaitingCalls());
     return closing;
   }

@@ -764,11 +764,11 @@ export class MessageStates implements MessageSink {
 }
 
 /**
- * Adds the failures in other consumers. One redelivery is this consumer's own: either its failure is counted, or another
+ * Adds the failures in other consumers, while the broker had the message. One redelivery is this consumer's own: either its failure is counted, or another
  * message of the batch has caused it.
  */
 function countRedeliveries(tracked: Tracked, { entry: { redeliveryCount } }: ReceivedMessage): void {
   if (tracked.redeliveries < 0) tracked.failures = Math.max(tracked.failures, redeliveryCount);
-  else tracked.failures += Math.max(0, redeliveryCount - tracked.redeliveries - 1);
+  else if (tracked.stage === "requested") tracked.failures += Math.max(0, redeliveryCount - tracked.redeliveries - 1);
   tracked.redeliveries = redeliveryCount;
 }
