@@ -43,7 +43,9 @@ it.each([
   await t.time.advance(2000);
   const transaction = await t.client.newTransaction({ timeoutMs: 1000 });
   const [a, b] = [await consumer.receive(), await consumer.receive()];
-  await (cumulative ? consumer.acknowledgeCumulative(b, { transaction }) : consumer.acknowledge([a, b], { transaction }));
+  await (cumulative
+    ? consumer.acknowledgeCumulative(b, { transaction })
+    : consumer.acknowledge([a, b], { transaction }));
   await (end === "abort" ? transaction.abort() : t.time.advance(1500));
   expect(await queued(t, consumer)).toEqual(["a", "b", "c", "d"]);
 });

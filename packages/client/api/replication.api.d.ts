@@ -1,7 +1,7 @@
 import { P as PulsarError } from './types-errors.d.js';
 import { b as ClientRuntime } from './types-authentication.d.js';
-import { A as AdminOptions } from './types-admin-options.d.js';
 import { P as PulsarClientOptions } from './types-client-options.d.js';
+import { A as AdminOptions } from './types-admin-options.d.js';
 import './types-message-id.d.js';
 import './types-telemetry.d.js';
 import './types-producer-message.d.js';
@@ -9,16 +9,6 @@ import './types-schema.d.js';
 interface EntryPosition {
     readonly ledgerId: number;
     readonly entryId: number;
-}
-declare class RemoteSubscriptions {
-    #private;
-    constructor(options: AdminOptions, runtime: ClientRuntime);
-    last(topic: string): Promise<EntryPosition | undefined>;
-    find(topic: string, source: EntryPosition): Promise<EntryPosition | undefined>;
-    continueAfter(topic: string, subscription: string, position: EntryPosition | undefined, properties?: Readonly<Record<string, string>>): Promise<boolean>;
-    moveTo(topic: string, subscription: string, position: EntryPosition | undefined, properties?: Readonly<Record<string, string>>): Promise<boolean>;
-    moveAfter(topic: string, subscription: string, position: EntryPosition | undefined): Promise<void>;
-    hasOnlyReplicated(topic: string): Promise<boolean>;
 }
 interface EntryConsumerOptions {
     readonly topic: string;
@@ -56,6 +46,16 @@ interface EntryProducer {
     write(head: Uint8Array, payload: Uint8Array): void;
     registerSchema(schema: EntrySchema): Promise<Uint8Array>;
     close(): Promise<void>;
+}
+declare class RemoteSubscriptions {
+    #private;
+    constructor(options: AdminOptions, runtime: ClientRuntime);
+    last(topic: string): Promise<EntryPosition | undefined>;
+    find(topic: string, source: EntryPosition): Promise<EntryPosition | undefined>;
+    continueAfter(topic: string, subscription: string, position: EntryPosition | undefined, properties?: Readonly<Record<string, string>>): Promise<boolean>;
+    moveTo(topic: string, subscription: string, position: EntryPosition | undefined, properties?: Readonly<Record<string, string>>): Promise<boolean>;
+    moveAfter(topic: string, subscription: string, position: EntryPosition | undefined): Promise<void>;
+    hasOnlyReplicated(topic: string): Promise<boolean>;
 }
 interface RemoteClusterOptions extends Pick<PulsarClientOptions, "authentication" | "tls" | "listenerName" | "connectionsPerBroker" | "logger"> {
     serviceUrl: string;

@@ -127,6 +127,7 @@ interface ClientRuntime {
     readonly network: Network;
     readonly codec: Codec;
     readTextFile?(path: string): Promise<string>;
+    captureContext?(): (run: () => void) => void;
     observeWork?(isBusy: () => boolean): () => void;
     load?<T>(loading: Promise<T>): Promise<T>;
 }

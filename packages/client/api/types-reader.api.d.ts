@@ -101,6 +101,23 @@ interface ConsumerInterceptor {
     onPartitionsChange?(topic: string, partitions: number): void;
     close?(): void;
 }
+interface DeadLetterPolicy {
+    maxRedeliverCount: number;
+    deadLetterTopic?: string | undefined;
+    retryLetterTopic?: string | undefined;
+    initialSubscriptionName?: string | undefined;
+}
+type KeySharedPolicy = AutoSplitPolicy | StickyPolicy;
+interface OutOfOrderDelivery {
+    allowOutOfOrderDelivery?: boolean | undefined;
+}
+interface AutoSplitPolicy extends OutOfOrderDelivery {
+    mode: "AutoSplit";
+}
+interface StickyPolicy extends OutOfOrderDelivery {
+    mode: "Sticky";
+    ranges: readonly (readonly [first: number, last: number])[];
+}
 interface EncryptionKeyInfo {
     readonly key: string | Uint8Array;
     readonly passphrase?: string | undefined;
@@ -124,23 +141,6 @@ interface ConsumerPayloadOptions {
     cryptoKeyReader?: CryptoKeyReader | undefined;
     cryptoFailureAction?: ConsumerCryptoFailureAction | undefined;
 }
-type KeySharedPolicy = AutoSplitPolicy | StickyPolicy;
-interface OutOfOrderDelivery {
-    allowOutOfOrderDelivery?: boolean | undefined;
-}
-interface AutoSplitPolicy extends OutOfOrderDelivery {
-    mode: "AutoSplit";
-}
-interface StickyPolicy extends OutOfOrderDelivery {
-    mode: "Sticky";
-    ranges: readonly (readonly [first: number, last: number])[];
-}
-interface DeadLetterPolicy {
-    maxRedeliverCount: number;
-    deadLetterTopic?: string | undefined;
-    retryLetterTopic?: string | undefined;
-    initialSubscriptionName?: string | undefined;
-}
 type RedeliveryBackoff = (redeliveryCount: number) => number;
 interface MultiplierBackoffOptions {
     minDelayMs?: number | undefined;
@@ -153,8 +153,8 @@ type SubscriptionMode = "Durable" | "NonDurable";
 type InitialPosition = "Latest" | "Earliest";
 type MessageListener<T = Uint8Array> = (message: Message<T>, consumer: Consumer<T>) => unknown;
 interface ConsumerEventListener {
-    becameActive(consumer: Consumer<unknown>, partition: number): void;
-    becameInactive(consumer: Consumer<unknown>, partition: number): void;
+    becameActive(consumer: Consumer, partition: number): void;
+    becameInactive(consumer: Consumer, partition: number): void;
 }
 interface ConsumerOptions<T = Uint8Array> extends ConsumerPayloadOptions {
     topic?: string | undefined;

@@ -233,7 +233,13 @@ export async function startTestClusterOn(
   options: TestClusterOptions,
   observeTraffic?: () => Traffic,
 ): Promise<TestCluster> {
-  checkNames("startTestCluster", options, ["clock", "network", ...CLUSTER_OPTION_NAMES], ["metadataFor", "storageFor"]);
+  // The type omits `runtime`, which an object with the options of a cluster can still have as `undefined`.
+  const hidden = [
+    "metadataFor",
+    "storageFor",
+    ...((options as ClusterOptions).runtime === undefined ? ["runtime"] : []),
+  ];
+  checkNames("startTestCluster", options, ["clock", "network", ...CLUSTER_OPTION_NAMES], hidden);
   const { clock: kind = "real", network = "ports", ...clusterOptions } = options;
   oneOf("clock", kind, ["real", "virtual"]);
   oneOf("network", network, ["ports", "memory"]);

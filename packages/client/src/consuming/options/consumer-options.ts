@@ -59,7 +59,7 @@ export interface ConsumerOptions<T = Uint8Array> extends ConsumerPayloadOptions 
   subscriptionTopicsMode?: SubscriptionTopicsMode;
   /**
    * Interval in ms between checks for new topics that match `topicsPattern`. 0 disables them. The broker also reports new
-   * persistent topics itself. Default 60,000.
+   * persistent topics itself, except for Pulsar 2.10 and through the proxy. Default 60,000.
    */
   patternAutoDiscoveryPeriodMs?: number;
   /**
