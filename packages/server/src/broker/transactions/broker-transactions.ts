@@ -7,12 +7,13 @@ import { ownerOf, type Peer } from "../ownership/owner-of.ts";
 import type { PartitionedTopics } from "../resources/partitioned-topics.ts";
 import { PersistentTopic } from "../topic/persistent-topic.ts";
 import type { Topics } from "../topic/topics.ts";
+import type { TransactionCoordinator } from "./coordinator.ts";
 import { partitionOf, TransactionCoordinators } from "./coordinators.ts";
 import type { Participants } from "./participants.ts";
 import type { TopicTransactionContext } from "./topic-transactions.ts";
 import { type TransactionAction, type TransactionId, transactionNotFound } from "./transaction-id.ts";
 import { TransactionLogs } from "./transaction-logs.ts";
-import type { TopicSubscription } from "./transaction-table.ts";
+import type { ActiveTransaction, TopicSubscription } from "./transaction-table.ts";
 
 const MISSING: ReadonlySet<ServerError> = new Set([ServerError.TopicNotFound, ServerError.NotAllowedError]);
 
@@ -42,6 +43,7 @@ export class BrokerTransactions implements TopicTransactionContext, Participants
   readonly coordinators: TransactionCoordinators;
   readonly logs: TransactionLogs;
   readonly #broker: TransactionBroker;
+  readonly #settings: BrokerSettings;
 
   constructor({
     broker,
@@ -53,6 +55,7 @@ export class BrokerTransactions implements TopicTransactionContext, Participants
     onError,
   }: BrokerTransactionsOptions) {
     this.#broker = broker;
+    this.#settings = settings;
     this.logs = new TransactionLogs(ledgers, settings);
     const { logs } = this;
     this.coordinators = new TransactionCoordinators({
@@ -69,10 +72,14 @@ export class BrokerTransactions implements TopicTransactionContext, Participants
   async join(id: TransactionId, member: string | TopicSubscription): Promise<void> {
     // Usually, the client has already added the topic or subscription, and its coordinator is on this broker.
     if (this.coordinators.loaded.get(id.mostSigBits)?.includes(id, member)) return;
-    if (id.mostSigBits >= (await this.coordinators.count())) throw transactionNotFound(id);
-    const owner = await ownerOf(this.#broker, partitionOf(id.mostSigBits), false);
-    const coordinator = await owner.transactions.coordinators.load(id.mostSigBits);
+    const coordinator = await this.#coordinatorOf(id);
+    if (coordinator === undefined) throw transactionNotFound(id);
     await coordinator.join(id, member);
+  }
+
+  async statusIn(id: TransactionId, topic: string): Promise<ActiveTransaction["status"] | undefined> {
+    if (!this.#settings.transactionCoordinatorEnabled) return undefined;
+    return (await this.#coordinatorOf(id))?.statusIn(id, topic);
   }
 
   async prepare(topic: string, id: TransactionId): Promise<void> {
@@ -89,6 +96,13 @@ export class BrokerTransactions implements TopicTransactionContext, Participants
     action: TransactionAction,
   ): Promise<void> {
     await (await this.#topic(topic))?.transactions.endAcknowledgements(subscription, id, action);
+  }
+
+  /** Returns the coordinator of a transaction from the broker that owns it, or undefined if it does not exist. */
+  async #coordinatorOf(id: TransactionId): Promise<TransactionCoordinator | undefined> {
+    if (id.mostSigBits >= (await this.coordinators.count())) return undefined;
+    const owner = await ownerOf(this.#broker, partitionOf(id.mostSigBits), false);
+    return owner.transactions.coordinators.load(id.mostSigBits);
   }
 
   /** Returns a persistent topic from the broker that owns it, or undefined if the topic does not exist. */

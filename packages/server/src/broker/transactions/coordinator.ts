@@ -156,6 +156,15 @@ export class TransactionCoordinator {
       : transaction.subscriptions.has(memberKey(member));
   }
 
+  /** Returns the status of a transaction, or undefined if it has ended or does not include the topic. */
+  async statusIn(id: TransactionId, topic: string): Promise<ActiveTransaction["status"] | undefined> {
+    const transaction = this.active.get(id.leastSigBits);
+    if (transaction?.topics.has(topic)) return transaction.status;
+    // Another broker can have taken over without this one noticing.
+    await this.#confirmOwner();
+    return undefined;
+  }
+
   /**
    * Adds a topic or subscription that already takes part in a transaction. Rejects with `TransactionNotFound` if the
    * transaction has ended. If it is ending, first waits until all other participants know the result.

@@ -1,8 +1,9 @@
 import { CommandType, MarkerType, ServerError, TopicName } from "@pulsewire/protocol";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { countMessages } from "../../control/topic-messages.ts";
 import { entryOf } from "../connection/protocol-client-fixture.ts";
-import { TransactionFixture } from "./transaction-fixture.ts";
+import { BrokerTransactions } from "./broker-transactions.ts";
+import { TransactionFixture, type Txn } from "./transaction-fixture.ts";
 
 let fixture: TransactionFixture;
 beforeEach(async () => {
@@ -231,6 +232,96 @@ describe("messages in a transaction", () => {
     const txn = await fixture.begin({ topics });
     fixture.client.send(CommandType.SEND, { producerId: 1, sequenceId: 0 }, entryOf(0, "x", txn));
     expect(await fixture.client.next(CommandType.SEND_ERROR)).toMatchObject({ error: ServerError.NotAllowedError });
+  });
+});
+
+describe("a batch that names a transaction only in its command", () => {
+  const sendBatch = (sequenceId: number, txn?: Txn): void => {
+    const entry = entryOf(sequenceId, `${sequenceId}`, { numMessagesInBatch: 1 });
+    fixture.client.send(CommandType.SEND, { producerId: 2, sequenceId, ...txn }, entry);
+  };
+  const receipt = async (): Promise<unknown> => (await fixture.client.next(CommandType.SEND_RECEIPT)).sequenceId;
+  const load = async (topic: string): Promise<void> => {
+    await fixture.unload(topic);
+    await fixture.client.producer(topic, 2);
+    await fixture.client.consumer(topic, 2);
+  };
+  const spyOnQuestions = () => vi.spyOn(BrokerTransactions.prototype, "statusIn");
+  afterEach(() => void vi.restoreAllMocks());
+
+  it.each([
+    ["t", "abort", "1"],
+    ["t", "commit", "012"],
+    ["new", "abort", "1"],
+    ["new", "commit", "012"],
+  ] as const)(
+    "keeps its order and follows the result if topic %s loads before the %s",
+    async (topic, end, expected) => {
+      const txn = await fixture.begin({ topics: [topic] });
+      await load(topic);
+      sendBatch(0, txn);
+      sendBatch(1);
+      sendBatch(2, txn);
+      const closed = fixture.client.request(CommandType.CLOSE_PRODUCER, { producerId: 2 });
+      expect([await receipt(), await receipt(), await receipt()]).toEqual([0, 1, 2]);
+      await closed;
+      expect(await fixture.received()).toBe("");
+      await fixture[end](txn);
+      expect(await fixture.received()).toBe(expected);
+    },
+  );
+
+  it("is an ordinary batch if the transaction ended before the topic loaded, and asks only once", async () => {
+    const txn = await fixture.begin({ topics });
+    await fixture.abort(txn);
+    await load("t");
+    const questions = spyOnQuestions();
+    for (const sequenceId of [0, 1]) {
+      sendBatch(sequenceId, txn);
+      await receipt();
+    }
+    expect(await fixture.received()).toBe("01");
+    expect(questions).toHaveBeenCalledTimes(1);
+  });
+
+  it("is an ordinary batch if the transaction does not include the topic", async () => {
+    await load("t");
+    sendBatch(0, await fixture.begin());
+    expect(await fixture.received()).toBe("0");
+  });
+
+  it.each([
+    ["abort", "OPEN", "1"],
+    ["abort", undefined, "1"],
+    ["commit", "OPEN", "01"],
+    ["commit", undefined, "01"],
+  ] as const)("follows the %s that overtakes the coordinator's answer %s", async (end, status, expected) => {
+    const txn = await fixture.begin({ topics });
+    await load("t");
+    spyOnQuestions().mockImplementationOnce(() => fixture[end](txn).then(() => status));
+    sendBatch(0, txn);
+    await receipt();
+    sendBatch(1, txn);
+    expect(await fixture.received()).toBe(expected);
+  });
+
+  it("has to be sent again, with all later ones, if the coordinator is not available", async () => {
+    const txn = await fixture.begin({ topics });
+    await load("t");
+    spyOnQuestions().mockRejectedValueOnce(new Error("no owner"));
+    sendBatch(0, txn);
+    sendBatch(1);
+    await fixture.runtime.clock.settle();
+    expect(fixture.topic("t").ledger.lastConfirmed.entryId).toBe(-1);
+    // The unload has closed the first producer.
+    expect(await fixture.client.next(CommandType.CLOSE_PRODUCER)).toMatchObject({ producerId: 1 });
+    expect(await fixture.client.next(CommandType.CLOSE_PRODUCER)).toMatchObject({ producerId: 2 });
+    await fixture.client.producer("t", 2);
+    sendBatch(0, txn);
+    sendBatch(1);
+    expect([await receipt(), await receipt()]).toEqual([0, 1]);
+    await fixture.commit(txn);
+    expect(await fixture.received()).toBe("01");
   });
 });
 

@@ -10,12 +10,20 @@ import { formatTransactionId, type TransactionAction, type TransactionId } from 
 import type { TransactionLogs } from "./transaction-logs.ts";
 import { type JoinTransaction, joinTransaction } from "./transaction-member.ts";
 import type { TransactionSettings } from "./transaction-settings.ts";
-import type { TopicSubscription } from "./transaction-table.ts";
+import type { ActiveTransaction, TopicSubscription } from "./transaction-table.ts";
+
+/** Number of ended transactions that a topic remembers. It asks the coordinator about older ones. */
+const ENDED_MAX = 1000;
 
 /** The cluster's transactions as a topic sees them. */
 export interface TopicTransactionContext {
   readonly logs: Pick<TransactionLogs, "ofPendingAcks">;
   join: JoinTransaction;
+  /**
+   * Returns the status of a transaction, or undefined if it has ended or does not include the topic. Rejects if its
+   * coordinator is not available now.
+   */
+  statusIn(id: TransactionId, topic: string): Promise<ActiveTransaction["status"] | undefined>;
 }
 
 export interface TopicTransactionsOptions {
@@ -37,8 +45,10 @@ export class TopicTransactions {
   readonly acks: PendingAcks;
   readonly #options: TopicTransactionsOptions;
   readonly #retries: RetryLoop;
-  /** The open transactions that have added the topic since it was loaded. */
+  /** The transactions that are known to be open and to include the topic. Empty when the topic is loaded. */
   #added: Set<string> | undefined;
+  /** The latest transactions that are known to have ended, with their result if the topic was notified of it. */
+  #ended: Map<string, TransactionAction | undefined> | undefined;
   /** When the topic was loaded, and when its transactions were restored, in ms since 1970. */
   recovered: { readonly startMs: number; readonly endMs: number } = { startMs: 0, endMs: 0 };
 
@@ -85,18 +95,24 @@ export class TopicTransactions {
   /** Prepares the topic for the messages of a transaction. Rejects with a `ManagedLedgerError`. */
   async expect(id: TransactionId): Promise<void> {
     await this.prepare();
-    this.#added ??= new Set();
-    this.#added.add(formatTransactionId(id));
+    this.#rememberOpen(formatTransactionId(id));
   }
 
-  /** Returns whether a transaction is known to be open. */
-  isOpen(id: TransactionId): boolean {
-    return this.#added?.has(formatTransactionId(id)) === true || this.messages.has(id);
+  /**
+   * Returns whether a message that arrives now is in time for a transaction. Returns a promise if only the coordinator
+   * knows, for example because the transaction added the topic before it was loaded. The promise rejects if the
+   * coordinator or the storage is not available.
+   */
+  isOpen(id: TransactionId): boolean | Promise<boolean> {
+    const key = formatTransactionId(id);
+    if (this.#added?.has(key)) return true;
+    if (this.#ended?.has(key)) return false;
+    return this.messages.has(id) || this.#askCoordinator(id, key);
   }
 
   /** Ends the messages of a transaction. Called by its coordinator. */
   async endMessages(id: TransactionId, action: TransactionAction): Promise<void> {
-    this.#added?.delete(formatTransactionId(id));
+    this.#rememberEnded(formatTransactionId(id), action);
     if (!this.messages.has(id)) await this.#options.ledger.confirmOwner();
     await this.messages.end(id, action);
   }
@@ -127,6 +143,32 @@ export class TopicTransactions {
   async delete(): Promise<void> {
     this.#stop();
     await this.acks.delete();
+  }
+
+  async #askCoordinator(id: TransactionId, key: string): Promise<boolean> {
+    const { topic, context } = this.#options;
+    const status = await context.statusIn(id, topic.toString());
+    // The transaction can end while the message waits for the answer. An abort still has to hide the message.
+    const isAborted = status === "ABORTING" || this.#ended?.get(key) === "abort";
+    if (status !== "OPEN" && !isAborted) {
+      if (!this.#ended?.has(key) && !this.#added?.has(key)) this.#rememberEnded(key, undefined);
+      return false;
+    }
+    await this.prepare();
+    if (status === "OPEN" && !this.#ended?.has(key)) this.#rememberOpen(key);
+    return this.#ended?.get(key) !== "commit";
+  }
+
+  #rememberOpen(key: string): void {
+    this.#added ??= new Set();
+    this.#added.add(key);
+  }
+
+  #rememberEnded(key: string, action: TransactionAction | undefined): void {
+    this.#added?.delete(key);
+    this.#ended ??= new Map();
+    this.#ended.set(key, action);
+    if (this.#ended.size > ENDED_MAX) this.#ended.delete(this.#ended.keys().next().value as string);
   }
 
   #stop(): void {

@@ -3,8 +3,14 @@
 import type { CommandCloseProducer } from "@pulsewire/protocol";
 import type { BrokerConnection } from "../broker-connection.ts";
 
-export function handleCloseProducer(connection: BrokerConnection, body: CommandCloseProducer): void {
+export function handleCloseProducer(
+  connection: BrokerConnection,
+  body: CommandCloseProducer,
+): Promise<void> | undefined {
   const producer = connection.producers.remove(body.producerId);
-  producer?.topic.removeProducer(producer);
-  connection.answerSuccess(body.requestId);
+  const close = (): undefined => {
+    producer?.topic.removeProducer(producer);
+    connection.answerSuccess(body.requestId);
+  };
+  return producer?.held === undefined ? close() : producer.held.then(close);
 }

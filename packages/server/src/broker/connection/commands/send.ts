@@ -7,6 +7,7 @@
 import {
   type CommandSend,
   CommandType,
+  type Decoded,
   encodeEntry,
   isBatchSize,
   type MessageMetadata,
@@ -16,12 +17,13 @@ import {
   ServerError,
   verifyChecksum,
 } from "@pulsewire/protocol";
-import type { ProducerTopic } from "../../topic/publishing/producer.ts";
+import { BrokerError } from "../../broker-error.ts";
+import type { AttachedProducer, ProducerTopic } from "../../topic/publishing/producer.ts";
 import { isTransactionId, type TransactionBits, transactionIdOf } from "../../transactions/transaction-id.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
 
 export function handleSend(connection: BrokerConnection, body: CommandSend, entry: Uint8Array | undefined): void {
-  const { producerId, sequenceId } = body;
+  const { producerId } = body;
   const producer = connection.producers.get(producerId);
   if (producer === undefined) {
     if (!connection.producers.wasClosedByBroker(producerId))
@@ -70,7 +72,45 @@ export function handleSend(connection: BrokerConnection, body: CommandSend, entr
     refuse(connection, body, ServerError.NotAllowedError, "Only brokers can replicate messages");
     return;
   }
-  if (metadata.txnidLeastBits !== undefined || isInTransaction(producer.topic, body, metadata)) {
+  const inTransaction = metadata.txnidLeastBits !== undefined || isInTransaction(producer.topic, body, metadata);
+  if (typeof inTransaction === "boolean" && producer.held === undefined)
+    publish(connection, producer, body, metadata, entry, inTransaction);
+  else
+    hold(connection, producer, inTransaction, (answer) => publish(connection, producer, body, metadata, entry, answer));
+}
+
+/** Publishes a message once it is known whether it belongs to a transaction, and after the producer's earlier ones. */
+function hold(
+  connection: BrokerConnection,
+  producer: AttachedProducer,
+  inTransaction: boolean | Promise<boolean>,
+  proceed: (inTransaction: boolean) => void,
+): void {
+  connection.publishGate.begin();
+  const answered = Promise.resolve(inTransaction).catch(() => undefined);
+  const held: Promise<void> = Promise.all([answered, producer.held])
+    .then(([answer]) => {
+      if (producer.held === held) producer.held = undefined;
+      if (answer === undefined) {
+        // The coordinator is not available. The client reconnects and resends this message and all later ones.
+        producer.topic.removeProducer(producer);
+        producer.session.closeProducer(producer);
+      } else if (producer.state === "attached") proceed(answer);
+      connection.publishGate.end();
+    })
+    .catch((error: unknown) => connection.fail(`SEND: ${BrokerError.from(error).message}`));
+  producer.held = held;
+}
+
+function publish(
+  connection: BrokerConnection,
+  producer: AttachedProducer,
+  body: CommandSend,
+  metadata: Decoded<MessageMetadata>,
+  entry: Uint8Array,
+  inTransaction: boolean,
+): void {
+  if (inTransaction) {
     if (metadata.txnidLeastBits === undefined) {
       // The Go client names the transaction only in the command. Readers of the log need it to hide aborted messages.
       metadata = { ...metadata, txnidMostBits: body.txnidMostBits, txnidLeastBits: body.txnidLeastBits };
@@ -83,16 +123,22 @@ export function handleSend(connection: BrokerConnection, body: CommandSend, entr
     }
   }
   connection.publishGate.begin();
-  producer.topic.publish(producer, sequenceId, body.highestSequenceId ?? 0, metadata, entry);
+  producer.topic.publish(producer, body.sequenceId, body.highestSequenceId ?? 0, metadata, entry);
 }
 
 /**
  * Returns whether a message belongs to the transaction that only its command names. The Go client leaves the id of its
  * last transaction in the commands of all later batches.
  */
-function isInTransaction(topic: ProducerTopic, body: CommandSend, metadata: MessageMetadata): boolean {
+function isInTransaction(
+  topic: ProducerTopic,
+  body: CommandSend,
+  metadata: MessageMetadata,
+): boolean | Promise<boolean> {
   const id = transactionIdOf(body);
-  return id !== undefined && (metadata.numMessagesInBatch === undefined || topic.transactions?.isOpen(id) !== false);
+  if (id === undefined) return false;
+  if (metadata.numMessagesInBatch === undefined || topic.transactions === undefined) return true;
+  return isTransactionId(body) && topic.transactions.isOpen(id);
 }
 
 /** Returns why a topic cannot store a message in a transaction, or undefined if it can. */

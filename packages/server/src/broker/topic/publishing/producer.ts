@@ -11,7 +11,7 @@ export interface ProducerTopic {
   /** Whether the topic can store messages in transactions now. */
   readonly acceptsTransactions: boolean;
   /** Undefined for a topic that never has transactions. */
-  readonly transactions?: { isOpen(id: TransactionId): boolean };
+  readonly transactions?: { isOpen(id: TransactionId): boolean | Promise<boolean> };
   /** Stores or delivers one entry and reports the outcome to the producer's session. Called for each message. */
   publish(
     producer: AttachedProducer,
@@ -89,6 +89,8 @@ export class AttachedProducer {
   state: ProducerState = "waiting";
   /** The epoch of the producer's exclusive access. Undefined for shared access. */
   topicEpoch: number | undefined = undefined;
+  /** Resolves when no message waits for a transaction coordinator any longer. Undefined if none waits. */
+  held: Promise<void> | undefined = undefined;
   msgInCounter = 0;
   bytesInCounter = 0;
   chunkedMessageCounter = 0;
