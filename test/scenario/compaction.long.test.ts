@@ -1,4 +1,5 @@
-import { type Message, MessageId, type Reader } from "@pulsewire/client";
+import { generateKeyPairSync } from "node:crypto";
+import { fixedKeys, type Message, MessageId, type Reader } from "@pulsewire/client";
 import { startTestCluster, type TestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it } from "vitest";
 
@@ -41,6 +42,25 @@ describe.each([true, false])("a compacted topic (batches: %s)", (batchingEnabled
 });
 
 describe("a compacted topic", () => {
+  it("keeps a tombstone behind an encrypted batch, which can still contain its key", async () => {
+    await using t = await startTestCluster({ network: "memory", clock: "virtual" });
+    const { publicKey, privateKey } = generateKeyPairSync("ec", {
+      namedCurve: "P-256",
+      publicKeyEncoding: { type: "spki", format: "pem" },
+      privateKeyEncoding: { type: "pkcs8", format: "pem" },
+    });
+    const cryptoKeyReader = fixedKeys({ publicKeys: { k: publicKey }, privateKeys: { k: privateKey } });
+    const producer = await t.client.createProducer({ topic: "t", encryptionKeys: ["k"], cryptoKeyReader });
+    await Promise.all([
+      producer.send({ key: "a", data: "1" }),
+      producer.send({ key: "b", data: "1" }),
+      producer.flush(),
+    ]);
+    await (await t.client.createProducer({ topic: "t", batchingEnabled: false })).send({ key: "b", data: null });
+    await compact(t);
+    expect([...(await t.client.createTableView({ topic: "t", cryptoKeyReader })).keys()]).toEqual(["a"]);
+  });
+
   it("keeps its messages after the log has been deleted, and after a restart of the broker", async () => {
     await using t = await startTestCluster({ network: "memory", clock: "virtual" });
     const producer = await t.client.createProducer({ topic: "t" });

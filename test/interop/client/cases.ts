@@ -16,6 +16,7 @@ import { ACKNOWLEDGING } from "./acknowledging-cases.ts";
 import { ADMIN } from "./admin-cases.ts";
 import { limitsOf } from "./broker-limits.ts";
 import { COMPAT } from "./compat-cases.ts";
+import { COMPLETENESS } from "./completeness-cases.ts";
 import { CONNECTING } from "./connecting-cases.ts";
 import { CONSUMING } from "./consuming-cases.ts";
 import { DEDUPLICATION } from "./deduplication-cases.ts";
@@ -53,6 +54,7 @@ export const CASES: readonly Case[] = [
   ...INTERCEPTORS,
   ...SCHEMAS,
   ...TRANSACTIONS,
+  ...COMPLETENESS,
   ...CONNECTING,
 ];
 

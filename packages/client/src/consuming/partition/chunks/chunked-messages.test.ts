@@ -242,3 +242,18 @@ describe("a seek to a chunked message", () => {
     expect(await isSettled(c.consumer.receive())).toBe(false);
   });
 });
+
+it("keeps the chunks of an official client's message although the same producer sends another one between them", async () => {
+  const c = await start({ type: "Exclusive" });
+  const part = (entryId: number, sequenceId: number, chunkId: number): void => {
+    const origin = { producerName: "java", sequenceId, uuid: `java-${sequenceId}` };
+    const metadata = { ...origin, chunkId, numChunksFromMsg: 2, totalChunkMsgSize: 2 };
+    c.broker.deliver({ entryId, texts: [String(sequenceId)], metadata });
+  };
+  part(0, 1, 0);
+  part(1, 2, 0);
+  part(2, 2, 1);
+  await c.clock.advance(10_000);
+  part(3, 1, 1);
+  expect([await c.drain(), c.acked()]).toEqual([["22", "11"], []]);
+});
