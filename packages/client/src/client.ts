@@ -196,7 +196,7 @@ export class CoreClient implements AsyncDisposable {
     const draining = drainMs === undefined ? undefined : this.#drained(drainMs);
     if (draining === undefined) this.#closing ??= this.#close();
     const calls = await awaitingCalls();
-    for (const consumer of this.#consumers()) consumer.excuse(calls);
+    for (const consumer of this.#consumers()) consumer.stopWaitingFor(calls);
     const result = (await draining) ?? NOT_DRAINED;
     this.#closing ??= this.#close();
     await this.#closing;

@@ -182,3 +182,13 @@ function fromProtocolError(error: ProtocolError): PulsarError {
   if (error.code === "InvalidMessageId") return new InvalidConfigurationError(detail, { cause: error });
   return new PulsarError("ProtocolViolation", detail, { cause: error });
 }
+
+/** Returns the text of anything that the application has thrown. Never throws. */
+export function textOf(error: unknown): string {
+  try {
+    return String(error);
+  } catch {
+    // An object without a prototype cannot be converted.
+    return "a value without a text";
+  }
+}

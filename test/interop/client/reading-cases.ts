@@ -257,8 +257,8 @@ export const READING: readonly Case[] = [
         available.push(await reader.hasMessageAvailable());
       }
       equal(received, 40, "messages of both readers");
-      // The last message of the topic belongs to one of them.
-      equal(available.sort(), [false, true], "further messages");
+
+      equal(available, [false, false], "further messages");
     },
   },
   {

@@ -276,13 +276,13 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   async close(options?: CloseOptions): Promise<unknown> {
     const given = isStrayArgument(options, "drain") ? undefined : options;
     const closing = this.#beginClosing(resolveDrainMs(given, this.#context.operationTimeoutMs));
-    this.excuse(await awaitingCalls());
+    this.stopWaitingFor(await awaitingCalls());
     return closing;
   }
 
   /** Stops waiting for the handlers that are among the calls that await `close`. See `awaitingCalls`. */
-  excuse(calls: string): void {
-    if (this.handlers.excuse(calls)) this.#hasAbandoned = true;
+  stopWaitingFor(calls: string): void {
+    if (this.handlers.stopWaitingFor(calls)) this.#hasAbandoned = true;
     this.#onSettled();
   }
 

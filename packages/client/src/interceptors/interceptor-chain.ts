@@ -1,5 +1,5 @@
 import { describe, knownFunctions } from "../check-options.ts";
-import { InvalidConfigurationError } from "../errors.ts";
+import { InvalidConfigurationError, textOf } from "../errors.ts";
 import type { Logger } from "../logger.ts";
 
 /**
@@ -41,7 +41,7 @@ export class InterceptorChain<I extends object> {
   }
 
   #failed(hook: string, error: unknown): void {
-    this.#logger.error(`an interceptor threw in ${hook}: ${String(error)}`);
+    this.#logger.error(`an interceptor threw in ${hook}: ${textOf(error)}`);
   }
 }
 

@@ -1,7 +1,7 @@
 import { type Clock, isBytes } from "@pulsewire/runtime";
 import { optionalFunction } from "../check-options.ts";
 import type { EndMarks } from "../consuming/partition/topic-end.ts";
-import { AlreadyClosedError, InvalidConfigurationError, type PulsarError, toPulsarError } from "../errors.ts";
+import { AlreadyClosedError, InvalidConfigurationError, type PulsarError, textOf, toPulsarError } from "../errors.ts";
 import type { Logger } from "../logger.ts";
 import type { Message } from "../message.ts";
 import type { Reader } from "../reading/reader.ts";
@@ -146,7 +146,7 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
       for await (const message of this.#reader) this.#apply(message as Message<T>);
       this.#ended ??= new AlreadyClosedError(`the table view of ${this.topic} is closed`);
     } catch (error) {
-      this.#logger.error(`the table view of ${this.topic} ended: ${String(error)}`);
+      this.#logger.error(`the table view of ${this.topic} ended: ${textOf(error)}`);
       this.#ended ??= toPulsarError(error);
     }
   }
@@ -162,7 +162,7 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
     try {
       value = keptValue(message);
     } catch (error) {
-      this.#logger.error(`${message.topic}: cannot read the value of ${message.messageId}: ${String(error)}`);
+      this.#logger.error(`${message.topic}: cannot read the value of ${message.messageId}: ${textOf(error)}`);
       return;
     }
     if (value === undefined) this.#values.delete(key);
@@ -174,7 +174,7 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
     try {
       listener(key, value);
     } catch (error) {
-      this.#logger.error(`a listener of the table view of ${this.topic} threw: ${String(error)}`);
+      this.#logger.error(`a listener of the table view of ${this.topic} threw: ${textOf(error)}`);
     }
   }
 }

@@ -1,7 +1,7 @@
 import { type Deferred, deferred } from "@pulsewire/runtime";
 import { describe } from "../../check-options.ts";
 import type { ClientContext } from "../../client-context.ts";
-import { InvalidConfigurationError, type PulsarError, TimeoutError } from "../../errors.ts";
+import { InvalidConfigurationError, type PulsarError, TimeoutError, textOf } from "../../errors.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { type ReconsumeOptions, resolveReconsume } from "../options/reconsume-options.ts";
 import { ackTimeoutMsOf, negativeAckDelayMs } from "../options/redelivery-backoff.ts";
@@ -107,7 +107,7 @@ export class HandlerRun {
     const sent = hooks.acknowledged("onAcknowledge", message, statesOf(message).acknowledge(message));
     if (sent === UNCONFIRMED) return;
     const acknowledged = sent.catch((error: unknown) => {
-      context.logger.warn(`${message.topic}: cannot acknowledge ${message.messageId}: ${String(error)}`);
+      context.logger.warn(`${message.topic}: cannot acknowledge ${message.messageId}: ${textOf(error)}`);
     });
     this.#unconfirmed.add(acknowledged);
     void acknowledged.then(() => this.#unconfirmed.delete(acknowledged));
@@ -130,6 +130,8 @@ export class HandlerRun {
       await this.#stored(message, "retry", acknowledger.reconsumeLater(message, later, false));
     } else if (isAckTimeout) states.expire(tracked);
     else states.negativeAcknowledge(message);
+    // The handler is still running, and may report this failure again.
+    if (expired && action !== "stop") states.ignoreFailuresOf(message);
   }
 
   async #decide(attempt: Attempt, error: unknown): Promise<Decision> {
@@ -140,13 +142,13 @@ export class HandlerRun {
     const otherwise: Decision = { action: retries ? "reconsumeLater" : "negativeAcknowledge" };
     const about = `${message.topic}: the handler failed for ${message.messageId} in attempt ${attempt.attempt}`;
     if (onError === undefined) {
-      context.logger.error(`${about}: ${String(error)}`);
+      context.logger.error(`${about}: ${textOf(error)}`);
       return otherwise;
     }
     try {
       return decisionOf(await onError(error, message, attempt), options) ?? otherwise;
     } catch (failure) {
-      context.logger.error(`${about}, and so did onError: ${String(failure)}`);
+      context.logger.error(`${about}, and so did onError: ${textOf(failure)}`);
       return otherwise;
     }
   }
@@ -157,7 +159,7 @@ export class HandlerRun {
       await storing;
     } catch (error) {
       const { logger } = this.#parts.context;
-      logger.warn(`${message.topic}: cannot store ${message.messageId} in the ${topic} topic: ${String(error)}`);
+      logger.warn(`${message.topic}: cannot store ${message.messageId} in the ${topic} topic: ${textOf(error)}`);
     }
   }
 }

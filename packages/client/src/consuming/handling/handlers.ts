@@ -1,5 +1,5 @@
 import { type Deferred, deferred } from "@pulsewire/runtime";
-import { AlreadyClosedError, InvalidConfigurationError, type PulsarError } from "../../errors.ts";
+import { AlreadyClosedError, InvalidConfigurationError, type PulsarError, textOf } from "../../errors.ts";
 import type { Consumer } from "../options/consumer.ts";
 import type { MessageListener } from "../options/consumer-options.ts";
 import { ackTimeoutMsOf } from "../options/redelivery-backoff.ts";
@@ -15,7 +15,7 @@ export interface HandlersParts extends Omit<HandlerRunParts, "queue" | "onProgre
   readonly inbox: Inbox;
 }
 
-/** A wait until no attempt in progress matters any more. */
+/** Resolves when no running attempt matches a predicate. */
 interface Waiter {
   matters(attempt: Attempt): boolean;
   readonly done: Deferred<void>;
@@ -120,8 +120,8 @@ export class Handlers {
    * Stops waiting for the handlers that are among the calls that await `close`. Returns whether any of them has a message
    * that is not settled.
    */
-  excuse(calls: string): boolean {
-    const attempts = [this.#workers, ...this.#operators].flatMap((workers) => workers?.excuse(calls) ?? []);
+  stopWaitingFor(calls: string): boolean {
+    const attempts = [this.#workers, ...this.#operators].flatMap((workers) => workers?.stopWaitingFor(calls) ?? []);
     const unsettled = attempts.filter(({ message }) => statesOf(message).abandon(message));
     this.#onProgress();
     return unsettled.length > 0;
@@ -134,12 +134,15 @@ export class Handlers {
 
   /**
    * Resolves once the messages in progress are settled or their handlers have finished, but after `timeoutMs` at the
-   * latest. Returns `undefined` if there is nothing to wait for, or if a handler makes this call before its first `await`.
+   * latest. Does not wait for a handler that makes this call before its first `await`. Returns `undefined` if there is
+   * nothing to wait for.
    */
   whenSettled(timeoutMs: number): Promise<void> | undefined {
     const { logger, runtime } = this.#parts.context;
-    const isUnsettled = ({ decides, tracked }: Attempt): boolean => decides || tracked.stage === "forwarding";
-    const settled = this.#workers?.isCalling === true ? undefined : this.#when(isUnsettled);
+    const caller = this.#workers?.calling;
+    const isUnsettled = (attempt: Attempt): boolean =>
+      attempt !== caller && (attempt.decides || attempt.tracked.stage === "forwarding");
+    const settled = this.#when(isUnsettled);
     if (settled === undefined) return undefined;
     const what = this.#run === undefined ? "the message listener" : "the handler";
     const timer = runtime.clock.setTimer(timeoutMs, () => {
@@ -189,7 +192,7 @@ export class Handlers {
       succeeded: () => undefined,
       failed: ({ message, fails, tracked }, error) => {
         context.logger.error(
-          `${message.topic}: the message listener failed for ${message.messageId}: ${String(error)}`,
+          `${message.topic}: the message listener failed for ${message.messageId}: ${textOf(error)}`,
         );
         if (fails) statesOf(message).negativeAcknowledge(message, ackTimeoutMsOf(options, tracked.failures));
         return undefined;

@@ -38,7 +38,7 @@ export interface Work extends Pick<Processor, "keepsFailed"> {
   onProgress(): void;
 }
 
-/** Follows asynchronous attempts, one after the other. */
+/** Awaits one handler's promise at a time. */
 interface Worker {
   readonly name: string;
   loop(): Promise<void>;
@@ -65,8 +65,12 @@ export class Workers implements Processor {
   readonly #lanes = new KeyLanes<Tracked>((tracked) => this.#canStart(tracked));
   readonly #workers = new Set<Worker>();
   readonly #free: Worker[] = [];
-  /** The transactions that handlers have left open. `undefined` once one of them has had several messages. */
-  #transactions: WeakSet<object> | undefined = new WeakSet();
+  /**
+   * Whether the application collects the messages of several attempts in one transaction. The latest transaction that a
+   * handler has left open shows this: it had several messages, or the application committed it later.
+   */
+  #collects = false;
+  #leftOpen: object | undefined;
   #busy = 0;
   /** `draining` means that failed messages get no further attempt here. */
   #state: "open" | "draining" | "stopped" = "open";
@@ -97,9 +101,9 @@ export class Workers implements Processor {
     return this.#busy === 0 && this.#lanes.isEmpty;
   }
 
-  /** Whether the caller is the application's code itself, before its first `await`. */
-  get isCalling(): boolean {
-    return this.#calling !== undefined;
+  /** The attempt whose code is the caller, before its first `await`. */
+  get calling(): Attempt | undefined {
+    return this.#calling;
   }
 
   /** Returns the attempts in progress, without those that wait for the consumer to close. */
@@ -109,7 +113,7 @@ export class Workers implements Processor {
   }
 
   /** Records and returns the attempts that are among the calls that wait for the consumer to close. */
-  excuse(calls: string): Attempt[] {
+  stopWaitingFor(calls: string): Attempt[] {
     const waiting = [...this.#workers].filter(({ attempt, name }) => attempt !== undefined && calls.includes(name));
     for (const worker of waiting) worker.isExcused = true;
     return waiting.map(({ attempt }) => attempt as Attempt);
@@ -143,7 +147,7 @@ export class Workers implements Processor {
     const waits = stage === "claimed" || stage === "ready";
     const holds = this.keepsFailed && (stage === "waiting" || stage === "forwarding");
     if (waits || holds || !lanes.isEmpty) {
-      if (waits || holds) this.#line(tracked);
+      if (waits || holds) this.#addToLane(tracked);
       else if (stage !== "transaction" && lanes.delete(tracked)) this.#work.onDropped?.(tracked);
       if (tracked.attempt === undefined) lanes.finished(tracked);
       this.#wakeSoon();
@@ -152,7 +156,7 @@ export class Workers implements Processor {
   }
 
   /** Makes a message wait in the lane of its key. A failed message goes before later ones. */
-  #line(tracked: Tracked): void {
+  #addToLane(tracked: Tracked): void {
     const message = tracked.message as ReceivedMessage;
     if (this.#lanes.has(tracked)) {
       this.#lanes.review(tracked);
@@ -281,27 +285,34 @@ export class Workers implements Processor {
   #finish(attempt: Attempt): void {
     const { tracked, message } = attempt;
     this.#busy--;
-    if (tracked.stage === "transaction" && tracked.attempt === attempt && this.#work.orderedByKey) this.#hold(tracked);
+    if (tracked.stage === "transaction" && tracked.attempt === attempt && this.#work.orderedByKey)
+      this.#holdKey(tracked);
     statesOf(message).finish(tracked, attempt);
     this.#work.onProgress();
   }
 
-  /** Holds back the key of a message whose transaction can still fail. */
-  #hold(tracked: Tracked): void {
+  /**
+   * Holds back the key of a message whose transaction can still fail. If the handler has left the transaction open, it has
+   * either forgotten it, and later messages have to wait for its timeout, or it collects messages, and they must not wait.
+   */
+  #holdKey(tracked: Tracked): void {
     const { transaction } = tracked.pending as NonNullable<Tracked["pending"]>;
-    const isOpen = (): boolean =>
+    const isLeftOpen = (): boolean =>
       tracked.stage === "transaction" && tracked.failure === undefined && transaction.state === "OPEN";
-    if (isOpen()) {
-      if (this.#transactions?.has(transaction) === true) this.#transactions = undefined;
-      if (this.#transactions === undefined) return;
-      this.#transactions.add(transaction);
+    if (isLeftOpen() && this.#leftOpen === transaction) this.#collects = true;
+    else if (isLeftOpen()) {
+      this.#leftOpen = transaction;
       const timer = this.#context.runtime.clock.setTimer(OPEN_TRANSACTION_MS_MAX, () => {
-        if (isOpen()) this.#lanes.delete(tracked);
+        if (isLeftOpen()) this.#lanes.delete(tracked);
         this.wake();
       });
-      transaction.onEnd(() => timer.cancel());
+      transaction.onEnd((outcome) => {
+        timer.cancel();
+        if (outcome === "committed") this.#collects = true;
+        else if (transaction.state === "TIMED_OUT") this.#collects = false;
+      });
     }
-    this.#line(tracked);
+    if (!this.#collects || !isLeftOpen()) this.#addToLane(tracked);
   }
 }
 

@@ -1,5 +1,5 @@
 import type { ClientContext } from "../../client-context.ts";
-import { type PulsarError, toPulsarError } from "../../errors.ts";
+import { type PulsarError, textOf, toPulsarError } from "../../errors.ts";
 import type { ConsumerInterceptor } from "../../interceptors/consumer-interceptor.ts";
 import { chainOf, type InterceptorChain } from "../../interceptors/interceptor-chain.ts";
 import type { Logger } from "../../logger.ts";
@@ -109,7 +109,7 @@ export class ConsumerHooks {
     try {
       this.#inContext(callback);
     } catch (error) {
-      this.#logger.error(`a callback of the application threw: ${String(error)}`);
+      this.#logger.error(`a callback of the application threw: ${textOf(error)}`);
     }
   }
 }

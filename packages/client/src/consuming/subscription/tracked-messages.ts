@@ -3,7 +3,7 @@ import type { ReceivedMessage } from "../partition/intake/received-message.ts";
 import { type AckPlace, placeKey } from "../partition/places.ts";
 
 /**
- * Where a received message is. Only `MessageStates` changes it.
+ * Where a received message is. Only `MessageStages` changes it.
  *
  * - `queued`: in the receiver queue.
  * - `claimed`: waits for a worker or for its key, and still counts as part of the receiver queue.
