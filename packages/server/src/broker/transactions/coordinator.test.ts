@@ -168,3 +168,17 @@ describe("a transaction coordinator", () => {
     await coordinator.begin(1000, undefined);
   });
 });
+
+it("ends a transaction although the broker of a topic has crashed during the first attempt", async () => {
+  const coordinator = await open();
+  const id = await coordinator.begin(60_000, undefined);
+  await coordinator.addTopics(id, [topic]);
+  answer = () => {
+    answer = () => Promise.resolve();
+    return new Promise(() => undefined);
+  };
+  const ending = coordinator.end(id, "abort");
+  await storage.clock.advance(31_000);
+  await ending;
+  expect(events.filter((event) => event.startsWith("abort messages"))).toHaveLength(2);
+});

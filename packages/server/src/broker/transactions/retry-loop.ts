@@ -1,8 +1,12 @@
-import type { Clock, Timer } from "@pulsewire/runtime";
+import { ServerError } from "@pulsewire/protocol";
+import { type Clock, deferred, type Timer } from "@pulsewire/runtime";
+import { BrokerError } from "../broker-error.ts";
 
 /** Milliseconds before the second attempt. Each further pause is twice as long, up to the maximum. */
 const PAUSE_MS = 500;
 const PAUSE_MAX_MS = 30_000;
+/** Time limit in ms for each attempt. A broker that crashes never answers the calls that it has accepted. */
+const ATTEMPT_MS_MAX = 30_000;
 
 /** Repeats work that depends on other brokers until it succeeds or the loop is stopped. */
 export class RetryLoop {
@@ -21,7 +25,7 @@ export class RetryLoop {
   async run(work: () => Promise<void>, onFailing?: (error: unknown) => void): Promise<void> {
     for (let pauseMs = PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS)) {
       try {
-        return await work();
+        return await this.#attempt(work);
       } catch (error) {
         if (!this.#stopped && pauseMs === PAUSE_MAX_MS) onFailing?.(error);
         if (!this.#stopped) await this.#pause(pauseMs);
@@ -37,6 +41,22 @@ export class RetryLoop {
       proceed();
     }
     this.#waiting.clear();
+  }
+
+  async #attempt(work: () => Promise<void>): Promise<void> {
+    const late = deferred<void>();
+    const giveUp = (): void => {
+      this.#waiting.delete(timer);
+      late.reject(new BrokerError(ServerError.ServiceNotReady, "The other broker did not answer"));
+    };
+    const timer = this.#clock.setTimer(ATTEMPT_MS_MAX, giveUp);
+    this.#waiting.set(timer, giveUp);
+    try {
+      await Promise.race([work(), late.promise]);
+    } finally {
+      timer.cancel();
+      this.#waiting.delete(timer);
+    }
   }
 
   #pause(delayMs: number): Promise<void> {
