@@ -209,7 +209,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   redeliverUnacknowledgedMessages(): void {
-    for (const partition of this.#partitions) partition.redelivery.all();
+    for (const states of this.#states()) states.redeliverUnacknowledged();
   }
 
   pause(): void {

@@ -49,10 +49,7 @@ export interface Sealer {
   /** The largest metadata that encryption adds to an entry. */
   readonly largestSeal: Seal;
   /** Describes a payload that is more than the data of one message. Such a payload cannot be split into chunks. */
-  readonly content?: Pick<
-    MessageMetadata,
-    "numMessagesInBatch" | "compression" | "uncompressedSize" | "encryptionAlgo"
-  >;
+  readonly content?: Partial<MessageMetadata>;
   /** Encrypts each piece separately. Returns synchronously if the platform allows it. */
   seal(pieces: readonly Uint8Array[]): Sealed[] | Promise<Sealed[]>;
 }

@@ -1,5 +1,5 @@
 import { CommandType } from "@pulsewire/protocol";
-import { lastValueFrom, NEVER, take, toArray } from "rxjs";
+import { lastValueFrom, NEVER, retry, share, take, toArray } from "rxjs";
 import { describe, expect, it, vi } from "vitest";
 import type { Message } from "../message.ts";
 import { MessageId } from "../message-id.ts";
@@ -251,4 +251,79 @@ describe("acknowledging()", () => {
     expect(consumer.queuedMessages).toBe(7);
     expect(permits()).toBe(10);
   });
+});
+
+describe("acknowledging() with order by key", () => {
+  const [x, y] = [{ partitionKey: "x" }, { partitionKey: "y" }];
+  const ORDERED = { order: "key" } as const;
+
+  it("processes one message at a time in the order of the topic", async () => {
+    const consumer = await consumerOf();
+    const texts = ["x1", "x2", "x3", "y1", "y2"];
+    const done = lastValueFrom(
+      messages$(consumer).pipe(
+        acknowledging(async (m) => m.text(), ORDERED),
+        take(5),
+        toArray(),
+      ),
+    );
+    deliver(texts, [x, x, x, y, y]);
+    expect(await done).toEqual(texts);
+  });
+
+  it("keeps the delay of a failed message when the subscriber subscribes again", async () => {
+    const consumer = await consumerOf({ negativeAckRedeliveryDelayMs: 1000 });
+    const started: string[] = [];
+    const fail = async (m: Message) => Promise.reject(new Error(String(started.push(m.text()))));
+    messages$(consumer)
+      .pipe(acknowledging(fail, { ...ORDERED, stopOnError: true }), retry(10))
+      .subscribe({ error: () => undefined });
+    deliver(["x1", "x2"], [x, x]);
+    await fixture.clock.advance(1500);
+    expect(started).toEqual(["x1", "x1"]);
+  });
+
+  it("lets a new subscriber wait for a message that the previous one is still processing", async () => {
+    const consumer = await consumerOf({ negativeAckRedeliveryDelayMs: 10 });
+    const [gate, started] = [deferred(), [] as string[]];
+    const stream = messages$(consumer).pipe(
+      acknowledging(async (m) => (started.push(m.text()) === 1 ? gate.promise : undefined), ORDERED),
+    );
+    const first = stream.subscribe();
+    deliver(["x1", "x2", "y1"], [x, x, y]);
+    await fixture.settle();
+    first.unsubscribe();
+    stream.subscribe();
+    await fixture.settle();
+    gate.reject(new Error("on purpose"));
+    await fixture.clock.advance(10);
+    expect(started).toEqual(["x1", "y1", "x1", "x2"]);
+  });
+
+  it("does not delay draining with messages that wait behind a failed one", async () => {
+    const consumer = await consumerOf();
+    messages$(consumer)
+      .pipe(acknowledging(() => Promise.reject(new Error("on purpose")), ORDERED))
+      .subscribe();
+    deliver(["x1", "x2"], [x, x]);
+    await fixture.settle();
+    expect(await consumer.close({ drain: true })).toEqual({ drained: true });
+  });
+});
+
+it("each operator of a shared observable processes every message", async () => {
+  const consumer = await consumerOf({ acknowledgmentGroupTimeMs: 0 });
+  const shared = messages$(consumer).pipe(share());
+  const texts = () =>
+    lastValueFrom(
+      shared.pipe(
+        acknowledging(async (m) => m.text()),
+        take(3),
+        toArray(),
+      ),
+    );
+  const both = Promise.all([texts(), texts()]);
+  deliver(["a", "b", "c"]);
+  expect(await both).toEqual(Array(2).fill(["a", "b", "c"]));
+  expect([...new Set(acknowledged())]).toEqual([0, 1, 2]);
 });

@@ -1,13 +1,12 @@
 import { from, type Observable, type ObservableInput, type Subscriber, Subscription } from "rxjs";
 import { describe } from "../check-options.ts";
 import type { Attempt } from "../consuming/handling/attempt.ts";
-import type { Handlers } from "../consuming/handling/handlers.ts";
 import { isThenable, type Workers } from "../consuming/handling/workers.ts";
 import type { ReceivedMessage } from "../consuming/partition/intake/received-message.ts";
 import type { Tracked } from "../consuming/subscription/tracked-messages.ts";
 import { InvalidConfigurationError } from "../errors.ts";
 import type { Message } from "../message.ts";
-import { Delivery } from "./delivery.ts";
+import { Delivery, type DeliverySource } from "./delivery.ts";
 
 /**
  * The result of a function that processes a message: a promise, an observable, or `undefined` if it has finished
@@ -38,7 +37,7 @@ export class DeliveryWork<Out, T> {
   readonly #observed = new Map<Attempt, Running>();
   /** Created for the first delivery, which brings its consumer. */
   #workers: Workers | undefined;
-  #handlers: Handlers | undefined;
+  #source: DeliverySource<T> | undefined;
   #isComplete = false;
 
   constructor(processing: Processing<Out, T>, to: Subscriber<Out>) {
@@ -47,7 +46,7 @@ export class DeliveryWork<Out, T> {
   }
 
   add(delivery: Delivery<T>): void {
-    const workers = this.#workers ?? this.#start(delivery.source.handlers);
+    const workers = this.#workers ?? this.#start(delivery.source);
     const tracked = workers.reserve(delivery.message as Message<unknown> as ReceivedMessage);
     if (tracked === undefined) delivery.release();
     else this.#deliveries.set(tracked, delivery);
@@ -65,13 +64,12 @@ export class DeliveryWork<Out, T> {
     const interrupted = [...this.#observed.keys()].filter((attempt) => attempt.decides);
     for (const running of [...this.#observed.values()]) running.interrupt();
     this.#workers?.stop(interrupted.map(({ message }) => message));
-    if (this.#workers !== undefined) this.#handlers?.forget(this.#workers);
   }
 
-  #start(handlers: Handlers): Workers {
+  #start(source: DeliverySource<T>): Workers {
     const { concurrency, orderedByKey } = this.#processing;
-    this.#handlers = handlers;
-    this.#workers = handlers.operate({
+    this.#source = source;
+    this.#workers = source.handlers.createWorkers({
       concurrency,
       orderedByKey,
       keepsFailed: orderedByKey,
@@ -113,10 +111,13 @@ export class DeliveryWork<Out, T> {
 
   /** Returns the delivery from the source for a first attempt, and a new one for each retry. */
   #deliveryOf({ tracked, message }: Attempt): Delivery<T> {
-    const latest = this.#deliveries.get(tracked) as Delivery<T>;
-    if ((latest.message as Message<unknown>) === message) return latest;
-    const again = new Delivery(message as Message<unknown> as Message<T>, latest.source);
-    latest.release();
+    const latest = this.#deliveries.get(tracked);
+    if (latest !== undefined && (latest.message as Message<unknown>) === message) return latest;
+    const again = new Delivery(
+      message as Message<unknown> as Message<T>,
+      latest?.source ?? (this.#source as DeliverySource<T>),
+    );
+    latest?.release();
     this.#deliveries.set(tracked, again);
     return again;
   }

@@ -175,3 +175,68 @@ it.each(["acknowledging", "mergeMapByKey"])(
     expect([acks(f).length, redelivered(f)]).toEqual([5, []]);
   },
 );
+
+it("a late negative acknowledgement does not fail the next attempt, or an acknowledged message", async () => {
+  const limits = { negativeAckRedeliveryDelayMs: 10, deadLetterPolicy: { maxRedeliverCount: 1 } };
+  const f = await start({ type: "Key_Shared", ...limits });
+  const pause = (ms: number) => new Promise<void>((resolve) => f.clock.setTimer(ms, resolve));
+  const handler = async (message: Message, { attempt }: { attempt: number }): Promise<void> => {
+    await pause(attempt === 1 ? 150 : 80);
+    if (attempt === 2) await f.consumer.acknowledge(message);
+    f.consumer.negativeAcknowledge(message);
+  };
+  void f.consumer.run(handler, { handlerTimeoutMs: 100, onError: () => undefined });
+  f.broker.deliver({ entryId: 0, texts: ["a"] });
+  await f.clock.advance(1000);
+  expect([acks(f), f.broker.sent, redelivered(f)]).toEqual([[["individual", "0"]], [], []]);
+});
+
+it("a handler that closes its consumer at once lets the other handlers finish", async () => {
+  const f = await start({ acknowledgmentGroupTimeMs: 0 });
+  const gate = deferred<void>();
+  const running = f.consumer.run((m) => (m.text() === "slow" ? gate.promise : f.consumer.close()), { concurrency: 2 });
+  f.broker.deliver({ entryId: 0, texts: ["slow"] });
+  f.broker.deliver({ entryId: 1, texts: ["closes"] });
+  await f.settle();
+  gate.resolve();
+  await running;
+  expect(acks(f)[0]).toEqual(["individual", "0"]);
+});
+
+it("a handler can throw a value that has no text", async () => {
+  const f = await start();
+  void f.consumer.run(() => Promise.reject(Object.create(null)));
+  f.broker.deliver({ entryId: 0, texts: ["a"] });
+  await f.settle();
+  expect(f.lines).toEqual([expect.stringContaining("a value without a text")]);
+});
+
+it("redeliverUnacknowledgedMessages moves a message to the dead-letter topic after its last delivery", async () => {
+  const f = await start({ type: "Shared", deadLetterPolicy: { maxRedeliverCount: 2 } });
+  for (const redeliveryCount of [0, 1, 2]) {
+    f.broker.deliver({ entryId: 0, texts: ["a"], redeliveryCount });
+    await f.consumer.receive();
+    expect(f.broker.sent).toEqual([]);
+    f.consumer.redeliverUnacknowledgedMessages();
+    await f.settle();
+  }
+  expect(f.broker.sent.map(({ texts }) => texts)).toEqual([["a"]]);
+});
+
+it("a message keeps its delay and its attempts if its batch is redelivered while the application has it", async () => {
+  const f = await start({
+    type: "Shared",
+    negativeAckRedeliveryDelayMs: 100,
+    deadLetterPolicy: { maxRedeliverCount: 1 },
+  });
+  f.broker.deliver({ entryId: 0, texts: ["a", "b"] });
+  f.consumer.negativeAcknowledge(await f.consumer.receive());
+  const b = await f.consumer.receive();
+  await f.clock.advance(100);
+  f.broker.deliver({ entryId: 0, texts: ["a", "b"], redeliveryCount: 1 });
+  await f.settle();
+  f.consumer.negativeAcknowledge(b);
+  expect(await f.drain()).toEqual(["a"]);
+  await f.clock.advance(100);
+  expect([await f.drain(), f.broker.sent]).toEqual([["b"], []]);
+});

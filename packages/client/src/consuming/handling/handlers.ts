@@ -88,15 +88,16 @@ export class Handlers {
     }
   }
 
-  /** Returns the workers of an RxJS operator. `forget` ends their use. */
-  operate(work: Work): Workers {
+  /** Returns the workers of an RxJS operator. */
+  createWorkers(work: Work): Workers {
     const workers = new Workers(this.#parts.context, work);
+    for (const earlier of this.#operators) {
+      if (!earlier.isStopped) continue;
+      workers.follow(earlier);
+      if (earlier.running().length === 0) this.#operators.delete(earlier);
+    }
     this.#operators.add(workers);
     return workers;
-  }
-
-  forget(workers: Workers): void {
-    this.#operators.delete(workers);
   }
 
   /** Called when a `for await` loop of the application starts or ends the processing of a message. */
@@ -106,7 +107,7 @@ export class Handlers {
 
   /** See `Workers.drain`. */
   drain(): void {
-    this.#workers?.drain();
+    for (const workers of [this.#workers, ...this.#operators]) workers?.drain();
   }
 
   /** Starts no more messages. */

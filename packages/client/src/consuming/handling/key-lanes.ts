@@ -1,4 +1,3 @@
-import { Ring } from "@pulsewire/runtime";
 import type { Message } from "../../message.ts";
 
 /** The values of one key. */
@@ -19,9 +18,11 @@ export class KeyLanes<T extends object> {
   readonly #canStart: (value: T) => boolean;
   readonly #byKey = new Map<unknown, Lane<T>>();
   /** The lanes of the waiting values, in the order in which the values were added. */
-  readonly #waiting = new Map<T, Lane<T>>();
+  readonly #waiting = new Map<T, { readonly lane: Lane<T>; readonly order: number }>();
   readonly #current = new Map<T, Lane<T>>();
-  readonly #listed = new Ring<Lane<T>>();
+  /** The lanes that may have a value to start, with the oldest value first. */
+  readonly #listed: { readonly lane: Lane<T>; readonly order: number }[] = [];
+  #added = 0;
 
   constructor(canStart: (value: T) => boolean = () => true) {
     this.#canStart = canStart;
@@ -37,6 +38,13 @@ export class KeyLanes<T extends object> {
     return this.#waiting.keys();
   }
 
+  /** Returns the values that wait behind one for which `blocks` returns true. */
+  behind(blocks: (value: T) => boolean): T[] {
+    return [...this.#byKey.values()].flatMap(({ waiting }) =>
+      waiting.some(blocks) ? waiting.slice(waiting.findIndex(blocks)) : [],
+    );
+  }
+
   has(value: T): boolean {
     return this.#waiting.has(value);
   }
@@ -46,15 +54,16 @@ export class KeyLanes<T extends object> {
     const lane = this.#byKey.get(key) ?? { key, waiting: [], current: undefined, isListed: false };
     if (key !== undefined) this.#byKey.set(key, lane);
     const at = precedes === undefined ? -1 : lane.waiting.findIndex(precedes);
+    const order = this.#waiting.get(lane.waiting[at] as T)?.order ?? this.#added++;
     if (at < 0) lane.waiting.push(value);
     else lane.waiting.splice(at, 0, value);
-    this.#waiting.set(value, lane);
+    this.#waiting.set(value, { lane, order });
     this.#review(lane);
   }
 
   /** Removes a value. Returns whether it was waiting. */
   delete(value: T): boolean {
-    const lane = this.#waiting.get(value);
+    const lane = this.#waiting.get(value)?.lane;
     if (lane === undefined) return false;
     this.#waiting.delete(value);
     lane.waiting.splice(lane.waiting.indexOf(value), 1);
@@ -64,13 +73,13 @@ export class KeyLanes<T extends object> {
 
   /** Checks again whether a waiting value can start. */
   review(value: T): void {
-    const lane = this.#waiting.get(value);
+    const lane = this.#waiting.get(value)?.lane;
     if (lane !== undefined) this.#review(lane);
   }
 
-  /** Removes and returns the next value that can start, if any. The caller later calls `finished`. */
+  /** Removes and returns the oldest value that can start, if any. The caller later calls `finished`. */
   next(): T | undefined {
-    for (let lane = this.#listed.shift(); lane !== undefined; lane = this.#listed.shift()) {
+    for (let lane = this.#listed.shift()?.lane; lane !== undefined; lane = this.#listed.shift()?.lane) {
       lane.isListed = false;
       if (!this.#isReady(lane)) continue;
       const value = lane.waiting.shift() as T;
@@ -99,7 +108,15 @@ export class KeyLanes<T extends object> {
     if (lane.current === undefined && lane.waiting.length === 0) this.#byKey.delete(lane.key);
     if (lane.isListed || !this.#isReady(lane)) return;
     lane.isListed = true;
-    this.#listed.push(lane);
+    const listed = this.#listed;
+    const first = this.#waiting.get(lane.waiting[0] as T) as (typeof listed)[number];
+    let [from, to] = [0, listed.length];
+    while (from < to) {
+      const middle = (from + to) >> 1;
+      if ((listed[middle] as typeof first).order <= first.order) from = middle + 1;
+      else to = middle;
+    }
+    listed.splice(from, 0, first);
   }
 }
 

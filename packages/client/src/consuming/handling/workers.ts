@@ -132,6 +132,18 @@ export class Workers implements Processor {
   /** Gives failed messages no further attempt, because the consumer is about to close. Their keys stay blocked. */
   drain(): void {
     if (this.#state === "open") this.#state = "draining";
+    for (const { stage, message } of this.#lanes.behind(({ failure }) => failure !== undefined)) {
+      if (stage === "ready" && message !== undefined) statesOf(message).abandon(message);
+    }
+  }
+
+  /** Takes over the attempts that stopped workers are still running, so that later messages of their keys wait. */
+  follow(stopped: Workers): void {
+    for (const { tracked, message, decides } of this.#work.orderedByKey ? stopped.running() : []) {
+      if (!decides) continue;
+      statesOf(message).adopt(tracked, this);
+      this.#addToLane(tracked);
+    }
   }
 
   /** Starts no more messages. Returns those that wait, and those in `interrupted`, to the receiver queue. */
@@ -150,6 +162,7 @@ export class Workers implements Processor {
       if (waits || holds) this.#addToLane(tracked);
       else if (stage !== "transaction" && lanes.delete(tracked)) this.#work.onDropped?.(tracked);
       if (tracked.attempt === undefined) lanes.finished(tracked);
+      if (this.#state === "draining" && (waits || holds) && this.#work.queue === undefined) this.drain();
       this.#wakeSoon();
     }
     this.#work.onProgress();

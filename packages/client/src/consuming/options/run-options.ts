@@ -51,8 +51,9 @@ export interface RunOptions<T = Uint8Array> {
   concurrency?: number;
   /**
    * Processes messages with the same key in order, and others in parallel. If a message has an ordering key, it replaces
-   * the key. While a failed message waits for its next attempt, later messages with its key wait too. Default true on
-   * Key_Shared subscriptions, otherwise false.
+   * the key. While a failed message waits for its next attempt, later messages with its key wait too. They also wait up to
+   * 5 seconds for a transaction that the handler has left open, unless the application collects several messages in each
+   * transaction. Default true on Key_Shared subscriptions, otherwise false.
    */
   orderedByKey?: boolean;
   /**

@@ -119,7 +119,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     const intake = new MessageIntake(scope, { wire, acks, permits, place, redelivery, delivered, openChunks });
     this.#intake = intake;
     const isLive = (): boolean => this.isLive;
-    this.end = new TopicEnd(scope, { wire, acks, place, seeker, intake, isLive, fetchesAhead: queueSize > 0 });
+    this.end = new TopicEnd(scope, { wire, acks, place, seeker, intake, isLive, permits });
     this.messages = sink.messagesOf(this);
   }
 

@@ -9,6 +9,7 @@ import type { AckTracker } from "./acknowledging/ack-tracker.ts";
 import type { ConsumerWire } from "./consumer-wire.ts";
 import type { MessageIntake } from "./intake/message-intake.ts";
 import type { PartitionScope } from "./partition-scope.ts";
+import type { Permits } from "./permits.ts";
 import { compareEntries, wholeEntry } from "./places.ts";
 import type { ReadingPlace } from "./reading-place.ts";
 import type { Seeker } from "./seeker.ts";
@@ -29,8 +30,7 @@ export interface TopicEndParts {
   readonly place: ReadingPlace;
   readonly seeker: Seeker;
   readonly intake: MessageIntake;
-  /** Whether the broker sends messages before the application asks for them. */
-  readonly fetchesAhead: boolean;
+  readonly permits: Permits;
   /** Returns false once the consumer is closing or has ended. */
   isLive(): boolean;
 }
@@ -77,8 +77,9 @@ export class TopicEnd {
       return this.hasMessageAvailable(marks);
     }
     const { isReader } = this.#scope.options;
-    const waits = isReader && this.#parts.fetchesAhead;
-    const hasMore = waits ? await this.#arrives(end) : this.#isQueued(end) || place.hasMore(end.last, end.markDelete);
+    const hasMore = isReader
+      ? await this.#arrives(end)
+      : this.#isQueued(end) || place.hasMore(end.last, end.markDelete);
     this.#readUpTo = hasMore ? undefined : end.last;
     return hasMore;
   }
@@ -143,6 +144,8 @@ export class TopicEnd {
       if (!isLive()) await consumer.whenAttached();
       if (this.#isQueued(end) || intake.heldBack) return true;
       if (!place.hasMore(last, end.markDelete)) return false;
+      // Without a receiver queue, the broker sends nothing before it is asked to.
+      this.#parts.permits.demand(1);
       if (options.keySharedPolicy?.mode === "Sticky") this.#scanFor(options.keySharedPolicy, end, quietMs);
       quietMs = (await this.#nextEntry()) ? 0 : quietMs + QUIET_MS;
       if (quietMs < (options.readCompacted ? COMPACTED_QUIET_MS : QUIET_MS) || intake.busy) continue;

@@ -11,6 +11,8 @@ const UNFINISHED_BATCH_MS = 100;
 /** Counts the failed attempts of one partition's messages, and decides where each message goes after its delay. */
 export class FailedMessages {
   readonly #stages: MessageStages;
+  /** The failures of messages that a stopped processor has returned to the receiver queue before they were due. */
+  readonly #early = new WeakMap<ReceivedMessage, NonNullable<Tracked["failure"]>>();
 
   constructor(stages: MessageStages) {
     this.#stages = stages;
@@ -21,9 +23,9 @@ export class FailedMessages {
     if (this.#stages.unqueue(tracked)) this.#stages.copies.add(tracked, tracked.message as ReceivedMessage);
     const { options } = this.#stages.partition;
     if (tracked.failure?.isCounted !== true) tracked.failures++;
-    tracked.failure = { cause, isCounted: true };
     const waits = cause === "negative" || (cause === "aborted" && options.delaysAborted);
     const delayMs = waits ? Math.min(negativeAckDelayMs(options, this.#failuresOf(tracked) - 1), delayMsMax) : 0;
+    tracked.failure = { cause, isCounted: true, dueMs: this.#nowMs() + delayMs };
     this.#stages.enter(tracked, tracked.isKept || this.#stages.canRedeliver ? "waiting" : "released");
     this.#stages.settle(tracked.place);
     if (tracked.stage !== "waiting") return [];
@@ -31,6 +33,18 @@ export class FailedMessages {
     if (!waits || isUrgent) return [tracked];
     this.#stages.timers.add(tracked, delayMs, tracked);
     return [];
+  }
+
+  /** Lets a message wait for the rest of a delay that began in a stopped processor. Returns false if there is none. */
+  resumeDelay(tracked: Tracked): boolean {
+    const failure = this.#early.get(tracked.message as ReceivedMessage);
+    const delayMs = (failure?.dueMs ?? 0) - this.#nowMs();
+    if (failure === undefined || delayMs <= 0) return false;
+    tracked.failure = failure;
+    this.#stages.enter(tracked, "waiting");
+    this.#stages.settle(tracked.place);
+    this.#stages.timers.add(tracked, delayMs, tracked);
+    return true;
   }
 
   expire(tracked: Tracked): Tracked[] {
@@ -76,6 +90,8 @@ export class FailedMessages {
       if (tracked.failure === undefined) this.#stages.parts.inbox.onReturned(tracked.message as ReceivedMessage);
       else this.#renew(tracked);
       const message = tracked.message as ReceivedMessage;
+      if ((tracked.failure?.dueMs ?? 0) > this.#nowMs() + 1)
+        this.#early.set(message, tracked.failure as NonNullable<Tracked["failure"]>);
       this.#stages.unsettled.settle(message);
       this.#stages.enter(tracked, "queued");
       this.#stages.partition.returned(message);
@@ -152,5 +168,9 @@ export class FailedMessages {
   /** Returns the number of failed attempts. A kept message also counts those before it went through the retry topic. */
   #failuresOf({ failures, isKept, message }: Tracked): number {
     return failures + (isKept && message !== undefined ? retriesOf(message) : 0);
+  }
+
+  #nowMs(): number {
+    return this.#stages.parts.context.runtime.clock.monotonicMs();
   }
 }

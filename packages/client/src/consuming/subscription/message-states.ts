@@ -165,8 +165,13 @@ export class MessageStates implements MessageSink {
       ? this.#stages.track(message.again(message.redeliveryCount))
       : (found ?? this.#stages.track(message));
     tracked.processor = processor;
-    this.#stages.enter(tracked, "ready");
+    if (!processor.keepsFailed || !this.#failures.resumeDelay(tracked)) this.#stages.enter(tracked, "ready");
     return tracked;
+  }
+
+  /** Lets a processor take over the result of an attempt that a stopped one has started. */
+  adopt(tracked: Tracked, processor: Processor): void {
+    tracked.processor = processor;
   }
 
   /** Starts an attempt for a claimed or ready message. Returns the message that the application receives. */
@@ -286,6 +291,14 @@ export class MessageStates implements MessageSink {
     else this.#failures.retry(this.#failures.fail(tracked, "negative", delayMsMax));
   }
 
+  /** Requests all unacknowledged messages. The broker counts this as a failure of those that the application has. */
+  redeliverUnacknowledged(): void {
+    const tracked = this.#stages.isShared ? this.#stages.tracked.all() : [];
+    for (const one of tracked)
+      if (one.stage === "application" && one.attempt === undefined) this.#failures.fail(one, "timeout");
+    this.partition.redelivery.all();
+  }
+
   /** Ignores later negative acknowledgements of a delivery whose attempt has exceeded its time limit. */
   ignoreFailuresOf(message: ReceivedMessage): void {
     message.note = EXPIRED;
@@ -316,9 +329,7 @@ export class MessageStates implements MessageSink {
       this.partition.acknowledger.repeat(message);
       return false;
     }
-    // The application gets a message again that it still has, unless it settles the first delivery before that.
-    const isSecond = this.#stages.repeated.followsAborts && this.#stages.unsettled.has(message);
-    const tracked = this.#stages.tracked.get(message) ?? (isSecond ? this.#stages.track(message) : undefined);
+    const tracked = this.#stages.tracked.get(message) ?? this.#trackFirst(message);
     if (tracked === undefined) return true;
     this.#stages.tracked.index(tracked);
     countRedeliveries(tracked, message);
@@ -341,6 +352,18 @@ export class MessageStates implements MessageSink {
     if (this.#stages.copies.add(tracked, message)) this.#stages.link(tracked, message);
     else tracked.isComing = false;
     return false;
+  }
+
+  /**
+   * Starts to track a message that arrives again while the application still has it. The application gets it again,
+   * unless it settles the first delivery before that.
+   */
+  #trackFirst(message: ReceivedMessage): Tracked | undefined {
+    if (!this.#stages.unsettled.has(message)) return undefined;
+    const tracked = this.#stages.track(message);
+    // Another message of the batch has caused this redelivery.
+    if (message.batchSize > 1 && tracked.failures > 0) tracked.failures--;
+    return tracked;
   }
 
   /** Returns a position and the received, unacknowledged messages before it. */

@@ -59,7 +59,7 @@ export class Tracked {
   /** The broker's count of redeliveries at its latest delivery, or -1. */
   redeliveries = -1;
   /** Set once the latest attempt has failed. It is counted when it takes effect, and only once. */
-  failure: { readonly cause: FailureCause; readonly isCounted: boolean } | undefined;
+  failure: { readonly cause: FailureCause; readonly isCounted: boolean; readonly dueMs?: number } | undefined;
   /** The transaction's acknowledgement. `rewinds` means that an abort also undoes those of earlier messages. */
   pending:
     | { readonly transaction: CoordinatedTransaction; readonly cumulative: boolean; readonly rewinds: boolean }

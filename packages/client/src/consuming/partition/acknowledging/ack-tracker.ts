@@ -130,9 +130,7 @@ export class AckTracker {
     const { dirty } = set;
     set.acknowledge(batchIndex);
     set.dirty = dirty;
-    if (!set.complete) return;
-    this.#forget(set);
-    void this.acknowledge({ ledgerId, entryId, batchIndex: -1, batchSize: 0 });
+    if (set.complete || set.isRestAcknowledged) void this.acknowledge({ ledgerId, entryId, batchIndex, batchSize });
   }
 
   /** Whether any acknowledgement has not been sent or, with receipts enabled, not been confirmed. */

@@ -18,7 +18,7 @@ export async function sealedLetter(
   random: Random,
 ): Promise<SealedMessage> {
   const { owner, metadata, encrypted, batchSize } = message.entry;
-  if (encrypted) return { ...letter, [SEALER]: unchanged(message) };
+  if (encrypted) return { ...letter, data: message.data, [SEALER]: unchanged(message) };
   const dataKey = await owner.dataKeyOf(message);
   const sealer = sealerOf({ dataKey, keys: metadata.encryptionKeys }, (length) => random.bytes(length));
   if (batchSize === 0 || message.data.length > BATCH_BYTES_MAX) return { ...letter, [SEALER]: sealer };
@@ -32,13 +32,13 @@ export async function sealedLetter(
 /** Returns a sealer for a payload that the consumer could not decrypt. It keeps everything that a reader needs. */
 function unchanged({ entry: { metadata } }: ReceivedMessage): Sealer {
   const { encryptionKeys: keys, encryptionParam: param = new Uint8Array(0), encryptionAlgo } = metadata;
-  const { numMessagesInBatch, compression, uncompressedSize, uuid } = metadata;
+  const { numMessagesInBatch, compression, uncompressedSize, nullValue } = metadata;
+  const { uuid, chunkId, numChunksFromMsg, totalChunkMsgSize } = metadata;
   const seal: Seal = { keys, param };
-  // A single chunk cannot be uncompressed.
-  const content = uuid === undefined ? { numMessagesInBatch, compression, uncompressedSize } : {};
+  const chunk = { uuid, chunkId, numChunksFromMsg, totalChunkMsgSize };
   return {
     largestSeal: seal,
-    content: { ...content, encryptionAlgo },
+    content: { numMessagesInBatch, compression, uncompressedSize, nullValue, encryptionAlgo, ...chunk },
     seal: (pieces) => pieces.map((bytes) => ({ bytes, seal })),
   };
 }
