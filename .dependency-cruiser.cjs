@@ -17,18 +17,24 @@ const path = [
   "bookkeeper/wire",
 ];
 
-const backwards = path.flatMap((room, i) =>
-  path.slice(0, i).map((earlier) => ({
-    name: `${room} must not import ${earlier}`.replaceAll("/", "-"),
-    severity: "error",
-    from: { path: `${server}/${room}/`, pathNot: tests },
-    to: { path: `${server}/${earlier}/` },
-  })),
-);
+/** Folders of the consumer, from the application to the wire. Each can import itself and later ones. */
+const consuming = ["handling", "subscription", "partition", "options"];
+
+/** Returns the rules that forbid each of the `folders` in `root` to import an earlier one. */
+const backwards = (root, folders) =>
+  folders.flatMap((room, i) =>
+    folders.slice(0, i).map((earlier) => ({
+      name: `${room} must not import ${earlier}`.replaceAll("/", "-"),
+      severity: "error",
+      from: { path: `${root}/${room}/`, pathNot: tests },
+      to: { path: `${root}/${earlier}/` },
+    })),
+  );
 
 module.exports = {
   forbidden: [
-    ...backwards,
+    ...backwards(server, path),
+    ...backwards("^packages/client/src/consuming", consuming),
     {
       name: "no-circular",
       comment: "Imports of types count too. Move what both files need to a file of its own.",

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 const CHUNKED = { topic: "t", chunkingEnabled: true, chunkMaxMessageSize: 500, sendTimeoutMs: 1000 };
 
 describe.each(["Exclusive", "Shared", "Key_Shared"] as const)("on a %s subscription", (type) => {
-  it.each(["sends again", "gives up"])("acknowledges the chunks of a message that the producer %s", async (what) => {
+  it.each(["sends again", "abandons"])("acknowledges the chunks of a message that the producer %s", async (what) => {
     await using t = await startTestCluster({ network: "memory", clock: "virtual" });
     await t.admin.subscriptions.create("t", "s", "earliest");
     const producer = await t.createClient().createProducer(CHUNKED);
@@ -12,7 +12,7 @@ describe.each(["Exclusive", "Shared", "Key_Shared"] as const)("on a %s subscript
     t.cluster.faults.commands.delay("SEND", 1, { count: 2 });
     const lost = t.cluster.faults.commands.drop("SEND");
     const sending = producer.send("first".padEnd(2400)).catch(() => undefined);
-    await t.time.advance(what === "gives up" ? 1500 : 10);
+    await t.time.advance(what === "abandons" ? 1500 : 10);
     lost[Symbol.dispose]();
     await t.admin.topics.unload("t");
     await t.time.advance(900);
@@ -21,7 +21,7 @@ describe.each(["Exclusive", "Shared", "Key_Shared"] as const)("on a %s subscript
     const consumer = await t.client.subscribe({ topic: "t", subscription: "s", type });
     void consumer.run((message) => texts.push(message.text().trim()));
     await t.time.advance(2000);
-    expect(texts).toEqual(what === "gives up" ? ["second"] : ["first", "second"]);
+    expect(texts).toEqual(what === "abandons" ? ["second"] : ["first", "second"]);
     expect((await t.admin.topics.stats("t")).subscriptions.s?.msgBacklog).toBe(0);
   });
 });

@@ -1,22 +1,5 @@
 import type { PulsarError } from "../../errors.ts";
 import type { ConsumerStatsRecorder } from "../../observability/consumer-stats.ts";
-import type { ReceivedMessage } from "./intake/received-message.ts";
-
-/** Receives the messages of one partition, and keeps them from then on. */
-export interface MessageSink {
-  /** Accepts the messages of one entry. */
-  deliver(messages: readonly ReceivedMessage[]): void;
-  /** Removes the messages in the receiver queue for which `picked` returns true. Returns their number. */
-  discard(picked: (message: ReceivedMessage) => boolean): number;
-  /** Returns the messages in the receiver queue. */
-  queued(): Iterable<ReceivedMessage>;
-  /** Called before the broker delivers all unacknowledged messages again. */
-  onRedelivering(): void;
-  /** Called when all earlier messages have lost their meaning, after a seek or a migration. */
-  onMoved(): void;
-  /** Called when the partition's consumer has ended. */
-  onEnded(): void;
-}
 
 /** A topic or partition that a consumer reads. */
 export interface ConsumedPartition {

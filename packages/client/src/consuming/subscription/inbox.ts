@@ -1,7 +1,6 @@
 import type { ClientContext } from "../../client-context.ts";
 import type { PulsarError } from "../../errors.ts";
-import type { MessageSink } from "../partition/consumer-sink.ts";
-import type { EntryContext, MessageOwner, ReceivedMessage } from "../partition/intake/received-message.ts";
+import type { EntryContext, MessageOwner, MessageSink, ReceivedMessage } from "../partition/intake/received-message.ts";
 import { compareEntries } from "../partition/places.ts";
 import type { ConsumerHooks } from "./consumer-hooks.ts";
 import { type MessageSource, ReceiveQueue } from "./receive-queue.ts";

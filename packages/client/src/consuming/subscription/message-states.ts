@@ -1,6 +1,6 @@
 import type { CoordinatedTransaction } from "../../transactions/coordinated-transaction.ts";
 import { UNCONFIRMED } from "../partition/acknowledging/ack-tracker.ts";
-import type { MessageSink } from "../partition/consumer-sink.ts";
+import type { MessageSink } from "../partition/intake/received-message.ts";
 import { ReceivedMessage } from "../partition/intake/received-message.ts";
 import type { PartitionConsumer } from "../partition/partition-consumer.ts";
 import { type AckPlace, comparePlaces, placeOf } from "../partition/places.ts";

@@ -24,7 +24,7 @@ interface Unfinished {
 }
 
 /**
- * Finds the chunks that their producers have given up, for example after a timeout, or sent again after a reconnection.
+ * Finds the chunks that their producers have abandoned, for example after a timeout, or sent again after a reconnection.
  * Nothing else would acknowledge them, so the broker would keep all later messages too.
  *
  * The sign is a later message of the same producer. This client's producers send one message after the other, so it is
@@ -73,7 +73,7 @@ export class AbandonedChunks {
     this.#overdue.delete(uuid);
   }
 
-  /** Checks whether an entry shows that its producer has given up an earlier message. */
+  /** Checks whether an entry shows that its producer has abandoned an earlier message. */
   onEntry(metadata: Decoded<MessageMetadata>, place: ChunkPlace): void {
     if (this.#unfinished.size === 0) return;
     for (const message of this.#unfinished.values()) {
@@ -113,7 +113,7 @@ export class AbandonedChunks {
   #abandon({ origin: { uuid }, places }: Unfinished): void {
     const { context, topic } = this.#scope;
     this.delete(uuid);
-    context.logger.info(`${topic}: acknowledging ${places.length} chunks of ${uuid}, which its producer has given up`);
+    context.logger.info(`${topic}: acknowledging ${places.length} chunks of ${uuid}, which its producer has abandoned`);
     this.#onAbandoned(uuid, places);
   }
 }

@@ -4,10 +4,25 @@ import { type EncryptionContext, encryptionContextOf } from "../../../crypto/enc
 import type { Message } from "../../../message.ts";
 import { type ChunkPlace, MessageId } from "../../../message-id.ts";
 import type { ValueReader } from "../../../schema/value-reader.ts";
-import type { MessageSink } from "../consumer-sink.ts";
 import type { AckPlace } from "../places.ts";
 import { readBatchedMetadata } from "./batch-reader.ts";
 import { asJson, type ShownMessage, shortened, shown } from "./shown-message.ts";
+
+/** Receives the messages of one partition, and keeps them from then on. */
+export interface MessageSink {
+  /** Accepts the messages of one entry. */
+  deliver(messages: readonly ReceivedMessage[]): void;
+  /** Removes the messages in the receiver queue for which `picked` returns true. Returns their number. */
+  discard(picked: (message: ReceivedMessage) => boolean): number;
+  /** Returns the messages in the receiver queue. */
+  queued(): Iterable<ReceivedMessage>;
+  /** Called before the broker delivers all unacknowledged messages again. */
+  onRedelivering(): void;
+  /** Called when all earlier messages have lost their meaning, after a seek or a migration. */
+  onMoved(): void;
+  /** Called when the partition's consumer has ended. */
+  onEnded(): void;
+}
 
 /** The consumer of the partition that delivered a message. */
 export interface MessageOwner {
