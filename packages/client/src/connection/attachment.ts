@@ -16,6 +16,8 @@ import type { Detachment } from "./handlers.ts";
 const STABLE_MS = 1000;
 /** Number of consecutive redirects by brokers that are followed without a delay. */
 const AT_ONCE_MAX = 3;
+/** Minimum time in ms between a failed attempt and one that `retrySoon` starts. */
+const RETRY_SOON_MS = 1000;
 /** Errors of a cluster that lacks the namespace of a topic, the topic, or the partitioned topic of a partition. */
 const MISSING: ReadonlySet<PulsarErrorCode> = new Set<PulsarErrorCode>(["NotAllowedError", "TopicNotFound"]);
 
@@ -37,7 +39,7 @@ export interface AttachTarget {
 
 type State =
   | { kind: "attaching" }
-  | { kind: "waiting"; timer: Timer }
+  | { kind: "waiting"; timer: Timer; sinceMs: number; delayMs: number }
   | { kind: "attached"; connection: Connection }
   | { kind: "ended" };
 
@@ -164,6 +166,14 @@ export class Attachment {
     this.#wait(directly ? 0 : this.#backoff.nextMs());
   }
 
+  /** Shortens the current delay to `RETRY_SOON_MS`. Starts the next attempt at once if that time has passed. */
+  retrySoon(): void {
+    const state = this.#state;
+    if (state.kind !== "waiting" || state.delayMs <= RETRY_SOON_MS) return;
+    state.timer.cancel();
+    this.#wait(Math.max(0, state.sinceMs + RETRY_SOON_MS - this.#context.runtime.clock.monotonicMs()));
+  }
+
   /** Handles a detachment before the end of the attempt. The broker does not answer if the topic was migrated. */
   #detachedEarly({ error, migratedToUrl }: Detachment): void {
     this.#missed = error;
@@ -212,8 +222,10 @@ export class Attachment {
       this.#state = { kind: "attaching" };
       void this.#attempt();
     };
+    const { clock } = this.#context.runtime;
     // Keep the process alive while waiting, because the application may be awaiting a send or a message.
-    this.#state = { kind: "waiting", timer: this.#context.runtime.clock.setTimer(ms, next, { keepAlive: true }) };
+    const timer = clock.setTimer(ms, next, { keepAlive: true });
+    this.#state = { kind: "waiting", timer, sinceMs: clock.monotonicMs(), delayMs: ms };
   }
 
   async #attempt(): Promise<void> {

@@ -218,6 +218,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     if (payload.length > this.#wire.maxMessageSize && compressionType === "NONE" && !chunkingEnabled) {
       return Promise.reject(this.#encoder.tooBig(payload.length));
     }
+    // Only the next attempt to attach can tell whether the quota still rejects this message.
+    if (this.connectionError?.code === "ProducerBlockedQuotaExceededException") this.#attachment.retrySoon();
     return this.#admission.admit(message, payload);
   }
 

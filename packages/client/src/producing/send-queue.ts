@@ -303,7 +303,7 @@ export class SendQueue {
     const heldBack = this.#connected && this.#written === 0 && head.order !== "rising" && this.#lateAnswers.missing;
     const detail = `the broker did not confirm messages to ${topic} within ${sendTimeoutMs} ms`;
     const reason = this.#owner.connectionError;
-    // The delay between two attempts of a blocked producer can be longer than the timeout.
+    // The timeout can expire before the next attempt of a blocked producer has ended.
     const isBlocked = reason?.code === "ProducerBlockedQuotaExceededException";
     this.#owner.rejectPending(isBlocked ? reason : timedOut(detail, reason));
     if (heldBack) this.#owner.reconnect("the broker did not confirm earlier messages");
