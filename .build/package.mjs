@@ -11,6 +11,7 @@ import { build, transform } from "esbuild";
 import { declarations } from "./declarations.mjs";
 import { notices } from "./notices.mjs";
 import {
+  fewChunks,
   lazyFzstd,
   lineMap,
   pageStubs,
@@ -222,7 +223,9 @@ for (const file of built.files) {
 }
 if (settings.modules !== undefined) for (const input of await buildModules(node)) inputs.add(input);
 if (Object.keys(browser).length > 0) {
-  const pages = await bundle(browser, { outdir: "dist/browser", plugins: [pageStubs(settings.pageStubs ?? [])] });
+  const plugins = [pageStubs(settings.pageStubs ?? [])];
+  if (settings.fewChunks) plugins.push(fewChunks(folder, browser.index));
+  const pages = await bundle(browser, { outdir: "dist/browser", plugins });
   for (const { name, text, map } of pages.files) writeModule(join(dist, "browser", name), text, map);
   for (const input of pages.inputs) inputs.add(input);
 }

@@ -1,6 +1,7 @@
 // Changes that the build makes to the code.
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { join, relative } from "node:path";
 import { decode, encode } from "@jridgewell/sourcemap-codec";
 
 /** Replaces modules that browsers do not support by ones that throw an error. */
@@ -19,18 +20,41 @@ export function pageStubs(names) {
 /**
  * Bundles the part of protobufjs that the protocol needs, even if the package lists protobufjs as a peer dependency.
  * Leaves out the package `long`, which protobufjs uses for 64-bit numbers, because the protocol code reads them itself.
+ * Also leaves out its code for RPC services.
  */
 export const smallProtobufjs = {
   name: "small-protobufjs",
   setup(setup) {
     const { resolve } = createRequire(import.meta.url);
     setup.onResolve({ filter: /^protobufjs\/minimal\.js$/ }, ({ path }) => ({ path: resolve(path) }));
-    setup.onResolve({ filter: /^long$/ }, ({ importer }) =>
-      importer.includes("protobufjs") ? { path: "long", namespace: "nothing" } : undefined,
+    setup.onResolve({ filter: /^(?:long|\.\/(?:rpc|aspromise|eventemitter))$/ }, ({ importer }) =>
+      importer.includes("protobufjs") ? { path: "unused", namespace: "nothing" } : undefined,
     );
     setup.onLoad({ filter: /.*/, namespace: "nothing" }, () => ({ contents: "module.exports = null;" }));
   },
 };
+
+/**
+ * Keeps the code that a page loads at once in few chunks. Bundlers create a chunk for each combination of modules that
+ * share code, and many small chunks compress badly. So each module below `folder` that is loaded on demand also imports
+ * `entry`, which the page has already loaded.
+ */
+export function fewChunks(folder, entry) {
+  return {
+    name: "few-chunks",
+    setup(setup) {
+      setup.onResolve({ filter: /^\./ }, ({ kind, path, importer, resolveDir }) =>
+        kind === "dynamic-import" && importer.startsWith(folder)
+          ? { path: relative(folder, join(resolveDir, path)), namespace: "on-demand" }
+          : undefined,
+      );
+      setup.onLoad({ filter: /.*/, namespace: "on-demand" }, ({ path }) => ({
+        contents: `export {} from ${JSON.stringify(entry)}; export * from ${JSON.stringify(join(folder, path))};`,
+        resolveDir: folder,
+      }));
+    },
+  };
+}
 
 /** Runs the code of fzstd for the first ZSTD message. It calculates tables, which takes a tenth of the import's time. */
 export const lazyFzstd = {

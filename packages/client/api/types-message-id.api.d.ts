@@ -3,6 +3,7 @@ interface DataKey {
     decrypt(iv: Uint8Array, bytes: Uint8Array): Uint8Array | Promise<Uint8Array>;
 }
 interface Encryption {
+    load?(): Promise<void>;
     dataKey(key: Uint8Array): DataKey;
     wrap(publicKeyPem: string | Uint8Array, dataKey: Uint8Array): Uint8Array | Promise<Uint8Array>;
     unwrap(privateKeyPem: string | Uint8Array, wrapped: Uint8Array, passphrase?: string): Uint8Array | Promise<Uint8Array>;

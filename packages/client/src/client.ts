@@ -100,7 +100,7 @@ export class CoreClient implements AsyncDisposable {
       onConnectionChange: o.onConnectionChange,
       pool,
       service,
-      lookup: new ServiceLookup(pool, network, service, { ...o, clock }),
+      lookup: new ServiceLookup(pool, runtime, service, { ...o, clock }),
       memoryLimit,
       receiveMemory: new MemoryLimit(o.memoryLimitBytes),
       chunkMemory: new MemoryLimit(o.memoryLimitBytes),

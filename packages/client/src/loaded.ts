@@ -1,6 +1,15 @@
 import type { ClientRuntime } from "@pulsewire/runtime";
 
 /** Resolves with a module that is loaded on demand. */
-export function loaded<T>(runtime: ClientRuntime, loading: Promise<T>): Promise<T> {
+export function loaded<T>(runtime: Pick<ClientRuntime, "load">, loading: Promise<T>): Promise<T> {
   return runtime.load?.(loading) ?? loading;
+}
+
+/**
+ * Loads the platform's code for keys. Producers and consumers call it before they use a key, so that a failed download
+ * does not count as an unusable key, for which `cryptoFailureAction` can discard messages or send them unencrypted.
+ */
+export async function loadEncryption(runtime: ClientRuntime): Promise<void> {
+  const loading = runtime.codec.encryption?.load?.();
+  if (loading !== undefined) await loaded(runtime, loading);
 }

@@ -11,6 +11,8 @@ export interface DataKey {
  * or as a promise. If they fail, they throw or reject with an `Error` whose message has the reason.
  */
 export interface Encryption {
+  /** Loads the code of `wrap` and `unwrap` ahead of their first call. Only browsers have this method. */
+  load?(): Promise<void>;
   /** Creates a data key from 32 bytes. */
   dataKey(key: Uint8Array): DataKey;
   /**

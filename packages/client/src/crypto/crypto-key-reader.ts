@@ -105,3 +105,8 @@ export function checkKeyInfo(info: EncryptionKeyInfo | undefined, name: string):
   optionalText(`the passphrase of the key ${JSON.stringify(name)}`, info?.passphrase);
   return info as EncryptionKeyInfo;
 }
+
+/** Returns the text of an error of a key reader or of the platform. */
+export function reasonOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

@@ -115,6 +115,17 @@ describe("an encrypted message", () => {
     expect((await consumer.receive()).text()).toBe("secret");
   });
 
+  it("does not open if the code for keys cannot be loaded, whatever the failure action is", async () => {
+    const { client, runtime } = await startFixture();
+    const load = (): Promise<void> => Promise.reject(new Error("offline"));
+    Object.assign(runtime.codec, { encryption: { ...runtime.codec.encryption, load } });
+    const options = { topic: "t", cryptoKeyReader: readerOf("a") };
+    const producer = client.createProducer({ ...options, encryptionKeys: ["a"], cryptoFailureAction: "SEND" });
+    await expect(producer).rejects.toThrow("offline");
+    const consumer = client.subscribe({ ...options, subscription: "s", cryptoFailureAction: "DISCARD" });
+    await expect(consumer).rejects.toThrow("offline");
+  });
+
   it("keeps its order if encryption is asynchronous", async () => {
     const loop = await start({ batchingEnabled: false });
     const web = createWebEncryption(webcrypto.subtle as SubtleCrypto);

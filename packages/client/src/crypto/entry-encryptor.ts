@@ -2,11 +2,12 @@ import type { EncryptionKeys } from "@pulsewire/protocol";
 import type { Clock, DataKey, Encryption } from "@pulsewire/runtime";
 import type { ClientContext } from "../client-context.ts";
 import { AlreadyClosedError, PulsarError, TimeoutError } from "../errors.ts";
+import { loadEncryption } from "../loaded.ts";
 import type { Logger } from "../logger.ts";
 import type { ResolvedProducerOptions } from "../producing/producer-options.ts";
 import type { Seal, Sealed, Sealer } from "../producing/send-frame.ts";
 import type { Waits } from "../waits.ts";
-import { type CryptoKeyReader, checkKeyInfo } from "./crypto-key-reader.ts";
+import { type CryptoKeyReader, checkKeyInfo, reasonOf } from "./crypto-key-reader.ts";
 
 /** Time in ms after which a data key is replaced, as in Pulsar's own clients. */
 const DATA_KEY_AGE_MS_MAX = 4 * 60 * 60 * 1000;
@@ -146,10 +147,6 @@ async function wrapFor(options: EntryEncryptorOptions, name: string, dataKey: Ui
   }
 }
 
-export function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}
-
 /**
  * Returns the encryptor for a producer's options, if any. Rejects with code `CryptoError`, unless the producer may send
  * unencrypted messages.
@@ -163,6 +160,7 @@ export async function openEncryptor(
   if (keyNames.length === 0 || keyReader === undefined) return undefined;
   const { runtime, logger, waits, operationTimeoutMs: timeoutMs } = context;
   const { encryption } = runtime.codec;
+  await loadEncryption(runtime);
   try {
     if (encryption === undefined) {
       throw new PulsarError(

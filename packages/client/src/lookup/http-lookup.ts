@@ -4,20 +4,17 @@ import {
   type CommandGetTopicsOfNamespaceResponse,
   TopicName,
 } from "@pulsewire/protocol";
-import type { ClientTlsOptions } from "@pulsewire/runtime";
 import type { Connection } from "../connection/connection.ts";
 import type { Target } from "../connection/open-connection.ts";
 import { PulsarError, toPulsarError } from "../errors.ts";
 import { keyValueSchemaBytes } from "../schema/key-value-definition.ts";
 import { isSchemaTypeName, type SchemaInfo } from "../schema/schema-info.ts";
-import type { HttpRequests } from "./http-requests.ts";
+import { HttpRequests, type HttpRequestsOptions } from "./http-requests.ts";
 import type { Lookup } from "./lookup.ts";
-import { addressOf, isTls, parseServiceUrl, type ServiceUrl } from "./service-url.ts";
+import { addressOf, isTls, parseServiceUrl } from "./service-url.ts";
 
-export interface HttpLookupOptions {
-  readonly serviceUrl: ServiceUrl;
+export interface HttpLookupOptions extends HttpRequestsOptions {
   readonly listenerName: string | undefined;
-  readonly tls: ClientTlsOptions | undefined;
 }
 
 /** Sends lookups to the brokers' web service. */
@@ -25,8 +22,8 @@ export class HttpLookup implements Lookup {
   readonly #requests: HttpRequests;
   readonly #options: HttpLookupOptions;
 
-  constructor(requests: HttpRequests, options: HttpLookupOptions) {
-    this.#requests = requests;
+  constructor(options: HttpLookupOptions) {
+    this.#requests = new HttpRequests(options);
     this.#options = options;
   }
 

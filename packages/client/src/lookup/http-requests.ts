@@ -4,6 +4,7 @@ import type { BoundAuthentication } from "../auth/authentication.ts";
 import { authorizationHeaders } from "../auth/authorization-headers.ts";
 import { PulsarError, type PulsarErrorCode } from "../errors.ts";
 import { HostRotation } from "./host-rotation.ts";
+import { tooMany } from "./lookup.ts";
 import { hostAndPort, type ServiceUrl } from "./service-url.ts";
 
 export interface HttpRequestsOptions {
@@ -79,11 +80,6 @@ export class HttpRequests {
       serviceUrl.hosts.some((h) => h.host.toLowerCase() === name && String(h.port) === port)
     );
   }
-}
-
-export function tooMany(what: string, max: number): PulsarError {
-  const detail = `${what} was redirected more than ${max} times; the brokers may disagree about the owner of the topic`;
-  return new PulsarError("TooManyLookupRedirects", detail, { retryable: true });
 }
 
 const CODES: Readonly<Record<number, PulsarErrorCode>> = {

@@ -14,8 +14,7 @@ import type { ConnectionPool } from "../connection/connection-pool.ts";
 import type { Target } from "../connection/open-connection.ts";
 import { PulsarError, toPulsarError } from "../errors.ts";
 import { type SchemaInfo, schemaInfoOf } from "../schema/schema-info.ts";
-import { tooMany } from "./http-requests.ts";
-import type { Lookup } from "./lookup.ts";
+import { type Lookup, tooMany } from "./lookup.ts";
 import { addressOf, hostAndPort, isTls, isWebSocket, parseServiceUrl, type ServiceUrl } from "./service-url.ts";
 
 export interface LookupOptions {

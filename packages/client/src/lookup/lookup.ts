@@ -1,6 +1,7 @@
 import type { CommandGetTopicsOfNamespace, CommandGetTopicsOfNamespaceResponse } from "@pulsewire/protocol";
 import type { Connection } from "../connection/connection.ts";
 import type { Target } from "../connection/open-connection.ts";
+import { PulsarError } from "../errors.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 
 /** Sends requests that any broker of a cluster can answer. */
@@ -28,4 +29,10 @@ export interface Lookup {
   topicsOfNamespace(
     query: Omit<CommandGetTopicsOfNamespace, "requestId">,
   ): Promise<CommandGetTopicsOfNamespaceResponse>;
+}
+
+/** Returns the error for a request that was redirected more than `max` times. */
+export function tooMany(what: string, max: number): PulsarError {
+  const detail = `${what} was redirected more than ${max} times; the brokers may disagree about the owner of the topic`;
+  return new PulsarError("TooManyLookupRedirects", detail, { retryable: true });
 }

@@ -1,17 +1,19 @@
 import type { CommandGetTopicsOfNamespace, CommandGetTopicsOfNamespaceResponse } from "@pulsewire/protocol";
-import type { Clock, Network } from "@pulsewire/runtime";
+import type { ClientRuntime, Clock } from "@pulsewire/runtime";
 import type { Connection } from "../connection/connection.ts";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
 import type { Target } from "../connection/open-connection.ts";
+import { loaded } from "../loaded.ts";
 import type { LookupType, Telemetry } from "../observability/telemetry.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 import type { CurrentService } from "./current-service.ts";
-import { HttpLookup } from "./http-lookup.ts";
-import { HttpRequests } from "./http-requests.ts";
 import type { Lookup } from "./lookup.ts";
 import { LookupService } from "./lookup-service.ts";
+import { onDemandLookup } from "./on-demand-lookup.ts";
 import { checkPartitions } from "./partition-limit.ts";
 import { isHttp, parseServiceUrl, type ServiceUrl } from "./service-url.ts";
+
+type LookupRuntime = Pick<ClientRuntime, "network" | "load">;
 
 export interface ServiceLookupOptions {
   readonly maxLookupRedirects: number;
@@ -26,14 +28,14 @@ export interface ServiceLookupOptions {
 /** Sends requests to the client's current cluster, over the binary protocol or over HTTP, depending on its URL. */
 export class ServiceLookup implements Lookup {
   readonly #pool: ConnectionPool;
-  readonly #network: Network;
+  readonly #runtime: LookupRuntime;
   readonly #service: CurrentService;
   readonly #options: ServiceLookupOptions;
   #made: { readonly url: ServiceUrl; readonly lookup: Lookup } | undefined;
 
-  constructor(pool: ConnectionPool, network: Network, service: CurrentService, options: ServiceLookupOptions) {
+  constructor(pool: ConnectionPool, runtime: LookupRuntime, service: CurrentService, options: ServiceLookupOptions) {
     this.#pool = pool;
-    this.#network = network;
+    this.#runtime = runtime;
     this.#service = service;
     this.#options = options;
   }
@@ -93,7 +95,9 @@ export class ServiceLookup implements Lookup {
     const { tls, authentication } = this.#service;
     const options = { ...this.#options, serviceUrl, tls };
     if (!isHttp(serviceUrl)) return new LookupService(this.#pool, options);
-    const requests = new HttpRequests({ ...options, network: this.#network, authentication });
-    return new HttpLookup(requests, options);
+    return onDemandLookup(async () => {
+      const { HttpLookup } = await loaded(this.#runtime, import("./http-lookup.ts"));
+      return new HttpLookup({ ...options, network: this.#runtime.network, authentication });
+    });
   }
 }

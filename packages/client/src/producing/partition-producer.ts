@@ -5,7 +5,7 @@ import { Attachment } from "../connection/attachment.ts";
 import type { Connection } from "../connection/connection.ts";
 import type { Detachment, ProducerHandler } from "../connection/handlers.ts";
 import { retrying } from "../connection/retry.ts";
-import { openEncryptor } from "../crypto/entry-encryptor.ts";
+import type { EntryEncryptor } from "../crypto/entry-encryptor.ts";
 import {
   AlreadyClosedError,
   ConnectionError,
@@ -13,6 +13,7 @@ import {
   ServerResponseError,
   toPulsarError,
 } from "../errors.ts";
+import { loaded } from "../loaded.ts";
 import type { MessageId } from "../message-id.ts";
 import type { ProducerStatsRecorder } from "../observability/producer-stats.ts";
 import type { ProducerTelemetry } from "../observability/telemetry.ts";
@@ -127,13 +128,19 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
   /** Attaches for the first time. Rejects with a `PulsarError` and ends the producer if that fails. */
   async open(): Promise<void> {
     try {
-      this.#encoder.encryptor = await openEncryptor(this.#context, this.#options, this.topic);
+      this.#encoder.encryptor = await this.#openEncryptor();
       await this.#attachment.start();
       this.#opened = true;
     } catch (error) {
       this.#endWith(toPulsarError(error));
       throw error;
     }
+  }
+
+  async #openEncryptor(): Promise<EntryEncryptor | undefined> {
+    if (this.#options.encryptionKeys.length === 0) return undefined;
+    const { openEncryptor } = await loaded(this.#context.runtime, import("../crypto/entry-encryptor.ts"));
+    return openEncryptor(this.#context, this.#options, this.topic);
   }
 
   /** Whether the producer has ever been attached. A lazily started producer attaches for its first message. */

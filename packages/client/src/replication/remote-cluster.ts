@@ -56,7 +56,7 @@ export class RemoteCluster {
     );
     const service = new CurrentService(options.serviceUrl, authentication, options.tls);
     this.#pool = new ConnectionPool({ ...options, service, clock, network, replicates: true });
-    this.#lookup = new ServiceLookup(this.#pool, network, service, { ...options, clock });
+    this.#lookup = new ServiceLookup(this.#pool, runtime, service, { ...options, clock });
     if (adminUrl === undefined) return;
     const { authentication: credentials, tls } = given;
     const adminOptions = {

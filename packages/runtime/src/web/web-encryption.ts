@@ -1,25 +1,10 @@
-import { decryptWithEc, encryptWithEc } from "../crypto/ecies.ts";
-import { decryptPkcs8 } from "../crypto/encrypted-pkcs8.ts";
-import { type PrivateKey, privateKeyOf, publicKeyOf } from "../crypto/key-pem.ts";
-import { decodePem, isEncrypted, NO_PASSPHRASE } from "../crypto/pem.ts";
 import type { DataKey, Encryption } from "../encryption.ts";
+import { plain, result } from "./subtle-bytes.ts";
 
-const OAEP = { name: "RSA-OAEP", hash: "SHA-1" };
 const AES = { name: "AES-GCM" };
 
-/**
- * Changes only the type of an array, because the types of WebCrypto do not accept arrays that may use shared memory.
- */
-const plain = (bytes: Uint8Array): Uint8Array<ArrayBuffer> => bytes as Uint8Array<ArrayBuffer>;
-
-async function result(work: Promise<ArrayBuffer>, failure: string): Promise<Uint8Array> {
-  try {
-    return new Uint8Array(await work);
-  } catch (error) {
-    // Throw an error with a message, because the errors of WebCrypto have none.
-    throw new Error(failure, { cause: error });
-  }
-}
+/** Loads the code for public and private keys, which most pages do not need. */
+const wrapping = () => import("./web-key-wrapping.ts");
 
 function dataKey(subtle: SubtleCrypto, key: Uint8Array): DataKey {
   let imported: Promise<CryptoKey> | undefined;
@@ -45,31 +30,9 @@ export function createWebEncryption(
   if (subtle === undefined) return undefined;
   return {
     dataKey: (key) => dataKey(subtle, key),
-    async wrap(publicKeyPem, key) {
-      const publicKey = publicKeyOf(decodePem(publicKeyPem));
-      if (publicKey.kind === "EC") return encryptWithEc(subtle, publicKey, key);
-      const spki = await subtle.importKey("spki", plain(publicKey.spki), OAEP, false, ["encrypt"]);
-      return result(subtle.encrypt(OAEP, spki, plain(key)), "cannot encrypt the data key with the public key");
-    },
-    async unwrap(privateKeyPem, wrapped, passphrase) {
-      const privateKey = await readPrivateKey(subtle, privateKeyPem, passphrase);
-      if (privateKey.kind === "EC") return decryptWithEc(subtle, privateKey, wrapped);
-      const pkcs8 = await subtle.importKey("pkcs8", plain(privateKey.pkcs8), OAEP, false, ["decrypt"]);
-      return result(subtle.decrypt(OAEP, pkcs8, plain(wrapped)), "cannot decrypt the data key with this private key");
-    },
+    load: async () => void (await wrapping()),
+    wrap: async (publicKeyPem, key) => (await wrapping()).wrap(subtle, publicKeyPem, key),
+    unwrap: async (privateKeyPem, wrapped, passphrase) =>
+      (await wrapping()).unwrap(subtle, privateKeyPem, wrapped, passphrase),
   };
-}
-
-async function readPrivateKey(
-  subtle: SubtleCrypto,
-  pem: string | Uint8Array,
-  passphrase: string | undefined,
-): Promise<PrivateKey> {
-  const decoded = decodePem(pem);
-  if (!isEncrypted(decoded)) return privateKeyOf(decoded);
-  if (passphrase === undefined) throw new Error(NO_PASSPHRASE);
-  if (decoded.legacyEncryption) {
-    throw new Error("this platform cannot decrypt the private key; convert it with openssl pkcs8 -topk8");
-  }
-  return privateKeyOf({ label: "PRIVATE KEY", der: await decryptPkcs8(subtle, decoded.der, passphrase) });
 }
