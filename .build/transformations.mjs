@@ -17,6 +17,15 @@ export function pageStubs(names) {
   };
 }
 
+/** Replaces the module of protobufjs for floating-point numbers, which mostly serves engines without typed arrays. */
+const FLOAT = `
+const view = (bytes) => new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+exports.readFloatLE = (bytes, at) => view(bytes).getFloat32(at, true);
+exports.readDoubleLE = (bytes, at) => view(bytes).getFloat64(at, true);
+exports.writeFloatLE = (value, bytes, at) => view(bytes).setFloat32(at, value, true);
+exports.writeDoubleLE = (value, bytes, at) => view(bytes).setFloat64(at, value, true);
+`;
+
 /**
  * Bundles the part of protobufjs that the protocol needs, even if the package lists protobufjs as a peer dependency.
  * Leaves out the package `long`, which protobufjs uses for 64-bit numbers, because the protocol code reads them itself.
@@ -31,6 +40,7 @@ export const smallProtobufjs = {
       importer.includes("protobufjs") ? { path: "unused", namespace: "nothing" } : undefined,
     );
     setup.onLoad({ filter: /.*/, namespace: "nothing" }, () => ({ contents: "module.exports = null;" }));
+    setup.onLoad({ filter: /[\\/]protobufjs[\\/]src[\\/]util[\\/]float\.js$/ }, () => ({ contents: FLOAT }));
   },
 };
 

@@ -12,7 +12,7 @@ const DATA_KEYS_MAX = 100;
 
 export interface EntryDecryptorOptions {
   readonly topic: string;
-  readonly keyReader: CryptoKeyReader | undefined;
+  readonly keyReader: CryptoKeyReader;
   /** Undefined if the platform does not support encryption. */
   readonly encryption: Encryption | undefined;
   readonly waits: Waits;
@@ -44,7 +44,6 @@ export class EntryDecryptor {
   /** Returns the key that an entry is encrypted with. Throws or rejects with code `CryptoError`. */
   dataKeyOf(metadata: Decoded<MessageMetadata>): DataKey | Promise<DataKey> {
     const { encryption, keyReader, topic } = this.#options;
-    if (keyReader === undefined) throw new PulsarError("CryptoError", `${topic}: the consumer has no cryptoKeyReader`);
     if (encryption === undefined) throw new PulsarError("CryptoError", `${topic}: this platform cannot decrypt`);
     for (const { value } of metadata.encryptionKeys) {
       const name = keyOf(value);

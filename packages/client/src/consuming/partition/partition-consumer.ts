@@ -5,7 +5,6 @@ import { Attachment } from "../../connection/attachment.ts";
 import type { Connection } from "../../connection/connection.ts";
 import type { ConsumerHandler, Detachment } from "../../connection/handlers.ts";
 import { AlreadyClosedError, ConnectionError, type PulsarError, toPulsarError } from "../../errors.ts";
-import { loadEncryption } from "../../loaded.ts";
 import type { ChunkPlace, MessageId } from "../../message-id.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { isShared } from "../options/subscription-type.ts";
@@ -127,7 +126,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   /** Subscribes for the first time. Rejects with a `PulsarError` and ends the consumer if that fails. */
   async open(): Promise<void> {
     try {
-      if (this.#scope.options.cryptoKeyReader !== undefined) await loadEncryption(this.#scope.context.runtime);
+      const { cryptoKeyReader } = this.#scope.options;
+      if (cryptoKeyReader !== undefined) await this.#intake.decryptWith(cryptoKeyReader);
       await this.#attachment.start();
     } catch (error) {
       this.#endWith(toPulsarError(error));

@@ -1,6 +1,9 @@
 import { CommandAckValidationError, type Decoded, type MessageMetadata } from "@pulsewire/protocol";
 import { type Codec, type DataKey, Ring } from "@pulsewire/runtime";
-import { EntryDecryptor } from "../../../crypto/entry-decryptor.ts";
+import type { CryptoKeyReader } from "../../../crypto/crypto-key-reader.ts";
+import type { EntryDecryptor } from "../../../crypto/entry-decryptor.ts";
+import { PulsarError } from "../../../errors.ts";
+import { loadEncryption, loaded } from "../../../loaded.ts";
 import type { ValueReader } from "../../../schema/value-reader.ts";
 import type { ConsumerCryptoFailureAction } from "../../options/payload-options.ts";
 import { ChunkAssembler, type ChunkAssemblerParts } from "../chunks/chunk-assembler.ts";
@@ -37,31 +40,42 @@ interface Opened {
  * the codec works asynchronously.
  */
 export class EntryOpener {
+  readonly #scope: PartitionScope;
   readonly #parts: EntryOpenerParts;
   readonly #codec: Codec;
-  readonly #decryptor: EntryDecryptor;
   readonly #cryptoFailureAction: ConsumerCryptoFailureAction;
   readonly #chunks: ChunkAssembler;
   /** Entries that arrived while an earlier one is being opened. */
   readonly #waiting = new Ring<ReceivedEntry>();
   #current: ReceivedEntry | undefined;
+  /** Set if the consumer has a key reader. */
+  #loadedDecryptor: EntryDecryptor | undefined;
 
   constructor(scope: PartitionScope, parts: EntryOpenerParts) {
+    this.#scope = scope;
     this.#parts = parts;
-    const { context, options, topic } = scope;
-    const { codec } = context.runtime;
-    this.#codec = codec;
-    this.#decryptor = new EntryDecryptor({
-      topic,
-      keyReader: options.cryptoKeyReader,
-      encryption: codec.encryption,
-      waits: context.waits,
-      timeoutMs: context.operationTimeoutMs,
-    });
+    const { context, options } = scope;
+    this.#codec = context.runtime.codec;
     this.#cryptoFailureAction = options.cryptoFailureAction;
     this.#chunks = new ChunkAssembler(scope, parts, ({ metadata, payload }) =>
       metadata.encryptionKeys.length === 0 ? payload : this.#decryptor.decrypt(metadata, payload),
     );
+  }
+
+  /** Loads the code that decrypts entries. A consumer with a key reader calls it before it subscribes. */
+  async decryptWith(keyReader: CryptoKeyReader): Promise<void> {
+    const { context, topic } = this.#scope;
+    const { runtime, waits, operationTimeoutMs: timeoutMs } = context;
+    const loading = loaded(runtime, import("../../../crypto/entry-decryptor.ts"));
+    const [{ EntryDecryptor }] = await Promise.all([loading, loadEncryption(runtime)]);
+    const { encryption } = this.#codec;
+    this.#loadedDecryptor = new EntryDecryptor({ topic, keyReader, encryption, waits, timeoutMs });
+  }
+
+  /** Throws with code `CryptoError` if the consumer has no key reader. */
+  get #decryptor(): EntryDecryptor {
+    if (this.#loadedDecryptor !== undefined) return this.#loadedDecryptor;
+    throw new PulsarError("CryptoError", `${this.#scope.topic}: the consumer has no cryptoKeyReader`);
   }
 
   /** Whether an entry is being opened. Later entries wait until it has been opened. */

@@ -1,5 +1,6 @@
 import type { CommandMessage, Decoded, MessageMetadata } from "@pulsewire/protocol";
 import type { DataKey } from "@pulsewire/runtime";
+import type { CryptoKeyReader } from "../../../crypto/crypto-key-reader.ts";
 import { PulsarError } from "../../../errors.ts";
 import { valueReaderOf } from "../../../schema/value-reader.ts";
 import type { PartitionScope } from "../partition-scope.ts";
@@ -70,6 +71,11 @@ export class MessageIntake {
   /** Whether entries are being opened. */
   get busy(): boolean {
     return this.#opener.busy && !this.heldBack;
+  }
+
+  /** See `EntryOpener.decryptWith`. */
+  decryptWith(keyReader: CryptoKeyReader): Promise<void> {
+    return this.#opener.decryptWith(keyReader);
   }
 
   /** See `EntryDecryptor.dataKeyOf`. */
