@@ -12,9 +12,10 @@ describe("an unresponsive key reader", () => {
   const options = { topic: "t", encryptionKeys: ["a"], cryptoKeyReader: silentKeys };
 
   it("makes creating a producer fail after the timeout, with an error that names the key reader", async () => {
-    const { client, clock } = await startFixture({ operationTimeoutMs: 1500 });
+    const { client, clock, settle } = await startFixture({ operationTimeoutMs: 1500 });
     const opening = client.createProducer(options);
     const code = outcome(opening);
+    await settle();
     await clock.advance(1499);
     expect(await isSettled(opening)).toBe(false);
     await clock.advance(2);
@@ -32,6 +33,22 @@ describe("an unresponsive key reader", () => {
     expect(await opening).toBe("AlreadyClosed");
     expect(clock.pendingTimers).toBe(0);
   });
+});
+
+it("closes a client while it loads the code for keys", async () => {
+  const { client, clock, runtime } = await startFixture();
+  const loading = deferred<void>();
+  Object.assign(runtime.codec, { encryption: { ...runtime.codec.encryption, load: () => loading.promise } });
+  const options = { topic: "t", cryptoKeyReader: { getPublicKey: never, getPrivateKey: never } };
+  const producer = outcome(client.createProducer({ ...options, encryptionKeys: ["a"] }));
+  const consumer = outcome(client.subscribe({ ...options, subscription: "s" }));
+  await clock.settle();
+  const closing = client.close();
+  await clock.settle();
+  loading.resolve();
+  await closing;
+  expect([await producer, await consumer]).toEqual(["AlreadyClosed", "AlreadyClosed"]);
+  expect(clock.pendingTimers).toBe(0);
 });
 
 describe("unavailable credentials", () => {
