@@ -56,16 +56,15 @@ export class HandlerRun {
       orderedByKey,
       // On Exclusive and Failover subscriptions, the broker would also redeliver all other unacknowledged messages.
       keepsFailed: orderedByKey || !isShared(parts.options.type),
+      acknowledges: true,
       call: (attempt) => statesOf(attempt.message).partition.processing(attempt.message, handler, attempt),
       succeeded: (attempt) => {
-        if (attempt.acknowledges) this.#acknowledge(attempt.message);
+        if (attempt.acknowledges) this.#acknowledge(attempt);
       },
       failed: (attempt, error, expired) => this.#failed(attempt, error, expired),
       limit: {
-        msOf: ({ tracked }) =>
-          handlerTimeoutMs === undefined
-            ? ackTimeoutMsOf(parts.options, tracked.failures)
-            : handlerTimeoutMs || undefined,
+        msOf: ({ failures }) =>
+          handlerTimeoutMs === undefined ? ackTimeoutMsOf(parts.options, failures) : handlerTimeoutMs || undefined,
         errorOf: ({ message: { topic, messageId } }, ms) =>
           new TimeoutError(`the handler did not finish ${messageId} of ${topic} within ${ms} ms`),
       },
@@ -102,9 +101,12 @@ export class HandlerRun {
   }
 
   /** Acknowledges a message. Logs an error, because the broker then redelivers the message. */
-  #acknowledge(message: ReceivedMessage): void {
+  #acknowledge({ message, isTracked }: Attempt): void {
     const { hooks, context } = this.#parts;
-    const sent = hooks.acknowledged("onAcknowledge", message, statesOf(message).acknowledge(message));
+    const states = statesOf(message);
+    const sent = isTracked
+      ? hooks.acknowledged("onAcknowledge", message, states.acknowledge(message))
+      : states.acknowledgeUntracked(message);
     if (sent === UNCONFIRMED) return;
     const acknowledged = sent.catch((error: unknown) => {
       context.logger.warn(`${message.topic}: cannot acknowledge ${message.messageId}: ${textOf(error)}`);
@@ -123,7 +125,7 @@ export class HandlerRun {
     if (action === "stop") this.stop({ error }, attempt.decides ? [message] : []);
     else if (!attempt.decides) {
       if (attempt.fails) states.negativeAcknowledge(message);
-    } else if (action === "acknowledge") this.#acknowledge(message);
+    } else if (action === "acknowledge") this.#acknowledge(attempt);
     else if (action === "deadLetter") await this.#stored(message, "dead-letter", acknowledger.deadLetter(message));
     else if (action === "reconsumeLater") {
       const later = reconsume ?? { delayMs: Math.round(negativeAckDelayMs(options, attempt.attempt - 1)) };

@@ -23,6 +23,8 @@ export interface Work extends Pick<Processor, "keepsFailed"> {
   readonly orderedByKey: boolean;
   /** The source of the messages. Without it, the workers get them through `reserve`. */
   readonly queue?: ReceiveQueue;
+  /** Whether `succeeded` acknowledges the message, so that an attempt may never need a `Tracked`. */
+  readonly acknowledges?: boolean;
   /** Calls the application's code. */
   call(attempt: Attempt): unknown;
   succeeded(attempt: Attempt): void;
@@ -76,6 +78,8 @@ export class Workers implements Processor {
   #state: "open" | "draining" | "stopped" = "open";
   /** The attempt whose code is running synchronously. */
   #calling: Attempt | undefined;
+  /** The number of next attempts that are tracked at once, so that `trackRunning` rarely has to visit all workers. */
+  #trackedAhead = 0;
   #isFilling = false;
   #isWaking = false;
 
@@ -153,6 +157,12 @@ export class Workers implements Processor {
     putBack([...interrupted, ...waiting]);
   }
 
+  trackRunning(): void {
+    this.#trackedAhead = this.#workers.size;
+    for (const { attempt } of this.#workers) attempt?.track(this);
+    this.#calling?.track(this);
+  }
+
   onChanged(tracked: Tracked): void {
     const { stage } = tracked;
     const lanes = this.#lanes;
@@ -202,10 +212,8 @@ export class Workers implements Processor {
     let isYielding = false;
     while (this.idle > 0) {
       isYielding = this.#context.turn.yields(this.wake);
-      const tracked = isYielding ? undefined : this.#next();
-      if (tracked === undefined) break;
-      this.#busy++;
-      const attempt = new Attempt(tracked);
+      const attempt = isYielding ? undefined : this.#startNext();
+      if (attempt === undefined) break;
       const result = this.#call(attempt);
       if (result === undefined) this.#succeeded(attempt);
       else if (worker !== undefined && worker.attempt === undefined) this.#assign(worker, attempt, result);
@@ -215,16 +223,21 @@ export class Workers implements Processor {
     if (this.idle > 0 && !isYielding) this.#work.onIdle();
   };
 
-  #next(): Tracked | undefined {
-    const { queue, orderedByKey } = this.#work;
+  #startNext(): Attempt | undefined {
+    const { queue, orderedByKey, acknowledges } = this.#work;
     if (orderedByKey && queue !== undefined) {
       // The messages still count as part of the queue, so that the client fetches no more than configured.
       for (let m = queue.claim(); m !== undefined; m = queue.claim()) statesOf(m).claim(m, this, true);
     }
     const waiting = this.#lanes.isEmpty ? undefined : this.#lanes.next();
-    if (waiting !== undefined) return waiting;
-    const message = queue?.claim();
-    return message === undefined ? undefined : statesOf(message).claim(message, this, false);
+    const message = waiting === undefined ? queue?.claim() : waiting.message;
+    if (message === undefined) return undefined;
+    this.#busy++;
+    if (waiting !== undefined) return new Attempt(message, waiting);
+    const states = statesOf(message);
+    if (this.#trackedAhead > 0) this.#trackedAhead--;
+    else if (acknowledges === true && states.startUntracked(message, this)) return new Attempt(message, undefined);
+    return new Attempt(message, states.claim(message, this, false));
   }
 
   /** Calls the application's code. Returns `undefined` if it has succeeded synchronously. */
@@ -254,6 +267,7 @@ export class Workers implements Processor {
     if (limitMs === undefined) return;
     worker.timer = this.#context.runtime.clock.setTimer(limitMs, () => {
       const error = this.#work.limit?.errorOf(attempt, limitMs);
+      attempt.track(this);
       // The worker still waits for the handler, and ignores its result.
       worker.attempt = undefined;
       this.#workers.delete(worker);
@@ -296,11 +310,13 @@ export class Workers implements Processor {
   }
 
   #finish(attempt: Attempt): void {
-    const { tracked, message } = attempt;
     this.#busy--;
-    if (tracked.stage === "transaction" && tracked.attempt === attempt && this.#work.orderedByKey)
-      this.#holdKey(tracked);
-    statesOf(message).finish(tracked, attempt);
+    if (attempt.isTracked) {
+      const { tracked, message } = attempt;
+      const isPending = tracked.stage === "transaction" && tracked.attempt === attempt;
+      if (isPending && this.#work.orderedByKey) this.#holdKey(tracked);
+      statesOf(message).finish(tracked, attempt);
+    }
     this.#work.onProgress();
   }
 

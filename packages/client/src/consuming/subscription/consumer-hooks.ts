@@ -29,6 +29,11 @@ export class ConsumerHooks {
     this.#interceptors = chainOf(options.interceptors, logger);
   }
 
+  /** Whether the consumer has interceptors. */
+  get intercepts(): boolean {
+    return this.#interceptors !== undefined;
+  }
+
   /** Passes messages from the broker to the interceptors. */
   arrived(messages: readonly ReceivedMessage[]): void {
     const chain = this.#interceptors;

@@ -2,7 +2,7 @@ import { negativeAckDelayMs } from "../options/redelivery-backoff.ts";
 import type { ReceivedMessage } from "../partition/intake/received-message.ts";
 import { comparePlaces, entryKey } from "../partition/places.ts";
 import { retriesOf } from "./letters/letter.ts";
-import { EXPIRED, type MessageStages } from "./message-stages.ts";
+import { ENDED, type MessageStages } from "./message-stages.ts";
 import type { FailureCause, Tracked } from "./tracked-messages.ts";
 
 /** Time in ms until the client checks again whether the application has received a whole batch. */
@@ -48,7 +48,7 @@ export class FailedMessages {
   }
 
   expire(tracked: Tracked): Tracked[] {
-    if (tracked.message !== undefined) tracked.message.note = EXPIRED;
+    if (tracked.message !== undefined) tracked.message.note = ENDED;
     tracked.attempt = undefined;
     return this.fail(tracked, "timeout");
   }

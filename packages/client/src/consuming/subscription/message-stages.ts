@@ -15,8 +15,8 @@ import { UnsettledMessages } from "./unsettled-messages.ts";
 
 /** Time in ms for which the failures of a message are remembered after the broker has taken it back. */
 const REMEMBERED_MS = 60_000;
-/** The note on a delivery whose time limit has passed. Its failure has been counted, so a later one is ignored. */
-export const EXPIRED: unique symbol = Symbol("expired");
+/** The note on a delivery that is acknowledged or whose time limit has passed. A later failure of it is ignored. */
+export const ENDED: unique symbol = Symbol("ended");
 
 export interface MessageParts {
   readonly context: ClientContext;
@@ -37,7 +37,8 @@ export interface MessageParts {
  *     any stage → released, after a seek or at the end
  *
  * Timers, held copies and the hold on a key follow from the stage, in `enter`. A message that `receive` returns and that
- * is then acknowledged needs no `Tracked`: one bit in `UnsettledMessages` is its whole state.
+ * is then acknowledged needs no `Tracked`: one bit in `UnsettledMessages` is its whole state. The same holds for a
+ * handler of `run` that succeeds before anything else happens to the partition.
  */
 export class MessageStages {
   readonly partition: PartitionConsumer;

@@ -5,7 +5,7 @@ import { ReceivedMessage } from "../partition/intake/received-message.ts";
 import type { PartitionConsumer } from "../partition/partition-consumer.ts";
 import { type AckPlace, comparePlaces, placeOf } from "../partition/places.ts";
 import { FailedMessages } from "./failed-messages.ts";
-import { countRedeliveries, EXPIRED, type MessageParts, MessageStages } from "./message-stages.ts";
+import { countRedeliveries, ENDED, type MessageParts, MessageStages } from "./message-stages.ts";
 import { type Processor, Tracked } from "./tracked-messages.ts";
 import { TransactionMembers } from "./transaction-members.ts";
 
@@ -139,6 +139,37 @@ export class MessageStates implements MessageSink {
     if (tracked !== undefined) this.#stages.startAttempt(tracked);
   }
 
+  /**
+   * Starts the first attempt of a claimed message without a `Tracked`, which most messages never need. Returns false if
+   * this message needs one.
+   */
+  startUntracked(message: ReceivedMessage, processor: Processor): boolean {
+    const { tracked, timesOut, failuresMax } = this.#stages;
+    const isFirst = message.note === undefined && message.entry.redeliveryCount === 0 && !tracked.hasIndexed;
+    if (!isFirst || timesOut || failuresMax === 0 || this.#parts.hooks.intercepts) return false;
+    this.#parts.inbox.queue.takeClaimed(message);
+    tracked.postpone(processor);
+    return true;
+  }
+
+  /** Tracks the message of an attempt that `startUntracked` has started. */
+  trackRunning(message: ReceivedMessage, processor: Processor, attempt: object): Tracked {
+    return Object.assign(this.#stages.track(message), { processor, attempt });
+  }
+
+  /** Tracks the messages of all attempts that `startUntracked` has started. */
+  trackAll(): void {
+    this.#stages.tracked.complete();
+  }
+
+  /** Acknowledges the message of an attempt that has ended without a `Tracked`. */
+  acknowledgeUntracked(message: ReceivedMessage): Promise<void> {
+    const sent = this.partition.acknowledger.acknowledge(message);
+    this.ignoreFailuresOf(message);
+    this.#stages.acknowledged(message, undefined);
+    return sent;
+  }
+
   /** Assigns a message that is claimed in the receiver queue to a processor. `waits` is false if it starts at once. */
   claim(message: ReceivedMessage, processor: Processor, waits: boolean): Tracked {
     const tracked = this.#stages.resumed(message) ?? this.#stages.track(message, "claimed");
@@ -153,7 +184,7 @@ export class MessageStates implements MessageSink {
    * the broker delivers it again.
    */
   reserve(message: ReceivedMessage, processor: Processor): Tracked | undefined {
-    if (message.note === EXPIRED || message.entry.generation < this.#validFrom) return undefined;
+    if (message.note === ENDED || message.entry.generation < this.#validFrom) return undefined;
     if (this.#isStale(message)) {
       this.#stages.settle(message);
       return undefined;
@@ -209,7 +240,7 @@ export class MessageStates implements MessageSink {
     const returned: Tracked[] = [];
     const unclaimed: ReceivedMessage[] = [];
     for (const message of messages) {
-      if (message.note === EXPIRED || message.entry.generation < this.#validFrom) continue;
+      if (message.note === ENDED || message.entry.generation < this.#validFrom) continue;
       const tracked = this.#stages.find(message) ?? this.#stages.track(message);
       if (tracked.stage === "transaction" || tracked.stage === "forwarding" || this.#stages.rewinding.has(tracked))
         continue;
@@ -280,7 +311,7 @@ export class MessageStates implements MessageSink {
   /** Fails the current attempt of a message. `delayMsMax` shortens the delay before the next one. */
   negativeAcknowledge(target: AckPlace, delayMsMax?: number): void {
     const note = target instanceof ReceivedMessage ? target.note : undefined;
-    const isSettled = note === EXPIRED || (note instanceof Tracked && note.stage === "acknowledged");
+    const isSettled = note === ENDED || (note instanceof Tracked && note.stage === "acknowledged");
     if (isSettled || this.#stages.isOfOldCluster(target)) return;
     const place = this.partition.acknowledger.complete(target);
     this.partition.acknowledger.onNegative(place);
@@ -299,9 +330,9 @@ export class MessageStates implements MessageSink {
     this.partition.redelivery.all();
   }
 
-  /** Ignores later negative acknowledgements of a delivery whose attempt has exceeded its time limit. */
+  /** Ignores later negative acknowledgements of a delivery whose attempt is over. */
   ignoreFailuresOf(message: ReceivedMessage): void {
-    message.note = EXPIRED;
+    message.note = ENDED;
   }
 
   /** Fails an attempt whose ack timeout has expired. */

@@ -43,6 +43,8 @@ export interface Processor {
   readonly isStopped: boolean;
   /** Called when the stage of one of its messages has changed, or its attempt has ended. */
   onChanged(tracked: Tracked): void;
+  /** Asks the processor to track the messages of its running attempts that have started without a `Tracked`. */
+  trackRunning(): void;
 }
 
 /** The state of one message, over all its deliveries. */
@@ -88,19 +90,22 @@ export class Tracked {
 
 /**
  * The tracked messages of one partition. Most of them are acknowledged before anything looks for their position, so they
- * start in a list and get their key only then.
+ * start in a list and get their key only then. A processor can even postpone tracking until anything looks for a message.
  */
 export class TrackedMessages {
   readonly #listed: Tracked[] = [];
   readonly #byPlace = new Map<string, Tracked>();
   /** False on non-persistent topics, whose messages all have the same position. */
   readonly #hasPlaces: boolean;
+  /** The processor that may have running attempts without a `Tracked`. */
+  #postponing: Processor | undefined;
 
   constructor(hasPlaces: boolean) {
     this.#hasPlaces = hasPlaces;
   }
 
   get isEmpty(): boolean {
+    this.complete();
     return this.#listed.length === 0 && this.#byPlace.size === 0;
   }
 
@@ -109,7 +114,23 @@ export class TrackedMessages {
     return this.#byPlace.size > 0;
   }
 
+  /** Records that a processor starts an attempt without a `Tracked`. */
+  postpone(processor: Processor): void {
+    if (this.#postponing === processor) return;
+    this.complete();
+    this.#postponing = processor;
+  }
+
+  /** Tracks the messages whose tracking was postponed. */
+  complete(): void {
+    const processor = this.#postponing;
+    if (processor === undefined) return;
+    this.#postponing = undefined;
+    processor.trackRunning();
+  }
+
   all(): Tracked[] {
+    this.complete();
     return [...this.#byPlace.values(), ...this.#listed];
   }
 
@@ -133,6 +154,7 @@ export class TrackedMessages {
   }
 
   indexAll(): void {
+    this.complete();
     if (this.#listed.length > 0) for (const tracked of [...this.#listed]) this.index(tracked);
   }
 

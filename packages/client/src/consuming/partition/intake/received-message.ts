@@ -153,7 +153,7 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
 
   get properties(): Readonly<Record<string, string>> {
     if (this.#properties === undefined) {
-      const { properties } = this.#own;
+      const { properties } = this.own;
       this.#properties =
         properties.length === 0 ? NO_PROPERTIES : Object.fromEntries(properties.map((p) => [p.key, p.value]));
     }
@@ -161,26 +161,26 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
   }
 
   get key(): string | undefined {
-    return this.#own.partitionKey;
+    return this.own.partitionKey;
   }
 
   get keyBytes(): Uint8Array | undefined {
-    const { partitionKey, partitionKeyB64Encoded } = this.#own;
+    const { partitionKey, partitionKeyB64Encoded } = this.own;
     if (partitionKey === undefined) return undefined;
     if (partitionKeyB64Encoded !== true) return new TextEncoder().encode(partitionKey);
     return Uint8Array.from(atob(partitionKey), (c) => c.charCodeAt(0));
   }
 
   get hasBase64EncodedKey(): boolean {
-    return this.#own.partitionKeyB64Encoded ?? false;
+    return this.own.partitionKeyB64Encoded ?? false;
   }
 
   get orderingKey(): Uint8Array | undefined {
-    return this.#own.orderingKey;
+    return this.own.orderingKey;
   }
 
   get eventTime(): number {
-    return this.#own.eventTime ?? 0;
+    return this.own.eventTime ?? 0;
   }
 
   get publishTime(): number {
@@ -193,7 +193,7 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
 
   get sequenceId(): number {
     if (this.batchIndex < 0) return Number(this.entry.metadata.sequenceId);
-    return Number(this.#batched.sequenceId ?? this.entry.metadata.sequenceId);
+    return Number(this.batched.sequenceId ?? this.entry.metadata.sequenceId);
   }
 
   get redeliveryCount(): number {
@@ -201,7 +201,7 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
   }
 
   get hasNullValue(): boolean {
-    return this.#own.nullValue ?? false;
+    return this.own.nullValue ?? false;
   }
 
   get schemaVersion(): Uint8Array | undefined {
@@ -229,11 +229,12 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
   /**
    * The metadata with the fields of this message: its own metadata in a batch, and otherwise the metadata of the entry.
    */
-  get #own(): Decoded<SingleMessageMetadata> | Decoded<MessageMetadata> {
-    return this.batchIndex < 0 ? this.entry.metadata : this.#batched;
+  // A `#` accessor would add a hidden field to every message.
+  private get own(): Decoded<SingleMessageMetadata> | Decoded<MessageMetadata> {
+    return this.batchIndex < 0 ? this.entry.metadata : this.batched;
   }
 
-  get #batched(): Decoded<SingleMessageMetadata> {
+  private get batched(): Decoded<SingleMessageMetadata> {
     this.#single ??= readBatchedMetadata(this.entry.batch, this.#metadataStart);
     return this.#single;
   }
