@@ -85,7 +85,7 @@ const codeOf = (promise: Promise<unknown>): Promise<string> =>
 
 describe("a malicious server", () => {
   it.each([3_000_000, 2 ** 31 - 1, 10_001])("cannot make a client open %d partitions", async (partitions) => {
-    const client = await clientOf({ partitions });
+    const client = await clientOf({ partitions, topics: ["persistent://public/default/t-partition-0"] });
     const before = process.memoryUsage().heapUsed;
     const attempts = [
       client.createProducer({ topic: "t" }),
