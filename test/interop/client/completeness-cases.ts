@@ -140,6 +140,7 @@ export const COMPLETENESS: readonly Case[] = [
       await producer.send({ data: "aborted", transaction });
       await transaction.abort();
       equal(await readAll(await client.createReader(start)), ["plain"], "before an aborted message");
+      equal(await readAll(await client.createReader({ ...start, receiverQueueSize: 0 })), ["plain"], "without a queue");
     },
   },
   {
@@ -213,6 +214,20 @@ export const COMPLETENESS: readonly Case[] = [
         );
         check(stored?.properties.card === undefined, "the properties of a batch stay encrypted");
       }
+    },
+  },
+  {
+    name: "dead letters: chunks that the consumer cannot decrypt stay a readable message",
+    async run({ client, topic }) {
+      const { encrypting, cryptoKeyReader } = keyPair();
+      const t = topic("encrypted-chunk-letters");
+      const dead = await client.subscribe({ topic: `${t}-s-DLQ`, subscription: "d", cryptoKeyReader });
+      const options = { topic: t, subscription: "s", deadLetterPolicy: { maxRedeliverCount: 1 } };
+      const consumer = await client.subscribe({ ...options, type: "Shared", cryptoFailureAction: "CONSUME" });
+      void consumer.run(() => Promise.reject(new Error("on purpose")), { onError: () => "deadLetter" });
+      const text = "secret".repeat(300);
+      await (await client.createProducer({ topic: t, ...CHUNKED, ...encrypting })).send(text);
+      equal(texts(await take(dead, 1)), [text], "decrypted letters");
     },
   },
 ];

@@ -240,3 +240,42 @@ it("a message keeps its delay and its attempts if its batch is redelivered while
   await f.clock.advance(100);
   expect([await f.drain(), f.broker.sent]).toEqual([["b"], []]);
 });
+
+describe("while the first attempts of run are in progress", () => {
+  async function running() {
+    const f = await start({ type: "Shared", acknowledgmentGroupTimeMs: 0, negativeAckRedeliveryDelayMs: 10 });
+    const [gate, started] = [deferred<void>(), [] as Message[]];
+    void f.consumer.run((message) => (started.push(message) > 0 ? gate.promise : undefined), { concurrency: 3 });
+    await f.clock.advance(1000);
+    for (const entryId of [0, 1]) f.broker.deliver({ entryId, texts: [`m${entryId}`] });
+    await f.settle();
+    expect(started).toHaveLength(2);
+    const finish = () => {
+      gate.resolve();
+      return f.clock.advance(100);
+    };
+    return { f, started, finish };
+  }
+
+  it("a negative acknowledgement by id fails only its message", async () => {
+    const { f, started, finish } = await running();
+    f.consumer.negativeAcknowledge((started[0] as Message).messageId);
+    await finish();
+    expect([acks(f), redelivered(f)]).toEqual([[["individual", "1"]], [[0]]]);
+  });
+
+  it("a seek keeps them from acknowledging", async () => {
+    const { f, finish } = await running();
+    await Promise.all([f.consumer.seek(0), f.clock.advance(1000)]);
+    await finish();
+    expect(acks(f)).toEqual([]);
+  });
+
+  it("nothing happens, so a negative acknowledgement after their success is ignored", async () => {
+    const { f, started, finish } = await running();
+    await finish();
+    f.consumer.negativeAcknowledge(started[0] as Message);
+    await f.clock.advance(100);
+    expect([acks(f).length, redelivered(f)]).toEqual([2, []]);
+  });
+});
