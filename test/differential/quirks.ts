@@ -14,6 +14,7 @@ export interface Quirk {
 const message = (label: number): { label: number; key: string } => ({ label, key: "a" });
 const BATCH: Step = { do: "produce", packing: "batch", messages: [message(0), message(1), message(2)] };
 const OPEN: Step = { do: "open consumer", consumer: CONSUMERS[0] };
+const CLOSE: Step = { do: "close consumer", consumer: CONSUMERS[0] };
 const REDELIVER: Step = { do: "redeliver", consumer: CONSUMERS[0] };
 const IN_CHUNKS: Step = { do: "produce", packing: "chunks", messages: [message(0)] };
 const PARTLY: Step = { do: "acknowledge", labels: [1], copied: false };
@@ -62,7 +63,8 @@ export const QUIRKS: readonly Quirk[] = [
     isMetBy: (step, model) => step.do === "acknowledge cumulatively" && model.hasAcknowledgedBehind(step.label),
     reproduction: {
       walk: { type: "Exclusive" },
-      steps: [BATCH, OPEN, PARTLY, { do: "acknowledge cumulatively", label: 0, copied: false }, REDELIVER],
+      // A consumer repeats its own acknowledgements in the cumulative one, so a new consumer has to send it.
+      steps: [BATCH, OPEN, PARTLY, CLOSE, OPEN, { do: "acknowledge cumulatively", label: 0, copied: false }, REDELIVER],
     },
   },
   {

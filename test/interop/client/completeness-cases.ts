@@ -177,6 +177,20 @@ export const COMPLETENESS: readonly Case[] = [
     },
   },
   {
+    name: "transaction: an abort counts once for a message that is acknowledged by its id",
+    async run({ client, topic }) {
+      const t = topic("txn-abort-by-id");
+      const consumer = await client.subscribe({ topic: t, subscription: "s", type: "Shared" });
+      const producer = await client.createProducer({ topic: t, batchingEnabled: false });
+      await producer.send("a");
+      const transaction = await client.newTransaction();
+      await consumer.acknowledge((await consumer.receive(5000)).messageId, { transaction });
+      await transaction.abort();
+      const { redeliveryCount } = await consumer.receive(5000);
+      check(redeliveryCount <= 1, `at most one redelivery, not ${redeliveryCount}`);
+    },
+  },
+  {
     name: "transaction: an aborted cumulative acknowledgement brings all its messages back",
     async run({ client, topic }) {
       const t = topic("txn-cumulative-abort");

@@ -216,7 +216,9 @@ export class MessageStages {
  * has caused itself.
  */
 export function countRedeliveries(tracked: Tracked, { entry: { redeliveryCount } }: ReceivedMessage): void {
-  if (tracked.redeliveries < 0) tracked.failures = Math.max(tracked.failures, redeliveryCount);
+  // The redelivery after an abort can arrive before the abort's result, which counts this failure.
+  const counted = redeliveryCount - (tracked.stage === "transaction" ? 1 : 0);
+  if (tracked.redeliveries < 0) tracked.failures = Math.max(tracked.failures, counted);
   else if (tracked.stage === "requested") tracked.failures += Math.max(0, redeliveryCount - tracked.redeliveries - 1);
   tracked.redeliveries = redeliveryCount;
 }
