@@ -5,6 +5,7 @@ import { OFFLOAD_FAULTS } from "./offload/offload-faults.ts";
 import { pick } from "./pick.ts";
 import { sleep } from "./producing.ts";
 import { METADATA } from "./simulated-cluster.ts";
+import { ORDERS } from "./transactions/transaction-plan.ts";
 
 const brokerNames = ({ cluster }: FaultContext): string[] => cluster.brokers.map((_, i) => `broker-${i}`);
 
@@ -126,6 +127,14 @@ const FAULTS: Readonly<Record<string, Fault>> = {
 const TRANSACTION_FAULTS: Readonly<Record<string, Fault>> = {
   coordinatorsUnloaded: async (context) => {
     await unlessCrashed(context, context.cluster.admin.unloadNamespace("pulsar/system"));
+  },
+  // An acknowledgement rarely meets a single unload, which takes only a few milliseconds.
+  inputUnloadedRepeatedly: async (context) => {
+    const topic = TopicName.parse(ORDERS);
+    for (let i = 0; i < 8; i++) {
+      await unlessCrashed(context, context.cluster.admin.unloadTopic(topic));
+      await sleep(context.simulation.clock, 100 + context.random.integer(200));
+    }
   },
 };
 

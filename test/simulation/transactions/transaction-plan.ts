@@ -40,7 +40,7 @@ interface TransactionalParts {
   consumers: ConsumerPlan[];
 }
 
-const ORDERS = "persistent://public/default/orders";
+export const ORDERS = "persistent://public/default/orders";
 const RESULTS = "persistent://public/default/results";
 
 /** Draws the parts of a plan for transactions. Most seeds have none, because transactions take long. */

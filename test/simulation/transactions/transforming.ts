@@ -8,6 +8,8 @@ import type { ApplicationPlan } from "./transaction-plan.ts";
 const GATHER_MS = 20;
 /** Maximum number of results of a consumed message. */
 const RESULTS_MAX = 2;
+/** Probability that the application closes its consumer before it commits. */
+const LEAVE_PROBABILITY = 0.3;
 
 /**
  * An application that consumes messages and produces their results until it is stopped. It produces and acknowledges in
@@ -86,7 +88,7 @@ export class TransformingWorker {
     });
   }
 
-  /** Returns when the consumer has to be replaced, so that it receives the messages of a failed transaction again. */
+  /** Returns when the consumer is closed, or has to be replaced to receive the messages of a failed transaction again. */
   async #transformAll(consumer: Consumer, openedMs: number): Promise<void> {
     while (!this.#stopped) {
       const messages = await this.#gather(consumer, openedMs);
@@ -139,8 +141,11 @@ export class TransformingWorker {
       // The broker delivers acknowledged messages again. To get the others, replace the consumer.
       return acknowledged ? "ended" : "failed";
     }
+    // An open consumer acknowledges a committed message again if it returns, which would hide that the broker has lost it.
+    const leaves = random.float() < LEAVE_PROBABILITY;
+    if (leaves) await consumer.close();
     record.commitMs = clock.monotonicMs();
-    return (await this.#commit(transaction, record)) ? "ended" : "failed";
+    return (await this.#commit(transaction, record)) && !leaves ? "ended" : "failed";
   }
 
   #produceResults(message: Message, transaction: Transaction, record: TransactionRecord): void {
