@@ -1,8 +1,7 @@
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { Agent, request } from "node:http";
-import { connect, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
@@ -50,15 +49,11 @@ function send(url: string, method = "GET", body = ""): Promise<{ status: number 
 }
 
 /** Prevents the server from opening files and connections, until the returned function is called. */
-function exhaust(port: number): () => void {
-  const pid = String(child.pid);
-  const highest = Math.max(...readdirSync(`/proc/${pid}/fd`).map(Number));
-  execFileSync("prlimit", ["--pid", pid, `--nofile=${highest + 1}:`]);
-  const idle = Array.from({ length: highest }, (): Socket => connect(port, "127.0.0.1").on("error", () => undefined));
-  return () => {
-    execFileSync("prlimit", ["--pid", pid, "--nofile=1024:"]);
-    for (const socket of idle) socket.destroy();
-  };
+function exhaust(): () => void {
+  const limit = (count: number): void => void execFileSync("prlimit", ["--pid", `${child.pid}`, `--nofile=${count}:`]);
+  // Open descriptors keep working. Only the standard streams are below the limit, so closing a file frees none.
+  limit(3);
+  return () => limit(1024);
 }
 
 it.runIf(process.platform === "linux")(
@@ -70,7 +65,7 @@ it.runIf(process.platform === "linux")(
     const change = (i: number) => send(`${adminUrl}/admin/v2/schemas/public/default/t${i}/schema`, "POST", schema);
     expect(await send(health)).toEqual({ status: 200, text: "ok" });
     expect((await send(`${adminUrl}/metrics/`)).text).toMatch(/pulsewire_metadata_store_failing\{.*\} 0/);
-    const release = exhaust(Number(new URL(adminUrl).port));
+    const release = exhaust();
     // The database starts a new file after some megabytes.
     let changes = 0;
     while ((await change(changes)).status === 200) expect(changes++).toBeLessThan(200);
