@@ -1,4 +1,4 @@
-import type { Message, PulsarClient } from "@pulsewire/client";
+import type { Message, ProducerOptions, PulsarClient } from "@pulsewire/client";
 import type { PulsarAdmin } from "@pulsewire/client/admin";
 import { check, equal, numbers, sleep, until } from "../client/kit.ts";
 
@@ -45,9 +45,13 @@ function equalOnce(actual: readonly number[], count: number, what: string): void
 }
 
 /** Sends the numbers from 0 on until it is stopped. `stop` resolves with their count once all are confirmed. */
-async function startSending(client: PulsarClient, topic: string, pauseMs: number): Promise<() => Promise<number>> {
+async function startSending(
+  client: PulsarClient,
+  options: ProducerOptions,
+  pauseMs: number,
+): Promise<() => Promise<number>> {
   const producer = await client.createProducer({
-    topic,
+    ...options,
     sendTimeoutMs: 0,
     batchingType: "KeyBased",
     blockIfQueueFull: true,
@@ -95,7 +99,7 @@ export async function keyedLoad(client: PulsarClient, admin: PulsarAdmin): Promi
       latestOfKey[(n >> 1) % KEYS] = n;
     });
   }
-  const stop = await startSending(client, topic, 20);
+  const stop = await startSending(client, { topic }, 20);
   return {
     name: "deduplication and key order",
     topics: [topic],
@@ -148,7 +152,8 @@ export async function transactionalLoad(client: PulsarClient, admin: PulsarAdmin
     }
   };
   const workers = Promise.all(numbers(0, 4).map(work));
-  const stop = await startSending(client, input, 200);
+  // After an unload, Pulsar can let a second transaction acknowledge a message of a batch.
+  const stop = await startSending(client, { topic: input, batchingEnabled: false }, 200);
   const backlog = async (): Promise<unknown> => {
     await sleep(500);
     return (await admin.topics.partitionedStats(input)).subscriptions.copy?.msgBacklog;
