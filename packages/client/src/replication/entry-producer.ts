@@ -1,4 +1,10 @@
-import { type CommandSendReceipt, CommandType, ProducerAccessMode, type SchemaType } from "@pulsewire/protocol";
+import {
+  type CommandSendReceipt,
+  CommandType,
+  ProducerAccessMode,
+  type SchemaType,
+  ServerError,
+} from "@pulsewire/protocol";
 import type { Connection } from "../connection/connection.ts";
 import { ConnectionError, PulsarError, toPulsarError } from "../errors.ts";
 
@@ -15,7 +21,7 @@ export interface EntryProducerOptions {
    * the entry, because it treats it as one that it already has.
    */
   onReceipt(sequenceId: number | bigint, highestSequenceId: number | bigint, isDuplicate: boolean): void;
-  /** Called for each entry that the broker rejects. Default: the first rejection ends the producer. */
+  /** Called for each entry that the broker rejects, unless it has an outage. Default: any error ends the producer. */
   onRejected?(error: PulsarError): void;
   /** Called once when the connection or the remote broker has ended the producer. Not called after `close`. */
   onClosed(error: PulsarError): void;
@@ -67,9 +73,11 @@ export class ConnectedEntryProducer implements EntryProducer {
     connection.attachProducer(producerId, {
       onSendReceipt: ({ sequenceId, highestSequenceId = 0, messageId }: CommandSendReceipt) =>
         options.onReceipt(sequenceId, highestSequenceId, messageId !== undefined && messageId.ledgerId < 0),
-      onSendError: ({ message }) => {
+      onSendError: ({ error: code, message }) => {
         const error = new PulsarError("UnknownError", `${topic}: the remote broker rejected a message: ${message}`);
-        if (options.onRejected !== undefined) return options.onRejected(error);
+        // After a failure of the topic or its storage, the entry may be stored, and no later one overtakes it.
+        const isOutage = code === ServerError.PersistenceError || code === ServerError.ServiceNotReady;
+        if (options.onRejected !== undefined && !isOutage) return options.onRejected(error);
         connection.detachProducer(producerId);
         options.onClosed(error);
       },

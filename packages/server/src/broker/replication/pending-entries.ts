@@ -20,14 +20,18 @@ export class PendingEntries {
   /** Whether the other cluster has rejected an entry. */
   hasRejected = false;
   /** Whether it has confirmed an entry after one that it has not confirmed. */
-  isOvertaken = false;
+  #isOutOfOrder = false;
 
   get first(): PendingEntry | undefined {
     return this.#entries[0];
   }
 
-  get last(): PendingEntry | undefined {
-    return this.#entries.at(-1);
+  /**
+   * The last entry, if later entries may have overtaken a rejected one. Receipts can also be out of order without a
+   * rejection: that of a duplicate does not wait for an earlier marker to be stored.
+   */
+  get overtaken(): PendingEntry | undefined {
+    return this.hasRejected && (this.#isOutOfOrder || this.unanswered > 0) ? this.#entries.at(-1) : undefined;
   }
 
   add(entry: PendingEntry): void {
@@ -46,7 +50,7 @@ export class PendingEntries {
   confirmed(sequenceId: Int64, highestSequenceId: Int64): PendingEntry | undefined {
     this.unanswered--;
     const index = this.#indexOf(sequenceId, highestSequenceId);
-    if (index !== 0) this.isOvertaken = true;
+    if (index !== 0) this.#isOutOfOrder = true;
     const entry = index === 0 ? this.#entries.shift() : index < 0 ? undefined : this.#entries.splice(index, 1)[0];
     this.messages -= entry?.messages ?? 0;
     this.bytes -= entry?.bytes ?? 0;

@@ -155,8 +155,7 @@ export class ReplicationStream {
 
   /** The last unconfirmed entry, if the other cluster may have stored entries behind a rejected one. */
   get overtaken(): Position | undefined {
-    const { last, hasRejected, isOvertaken, unanswered } = this.#pending;
-    return isOvertaken || (hasRejected && unanswered > 0) ? last : undefined;
+    return this.#pending.overtaken;
   }
 
   /** Stops sending. Resolves when the cursor can be read again. */
