@@ -97,9 +97,12 @@ export const CONSUMING: readonly Case[] = [
             await consumer.acknowledge(m);
           },
         });
-      for (const who of ["c1", "c2", "c3"]) await join(who);
+      const first = [await join("c1"), await join("c2"), await join("c3")];
       const producer = await client.createProducer({ topic: t, batchingEnabled: false });
       await sendAll(producer, numbers(0, 300), (i) => ({ key: `k${i % 40}` }));
+      // Old brokers give a new consumer the messages that they have read but not sent, even if their keys are held.
+      const arrived = (): number => first.reduce((sum, consumer) => sum + consumer.queuedMessages, log.length);
+      if (!limits.drainsKeys) await until("300 sent messages", 20_000, () => arrived() >= 300);
       await join("c4");
       for (let from = 300; from < 900; from += 20) {
         await sendAll(producer, numbers(from, from + 20), (i) => ({ key: `k${(from + i) % 40}` }));
