@@ -21,7 +21,10 @@ export interface EntryProducerOptions {
    * the entry, because it treats it as one that it already has.
    */
   onReceipt(sequenceId: number | bigint, highestSequenceId: number | bigint, isDuplicate: boolean): void;
-  /** Called for each entry that the broker rejects, unless it has an outage. Default: any error ends the producer. */
+  /**
+   * Called for each entry that the broker rejects. A failure of the topic or its storage ends the producer instead.
+   * Default: every error ends the producer.
+   */
   onRejected?(error: PulsarError): void;
   /** Called once when the connection or the remote broker has ended the producer. Not called after `close`. */
   onClosed(error: PulsarError): void;

@@ -426,7 +426,7 @@ export class ConsumerPartitions implements MessageSource {
   }
 }
 
-/** Resolves with true as soon as any answer is true. Otherwise, resolves with `undefined` if any answer is. */
+/** Resolves with true at the first true answer. Otherwise, resolves with false unless an answer is `undefined`. */
 function anyTrue(answers: readonly Promise<boolean | undefined>[]): Promise<boolean | undefined> {
   return new Promise((resolve, reject) => {
     for (const answer of answers) answer.then((value) => value === true && resolve(true), reject);
