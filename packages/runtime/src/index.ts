@@ -5,6 +5,7 @@ export { commonNameOf } from "./crypto/certificate.ts";
 export type { Disk, DiskFile } from "./disk.ts";
 export type { DataKey, Encryption } from "./encryption.ts";
 export { Backoff, type BackoffOptions } from "./kit/backoff.ts";
+export { decodeExactText, decodeText } from "./kit/decode-text.ts";
 export { type Deferred, deferred } from "./kit/deferred.ts";
 export { isBytes } from "./kit/is-bytes.ts";
 export { microtask } from "./kit/microtask.ts";

@@ -3,7 +3,7 @@
 import { Buffer } from "node:buffer";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { isBytes } from "@pulsewire/runtime";
+import { decodeText, isBytes } from "@pulsewire/runtime";
 
 export type { Buffer } from "node:buffer";
 
@@ -36,7 +36,7 @@ export function loadPackage(name: string): unknown {
 
 /** Reads a text file. If that fails, throws an error with the name of the option and the path. */
 export function readText(option: string, path: string): string {
-  return readFile(option, path).toString("utf8");
+  return decodeText(readFile(option, path));
 }
 
 export function readFile(option: string, path: string): Buffer {

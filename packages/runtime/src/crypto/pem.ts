@@ -1,4 +1,4 @@
-const ascii = new TextDecoder();
+import { pemText } from "../kit/pem-text.ts";
 
 /** The content of a PEM file. */
 export interface Pem {
@@ -10,7 +10,7 @@ export interface Pem {
 
 /** Reads the first key of a PEM file. Throws an `Error` with the reason if the file contains no key. */
 export function decodePem(pem: string | Uint8Array): Pem {
-  const text = typeof pem === "string" ? pem : ascii.decode(pem);
+  const text = pemText(pem);
   const blocks = [...text.matchAll(/-----BEGIN ([A-Z0-9 ]+)-----([\s\S]+?)-----END \1-----/g)];
   // OpenSSL writes the curve of an EC key before the key. The key contains it too.
   const [, label = "", body = ""] = blocks.find(([, name]) => name !== "EC PARAMETERS") ?? [];

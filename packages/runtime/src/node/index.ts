@@ -1,5 +1,6 @@
 import { AsyncResource } from "node:async_hooks";
 import { readFile, writeFile } from "node:fs/promises";
+import { decodeText } from "../kit/decode-text.ts";
 import { createMemoryMessenger } from "../memory/memory-messenger.ts";
 import { type Network, NetworkError } from "../network.ts";
 import type { ClientRuntime, ServerRuntime } from "../runtime.ts";
@@ -20,7 +21,7 @@ export { sha256 } from "./node-sha256.ts";
 export { observeTraffic } from "./node-traffic.ts";
 export { RangeDownloader } from "./range-downloader.ts";
 
-const readTextFile = (path: string): Promise<string> => readFile(path, "utf8");
+const readTextFile = async (path: string): Promise<string> => decodeText(await readFile(path));
 
 /** Reads a whole file. Rejects with the system error. */
 export async function readBytes(path: string): Promise<Uint8Array> {
