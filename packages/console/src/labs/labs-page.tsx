@@ -47,8 +47,8 @@ export function LabsPage(): ReactNode {
           labs.length === 0 ? (
             <Notice title="This server cannot run labs">
               <p>
-                Start it with <code>npx @pulsewire/server</code>, or run <code>npx @pulsewire/server lab</code> in a
-                terminal.
+                Start it with <code>npx --no-install pulsewire</code>, or run{" "}
+                <code>npx --no-install pulsewire lab</code> in a terminal.
               </p>
             </Notice>
           ) : (

@@ -29,7 +29,7 @@ async function freePort(): Promise<number> {
 }
 
 /**
- * Creates a project in which `npx pulsewire` runs the sources. The cluster uses free ports instead of the default ones.
+ * Creates a project in which `npx --no-install pulsewire` runs the sources. The cluster uses free ports instead of the default ones.
  * `npm test` connects to `PULSAR_URL`.
  */
 beforeEach(async () => {
@@ -107,12 +107,12 @@ describe("the recipes for CI", { timeout: 180_000 }, () => {
     const { test } = parse(blocksOf("yaml")[2] as string);
     const [{ alias, command }] = test.services as [{ alias: string; command: string[] }];
     const [npx, yes, name, ...options] = command;
-    expect([npx, yes, name]).toEqual(["npx", "--yes", "@pulsewire/server"]);
+    expect([npx, yes, name]).toEqual(["npx", "--yes", expect.stringMatching(/^git\+https:/)]);
     // Listen only on this machine.
     const local = options.map((option) => (option === "0.0.0.0" ? "127.0.0.1" : option));
     const output = await shell(
       "sh",
-      `npx pulsewire ${local.join(" ")} --json > out 2>&1 & npx pulsewire health --wait 30; cat out`,
+      `npx --no-install pulsewire ${local.join(" ")} --json > out 2>&1 & npx --no-install pulsewire health --wait 30; cat out`,
     );
     expect(output).toContain(`pulsar://${alias}:${ports.binary}`);
   });
@@ -138,7 +138,10 @@ it("the server for tests in other languages stops with the program that they sta
 });
 
 it("the server stops when npx is ended", { timeout: 180_000 }, async () => {
-  const npx = spawn("npx", ["pulsewire", "--json"], { cwd: project, stdio: ["ignore", "pipe", "inherit"] });
+  const npx = spawn("npx", ["--no-install", "pulsewire", "--json"], {
+    cwd: project,
+    stdio: ["ignore", "pipe", "inherit"],
+  });
   await once(createInterface({ input: npx.stdout }), "line");
   expect(signalServer(0)).toBe(true);
   npx.kill();

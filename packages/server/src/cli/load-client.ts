@@ -10,6 +10,6 @@ export async function loadClient<T>(feature: string, load: () => Promise<T>): Pr
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (!/MODULE_NOT_FOUND$/.test(code ?? "") || !message.includes("@pulsewire/client")) throw error;
-    throw new UsageError(`${feature} needs the package @pulsewire/client. Install it: npm install @pulsewire/client`);
+    throw new UsageError(`${feature} needs the package @pulsewire/client. Install it in the same way as the server.`);
   }
 }

@@ -1,0 +1,57 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+
+const root = join(import.meta.dirname, "..", "..");
+
+/** Returns the files below a folder that readers copy commands from. */
+function filesIn(folder: string): string[] {
+  return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    if (entry.isDirectory()) return /^(\.|node_modules$|dist$|api$)/.test(entry.name) ? [] : filesIn(path);
+    return /\.(md|sh|tsx|ya?ml)$/.test(entry.name) ? [path] : [];
+  });
+}
+
+const PAGES = [
+  "README.md",
+  "CONTRIBUTING.md",
+  "packages/client/README.md",
+  "packages/server/README.md",
+  ...["docs", "examples", "packages/console/src"].flatMap(filesIn),
+].map((file) => ({ file, text: readFileSync(join(root, file), "utf8") }));
+
+/** Commands that download a package by a name that is not ours on npm, or that can do so. */
+const DOWNLOADING = [
+  /(?:^|[`>$&;:-] ?|^ +)npx (?!--no-install |--yes "?git\+)\S+/gm,
+  /\[npx, (?!--no-install,|--yes, "git\+)\S+/g,
+  /\b(?:bunx|(?:pnpm|yarn) dlx|npm (?:exec|x)) \S+/g,
+  /\b(?:npm|pnpm|yarn|bun) (?:install|i|add)(?: [^\s`#]+)*? ["']?(?:@pulsewire\/|pulsewire\b)\S*/g,
+];
+
+const downloadsIn = (text: string): string[] => DOWNLOADING.flatMap((pattern) => text.match(pattern) ?? []);
+
+it.each([
+  "npx pulsewire",
+  "Run `npx @pulsewire/server lab`.",
+  "    - npx --no pulsewire --port 1",
+  'command: [npx, --yes, "@pulsewire/server"]',
+  "pnpm dlx pulsewire",
+  "npm install --save-dev @pulsewire/server",
+  "yarn add rxjs pulsewire",
+])("recognizes that %s can download a package", (command) => {
+  expect(downloadsIn(command)).toHaveLength(1);
+});
+
+it("no documented command can download another package in place of ours", () => {
+  expect(PAGES.flatMap(({ file, text }) => downloadsIn(text).map((command) => `${file}: ${command}`))).toEqual([]);
+});
+
+it("shell examples start the command as `npx --no-install pulsewire`", () => {
+  const bare = PAGES.flatMap(({ file, text }) =>
+    [...text.matchAll(/^```(?:sh|bash)\n([\s\S]*?)^```/gm)].flatMap(([, code = ""]) =>
+      (code.match(/^ *pulsewire\b.*/gm) ?? []).map((command) => `${file}: ${command}`),
+    ),
+  );
+  expect(bare).toEqual([]);
+});
