@@ -1,6 +1,7 @@
 /** The valid values of a setting. */
 export type SettingSpec =
-  | { kind: "integer" | "number"; min: number; max: number }
+  /** With `offBelowMin`, a smaller value disables the limit or the periodic task, and so stands for `max`. */
+  | { kind: "integer" | "number"; min: number; max: number; offBelowMin?: true }
   | { kind: "boolean" }
   | { kind: "choice"; of: readonly string[] }
   | { kind: "text" }
@@ -14,6 +15,8 @@ export const INT_MAX: number = 2 ** 31 - 1;
 
 export const count: SettingSpec = { kind: "integer", min: 0, max: INT_MAX };
 export const positive: SettingSpec = { kind: "integer", min: 1, max: INT_MAX };
+/** A positive limit or period. As in Pulsar, 0 and negative values disable it. */
+export const positiveOrOff: SettingSpec = { kind: "integer", min: 1, max: INT_MAX, offBelowMin: true };
 /** An integer, or -1 for no limit. */
 export const orUnlimited: SettingSpec = { kind: "integer", min: -1, max: INT_MAX };
 export const megabytes: SettingSpec = { kind: "integer", min: 1, max: 1024 * 1024 };
@@ -38,38 +41,48 @@ export function parseSettingsOf<T extends object>(
 }
 
 function parseValue(name: string, spec: SettingSpec, given: unknown): unknown {
-  const value = accepted(spec, given);
+  const value = acceptedValue(spec, given);
   if (value !== undefined) return value;
   const shown = typeof given === "string" ? JSON.stringify(given) : String(given);
-  throw new TypeError(`settings.${name} must be ${describe(spec)}, not ${shown}`);
+  throw new TypeError(`settings.${name} must be ${describeValues(spec)}, not ${shown}`);
 }
 
-/** Returns the converted value, or undefined if it is invalid. */
-function accepted(spec: SettingSpec, given: unknown): unknown {
+/** Returns the converted value, or undefined if it is invalid. Ignores spaces around it and, in words, letter case. */
+export function acceptedValue(spec: SettingSpec, given: unknown): unknown {
+  const word = String(given).trim().toLowerCase();
   switch (spec.kind) {
     case "boolean":
-      return given === true || given === "true" ? true : given === false || given === "false" ? false : undefined;
+      return word === "true" ? true : word === "false" ? false : undefined;
     case "choice":
       // The name of a Java class can be given without its package.
-      return spec.of.find((one) => one === given || one.endsWith(`.${String(given)}`));
+      return spec.of.find((one) => one.toLowerCase() === word || one.toLowerCase().endsWith(`.${word}`));
     case "text":
       return typeof given === "string" ? given : undefined;
     case "list": {
       const values = typeof given === "string" ? given.split(",").flatMap((item) => item.trim() || []) : given;
+      if (!Array.isArray(values) || values.some((value) => typeof value !== "string")) return undefined;
       const { of } = spec;
-      const fits = (value: unknown): boolean => typeof value === "string" && (of === undefined || of.includes(value));
-      return Array.isArray(values) && values.every(fits) ? values : undefined;
+      const items = of === undefined ? values : values.map((value) => acceptedValue({ kind: "choice", of }, value));
+      return items.includes(undefined) ? undefined : items;
     }
     case "number":
     case "integer": {
-      const value = typeof given === "string" && given.trim() !== "" ? Number(given) : given;
-      if (typeof value !== "number" || !(value >= spec.min && value <= spec.max)) return undefined;
-      return spec.kind === "number" || Number.isInteger(value) ? value : undefined;
+      const value = typeof given === "string" ? numberOf(word, spec.kind) : given;
+      if (typeof value !== "number" || (spec.kind === "integer" && !Number.isInteger(value))) return undefined;
+      if (value < spec.min && spec.offBelowMin) return spec.max;
+      return value >= spec.min && value <= spec.max ? value : undefined;
     }
   }
 }
 
-function describe(spec: SettingSpec): string {
+/** Parses a number. As in Java, a fraction can end with `f` or `d`. Returns `NaN` for other text. */
+export function numberOf(text: string, kind: "integer" | "number"): number {
+  if (text === "") return Number.NaN;
+  return Number(kind === "number" ? text.replace(/^([-+\d.e]*[\d.])[fd]$/i, "$1") : text);
+}
+
+/** Describes the valid values, to follow "must be". */
+export function describeValues(spec: SettingSpec): string {
   if (spec.kind === "boolean") return "true or false";
   if (spec.kind === "text") return "a string";
   if (spec.kind === "choice") return `one of ${spec.of.filter((one) => one !== "").join(", ")}`;

@@ -1,7 +1,14 @@
-/** Returns the name that is most similar to a misspelt name, or `undefined` if no name is similar. */
-export function nearestName(name: string, names: Iterable<string>): string | undefined {
+/**
+ * Returns the name that is most similar to a misspelt name, or `undefined` if no name is similar.
+ * @param distanceMax The number of letters that can differ. Default: a third of them.
+ */
+export function nearestName(
+  name: string,
+  names: Iterable<string>,
+  distanceMax: number = Math.max(2, Math.floor(name.length / 3)),
+): string | undefined {
   let best: string | undefined;
-  let bestDistance = Math.max(2, Math.floor(name.length / 3)) + 1;
+  let bestDistance = distanceMax + 1;
   for (const candidate of names) {
     const distance = editDistance(name.toLowerCase(), candidate.toLowerCase(), bestDistance);
     if (distance >= bestDistance) continue;

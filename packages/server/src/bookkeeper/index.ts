@@ -12,7 +12,12 @@ export {
   type StorageImage,
 } from "./bookie/memory/storage-image.ts";
 export { StorageError, type StorageErrorCode } from "./bookie/storage-error.ts";
-export { type BookieSettings, bookieSettingNames, parseBookieSettings } from "./bookie/storage-settings.ts";
+export {
+  BOOKIE_SETTINGS,
+  type BookieSettings,
+  bookieSettingNames,
+  parseBookieSettings,
+} from "./bookie/storage-settings.ts";
 export {
   BOOKIE_RACKS_KEY,
   type BookieRackGroups,
@@ -23,6 +28,7 @@ export {
 export { createBookKeeperClient } from "./client/bookkeeper-client.ts";
 export { BookKeeperError, type BookKeeperErrorCode } from "./client/bookkeeper-error.ts";
 export {
+  BOOKKEEPER_CLIENT_SETTINGS,
   type BookKeeperClientSettings,
   bookKeeperClientSettingNames,
   parseBookKeeperClientSettings,
@@ -36,6 +42,7 @@ export { bookiesOf } from "./recovery/ledger-bookies.ts";
 export { ledgersLostBy, markLost } from "./recovery/lost-ledgers.ts";
 
 export {
+  AUTO_RECOVERY_SETTINGS,
   type AutoRecoverySettings,
   autoRecoverySettingNames,
   parseAutoRecoverySettings,

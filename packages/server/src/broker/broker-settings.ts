@@ -1,4 +1,13 @@
-import { count, flag, INT_MAX, orUnlimited, parseSettingsOf, positive, type SettingTable } from "../setting-table.ts";
+import {
+  count,
+  flag,
+  INT_MAX,
+  orUnlimited,
+  parseSettingsOf,
+  positive,
+  positiveOrOff,
+  type SettingTable,
+} from "../setting-table.ts";
 import { ACCESS_SETTINGS, type AccessSettings } from "./auth/access-settings.ts";
 import { LIMIT_SETTINGS, type LimitSettings } from "./limits/limit-settings.ts";
 import { METRIC_SETTINGS, type MetricSettings } from "./metric-settings.ts";
@@ -144,7 +153,7 @@ export interface BrokerSettings
   defaultRetentionSizeInMB: number;
 }
 
-const SETTINGS: SettingTable<BrokerSettings> = {
+export const BROKER_SETTINGS: SettingTable<BrokerSettings> = {
   ...ACCESS_SETTINGS,
   ...LISTENER_SETTINGS,
   ...POLICY_SETTINGS,
@@ -157,9 +166,9 @@ const SETTINGS: SettingTable<BrokerSettings> = {
   ...REPLICATION_SETTINGS,
   ...SCALABLE_SETTINGS,
   maxMessageSize: [{ kind: "integer", min: 1024, max: 2 ** 30 }, 5 * 1024 * 1024],
-  keepAliveIntervalSeconds: [positive, 30],
+  keepAliveIntervalSeconds: [positiveOrOff, 30],
   maxPendingPublishRequestsPerConnection: [positive, 1000],
-  maxMessagePublishBufferSizeInMB: [positive, 128],
+  maxMessagePublishBufferSizeInMB: [positiveOrOff, 128],
   maxConcurrentLookupRequest: [positive, 50_000],
   maxConcurrentTopicLoadRequest: [positive, 5000],
   topicLoadTimeoutSeconds: [positive, 60],
@@ -171,7 +180,7 @@ const SETTINGS: SettingTable<BrokerSettings> = {
   defaultNumberOfNamespaceBundles: [{ kind: "integer", min: 1, max: 4096 }, 4],
   brokerDeduplicationEnabled: [flag, false],
   brokerDeduplicationEntriesInterval: [positive, 1000],
-  brokerDeduplicationSnapshotIntervalSeconds: [positive, 120],
+  brokerDeduplicationSnapshotIntervalSeconds: [positiveOrOff, 120],
   brokerDeduplicationMaxNumberOfProducers: [positive, 10_000],
   maxUnackedMessagesPerConsumer: [count, 50_000],
   maxUnackedMessagesPerSubscription: [count, 200_000],
@@ -190,7 +199,7 @@ const SETTINGS: SettingTable<BrokerSettings> = {
     "FULL",
   ],
   isSchemaValidationEnforced: [flag, false],
-  authenticationRefreshCheckSeconds: [positive, 60],
+  authenticationRefreshCheckSeconds: [positiveOrOff, 60],
   forceDeleteNamespaceAllowed: [flag, false],
   forceDeleteTenantAllowed: [flag, false],
   managedLedgerDefaultEnsembleSize: [positive, 3],
@@ -205,7 +214,7 @@ const SETTINGS: SettingTable<BrokerSettings> = {
   managedLedgerDefaultMarkDeleteRateLimit: [{ kind: "number", min: 0, max: INT_MAX }, 1],
   managedLedgerCursorMaxEntriesPerLedger: [positive, 50_000],
   managedLedgerCursorRolloverTimeInSeconds: [positive, 14_400],
-  retentionCheckIntervalInSeconds: [positive, 120],
+  retentionCheckIntervalInSeconds: [positiveOrOff, 120],
   messageExpiryCheckIntervalInMinutes: [positive, 5],
   ttlDurationDefaultInSeconds: [count, 0],
   defaultRetentionTimeInMinutes: [orUnlimited, 0],
@@ -214,10 +223,10 @@ const SETTINGS: SettingTable<BrokerSettings> = {
 
 /** Returns the names of all settings of a broker, sorted. */
 export function settingNames(): (keyof BrokerSettings)[] {
-  return (Object.keys(SETTINGS) as (keyof BrokerSettings)[]).sort();
+  return (Object.keys(BROKER_SETTINGS) as (keyof BrokerSettings)[]).sort();
 }
 
 /** Checks settings and adds defaults. Throws a `TypeError` for an invalid value. */
 export function parseSettings(given: Readonly<Record<string, unknown>> = {}): BrokerSettings {
-  return parseSettingsOf(SETTINGS, given);
+  return parseSettingsOf(BROKER_SETTINGS, given);
 }

@@ -52,21 +52,26 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe("the options of the command line", () => {
-  it("have Pulsar's ports by default", () => {
-    expect(parseCommandLine([]).cluster).toMatchObject({ port: 6650, httpPort: 8080, host: "127.0.0.1", brokers: 1 });
+  it("have Pulsar's ports by default", async () => {
+    expect((await parseCommandLine([])).cluster).toMatchObject({
+      port: 6650,
+      httpPort: 8080,
+      host: "127.0.0.1",
+      brokers: 1,
+    });
   });
 
-  it("name the clusters to start and the namespaces to replicate", () => {
-    const { regions } = parseCommandLine(["--clusters", "east, west", "--replicate", "public/default"]);
+  it("name the clusters to start and the namespaces to replicate", async () => {
+    const { regions } = await parseCommandLine(["--clusters", "east, west", "--replicate", "public/default"]);
     expect(regions).toEqual({ regions: ["east", "west"], replicatedNamespaces: ["public/default"] });
-    expect(parseCommandLine([]).regions).toBeUndefined();
-    expect(() => parseCommandLine(["--replicate", "public/default"])).toThrow("--replicate needs --clusters");
+    expect((await parseCommandLine([])).regions).toBeUndefined();
+    await expect(parseCommandLine(["--replicate", "public/default"])).rejects.toThrow("--replicate needs --clusters");
   });
 
-  it("are read from a file, and the command line overrides them", () => {
+  it("are read from a file, and the command line overrides them", async () => {
     const file = join(folder, "broker.conf");
     writeFileSync(file, "# a comment\nmaxProducersPerTopic=7\nzookeeperServers=\nallowAutoTopicCreation=false\n");
-    const { cluster, warnings } = parseCommandLine(["--config", file, "--set", "maxProducersPerTopic=9"]);
+    const { cluster, warnings } = await parseCommandLine(["--config", file, "--set", "maxProducersPerTopic=9"]);
     expect(cluster.settings).toEqual({ maxProducersPerTopic: "9", allowAutoTopicCreation: "false" });
     expect(warnings).toEqual([]);
   });
@@ -76,8 +81,8 @@ describe("the options of the command line", () => {
     ["--https-port needs", ["--https-port", "0"]],
     ["must be set together", ["--set", "tlsKeyFilePath=x"]],
     ["cannot read /no/such/file", ["--config", "/no/such/file"]],
-  ])("are rejected without the option they depend on: %s", (message, args) => {
-    expect(() => parseCommandLine(args)).toThrow(UsageError);
-    expect(() => parseCommandLine(args)).toThrow(message);
+  ])("are rejected without the option they depend on: %s", async (message, args) => {
+    await expect(parseCommandLine(args)).rejects.toThrow(UsageError);
+    await expect(parseCommandLine(args)).rejects.toThrow(message);
   });
 });

@@ -24,7 +24,7 @@ export async function main(args: readonly string[], onReady?: (cluster: Cluster)
   try {
     const command = commandOf(args);
     if (command !== undefined) return await command.run(args.slice(1), createNodeRuntime());
-    options = parseCommandLine(args);
+    options = await parseCommandLine(args);
     for (const warning of options.warnings) console.error(warning);
     if (options.regions !== undefined) return await runRegions(options, options.regions);
     cluster = await startWithControl({

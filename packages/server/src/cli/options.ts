@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { Command, InvalidArgumentError } from "commander";
 import type { ClusterOptions } from "../cluster/cluster-options.ts";
@@ -10,11 +9,11 @@ import {
   OPTION_SETTINGS,
   type OptionSetting,
   PLAIN_PORTS,
-  parseProperties,
+  readSettings,
   type SortedSettings,
-  sortSettings,
 } from "./settings/read-settings.ts";
 import { UsageError } from "./usage-error.ts";
+import { readUserFile } from "./user-file.ts";
 
 /** The parsed command line. */
 export interface CliOptions {
@@ -52,9 +51,9 @@ interface Parsed {
   httpPort?: number;
   tlsPort?: number;
   httpsPort?: number;
-  host: string;
+  host?: string;
   brokers: number;
-  bookies: number;
+  bookies?: number;
   zones?: number;
   dataDir?: string;
   memory?: number;
@@ -87,9 +86,9 @@ function command(): Command {
       "port of the admin REST API, the metrics and WebSocket over TLS",
       port("--https-port"),
     )
-    .option("--host <host>", "address to listen on", "127.0.0.1")
+    .option("--host <host>", "address to listen on (default: 127.0.0.1)")
     .option("--brokers <count>", "brokers", integer("--brokers", 1, 64), 1)
-    .option("--bookies <count>", "bookies", integer("--bookies", 1, 256), 3)
+    .option("--bookies <count>", "bookies (default: 3)", integer("--bookies", 1, 256))
     .option("--zones <count>", "number of zones to spread the bookies over", integer("--zones", 1, 256))
     .option("--data-dir <folder>", "store data in this folder (default: in memory)")
     .option(
@@ -119,14 +118,6 @@ function command(): Command {
     .exitOverride();
 }
 
-function readFile(what: string, path: string): string {
-  try {
-    return readFileSync(path, "utf8");
-  } catch (error) {
-    throw new UsageError(`${what}: cannot read ${path}: ${(error as Error).message}`);
-  }
-}
-
 type TlsOptions = Pick<ClusterOptions, "tls" | "tlsPort" | "httpsPort">;
 
 function tlsOptions({ options }: SortedSettings, parsed: Parsed): TlsOptions {
@@ -150,9 +141,9 @@ function tlsOptions({ options }: SortedSettings, parsed: Parsed): TlsOptions {
   }
   return {
     tls: {
-      cert: readFile("tlsCertificateFilePath", cert),
-      key: readFile("tlsKeyFilePath", key),
-      ...(ca ? { ca: readFile("tlsTrustCertsFilePath", ca), requireClientCertificate } : {}),
+      cert: readUserFile("tlsCertificateFilePath", cert),
+      key: readUserFile("tlsKeyFilePath", key),
+      ...(ca ? { ca: readUserFile("tlsTrustCertsFilePath", ca), requireClientCertificate } : {}),
     },
     tlsPort: tlsPort ?? 6651,
     httpsPort: httpsPort ?? 8443,
@@ -192,13 +183,20 @@ function regionsOf({ clusters, replicate }: Parsed): CliOptions["regions"] {
   return undefined;
 }
 
+/** Returns the default number of bookies. The file of a large cluster can need more than three for each ledger. */
+function bookiesFor({ managedLedgerDefaultEnsembleSize: text }: SortedSettings["settings"]): number {
+  const size = Number(text);
+  return Number.isInteger(size) && size > 3 && size <= 256 ? size : 3;
+}
+
 /** Returns the host names and ports. Options take precedence over settings. */
 function addressOptions({ options }: SortedSettings, parsed: Parsed): ClusterOptions {
   const { advertisedAddress, clusterName } = options;
+  const { host = "127.0.0.1" } = parsed;
   // Allow this machine's host name if the server listens on a network, because other machines use it.
-  const ownName = parsed.host === "127.0.0.1" ? [] : [hostname()];
+  const ownName = host === "127.0.0.1" ? [] : [hostname()];
   return {
-    host: parsed.host,
+    host,
     port: parsed.port ?? portSetting(options, "brokerServicePort") ?? 6650,
     httpPort: parsed.httpPort ?? portSetting(options, "webServicePort") ?? 8080,
     allowedHosts: [...list(options.allowedHosts), ...ownName],
@@ -209,18 +207,20 @@ function addressOptions({ options }: SortedSettings, parsed: Parsed): ClusterOpt
 }
 
 /**
- * Parses the command line. Options take precedence over settings, and `--set` over `--config`. Throws a `UsageError`
- * for invalid settings. Throws a `CommanderError` with an exit code for invalid options, and also after `--help` has
- * printed the help text.
+ * Parses the command line. Options take precedence over `--set`, `--set` over the environment, and the environment over
+ * `--config`. Rejects with a `UsageError` for invalid settings. Rejects with a `CommanderError` with an exit code for
+ * invalid options, and also after `--help` has printed the help text.
  */
-export function parseCommandLine(args: readonly string[]): CliOptions {
+export async function parseCommandLine(
+  args: readonly string[],
+  env: NodeJS.ProcessEnv = process.env,
+): Promise<CliOptions> {
   const parsed = command()
     .parse([...args], { from: "user" })
     .opts<Parsed>();
-  const fromFile = parsed.config === undefined ? [] : parseProperties(readFile("--config", parsed.config));
-  const sorted = sortSettings(new Map([...fromFile, ...Object.entries(parsed.set)]));
-  const { brokers, bookies, zones = 1, dataDir, memory, controlPort } = parsed;
-  const { settings, unused } = sorted;
+  const sorted = await readSettings({ file: parsed.config, env, set: parsed.set, hasHost: parsed.host !== undefined });
+  const { settings, warnings } = sorted;
+  const { brokers, bookies = bookiesFor(settings), zones = 1, dataDir, memory, controlPort } = parsed;
   const data = dataDir === undefined ? {} : { dataDir };
   return {
     cluster: {
@@ -238,6 +238,6 @@ export function parseCommandLine(args: readonly string[]): CliOptions {
     consoleControl: parsed.consoleControl ?? dataDir === undefined,
     seed: parsed.seed,
     json: parsed.json === true,
-    warnings: unused.length === 0 ? [] : [`These settings have no effect in this server: ${unused.join(", ")}`],
+    warnings,
   };
 }

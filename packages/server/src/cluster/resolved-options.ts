@@ -164,9 +164,6 @@ export function resolveOptions(options: InternalClusterOptions): ResolvedOptions
   const parsed = parseSettings({ loadBalancerEnabled: brokers > 1, ...ofBroker });
   if (options.offloadStoreFor === undefined) checkOffload(parsed);
   const listeners = parseListeners(parsed);
-  if (listeners.internal !== undefined && options.advertisedAddress !== undefined) {
-    throw new TypeError("advertisedAddress cannot be combined with advertisedListeners");
-  }
   return {
     clusterName,
     brokers,

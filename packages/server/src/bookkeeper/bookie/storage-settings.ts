@@ -75,7 +75,7 @@ export interface BookieSettings {
   diskReserveMb: number;
 }
 
-const SETTINGS: SettingTable<BookieSettings> = {
+export const BOOKIE_SETTINGS: SettingTable<BookieSettings> = {
   journalSyncData: [flag, true],
   journalMaxGroupWaitMSec: [count, 2],
   journalBufferedWritesThreshold: [positive, 512 * 1024],
@@ -100,7 +100,7 @@ const SETTINGS: SettingTable<BookieSettings> = {
 };
 
 export function bookieSettingNames(): readonly string[] {
-  return Object.keys(SETTINGS);
+  return Object.keys(BOOKIE_SETTINGS);
 }
 
 /**
@@ -108,5 +108,5 @@ export function bookieSettingNames(): readonly string[] {
  * @throws TypeError for an unknown setting or an invalid value.
  */
 export function parseBookieSettings(given: Readonly<Record<string, unknown>> = {}): BookieSettings {
-  return parseSettingsOf(SETTINGS, given);
+  return parseSettingsOf(BOOKIE_SETTINGS, given);
 }

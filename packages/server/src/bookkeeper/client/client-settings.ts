@@ -38,7 +38,7 @@ export interface BookKeeperClientSettings {
   bookkeeperClientHealthCheckQuarantineTimeInSeconds: number;
 }
 
-const SETTINGS: SettingTable<BookKeeperClientSettings> = {
+export const BOOKKEEPER_CLIENT_SETTINGS: SettingTable<BookKeeperClientSettings> = {
   bookkeeperClientRackawarePolicyEnabled: [flag, true],
   bookkeeperClientRegionawarePolicyEnabled: [flag, false],
   bookkeeperClientMinNumRacksPerWriteQuorum: [positive, 2],
@@ -52,7 +52,7 @@ const SETTINGS: SettingTable<BookKeeperClientSettings> = {
 };
 
 export function bookKeeperClientSettingNames(): readonly string[] {
-  return Object.keys(SETTINGS);
+  return Object.keys(BOOKKEEPER_CLIENT_SETTINGS);
 }
 
 /**
@@ -60,5 +60,5 @@ export function bookKeeperClientSettingNames(): readonly string[] {
  * @throws TypeError for an unknown setting or an invalid value.
  */
 export function parseBookKeeperClientSettings(given: Readonly<Record<string, unknown>> = {}): BookKeeperClientSettings {
-  return parseSettingsOf(SETTINGS, given);
+  return parseSettingsOf(BOOKKEEPER_CLIENT_SETTINGS, given);
 }

@@ -33,7 +33,7 @@ export interface AutoRecoverySettings {
   orphanLedgerGracePeriod: number;
 }
 
-const SETTINGS: SettingTable<AutoRecoverySettings> = {
+export const AUTO_RECOVERY_SETTINGS: SettingTable<AutoRecoverySettings> = {
   autoRecoveryDaemonEnabled: [flag, true],
   lostBookieRecoveryDelay: [count, 0],
   auditorPeriodicBookieCheckInterval: [count, 86_400],
@@ -47,7 +47,7 @@ const SETTINGS: SettingTable<AutoRecoverySettings> = {
 };
 
 export function autoRecoverySettingNames(): readonly string[] {
-  return Object.keys(SETTINGS);
+  return Object.keys(AUTO_RECOVERY_SETTINGS);
 }
 
 /**
@@ -55,5 +55,5 @@ export function autoRecoverySettingNames(): readonly string[] {
  * @throws TypeError for an unknown setting or an invalid value.
  */
 export function parseAutoRecoverySettings(given: Readonly<Record<string, unknown>> = {}): AutoRecoverySettings {
-  return parseSettingsOf(SETTINGS, given);
+  return parseSettingsOf(AUTO_RECOVERY_SETTINGS, given);
 }

@@ -1,4 +1,4 @@
-import { count, flag, positive, type SettingSpec, type SettingTable } from "../../setting-table.ts";
+import { count, flag, positive, positiveOrOff, type SettingSpec, type SettingTable } from "../../setting-table.ts";
 import { SUBSCRIPTION_TYPES, type SubscriptionTypeName } from "../resources/policies.ts";
 
 /** Broker settings that limit what clients can use. Policies of namespaces and topics can replace some of them. */
@@ -68,7 +68,7 @@ export const LIMIT_SETTINGS: SettingTable<LimitSettings> = {
   maxNamespacesPerTenant: [count, 0],
   subscriptionTypesEnabled: [{ kind: "list", of: SUBSCRIPTION_TYPES }, SUBSCRIPTION_TYPES],
   encryptionRequireOnProducer: [flag, false],
-  subscriptionExpiryCheckIntervalInMinutes: [positive, 5],
+  subscriptionExpiryCheckIntervalInMinutes: [positiveOrOff, 5],
   brokerDeleteInactivePartitionedTopicMetadataEnabled: [flag, false],
-  brokerDeduplicationSnapshotFrequencyInSeconds: [positive, 120],
+  brokerDeduplicationSnapshotFrequencyInSeconds: [positiveOrOff, 120],
 };

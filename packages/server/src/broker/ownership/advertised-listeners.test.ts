@@ -57,6 +57,14 @@ describe("a cluster with advertised listeners", () => {
   });
 });
 
+it("the advertised address names the broker, and is used for the URLs that its listener lacks", async () => {
+  const settings = { advertisedListeners: "a.b : PULSAR://outside:6660" };
+  const options = { settings, host: "broker", advertisedAddress: "inside", httpPort: 8080 };
+  await using cluster = await startRunningCluster({ runtime: createTestRuntime(), ...options });
+  expect(cluster).toMatchObject({ serviceUrl: "pulsar://outside:6660", adminUrl: "http://inside:8080" });
+  expect(cluster.brokers.map(({ urls }) => urls.brokerId)).toEqual(["inside:8080"]);
+});
+
 it.each([
   [{ advertisedListeners: "pulsar://a:1" }, /"pulsar:\/\/a:1" is not like "external:pulsar:\/\/localhost:6650"/],
   [{ advertisedListeners: "a:pulsar://h:1,a:pulsar://h:2" }, /two URLs of one kind for "a"/],

@@ -42,6 +42,7 @@ export type AdvertisedListeners = Readonly<Record<string, ListenerUrls>>;
 export interface BindAddress {
   readonly listener: string;
   readonly field: keyof ListenerUrls;
+  readonly scheme: string;
   readonly host: string;
   readonly port: number;
 }
@@ -66,14 +67,11 @@ export function parseListeners(settings: ListenerSettings): ParsedListeners {
   const { advertisedListeners, internalListenerName, bindAddresses } = settings;
   const advertised: Record<string, ListenerUrls> = {};
   for (const entry of advertisedListeners) {
-    const { listener, field, host, port } = parseEntry("advertisedListeners", entry);
+    const { listener, field, scheme, host, port } = parseEntry("advertisedListeners", entry);
     const urls = ownValue(advertised, listener) ?? {};
     if (urls[field] !== undefined)
       throw new TypeError(`advertisedListeners has two URLs of one kind for "${listener}"`);
-    advertised[listener] = {
-      ...urls,
-      [field]: `${entry.slice(listener.length + 1).split("://")[0]}://${host}:${port}`,
-    };
+    advertised[listener] = { ...urls, [field]: `${scheme}://${host}:${port}` };
   }
   const names = Object.keys(advertised);
   const internal = internalListenerName === "" ? names[0] : internalListenerName;
@@ -88,9 +86,10 @@ export function parseListeners(settings: ListenerSettings): ParsedListeners {
 }
 
 function parseEntry(setting: string, entry: string): BindAddress {
-  const [, listener = "", scheme = "", host = "", port = ""] =
-    /^([\w-]+):([a-z+]+):\/\/(\[[^\]]+\]|[^:/\s]+):(\d+)\/?$/.exec(entry) ?? [];
+  const [, listener = "", written = "", host = "", port = ""] =
+    /^([\w.-]+)\s*:\s*([a-z+]+):\/\/(\[[^\]]+\]|[^:/\s]+):(\d+)\/?$/i.exec(entry) ?? [];
+  const scheme = written.toLowerCase();
   const field = ownValue(FIELDS, scheme);
-  if (field !== undefined && Number(port) <= 65_535) return { listener, field, host, port: Number(port) };
+  if (field !== undefined && Number(port) <= 65_535) return { listener, field, scheme, host, port: Number(port) };
   throw new TypeError(`${setting}: ${JSON.stringify(entry)} is not like "external:pulsar://localhost:6650"`);
 }

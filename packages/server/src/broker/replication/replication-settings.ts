@@ -1,4 +1,4 @@
-import { flag, positive, type SettingTable } from "../../setting-table.ts";
+import { flag, positive, positiveOrOff, type SettingTable } from "../../setting-table.ts";
 
 /** Settings of geo-replication. */
 export interface ReplicationSettings {
@@ -28,8 +28,8 @@ export const REPLICATION_SETTINGS: SettingTable<ReplicationSettings> = {
   replicationStartAt: [{ kind: "choice", of: ["earliest", "latest"] }, "latest"],
   replicationProducerQueueSize: [positive, 1000],
   replicationConnectionsPerBroker: [positive, 16],
-  brokerReplicationInactiveThresholdSeconds: [positive, 86_400],
-  replicationPolicyCheckDurationSeconds: [positive, 600],
+  brokerReplicationInactiveThresholdSeconds: [positiveOrOff, 86_400],
+  replicationPolicyCheckDurationSeconds: [positiveOrOff, 600],
   createTopicToRemoteClusterForReplication: [flag, true],
   enableReplicatedSubscriptions: [flag, true],
   replicatedSubscriptionsSnapshotFrequencyMillis: [positive, 1000],

@@ -78,7 +78,10 @@ export const OFFLOAD_SETTINGS: SettingTable<OffloadSettings> = {
   fileSystemURI: [text, ""],
   managedLedgerOffloadAutoTriggerSizeThresholdBytes: [{ kind: "integer", min: -1, max: Number.MAX_SAFE_INTEGER }, -1],
   managedLedgerOffloadThresholdInSeconds: [orUnlimited, -1],
-  managedLedgerOffloadDeletionLagMs: [{ kind: "integer", min: 0, max: Number.MAX_SAFE_INTEGER }, 14_400_000],
+  managedLedgerOffloadDeletionLagMs: [
+    { kind: "integer", min: 0, max: Number.MAX_SAFE_INTEGER, offBelowMin: true },
+    14_400_000,
+  ],
   managedLedgerDataReadPriority: [{ kind: "choice", of: OFFLOAD_READ_PRIORITIES }, "tiered-storage-first"],
   managedLedgerOffloadMaxThreads: [positive, 2],
 };

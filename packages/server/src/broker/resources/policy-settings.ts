@@ -1,4 +1,4 @@
-import { count, flag, orUnlimited, positive, type SettingTable } from "../../setting-table.ts";
+import { count, flag, orUnlimited, positive, positiveOrOff, type SettingTable } from "../../setting-table.ts";
 import { INACTIVE_TOPIC_DELETE_MODES } from "./delivery-policies.ts";
 import { BACKLOG_QUOTA_ACTIONS } from "./policies.ts";
 
@@ -84,7 +84,7 @@ export const POLICY_SETTINGS: SettingTable<PolicySettings> = {
   delayedDeliveryEnabled: [flag, true],
   delayedDeliveryTickTimeMillis: [positive, 1000],
   delayedDeliveryMaxDelayInMillis: [{ kind: "integer", min: 0, max: Number.MAX_SAFE_INTEGER }, 0],
-  brokerServiceCompactionMonitorIntervalInSeconds: [positive, 60],
+  brokerServiceCompactionMonitorIntervalInSeconds: [positiveOrOff, 60],
   topicCompactionRetainNullKey: [flag, false],
   brokerServiceCompactionThresholdInBytes: [{ kind: "integer", min: 0, max: Number.MAX_SAFE_INTEGER }, 0],
   dispatcherPauseOnAckStatePersistentEnabled: [flag, false],

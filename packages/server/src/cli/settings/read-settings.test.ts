@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { resolveOptions } from "../../cluster/resolved-options.ts";
+import { clusterSettingNames, resolveOptions } from "../../cluster/resolved-options.ts";
 import { type CliOptions, parseCommandLine } from "../options.ts";
 import { UsageError } from "../usage-error.ts";
-import { parseProperties } from "./read-settings.ts";
+import { UNUSED_SETTINGS } from "./pulsar-settings.ts";
 
 let folder: string;
 beforeAll(() => {
@@ -13,20 +13,27 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function byConfig(...lines: string[]): CliOptions {
+function fileWith(content: string | Uint8Array): string {
   const file = join(folder, "broker.conf");
-  writeFileSync(file, lines.join("\n"));
-  return parseCommandLine(["--config", file]);
+  writeFileSync(file, content);
+  return file;
 }
 
-const bySet = (...lines: string[]): CliOptions => parseCommandLine(lines.flatMap((line) => ["--set", line]));
+const byConfig = (...lines: string[]): Promise<CliOptions> =>
+  parseCommandLine(["--config", fileWith(lines.join("\n"))]);
+
+const byEnv = (...lines: string[]): Promise<CliOptions> =>
+  parseCommandLine([], Object.fromEntries(lines.map((line) => `PULSAR_PREFIX_${line}`.split(/=(.*)/s))));
+
+const bySet = (...lines: string[]): Promise<CliOptions> => parseCommandLine(lines.flatMap((line) => ["--set", line]));
 
 describe.each([
   ["--config", byConfig],
+  ["the environment", byEnv],
   ["--set", bySet],
 ])("settings by %s", (_, parse) => {
-  it("take effect, including names and ports", () => {
-    const { cluster, warnings } = parse(
+  it("take effect, including names and ports", async () => {
+    const { cluster, warnings } = await parse(
       "maxProducersPerTopic=7",
       "managedLedgerDefaultMarkDeleteRateLimit=0.1",
       "journalSyncData=false",
@@ -46,26 +53,70 @@ describe.each([
     expect(warnings).toEqual([]);
   });
 
-  it("print a warning if they exist in Pulsar but have no effect in this server", () => {
-    const { cluster, warnings } = parse("numIOThreads=4", "bindAddress=0.0.0.0", "ledgerStorageClass=x");
+  it("print a warning if they exist in Pulsar but have no effect in this server", async () => {
+    const { cluster, warnings } = await parse("numIOThreads=4", "bindAddress=10.0.0.1", "ledgerStorageClass=x");
     expect(warnings).toEqual([
-      "These settings have no effect in this server: numIOThreads, bindAddress, ledgerStorageClass",
+      "These settings have no effect in this server: numIOThreads, bindAddress, ledgerStorageClass. " +
+        "Only this machine can connect; to listen on bindAddress, add --host 10.0.0.1",
     ]);
     expect(cluster).toMatchObject({ host: "127.0.0.1", settings: {} });
   });
 
   it.each([
     ["authenticationEnabld=true", "authenticationEnabled"],
-    ["maxProducerPerTopic=1", "maxProducersPerTopic"],
-    ["numIoThread=1", "numIOThreads"],
-    ["brokerservicePort=1", "brokerServicePort"],
-  ])("are rejected with a suggestion if they are misspelt: %s", (line, nearest) => {
-    expect(() => parse(line)).toThrow(UsageError);
-    expect(() => parse(line)).toThrow(`Unknown setting "${line.split("=")[0]}"; did you mean ${nearest}?`);
+    ["authorisationEnabled=false", "authorizationEnabled"],
+    ["AUTHENTICATION_ENABLED=true", "authenticationEnabled"],
+    ["superUserRole=admin", "superUserRoles"],
+    ["tlsRequireTrustedClientCert=true", "tlsRequireTrustedClientCertOnConnect"],
+  ])("are rejected with a suggestion if they misspell a security setting: %s", async (line, nearest) => {
+    await expect(parse(line)).rejects.toThrow(UsageError);
+    await expect(parse(line)).rejects.toThrow(`nknown setting "${line.split("=")[0]}"; did you mean ${nearest}?`);
   });
 
-  it("are rejected without a suggestion if no name is similar", () => {
-    expect(() => parse("xyzzy=1")).toThrow('Unknown setting "xyzzy"');
+  it("accept Java's spellings of values", async () => {
+    const { cluster, warnings } = await parse(
+      "allowAutoTopicCreation=FALSE ",
+      "allowAutoTopicCreationType=Partitioned",
+      "maxProducersPerTopic= +07\t",
+      "diskUsageThreshold=0.99f",
+      "subscriptionTypesEnabled=Shared, key_shared ,",
+      "defaultNumPartitions=",
+      "clusterName=east ",
+      "keepAliveIntervalSeconds=0",
+      "maxMessagePublishBufferSizeInMB=-1",
+    );
+    expect(warnings).toEqual([]);
+    expect(resolveOptions(cluster)).toMatchObject({
+      clusterName: "east",
+      settings: {
+        allowAutoTopicCreation: false,
+        allowAutoTopicCreationType: "partitioned",
+        maxProducersPerTopic: 7,
+        subscriptionTypesEnabled: ["Shared", "Key_Shared"],
+        defaultNumPartitions: 1,
+        keepAliveIntervalSeconds: 2 ** 31 - 1,
+        maxMessagePublishBufferSizeInMB: 2 ** 31 - 1,
+      },
+      storage: { bookie: { diskUsageThreshold: 0.99 } },
+    });
+  });
+
+  it("of the broker's own clients and of its metadata store do not prevent the start", async () => {
+    const lines = [
+      "brokerClientAuthenticationPlugin=org.apache.pulsar.client.impl.auth.AuthenticationToken",
+      "brokerClientAuthenticationParameters=token:secret",
+      "brokerClientTlsEnabled=true",
+      "brokerClient_memoryLimitBytes=1",
+      "metadataStoreUrl=zk:localhost:2181",
+      "functionsWorkerEnabled=true",
+    ];
+    const { warnings } = await parse(...lines, "tlsProtocols=TLSv1.3, TLSv1.2");
+    const names = lines.map((line) => line.split("=")[0]).join(", ");
+    expect(warnings).toEqual([`These settings have no effect in this server: ${names}`]);
+  });
+
+  it("get enough bookies for their ensemble", async () => {
+    expect((await parse("managedLedgerDefaultEnsembleSize=5")).cluster.bookies).toBe(5);
   });
 
   it.each([
@@ -75,26 +126,28 @@ describe.each([
     "strictAuthMethod=true",
     "tlsProtocols=TLSv1.3",
     "tokenSettingPrefix=my",
-  ])("are rejected if they would protect a cluster but are not supported: %s", (line) => {
-    expect(() => parse(line)).toThrow(UsageError);
-    expect(() => parse(line)).toThrow(`${line} is not supported`);
+  ])("are rejected if they would protect a cluster but are not supported: %s", async (line) => {
+    await expect(parse(line)).rejects.toThrow(UsageError);
+    await expect(parse(line)).rejects.toThrow(`${line} is not supported`);
   });
 
   it.each(["tlsEnabled=true", "tlsRequireTrustedClientCertOnConnect=true", "brokerServicePortTls=6651"])(
     "are rejected if they require TLS without a certificate: %s",
-    (line) => {
-      expect(() => parse(line)).toThrow(/needs --set tlsCertificateFilePath/);
+    async (line) => {
+      await expect(parse(line)).rejects.toThrow(/needs --set tlsCertificateFilePath/);
     },
   );
 
-  it("that protect a cluster accept TRUE and reject unsupported values", () => {
-    expect(() => parse("tlsRequireTrustedClientCertOnConnect=TRUE")).toThrow(/needs --set tlsCertificateFilePath/);
-    expect(() => parse("tlsRequireTrustedClientCertOnConnect=yes")).toThrow(/must be true or false, not "yes"/);
-    expect(() => parse("brokerServicePort=")).toThrow(/closes the port without TLS, which is not supported/);
+  it("that protect a cluster accept TRUE and reject unsupported values", async () => {
+    await expect(parse("tlsRequireTrustedClientCertOnConnect=TRUE")).rejects.toThrow(
+      /needs --set tlsCertificateFilePath/,
+    );
+    await expect(parse("tlsRequireTrustedClientCertOnConnect=yes")).rejects.toThrow(/must be true or false, not "yes"/);
+    await expect(parse("brokerServicePort=")).rejects.toThrow(/closes the port without TLS, which is not supported/);
   });
 
-  it("that disable a protection are accepted without a warning", () => {
-    const { warnings } = parse(
+  it("that disable a protection are accepted without a warning", async () => {
+    const { warnings } = await parse(
       "authenticationEnabled=false",
       "superUserRoles=",
       "authorizationProvider=org.apache.pulsar.broker.authorization.PulsarAuthorizationProvider",
@@ -103,14 +156,147 @@ describe.each([
   });
 });
 
-it("a configuration file is parsed like a Java properties file", () => {
-  const text = "! a\n#b=1\n\n a = 1 \nb: x=y\nauthenticationEnabled true\nlist=a,\\\n   b\nempty=\n=x\r\nlast=1";
-  expect(Object.fromEntries(parseProperties(text))).toEqual({
-    a: "1",
-    b: "x=y",
-    authenticationEnabled: "true",
-    list: "a,b",
-    empty: "",
-    last: "1",
+it("--set overrides the environment, which overrides the file", async () => {
+  const file = fileWith("maxTenants=1\nmaxProducersPerTopic=1\nmaxConsumersPerTopic=1\nwebServicePort=1");
+  const { cluster } = await parseCommandLine(["--config", file, "--set", "maxTenants=3", "--http-port", "3"], {
+    PULSAR_PREFIX_maxTenants: "2",
+    PULSAR_PREFIX_maxProducersPerTopic: " 2 ",
+    PULSAR_PREFIX_webServicePort: "2",
+    maxConsumersPerTopic: "2",
   });
+  expect(cluster.settings).toEqual({ maxTenants: "3", maxProducersPerTopic: "2", maxConsumersPerTopic: "1" });
+  expect(cluster.httpPort).toBe(3);
+});
+
+describe("an unknown name", () => {
+  it.each([
+    ["maxProducerPerTopic=1", 'Unknown setting "maxProducerPerTopic"; did you mean maxProducersPerTopic?'],
+    ["numIoThread=1", 'Unknown setting "numIoThread"; did you mean numIOThreads?'],
+    ["xyzzy=1", 'Unknown setting "xyzzy"'],
+  ])("is an error in --set: %s", async (line, message) => {
+    await expect(bySet(line)).rejects.toThrow(new UsageError(message));
+  });
+
+  it("is a warning in a file and in the environment", async () => {
+    expect(
+      (await byConfig("# A comment", "maxProducerPerTopic=1", "brokerservicePort=1", "constructor=")).warnings,
+    ).toEqual([
+      expect.stringMatching(
+        /broker.conf:2: ignoring the unknown setting "maxProducerPerTopic"; did you mean maxProducersPerTopic\?$/,
+      ),
+      expect.stringMatching(/broker.conf:3: .* did you mean brokerServicePort\?$/),
+      expect.stringMatching(/broker.conf:4: ignoring the unknown setting "constructor"$/),
+    ]);
+    expect((await byEnv("maxTenant=1")).warnings).toEqual([
+      'PULSAR_PREFIX_maxTenant: ignoring the unknown setting "maxTenant"; did you mean maxTenants?',
+    ]);
+  });
+
+  it("is only counted after the tenth", async () => {
+    const { warnings } = await byConfig(...Array.from({ length: 13 }, (_, index) => `x${index}=1`));
+    expect(warnings.slice(10)).toEqual(["3 more settings are unknown."]);
+  });
+
+  it.each([
+    "export authenticationEnabled=true",
+    '"authenticationEnabled": true',
+    "PULSAR_PREFIX_tlsEnabled=true",
+    "enableAuth=true",
+  ])("prevents the start if it may stand for protection: %s", async (line) => {
+    await expect(byConfig(line)).rejects.toThrow(/broker.conf:1: unknown setting .* does not start/);
+  });
+});
+
+describe("a configuration file", () => {
+  it("is parsed like Java's properties", async () => {
+    const { cluster, warnings } = await byConfig(
+      "! A comment in C:\\",
+      " maxTenants = 1 \rmaxProducersPerTopic: 2\r",
+      "authenticationEnabled true",
+      "superUserRoles=a,\\\r\n   b",
+      "anonymousUserRole=team\\:ren\\u00e9",
+      "tokenSecretKey=C:\\keys\\new.key",
+      "tokenPublicKey=C:\\\\keys\\\\new.key",
+      "=x",
+    );
+    expect(warnings).toEqual([]);
+    expect(cluster.settings).toEqual({
+      maxTenants: "1",
+      maxProducersPerTopic: "2",
+      authenticationEnabled: "true",
+      superUserRoles: "a,b",
+      anonymousUserRole: "team:rené",
+      tokenSecretKey: "C:\\keys\\new.key",
+      tokenPublicKey: "C:\\keys\\new.key",
+    });
+  });
+
+  it.each([
+    ["\ufeff", "utf8"],
+    ["\ufeff", "utf16le"],
+    ["", "latin1"],
+  ] as const)("is read in each encoding: %j %s", async (mark, encoding) => {
+    const file = fileWith(Buffer.from(`${mark}anonymousUserRole=rené\r\n`, encoding));
+    expect((await parseCommandLine(["--config", file])).cluster.settings).toEqual({ anonymousUserRole: "rené" });
+  });
+
+  it.each([
+    ["is not a text file", Buffer.from([0x50, 0x4b, 3, 4, 0, 0])],
+    ["is larger than 4 MB", Buffer.alloc(5 * 2 ** 20, "#")],
+  ])("is rejected if it %s", async (cause, content) => {
+    await expect(parseCommandLine(["--config", fileWith(content)])).rejects.toThrow(`broker.conf ${cause}`);
+  });
+
+  it("with Pulsar's defaults causes one short warning, and does not open the server to the network", async () => {
+    const lines = [...UNUSED_SETTINGS].map(([name, [byDefault = ""]]) => `${name}=${byDefault}`);
+    const { cluster, warnings } = await byConfig(
+      ...lines,
+      "managedLedgerCacheEvictionFrequency=100.0",
+      "ledgerStorageClass=org.apache.bookkeeper.bookie.storage.ldb.DbLedgerStorage",
+      "enableBusyWait=true",
+    );
+    expect(cluster.host).toBe("127.0.0.1");
+    expect(warnings).toEqual([
+      `${lines.filter((line) => !line.endsWith("=")).length} settings have no effect in this server. ` +
+        "These differ from Pulsar's default: enableBusyWait. " +
+        "Only this machine can connect; to listen on bindAddress, add --host 0.0.0.0",
+    ]);
+  });
+
+  it("causes no advice about bindAddress if --host is given", async () => {
+    const { warnings } = await parseCommandLine(["--config", fileWith("bindAddress=0.0.0.0"), "--host", "0.0.0.0"]);
+    expect(warnings).toEqual(["1 setting has no effect in this server. None differs from Pulsar's default"]);
+  });
+
+  it.each([
+    ["maxProducersPerTopic", "-1", "0"],
+    ["maxMessageSize", "2147483647", "1073741824"],
+    ["allowAutoTopicCreation", "yes", "false"],
+  ])("can have a value that only Pulsar accepts: %s=%s", async (name, value, used) => {
+    const { cluster, warnings } = await byConfig(`${name}=${value}`);
+    expect(cluster.settings).toEqual({ [name]: used });
+    expect(warnings).toEqual([expect.stringContaining(`not "${value}". The server uses ${used}.`)]);
+  });
+
+  it.each([
+    "advertisedListeners=pulsar://127.0.0.1:6650",
+    "loadManagerClassName=org.apache.pulsar.broker.loadbalance.impl.SimpleLoadManagerImpl",
+    "managedLedgerOffloadDriver=azureblob",
+    "schemaCompatibilityStrategy=UNDEFINED",
+  ])("can have a value without an effect: %s", async (line) => {
+    const { cluster, warnings } = await byConfig(line);
+    expect(cluster.settings).toEqual({});
+    expect(warnings).toEqual([`These settings have no effect in this server: ${line.split("=")[0]}`]);
+  });
+
+  it.each([
+    ["maxTenants=many", 'maxTenants must be an integer from 0 to 2147483647, not "many"'],
+    ["authenticationEnabled=true # for now", 'authenticationEnabled must be true or false, not "true # for now"'],
+  ])("is rejected with the line of an invalid value: %s", async (line, message) => {
+    await expect(byConfig("", line)).rejects.toThrow(`broker.conf:2: ${message}`);
+  });
+});
+
+it("no setting of this server is listed as having no effect", () => {
+  expect(clusterSettingNames().filter((name) => UNUSED_SETTINGS.has(name))).toEqual([]);
 });

@@ -1,8 +1,10 @@
-import { nearestName } from "@pulsewire/runtime";
-import { clusterSettingNames } from "../../cluster/resolved-options.ts";
+import { AUTO_RECOVERY_SETTINGS, BOOKIE_SETTINGS, BOOKKEEPER_CLIENT_SETTINGS } from "../../bookkeeper/index.ts";
+import { BROKER_SETTINGS } from "../../broker/broker-settings.ts";
+import { acceptedValue, describeValues, numberOf, type SettingSpec } from "../../setting-table.ts";
+import { printable } from "../printable.ts";
 import { UsageError } from "../usage-error.ts";
-import { PULSAR_SETTINGS } from "./pulsar-settings.ts";
-import { SECURITY_SETTINGS } from "./security-settings.ts";
+import { type GivenSetting, givenSettings, type SettingSources } from "./given-settings.ts";
+import { checkProtection, isSecuritySetting } from "./security-settings.ts";
 
 /** Settings that correspond to options of `startCluster`. */
 export const OPTION_SETTINGS = [
@@ -31,57 +33,63 @@ export interface SortedSettings {
   options: Partial<Record<OptionSetting, string>>;
   /** Values for the option `settings` of `startCluster`. */
   settings: Record<string, string>;
-  /** Settings that exist in Pulsar but have no effect in this server. */
-  unused: string[];
+  /** Lines to print before the start. */
+  warnings: string[];
 }
 
-/** Parses the `key=value` lines of a configuration file, in the format of Java properties. */
-export function parseProperties(text: string): Map<string, string> {
-  const properties = new Map<string, string>();
-  for (const line of text.replace(/\\\r?\n[ \t]*/g, "").split(/\r?\n/)) {
-    const [, key, value = ""] = /^\s*([^\s=:#!][^\s=:]*)\s*[=:]?\s*(.*)$/.exec(line) ?? [];
-    if (key !== undefined) properties.set(key, value.trim());
-  }
-  return properties;
-}
+/** Values that Pulsar accepts for a setting of this server, but that have no effect here. */
+const UNUSED_VALUES: Readonly<Record<string, RegExp>> = {
+  // Pulsar reads a URL without the name of a listener as a listener without a URL.
+  advertisedListeners: /^[a-z+]+:\/\/[^,]*(,\s*[a-z+]+:\/\/[^,]*)*$/i,
+  loadManagerClassName: /^(?!.*\.(ModularLoadManagerImpl|ExtensibleLoadManagerImpl|NoopLoadManager)$)\w+(\.\w+)+$/,
+  managedLedgerOffloadDriver: /^(google-cloud-storage|azureblob|aliyun-oss)$/i,
+  schemaCompatibilityStrategy: /^UNDEFINED$/,
+};
 
 /**
- * Sorts settings into options of `startCluster`, values for its option `settings`, and settings without an effect. An
- * empty value stands for the default, as in Pulsar's files. Throws a `UsageError` for an unknown name, and for a
- * security setting that is not supported.
+ * Reads the settings of all sources, and sorts them into options of `startCluster` and values for its option
+ * `settings`. Files and the environment are written for Pulsar, so what Pulsar accepts there is at most a warning.
+ * Rejects with a `UsageError` for an invalid value, for an unknown name in `--set`, and for a security setting that is
+ * misspelt or not supported.
  */
-export function sortSettings(given: ReadonlyMap<string, string>): SortedSettings {
-  const sorted: SortedSettings = { options: {}, settings: {}, unused: [] };
-  const ofCluster = new Set(clusterSettingNames());
-  for (const [name, value] of given) {
-    const isOption = (OPTION_SETTINGS as readonly string[]).includes(name);
-    const isKnown = isOption || ofCluster.has(name) || PULSAR_SETTINGS.has(name) || SECURITY_SETTINGS.has(name);
-    if (!isKnown) throw new UsageError(unknownSetting(name, ofCluster));
-    // Skip empty values, because they stand for the default in Pulsar's files. Only an empty port is different: it
-    // disables the port.
-    if (value === "" && !(name in PLAIN_PORTS)) continue;
-    if (isOption) sorted.options[name as OptionSetting] = value;
-    else if (ofCluster.has(name)) sorted.settings[name] = value;
-    else if (PULSAR_SETTINGS.has(name)) sorted.unused.push(name);
-    else if (value.toLowerCase() !== "false" && !SECURITY_SETTINGS.get(name)?.includes(value))
-      throw new UsageError(unsafe(name, value));
+export async function readSettings(sources: SettingSources & { hasHost: boolean }): Promise<SortedSettings> {
+  const sorted: SortedSettings = { options: {}, settings: {}, warnings: [] };
+  const tables = { ...BROKER_SETTINGS, ...BOOKIE_SETTINGS, ...BOOKKEEPER_CLIENT_SETTINGS, ...AUTO_RECOVERY_SETTINGS };
+  const specs = new Map(Object.entries<readonly [SettingSpec, unknown]>(tables).map(([name, [spec]]) => [name, spec]));
+  const others: GivenSetting[] = [];
+  for (const setting of await givenSettings(sources)) {
+    const { name, value, place } = setting;
+    const spec = specs.get(name);
+    // An empty value stands for the default in Pulsar's files. Only an empty port is different: it disables the port.
+    if ((OPTION_SETTINGS as readonly string[]).includes(name)) {
+      if (value !== "" || name in PLAIN_PORTS) sorted.options[name as OptionSetting] = value;
+    } else if (spec === undefined) {
+      if (!checkProtection(setting)) others.push(setting);
+    } else if (place !== undefined && UNUSED_VALUES[name]?.test(value)) others.push(setting);
+    else if (value !== "") sorted.settings[name] = place === undefined ? value : fitted(setting, spec, sorted.warnings);
   }
+  if (others.length === 0) return sorted;
+  const { warningsAbout } = await import("./ignored-settings.ts");
+  sorted.warnings.push(...warningsAbout(others, new Set([...specs.keys(), ...OPTION_SETTINGS]), sources.hasHost));
   return sorted;
 }
 
-function unknownSetting(name: string, ofCluster: Iterable<string>): string {
-  const nearest = nearestName(name, [
-    ...ofCluster,
-    ...OPTION_SETTINGS,
-    ...PULSAR_SETTINGS,
-    ...SECURITY_SETTINGS.keys(),
-  ]);
-  return `Unknown setting ${JSON.stringify(name)}${nearest === undefined ? "" : `; did you mean ${nearest}?`}`;
+/** Returns a value of a file or the environment as this server accepts it. Adds a warning if it has to change. */
+function fitted({ name, value, place }: GivenSetting, spec: SettingSpec, warnings: string[]): string {
+  if (acceptedValue(spec, value) !== undefined) return value;
+  const problem = printable(`${place}: ${name} must be ${describeValues(spec)}, not ${JSON.stringify(value)}`);
+  const closest = isSecuritySetting(name) ? undefined : closestValue(spec, value);
+  if (closest === undefined) throw new UsageError(problem);
+  warnings.push(`${problem}. The server uses ${closest}.`);
+  return closest;
 }
 
-function unsafe(name: string, value: string): string {
-  return (
-    `${name}=${value} is not supported. Without it, the server would accept more clients than you intend. ` +
-    "Remove the setting to start the server anyway, or pass an authenticator to startCluster"
-  );
+/** Returns the replacement of a value that only Pulsar accepts, or undefined if Pulsar rejects the value too. */
+function closestValue(spec: SettingSpec, value: string): string | undefined {
+  // Java reads every other word as false.
+  if (spec.kind === "boolean") return "false";
+  if (spec.kind !== "integer" && spec.kind !== "number") return undefined;
+  const number = numberOf(value, spec.kind);
+  const isValid = spec.kind === "integer" ? Number.isInteger(number) : Number.isFinite(number);
+  return isValid ? String(Math.min(Math.max(number, spec.min), spec.max)) : undefined;
 }

@@ -1,9 +1,14 @@
+import { ACCESS_SETTINGS } from "../../broker/auth/access-settings.ts";
+import { printable } from "../printable.ts";
+import { UsageError } from "../usage-error.ts";
+import type { GivenSetting } from "./given-settings.ts";
+
 /**
  * Security settings of Pulsar that are not supported, each with the values that are accepted because they require no
  * protection. An empty value and `false` are always accepted. Any other value prevents the start, because the server
  * would be less protected than configured.
  */
-export const SECURITY_SETTINGS: ReadonlyMap<string, readonly string[]> = new Map(
+const UNSUPPORTED: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries<readonly string[]>({
     athenzDomainNames: [],
     authorizationProvider: ["org.apache.pulsar.broker.authorization.PulsarAuthorizationProvider"],
@@ -29,3 +34,45 @@ export const SECURITY_SETTINGS: ReadonlyMap<string, readonly string[]> = new Map
     zkEnableSecurity: [],
   }),
 );
+
+/** The names of all settings that protect a cluster, whether they are supported or not. */
+export const SECURITY_NAMES: ReadonlySet<string> = new Set([
+  ...Object.keys(ACCESS_SETTINGS),
+  ...UNSUPPORTED.keys(),
+  "allowedHosts",
+  "allowedOrigins",
+  "authenticationRefreshCheckSeconds",
+  "brokerServicePortTls",
+  "encryptionRequireOnProducer",
+  "tlsCertificateFilePath",
+  "tlsEnabled",
+  "tlsKeyFilePath",
+  "tlsRequireTrustedClientCertOnConnect",
+  "tlsTrustCertsFilePath",
+  "webServicePortTls",
+]);
+
+export function isSecuritySetting(name: string): boolean {
+  return SECURITY_NAMES.has(name);
+}
+
+/** Returns whether a value turns nothing on. */
+export function isOff(value: string): boolean {
+  return value === "" || value.toLowerCase() === "false";
+}
+
+/**
+ * Returns whether a setting is a security setting that is not supported. Throws a `UsageError` if its value asks for
+ * protection.
+ */
+export function checkProtection({ name, value, place }: GivenSetting): boolean {
+  const harmless = UNSUPPORTED.get(name);
+  if (harmless === undefined) return false;
+  // The server accepts TLS 1.2 and later, and so no older version than such a list allows.
+  const isSatisfied = /^(webServiceT|t)lsProtocols$/.test(name) && /(^|,)\s*TLSv1\.2\s*(,|$)/.test(value);
+  if (isOff(value) || isSatisfied || harmless.includes(value)) return true;
+  throw new UsageError(
+    `${printable(`${place === undefined ? "" : `${place}: `}${name}=${value}`)} is not supported. Without it, the server would accept more clients than you intend. ` +
+      "Remove the setting to start the server anyway, or pass an authenticator to startCluster",
+  );
+}

@@ -1,4 +1,4 @@
-import { count, flag, list, positive, type SettingTable, share } from "../../../setting-table.ts";
+import { count, flag, list, positive, positiveOrOff, type SettingTable, share } from "../../../setting-table.ts";
 import { SPLIT_ALGORITHM_NAMES, type SplitAlgorithmName } from "./split-algorithms.ts";
 
 /** The class name of the modular load manager. */
@@ -120,7 +120,7 @@ export const LOAD_SETTINGS: SettingTable<LoadSettings> = {
   loadBalancerMaxNumberOfBundlesToSplitPerCycle: [positive, 10],
   loadBalancerNamespaceBundleSplitConditionHitCountThreshold: [count, 3],
   loadBalancerNamespaceBundleMaxTopics: [positive, 1000],
-  loadBalancerNamespaceBundleMaxSessions: [positive, 1000],
+  loadBalancerNamespaceBundleMaxSessions: [positiveOrOff, 1000],
   loadBalancerNamespaceBundleMaxMsgRate: [positive, 30_000],
   loadBalancerNamespaceBundleMaxBandwidthMbytes: [positive, 100],
   loadBalancerNamespaceMaximumBundles: [positive, 128],
