@@ -16,7 +16,15 @@ import { openNodeScratchFile } from "./node-scratch-file.ts";
 export { readConsoleFile } from "./node-console-files.ts";
 export { createNodeDisk, createReadOnlyDisk } from "./node-disk.ts";
 export { createQuickDrain, drainMicrotasks } from "./node-drain.ts";
-export { createFile, createFolder, hasSpecialFile, isInside, removeAll, writePrivateFile } from "./node-files.ts";
+export {
+  createFile,
+  createFolder,
+  hasSpecialFile,
+  isInside,
+  readBytesUpTo,
+  removeAll,
+  writePrivateFile,
+} from "./node-files.ts";
 export { sha256 } from "./node-sha256.ts";
 export { observeTraffic } from "./node-traffic.ts";
 export { RangeDownloader } from "./range-downloader.ts";

@@ -1,5 +1,21 @@
-import { lstat, mkdir, rm, stat, writeFile } from "node:fs/promises";
+import { createReadStream } from "node:fs";
+import { lstat, mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, isAbsolute, join, relative, sep } from "node:path";
+
+/** Reads a whole file. Returns undefined if it has more than `bytesMax` bytes. Rejects with the system error. */
+export async function readBytesUpTo(path: string, bytesMax: number): Promise<Uint8Array | undefined> {
+  const found = await stat(path);
+  if (found.isFile()) return found.size > bytesMax ? undefined : readFile(path);
+  // Pipes and devices have no size, and some never end.
+  const chunks: Buffer[] = [];
+  let length = 0;
+  for await (const chunk of createReadStream(path) as AsyncIterable<Buffer>) {
+    length += chunk.length;
+    if (length > bytesMax) return undefined;
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
+}
 
 /** Removes a file, or a folder with everything in it. Does nothing if the path does not exist. */
 export function removeAll(path: string): Promise<void> {

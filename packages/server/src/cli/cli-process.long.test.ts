@@ -85,7 +85,7 @@ describe("the command line", { timeout: 180_000 }, () => {
     const seed = join(folder, "invalid.yaml");
     writeFileSync(seed, "- { topik: orders }");
     const outcome = await runCli(...ANY_PORT, "--seed", seed);
-    expect(outcome).toEqual([1, "record 1: needs a tenant, a namespace or a topic"]);
+    expect(outcome).toEqual([1, `${seed}, line 1, record 1: needs a tenant, a namespace or a topic`]);
   });
 
   it("reports a port that is in use in one line, and exits with 1", async () => {

@@ -191,8 +191,12 @@ export class RunningCluster implements Cluster {
     if (typeof source !== "string" && !Array.isArray(source)) {
       throw new TypeError(`seed needs records or the path of a file, not ${JSON.stringify(source)}`);
     }
-    const { readSeedFile, Seeder } = await import("./seed/index.ts");
-    await new Seeder(this.admin, options).add(typeof source === "string" ? await readSeedFile(source) : source);
+    const { Seeder } = await import("./seed/index.ts");
+    const seed =
+      typeof source === "string"
+        ? await (await import("./seed/read-seed.ts")).readSeedFile(source)
+        : { records: source };
+    await new Seeder(this.admin, options).add(seed);
   }
 
   async exportTopics(topics: readonly string[]): Promise<SeedRecord[]> {

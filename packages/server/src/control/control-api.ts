@@ -7,7 +7,7 @@ import { jsonBody, limitedBody, recordBody } from "../admin/request-body.ts";
 import { authorized } from "../broker/auth/authorizer.ts";
 import { checkNames } from "../cluster/check-names.ts";
 import type { RunningCluster } from "../cluster/running-cluster.ts";
-import { exportTopic, parseSeed, seedMessage } from "../cluster/seed/index.ts";
+import { exportTopic, seedMessage } from "../cluster/seed/index.ts";
 import { SeedError } from "../cluster/seed/seed-error.ts";
 import { ClusterSnapshot } from "../cluster/snapshot/cluster-snapshot.ts";
 import { SnapshotError } from "../cluster/snapshot/snapshot-error.ts";
@@ -110,7 +110,9 @@ function addContentRoutes(app: App, { cluster, faults }: Controlled): void {
   });
   app.post("/seed", async (c) => {
     const isLines = /jsonl|ndjson|json-lines/.test(c.req.header("content-type") ?? "");
-    await cluster.seed((await parseSeed(await c.req.text(), isLines ? "jsonl" : "yaml", "the body")) as never);
+    const { parseSeed } = await import("../cluster/seed/read-seed.ts");
+    const { records } = parseSeed(new Uint8Array(await c.req.arrayBuffer()), isLines ? "jsonl" : "yaml", "the body");
+    await cluster.seed(records as never);
     return c.body(null, 204);
   });
   app.get("/messages", async (c) => {

@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, rm, truncate, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { int32Schema, stringSchema } from "@pulsewire/client";
@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { startTestCluster } from "./start-test-cluster.ts";
 import type { TestCluster } from "./test-cluster.ts";
 
-async function file(name: string, text: string): Promise<string> {
+async function file(name: string, text: string | Uint8Array): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "pulsewire-seed-"));
   onTestFinished(() => rm(folder, { recursive: true, force: true }));
   await writeFile(join(folder, name), text);
@@ -124,6 +124,79 @@ describe("a seed", () => {
     await expect(seeded("a.jsonl", '{"topic":"a"}\n{')).rejects.toThrow(/a\.jsonl, line 2 is not valid JSON/);
     await expect(seeded("a.txt", "")).rejects.toThrow(/must end in \.yaml/);
     await expect(t.cluster.seed("missing.yaml")).rejects.toMatchObject({ name: "SeedError", code: "Unreadable" });
+  });
+});
+
+describe("a seed file", () => {
+  const NUMBERS = '{"id":1234567890123456789,"price":19.90,"list":[1e400,-0,0.1234567890123456789],"at":"x"}';
+
+  it.each([
+    ["a.jsonl", `{"topic":"a","messages":[{"value":${NUMBERS}}]}\r\n`],
+    ["a.json", `[\r\n\t{\r\n\t\t"topic":"a",\r\n\t\t"messages":[{"value":${NUMBERS}}]\r\n\t}\r\n]`],
+    ["a.yaml", `- topic: a\r\n  messages:\r\n  - value: ${NUMBERS}`],
+  ])("keeps the digits of numbers, in each encoding: %s", async (name, text) => {
+    await using t = await start();
+    for (const encoding of ["utf8", "utf16le"] as const) {
+      await t.cluster.seed(await file(name, Buffer.from(`\ufeff${text}`, encoding)));
+    }
+    expect(await texts(t, "a")).toEqual([NUMBERS, NUMBERS]);
+  });
+
+  it("keeps leading zeros and dates, and merges keys", async () => {
+    await using t = await start();
+    const yaml = `
+- topic: a
+  partitions: 01
+  messages:
+    - &first { value: 007, key: k, eventTime: 1.7e12 }
+    - { <<: *first, value: { <<: { on: no }, zip: 01234, phone: +4930123, 1.50: .5, day: 2024-01-02, "<<": 0x1F } }
+- { topic: long, schema: { type: INT64 }, messages: [{ value: 9223372036854775807 }, { value: 010 }] }`;
+    await t.cluster.seed(await file("a.yaml", yaml));
+    expect((await t.messages("a")).map((message) => [message.key, message.eventTime, message.text()])).toEqual([
+      ["k", 1.7e12, "007"],
+      ["k", 1.7e12, '{"on":"no","zip":"01234","phone":"+4930123","1.50":0.5,"day":"2024-01-02","<<":"0x1F"}'],
+    ]);
+    const longs = (await t.messages("long")).map(({ data }) => Buffer.from(data).readBigInt64BE());
+    expect(longs).toEqual([2n ** 63n - 1n, 10n]);
+  });
+
+  const TOPIC = "# Orders\n- topic: a\n  messages:\n    - value: 1\n";
+  const aliases = Array.from({ length: 9 }, (_, i) => `k${i + 1}: &k${i + 1} [${`*k${i},`.repeat(10)}]`).join();
+
+  it.each([
+    [
+      "a.yaml",
+      `${TOPIC}    - value: 2\n      key: 007`,
+      "a.yaml, line 5, record 1: key of a message must be a text, not 7; put it in quotes",
+    ],
+    ["a.yaml", `${TOPIC}\n- topik: b`, "a.yaml, line 6, record 2: needs a tenant"],
+    ["a.yaml", `${TOPIC}    - value: Müller`, "a.yaml, line 5 is neither UTF-8 nor UTF-16"],
+    ["a.yaml", `${TOPIC}      value: 2`, "a.yaml is not valid YAML: duplicated mapping key at line 5"],
+    ["a.yaml", `${TOPIC}    - value: {{ name }}`, "a.yaml, line 2: a key must be a text"],
+    ["a.yaml", `${TOPIC}    - value: &a [*a]`, "a.yaml, line 2: an alias refers to itself"],
+    [
+      "a.yaml",
+      `${TOPIC}    - value: {k0: &k0 ${"x".repeat(9999)},${aliases}}`,
+      "a.yaml, line 2: with its aliases, the seed is larger than 256 MB",
+    ],
+    [
+      "a.yaml",
+      `${TOPIC}    - value: ${"x".repeat(2049)}`,
+      /a.yaml, line 5, record 1: a message has .* raise maxMessageSize \(2048\)/,
+    ],
+    ["a.json", '[{"topic":"a","messages":[\n{"value":1},\n{"valu":2}]}]', "a.json, line 3, record 1: a message has no"],
+    ["a.jsonl", '\n{"topic":"a"}\n\n{"topic":"a","partitions":0}', "a.jsonl, line 4, record 2: partitions"],
+    ["a.jsonl", '{"topic":"a","topic":"b"}', "a.jsonl, line 1: duplicated mapping key"],
+  ])("is rejected with its name and the line (%#)", async (name, text, message) => {
+    await using t = await startTestCluster({ network: "memory", clock: "virtual", settings: { maxMessageSize: 2048 } });
+    await expect(t.cluster.seed(await file(name, Buffer.from(text, "latin1")))).rejects.toThrow(message);
+  });
+
+  it("is rejected if it is too large", async () => {
+    await using t = await start();
+    const path = await file("a.jsonl", "");
+    await truncate(path, 256 * 2 ** 20 + 1);
+    await expect(t.cluster.seed(path)).rejects.toThrow("a.jsonl is larger than 256 MB");
   });
 });
 

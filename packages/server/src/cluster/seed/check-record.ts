@@ -1,6 +1,7 @@
 import { GIVEN_POLICY_NAMES } from "../../admin/namespaces/given-policies.ts";
 import { checkNames } from "../check-names.ts";
 import type { SeedMessage, SeedNamespace, SeedRecord, SeedSchema, SeedTenant, SeedTopic } from "./seed-record.ts";
+import { WrittenNumber } from "./written-number.ts";
 
 /** Returns whether a value has the required type, and describes that type. */
 type Check = readonly [isValid: (value: unknown) => boolean, expected: string];
@@ -8,7 +9,8 @@ type Check = readonly [isValid: (value: unknown) => boolean, expected: string];
 /** The fields of a record, with their types. */
 type Fields<T> = Readonly<Record<keyof T, Check>>;
 
-const isObject = (value: unknown): boolean => typeof value === "object" && value !== null && !Array.isArray(value);
+const isObject = (value: unknown): boolean =>
+  typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof WrittenNumber);
 const isText = (value: unknown): boolean => typeof value === "string";
 const whole = (min: number): Check => [
   (value) => Number.isSafeInteger(value) && (value as number) >= min,
@@ -25,7 +27,9 @@ const PROPERTIES: Check = [
   "an object whose values are texts",
 ];
 const BASE64: Check = [
-  (value) => isText(value) && /^(?:[\w+/-]{4})*(?:[\w+/-]{2}(?:==)?|[\w+/-]{3}=?)?$/.test(value as string),
+  (value) =>
+    isText(value) &&
+    /^(?:[\w+/-]{4})*(?:[\w+/-]{2}(?:==)?|[\w+/-]{3}=?)?$/.test((value as string).replace(/[ \t\r\n]/g, "")),
   "bytes in base64",
 ];
 const ANY: Check = [() => true, ""];
@@ -69,9 +73,9 @@ export const FIELDS_OF_CLUSTER: readonly string[] = [
   "latency_stats_sample_rate",
 ];
 
-/** Checks a record of a seed. Throws a `TypeError` for a missing, unknown or invalid field. */
+/** Checks a record of a seed, apart from its messages. Throws a `TypeError` for a missing, unknown or invalid field. */
 export function checkRecord(record: unknown): asserts record is SeedRecord {
-  if (!isObject(record)) throw new TypeError(`must be an object, not ${JSON.stringify(record)}`);
+  if (!isObject(record)) throw new TypeError(`must be an object, not ${shown(record)}`);
   const given = record as Record<string, unknown>;
   const kinds = { tenant: TENANT, namespace: NAMESPACE, topic: TOPIC };
   const kind = (Object.keys(kinds) as (keyof typeof kinds)[]).find((name) => name in given);
@@ -79,14 +83,19 @@ export function checkRecord(record: unknown): asserts record is SeedRecord {
   checkFields(`a ${kind}`, given, kinds[kind], kind);
   if (given.policies !== undefined) checkNames("policies", given.policies, GIVEN_POLICY_NAMES, FIELDS_OF_CLUSTER);
   if (given.schema !== undefined) checkFields("a schema", given.schema, SCHEMA, "type");
-  for (const message of (given.messages as readonly unknown[] | undefined) ?? []) checkMessage(message);
 }
 
-function checkMessage(message: unknown): void {
+/** Checks a message of a seed. Throws a `TypeError` for a missing, unknown or invalid field. */
+export function checkMessage(message: unknown): void {
   checkFields("a message", message, MESSAGE);
   const { value, base64, key, keyBase64 } = message as SeedMessage;
   if ((value === undefined) === (base64 === undefined)) throw new TypeError("a message needs either value or base64");
   if (key !== undefined && keyBase64 !== undefined) throw new TypeError("a message has either key or keyBase64");
+}
+
+function shown(value: unknown): string {
+  const json = String(JSON.stringify(value));
+  return json.length > 200 ? `${json.slice(0, 200)}…` : json;
 }
 
 function checkFields(what: string, given: unknown, fields: Readonly<Record<string, Check>>, required?: string): void {
@@ -95,7 +104,8 @@ function checkFields(what: string, given: unknown, fields: Readonly<Record<strin
   for (const [name, [isValid, expected]] of Object.entries(fields)) {
     const value = record[name];
     if (value === undefined ? name === required : !isValid(value)) {
-      throw new TypeError(`${name} of ${what} must be ${expected}, not ${JSON.stringify(value)}`);
+      const advice = typeof value === "number" && isValid(String(value)) ? "; put it in quotes" : "";
+      throw new TypeError(`${name} of ${what} must be ${expected}, not ${shown(value)}${advice}`);
     }
   }
 }

@@ -1,4 +1,3 @@
 // Loaded on demand, because most clusters are not seeded.
 export { exportTopic, seedMessage } from "./export-topics.ts";
-export { parseSeed, readSeedFile } from "./read-seed.ts";
 export { Seeder } from "./seeder.ts";

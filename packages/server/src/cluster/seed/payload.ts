@@ -4,15 +4,24 @@ import { fromBase64, toBase64 } from "../../broker/resources/base64.ts";
 import { encodeValue } from "../../broker/resources/encode-value.ts";
 import type { SchemaInfo } from "../../broker/resources/schema-info.ts";
 import type { SeedMessage } from "./seed-record.ts";
+import { exactJson, WrittenNumber } from "./written-number.ts";
 
 /** Encodes the value of a message as the topic's schema requires. Throws a `TypeError` if this is not possible. */
 export function payloadOf({ value, base64 }: SeedMessage, schema: SchemaInfo | undefined): Uint8Array {
   if (base64 !== undefined) return fromBase64(base64);
   if (value === null) return new Uint8Array(0);
   const type = schema?.type ?? SchemaType.None;
-  const payload = encodeValue(value, type);
+  const payload = encodeExactly(value, type);
   if (payload !== undefined) return payload;
   throw new TypeError(`a message with the schema ${adminTypeName(type)} needs base64 instead of value`);
+}
+
+/** Encodes a value as `encodeValue` does, but keeps the digits of a file's numbers. */
+function encodeExactly(value: unknown, type: number): Uint8Array | undefined {
+  const isText = type === SchemaType.None || type === SchemaType.String;
+  if (isText && (typeof value === "string" || value instanceof WrittenNumber)) return encodeValue(String(value), type);
+  if (isText || type === SchemaType.Json) return encodeValue(exactJson(value), SchemaType.String);
+  return encodeValue(value instanceof WrittenNumber ? value.valueFor(type) : value, type);
 }
 
 /** Returns the most readable form of a payload from which `payloadOf` restores the same bytes. */

@@ -1,58 +1,171 @@
+import { decodeExactText } from "@pulsewire/runtime";
+import { FAILSAFE_SCHEMA, type LoadOptions, load, Type, types, YAMLException } from "js-yaml";
 import { SeedError } from "./seed-error.ts";
-import { isNestedTooDeeply } from "./yaml-nesting.ts";
+import { isNumberText, readNumber, WrittenNumber } from "./written-number.ts";
+
+/** Maximum size of a seed in MB, also after its aliases are expanded. */
+const SIZE_MAX_MB = 256;
+const SIZE_MAX = SIZE_MAX_MB * 2 ** 20;
+
+/** Maximum nesting. The parser calls itself for each level, and a full stack can end the whole process. */
+const DEPTH_MAX = 200;
 
 /** Formats of seed files, by the ending of the file's name. */
-const FORMATS: Readonly<Record<string, SeedFormat>> = {
-  yaml: "yaml",
-  yml: "yaml",
-  json: "yaml",
-  jsonl: "jsonl",
-  ndjson: "jsonl",
-};
+const FORMATS: ReadonlyMap<string, SeedFormat> = new Map([
+  ["yaml", "yaml"],
+  ["yml", "yaml"],
+  ["json", "yaml"],
+  ["jsonl", "jsonl"],
+  ["ndjson", "jsonl"],
+]);
 
 /** YAML includes JSON. `jsonl` has one JSON object in each line. */
 export type SeedFormat = "yaml" | "jsonl";
 
-/** Reads a seed file. Rejects with a `SeedError`. The records are not checked. */
-export async function readSeedFile(path: string): Promise<readonly unknown[]> {
-  const format = FORMATS[path.slice(path.lastIndexOf(".") + 1).toLowerCase()];
+/** The records of a seed before they are checked. */
+export interface ParsedSeed {
+  readonly records: readonly unknown[];
+  /** Returns the file and line of a record, or of one of its messages. */
+  placeOf?(index: number, message?: unknown): string;
+}
+
+const numberType = (name: string): Type =>
+  new Type(`tag:yaml.org,2002:${name}`, {
+    kind: "scalar",
+    resolve: (text) => text !== null && isNumberText(text),
+    construct: readNumber,
+  });
+
+/** YAML 1.2 with merge keys. Dates stay text. */
+const SCHEMA = FAILSAFE_SCHEMA.extend({
+  implicit: [types.null, types.bool, numberType("int"), numberType("float"), types.merge],
+});
+
+/** Reads a seed file. Rejects with a `SeedError`. */
+export async function readSeedFile(path: string): Promise<ParsedSeed> {
+  const format = FORMATS.get(path.slice(path.lastIndexOf(".") + 1).toLowerCase());
   if (format === undefined) {
     throw new SeedError("Unreadable", `the name of a seed file must end in .yaml, .yml, .json or .jsonl, not ${path}`);
   }
-  const { readBytes } = await import("@pulsewire/runtime/node");
-  let bytes: Uint8Array;
-  try {
-    bytes = await readBytes(path);
-  } catch (cause) {
-    throw new SeedError("Unreadable", `${path}: ${(cause as Error).message}`, { cause });
-  }
-  return parseSeed(new TextDecoder().decode(bytes), format, path);
+  const { readBytesUpTo } = await import("@pulsewire/runtime/node");
+  const bytes = await readBytesUpTo(path, SIZE_MAX).catch((cause: Error) => {
+    throw new SeedError("Unreadable", `${path}: ${cause.message}`, { cause });
+  });
+  if (bytes !== undefined) return parseSeed(bytes, format, path);
+  throw new SeedError("Unreadable", `${path} is larger than ${SIZE_MAX_MB} MB; split it into several seeds`);
 }
 
 /**
- * Parses a seed. Rejects with a `SeedError` that names the place of the error.
+ * Parses a seed. Throws a `SeedError` that names the place of the error.
  * @param source The name of the source, for error messages.
  */
-export async function parseSeed(text: string, format: SeedFormat, source: string): Promise<readonly unknown[]> {
-  if (format === "jsonl") return text.split("\n").flatMap((line, i) => parseLine(line, `${source}, line ${i + 1}`));
-  // Load the library on demand, because most clusters do not read YAML.
-  const { Lexer, parse } = await import("yaml");
-  if (isNestedTooDeeply(text, new Lexer())) throw new SeedError("Invalid", `${source} is nested too deeply`);
-  let records: unknown;
-  try {
-    records = parse(text);
-  } catch (cause) {
-    throw new SeedError("Invalid", `${source} is not valid YAML: ${(cause as Error).message}`, { cause });
-  }
-  if (Array.isArray(records)) return records;
-  throw new SeedError("Invalid", `${source} must contain a list of tenants, namespaces and topics`);
+export function parseSeed(bytes: Uint8Array, format: SeedFormat, source: string): ParsedSeed {
+  const text = decodeExactText(bytes, (line) => {
+    throw new SeedError("Invalid", `${source}, line ${line} is neither UTF-8 nor UTF-16; save the file as UTF-8`);
+  });
+  const seed = format === "jsonl" ? parseLines(text, source) : parseList(text, source);
+  for (const record of seed.records) usePlainNumbers(record);
+  return seed;
 }
 
-function parseLine(line: string, place: string): unknown[] {
-  if (line.trim() === "") return [];
-  try {
-    return [JSON.parse(line)];
-  } catch (cause) {
-    throw new SeedError("Invalid", `${place} is not valid JSON: ${(cause as Error).message}`, { cause });
+function parseLines(text: string, source: string): ParsedSeed {
+  const records: unknown[] = [];
+  const lines: number[] = [];
+  let line = 0;
+  for (const [, content = ""] of text.matchAll(/([^\r\n]*)(?:\r\n?|\n|$)/g)) {
+    line++;
+    if (content.trim() === "") continue;
+    try {
+      JSON.parse(content);
+    } catch (cause) {
+      throw new SeedError("Invalid", `${source}, line ${line} is not valid JSON: ${(cause as Error).message}`, {
+        cause,
+      });
+    }
+    // Parse the line again, because `JSON.parse` rounds numbers and drops repeated keys.
+    records.push(parseYaml(content, `${source}, line ${line}`));
+    lines.push(line);
   }
+  return { records, placeOf: (index) => `${source}, line ${lines[index]}` };
+}
+
+function parseList(text: string, source: string): ParsedSeed {
+  const lines = new Map<unknown, number>();
+  const started: number[] = [];
+  const records = parseYaml(text, source, (event, { line, result }) => {
+    if (event === "open") return void started.push(line + 1);
+    const start = started.pop() as number;
+    // Records and messages are near the top. An alias repeats an object, which keeps its first line.
+    if (started.length < 6 && isMapping(result) && !lines.has(result)) lines.set(result, start);
+  });
+  if (!Array.isArray(records)) {
+    throw new SeedError("Invalid", `${source} must contain a list of tenants, namespaces and topics`);
+  }
+  const placeOf = (index: number, message?: unknown): string => {
+    const line = lines.get(message) ?? lines.get(records[index]);
+    return line === undefined ? source : `${source}, line ${line}`;
+  };
+  let size = 0;
+  for (const [index, record] of records.entries()) {
+    try {
+      size = expandedSize(record, size, 0);
+    } catch (cause) {
+      throw new SeedError("Invalid", `${placeOf(index)}: ${(cause as Error).message}`, { cause });
+    }
+  }
+  return { records, placeOf };
+}
+
+function parseYaml(text: string, source: string, listener?: LoadOptions["listener"]): unknown {
+  try {
+    return load(text, { schema: SCHEMA, maxDepth: DEPTH_MAX, maxTotalMergeKeys: 10_000 + 4 * text.length, listener });
+  } catch (cause) {
+    if (!(cause instanceof YAMLException)) throw cause;
+    const { reason, mark } = cause;
+    if (reason.includes("maxDepth")) throw new SeedError("Invalid", `${source} is nested too deeply`, { cause });
+    if (listener === undefined) throw new SeedError("Invalid", `${source}: ${reason}`, { cause });
+    // The parser adds a line break to the end of the text.
+    const at = mark === undefined ? "" : ` at line ${Math.min(mark.line + 1, lineCount(text))}`;
+    throw new SeedError("Invalid", `${source} is not valid YAML: ${reason}${at}`, { cause });
+  }
+}
+
+function lineCount(text: string): number {
+  let count = 1;
+  for (const _ of text.trimEnd().matchAll(/\r\n?|\n/g)) count++;
+  return count;
+}
+
+/**
+ * Adds about the size that a value has without aliases to `before`. Throws a `TypeError` if the sum exceeds the limit,
+ * or if JSON cannot express the value.
+ */
+function expandedSize(value: unknown, before: number, depth: number): number {
+  if (depth > DEPTH_MAX) throw new TypeError("an alias refers to itself, or is nested too deeply");
+  let size = before + (typeof value === "string" ? value.length + 1 : 2);
+  if (size > SIZE_MAX) throw new TypeError(`with its aliases, the seed is larger than ${SIZE_MAX_MB} MB`);
+  if (Array.isArray(value)) for (const item of value) size = expandedSize(item, size, depth + 1);
+  if (!isMapping(value)) return size;
+  for (const name in value) {
+    // The parser converts a key that is a mapping to this text. Templates such as `{{ name }}` contain one.
+    if (name === "[object Object]") throw new TypeError("a key must be a text; put {{ and }} in quotes");
+    size = expandedSize(value[name], size + name.length, depth + 1);
+  }
+  return size;
+}
+
+/** Converts the numbers of a record that describe it. Only values and the definitions of schemas keep their spelling. */
+function usePlainNumbers(record: unknown): void {
+  if (!isMapping(record)) return;
+  if (isMapping(record.policies)) record.policies = JSON.parse(JSON.stringify(record.policies));
+  for (const part of [record, ...(Array.isArray(record.messages) ? record.messages : [])].filter(isMapping)) {
+    for (const name in part) {
+      const field = part[name];
+      if (field instanceof WrittenNumber && name !== "value") part[name] = field.toJSON();
+    }
+  }
+}
+
+function isMapping(value: unknown): value is Record<string, unknown> {
+  return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof WrittenNumber);
 }

@@ -8,11 +8,13 @@ import { createPartitionedTopic } from "../../admin/topics/partitions.ts";
 import { fromBase64 } from "../../broker/resources/base64.ts";
 import { newPolicies } from "../../broker/resources/resources.ts";
 import { encodeSchemaVersion, type SchemaVersion } from "../../broker/resources/schema-info.ts";
-import { checkRecord, FIELDS_OF_CLUSTER } from "./check-record.ts";
+import { checkMessage, checkRecord, FIELDS_OF_CLUSTER } from "./check-record.ts";
 import { payloadOf } from "./payload.ts";
-import { SeedError } from "./seed-error.ts";
+import type { ParsedSeed } from "./read-seed.ts";
+import { SeedError, type SeedErrorCode } from "./seed-error.ts";
 import type { SeedMessage, SeedNamespace, SeedTenant, SeedTopic } from "./seed-record.ts";
 import { TopicWriter } from "./topic-writer.ts";
+import { exactJson } from "./written-number.ts";
 
 /** Options of `cluster.seed`. */
 export interface SeedOptions {
@@ -32,6 +34,8 @@ export class Seeder {
   readonly #writers = new Map<string, Promise<TopicWriter>>();
   /** Number of messages without a key, which go to the partitions in turn. */
   #spread = 0;
+  /** The message that is being checked or written, for the line in an error. */
+  #message: unknown;
 
   constructor(admin: AdminContext, options: SeedOptions) {
     this.#admin = admin;
@@ -39,18 +43,28 @@ export class Seeder {
   }
 
   /** Checks all records, then applies them in order. Rejects with a `SeedError` that names the record. */
-  async add(records: readonly unknown[]): Promise<void> {
+  async add({ records, placeOf }: ParsedSeed): Promise<void> {
+    const errorAt = (code: SeedErrorCode, index: number, cause: unknown): SeedError => {
+      const place = placeOf === undefined ? "" : `${placeOf(index, this.#message)}, `;
+      return new SeedError(code, `${place}record ${index + 1}: ${(cause as Error).message}`, { cause });
+    };
     for (const [i, record] of records.entries()) {
       try {
+        this.#message = undefined;
         checkRecord(record);
+        for (const message of (record as SeedTopic).messages ?? []) {
+          this.#message = message;
+          checkMessage(message);
+        }
       } catch (cause) {
-        throw new SeedError("Invalid", `record ${i + 1}: ${(cause as Error).message}`, { cause });
+        throw errorAt("Invalid", i, cause);
       }
     }
     try {
       for (const [i, record] of (records as readonly (SeedTenant | SeedNamespace | SeedTopic)[]).entries()) {
+        this.#message = undefined;
         await this.#apply(record).catch((cause) => {
-          throw new SeedError("Rejected", `record ${i + 1}: ${(cause as Error).message}`, { cause });
+          throw errorAt("Rejected", i, cause);
         });
       }
       await this.#close();
@@ -92,7 +106,7 @@ export class Seeder {
     await this.#create(name, record.partitions);
     const { schema, subscriptions = [], messages = [] } = record;
     if (schema !== undefined) {
-      const definition = typeof schema.schema === "string" ? schema.schema : JSON.stringify(schema.schema);
+      const definition = typeof schema.schema === "string" ? schema.schema : exactJson(schema.schema);
       await addSchema(this.#admin, name, { ...schema, schema: definition });
     }
     for (const subscription of subscriptions) {
@@ -141,11 +155,16 @@ export class Seeder {
     const partitions = await partitionsOf(this.#admin, name);
     const schemas = await this.#admin.resources.schemas.versions(name);
     for (const message of messages) {
+      this.#message = message;
       const partition = partitions[this.#partitionOf(message, partitions.length)];
       if (partition === undefined) throw new TypeError(`${name} has no partition ${message.partition}`);
       const schema = schemaOf(name, message, schemas);
       const writer = await this.#writerOf(partition);
-      await writer.write(this.#metadataOf(message, schema), payloadOf(message, schema));
+      await writer.write(
+        this.#metadataOf(message, schema),
+        payloadOf(message, schema),
+        this.#admin.settings.maxMessageSize,
+      );
     }
   }
 

@@ -6,6 +6,9 @@ import type { Topic } from "../../broker/topic/topic.ts";
 /** Number of messages that are written at the same time. */
 const WINDOW = 1000;
 
+/** Clients accept frames that exceed `maxMessageSize` by 10 KB. This leaves room for the command. */
+const METADATA_BYTES_MAX = 9 * 1024;
+
 /** A producer inside the server, which writes messages to a topic without a connection. */
 export class TopicWriter implements ProducerSession {
   readonly remoteAddress = "internal";
@@ -43,12 +46,24 @@ export class TopicWriter implements ProducerSession {
     return writer;
   }
 
-  /** Writes a message. Waits only while many others are in progress. Rejects if an earlier message has failed. */
-  async write(metadata: Omit<MessageMetadata, "producerName" | "sequenceId">, payload: Uint8Array): Promise<void> {
+  /**
+   * Writes a message. Waits only while many others are in progress. Rejects if an earlier message has failed.
+   * @param maxMessageSize Rejects with a `TypeError` if the message is too large for clients with this limit.
+   */
+  async write(
+    metadata: Omit<MessageMetadata, "producerName" | "sequenceId">,
+    payload: Uint8Array,
+    maxMessageSize: number = Number.POSITIVE_INFINITY,
+  ): Promise<void> {
     await this.#until(WINDOW - 1);
     const producer = this.#producer as AttachedProducer;
     const sequenceId = this.#sequenceId++;
     const entry = encodeEntry({ ...metadata, producerName: producer.name, sequenceId }, payload);
+    if (payload.length > maxMessageSize || entry.length > maxMessageSize + METADATA_BYTES_MAX) {
+      throw new TypeError(
+        `a message has ${entry.length} bytes, so no client could receive it; raise maxMessageSize (${maxMessageSize})`,
+      );
+    }
     this.#underWay++;
     producer.topic.publish(producer, sequenceId, 0, parseMetadata(entry), entry);
   }
