@@ -42,7 +42,8 @@ function checkPem(name: string, pem: unknown): string {
   }
   const text = pemText(pem);
   if (text.includes("-----BEGIN ")) return text;
-  throw new InvalidConfigurationError(`${name} must be the PEM text itself, starting with -----BEGIN, not a file path`);
+  const found = text === "" ? "an empty text" : typeof pem === "string" ? "a file path" : "another format";
+  throw new InvalidConfigurationError(`${name} must be the PEM text itself, starting with -----BEGIN, not ${found}`);
 }
 
 const LEVELS = ["debug", "info", "warn", "error"] as const;

@@ -10,8 +10,9 @@ export function tokenFileAuthentication(path: string): Authentication {
     methodName: "token",
     async authData(_challenge, runtime): Promise<string> {
       const token = (await readText(file, runtime)).trim();
-      if (token !== "") return token;
-      throw new PulsarError("AuthenticationError", `the token file ${file} is empty`);
+      if (token !== "" && !/[\r\n\0]/.test(token)) return token;
+      const cause = token === "" ? "is empty" : "must contain only one line with the token";
+      throw new PulsarError("AuthenticationError", `the token file ${file} ${cause}`);
     },
   };
 }
@@ -52,8 +53,8 @@ export function tlsAuthentication(options: TlsAuthenticationOptions): Authentica
     async certificate(runtime) {
       if (given) return { cert: pemText(certificate), key: pemText(privateKey) };
       return {
-        cert: await readText(certificatePath as string, runtime),
-        key: await readText(privateKeyPath as string, runtime),
+        cert: await readPem("certificatePath", certificatePath as string, runtime),
+        key: await readPem("privateKeyPath", privateKeyPath as string, runtime),
       };
     },
   };
@@ -61,6 +62,13 @@ export function tlsAuthentication(options: TlsAuthenticationOptions): Authentica
 
 function isPem(value: unknown): value is string | Uint8Array {
   return typeof value === "string" || isBytes(value);
+}
+
+async function readPem(option: string, path: string, runtime: ClientRuntime | undefined): Promise<string> {
+  const text = await readText(path, runtime);
+  const [label, what] = option === "certificatePath" ? ["CERTIFICATE", "certificate"] : ["PRIVATE KEY", "private key"];
+  if (text.includes(`${label}-----`)) return text;
+  throw new PulsarError("AuthenticationError", `${option}: ${path} contains no ${what} in PEM format`);
 }
 
 /** Reads a file. Rejects with a `PulsarError` if that fails or the platform has no file system. */

@@ -70,6 +70,13 @@ describe("a token", () => {
     expect(broker.of(CommandType.CONNECT).map((c) => text(c.authData))).toEqual(["one", "two"]);
   });
 
+  it("in a file is rejected with the path if the file has several lines", async () => {
+    const files: ClientRuntime = { ...memoryRuntime().runtime, readTextFile: async () => "# Mine\r\njwt" };
+    await expect(tokenFileAuthentication("/token").authData(undefined, files)).rejects.toThrow(
+      "the token file /token must contain only one line",
+    );
+  });
+
   it("in a file is rejected on a platform without a file system", async () => {
     const { client } = await startFixture({ authentication: tokenFileAuthentication("/token") });
     expect(await outcome(client.createProducer({ topic: "t" }))).toBe("Unsupported");
@@ -87,15 +94,28 @@ it("basic authentication sends the user name and the password", async () => {
 });
 
 describe("a TLS certificate", () => {
+  it("is rejected with the path if its file has other content", async () => {
+    const files: ClientRuntime = {
+      ...memoryRuntime().runtime,
+      readTextFile: async () => "-----BEGIN CERTIFICATE-----",
+    };
+    await expect(tlsAuthentication({ certificatePath: "c", privateKeyPath: "k" }).certificate?.(files)).rejects.toThrow(
+      "privateKeyPath: k contains no private key in PEM format",
+    );
+  });
+
   it("is accepted as text, as bytes or as file paths, but not both", async () => {
     const { runtime } = memoryRuntime();
-    const files: ClientRuntime = { ...runtime, readTextFile: async (path) => `<${path}>` };
+    const files: ClientRuntime = { ...runtime, readTextFile: async (path) => `-----BEGIN ${path}-----` };
     const given = tlsAuthentication({ certificate: "C", privateKey: "K" });
     expect(await given.certificate?.(runtime)).toEqual({ cert: "C", key: "K" });
     const asBytes = tlsAuthentication({ certificate: Buffer.from("C"), privateKey: Buffer.from("K") });
     expect(await asBytes.certificate?.(runtime)).toEqual({ cert: "C", key: "K" });
-    const inFiles = tlsAuthentication({ certificatePath: "c", privateKeyPath: "k" });
-    expect(await inFiles.certificate?.(files)).toEqual({ cert: "<c>", key: "<k>" });
+    const inFiles = tlsAuthentication({ certificatePath: "CERTIFICATE", privateKeyPath: "PRIVATE KEY" });
+    expect(await inFiles.certificate?.(files)).toEqual({
+      cert: "-----BEGIN CERTIFICATE-----",
+      key: "-----BEGIN PRIVATE KEY-----",
+    });
     expect(() => tlsAuthentication({ certificate: "C", privateKeyPath: "k" })).toThrow("PEM text");
   });
 });

@@ -9,7 +9,7 @@ import { Consumer } from "./consumer.ts";
 import { consumerOptions, readerOptions } from "./consumer-mapping.ts";
 import { type LogHandler, LogLevel, loggerTo } from "./log.ts";
 import { Message } from "./message.ts";
-import { readText } from "./platform.ts";
+import { readPem } from "./platform.ts";
 import { Producer } from "./producer.ts";
 import { producerOptions } from "./producer-mapping.ts";
 import { Reader } from "./reader.ts";
@@ -154,7 +154,7 @@ function clientOptions(config: ClientConfig): Partial<PulsarClientOptions> {
 function tlsOf(config: ClientConfig): NonNullable<PulsarClientOptions["tls"]> {
   const file = (name: "tlsTrustCertsFilePath" | "tlsCertificateFilePath" | "tlsPrivateKeyFilePath") => {
     const path = textIn(config[name]);
-    return path === undefined ? undefined : readText(name, path);
+    return path === undefined ? undefined : readPem(name, path);
   };
   return {
     verifyHostname: flagIn(config.tlsValidateHostname) ?? false,

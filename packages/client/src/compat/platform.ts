@@ -34,9 +34,11 @@ export function loadPackage(name: string): unknown {
   }
 }
 
-/** Reads a text file. If that fails, throws an error with the name of the option and the path. */
-export function readText(option: string, path: string): string {
-  return decodeText(readFile(option, path));
+/** Reads a PEM file. If that fails, throws an error with the name of the option and the path. */
+export function readPem(option: string, path: string): string {
+  const text = decodeText(readFile(option, path));
+  if (text.includes("-----BEGIN ")) return text;
+  throw new Error(`${option}: ${path} ${text.trim() === "" ? "is empty" : "is not in PEM format"}`);
 }
 
 export function readFile(option: string, path: string): Buffer {

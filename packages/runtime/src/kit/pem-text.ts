@@ -1,6 +1,13 @@
 import { decodeText } from "./decode-text.ts";
 
-/** Returns a certificate or key as text. It can also be the content of a file, as `readFileSync` returns it. */
+/**
+ * Returns a certificate or key as text. It can also be the content of a file, as `readFileSync` returns it. Removes what
+ * editors add and OpenSSL does not accept: other line endings, blank lines at the start, and indentation.
+ */
 export function pemText(pem: string | Uint8Array): string {
-  return typeof pem === "string" ? pem : decodeText(pem);
+  const lines = (typeof pem === "string" ? pem : decodeText(pem)).split(/\r\n?|\n/);
+  return lines
+    .map((line) => line.trim())
+    .join("\n")
+    .trimStart();
 }

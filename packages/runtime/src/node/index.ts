@@ -13,6 +13,7 @@ import { listenStream } from "./node-listeners.ts";
 import { nodeRandom } from "./node-random.ts";
 import { openNodeScratchFile } from "./node-scratch-file.ts";
 
+export { checkCertificates, checkIdentity, type NamedPem } from "./check-pem.ts";
 export { readConsoleFile } from "./node-console-files.ts";
 export { createNodeDisk, createReadOnlyDisk } from "./node-disk.ts";
 export { createQuickDrain, drainMicrotasks } from "./node-drain.ts";

@@ -48,7 +48,7 @@ function reject(socket: Socket, status: number, reason: string = ""): void {
 }
 
 /** Opens an HTTP or HTTPS listener. */
-export function listenHttp(options: ListenOptions, handlers: HttpHandlers): Promise<Listener> {
+export async function listenHttp(options: ListenOptions, handlers: HttpHandlers): Promise<Listener> {
   const answer = getRequestListener(
     async (request, { incoming, outgoing }) => {
       const socket = incoming.socket as Socket;

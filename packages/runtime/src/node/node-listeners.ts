@@ -11,13 +11,18 @@ import type { Duplex } from "node:stream";
 import { createServer as createTlsServer, type TlsOptions } from "node:tls";
 import { pemText } from "../kit/pem-text.ts";
 import { type Channel, type Listener, type ListenOptions, NetworkError, type ServerTlsOptions } from "../network.ts";
+import { checkCertificates, checkIdentity } from "./check-pem.ts";
 import { SocketChannel } from "./socket-channel.ts";
 
+/** Converts TLS settings to the options of Node.js. Throws a `TypeError` for an unusable certificate or key. */
 export function tlsServerOptions(tls: ServerTlsOptions): TlsOptions {
+  const [cert, key, ca] = [pemText(tls.cert), pemText(tls.key), tls.ca === undefined ? undefined : pemText(tls.ca)];
+  checkIdentity({ name: "tls.cert", text: cert }, { name: "tls.key", text: key });
+  if (ca !== undefined) checkCertificates({ name: "tls.ca", text: ca });
   return {
-    cert: pemText(tls.cert),
-    key: pemText(tls.key),
-    ...(tls.ca === undefined ? {} : { ca: pemText(tls.ca), requestCert: true }),
+    cert,
+    key,
+    ...(ca === undefined ? {} : { ca, requestCert: true }),
     rejectUnauthorized: tls.requireClientCertificate === true,
   };
 }
@@ -57,7 +62,7 @@ function listenError(error: NodeJS.ErrnoException, { host, port }: ListenOptions
   return new NetworkError("ListenFailed", `cannot listen on ${host}:${port}: ${error.message}`, { cause: error });
 }
 
-export function listenStream(options: ListenOptions, onChannel: (channel: Channel) => void): Promise<Listener> {
+export async function listenStream(options: ListenOptions, onChannel: (channel: Channel) => void): Promise<Listener> {
   const accept = (socket: Socket): void => onChannel(new SocketChannel(socket));
   const server =
     options.tls === undefined

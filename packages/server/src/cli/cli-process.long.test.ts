@@ -92,7 +92,9 @@ describe("the command line", { timeout: 180_000 }, () => {
     const listener = await createNodeRuntime().network.listen({ host: "127.0.0.1", port: 0 }, () => undefined);
     const server = spawnCli("--port", String(listener.port), "--http-port", "0");
     expect(await server.exit).toBe(1);
-    expect(server.errors().trim()).toBe(`port ${listener.port} on 127.0.0.1 is in use`);
+    expect(server.errors().trim()).toBe(
+      `port ${listener.port} on 127.0.0.1 is in use; stop the program that uses it, or choose another port with --port (0 picks a free one)`,
+    );
     await listener.close();
   });
 
@@ -108,7 +110,9 @@ describe("the command line", { timeout: 180_000 }, () => {
     expect(await first.line()).toBe(`Pulsewire is running: 1 broker, 3 bookies, in ${dataDir}.`);
     const second = spawnCli(...ANY_PORT, "--data-dir", dataDir);
     expect(await second.exit).toBe(1);
-    expect(second.errors().trim()).toBe(`${dataDir}/metadata is in use by another process`);
+    expect(second.errors().trim()).toBe(
+      `${dataDir}/metadata is in use by another process; stop it, or choose another folder with --data-dir`,
+    );
   });
 
   it("serves TLS on both listeners if it has a certificate", async () => {

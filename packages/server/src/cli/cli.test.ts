@@ -1,8 +1,10 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { storageErrorOf } from "../cluster/data-folder/path-errors.ts";
 import { runCli } from "./cli-fixture.ts";
+import { failedToStart } from "./failed.ts";
 import { parseCommandLine } from "./options.ts";
 import { UsageError } from "./usage-error.ts";
 
@@ -39,6 +41,24 @@ describe("the help text", () => {
     expect(await runCli("bakcup", "x")).toEqual([1, 'Unknown command "bakcup". Did you mean backup?']);
   });
 });
+
+it.each([
+  ["--prot", "error: unknown option '--prot'. Did you mean --port?"],
+  ["--xyzzy", "error: unknown option '--xyzzy'. --help lists the options"],
+])("an unknown option gets one line with advice: %s", async (option, line) => {
+  expect(await runCli(option)).toEqual([1, line]);
+});
+
+it.each(["EACCES: permission denied", "IO error: LOCK: Read-only file system"])(
+  "a read-only data folder gets one line with advice: %s",
+  (cause) => {
+    using print = vi.spyOn(console, "error").mockImplementation(() => undefined);
+    expect(failedToStart(storageErrorOf(new Error(cause), "/data"), { dataDir: "/data" })).toBe(1);
+    expect(print.mock.calls).toEqual([
+      [`/data: ${cause}; make /data writable for this user, or choose another folder with --data-dir`],
+    ]);
+  },
+);
 
 it("the option --version prints the version of the package", async () => {
   const { version } = JSON.parse(readFileSync(join(import.meta.dirname, "../../package.json"), "utf8"));

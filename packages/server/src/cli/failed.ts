@@ -1,7 +1,51 @@
 import { NetworkError } from "@pulsewire/runtime";
-import { CommanderError } from "commander";
+import { CommanderError, type OutputConfiguration } from "commander";
+import type { ClusterOptions } from "../cluster/cluster-options.ts";
 import { SeedError, StorageError } from "../index.ts";
+import { printable } from "./printable.ts";
 import { UsageError } from "./usage-error.ts";
+
+/** Makes a command report an invalid use in one line, with its suggestion or where to find help. */
+export const IN_ONE_LINE: OutputConfiguration = {
+  outputError(text, write): void {
+    const line = text.trim().replace(/\n\((.*)\)$/, ". $1");
+    const lacksAdvice = /unknown option|too many arguments/.test(line) && !line.includes("Did you mean");
+    write(`${printable(line)}${lacksAdvice ? `${line.endsWith(".") ? "" : "."} --help lists the options` : ""}\n`);
+  },
+};
+
+/** Reports a failed start as `failed` does. Says what to do if the cause is a port or the data folder. */
+export function failedToStart(error: unknown, options: ClusterOptions = {}): number {
+  const advice = adviceFor(error, options);
+  if (advice === undefined) return failed(error);
+  console.error(`${(error as NetworkError | StorageError).detail}; ${advice}`);
+  return 1;
+}
+
+function adviceFor(
+  error: unknown,
+  { port, httpPort, tlsPort, httpsPort, controlPort, dataDir }: ClusterOptions,
+): string | undefined {
+  if (error instanceof StorageError && dataDir !== undefined) {
+    if (error.code === "InUse") return "stop it, or choose another folder with --data-dir";
+    const isReadOnly = /EACCES|EPERM|EROFS|Permission denied|Read-only file system/i.test(error.detail);
+    return isReadOnly ? `make ${dataDir} writable for this user, or choose another folder with --data-dir` : undefined;
+  }
+  if (!(error instanceof NetworkError) || (error.code !== "AddressInUse" && error.code !== "ListenFailed"))
+    return undefined;
+  const failedPort = /port (\d+)/.exec(error.detail)?.[1];
+  if (failedPort === undefined) return "choose an address of this machine with --host";
+  const flags = {
+    "--port": port,
+    "--http-port": httpPort,
+    "--tls-port": tlsPort,
+    "--https-port": httpsPort,
+    "--control-port": controlPort,
+  };
+  const flag = Object.entries(flags).find(([, value]) => value === Number(failedPort))?.[0];
+  const other = `choose another port${flag === undefined ? "" : ` with ${flag} (0 picks a free one)`}`;
+  return error.code === "AddressInUse" ? `stop the program that uses it, or ${other}` : other;
+}
 
 /**
  * Prints an expected error in one line and returns the exit code. Throws an unexpected error again, so that Node prints
@@ -10,7 +54,7 @@ import { UsageError } from "./usage-error.ts";
 export function failed(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode;
   if (error instanceof NetworkError || error instanceof StorageError || error instanceof SeedError) {
-    console.error(error.detail);
+    console.error(error instanceof SeedError ? printable(error.detail) : error.detail);
   } else if (error instanceof UsageError || error instanceof TypeError) console.error(error.message);
   else throw error;
   return 1;

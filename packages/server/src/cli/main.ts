@@ -8,7 +8,7 @@ import { awaitSignal } from "./await-signal.ts";
 import { addressesOf } from "./cluster-addresses.ts";
 import { commandOf } from "./commands/index.ts";
 import { connectToCluster } from "./connect-to-cluster.ts";
-import { failed } from "./failed.ts";
+import { failed, failedToStart } from "./failed.ts";
 import { loadClient } from "./load-client.ts";
 import { awaitEndOfNpx } from "./npx.ts";
 import { type CliOptions, parseCommandLine } from "./options.ts";
@@ -19,7 +19,7 @@ import { runRegions } from "./run-regions.ts";
  * @param onReady Called when the cluster runs and its URLs have been printed.
  */
 export async function main(args: readonly string[], onReady?: (cluster: Cluster) => Promise<void>): Promise<number> {
-  let options: CliOptions;
+  let options: CliOptions | undefined;
   let cluster: RunningCluster;
   try {
     const command = commandOf(args);
@@ -38,7 +38,7 @@ export async function main(args: readonly string[], onReady?: (cluster: Cluster)
     });
     if (options.seed !== undefined) await seed(cluster, options.seed);
   } catch (error) {
-    return failed(error);
+    return failedToStart(error, options?.cluster);
   }
   const interruption = awaitSignal();
   const npx = awaitEndOfNpx(createNodeRuntime().clock);

@@ -5,6 +5,8 @@ import { clusterSettingNames } from "../cluster/resolved-options.ts";
 import type { RegionsOptions } from "../regions/region-options.ts";
 import { VERSION } from "../version.ts";
 import { commandsHelp } from "./commands/index.ts";
+import { IN_ONE_LINE } from "./failed.ts";
+import { readCertificates, readIdentity } from "./pem-files.ts";
 import {
   OPTION_SETTINGS,
   type OptionSetting,
@@ -13,7 +15,6 @@ import {
   type SortedSettings,
 } from "./settings/read-settings.ts";
 import { UsageError } from "./usage-error.ts";
-import { readUserFile } from "./user-file.ts";
 
 /** The parsed command line. */
 export interface CliOptions {
@@ -115,6 +116,7 @@ function command(): Command {
       `\n${commandsHelp()}\n\nSettings: ${[...clusterSettingNames(), ...OPTION_SETTINGS].sort().join(", ")}`,
     )
     .allowExcessArguments(false)
+    .configureOutput(IN_ONE_LINE)
     .exitOverride();
 }
 
@@ -141,9 +143,8 @@ function tlsOptions({ options }: SortedSettings, parsed: Parsed): TlsOptions {
   }
   return {
     tls: {
-      cert: readUserFile("tlsCertificateFilePath", cert),
-      key: readUserFile("tlsKeyFilePath", key),
-      ...(ca ? { ca: readUserFile("tlsTrustCertsFilePath", ca), requireClientCertificate } : {}),
+      ...readIdentity(["tlsCertificateFilePath", cert], ["tlsKeyFilePath", key]),
+      ...(ca ? { ca: readCertificates(["tlsTrustCertsFilePath", ca]), requireClientCertificate } : {}),
     },
     tlsPort: tlsPort ?? 6651,
     httpsPort: httpsPort ?? 8443,

@@ -14,9 +14,9 @@ beforeEach(() => {
   reasons = [];
 });
 
-async function authenticator(settings: Record<string, unknown>): Promise<Authenticator> {
+async function authenticator(settings: Record<string, unknown>, file?: Uint8Array): Promise<Authenticator> {
   const parsed = parseSettings({ authenticationEnabled: true, ...settings });
-  const runtime = { now: () => NOW, readFile: async () => Promise.reject(new Error("no file")) };
+  const runtime = { now: () => NOW, readFile: async () => file ?? Promise.reject(new Error("no file")) };
   return (await configuredAuthenticator(parsed, runtime, (reason) => reasons.push(reason))) as Authenticator;
 }
 
@@ -126,6 +126,43 @@ describe("basic authentication", () => {
     const basicAuthConf = `data:,${encodeURIComponent(`${users}new:$2y$05$abc`)}`;
     const starting = authenticator({ authenticationProviders: `${PROVIDERS}Basic`, basicAuthConf });
     await expect(starting).rejects.toThrow(/the hash in line 3 is not supported; create it with "htpasswd -m"/);
+  });
+});
+
+describe.each([
+  ["a byte order mark", (text: string) => Buffer.from(`\ufeff${text}`)],
+  ["CRLF", (text: string) => Buffer.from(text.replaceAll("\n", "\r\n"))],
+  ["UTF-16", (text: string) => Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`, "utf16le")],
+])("a file with %s", (_, saved) => {
+  const token = { authenticationProviders: `${PROVIDERS}Token` };
+
+  it("can contain users with any passwords", async () => {
+    // From `openssl passwd -apr1`, in UTF-8.
+    const file = saved("rené:$apr1$saltsalt$SmHxxO0JMgX0mABkrWrvJ1\n");
+    const auth = await authenticator({ authenticationProviders: `${PROVIDERS}Basic`, basicAuthConf: "users" }, file);
+    expect(await roleOf(auth, "basic", "rené:grün")).toBe("rené");
+    expect(await roleOf(auth, "basic", "rené:grǼn")).toBe(undefined);
+  });
+
+  it("can contain a public key", async () => {
+    const { privateKey, publicKey } = await generateKeyPair("ES256");
+    const file = saved(`# For tests\n${await exportSPKI(publicKey)}\n`);
+    const auth = await authenticator({ ...token, tokenPublicKey: "key", tokenPublicAlg: "ES256" }, file);
+    expect(await roleOf(auth, "token", await signed({ sub: "app" }, privateKey, "ES256"))).toBe("app");
+  });
+
+  it("can contain a secret, which is its bytes or its text", async () => {
+    const secret = "0123456789abcdef".repeat(2);
+    const auth = await authenticator({ ...token, tokenSecretKey: "key" }, saved(`${secret}\n`));
+    const keys = [saved(`${secret}\n`), Buffer.from(`${secret}\n`), Buffer.from(secret), SECRET];
+    const roles = keys.map(async (key) => roleOf(auth, "token", await signed({ sub: "app" }, new Uint8Array(key))));
+    expect(await Promise.all(roles)).toEqual(["app", "app", "app", undefined]);
+  });
+
+  it("is named if it has other content", async () => {
+    await expect(authenticator({ ...token, tokenPublicKey: "file:///100%.pem" }, saved("x\n"))).rejects.toThrow(
+      "tokenPublicKey (/100%.pem) is not a public key",
+    );
   });
 });
 

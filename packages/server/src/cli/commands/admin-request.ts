@@ -73,11 +73,11 @@ export function noAnswer({ adminUrl }: AdminOptions, { message }: NetworkError):
 export async function readToken(token: string, readTextFile: ServerRuntime["readTextFile"]): Promise<string> {
   if (!token.startsWith("file:") || readTextFile === undefined) return token;
   const path = token.replace(/^file:(\/\/(?=\/))?/, "");
-  try {
-    return (await readTextFile(path)).trim();
-  } catch (error) {
-    throw new UsageError(`--token: cannot read ${path}: ${(error as Error).message}`);
-  }
+  const text = await readTextFile(path).catch((error: Error) => {
+    throw new UsageError(`--token: cannot read ${path}: ${error.message}`);
+  });
+  if (/^[ -~]+$/.test(text.trim())) return text.trim();
+  throw new UsageError(`--token: ${path} must contain one line with a token`);
 }
 
 function reasonOf(text: string): string {

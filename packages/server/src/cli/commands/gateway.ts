@@ -4,6 +4,7 @@ import { readConsoleFile } from "../../cluster/read-console-file.ts";
 import { Gateway } from "../../gateway/gateway.ts";
 import { RejectionLog } from "../../gateway/rejection-log.ts";
 import { awaitSignal } from "../await-signal.ts";
+import { readCertificates, readIdentity } from "../pem-files.ts";
 import { printable } from "../printable.ts";
 import { UsageError } from "../usage-error.ts";
 import { adminUrlOf, checkAdminUrl } from "./admin-request.ts";
@@ -102,14 +103,8 @@ async function open(options: Options, runtime: ServerRuntime): Promise<Gateway> 
   const { cluster, cert, key, trustCerts } = options;
   if ((cert === undefined) !== (key === undefined)) throw new UsageError("--cert and --key must be used together");
   if (options.adminUrl !== undefined) checkAdminUrl(options.adminUrl);
-  const read = async (option: string, path: string): Promise<string> => {
-    try {
-      return (await runtime.readTextFile?.(path)) ?? "";
-    } catch (error) {
-      throw new UsageError(`${option}: cannot read ${path}: ${(error as Error).message}`);
-    }
-  };
-  const tls = cert && key ? { cert: await read("--cert", cert), key: await read("--key", key) } : undefined;
+  const tls = cert && key ? readIdentity(["--cert", cert], ["--key", key]) : undefined;
+  const clusterTls = trustCerts === undefined ? undefined : { ca: readCertificates(["--trust-certs", trustCerts]) };
   const rejections = new RejectionLog(runtime.clock, (line) => console.error(printable(line)));
   try {
     return await Gateway.open({
@@ -122,7 +117,7 @@ async function open(options: Options, runtime: ServerRuntime): Promise<Gateway> 
       port: options.port,
       httpPort: options.httpPort,
       tls,
-      clusterTls: trustCerts === undefined ? undefined : { ca: await read("--trust-certs", trustCerts) },
+      clusterTls,
       allowedHosts: list(options.allowedHosts),
       allowedOrigins: list(options.allowedOrigins),
       connectionsMax: options.maxConnections,

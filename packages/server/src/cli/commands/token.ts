@@ -4,8 +4,9 @@ import type { ServerRuntime } from "@pulsewire/runtime";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { ACCESS_SETTINGS, type AccessSettings } from "../../broker/auth/access-settings.ts";
 import { readKeySource } from "../../broker/auth/providers/key-source.ts";
-import { createTokenProvider, pemOf } from "../../broker/auth/providers/token-provider.ts";
+import { createTokenProvider, pemOf, secretsIn } from "../../broker/auth/providers/token-provider.ts";
 import { parseSettingsOf } from "../../setting-table.ts";
+import { IN_ONE_LINE } from "../failed.ts";
 import { type CliCommand, failure } from "./command.ts";
 
 const CURVES: Readonly<Record<string, string>> = { ES256: "P-256", ES384: "P-384", ES512: "P-521" };
@@ -47,7 +48,7 @@ export const token: CliCommand = {
       .action(async (text: string, options: TokenOptions) => {
         exitCode = await validate(text, options, runtime);
       });
-    for (const each of [command, ...command.commands]) each.exitOverride();
+    for (const each of [command, ...command.commands]) each.configureOutput(IN_ONE_LINE).exitOverride();
     await command.parseAsync([...args], { from: "user" });
     return exitCode;
   },
@@ -112,11 +113,12 @@ async function createToken(options: TokenOptions, runtime: ServerRuntime): Promi
   const unsigned = new SignJWT().setSubject(subject);
   if (expiryTime !== undefined) unsigned.setExpirationTime(Math.floor(runtime.clock.now() / 1000) + expiryTime);
   if (secretKey !== undefined) {
-    return unsigned.setProtectedHeader({ alg: "HS256" }).sign(await readKeySource("--secret-key", secretKey, source));
+    const [secret] = secretsIn(await readKeySource("--secret-key", secretKey, source));
+    return unsigned.setProtectedHeader({ alg: "HS256" }).sign(secret);
   }
-  const pem = pemOf(await readKeySource("--private-key", privateKey as string, source), "PRIVATE KEY");
-  const key = await importPKCS8(pem, signatureAlgorithm).catch(() => {
-    throw new TypeError(`--private-key is not a private key for ${signatureAlgorithm}, in DER or PEM format`);
+  const { name, bytes } = await readKeySource("--private-key", privateKey as string, source);
+  const key = await importPKCS8(pemOf(bytes, "PRIVATE KEY"), signatureAlgorithm).catch(() => {
+    throw new TypeError(`${name} is not a private key for ${signatureAlgorithm}, in DER or PEM format (PKCS#8)`);
   });
   return unsigned.setProtectedHeader({ alg: signatureAlgorithm }).sign(key);
 }

@@ -3,6 +3,7 @@ import { type AdminOptions, type ClusterData, PulsarAdmin } from "@pulsewire/cli
 import { RemoteSubscriptions } from "@pulsewire/client/replication";
 import type { Clock, ServerRuntime } from "@pulsewire/runtime";
 import { readToken } from "../commands/admin-request.ts";
+import { readCertificates } from "../pem-files.ts";
 import { UsageError } from "../usage-error.ts";
 import { MoveError } from "./move-error.ts";
 import type { MoveOptions } from "./move-options.ts";
@@ -31,7 +32,9 @@ export async function connectSides(options: MoveOptions, runtime: ServerRuntime)
   const { adminUrl, to: targetUrl } = options;
   const { adminUrl: targetAdminUrl, usesTls } = addressOf(options);
   const tls =
-    options.toTrustCerts === undefined ? {} : { tls: { ca: await certificates(options.toTrustCerts, runtime) } };
+    options.toTrustCerts === undefined
+      ? {}
+      : { tls: { ca: readCertificates(["--to-trust-certs", options.toTrustCerts]) } };
   const targetOptions = { ...(await authenticated(targetAdminUrl, options.toToken, runtime)), ...tls };
   const source = await connectSource(options, runtime);
   const target = new PulsarAdmin(targetOptions);
@@ -79,14 +82,6 @@ function addressOf({ to, toAdminUrl }: MoveOptions): { adminUrl: string; usesTls
   const [scheme, port] = usesTls ? ["https", 8443] : ["http", 8080];
   const addresses = hosts.split(",").map((host) => `${host.replace(/:\d+$/, "")}:${port}`);
   return { adminUrl: `${scheme}://${addresses.join(",")}`, usesTls };
-}
-
-async function certificates(path: string, { readTextFile }: ServerRuntime): Promise<string> {
-  try {
-    return (await readTextFile?.(path)) ?? "";
-  } catch (error) {
-    throw new UsageError(`--to-trust-certs: cannot read ${path}: ${(error as Error).message}`);
-  }
 }
 
 async function nameOf(admin: PulsarAdmin, url: string, option: string): Promise<string> {

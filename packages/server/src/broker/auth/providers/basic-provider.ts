@@ -1,7 +1,8 @@
+import { decodeText } from "@pulsewire/runtime";
 import apacheMd5 from "apache-md5";
 import type { AccessSettings } from "../access-settings.ts";
 import type { AuthenticationProvider, ProviderRuntime } from "./authentication-provider.ts";
-import { readKeySource } from "./key-source.ts";
+import { type KeySource, readKeySource } from "./key-source.ts";
 
 /** Maximum size of a user name with its password, in bytes. Hashing a long password would block all other clients. */
 const CREDENTIALS_BYTES_MAX = 1024;
@@ -17,7 +18,7 @@ export async function createBasicProvider(
   runtime: ProviderRuntime,
 ): Promise<AuthenticationProvider> {
   if (basicAuthConf === "") throw new TypeError("AuthenticationProviderBasic needs basicAuthConf");
-  const hashes = parseUsers(new TextDecoder().decode(await readKeySource("basicAuthConf", basicAuthConf, runtime)));
+  const hashes = parseUsers(await readKeySource("basicAuthConf", basicAuthConf, runtime));
   return {
     method: "basic",
     authenticate: async (data) => {
@@ -34,19 +35,20 @@ export async function createBasicProvider(
 }
 
 /** Parses lines with `user:hash`. */
-function parseUsers(text: string): ReadonlyMap<string, string> {
+function parseUsers({ name, bytes }: KeySource): ReadonlyMap<string, string> {
   const hashes = new Map<string, string>();
-  for (const [index, line] of text.split(/\r?\n/).entries()) {
-    if (line.trim() === "" || line.startsWith("#")) continue;
-    const [, user, hash] = /^([^:]+):(\S+)\s*$/.exec(line) ?? [];
+  for (const [index, written] of decodeText(bytes)
+    .split(/\r\n?|\n/)
+    .entries()) {
+    const line = written.trim();
+    if (line === "" || line.startsWith("#")) continue;
+    const [, user, hash] = /^([^:]+):(\S+)$/.exec(line) ?? [];
     if (user === undefined || hash === undefined) {
-      const hint = index === 0 ? ". If the value is a path, the file does not exist" : "";
-      throw new TypeError(`basicAuthConf: line ${index + 1} is not "user:hash"${hint}`);
+      const hint = index === 0 && name === "basicAuthConf" ? ". If the value is a path, the file does not exist" : "";
+      throw new TypeError(`${name}: line ${index + 1} is not "user:hash"${hint}`);
     }
     if (!/^\$apr1\$[^$]+\$[^$]+$/.test(hash)) {
-      throw new TypeError(
-        `basicAuthConf: the hash in line ${index + 1} is not supported; create it with "htpasswd -m"`,
-      );
+      throw new TypeError(`${name}: the hash in line ${index + 1} is not supported; create it with "htpasswd -m"`);
     }
     hashes.set(user, hash);
   }
@@ -55,7 +57,8 @@ function parseUsers(text: string): ReadonlyMap<string, string> {
 
 /** Compares the hash of a password in a time that does not depend on the password. */
 function matches(password: string, hash: string): boolean {
-  const [a, b] = [apacheMd5(password, hash), hash];
+  // The library hashes one byte for each character, and Pulsar hashes UTF-8.
+  const [a, b] = [apacheMd5(String.fromCharCode(...new TextEncoder().encode(password)), hash), hash];
   let difference = a.length ^ b.length;
   for (let i = 0; i < b.length; i++) difference |= a.charCodeAt(i) ^ b.charCodeAt(i);
   return difference === 0;

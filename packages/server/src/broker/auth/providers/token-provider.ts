@@ -1,9 +1,10 @@
+import { decodeText, pemText } from "@pulsewire/runtime";
 import { type CryptoKey, errors, importSPKI, type JWTPayload, jwtVerify } from "jose";
 import { toBase64 } from "../../resources/base64.ts";
 import type { AccessSettings } from "../access-settings.ts";
 import type { Authentication } from "../authenticator.ts";
 import type { AuthenticationProvider, ProviderRuntime } from "./authentication-provider.ts";
-import { readKeySource } from "./key-source.ts";
+import { type KeySource, readKeySource } from "./key-source.ts";
 
 const HMAC = ["HS256", "HS384", "HS512"];
 const RSA = ["RS256", "RS384", "RS512", "PS256", "PS384", "PS512"];
@@ -15,6 +16,12 @@ const SECRET_BYTES_MIN = 32;
 /** Returns the key for an algorithm. */
 type KeyFor = (algorithm: string) => Uint8Array | Promise<CryptoKey>;
 
+interface Keys {
+  algorithms: string[];
+  /** A token must be signed with one of these. */
+  candidates: readonly KeyFor[];
+}
+
 /**
  * Accepts tokens (JWT) that are signed with the key in `tokenSecretKey` or `tokenPublicKey`. Rejects with a `TypeError`
  * if the key is missing or invalid.
@@ -25,7 +32,7 @@ export async function createTokenProvider(
 ): Promise<AuthenticationProvider> {
   const { tokenAudienceClaim: audienceClaim, tokenAudience: audience } = settings;
   if (audienceClaim !== "" && audience === "") throw new TypeError("tokenAudienceClaim needs tokenAudience");
-  const { algorithms, keyFor } = await readKey(settings, runtime);
+  const { algorithms, candidates } = await readKey(settings, runtime);
   return {
     method: "token",
     authenticate: async (data) => {
@@ -33,7 +40,7 @@ export async function createTokenProvider(
       if (token === "") throw new Error("the client sent no token");
       // Pulsar rejects such a token too. Many files end with a newline.
       if (/\s/.test(token)) throw new Error("the token contains white space, such as a newline at its end");
-      const { payload } = await verified(token, keyFor, {
+      const { payload } = await verified(token, candidates, {
         algorithms,
         clockTolerance: settings.tokenAllowedClockSkewSeconds,
         currentDate: new Date(runtime.now()),
@@ -46,13 +53,22 @@ export async function createTokenProvider(
 
 type VerifyOptions = NonNullable<Parameters<typeof jwtVerify>[2]>;
 
-async function verified(token: string, keyFor: KeyFor, options: VerifyOptions): Promise<{ payload: JWTPayload }> {
-  try {
-    return await jwtVerify(token, ({ alg = "" }) => keyFor(alg), options);
-  } catch (error) {
-    // These messages describe the token without containing it.
-    throw new Error(error instanceof errors.JOSEError ? `invalid token: ${error.message}` : "invalid token");
+async function verified(
+  token: string,
+  candidates: readonly KeyFor[],
+  options: VerifyOptions,
+): Promise<{ payload: JWTPayload }> {
+  let failure: unknown;
+  for (const keyFor of candidates) {
+    try {
+      return await jwtVerify(token, ({ alg = "" }) => keyFor(alg), options);
+    } catch (error) {
+      failure = error;
+      if (!(error instanceof errors.JWSSignatureVerificationFailed)) break;
+    }
   }
+  // These messages describe the token without containing it.
+  throw new Error(failure instanceof errors.JOSEError ? `invalid token: ${failure.message}` : "invalid token");
 }
 
 function authenticationOf(payload: JWTPayload, settings: AccessSettings): Authentication {
@@ -68,30 +84,34 @@ function checkAudience(found: unknown, claim: string, wanted: string): void {
   throw new Error(`the token's "${claim}" does not contain the audience of this cluster`);
 }
 
-async function readKey(
-  settings: AccessSettings,
-  runtime: ProviderRuntime,
-): Promise<{ algorithms: string[]; keyFor: KeyFor }> {
+async function readKey(settings: AccessSettings, runtime: ProviderRuntime): Promise<Keys> {
   if (settings.tokenSecretKey !== "") {
-    const secret = await readKeySource("tokenSecretKey", settings.tokenSecretKey, runtime);
-    if (secret.length < SECRET_BYTES_MIN) {
-      throw new TypeError(`tokenSecretKey must have at least ${SECRET_BYTES_MIN} bytes, not ${secret.length}`);
-    }
-    return { algorithms: HMAC, keyFor: () => secret };
+    const secrets = secretsIn(await readKeySource("tokenSecretKey", settings.tokenSecretKey, runtime));
+    return { algorithms: HMAC, candidates: secrets.map((secret) => () => secret) };
   }
   if (settings.tokenPublicKey === "") {
     throw new TypeError("AuthenticationProviderToken needs tokenSecretKey or tokenPublicKey");
   }
-  return publicKey(
-    settings,
-    pemOf(await readKeySource("tokenPublicKey", settings.tokenPublicKey, runtime), "PUBLIC KEY"),
-  );
+  return publicKey(settings, await readKeySource("tokenPublicKey", settings.tokenPublicKey, runtime));
 }
 
-async function publicKey(
-  { tokenPublicAlg }: AccessSettings,
-  pem: string,
-): Promise<{ algorithms: string[]; keyFor: KeyFor }> {
+/**
+ * Returns the secrets that a key stands for. As in Pulsar, the first has all its bytes. A text with a byte order mark,
+ * with CRLF or in UTF-16 also stands for the plain text, with and without its last line break. Throws a `TypeError` if
+ * the key is too short.
+ */
+export function secretsIn({ name, bytes }: KeySource): [Uint8Array, ...Uint8Array[]] {
+  if (bytes.length < SECRET_BYTES_MIN) {
+    throw new TypeError(`${name} must have at least ${SECRET_BYTES_MIN} bytes, not ${bytes.length}`);
+  }
+  const text = decodeText(bytes).replaceAll("\r\n", "\n");
+  if (text.length === bytes.length || !/^[ -~\n]+$/.test(text)) return [bytes];
+  const texts = [...new Set([text, text.replace(/\n$/, "")])].filter(({ length }) => length >= SECRET_BYTES_MIN);
+  return [bytes, ...texts.map((plain) => new TextEncoder().encode(plain))];
+}
+
+async function publicKey({ tokenPublicAlg }: AccessSettings, { name, bytes }: KeySource): Promise<Keys> {
+  const pem = pemOf(bytes, "PUBLIC KEY");
   const algorithms = [RSA, EC].find((family) => family.includes(tokenPublicAlg));
   if (algorithms === undefined) {
     throw new TypeError(`tokenPublicAlg must be one of ${[...RSA, ...EC].join(", ")}, not "${tokenPublicAlg}"`);
@@ -105,14 +125,14 @@ async function publicKey(
   try {
     await keyFor(tokenPublicAlg);
   } catch {
-    throw new TypeError(`tokenPublicKey is not a public key for ${tokenPublicAlg}, in DER or PEM format`);
+    throw new TypeError(`${name} is not a public key for ${tokenPublicAlg}, in DER or PEM format`);
   }
-  return { algorithms, keyFor };
+  return { algorithms, candidates: [keyFor] };
 }
 
 /** Returns a key as PEM text. Pulsar stores keys as DER, most other tools as PEM. */
 export function pemOf(bytes: Uint8Array, label: "PUBLIC KEY" | "PRIVATE KEY"): string {
-  const text = new TextDecoder().decode(bytes);
-  if (text.includes("-----BEGIN")) return text;
+  const block = new RegExp(`-----BEGIN ${label}-----[^-]*-----END ${label}-----`).exec(pemText(bytes))?.[0];
+  if (block !== undefined) return block;
   return `-----BEGIN ${label}-----\n${toBase64(bytes)}\n-----END ${label}-----`;
 }

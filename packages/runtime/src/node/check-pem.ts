@@ -1,0 +1,53 @@
+import { createPrivateKey, createPublicKey, type KeyObject, X509Certificate } from "node:crypto";
+
+/** The text of a PEM file, and how error messages call it. */
+export interface NamedPem {
+  readonly name: string;
+  readonly text: string;
+}
+
+/**
+ * Throws a `TypeError` unless a key belongs to a certificate. Node.js would start to listen with an empty file, and then
+ * fail each handshake.
+ */
+export function checkIdentity(cert: NamedPem, key: NamedPem): void {
+  const own = checkCertificates(cert);
+  const bytesOf = (publicKey: KeyObject): Buffer => publicKey.export({ type: "spki", format: "der" });
+  if (bytesOf(own.publicKey).equals(bytesOf(createPublicKey(privateKeyIn(key))))) return;
+  throw new TypeError(`${key.name} is not the key of the first certificate in ${cert.name}`);
+}
+
+/** Returns the first certificate of a file. Throws a `TypeError` if it has none, or a damaged one. */
+export function checkCertificates(pem: NamedPem): X509Certificate {
+  const [first] = pem.text
+    .split(/(?=-----BEGIN )/)
+    .filter((block) => /^-----BEGIN (TRUSTED |X509 )?CERTIFICATE-----/.test(block))
+    .map((block, index) => {
+      try {
+        return new X509Certificate(block);
+      } catch (cause) {
+        throw new TypeError(`${pem.name}: certificate ${index + 1} is damaged or incomplete`, { cause });
+      }
+    });
+  if (first === undefined) throw lacking(pem, "a certificate");
+  return first;
+}
+
+function privateKeyIn(pem: NamedPem): KeyObject {
+  if (!/-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(pem.text)) throw lacking(pem, "a private key");
+  if (/BEGIN ENCRYPTED|Proc-Type: 4,ENCRYPTED/.test(pem.text)) {
+    throw new TypeError(`${pem.name} is protected by a passphrase; remove it with "openssl pkey"`);
+  }
+  try {
+    return createPrivateKey(pem.text);
+  } catch (cause) {
+    throw new TypeError(`${pem.name}: the private key is damaged or incomplete`, { cause });
+  }
+}
+
+function lacking({ name, text }: NamedPem, what: string): TypeError {
+  const label = /-----BEGIN ([A-Z0-9 ]{1,40})-----/.exec(text)?.[1];
+  const found =
+    text.trim() === "" ? "is empty" : label === undefined ? "has no BEGIN line" : `starts with BEGIN ${label}`;
+  return new TypeError(`${name} must contain ${what} in PEM format, but ${found}`);
+}
