@@ -24,7 +24,8 @@ export function checkCertificates(pem: NamedPem): X509Certificate {
     .filter((block) => /^-----BEGIN (TRUSTED |X509 )?CERTIFICATE-----/.test(block))
     .map((block, index) => {
       try {
-        return new X509Certificate(block);
+        // The built package loads `node:crypto` through a function, to which `new` would apply.
+        return Reflect.construct(X509Certificate, [block]) as X509Certificate;
       } catch (cause) {
         throw new TypeError(`${pem.name}: certificate ${index + 1} is damaged or incomplete`, { cause });
       }
