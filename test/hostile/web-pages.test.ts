@@ -188,6 +188,15 @@ it("a server that accepts other machines responds to the names of its network, a
   expect((await send("GET", TENANTS, itsOwnPage, { url })).status).toBe(200);
 });
 
+it("a server that allows all names responds to them, but not to the pages that have them", async () => {
+  await using open = await startCluster({ allowedHosts: ["*", "pulsar.example.com"] });
+  const status = async (headers: Record<string, string>) =>
+    (await send("GET", TENANTS, headers, { url: open.adminUrl })).status;
+  expect(await status({ host: "pulsar.mynet:8080" })).toBe(200);
+  expect(await status({ host: "evil.example", origin: "http://evil.example" })).toBe(403);
+  expect(await status({ host: "pulsar.example.com", origin: "http://pulsar.example.com" })).toBe(200);
+});
+
 it("a browser cannot speak to the binary port", async () => {
   const url = cluster.serviceUrl.replace("pulsar:", "http:");
   await expect(send("POST", "/", {}, { body: "x".repeat(100_000), url })).rejects.toThrow();

@@ -94,7 +94,8 @@ export interface ClusterOptions {
   /**
    * Additional host names that HTTP requests may use, such as `pulsar.example.com`. `host`, `advertisedAddress`,
    * `localhost` and IP addresses are always allowed. Requests for other host names are rejected, because a malicious
-   * web page could point its own host name at this server. Default: none.
+   * web page could point its own host name at this server. `*` allows all names, so such a page can read, but change
+   * nothing. Default: none.
    */
   allowedHosts?: readonly string[];
   /**

@@ -6,7 +6,7 @@ export interface WebAccessOptions {
   host: string;
   /** The name in the URLs that clients get. */
   advertisedAddress: string;
-  /** Further names that requests may be sent to. */
+  /** Further names that requests may be sent to. `*` stands for all names. */
   allowedHosts: readonly string[];
   /** Origins of pages that may use the server, in addition to those of this machine. */
   allowedOrigins: readonly string[];
@@ -41,7 +41,7 @@ export class WebAccess {
     // Check both names, because a host in the request line replaces the header.
     for (const authority of [headers.get("host") ?? url.host, url.host]) {
       const name = hostnameOf(authority);
-      if (name === undefined || !this.#isOwnHost(name)) return foreignHost(name ?? authority);
+      if (name === undefined || !(this.#isOwnHost(name) || this.#hosts.has("*"))) return foreignHost(name ?? authority);
     }
     const origin = headers.get("origin") ?? (isVisit(url, headers) ? undefined : impliedOrigin(headers));
     return origin === undefined || this.allowsOrigin(origin, url) ? undefined : foreignOrigin(origin);
@@ -52,7 +52,9 @@ export class WebAccess {
     if (this.#origins.has(normalOrigin(origin))) return true;
     const authority = /^https?:\/\/(.+)$/i.exec(origin)?.[1];
     const name = authority && hostnameOf(authority);
-    return name !== undefined && (isLoopback(name) || new URL(origin).host === url.host);
+    if (name === undefined) return false;
+    // `*` does not count here, because a page on the internet can point its own name at this server.
+    return isLoopback(name) || (new URL(origin).host === url.host && this.#isOwnHost(name));
   }
 
   #isOwnHost(name: string): boolean {
