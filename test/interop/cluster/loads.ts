@@ -14,6 +14,11 @@ export interface Load {
   finish(): Promise<string>;
 }
 
+export interface TransactionalLoad extends Load {
+  /** Ends no transaction during a fault. Open transactions stay open. */
+  withoutEnds(fault: () => Promise<unknown>): Promise<void>;
+}
+
 const KEYS = 20;
 const PATIENCE_MS = 120_000;
 
@@ -117,7 +122,7 @@ export async function keyedLoad(client: PulsarClient, admin: PulsarAdmin): Promi
 }
 
 /** Copies each message to another topic in a transaction, and aborts every fifth transaction. */
-export async function transactionalLoad(client: PulsarClient, admin: PulsarAdmin): Promise<Load> {
+export async function transactionalLoad(client: PulsarClient, admin: PulsarAdmin): Promise<TransactionalLoad> {
   const [input, output] = [await createTopic(admin, "input", 2), await createTopic(admin, "output", 2)];
   const consumer = await client.subscribe({
     topic: input,
@@ -127,7 +132,14 @@ export async function transactionalLoad(client: PulsarClient, admin: PulsarAdmin
   });
   const producer = await client.createProducer({ topic: output, sendTimeoutMs: 0 });
   const counts = { committed: 0, aborted: 0, failed: 0 };
-  let [started, isStopped] = [0, false];
+  const commits = new Map<string, string[]>();
+  let [started, ending, isStopped] = [0, 0, false];
+  let paused: Promise<unknown> | undefined;
+  const end = async (request: () => Promise<void>): Promise<void> => {
+    await paused;
+    ending++;
+    await request().finally(() => ending--);
+  };
   const copy = async (message: Message): Promise<void> => {
     const isAborted = ++started % 5 === 0;
     const transaction = await client.newTransaction({ timeoutMs: 30_000 });
@@ -135,11 +147,14 @@ export async function transactionalLoad(client: PulsarClient, admin: PulsarAdmin
       await producer.send({ data: isAborted ? "-1" : message.data, transaction });
       await consumer.acknowledge(message, { transaction });
     } catch (error) {
-      await transaction.abort();
+      await end(() => transaction.abort());
       throw error;
     }
-    await (isAborted ? transaction.abort() : transaction.commit());
+    await end(() => (isAborted ? transaction.abort() : transaction.commit()));
     counts[isAborted ? "aborted" : "committed"]++;
+    if (isAborted) return;
+    const commit = `${message.messageId} in ${transaction} at ${new Date().toISOString()}`;
+    commits.set(message.text(), [...(commits.get(message.text()) ?? []), commit]);
   };
   const work = async (): Promise<void> => {
     while (!isStopped) {
@@ -162,12 +177,18 @@ export async function transactionalLoad(client: PulsarClient, admin: PulsarAdmin
     name: "transactions",
     topics: [input, output],
     done: () => counts.committed,
+    async withoutEnds(fault) {
+      paused = until("the last commit", PATIENCE_MS, () => ending === 0).then(fault);
+      await paused;
+    },
     async finish() {
       const count = await stop();
       await until("all messages are copied", PATIENCE_MS, async () => (await backlog()) === 0).finally(() => {
         isStopped = true;
       });
       await workers;
+      const repeated = [...commits].filter(([, ofNumber]) => ofNumber.length > 1);
+      equal(repeated, [], "messages that several transactions have committed");
       const all = await stored(client, output, count);
       check(!all.includes(-1), "a message of an aborted transaction was delivered");
       equalOnce(all, count, "copies");

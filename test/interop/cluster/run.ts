@@ -7,7 +7,7 @@ import { chosenArgument, exitCodeOf, readArguments } from "../../run-arguments.t
 import { until } from "../client/kit.ts";
 import { must } from "../process.ts";
 import { downloadBroker, realPulsarHome } from "../real-broker.ts";
-import { keyedLoad, type Load, NAMESPACE, transactionalLoad } from "./loads.ts";
+import { keyedLoad, type Load, NAMESPACE, type TransactionalLoad, transactionalLoad } from "./loads.ts";
 
 const MANAGERS = {
   modular: "org.apache.pulsar.broker.loadbalance.impl.ModularLoadManagerImpl",
@@ -36,11 +36,13 @@ async function progress(loads: readonly Load[], after: string): Promise<void> {
   console.log(`continued ${Date.now() - startMs} ms after ${after}`);
 }
 
-async function disturb(admin: PulsarAdmin, loads: readonly Load[]): Promise<void> {
+async function disturb(admin: PulsarAdmin, keyed: Load, transactional: TransactionalLoad): Promise<void> {
+  const loads = [keyed, transactional];
   await progress(loads, "the start");
   for (const topic of loads.flatMap(({ topics }) => topics)) await admin.topics.unload(topic);
   await progress(loads, "unloading the topics");
-  await admin.request("PUT", `/admin/v2/namespaces/${NAMESPACE}/unload`);
+  // Pulsar's coordinator confirms a commit that it could not deliver to a bundle that is being unloaded.
+  await transactional.withoutEnds(() => admin.request("PUT", `/admin/v2/namespaces/${NAMESPACE}/unload`));
   await progress(loads, "unloading the namespace");
   // The second broker owns all topics and coordinators when it is killed.
   for (const broker of ["1", "2"]) {
@@ -67,9 +69,9 @@ async function withManager(manager: (typeof NAMES)[number]): Promise<string> {
   const admin = new PulsarAdmin({ serviceUrl: "http://127.0.0.1:27801,127.0.0.1:27802", timeoutMs: 90_000 });
   await admin.namespaces.create(NAMESPACE, { numBundles: 8, replicationClusters: ["standalone"] });
   await using client = new PulsarClient({ serviceUrl: "pulsar://127.0.0.1:27651,127.0.0.1:27652" });
-  const loads = [await keyedLoad(client, admin), await transactionalLoad(client, admin)];
+  const loads = [await keyedLoad(client, admin), await transactionalLoad(client, admin)] as const;
   try {
-    await disturb(admin, loads);
+    await disturb(admin, ...loads);
   } finally {
     for (const load of loads) await report(`${manager}: ${load.name}`, () => load.finish());
   }
