@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -35,7 +35,26 @@ describe("the token command", () => {
     expect([code, output]).toEqual([0, "The token is valid for the role app and does not expire."]);
   });
 
+  it("accepts the flags of pulsar tokens, and replaces a key under that name", async () => {
+    const [key, file] = [join(folder, "replaced.key"), join(folder, "app.token")];
+    await runCli("tokens", "create-secret-key", "-o", key);
+    expect(await runCli("tokens", "create-secret-key", "-a", "HS512", "-o", key)).toEqual([0, ""]);
+    expect(readFileSync(key).length).toBe(64);
+    const [, text] = await runCli("tokens", "create", "-sk", key, "-s", "app", "-a", "HS512", "-hs", "kid=1");
+    writeFileSync(file, `${text}\r\n`);
+    expect(await runCli("tokens", "show", "-f", file)).toEqual([0, '{"kid":"1","alg":"HS512"}\n---\n{"sub":"app"}']);
+    expect(await runCli("tokens", "validate", `-sk=${key}`, "-f", file)).toEqual([0, expect.stringContaining("app")]);
+  });
+
+  it("prints a key in Base64, which a data: URL can hold", async () => {
+    const [, key] = await runCli("tokens", "create-secret-key", "--base64");
+    expect(Buffer.from(key, "base64").length).toBe(32);
+    const [, text] = await runCli("tokens", "create", "-sk", `data:;base64,${key}`, "-s", "app");
+    expect(await runCli("tokens", "validate", "-sk", key, text)).toEqual([0, expect.stringContaining("app")]);
+  });
+
   it.each([
+    [["show", "abc"], "three parts"],
     [["create", "--subject", "app"], "needs either --secret-key or --private-key"],
     [["create", "--subject", "app", "--expiry-time", "soon", "--secret-key", "x"], "such as 30m, 12h or 1y"],
     [["create", "--secret-key", "x"], "--subject"],

@@ -1,58 +1,106 @@
 import { generateKeyPairSync, randomBytes } from "node:crypto";
-import { writeFileSync } from "node:fs";
-import type { ServerRuntime } from "@pulsewire/runtime";
+import { readFileSync, writeFileSync } from "node:fs";
+import { decodeText, type ServerRuntime } from "@pulsewire/runtime";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { ACCESS_SETTINGS, type AccessSettings } from "../../broker/auth/access-settings.ts";
 import { readKeySource } from "../../broker/auth/providers/key-source.ts";
 import { createTokenProvider, pemOf, secretsIn } from "../../broker/auth/providers/token-provider.ts";
 import { parseSettingsOf } from "../../setting-table.ts";
 import { IN_ONE_LINE } from "../failed.ts";
+import { withLongFlags } from "../long-flags.ts";
+import { printable } from "../printable.ts";
+import { UsageError } from "../usage-error.ts";
+import { readUserFile } from "../user-file.ts";
 import { type CliCommand, failure } from "./command.ts";
 
 const CURVES: Readonly<Record<string, string>> = { ES256: "P-256", ES384: "P-384", ES512: "P-521" };
 const ALGORITHMS = ["RS256", "RS384", "RS512", ...Object.keys(CURVES)];
 const UNITS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400, w: 604_800, y: 31_536_000 };
+const SECRET_BYTES: Readonly<Record<string, number>> = { HS256: 32, HS384: 48, HS512: 64 };
 
 /** Creates and checks keys and tokens. The options and files are those of Pulsar's `bin/pulsar tokens`. */
 export const token: CliCommand = {
   usage: "token <action>",
   summary: "create keys and tokens for authentication, or validate a token",
-  async run(args, runtime) {
-    let exitCode = 0;
-    const command = new Command("pulsewire token").description("Creates keys and tokens, and validates tokens.");
-    const add = (name: string, description: string): Command => command.command(name).description(description);
-    add("create-secret-key", "Creates a key that signs and validates tokens.")
-      .requiredOption("-o, --output <file>", "the file to create")
-      .action(({ output }: { output: string }) => writeKey(output, randomBytes(32)));
-    add("create-key-pair", "Creates a private key that signs tokens, and a public key that validates them.")
-      .requiredOption("--output-private-key <file>", "the file to create for the private key")
-      .requiredOption("--output-public-key <file>", "the file to create for the public key")
-      .addOption(algorithmOption())
-      .action(createKeyPair);
-    add("create", "Prints a new token.")
-      .requiredOption("-s, --subject <role>", "the role of clients with this token")
-      .option(
-        "-e, --expiry-time <time>",
-        "how long the token is valid, such as 30m, 12h or 1y (default: forever)",
-        seconds,
-      )
-      .option("--secret-key <key>", "the secret key: a file, a data: URL or Base64")
-      .option("--private-key <key>", "the private key, in the same formats")
-      .addOption(algorithmOption())
-      .action(async (options: TokenOptions) => console.log(await createToken(options, runtime)));
-    add("validate", "Prints the role of a token, or why the token is invalid.")
-      .argument("<token>", "the token")
-      .option("--secret-key <key>", "the secret key: a file, a data: URL or Base64")
-      .option("--public-key <key>", "the public key, in the same formats")
-      .addOption(algorithmOption())
-      .action(async (text: string, options: TokenOptions) => {
-        exitCode = await validate(text, options, runtime);
-      });
-    for (const each of [command, ...command.commands]) each.configureOutput(IN_ONE_LINE).exitOverride();
-    await command.parseAsync([...args], { from: "user" });
-    return exitCode;
-  },
+  run: (args, runtime) => run("token", args, runtime),
 };
+
+/** Stands in for `bin/pulsar tokens`. A container's script creates its key again at each start. */
+export const tokens: CliCommand = {
+  usage: "tokens <action>",
+  summary: "the same as token, but replaces existing key files, as `pulsar tokens` does",
+  run: (args, runtime) => run("tokens", args, runtime),
+};
+
+async function run(name: "token" | "tokens", args: readonly string[], runtime: ServerRuntime): Promise<number> {
+  let exitCode = 0;
+  const writeKey = (path: string, key: Uint8Array | string): void => writePrivate(path, key, name === "tokens");
+  const command = new Command(`pulsewire ${name}`).description("Creates keys and tokens, and validates tokens.");
+  const add = (action: string, description: string): Command => command.command(action).description(description);
+  const addReading = (action: string, description: string): Command =>
+    add(action, description)
+      .argument("[token]", "the token (default: $TOKEN)")
+      .option("-i, --stdin", "read the token from standard input")
+      .option("-f, --token-file <file>", "read the token from a file");
+  add("create-secret-key", "Creates a key that signs and validates tokens.")
+    .option("-o, --output <file>", "the file to create (default: standard output)")
+    .option("-b, --base64", "write the key in Base64")
+    .addOption(algorithmOption(Object.keys(SECRET_BYTES), "HS256"))
+    .action(({ output, base64, signatureAlgorithm }: SecretKeyOptions) => {
+      const bytes = randomBytes(SECRET_BYTES[signatureAlgorithm] as number);
+      const key = base64 ? bytes.toString("base64") : bytes;
+      if (output === undefined) process.stdout.write(key);
+      else writeKey(output, key);
+    });
+  add("create-key-pair", "Creates a private key that signs tokens, and a public key that validates them.")
+    .requiredOption("--output-private-key <file>", "the file to create for the private key")
+    .requiredOption("--output-public-key <file>", "the file to create for the public key")
+    .addOption(algorithmOption(ALGORITHMS))
+    .action(({ outputPrivateKey, outputPublicKey, signatureAlgorithm }: KeyPairOptions) => {
+      const { privateKey, publicKey } = createKeyPair(signatureAlgorithm);
+      writeKey(outputPrivateKey, privateKey);
+      writeKey(outputPublicKey, publicKey);
+    });
+  add("create", "Prints a new token.")
+    .requiredOption("-s, --subject <role>", "the role of clients with this token")
+    .option(
+      "-e, --expiry-time <time>",
+      "how long the token is valid, such as 30m, 12h or 1y (default: forever)",
+      seconds,
+    )
+    .option("--secret-key <key>", "also -sk; the secret key: a file, a data: URL or Base64")
+    .option("--private-key <key>", "also -pk; the private key, in the same formats")
+    .option("--headers <name=value>", "also -hs; a header of the token; can be repeated", header, {})
+    .addOption(algorithmOption([...ALGORITHMS, ...Object.keys(SECRET_BYTES)]))
+    .action(async (options: TokenOptions) => console.log(await createToken(options, runtime)));
+  addReading("show", "Prints the header and the claims of a token, without validating it.").action(
+    (text: string | undefined, options: TokenSource) => console.log(contentOf(readToken(text, options))),
+  );
+  addReading("validate", "Prints the role of a token, or why the token is invalid.")
+    .option("--secret-key <key>", "also -sk; the secret key: a file, a data: URL or Base64")
+    .option("--public-key <key>", "also -pk; the public key, in the same formats")
+    .addOption(algorithmOption([...ALGORITHMS, ...Object.keys(SECRET_BYTES)]))
+    .action(async (text: string | undefined, options: TokenOptions & TokenSource) => {
+      exitCode = await validate(readToken(text, options), options, runtime);
+    });
+  for (const each of [command, ...command.commands]) each.configureOutput(IN_ONE_LINE).exitOverride();
+  const keyFlag = args[0] === "validate" ? "--public-key" : "--private-key";
+  await command.parseAsync(withLongFlags(args, { "-sk": "--secret-key", "-pk": keyFlag, "-hs": "--headers" }), {
+    from: "user",
+  });
+  return exitCode;
+}
+
+interface SecretKeyOptions {
+  output?: string;
+  base64?: boolean;
+  signatureAlgorithm: string;
+}
+
+interface TokenSource {
+  stdin?: boolean;
+  tokenFile?: string;
+}
 
 interface TokenOptions {
   subject: string;
@@ -61,13 +109,32 @@ interface TokenOptions {
   secretKey?: string;
   privateKey?: string;
   publicKey?: string;
+  headers: Record<string, string>;
   signatureAlgorithm: string;
 }
 
-function algorithmOption(): Option {
-  return new Option("-a, --signature-algorithm <name>", "the algorithm of a key pair")
-    .choices(ALGORITHMS)
-    .default("RS256");
+function algorithmOption(choices: readonly string[], byDefault = "RS256"): Option {
+  return new Option("-a, --signature-algorithm <name>", "the algorithm of the key").choices(choices).default(byDefault);
+}
+
+function header(text: string, before: Record<string, string>): Record<string, string> {
+  const [, name, value = ""] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+  if (name === undefined) throw new InvalidArgumentError("It must be a name and a value, such as kid=2024.");
+  return { ...before, [name]: value };
+}
+
+function readToken(text: string | undefined, { stdin, tokenFile }: TokenSource): string {
+  const fromFile = (): string | undefined => tokenFile && readUserFile("--token-file", tokenFile);
+  const found = text ?? (stdin ? decodeText(readFileSync(0)) : fromFile()) ?? process.env.TOKEN;
+  if (found === undefined) throw new UsageError("Pass a token as an argument, or with --stdin, --token-file or $TOKEN");
+  return found.trim();
+}
+
+function contentOf(text: string): string {
+  const parts = text.split(".");
+  if (parts.length !== 3) throw new UsageError("The text is not a token, which has three parts with dots between them");
+  const decoded = parts.slice(0, 2).map((part) => Buffer.from(part, "base64url").toString());
+  return decoded.map((part) => part.replace(/.{1,500}/gs, printable)).join("\n---\n");
 }
 
 function seconds(text: string): number {
@@ -76,10 +143,10 @@ function seconds(text: string): number {
   return Number(count) * (UNITS[unit || "s"] as number);
 }
 
-/** Writes a new file that only the current user can read. */
-function writeKey(path: string, bytes: Uint8Array): void {
+/** Writes a file. If it is new, only the current user can read it. */
+function writePrivate(path: string, key: Uint8Array | string, replaces: boolean): void {
   try {
-    writeFileSync(path, bytes, { mode: 0o600, flag: "wx" });
+    writeFileSync(path, key, { mode: 0o600, flag: replaces ? "w" : "wx" });
   } catch (error) {
     throw new TypeError(`Cannot create ${path}: ${(error as Error).message}`);
   }
@@ -91,21 +158,18 @@ interface KeyPairOptions {
   signatureAlgorithm: string;
 }
 
-function createKeyPair({ outputPrivateKey, outputPublicKey, signatureAlgorithm }: KeyPairOptions): void {
+function createKeyPair(signatureAlgorithm: string): { privateKey: Uint8Array; publicKey: Uint8Array } {
   const publicKeyEncoding = { type: "spki", format: "der" } as const;
   const privateKeyEncoding = { type: "pkcs8", format: "der" } as const;
   const namedCurve = CURVES[signatureAlgorithm];
-  const pair =
-    namedCurve === undefined
-      ? generateKeyPairSync("rsa", { modulusLength: 2048, publicKeyEncoding, privateKeyEncoding })
-      : generateKeyPairSync("ec", { namedCurve, publicKeyEncoding, privateKeyEncoding });
-  writeKey(outputPrivateKey, pair.privateKey);
-  writeKey(outputPublicKey, pair.publicKey);
+  return namedCurve === undefined
+    ? generateKeyPairSync("rsa", { modulusLength: 2048, publicKeyEncoding, privateKeyEncoding })
+    : generateKeyPairSync("ec", { namedCurve, publicKeyEncoding, privateKeyEncoding });
 }
 
 async function createToken(options: TokenOptions, runtime: ServerRuntime): Promise<string> {
   const { SignJWT, importPKCS8 } = await import("jose");
-  const { subject, expiryTime, secretKey, privateKey, signatureAlgorithm } = options;
+  const { subject, expiryTime, secretKey, privateKey, headers, signatureAlgorithm } = options;
   if ((secretKey === undefined) === (privateKey === undefined)) {
     throw new TypeError("pulsewire token create needs either --secret-key or --private-key");
   }
@@ -114,22 +178,24 @@ async function createToken(options: TokenOptions, runtime: ServerRuntime): Promi
   if (expiryTime !== undefined) unsigned.setExpirationTime(Math.floor(runtime.clock.now() / 1000) + expiryTime);
   if (secretKey !== undefined) {
     const [secret] = secretsIn(await readKeySource("--secret-key", secretKey, source));
-    return unsigned.setProtectedHeader({ alg: "HS256" }).sign(secret);
+    return unsigned
+      .setProtectedHeader({ ...headers, alg: signatureAlgorithm in SECRET_BYTES ? signatureAlgorithm : "HS256" })
+      .sign(secret);
   }
   const { name, bytes } = await readKeySource("--private-key", privateKey as string, source);
   const key = await importPKCS8(pemOf(bytes, "PRIVATE KEY"), signatureAlgorithm).catch(() => {
     throw new TypeError(`${name} is not a private key for ${signatureAlgorithm}, in DER or PEM format (PKCS#8)`);
   });
-  return unsigned.setProtectedHeader({ alg: signatureAlgorithm }).sign(key);
+  return unsigned.setProtectedHeader({ ...headers, alg: signatureAlgorithm }).sign(key);
 }
 
 /** Validates a token as a broker with the same keys does. Returns the exit code. */
 async function validate(text: string, options: TokenOptions, runtime: ServerRuntime): Promise<number> {
-  const { secretKey = "", publicKey = "", signatureAlgorithm: tokenPublicAlg } = options;
+  const { secretKey = "", publicKey = "", signatureAlgorithm } = options;
   const settings = parseSettingsOf<AccessSettings>(ACCESS_SETTINGS, {
     tokenSecretKey: secretKey,
     tokenPublicKey: publicKey,
-    tokenPublicAlg,
+    ...(publicKey === "" ? {} : { tokenPublicAlg: signatureAlgorithm }),
   });
   const provider = await createTokenProvider(settings, { now: () => runtime.clock.now(), readFile: runtime.readFile });
   const peer = { transport: "tcp", remoteAddress: "", peerCertificate: undefined } as const;
