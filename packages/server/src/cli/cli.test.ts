@@ -12,7 +12,7 @@ describe("the help text", () => {
   it("describes every command, and so does the command itself", async () => {
     const [code, help] = await runCli("--help");
     expect(code).toBe(0);
-    const commands = [...(/Commands:\n([\s\S]*?)\n\n/.exec(help)?.[1] ?? "").matchAll(/^ {2}(\w+)/gm)].map(
+    const commands = [...(/Commands:\n([\s\S]*?)\n\n/.exec(help)?.[1] ?? "").matchAll(/^ {2}([\w-]+)/gm)].map(
       ([, name]) => name,
     );
     const all = [
@@ -26,6 +26,9 @@ describe("the help text", () => {
       "restore",
       "decommission",
       "token",
+      "tokens",
+      "standalone",
+      "apply-config",
     ];
     expect(commands).toEqual(all);
     for (const command of commands as string[]) {

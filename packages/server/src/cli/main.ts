@@ -6,6 +6,7 @@ import { type Cluster, StorageError } from "../index.ts";
 import { ManagedLedgerError } from "../managed-ledger/index.ts";
 import { awaitSignal } from "./await-signal.ts";
 import { addressesOf } from "./cluster-addresses.ts";
+import type { OnReady } from "./commands/command.ts";
 import { commandOf } from "./commands/index.ts";
 import { connectToCluster } from "./connect-to-cluster.ts";
 import { failed, failedToStart } from "./failed.ts";
@@ -18,13 +19,22 @@ import { runRegions } from "./run-regions.ts";
  * Runs the command line and returns the exit code.
  * @param onReady Called when the cluster runs and its URLs have been printed.
  */
-export async function main(args: readonly string[], onReady?: (cluster: Cluster) => Promise<void>): Promise<number> {
+export async function main(args: readonly string[], onReady?: OnReady): Promise<number> {
+  try {
+    const command = commandOf(args);
+    if (command !== undefined) return await command.run(args.slice(1), createNodeRuntime(), serve);
+  } catch (error) {
+    return failed(error);
+  }
+  return serve(args, process.env, onReady);
+}
+
+/** Runs a cluster until the process receives a signal. Returns the exit code. */
+async function serve(args: readonly string[], env: NodeJS.ProcessEnv, onReady?: OnReady): Promise<number> {
   let options: CliOptions | undefined;
   let cluster: RunningCluster;
   try {
-    const command = commandOf(args);
-    if (command !== undefined) return await command.run(args.slice(1), createNodeRuntime());
-    options = await parseCommandLine(args);
+    options = await parseCommandLine(args, env);
     for (const warning of options.warnings) console.error(warning);
     if (options.regions !== undefined) return await runRegions(options, options.regions);
     cluster = await startWithControl({

@@ -219,7 +219,7 @@ export async function parseCommandLine(
   const parsed = command()
     .parse([...args], { from: "user" })
     .opts<Parsed>();
-  const sorted = await readSettings({ file: parsed.config, env, set: parsed.set, hasHost: parsed.host !== undefined });
+  const sorted = await readSettings({ file: parsed.config, env, set: parsed.set, host: parsed.host });
   const { settings, warnings } = sorted;
   const { brokers, bookies = bookiesFor(settings), zones = 1, dataDir, memory, controlPort } = parsed;
   const data = dataDir === undefined ? {} : { dataDir };

@@ -1,8 +1,6 @@
+import { PULSAR_VERSION } from "../../version.ts";
 import type { AdminCall } from "../admin-call.ts";
 import { AdminError } from "../admin-error.ts";
-
-/** The version of Apache Pulsar that this server is compatible with. */
-const PULSAR_VERSION = "4.2.4";
 
 export function listBrokers({ context }: AdminCall): string[] {
   return context.brokers.map((broker) => broker.brokerId);

@@ -1,5 +1,6 @@
 import { nearestName } from "@pulsewire/runtime";
 import { UsageError } from "../usage-error.ts";
+import { applyConfig } from "./apply-config.ts";
 import { backup } from "./backup.ts";
 import { capacity } from "./capacity.ts";
 import type { CliCommand } from "./command.ts";
@@ -10,10 +11,12 @@ import { health } from "./health.ts";
 import { lab } from "./lab.ts";
 import { move } from "./move.ts";
 import { restore } from "./restore.ts";
-import { token } from "./token.ts";
+import { standalone } from "./standalone.ts";
+import { token, tokens } from "./token.ts";
 
 const COMMANDS: Readonly<Record<string, CliCommand>> = {
   ...{ health, explain, lab, capacity, gateway, move, backup, restore, decommission, token },
+  ...{ tokens, standalone, "apply-config": applyConfig },
 };
 
 /** Returns the command that the first argument names, or `undefined` if it is an option. Throws a `UsageError`. */

@@ -12,9 +12,13 @@ const UNKNOWN_LINES_MAX = 10;
  * Returns the warnings about settings that do not take effect. Throws a `UsageError` for an unknown name in `--set`, and
  * for one that may be meant to protect the cluster.
  * @param ours The names of the settings that this server has.
- * @param hasHost Whether the command line chooses the address to listen on.
+ * @param host The address to listen on, if the command line chooses one.
  */
-export function warningsAbout(ignored: readonly GivenSetting[], ours: ReadonlySet<string>, hasHost: boolean): string[] {
+export function warningsAbout(
+  ignored: readonly GivenSetting[],
+  ours: ReadonlySet<string>,
+  host: string | undefined,
+): string[] {
   const isKnown = ({ name }: GivenSetting): boolean => ours.has(name) || isUnusedSetting(name);
   const names = [...ours, ...UNUSED_SETTINGS.keys(), ...SECURITY_NAMES];
   const unknown = ignored.filter((setting) => !isKnown(setting));
@@ -26,8 +30,9 @@ export function warningsAbout(ignored: readonly GivenSetting[], ours: ReadonlySe
     .slice(0, UNKNOWN_LINES_MAX)
     .map((setting) => unknownName(setting, nearestName(setting.name, names)));
   if (unknown.length > lines.length) lines.push(`${unknown.length - lines.length} more settings are unknown.`);
-  const unused = ignored.filter((setting) => isKnown(setting) && setting.value !== "");
-  return unused.length === 0 ? lines : [...lines, withoutEffect(unused, hasHost)];
+  const isHost = ({ name, value }: GivenSetting): boolean => name === "bindAddress" && value === host;
+  const unused = ignored.filter((setting) => isKnown(setting) && setting.value !== "" && !isHost(setting));
+  return unused.length === 0 ? lines : [...lines, withoutEffect(unused, host !== undefined)];
 }
 
 function unknownName({ name, place }: GivenSetting, nearest: string | undefined): string {

@@ -265,7 +265,7 @@ describe("a configuration file", () => {
 
   it("causes no advice about bindAddress if --host is given", async () => {
     const { warnings } = await parseCommandLine(["--config", fileWith("bindAddress=0.0.0.0"), "--host", "0.0.0.0"]);
-    expect(warnings).toEqual(["1 setting has no effect in this server. None differs from Pulsar's default"]);
+    expect(warnings).toEqual([]);
   });
 
   it.each([

@@ -52,7 +52,7 @@ const UNUSED_VALUES: Readonly<Record<string, RegExp>> = {
  * Rejects with a `UsageError` for an invalid value, for an unknown name in `--set`, and for a security setting that is
  * misspelt or not supported.
  */
-export async function readSettings(sources: SettingSources & { hasHost: boolean }): Promise<SortedSettings> {
+export async function readSettings(sources: SettingSources & { host: string | undefined }): Promise<SortedSettings> {
   const sorted: SortedSettings = { options: {}, settings: {}, warnings: [] };
   const tables = { ...BROKER_SETTINGS, ...BOOKIE_SETTINGS, ...BOOKKEEPER_CLIENT_SETTINGS, ...AUTO_RECOVERY_SETTINGS };
   const specs = new Map(Object.entries<readonly [SettingSpec, unknown]>(tables).map(([name, [spec]]) => [name, spec]));
@@ -70,7 +70,7 @@ export async function readSettings(sources: SettingSources & { hasHost: boolean 
   }
   if (others.length === 0) return sorted;
   const { warningsAbout } = await import("./ignored-settings.ts");
-  sorted.warnings.push(...warningsAbout(others, new Set([...specs.keys(), ...OPTION_SETTINGS]), sources.hasHost));
+  sorted.warnings.push(...warningsAbout(others, new Set([...specs.keys(), ...OPTION_SETTINGS]), sources.host));
   return sorted;
 }
 

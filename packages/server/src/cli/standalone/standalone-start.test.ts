@@ -1,0 +1,69 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, it } from "vitest";
+import { resolveOptions } from "../../cluster/resolved-options.ts";
+import { parseCommandLine } from "../options.ts";
+import { standaloneFile } from "./standalone-file.ts";
+import { standaloneStart } from "./standalone-start.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "pulsewire-standalone-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+async function started(text: string, flags: string[] = [], env: NodeJS.ProcessEnv = {}) {
+  const file = join(folder, "standalone.conf");
+  writeFileSync(file, text);
+  const { args, notes } = await standaloneStart(flags, { PULSAR_STANDALONE_CONF: file, ...env });
+  const { cluster, warnings } = await parseCommandLine(args, {});
+  return { ...resolveOptions(cluster), warnings, notes };
+}
+
+it("starts from the image's file without a warning, and with Pulsar's defaults", async () => {
+  const options = await started(standaloneFile(), ["--in-container", "-nfw", "-nss"]);
+  expect(options).toMatchObject({ host: "0.0.0.0", bookies: 1, port: 6650, httpPort: 8080, warnings: [], notes: [] });
+  expect(options.allowedHosts).toContain("*");
+  expect(options.settings).toEqual({
+    ...resolveOptions({ bookies: 1 }).settings,
+    transactionCoordinatorEnabled: false,
+    brokerDeleteInactiveTopicsEnabled: true,
+  });
+});
+
+it("stays private outside a container", async () => {
+  const options = await started(standaloneFile());
+  expect(options).toMatchObject({ host: "127.0.0.1", allowedHosts: [] });
+  expect(options.warnings).toEqual([expect.stringContaining("add --host 0.0.0.0")]);
+});
+
+it("prefers the file to its own defaults", async () => {
+  const text = "bindAddress=127.0.0.1\nallowedHosts=a.example\ntransactionCoordinatorEnabled=true";
+  const options = await started(`${text}\nmanagedLedgerDefaultEnsembleSize=2`, ["--in-container"]);
+  expect(options).toMatchObject({ host: "127.0.0.1", allowedHosts: ["a.example"], bookies: 2 });
+  expect(options.settings.transactionCoordinatorEnabled).toBe(true);
+});
+
+it("prefers flags to the file", async () => {
+  const flags = ["-a", "pulsar", "--num-bookies", "4", "--port", "0", "--bookkeeper-dir", folder];
+  expect(await started("advertisedAddress=other\nbrokerServicePort=7000", flags)).toMatchObject({
+    advertisedAddress: "pulsar",
+    bookies: 4,
+    port: 0,
+    dataDir: join(folder, "pulsewire"),
+  });
+});
+
+it("finds the password file in the options of Java", async () => {
+  const { settings } = await started("", [], { PULSAR_EXTRA_OPTS: '-Xmx1g -Dpulsar.auth.basic.conf=/conf/users"' });
+  expect(settings.basicAuthConf).toBe("/conf/users");
+});
+
+it("names variables that were not applied, and data of Pulsar", async () => {
+  mkdirSync(join(folder, "standalone", "bookkeeper"), { recursive: true });
+  const env = { PULSAR_PREFIX_maxProducersPerTopic: "7", PULSAR_PREFIX_clusterName: "dev " };
+  const { notes, settings } = await started("clusterName=dev", ["-nfw", "--bookkeeper-dir", folder], env);
+  expect(settings.maxProducersPerTopic).toBe(0);
+  expect(notes).toEqual([
+    expect.stringContaining("no effect: PULSAR_PREFIX_maxProducersPerTopic. "),
+    expect.stringContaining("contains data of Apache Pulsar"),
+  ]);
+});
