@@ -41,6 +41,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
       ["Testing your application", "testing"],
       ["Testing from other languages", "testing-other-languages"],
       ["Pulsar in CI", "ci"],
+      ["In place of Pulsar's image", "container"],
       ["Faults", "faults"],
       ["The web console", "console"],
       ["Simulation", "simulation"],

@@ -1,4 +1,5 @@
 import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { PulsarClient } from "@pulsewire/client";
@@ -6,13 +7,14 @@ import { root } from "../../bundle.ts";
 import { importTime } from "../../import-time.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
-import { output } from "../program.ts";
+import { output, serve } from "../program.ts";
 import { type BenchServer, realMissing, startOurs, startReal } from "../servers.ts";
 
 const WARM_MS = 50;
 const CLONE_MS = 5;
 const CLI_MS = 400;
 const RATIO = 20;
+const STANDALONE_RATIO = 15;
 const IMPORT_MS = 60;
 /** Number of starts before a process counts as warm. */
 const COLD_ROUNDS = 5;
@@ -53,6 +55,24 @@ function importMs(rounds: number): number {
   return importTime(pathToFileURL(join(folder, "dist", "index.js")).href, rounds, root).importMs;
 }
 
+/** Writes the files of the image, and returns the time until its server is ready, each time with an empty data folder. */
+async function standaloneMs(rounds: number): Promise<number> {
+  const tree = mkdtempSync(join(root, ".cache", "bench-image-"));
+  try {
+    execFileSync("npm", ["run", "--silent", "image", "--", tree], { cwd: root });
+    const times: number[] = [];
+    for (let i = 0; i < rounds; i++) {
+      const flags = ["-nfw", "--host=127.0.0.1", "--port=0", "--http-port=0", `--bookkeeper-dir=data/${i}`];
+      const { readyMs, stop } = await serve(join(tree, "bin", "pulsar"), ["standalone", ...flags], tree);
+      times.push(readyMs);
+      await stop();
+    }
+    return median(times);
+  } finally {
+    rmSync(tree, { recursive: true });
+  }
+}
+
 async function run({ quick, bundles, progress }: Context): Promise<Findings> {
   const figures: Figure[] = [];
   const notes: string[] = [`The bundled command line has ${Math.round(bundles.cliBytes / 1000)} kB.`];
@@ -74,6 +94,9 @@ async function run({ quick, bundles, progress }: Context): Promise<Findings> {
   const sources = await timed(() => startOurs(undefined), quick ? 2 : 5);
   add("exec to ready", OURS, shipped.readyMs, CLI_MS);
   add("exec to ready", `${OURS} sources`, sources.readyMs);
+  progress("bin/pulsar standalone");
+  const standalone = await standaloneMs(quick ? 3 : 9);
+  add("exec to ready", `${OURS} bin/pulsar standalone`, standalone);
   const missing = realMissing();
   let real: Start | undefined;
   if (missing === undefined) {
@@ -87,6 +110,8 @@ async function run({ quick, bundles, progress }: Context): Promise<Findings> {
     add("exec to first acknowledged message", "Apache Pulsar", real.firstMs);
     const value = real.firstMs / shipped.firstMs;
     figures.push({ what: "real broker over ours", who: OURS, value, unit: "×", target: RATIO });
+    const what = "real broker over bin/pulsar standalone, until ready";
+    figures.push({ what, who: OURS, value: real.readyMs / standalone, unit: "×", target: STANDALONE_RATIO });
   }
   return { figures, notes };
 }

@@ -1,0 +1,21 @@
+# Runs Pulsewire in place of apachepulsar/pulsar. In the root of the repository:
+#   npm run image -- dist/image
+#   docker build -f packages/server/image/Dockerfile -t pulsewire:local dist/image
+FROM node:22-bookworm-slim
+
+# Many health checks and start scripts call curl.
+RUN apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/*
+
+COPY --chown=10000:0 bin /pulsar/bin
+COPY --chown=10000:0 conf /pulsar/conf
+COPY lib /pulsar/lib
+WORKDIR /pulsar
+# Any user of the group 0 can write, as OpenShift requires.
+RUN mkdir data logs && chown 10000:0 . data logs && chmod -R g+w bin conf data logs && chmod g+w .
+
+ENV PULSEWIRE_CONTAINER=true
+USER 10000:0
+EXPOSE 6650 8080
+HEALTHCHECK --interval=5s --start-period=10s CMD ["bin/health"]
+ENTRYPOINT []
+CMD ["bin/pulsar", "standalone"]

@@ -1,0 +1,3 @@
+#!/bin/sh
+# Stands in for the Python script of Pulsar's image: apply-config-from-env-with-prefix.py PREFIX FILE...
+exec "$(dirname "$(readlink -f "$0")")/pulsewire" apply-config --prefix "$@"

@@ -1,0 +1,3 @@
+#!/bin/sh
+# Stands in for the Python script of Pulsar's image: apply-config-from-env.py [--prefix PREFIX] FILE...
+exec "$(dirname "$(readlink -f "$0")")/pulsewire" apply-config "$@"

@@ -1,0 +1,116 @@
+// What a container engine and Testcontainers do for a set-up. Runs inside the namespaces of `enter.sh`.
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer } from "node:net";
+import { dirname } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { PulsarClient, type PulsarClientOptions } from "@pulsewire/client";
+
+export type Environment = Record<string, string>;
+
+/** The container's address in its network. Only a server that listens on all addresses answers there. */
+export const ADDRESS = "127.0.0.2";
+const PATIENCE_MS = 30_000;
+/** The environment of the Dockerfile. */
+const IMAGE = { PATH: `${dirname(process.execPath)}:/usr/bin:/bin`, PULSEWIRE_CONTAINER: "true" };
+
+/** A process in the container. */
+export class Running {
+  stdout = "";
+  stderr = "";
+  readonly exit: Promise<number | null>;
+  readonly #child;
+
+  constructor([program = "", ...args]: readonly string[], environment: Environment = {}) {
+    this.#child = spawn(program, args, { cwd: "/pulsar", env: { ...IMAGE, ...environment } });
+    this.#child.stdout.on("data", (text) => (this.stdout += text));
+    this.#child.stderr.on("data", (text) => (this.stderr += text));
+    this.exit = once(this.#child, "close").then(([code]) => code);
+  }
+
+  /** Polls a condition, as set-ups do. Rejects with the output if the process ends first. */
+  async until(what: string, condition: () => unknown): Promise<void> {
+    const endMs = Date.now() + PATIENCE_MS;
+    while (!(await Promise.resolve(condition()).catch(() => false))) {
+      assert(this.#child.exitCode === null && Date.now() < endMs, `no ${what}:\n${this.stdout}${this.stderr}`);
+      await sleep(20);
+    }
+  }
+
+  logs(text: string): Promise<void> {
+    return this.until(`log line ${text}`, () => this.stdout.includes(text));
+  }
+
+  /** Waits for status 200, and for the body if one is given. */
+  answers(url: string, { body, headers = {} }: { body?: string; headers?: Environment } = {}): Promise<void> {
+    return this.until(`answer from ${url}`, async () => {
+      // Node 20 never settles a first request whose connection closes at once.
+      const response = await fetch(url, { headers, signal: AbortSignal.timeout(2000) });
+      return response.status === 200 && (body === undefined || (await response.text()) === body);
+    });
+  }
+
+  /** Waits until the Dockerfile's health check passes. */
+  healthy(): Promise<void> {
+    return this.until("health", () => exec(["bin/health"]).then(() => true));
+  }
+
+  async stop(): Promise<void> {
+    this.#child.kill("SIGTERM");
+    assert.equal(await this.exit, 0, this.stderr);
+  }
+}
+
+export const bash = (script: string): string[] => ["/bin/bash", "-c", script];
+export const sh = (script: string): string[] => ["/bin/sh", "-c", script];
+
+/** Runs a command in the container and returns its output. Rejects unless it exits with 0. */
+export async function exec(command: readonly string[], environment?: Environment): Promise<string> {
+  const running = new Running(command, environment);
+  assert.equal(await running.exit, 0, `${command.join(" ")}: ${running.stdout}${running.stderr}`);
+  return running.stdout;
+}
+
+/** Runs `bin/pulsar-admin` with arguments that contain no spaces. */
+export const admin = (line: string): Promise<string> => exec(["bin/pulsar-admin", ...line.split(" ")]);
+
+/** Publishes a port of the container on a free port. `sent` returns what clients have sent through it. */
+export async function publish(port: number): Promise<{ authority: string; sent(): string }> {
+  let sent = "";
+  const server = createServer((outer) => {
+    const inner = connect(port, ADDRESS);
+    outer.on("data", (bytes) => (sent += bytes.toString("latin1")));
+    outer.on("error", () => inner.destroy()).pipe(inner);
+    inner.on("error", () => outer.destroy()).pipe(outer);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return { authority: `127.0.0.1:${(server.address() as AddressInfo).port}`, sent: () => sent };
+}
+
+/** Sends a message and receives it. */
+export async function roundTrip(options: PulsarClientOptions, { topic = "orders", inTransaction = false } = {}) {
+  await using client = new PulsarClient(options);
+  const consumer = await client.subscribe({ topic, subscription: "billing" });
+  const producer = await client.createProducer({ topic });
+  const transaction = inTransaction ? await client.newTransaction() : undefined;
+  await producer.send({ data: "42 apples", ...(transaction && { transaction }) });
+  await transaction?.commit();
+  assert.equal((await consumer.receive(PATIENCE_MS)).text(), "42 apples");
+}
+
+/** Makes a round trip through a published port, and checks that the message itself has used it. */
+export async function publishedRoundTrip(
+  options: Omit<PulsarClientOptions, "serviceUrl"> = {},
+  how: Parameters<typeof roundTrip>[1] = {},
+): Promise<void> {
+  const port = await publish(6650);
+  await roundTrip({ ...options, serviceUrl: `pulsar://${port.authority}` }, how);
+  assert.match(port.sent(), /42 apples/);
+}
+
+/** Returns the value that a setting has in the running server. */
+export async function setting(name: string): Promise<string | undefined> {
+  const response = await fetch(`http://${ADDRESS}:8080/admin/v2/brokers/configuration/runtime`);
+  return ((await response.json()) as Environment)[name];
+}
