@@ -89,6 +89,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
       ...pages("reference", [
         ["Client features", "features"],
         ["Seed files", "seed-files"],
+        ["Admin command", "admin-command"],
         ["Admin REST API", "admin-rest"],
         ["Control API", "control-api"],
         ["Platforms", "platforms"],

@@ -16,6 +16,7 @@ describe("the help text", () => {
       ([, name]) => name,
     );
     const all = [
+      "admin",
       "health",
       "explain",
       "lab",

@@ -16,16 +16,38 @@ type ReadText = ServerRuntime["readTextFile"];
  */
 export function remoteAuthentication(data: ClusterData, readTextFile: ReadText): Authentication | undefined {
   const { authenticationPlugin: plugin, authenticationParameters: given } = data;
-  if (typeof plugin !== "string" || plugin === "" || plugin.endsWith("AuthenticationDisabled")) return undefined;
-  const parameters = parametersOf(typeof given === "string" ? given : "");
+  if (typeof plugin !== "string") return undefined;
+  const names = { plugin: "authenticationPlugin", parameters: "authenticationParameters" };
+  return pluginAuthentication({ plugin, parameters: typeof given === "string" ? given : "" }, names, readTextFile);
+}
+
+/** One of the authentication plugins of Pulsar's client for Java. */
+interface PluginSettings {
+  /** The name of the class. */
+  readonly plugin: string;
+  readonly parameters: string;
+}
+
+/**
+ * Returns the authentication that does what a plugin does. Throws if the plugin is not supported, or if its parameters
+ * are invalid. The message never contains the parameters.
+ * @param names The names of the two settings, for error messages.
+ */
+export function pluginAuthentication(
+  { plugin, parameters: given }: PluginSettings,
+  names: PluginSettings,
+  readTextFile: ReadText,
+): Authentication | undefined {
+  if (plugin === "" || plugin.endsWith("AuthenticationDisabled")) return undefined;
+  const parameters = parametersOf(given, names.parameters);
   const parameter = (name: string): string => {
     const value = parameters[name];
-    if (value === undefined) throw new Error(`authenticationParameters needs ${name} for ${plugin}`);
+    if (typeof value !== "string") throw new Error(`${names.parameters} needs ${name} for ${plugin}`);
     return value;
   };
   if (plugin.endsWith("AuthenticationToken")) {
     const { file } = parameters;
-    if (file === undefined) return tokenAuthentication(parameter("token"));
+    if (file === undefined) return tokenAuthentication(/^[^:{]+$/.test(given) ? given : parameter("token"));
     return tokenAuthentication(async () => (await readTextFile?.(file.replace(/^\/\//, "")))?.trim() ?? "");
   }
   if (plugin.endsWith("AuthenticationBasic")) {
@@ -34,12 +56,19 @@ export function remoteAuthentication(data: ClusterData, readTextFile: ReadText):
   if (plugin.endsWith("AuthenticationTls")) {
     return tlsAuthentication({ certificatePath: parameter("tlsCertFile"), privateKeyPath: parameter("tlsKeyFile") });
   }
-  throw new Error(`authenticationPlugin ${plugin} is not supported`);
+  throw new Error(`${names.plugin} ${plugin} is not supported`);
 }
 
 /** Parses parameters in one of Pulsar's two forms: JSON, or `name:value` pairs with commas between them. */
-function parametersOf(text: string): Partial<Record<string, string>> {
-  if (text.trimStart().startsWith("{")) return JSON.parse(text) as Record<string, string>;
+export function parametersOf(text: string, setting: string): Partial<Record<string, string>> {
+  if (text.trimStart().startsWith("{")) {
+    try {
+      return JSON.parse(text) as Record<string, string>;
+    } catch {
+      // The message of the parser quotes the text, which contains secrets.
+      throw new Error(`${setting} is not valid JSON`);
+    }
+  }
   const pairs = text.split(",").map((pair) => /^\s*([^:]+):(.*)$/.exec(pair));
   return Object.fromEntries(pairs.flatMap((match) => (match === null ? [] : [[match[1], match[2]]])));
 }

@@ -1,5 +1,6 @@
 import { nearestName } from "@pulsewire/runtime";
 import { UsageError } from "../usage-error.ts";
+import { admin } from "./admin.ts";
 import { applyConfig } from "./apply-config.ts";
 import { backup } from "./backup.ts";
 import { capacity } from "./capacity.ts";
@@ -15,7 +16,7 @@ import { standalone } from "./standalone.ts";
 import { token, tokens } from "./token.ts";
 
 const COMMANDS: Readonly<Record<string, CliCommand>> = {
-  ...{ health, explain, lab, capacity, gateway, move, backup, restore, decommission, token },
+  ...{ admin, health, explain, lab, capacity, gateway, move, backup, restore, decommission, token },
   ...{ tokens, standalone, "apply-config": applyConfig },
 };
 

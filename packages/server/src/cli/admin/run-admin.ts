@@ -1,0 +1,98 @@
+import { PulsarError } from "@pulsewire/client";
+import { AdminError } from "@pulsewire/client/admin";
+import { NetworkError, nearestName, type ServerRuntime } from "@pulsewire/runtime";
+import { escapeControls } from "../printable.ts";
+import { UsageError } from "../usage-error.ts";
+import { connect, GLOBAL_OPTIONS } from "./connection.ts";
+import { type Cursor, parseLeadingOptions, parseRest } from "./grammar.ts";
+import { adminHelp, groupHelp, rowHelp } from "./help.ts";
+import { Resource } from "./resource.ts";
+import type { Output } from "./row.ts";
+import { TABLE } from "./table.ts";
+
+/** What `pulsewire admin` reads from and writes to. */
+export interface Surroundings {
+  readonly runtime: ServerRuntime;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  /** Prints text and a line break to standard output. */
+  out(text: string): void;
+  /** Prints text and a line break to standard error. */
+  err(text: string): void;
+}
+
+/** Runs `pulsewire admin` and returns the exit code. Like `pulsar-admin`, it has only the codes 0 and 1. */
+export async function runAdmin(args: readonly string[], surroundings: Surroundings): Promise<number> {
+  const print = (to: (text: string) => void, lines: Output): void => {
+    if (lines !== undefined && lines.length > 0) to(lines.map(escapeControls).join("\n"));
+  };
+  try {
+    print(surroundings.out, await execute(args, surroundings));
+    return 0;
+  } catch (error) {
+    print(surroundings.err, linesOf(error));
+    return 1;
+  }
+}
+
+async function execute(args: readonly string[], { runtime, env }: Surroundings): Promise<Output> {
+  const isHelp = (arg: string): boolean => arg === "-h" || arg === "--help";
+  const wantsHelp = args.some(isHelp);
+  const cursor: Cursor = { args: args.filter((arg) => !isHelp(arg)), index: 0 };
+  const globals = parseLeadingOptions(cursor, GLOBAL_OPTIONS);
+  const groupName = cursor.args[cursor.index++];
+  if (groupName === undefined) return withoutSubcommand(adminHelp(), wantsHelp);
+  const group = lookUp(TABLE, groupName, "");
+  const rowName = cursor.args[cursor.index++];
+  if (rowName === undefined) return withoutSubcommand(groupHelp(groupName, group), wantsHelp);
+  const row = lookUp(group.rows, rowName, `${groupName} `);
+  const help = rowHelp(`${groupName} ${rowName}`, row);
+  if (wantsHelp) return help;
+  const { name, values } = withHelp(help, () => parseRest(cursor, row.options, row.subject.label));
+  const path = row.subject.pathOf(name);
+  return row.run(new Resource(await connect(globals, env, runtime), path), values, { name, runtime });
+}
+
+/** A wrong use of the command, after whose message the help text is printed. */
+class ErrorWithHelp extends UsageError {
+  readonly help: readonly string[];
+
+  constructor(message: string, help: readonly string[]) {
+    super(message);
+    this.help = help;
+  }
+}
+
+function withHelp<T>(help: readonly string[], parse: () => T): T {
+  try {
+    return parse();
+  } catch (error) {
+    throw error instanceof UsageError ? new ErrorWithHelp(error.message, help) : error;
+  }
+}
+
+function withoutSubcommand(help: string[], wantsHelp: boolean): Output {
+  if (wantsHelp) return help;
+  throw new ErrorWithHelp("Missing required subcommand", help);
+}
+
+function lookUp<T>(table: Readonly<Record<string, T>>, name: string, group: string): T {
+  if (Object.hasOwn(table, name)) return table[name] as T;
+  const nearest = nearestName(name, Object.keys(table));
+  const advice =
+    nearest === undefined ? `\`pulsewire admin ${group}--help\` lists what it has` : `Did you mean ${nearest}?`;
+  throw new UsageError(`pulsewire admin lacks the subcommand '${group}${name}'. ${advice}`);
+}
+
+/** Returns the lines that report an expected error. Throws an unexpected one again. */
+function linesOf(error: unknown): string[] {
+  if (error instanceof AdminError) {
+    // The reason of an error within a broker contains its stack trace.
+    const reason = error.reason.replaceAll("\t", "    ");
+    return `${reason}\n\nReason: ${reason}`.split("\n");
+  }
+  if (error instanceof ErrorWithHelp) return [error.message, ...error.help];
+  if (error instanceof UsageError) return [error.message];
+  if (error instanceof PulsarError || error instanceof NetworkError)
+    return [error.message.replace(`${error.code}: `, "")];
+  throw error;
+}

@@ -1,0 +1,12 @@
+import { loadClient } from "../load-client.ts";
+import type { CliCommand } from "./command.ts";
+
+/** Administers any Pulsar cluster with the commands of `pulsar-admin`. */
+export const admin: CliCommand = {
+  usage: "admin <group> <subcommand>",
+  summary: "administer any cluster with the commands of pulsar-admin",
+  async run(args, runtime) {
+    const { runAdmin } = await loadClient("The command admin", () => import("../admin/run-admin.ts"));
+    return runAdmin(args, { runtime, env: process.env, out: console.log, err: console.error });
+  },
+};
