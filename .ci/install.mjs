@@ -1,23 +1,38 @@
 // Installs the dependencies if they are missing or older than the lock file, so that `npm start` and `npm test` work in
 // a fresh clone. Imports only Node's own modules, because nothing else is installed yet.
 // node .ci/install.mjs [FOLDER...]   also installs the dependencies of these folders
-import { spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, statSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
+import { exclusively } from "./lock.mjs";
 
-const root = join(dirname(fileURLToPath(import.meta.url)), "..");
+const root = join(import.meta.dirname, "..");
 
-for (const folder of ["", ...process.argv.slice(2)]) {
-  const cwd = join(root, folder);
+function isInstalled(cwd) {
   const installed = join(cwd, "node_modules", ".package-lock.json");
   const wanted = join(cwd, "package-lock.json");
-  if (existsSync(installed) && statSync(installed).mtimeMs >= statSync(wanted).mtimeMs - 1000) continue;
-  console.error(`Installing dependencies${folder && ` of ${folder}`} ...`);
-  const { status } = spawnSync("npm", ["ci", "--no-audit", "--no-fund", "--loglevel=error"], {
-    cwd,
-    stdio: ["ignore", 2, 2],
-    shell: process.platform === "win32",
-  });
-  if (status !== 0) process.exit(status ?? 1);
+  return existsSync(installed) && statSync(installed).mtimeMs >= statSync(wanted).mtimeMs - 1000;
 }
+
+/** Resolves with the exit code of npm. */
+async function install() {
+  for (const folder of ["", ...process.argv.slice(2)]) {
+    const cwd = join(root, folder);
+    if (isInstalled(cwd)) continue;
+    console.error(`Installing dependencies${folder && ` of ${folder}`} ...`);
+    const npm = spawn("npm", ["ci", "--include=dev", "--global=false", "--no-audit", "--no-fund", "--loglevel=error"], {
+      cwd,
+      // With the user agent of another package manager, the script `prepare` would build the package.
+      env: { ...process.env, npm_config_user_agent: undefined },
+      stdio: ["ignore", 2, 2],
+      shell: process.platform === "win32",
+    });
+    const [status] = await once(npm, "exit");
+    if (status !== 0) return status ?? 1;
+  }
+  return 0;
+}
+
+// `npm ci` empties node_modules first, so a second one would delete the files of the first.
+process.exitCode = await exclusively("install", install, () => console.error("Waiting for another installation ..."));

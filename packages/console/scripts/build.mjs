@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, write
 import { dirname, join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
 import { notices } from "../../../.build/notices.mjs";
+import { exclusively } from "../../../.ci/lock.mjs";
 
 const folder = resolve(import.meta.dirname, "..");
 const root = resolve(folder, "../..");
@@ -77,4 +78,6 @@ async function build() {
   process.exitCode = 1;
 }
 
-if (!process.argv.includes("--if-needed") || !isCurrent()) await build();
+await exclusively("console", async () => {
+  if (!process.argv.includes("--if-needed") || !isCurrent()) await build();
+});
