@@ -27,6 +27,7 @@ import { ServiceSwitch } from "./failover/service-switch.ts";
 import type { ServiceUrlProvider } from "./failover/service-url-provider.ts";
 import { loaded } from "./loaded.ts";
 import { CurrentService } from "./lookup/current-service.ts";
+import { FirstContact } from "./lookup/first-contact.ts";
 import { ServiceLookup } from "./lookup/service-lookup.ts";
 import { isEncrypted } from "./lookup/service-url.ts";
 import { parseTopic } from "./parse-topic.ts";
@@ -93,6 +94,7 @@ export class CoreClient implements AsyncDisposable {
     if (o.tls !== undefined && serviceUrlProvider === undefined && !isEncrypted(o.serviceUrl)) {
       logger.warn(`the option tls has no effect with ${o.serviceUrl.scheme}:// URLs`);
     }
+    const firstContact = new FirstContact(service, clock, logger);
     let nextId = 0;
     this.#context = {
       runtime,
@@ -100,7 +102,7 @@ export class CoreClient implements AsyncDisposable {
       onConnectionChange: o.onConnectionChange,
       pool,
       service,
-      lookup: new ServiceLookup(pool, runtime, service, { ...o, clock }),
+      lookup: new ServiceLookup(pool, runtime, service, { ...o, clock, firstContact }),
       memoryLimit,
       receiveMemory: new MemoryLimit(o.memoryLimitBytes),
       chunkMemory: new MemoryLimit(o.memoryLimitBytes),

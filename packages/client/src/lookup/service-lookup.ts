@@ -7,6 +7,7 @@ import { loaded } from "../loaded.ts";
 import type { LookupType, Telemetry } from "../observability/telemetry.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 import type { CurrentService } from "./current-service.ts";
+import type { FirstContact } from "./first-contact.ts";
 import type { Lookup } from "./lookup.ts";
 import { LookupService } from "./lookup-service.ts";
 import { onDemandLookup } from "./on-demand-lookup.ts";
@@ -23,6 +24,7 @@ export interface ServiceLookupOptions {
   readonly authenticateRedirects: boolean;
   readonly telemetry: Telemetry | undefined;
   readonly clock: Clock;
+  readonly firstContact?: FirstContact;
 }
 
 /** Sends requests to the client's current cluster, over the binary protocol or over HTTP, depending on its URL. */
@@ -60,7 +62,9 @@ export class ServiceLookup implements Lookup {
   }
 
   serviceConnection(): Promise<Connection> {
-    return this.#now.serviceConnection();
+    const connecting = this.#now.serviceConnection();
+    this.#options.firstContact?.observe(connecting);
+    return connecting;
   }
 
   topicsOfNamespace(
@@ -69,9 +73,10 @@ export class ServiceLookup implements Lookup {
     return this.#measured("list-topics", this.#now.topicsOfNamespace(query));
   }
 
-  /** Reports the duration of a lookup to the telemetry, if any. */
+  /** Reports the outcome of a lookup, and its duration to the telemetry, if any. */
   #measured<R>(type: LookupType, answer: Promise<R>): Promise<R> {
-    const { telemetry, clock } = this.#options;
+    const { telemetry, clock, firstContact } = this.#options;
+    firstContact?.observe(answer);
     if (telemetry === undefined) return answer;
     const startMs = clock.monotonicMs();
     const transport = isHttp(this.#service.serviceUrl) ? "http" : "binary";

@@ -70,7 +70,7 @@ export function pulsarHandlers(
     http.all(`${origin}/admin/*`, answer),
     http.all(`${origin}/lookup/*`, answer),
   ]);
-  return [...webSocketUrls.flatMap(spellings).map(refuseUpgrade), ...links, ...rest];
+  return [...refuseUpgrades(webSocketUrls.flatMap(spellings)), ...links, ...rest];
 }
 
 /**
@@ -85,14 +85,19 @@ function withoutPage(given: Headers): Headers {
 
 /**
  * Rejects the upgrade request of a client in Node that opens its own sockets, and explains how to create the client
- * instead. Without this handler, msw would answer the request but not serve the connection.
+ * instead. Without this handler, msw would answer the request but not serve the connection. The explanation is also
+ * printed, because the client's error shows only the status.
  */
-function refuseUpgrade(webSocketUrl: string): HttpHandler {
-  return http.get(webSocketUrl.replace(/^ws/, "http"), ({ request }) => {
+function refuseUpgrades(webSocketUrls: readonly string[]): HttpHandler[] {
+  let isExplained = false;
+  const refuse = ({ request }: { request: Request }): Response | undefined => {
     if (request.headers.get("upgrade")?.toLowerCase() !== "websocket") return undefined;
     const statusText = "In Node, create the client with runtime: pageRuntime() from @pulsewire/server/msw";
+    if (!isExplained) console.error(`msw cannot serve this WebSocket. ${statusText}`);
+    isExplained = true;
     return new HttpResponse(statusText, { status: 426, statusText });
-  });
+  };
+  return webSocketUrls.map((url) => http.get(url.replace(/^ws/, "http"), refuse));
 }
 
 /**

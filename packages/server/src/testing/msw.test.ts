@@ -79,7 +79,7 @@ it("a client that opens its own sockets in Node is rejected with an error that e
     await using client = new PulsarClient({ serviceUrl: URL_OF_THE_APP, operationTimeoutMs: 300, logger: SILENT });
     const failing = client.createProducer({ topic: "orders" });
     await expect(failing).rejects.toThrow(/426/);
-    expect(printed).not.toHaveBeenCalled();
+    expect(printed.mock.calls).toEqual([[expect.stringContaining("runtime: pageRuntime()")]]);
   } finally {
     server.close();
   }

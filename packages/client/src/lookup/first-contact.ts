@@ -1,0 +1,51 @@
+import type { Clock } from "@pulsewire/runtime";
+import { type PulsarErrorCode, toPulsarError } from "../errors.ts";
+import type { Logger } from "../logger.ts";
+import type { CurrentService } from "./current-service.ts";
+import { hostAndPort } from "./service-url.ts";
+
+/** Failures in this time are not reported, because the cluster may have been started together with the client. */
+const FAILING_MS = 1000;
+const SILENT_MS = 4000;
+const NO_ANSWER: readonly PulsarErrorCode[] = ["ConnectFailed", "ConnectTimeout", "ConnectionClosed", "TlsFailed"];
+
+/** Logs one error if no cluster answers a new client, whose calls would otherwise retry silently until they time out. */
+export class FirstContact {
+  readonly #service: CurrentService;
+  readonly #clock: Clock;
+  readonly #logger: Logger;
+  #startMs: number | undefined;
+  #isDecided = false;
+
+  constructor(service: CurrentService, clock: Clock, logger: Logger) {
+    this.#service = service;
+    this.#clock = clock;
+    this.#logger = logger;
+  }
+
+  /** Observes a request to the service URL. */
+  observe(answer: Promise<unknown>): void {
+    if (this.#isDecided) return;
+    const startMs = this.#startMs ?? this.#clock.monotonicMs();
+    this.#startMs = startMs;
+    const timer = this.#clock.setTimer(SILENT_MS, () => this.#report(`no response within ${SILENT_MS} ms`));
+    const onAnswer = (): void => {
+      timer.cancel();
+      this.#isDecided = true;
+    };
+    answer.then(onAnswer, (error: unknown) => {
+      const { code, message } = toPulsarError(error);
+      if (!NO_ANSWER.includes(code)) return onAnswer();
+      timer.cancel();
+      if (this.#clock.monotonicMs() - startMs >= FAILING_MS) this.#report(message);
+    });
+  }
+
+  #report(reason: string): void {
+    if (this.#isDecided) return;
+    this.#isDecided = true;
+    const { scheme, hosts } = this.#service.serviceUrl;
+    const url = `${scheme}://${hosts.map(hostAndPort).join(",")}`;
+    this.#logger.error(`no Pulsar cluster answers at ${url} (${reason}); start one, or check serviceUrl`);
+  }
+}
