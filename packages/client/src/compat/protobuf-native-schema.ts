@@ -37,7 +37,7 @@ export interface CreateSchemaInfoFromRootOptions {
  */
 // biome-ignore lint/suspicious/noExplicitAny: The official client declares this type, and applications call its methods.
 export function createRootFromJson(rootJson: Record<string, unknown>): any {
-  loadPackage("protobufjs/ext/descriptor.js");
+  loadPackage("protobufjs/ext/descriptor/index.js");
   const protobuf = loadPackage("protobufjs") as { Root: { fromJSON(json: unknown): unknown } };
   return protobuf.Root.fromJSON(rootJson);
 }

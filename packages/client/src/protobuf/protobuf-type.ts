@@ -1,8 +1,9 @@
 import Long from "long";
 import type { Root, Type } from "protobufjs";
 import protobuf from "protobufjs";
-import descriptor from "protobufjs/ext/descriptor.js";
+import descriptor from "protobufjs/ext/descriptor/index.js";
 import type { SchemaReader } from "../schema/schema.ts";
+import { plainDecoder, restoreMaps } from "./older-protobufjs.ts";
 
 /** The definition of a PROTOBUF_NATIVE schema, stored as JSON. */
 interface NativeDefinition {
@@ -21,7 +22,7 @@ interface FileSet {
 const { FileDescriptorSet } = descriptor as unknown as { FileDescriptorSet: Type };
 
 /** Values are plain objects with all fields: 64-bit numbers as `bigint`, and enums by name. */
-const PLAIN: protobuf.IConversionOptions = { longs: BigInt, enums: String, defaults: true };
+const PLAIN: protobuf.IConversionOptions = { enums: String, defaults: true };
 
 /**
  * Passes the `long` package to protobufjs, which cannot find it with some bundlers. Without this package, 64-bit
@@ -35,7 +36,7 @@ function exactLongs(): void {
 
 export function plainReader<T>(type: Type): SchemaReader<T> {
   exactLongs();
-  return { decode: (data) => type.toObject(type.decode(data), PLAIN) as T };
+  return { decode: plainDecoder(type, PLAIN) as (data: Uint8Array) => T };
 }
 
 /** Encodes a value. Throws if it does not match the type. */
@@ -68,7 +69,9 @@ export function nativeType(schema: Uint8Array): Type {
   const definition = JSON.parse(new TextDecoder().decode(schema)) as NativeDefinition;
   const bytes = Uint8Array.from(atob(definition.fileDescriptorSet), (c) => c.charCodeAt(0));
   const set = FileDescriptorSet.decode(bytes);
-  return protobuf.Root.fromDescriptor(set as never).lookupType(definition.rootMessageTypeName);
+  const root = protobuf.Root.fromDescriptor(set as never);
+  restoreMaps(root);
+  return root.lookupType(definition.rootMessageTypeName);
 }
 
 /** Returns the package of a type: the names that enclose it, without those of enclosing messages. */
