@@ -27,6 +27,11 @@ const webClock: Clock = {
     return { cancel: () => clearInterval(handle) };
   },
   soon(callback: () => void): void {
+    // workerd has no channels if its compatibility date is before August 2025.
+    if (typeof MessageChannel === "undefined") {
+      setTimeout(callback, 0);
+      return;
+    }
     // Use a message to start a new task, because browsers delay nested timers by at least 4 ms.
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = () => {
@@ -44,7 +49,7 @@ const webRandom: Random = {
   fork: () => webRandom,
 };
 
-/** Creates the runtime for browser pages and workers. This runtime connects only over WebSocket. */
+/** Creates the runtime for browser pages and workers. Only workerd can connect without WebSocket. */
 export function createWebRuntime(): ClientRuntime {
   return { clock: webClock, random: webRandom, network: webNetwork, codec: createWebCodec() };
 }

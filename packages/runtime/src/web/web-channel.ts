@@ -32,7 +32,8 @@ export class WebChannel implements Channel {
   }
 
   get queuedBytes(): number {
-    return this.#socket.bufferedAmount;
+    // workerd does not report the size of its queue.
+    return this.#socket.bufferedAmount ?? 0;
   }
 
   setSink(sink: ChannelSink): void {
@@ -72,7 +73,7 @@ export class WebChannel implements Channel {
   }
 
   #hasRoom(): boolean {
-    if (this.#socket.bufferedAmount < HIGH_WATER_BYTES) return true;
+    if (this.queuedBytes < HIGH_WATER_BYTES) return true;
     if (!this.#polling) {
       this.#polling = true;
       setTimeout(() => this.#poll(), DRAIN_POLL_MS);
@@ -106,7 +107,7 @@ export class WebChannel implements Channel {
 
   #poll(): void {
     if (this.#closed) return;
-    if (this.#socket.bufferedAmount > HIGH_WATER_BYTES / 2) {
+    if (this.queuedBytes > HIGH_WATER_BYTES / 2) {
       setTimeout(() => this.#poll(), DRAIN_POLL_MS);
       return;
     }

@@ -15,6 +15,10 @@ import { WebChannel } from "./web-channel.ts";
 const { setTimeout, clearTimeout } = globalThis;
 
 function connect(address: Address, options: ConnectOptions = {}): Promise<Channel> {
+  const isSocket = address.transport === "tcp" || address.transport === "tls";
+  if (isSocket && globalThis.navigator?.userAgent === "Cloudflare-Workers") {
+    return import("./worker-socket.ts").then(({ connectSocket }) => connectSocket(address, options));
+  }
   if (address.transport !== "websocket") {
     return Promise.reject(
       new NetworkError("Unsupported", `a browser cannot connect over ${address.transport}; use a ws:// or wss:// URL`),
@@ -84,5 +88,5 @@ async function* chunksOf({ body }: Response): AsyncGenerator<Uint8Array> {
 const noListening = (): Promise<never> =>
   Promise.reject(new NetworkError("Unsupported", "a browser cannot accept connections"));
 
-/** The network of a browser. Connections are possible only over WebSocket. */
+/** The network of a browser. Connections are possible only over WebSocket, and in workerd also over TCP and TLS. */
 export const webNetwork: Network = { connect, fetch: webFetch, listen: noListening, listenHttp: noListening };
