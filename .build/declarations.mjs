@@ -3,7 +3,7 @@
 // chunks.
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, dirname, join, relative, resolve } from "node:path";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { rollup } from "rollup";
 import { dts } from "rollup-plugin-dts";
 import ts from "typescript";
@@ -87,7 +87,7 @@ function emit(source, temporary, seen) {
     const imported = sourceOf(specifier, source);
     if (imported === undefined) return whole;
     emit(imported, temporary, seen);
-    const path = relative(dirname(source), imported).replace(/\.ts$/, ".js");
+    const path = relative(dirname(source), imported).replaceAll(sep, "/").replace(/\.ts$/, ".js");
     return `${before}${quote}${path.startsWith(".") ? path : `./${path}`}${quote}`;
   });
   const place = placeOf(temporary, source);

@@ -1,55 +1,63 @@
 // Builds the packages and packs them as they are published.
 //   npm run pack   writes dist/pulsewire-client-<version>.tgz and dist/pulsewire-server-<version>.tgz
 import { execFile } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
-import { join, relative, resolve } from "node:path";
+import { join, relative } from "node:path";
 import { promisify } from "node:util";
+import { buildPackages, folderOf, PACKAGES, publicManifest, root } from "./packages.mjs";
 
-const root = resolve(import.meta.dirname, "..");
+/** Dependencies with an install script. pnpm refuses to install those, unless they are inside the tarball. */
+const BUNDLED = ["classic-level"];
+
 const dist = join(root, "dist");
-const run = promisify(execFile);
+const tarballsIn = (folder) => readdirSync(folder).filter((file) => file.endsWith(".tgz"));
 
-/** Returns the manifest without what only this repository uses. */
-function publicManifest({ scripts: _, devDependencies: __, build: ___, exports: entries, ...manifest }) {
-  const exported = Object.entries(entries).flatMap(([name, target]) => {
-    if (typeof target === "string") return [[name, target]];
-    const { source: ____, ...published } = target;
-    return Object.keys(published).length > 0 ? [[name, published]] : [];
-  });
-  return { ...manifest, exports: Object.fromEntries(exported) };
-}
-
-/** Builds the web console into a folder of the server. */
-async function addConsole(target) {
-  const source = join(root, "packages", "console");
-  const { stderr } = await run(process.execPath, [join(source, "scripts", "build.mjs")]);
-  process.stderr.write(stderr);
-  cpSync(join(source, "dist"), target, { recursive: true });
+/** Copies an installed package and its dependencies to the folder of a package that bundles them. */
+function addDependency(name, staging) {
+  const target = join(staging, "node_modules", name);
+  if (existsSync(target)) return;
+  cpSync(join(root, "node_modules", name), target, { recursive: true });
+  const { dependencies = {} } = JSON.parse(readFileSync(join(target, "package.json"), "utf8"));
+  for (const other of Object.keys(dependencies)) {
+    if (!existsSync(join(target, "node_modules", other))) addDependency(other, staging);
+  }
 }
 
 async function pack(name) {
-  const folder = join(root, "packages", name);
-  const { stderr } = await run(process.execPath, [join(root, ".build", "package.mjs")], { cwd: folder });
-  process.stderr.write(stderr);
-  if (name === "server") await addConsole(join(folder, "dist", "console"));
+  const folder = folderOf(name);
   const staging = mkdtempSync(join(tmpdir(), `pulsewire-${name}-`));
   try {
-    const manifest = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
-    writeFileSync(join(staging, "package.json"), `${JSON.stringify(publicManifest(manifest), null, 2)}\n`);
+    const manifest = publicManifest(name);
+    const bundleDependencies = BUNDLED.filter((dependency) => dependency in manifest.dependencies);
+    const published = bundleDependencies.length > 0 ? { ...manifest, bundleDependencies } : manifest;
+    writeFileSync(join(staging, "package.json"), `${JSON.stringify(published, null, 2)}\n`);
     const files = readdirSync(folder).filter((file) => /^(dist|LICENSE|README\.md|CHANGELOG\.md)$/.test(file));
     for (const file of files) cpSync(join(folder, file), join(staging, file), { recursive: true });
-    const shell = process.platform === "win32";
-    await run("npm", ["pack", "--silent", "--pack-destination", dist], { cwd: staging, shell });
+    for (const dependency of bundleDependencies) addDependency(dependency, staging);
+    // Windows starts npm through a shell, which would split a path with spaces. So no argument is a path.
+    await promisify(execFile)("npm", ["pack", "--silent"], { cwd: staging, shell: process.platform === "win32" });
+    for (const file of tarballsIn(staging)) cpSync(join(staging, file), join(dist, file));
   } finally {
     rmSync(staging, { recursive: true, force: true });
   }
 }
 
 mkdirSync(dist, { recursive: true });
-for (const file of readdirSync(dist)) if (file.endsWith(".tgz")) rmSync(join(dist, file));
-await Promise.all(["client", "server"].map(pack));
-for (const file of readdirSync(dist).sort()) {
+for (const file of tarballsIn(dist)) rmSync(join(dist, file));
+await buildPackages();
+await Promise.all(PACKAGES.map(pack));
+for (const file of tarballsIn(dist).sort()) {
   const path = join(dist, file);
   console.log(`${relative(process.cwd(), path)} (${(statSync(path).size / 1024).toFixed(0)} KB)`);
 }

@@ -18,8 +18,8 @@ import {
   smallProtobufjs,
   withClassNames,
   withLazyModules,
+  withOutsideModules,
   withoutInnerNames,
-  withPeerErrors,
 } from "./transformations.mjs";
 
 const root = resolve(import.meta.dirname, "..");
@@ -138,7 +138,7 @@ async function writeCommonJs({ name, text, map }) {
     .replaceAll('require("vitest")', '(globalThis.__vitest_index__ ?? require("vitest"))');
   const entry = node[nameOf(name)] === undefined || name === "index.js" ? "" : `/${nameOf(name)}`;
   const peers = Object.keys(manifest.peerDependenciesMeta ?? {});
-  const complete = withPeerErrors(withLazyModules(code), { entry: `${manifest.name}${entry}`, peers });
+  const complete = withOutsideModules(withLazyModules(code), { entry: `${manifest.name}${entry}`, peers });
   writeModule(
     join(dist, name.replace(/\.js$/, ".cjs")),
     complete,
@@ -214,6 +214,7 @@ async function writeTypes(all) {
 const { node, browser, programs } = entries();
 rmSync(dist, { recursive: true, force: true });
 mkdirSync(join(dist, "module"), { recursive: true });
+cpSync(join(import.meta.dirname, "outside.cjs"), join(dist, "outside.cjs"));
 
 const built = await bundle({ ...node, ...programs }, { outdir: "dist", plugins: [lazyFzstd] });
 const inputs = new Set(built.inputs);

@@ -9,8 +9,13 @@ import { join, resolve } from "node:path";
 const root = resolve(import.meta.dirname, "..");
 const dist = join(root, "dist");
 const dryRun = process.argv.includes("--dry-run");
-const shell = process.platform === "win32";
-const run = (command, args, stdio = "inherit") => execFileSync(command, args, { cwd: root, stdio, shell });
+/** Windows starts npm and npx through a shell, which would split a path with spaces, such as that of Node. */
+const run = (command, args, stdio = "inherit") =>
+  execFileSync(command, args, {
+    cwd: root,
+    stdio,
+    shell: process.platform === "win32" && command !== process.execPath,
+  });
 
 /** Returns whether the registry has this version. Throws if the registry cannot answer. */
 function isPublished({ name, version }) {
@@ -44,4 +49,4 @@ for (const folder of ["client", "server"]) {
   // Without "./", npm takes the path for a repository on GitHub.
   run("npm", ["publish", `./dist/${file}`, ...flags, ...(dryRun ? ["--dry-run"] : [])]);
 }
-if (!dryRun) run("npx", ["changeset", "tag"]);
+if (!dryRun) run("npx", ["--no-install", "changeset", "tag"]);

@@ -41,6 +41,13 @@ export const smallProtobufjs = {
     );
     setup.onLoad({ filter: /.*/, namespace: "nothing" }, () => ({ contents: "module.exports = null;" }));
     setup.onLoad({ filter: /[\\/]protobufjs[\\/]src[\\/]util[\\/]float\.js$/ }, () => ({ contents: FLOAT }));
+    setup.onLoad({ filter: /[\\/]protobufjs[\\/]src[\\/]writer_buffer\.js$/ }, ({ path }) => {
+      // Without a length, workerd assumes that of the whole buffer, and then rejects it as too large.
+      const text = readFileSync(path, "utf8");
+      const contents = text.replace("buf.utf8Write(val, pos)", "buf.utf8Write(val, pos, buf.length - pos)");
+      if (contents === text) throw new Error(`${path} no longer writes strings in the expected way`);
+      return { contents };
+    });
   },
 };
 
@@ -136,23 +143,26 @@ export function lineMap(map, isWanted) {
   return { version: 3, sources, names: [], mappings: encode(lines) };
 }
 
-const REQUIRE_PEER = `
-function requirePeer(name, load) {
-  try {
-    return load();
-  } catch (cause) {
-    if (cause?.code !== "MODULE_NOT_FOUND" || !String(cause.message).includes(\`'\${name}\`)) throw cause;
-    const error = new Error(\`ENTRY needs the package \${name}; install it with: npm install \${name}\`, { cause });
-    throw Object.assign(error, { code: "MODULE_NOT_FOUND" });
-  }
-}
-`;
+const OUTSIDE = 'require("./outside.cjs")';
 
-/** Makes a CommonJS module name the package to install if an optional peer dependency is missing. */
-export function withPeerErrors(text, { entry, peers }) {
-  const pattern = new RegExp(`(?<= = (?:__toESM\\()?)require\\("(${peers.join("|")})(?:/[^"]*)?"\\)`, "g");
-  const guarded = text.replaceAll(pattern, (call, name) => `requirePeer("${name}", () => ${call})`);
-  return guarded === text ? text : `${guarded.trimEnd()}\n${REQUIRE_PEER.replace("ENTRY", entry)}`;
+/**
+ * Makes a CommonJS module load everything outside its package through `outside.cjs`, which also works in the bundle of
+ * an application.
+ * @param entry Name of the module in the error for a missing peer dependency.
+ */
+export function withOutsideModules(text, { entry, peers }) {
+  const loading = (call, argument) => {
+    // A name in a variable keeps bundlers away from an optional library.
+    if (!argument.startsWith('"') || argument === '"classic-level"') {
+      return `${OUTSIDE}.loadInstalled(${argument}, () => ${call})`;
+    }
+    const isPeer = peers.some((name) => argument === `"${name}"` || argument.startsWith(`"${name}/`));
+    return isPeer ? `${OUTSIDE}.loadPeer("${entry}", ${argument}, () => ${call})` : `${OUTSIDE}.load(() => ${call})`;
+  };
+  return text
+    .replaceAll(/(?<![\w$.])require\(("[^."][^"]*"|[A-Z_]+)\)/g, loading)
+    .replaceAll(/\bimport_meta\d*\.url\b/g, `${OUTSIDE}.file()`)
+    .replaceAll(/\bimport_meta\d*\.dirname\b/g, `${OUTSIDE}.folder()`);
 }
 
 /**

@@ -34,3 +34,18 @@ jobs:
       - run: |
           seed=$((100000000 + GITHUB_RUN_NUMBER * 10000 + ${{ strategy.job-index }} * 1000))
           npm run sim -- --seed "$seed" ${{ matrix.part }} --jobs "$(nproc)" --quiet
+
+  # Finds new releases of package managers, bundlers and peer dependencies that the packages do not work with.
+  install:
+    if: github.repository == 'pulsewire/pulsewire'
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - run: npm ci
+      - run: npm run test:packaging -- --all

@@ -141,11 +141,33 @@ function errorsOf(folder: string, { options, files }: (typeof SETTINGS)[string])
       typeRoots: [join(project, "node_modules", "@types")],
     },
   });
-  const ours = program.getSourceFiles().filter(({ fileName }) => /\/@pulsewire\/|\/types\/[^/]+$/.test(fileName));
+  const ours = program
+    .getSourceFiles()
+    .filter(({ fileName }) => /\/node_modules\/@?pulsewire\/|\/types\/[^/]+$/.test(fileName));
   return [
     ...program.getOptionsDiagnostics(),
     ...ours.flatMap((file) => [...program.getSyntacticDiagnostics(file), ...program.getSemanticDiagnostics(file)]),
   ];
+}
+
+function compile(folder: string, setting: (typeof SETTINGS)[string]): void {
+  const errors = errorsOf(folder, setting);
+  if (errors.length === 0) return;
+  const host = { getCanonicalFileName: (f: string) => f, getCurrentDirectory: () => folder, getNewLine: () => "\n" };
+  throw new Error(ts.formatDiagnostics(errors, host));
+}
+
+/**
+ * Compiles a program that uses every entry point in another project, which has the peer dependencies. Throws for errors.
+ * @param prefix What the names of the entry points start with: `pulsewire/` or `@pulsewire/`.
+ */
+export function compileIn(other: string, prefix: string, resolutions: readonly string[] = Object.keys(SETTINGS)): void {
+  const folder = join(other, "types");
+  mkdirSync(folder, { recursive: true });
+  for (const file of [...NODE, "program.ts"]) writeFileSync(join(folder, file), USE.replaceAll("@pulsewire/", prefix));
+  for (const [name, { options, files }] of Object.entries(SETTINGS)) {
+    if (resolutions.includes(name)) compile(folder, { options, files: files.filter((file) => file !== "compat.mts") });
+  }
 }
 
 /** Installs the types of the official Node client. Installing the package would download a binary. */
@@ -190,14 +212,7 @@ export async function checkTypes(): Promise<void> {
   await check("prepare: the types of the official Node client", addOfficialTypes);
   for (const [name, setting] of Object.entries(SETTINGS)) {
     await check(`the types of all entry points compile with the module resolution "${name}"`, () => {
-      const errors = errorsOf(folder, setting);
-      if (errors.length === 0) return;
-      const host = {
-        getCanonicalFileName: (f: string) => f,
-        getCurrentDirectory: () => folder,
-        getNewLine: () => "\n",
-      };
-      throw new Error(ts.formatDiagnostics(errors, host));
+      compile(folder, setting);
     });
   }
 }

@@ -1,0 +1,73 @@
+// Loads modules from outside the package, also if an application has bundled it. The build copies this file to `dist`.
+
+/** Bundlers give a module an object that has only its exports. */
+const isBundled = typeof module.filename !== "string";
+
+/** Returns the path of the running code: this file, or the application's bundle. An ES module has no `__filename`. */
+function file() {
+  if (typeof __filename === "string") return __filename;
+  const { existsSync, realpathSync } = process.getBuiltinModule("node:fs");
+  return existsSync(process.argv[1] ?? "") ? realpathSync(process.argv[1]) : `${process.cwd()}/index.js`;
+}
+
+const folder = () => process.getBuiltinModule("node:path").dirname(file());
+const requireAt = (path) => process.getBuiltinModule("node:module").createRequire(path);
+
+/**
+ * Runs `require` for a module of Node or a library. In a bundle, two settings are needed while the module loads:
+ * - In an ES module, esbuild loads the modules of Node with a global `require`, and fails without one.
+ * - Vite replaces `bufferutil` by an empty object if it is missing, which `ws` would then call.
+ */
+function load(requiring) {
+  if (!isBundled) return requiring();
+  const lacksRequire = globalThis.require === undefined && process.getBuiltinModule !== undefined;
+  const lacksSetting = process.env.WS_NO_BUFFER_UTIL === undefined;
+  if (lacksRequire) globalThis.require = requireAt(file());
+  if (lacksSetting) process.env.WS_NO_BUFFER_UTIL = "1";
+  try {
+    return requiring();
+  } finally {
+    if (lacksRequire) delete globalThis.require;
+    if (lacksSetting) delete process.env.WS_NO_BUFFER_UTIL;
+  }
+}
+
+/** Runs `require` for a library that cannot be bundled. A bundle loads it from the `node_modules` above itself. */
+function loadInstalled(name, requiring) {
+  if (!isBundled) return requiring();
+  const fromBundle = requireAt(file());
+  for (const owner of ["@pulsewire/server", "pulsewire", undefined]) {
+    try {
+      return (owner === undefined ? fromBundle : requireAt(fromBundle.resolve(`${owner}/package.json`)))(name);
+    } catch (error) {
+      if (error?.code !== "MODULE_NOT_FOUND") throw error;
+    }
+  }
+  const error = new Error(`Cannot find module '${name}', which cannot be bundled; install it beside ${file()}`);
+  throw Object.assign(error, { code: "MODULE_NOT_FOUND" });
+}
+
+/**
+ * Runs `require` for an optional peer dependency, and names the package to install if it is missing. The client can also
+ * come from the package `pulsewire`.
+ */
+function loadPeer(user, specifier, requiring) {
+  const [name] = /^(?:@[^/]+\/)?[^/]+/.exec(specifier);
+  const isMissing = (error, missing) => error?.code === "MODULE_NOT_FOUND" && error.message.includes(`'${missing}`);
+  try {
+    return load(requiring);
+  } catch (cause) {
+    if (!isMissing(cause, name)) throw cause;
+    const isOurs = name === "@pulsewire/client";
+    try {
+      if (isOurs && !isBundled) return module.require(specifier.slice(1));
+    } catch (error) {
+      if (!isMissing(error, "pulsewire")) throw error;
+    }
+    const advice = isOurs ? "install it in the same way as the server" : `install it with: npm install ${name}`;
+    const error = new Error(`${user} needs the package ${name}; ${advice}`, { cause });
+    throw Object.assign(error, { code: "MODULE_NOT_FOUND" });
+  }
+}
+
+module.exports = { file, folder, load, loadInstalled, loadPeer };

@@ -1,0 +1,18 @@
+// The script `prepare`: builds the package `pulsewire` when a project installs this repository, or `npm pack` packs it.
+// npm also runs the script when it installs the dependencies of a clone, which needs no build.
+import { execFileSync } from "node:child_process";
+import { existsSync, realpathSync } from "node:fs";
+import { join } from "node:path";
+
+const root = realpathSync(join(import.meta.dirname, ".."));
+const { npm_command: command, npm_config_local_prefix: project, npm_config_user_agent: agent = "" } = process.env;
+// pnpm prepares a git dependency by running npm in it, and only the user agent shows that.
+const isOwnInstallation =
+  agent.startsWith("npm/") && command !== "pack" && project !== undefined && realpathSync(project) === root;
+
+if (!isOwnInstallation) {
+  // The standard output belongs to the package manager: `npm pack` prints the name of the tarball there.
+  const run = (script) => execFileSync(process.execPath, [join(root, script)], { stdio: ["ignore", 2, 2] });
+  if (!existsSync(join(root, "node_modules", "esbuild"))) run(".ci/install.mjs");
+  run(".build/combined.mjs");
+}

@@ -1,0 +1,165 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { checkApplications } from "./applications.ts";
+import { copyRepository } from "./clone.ts";
+import { all, check, install, newProject, root, run, runBeside, tool } from "./kit.ts";
+import { compileIn } from "./types.ts";
+
+const README = readFileSync(join(root, "README.md"), "utf8");
+const EXAMPLE = /```[jt]s\n([\s\S]*?)```/.exec(README)?.[1] ?? "";
+const PEERS = ["rxjs@7", "avsc@5", "protobufjs@8", "@opentelemetry/api@1", "msw@2", "vitest@4"];
+
+/** Uses what needs more than the modules: the native code of a data directory, and the files of the console. */
+const SERVER = `import { PulsarClient, MessageId } from "pulsewire/client";
+import { startCluster } from "pulsewire/server";
+import { startTestCluster } from "pulsewire/server/testing";
+for (const isFirst of [true, false]) {
+  const cluster = await startCluster({ dataDir: "data" });
+  const client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+  if (isFirst) await (await client.createProducer({ topic: "t" })).send("stored");
+  const reader = await client.createReader({ topic: "t", startMessageId: MessageId.earliest });
+  for await (const message of reader) { console.log(message.text()); break; }
+  await client.close();
+  if (!(await (await fetch(cluster.adminUrl + "/console/")).text()).includes("/console/assets/")) throw new Error("console");
+  await cluster.close();
+}
+const t = await startTestCluster();
+console.log(t.client instanceof PulsarClient);
+await t.close();
+`;
+
+/** Compares what `import` and `require` return for each entry, and for those of the separate packages in the arguments. */
+const ENTRIES = `import { createRequire } from "node:module";
+const require = createRequire(import.meta.url);
+const entries = Object.keys(require("pulsewire/package.json").exports).filter((entry) => !/json|vitest|msw/.test(entry));
+for (const name of entries.map((entry) => "pulsewire" + entry.slice(1))) {
+  const imported = await import(name);
+  const others = process.argv.slice(2).some((separate) => name.startsWith(separate.slice(1))) ? ["@" + name] : [];
+  for (const other of [name, ...others]) {
+    for (const key of Object.keys(imported).filter((key) => key !== "default")) {
+      if (imported[key] === undefined || imported[key] !== require(other)[key]) throw new Error(other + " has another " + key);
+    }
+  }
+}
+const { PulsarClient } = await import("pulsewire/client");
+for (const name of ["pulsewire/server/testing", "pulsewire/server/msw"]) {
+  for (const { startTestCluster } of [await import(name), require(name)]) {
+    const t = await startTestCluster();
+    if (!(t.client instanceof PulsarClient)) throw new Error(name + " has another client");
+    await t.close();
+  }
+}
+`;
+
+const FIXTURES = `import { PulsarClient } from "pulsewire/client";
+import { test } from "pulsewire/server/vitest";
+test("the fixture has our client", ({ pulsar, expect }) => expect(pulsar.client).toBeInstanceOf(PulsarClient));
+`;
+
+interface Manager {
+  /** The package that contains the program. Default: npm is already installed. */
+  readonly from?: string;
+  readonly program: string;
+  /** The arguments that run the command of an installed package. */
+  readonly exec: readonly string[];
+  /** Whether Node finds the packages only if this program starts it. */
+  readonly startsNode?: boolean;
+  /** The arguments for a git URL, as in the documentation. Missing if the program cannot build a git dependency. */
+  readonly git?: (url: string) => readonly string[];
+}
+
+const MANAGERS: Readonly<Record<string, Manager>> = {
+  npm: { program: "npm", exec: ["exec", "--no", "--"] },
+  pnpm: {
+    from: "pnpm@latest",
+    program: "pnpm",
+    exec: ["exec"],
+    git: (url) => [`--allow-build=pulsewire@${url}`, "--allow-build=classic-level", url],
+  },
+  "Yarn 1": { from: "yarn@1", program: "yarn", exec: ["--silent", "run"] },
+  "Yarn 4": { from: "@yarnpkg/cli-dist@4", program: "yarn", exec: ["run"], startsNode: true },
+  Bun: { from: "bun@1", program: "bun", exec: ["run"] },
+};
+
+/** Runs the README's example, a data directory, the console and the command in a project that has the packages. */
+async function use(folder: string, prefix: string, { program, exec, startsNode }: Manager): Promise<void> {
+  for (const [code, expected] of [
+    [EXAMPLE, "42 apples\n"],
+    [SERVER, "stored\nstored\ntrue\n"],
+  ] as const) {
+    writeFileSync(join(folder, "program.mjs"), code.replaceAll('"pulsewire/', `"${prefix}`));
+    const output = startsNode
+      ? await runBeside(program, ["node", "--no-warnings", "program.mjs"], folder)
+      : await runBeside(process.execPath, ["program.mjs"], folder);
+    if (output !== expected) throw new Error(output);
+  }
+  const help = await runBeside(program, [...exec, "pulsewire", "--help"], folder);
+  if (!help.includes("--http-port")) throw new Error(help);
+}
+
+async function installAndUse(manager: Manager, args: readonly string[], prefix: string): Promise<string> {
+  const program = manager.from === undefined ? manager.program : await tool(manager.from, manager.program);
+  const folder = newProject();
+  // Not every program reads the settings of npm. Their caches would return an older tarball with the same path.
+  const registry = run("npm", ["config", "get", "registry"], folder).trim();
+  const settings = {
+    YARN_NPM_REGISTRY_SERVER: registry,
+    YARN_UNSAFE_HTTP_WHITELIST: new URL(registry).hostname,
+    BUN_INSTALL_CACHE_DIR: join(folder, ".bun"),
+    ...(manager.from === "yarn@1" ? { YARN_REGISTRY: registry, YARN_CACHE_FOLDER: join(folder, ".yarn") } : {}),
+  };
+  await runBeside(program, ["add", ...args], folder, settings);
+  await use(folder, prefix, { ...manager, program });
+  return (await runBeside(program, ["--version"], folder)).trim();
+}
+
+export async function checkTarballs(tarballs: readonly string[]): Promise<void> {
+  for (const [name, manager] of Object.entries(MANAGERS)) {
+    if (!all && name !== "pnpm") continue;
+    await check(`${name} installs the tarballs, and the README's example runs`, () =>
+      installAndUse(manager, tarballs, "@pulsewire/"),
+    );
+  }
+}
+
+/** Checks the package `pulsewire`, which a git URL installs. */
+export async function checkGit(tarballs: readonly string[]): Promise<void> {
+  const folder = newProject({ "entries.mjs": ENTRIES, "fixtures.test.mjs": FIXTURES });
+  const url = (): string => `git+${pathToFileURL(copyRepository()).href}`;
+  await check("git: npm installs the repository, and the README's example runs", async () => {
+    await install([url(), ...PEERS], folder);
+    await use(folder, "pulsewire/", MANAGERS.npm as Manager);
+  });
+  if (existsSync(join(folder, "node_modules", "pulsewire"))) await checkCombined(folder, tarballs);
+  for (const [name, manager] of Object.entries(all ? MANAGERS : {})) {
+    const { git } = manager;
+    if (git === undefined) continue;
+    await check(`git: ${name} installs the repository, and the README's example runs`, () =>
+      installAndUse(manager, git(url()), "pulsewire/"),
+    );
+  }
+}
+
+async function checkCombined(folder: string, tarballs: readonly string[]): Promise<void> {
+  await check("git: all entries load, and no class exists twice", async () => {
+    await runBeside(process.execPath, ["entries.mjs"], folder);
+    await runBeside(process.execPath, ["node_modules/vitest/vitest.mjs", "run"], folder);
+  });
+  await check("git: the types of all entries compile", () =>
+    compileIn(folder, "pulsewire/", all ? undefined : ["nodenext"]),
+  );
+  await checkApplications(folder, "pulsewire/");
+  await check("git: no class exists twice in a project that also has the separate packages", async () => {
+    // Unpack the tarballs, because npm would build the git dependency again.
+    const added: string[] = [];
+    for (const name of ["server", "client"]) {
+      const target = join(folder, "node_modules", "@pulsewire", name);
+      const tarball = tarballs.find((path) => path.includes(`pulsewire-${name}-`)) as string;
+      mkdirSync(target, { recursive: true });
+      await runBeside("tar", ["xzf", tarball, "--strip-components=1"], target);
+      added.push(`@pulsewire/${name}`);
+      await runBeside(process.execPath, ["entries.mjs", ...added], folder);
+    }
+  });
+}

@@ -1,0 +1,176 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { S3Server } from "../../packages/server/src/offload/stores/s3-server-fixture.ts";
+import { all, check, install, newProject, root, runBeside, tool } from "./kit.ts";
+import { compileIn } from "./types.ts";
+
+const program = (imports: string, body: string, options = "{}"): string => `import assert from "node:assert/strict";
+import { autoConsumeSchema, PulsarClient } from "@pulsewire/client";
+import { startTestCluster } from "@pulsewire/server/testing";
+${imports}
+const t = await startTestCluster(${options});
+/** Sends a value, and returns what consumers receive with the same schema and with the registered one. */
+async function roundTrip(schema, format, value) {
+  const topic = t.topic("values");
+  const producer = await t.client.createProducer({ topic, schema });
+  const schemas = [schema, autoConsumeSchema(format)];
+  const consumers = await Promise.all(schemas.map((schema, i) => t.client.subscribe({ topic, subscription: "s" + i, schema })));
+  await producer.send({ value });
+  const [own, record] = await Promise.all(consumers.map(async (consumer) => (await consumer.receive()).value));
+  return [own, Object.fromEntries(record.fields.map((name) => [name, record.getField(name)]))];
+}
+${body}
+await t.close();
+`;
+
+/** A program for each peer dependency, which uses it through our packages. */
+const PROGRAMS: Readonly<Record<string, string>> = {
+  rxjs: program(
+    `import { acknowledging, messages$, sendTo } from "@pulsewire/client/rxjs";
+import { from, lastValueFrom, take, toArray } from "rxjs";`,
+    `const consumer = await t.client.subscribe({ topic: "t", subscription: "s" });
+await lastValueFrom(from(["a", "b"]).pipe(sendTo(await t.client.createProducer({ topic: "t" }))));
+const texts = messages$(consumer).pipe(acknowledging(async (message) => message.text()), take(2), toArray());
+assert.deepEqual(await lastValueFrom(texts), ["a", "b"]);`,
+  ),
+  avsc: program(
+    'import { avroFormat, avroSchema } from "@pulsewire/client/avro";',
+    `const fields = [{ name: "id", type: "string" }, { name: "note", type: ["null", "string"] }];
+const value = { id: "ä", note: "x" };
+for (const read of await roundTrip(avroSchema({ type: "record", name: "R", fields }), avroFormat(), value)) {
+  assert.deepEqual({ ...read }, value);
+}`,
+  ),
+  protobufjs: program(
+    `import { protobufFormat, protobufNativeSchema, protobufSchema } from "@pulsewire/client/protobuf";
+import Pulsar from "@pulsewire/client/compat";
+import protobuf from "protobufjs";`,
+    `const { root } = protobuf.parse(\`syntax = "proto3"; package shop; enum Kind { S = 0; L = 1; }
+message Line { int64 count = 1; repeated uint64 ids = 2; }
+message Order { Kind kind = 1; repeated Line lines = 2; map<string, Line> named = 3; map<int64, sint64> big = 4; }\`);
+const line = { count: -(2n ** 60n) - 1n, ids: [2n ** 64n - 1n] };
+const value = { kind: "L", lines: [line], named: { n: line }, big: { "-9007199254740993": 2n ** 62n, 12345678: 0n } };
+const order = root.lookupType("shop.Order");
+assert.deepEqual(await roundTrip(protobufNativeSchema(order), protobufFormat(), value), [value, value]);
+const older = protobufSchema(root.lookupType("shop.Line"));
+assert.deepEqual(older.decode(older.encode(line)), line);
+const again = Pulsar.ProtobufNativeSchema.createRootFromJson(root.toJSON());
+assert.equal(typeof again.toDescriptor, "function");`,
+  ),
+  "@opentelemetry/api": program(
+    `import { openTelemetry } from "@pulsewire/client/opentelemetry";
+import { trace } from "@opentelemetry/api";`,
+    `const spans = [];
+const context = { traceId: "1".repeat(32), spanId: "2".repeat(16), traceFlags: 1 };
+trace.setGlobalTracerProvider({ getTracer: () => ({ startSpan: (name) => (spans.push(name), trace.wrapSpanContext(context)) }) });
+const client = new PulsarClient({ serviceUrl: t.serviceUrl, telemetry: openTelemetry() });
+const consumer = await client.subscribe({ topic: "t", subscription: "s" });
+await (await client.createProducer({ topic: "t" })).send("x");
+await consumer.acknowledge(await consumer.receive());
+await client.close();
+assert.ok(spans.length >= 2, spans.join());`,
+  ),
+  msw: program(
+    `import { PulsarAdmin } from "@pulsewire/client/admin";
+import { pageRuntime, pulsarHandlers } from "@pulsewire/server/msw";
+import { setupServer } from "msw/node";`,
+    `const urls = { webSocketUrl: "ws://127.0.0.1:1/ws/binary", adminUrl: "http://127.0.0.1:1" };
+const server = setupServer(...pulsarHandlers(t, urls));
+server.listen();
+const client = new PulsarClient({ serviceUrl: urls.webSocketUrl, runtime: pageRuntime() });
+const consumer = await client.subscribe({ topic: "t", subscription: "s" });
+await (await client.createProducer({ topic: "t" })).send("x");
+assert.equal((await consumer.receive()).text(), "x");
+await client.close();
+assert.deepEqual(await new PulsarAdmin({ serviceUrl: urls.adminUrl }).topics.list("public/default"), ["persistent://public/default/t"]);
+const printed = [];
+console.error = (text) => printed.push(text);
+const plain = new PulsarClient({ serviceUrl: urls.webSocketUrl, operationTimeoutMs: 900 });
+await assert.rejects(plain.createProducer({ topic: "t" }));
+await plain.close();
+assert.match(printed.join(), /pageRuntime/);
+server.close();`,
+    '{ network: "memory" }',
+  ),
+  vitest: `import { test } from "@pulsewire/server/vitest";
+test("the fixture is a cluster", async ({ pulsar, expect }) => {
+  expect((await (await pulsar.client.createProducer({ topic: "t" })).send("x")).entryId).toBe(0);
+});`,
+  "@aws-sdk/client-s3": program(
+    'import { setTimeout } from "node:timers/promises";',
+    `const producer = await t.client.createProducer({ topic: "t" });
+await producer.send("cold");
+await t.admin.topics.unload("t");
+await t.admin.topics.offload("t", await producer.send("hot"));
+const isRunning = async () => (await t.admin.topics.offloadStatus("t")).status === "RUNNING";
+for (let seconds = 0; seconds < 90 && (await isRunning()); seconds++) await setTimeout(1000);
+assert.equal((await t.admin.topics.offloadStatus("t")).status, "SUCCESS");`,
+    `{ settings: {
+  managedLedgerOffloadDriver: "S3",
+  s3ManagedLedgerOffloadBucket: "cold",
+  s3ManagedLedgerOffloadServiceEndpoint: process.argv[2],
+  s3ManagedLedgerOffloadCredentialId: "id",
+  s3ManagedLedgerOffloadCredentialSecret: "secret",
+} }`,
+  ),
+};
+
+/** The peers whose oldest versions are checked for every change. */
+const SAMPLE = ["rxjs", "avsc", "protobufjs", "@opentelemetry/api"];
+
+/** Returns the oldest and the newest version of each major version that the packages accept, by peer. */
+function versionsOfPeers(): Map<string, string[]> {
+  const { peerDependencies } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+  const peers = Object.entries<string>(peerDependencies).filter(([name]) => !name.startsWith("@pulsewire/"));
+  return new Map(
+    peers.map(([name, range]) => {
+      if (!/^\^[\d.]+( \|\| \^[\d.]+)*$/.test(range)) throw new Error(`write the range of ${name} as ^1.2.3 || ^2.0.0`);
+      return [name, range.split(" || ").flatMap((major) => [major.slice(1), major])];
+    }),
+  );
+}
+
+async function runProgram(peer: string, node: string, folder: string): Promise<void> {
+  const file = fileOf(peer);
+  if (peer === "vitest") await runBeside(node, ["node_modules/vitest/vitest.mjs", "run", file], folder);
+  else if (peer === "@aws-sdk/client-s3") {
+    await using storage = await S3Server.start();
+    // Older versions of the SDK wait five minutes for a silent storage.
+    storage.unanswered = 1;
+    await runBeside(node, [file, storage.url], folder);
+    if (storage.objects.size === 0) throw new Error("nothing was offloaded");
+  } else await runBeside(node, [file], folder);
+}
+
+const fileOf = (peer: string): string => `${peer.replaceAll(/\W/g, "")}.test.mjs`;
+
+/** Installs the first version of each peer in one project, the second in the next one, and so on. */
+export async function checkPeers(tarballs: readonly string[]): Promise<void> {
+  const peers = [...versionsOfPeers()].filter(([name]) => all || SAMPLE.includes(name));
+  const files = Object.fromEntries(Object.entries(PROGRAMS).map(([peer, code]) => [fileOf(peer), code]));
+  const rounds = all ? Math.max(...peers.map(([, versions]) => versions.length)) : 1;
+  let newerNode: Promise<string> | undefined;
+  for (let round = 0; round < rounds; round++) {
+    const folder = newProject(files);
+    const specifiers = peers.map(([name, versions]) => `${name}@${versions[round] ?? versions.at(-1)}`);
+    let installed: Promise<void> | undefined;
+    const prepare = (): Promise<void> => (installed ??= install([...tarballs, ...specifiers], folder));
+    for (const [name, versions] of peers.filter(([, { length }]) => round < length)) {
+      await check(`peer: ${name} ${versions[round]}`, async () => {
+        await prepare();
+        const { version, engines } = JSON.parse(
+          readFileSync(join(folder, "node_modules", name, "package.json"), "utf8"),
+        );
+        const needsNewerNode = /^\W*2[2-9]/.test(engines?.node ?? "");
+        if (needsNewerNode) newerNode ??= tool("node@24", "node");
+        await runProgram(name, (needsNewerNode && (await newerNode)) || process.execPath, folder);
+        return version;
+      });
+    }
+    if (!all) continue;
+    await check(`peer: the types compile with ${specifiers.join(" ")}`, async () => {
+      await prepare();
+      compileIn(folder, "@pulsewire/", ["bundler"]);
+    });
+  }
+}
