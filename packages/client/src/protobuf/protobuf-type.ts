@@ -19,6 +19,12 @@ interface FileSet {
   file: { name?: string; package?: string; syntax?: string; messageType?: { name?: string }[] }[];
 }
 
+/** What the import of the descriptor adds to `Root`. The path that all versions have lacks these types. */
+interface Descriptors {
+  toDescriptor(syntax: string): FileSet;
+  fromDescriptor(set: unknown): Root;
+}
+
 const { FileDescriptorSet } = descriptor as unknown as { FileDescriptorSet: Type };
 
 /** Values are plain objects with all fields: 64-bit numbers as `bigint`, and enums by name. */
@@ -50,8 +56,7 @@ export function protobufBytes(type: Type, value: unknown): Uint8Array {
 
 /** Returns the definition of a message type, including all other types in its root. */
 export function nativeDefinition(type: Type): Uint8Array {
-  const root: Root = type.root;
-  const set = root.toDescriptor("proto3") as unknown as FileSet;
+  const set = (type.root as unknown as Descriptors).toDescriptor("proto3");
   const packageName = packageOf(type);
   const owner = set.file.find((file) => (file.package ?? "") === packageName) ?? set.file[0];
   if (owner === undefined) throw new TypeError(`${type.fullName} is not part of a .proto file`);
@@ -69,7 +74,7 @@ export function nativeType(schema: Uint8Array): Type {
   const definition = JSON.parse(new TextDecoder().decode(schema)) as NativeDefinition;
   const bytes = Uint8Array.from(atob(definition.fileDescriptorSet), (c) => c.charCodeAt(0));
   const set = FileDescriptorSet.decode(bytes);
-  const root = protobuf.Root.fromDescriptor(set as never);
+  const root = (protobuf.Root as unknown as Descriptors).fromDescriptor(set);
   restoreMaps(root);
   return root.lookupType(definition.rootMessageTypeName);
 }
