@@ -4,6 +4,7 @@ import { decodeText } from "../kit/decode-text.ts";
 import { createMemoryMessenger } from "../memory/memory-messenger.ts";
 import { type Network, NetworkError } from "../network.ts";
 import type { ClientRuntime, ServerRuntime } from "../runtime.ts";
+import { AddressOrder } from "./address-order.ts";
 import { nodeClock } from "./node-clock.ts";
 import { createNodeCodec } from "./node-codec.ts";
 import { connect } from "./node-connect.ts";
@@ -52,7 +53,7 @@ function cpuTimeMs(): number {
 
 /** Creates the runtime for Node.js, Bun and Deno. */
 export function createNodeRuntime(): ServerRuntime {
-  const network: Network = { connect, fetch: nodeFetch, listen: listenStream, listenHttp };
+  const network: Network = { ...outgoing(), listen: listenStream, listenHttp };
   return {
     clock: nodeClock,
     random: nodeRandom,
@@ -71,8 +72,16 @@ export function createNodeRuntime(): ServerRuntime {
  * Creates the runtime of a client. It cannot accept connections, so that bundlers can omit the code of the listeners.
  */
 export function createNodeClientRuntime(): ClientRuntime {
-  const network: Network = { connect, fetch: nodeFetch, listen: noListening, listenHttp: noListening };
+  const network: Network = { ...outgoing(), listen: noListening, listenHttp: noListening };
   return { clock: nodeClock, random: nodeRandom, network, codec: createNodeCodec(), readTextFile, captureContext };
+}
+
+function outgoing(): Pick<Network, "connect" | "fetch"> {
+  const order = new AddressOrder();
+  return {
+    connect: (address, options = {}) => connect(address, options, order),
+    fetch: (request, options) => nodeFetch(request, options, order),
+  };
 }
 
 function captureContext(): (run: () => void) => void {

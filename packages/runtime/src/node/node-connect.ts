@@ -1,13 +1,17 @@
 import { connect as connectTcp, type Socket } from "node:net";
-import { connect as connectTls } from "node:tls";
+import { checkServerIdentity, connect as connectTls, type PeerCertificate } from "node:tls";
 import { platformDelay } from "../kit/long-timer.ts";
 import { pemText } from "../kit/pem-text.ts";
 import { type Address, type Channel, type ClientTlsOptions, type ConnectOptions, NetworkError } from "../network.ts";
+import type { AddressOrder } from "./address-order.ts";
 import { SocketChannel } from "./socket-channel.ts";
 import { system } from "./system-timers.ts";
 import { WebSocketChannel } from "./websocket-channel.ts";
 
-const CONNECT_TIMEOUT_MS = 10_000;
+export const CONNECT_TIMEOUT_MS = 10_000;
+
+/** Sent with each HTTP request, because web application firewalls can block requests without this header. */
+export const USER_AGENT = "Pulsewire";
 
 /** Converts TLS settings to the options of Node.js. */
 export function tlsOptions(tls: ClientTlsOptions | undefined): object {
@@ -18,8 +22,24 @@ export function tlsOptions(tls: ClientTlsOptions | undefined): object {
     ...(cert === undefined ? {} : { cert: pemText(cert) }),
     ...(key === undefined ? {} : { key: pemText(key) }),
     rejectUnauthorized: tls.allowInsecure !== true,
+    ...(tls.serverName === undefined ? {} : namedServer(tls.serverName)),
     ...(tls.verifyHostname === false ? { checkServerIdentity: () => undefined } : {}),
   };
+}
+
+/** Returns the options that request and verify a name. An IP address is only verified, because SNI does not allow it. */
+function namedServer(name: string): object {
+  if (!isIpAddress(name)) return { servername: name };
+  return { checkServerIdentity: (_: string, certificate: PeerCertificate) => checkServerIdentity(name, certificate) };
+}
+
+function isIpAddress(host: string): boolean {
+  return /^[\d.]+$|:/.test(host);
+}
+
+/** Returns the port of an HTTP or WebSocket URL. */
+export function portOf({ port, protocol }: URL): number {
+  return Number(port) || (protocol === "https:" || protocol === "wss:" ? 443 : 80);
 }
 
 interface Attempt {
@@ -72,26 +92,20 @@ export function failure(what: string, error: NodeJS.ErrnoException): NetworkErro
   return new NetworkError(tls ? "TlsFailed" : "ConnectFailed", detail, { cause: error });
 }
 
-/**
- * Returns the TLS option with the server name to request. Omits the option for an IP address, which is not allowed as a
- * server name.
- */
-function serverName(host: string, address: Extract<Address, { transport: "tcp" | "tls" }>): { servername?: string } {
-  const name = (address.transport === "tls" ? address.tls?.serverName : undefined) ?? host;
-  return /^[\d.]+$|:/.test(name) ? {} : { servername: name };
-}
-
 function connectSocket(
   address: Extract<Address, { transport: "tcp" | "tls" }>,
   options: ConnectOptions,
+  order: AddressOrder,
 ): Promise<Channel> {
   const { host, port } = address;
   const what = `${host}:${port}`;
   return bounded(what, options, (resolve, reject) => {
     const secure = address.transport === "tls";
+    const target = { host, port, ...order.optionsFor(port, options.timeoutMs ?? CONNECT_TIMEOUT_MS) };
     const socket: Socket = secure
-      ? connectTls({ host, port, ...serverName(host, address), ...tlsOptions(address.tls) })
-      : connectTcp({ host, port });
+      ? connectTls({ ...target, ...(isIpAddress(host) ? {} : { servername: host }), ...tlsOptions(address.tls) })
+      : connectTcp(target);
+    order.watch(socket);
     const onError = (error: Error): void => reject(failure(what, error));
     socket.once("error", onError);
     socket.once(secure ? "secureConnect" : "connect", () => {
@@ -106,13 +120,16 @@ function connectSocket(
 async function connectWebSocket(
   address: Extract<Address, { transport: "websocket" }>,
   options: ConnectOptions,
+  order: AddressOrder,
 ): Promise<Channel> {
   // Loaded on first use, because it takes a third of the time to import the client.
   const { WebSocket } = await import("ws");
   return bounded(address.url, options, (resolve, reject) => {
     const socket = new WebSocket(address.url, {
       perMessageDeflate: false,
-      ...(address.headers === undefined ? {} : { headers: { ...address.headers } }),
+      headers: { "user-agent": USER_AGENT, ...address.headers },
+      finishRequest: (request) => request.once("socket", (raw) => order.watch(raw)).end(),
+      ...order.optionsFor(portOf(new URL(address.url)), options.timeoutMs ?? CONNECT_TIMEOUT_MS),
       ...tlsOptions(address.tls),
     });
     const onError = (error: Error): void => reject(failure(address.url, error));
@@ -131,12 +148,12 @@ async function connectWebSocket(
 }
 
 /** Connects over TCP, TLS or WebSocket. */
-export function connect(address: Address, options: ConnectOptions = {}): Promise<Channel> {
-  if (address.transport === "websocket") return connectWebSocket(address, options);
+export function connect(address: Address, options: ConnectOptions, order: AddressOrder): Promise<Channel> {
+  if (address.transport === "websocket") return connectWebSocket(address, options, order);
   if (address.transport === "memory") {
     return Promise.reject(
       new NetworkError("Unsupported", 'the transport "memory" is not supported; use "tcp", "tls" or "websocket"'),
     );
   }
-  return connectSocket(address, options);
+  return connectSocket(address, options, order);
 }

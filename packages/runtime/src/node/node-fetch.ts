@@ -4,8 +4,9 @@ import https from "node:https";
 import { platformDelay } from "../kit/long-timer.ts";
 import { readAll } from "../kit/read-all.ts";
 import { ANSWER_BYTES_MAX, type FetchOptions, NetworkError } from "../network.ts";
+import { AddressOrder } from "./address-order.ts";
 import { brokenResponses } from "./fake-microtasks.ts";
-import { failure, tlsOptions } from "./node-connect.ts";
+import { CONNECT_TIMEOUT_MS, failure, portOf, tlsOptions, USER_AGENT } from "./node-connect.ts";
 
 const TIMEOUT_MS = 30_000;
 const REDIRECTS_MAX = 20;
@@ -20,7 +21,11 @@ interface Hop {
 }
 
 /** Sends a request and reads the whole response. Unlike the `fetch` function of Node.js, supports TLS settings. */
-export async function nodeFetch(request: Request, options: FetchOptions = {}): Promise<Response> {
+export async function nodeFetch(
+  request: Request,
+  options: FetchOptions = {},
+  order: AddressOrder = new AddressOrder(),
+): Promise<Response> {
   const broken = await brokenResponses();
   if (broken !== undefined) throw new NetworkError("Unsupported", broken);
   const timeoutMs = options.timeoutMs ?? TIMEOUT_MS;
@@ -30,7 +35,7 @@ export async function nodeFetch(request: Request, options: FetchOptions = {}): P
   let hop: Hop = { url: new URL(request.url), method: request.method, headers: new Headers(headers), body };
   try {
     for (let redirects = 0; ; redirects++) {
-      const response = await send(hop, options, signal);
+      const response = await send(hop, options, signal, order);
       const location = response.headers.get("location");
       if (!REDIRECTS.has(response.status) || location === null || request.redirect === "manual") return response;
       if (request.redirect === "error" || redirects >= REDIRECTS_MAX) {
@@ -64,17 +69,29 @@ function redirected(hop: Hop, url: URL, status: number): Hop {
   return { url, method: "GET", headers, body: new Uint8Array(0) };
 }
 
-function send(hop: Hop, options: FetchOptions, signal: AbortSignal): Promise<Response> {
+function send(hop: Hop, options: FetchOptions, signal: AbortSignal, order: AddressOrder): Promise<Response> {
   const secure = hop.url.protocol === "https:";
-  const headers: Record<string, string> = Object.fromEntries(hop.headers);
+  const headers: Record<string, string> = { "user-agent": USER_AGENT, ...Object.fromEntries(hop.headers) };
+  const connectMs = Math.min(CONNECT_TIMEOUT_MS, options.timeoutMs ?? TIMEOUT_MS);
   if (hop.body.length > 0) headers["content-length"] = String(hop.body.length);
   return new Promise<Response>((resolve, reject) => {
     // Use no agent, so that the connection closes after the response.
-    const common = { method: hop.method, headers, signal, agent: false };
+    const common = {
+      method: hop.method,
+      headers,
+      signal,
+      agent: false,
+      ...order.optionsFor(portOf(hop.url), connectMs),
+    };
     const outgoing = secure
       ? https.request(hop.url, { ...common, ...tlsOptions(options.tls) })
       : http.request(hop.url, common);
-    outgoing.on("error", reject);
+    outgoing.once("socket", (socket) => order.watch(socket));
+    outgoing.on("error", (error) => {
+      // The caller can send the next request before the socket has closed.
+      if (outgoing.socket) order.learnFrom(outgoing.socket);
+      reject(error);
+    });
     const bytesMax = options.answerBytesMax ?? ANSWER_BYTES_MAX;
     outgoing.on("response", (incoming) => read(incoming, bytesMax, hop.url.href).then(resolve, reject));
     outgoing.end(hop.body);
