@@ -86,8 +86,11 @@ export interface ProducerTelemetry {
 
 /** Receives the result of sending a message. */
 export interface SendTelemetry {
-  /** Called when the message has been stored with this id. If sending failed, `error` is set instead. */
-  ended(id: MessageId | undefined, error?: unknown): void;
+  /**
+   * Called when the message has been stored with this id. If sending failed, `error` is set instead. `seconds` is the
+   * time since the call of `send`.
+   */
+  ended(id: MessageId | undefined, error?: unknown, seconds?: number): void;
 }
 
 /** Receives events of the consumer of one topic or partition. */

@@ -8,6 +8,16 @@ import { spanAttributes, topicAttributes } from "./topic-attributes.ts";
 /** Maximum number of open spans for unacknowledged messages. Beyond this number, the oldest span is ended. */
 const OPEN_SPANS_MAX = 10_000;
 
+/** The `error.type` for each way in which the span of a message ends without an acknowledgement. */
+const ERROR_TYPES = {
+  "delivered again": "Redelivered",
+  "never acknowledged": "NeverAcknowledged",
+  "negatively acknowledged": "NegativelyAcknowledged",
+  "the consumer was closed": "ConsumerClosed",
+} as const;
+
+type Failure = keyof typeof ERROR_TYPES;
+
 interface OpenSpan extends MessagePlace {
   readonly span: Span;
 }
@@ -82,7 +92,7 @@ export class ConsumerInstruments implements ConsumerTelemetry {
     for (const key of [...this.#open.keys()]) this.#end(key, "the consumer was closed");
   }
 
-  #endWhere(place: MessagePlace, cumulative: boolean, why: string | undefined): void {
+  #endWhere(place: MessagePlace, cumulative: boolean, why: Failure | undefined): void {
     if (this.#open.size === 0) return;
     if (!cumulative && place.batchIndex >= 0) {
       this.#end(keyOf(place), why);
@@ -94,12 +104,15 @@ export class ConsumerInstruments implements ConsumerTelemetry {
     }
   }
 
-  #end(key: string, why: string | undefined): void {
+  #end(key: string, why: Failure | undefined): void {
     const open = this.#open.get(key);
     if (open === undefined) return;
     this.#open.delete(key);
     open.span.setAttribute("messaging.pulsar.acknowledgment.type", why ?? "acknowledged");
-    if (why !== undefined) open.span.setStatus({ code: SpanStatusCode.ERROR, message: why });
+    if (why !== undefined) {
+      open.span.setAttribute("error.type", ERROR_TYPES[why]);
+      open.span.setStatus({ code: SpanStatusCode.ERROR, message: why });
+    }
     open.span.end();
   }
 }

@@ -49,7 +49,7 @@ export class Instruments {
     this.producersOpened = count("producer.opened", "Opened producers");
     this.producersClosed = count("producer.closed", "Closed producers");
     this.sendDuration = time("producer.message.send.duration", "Time from sending a message to its receipt");
-    this.sendSize = count("producer.message.send.size", "Sent payload bytes", "By");
+    this.sendSize = count("producer.message.send.size", "Payload bytes of stored messages", "By");
     this.rpcSendDuration = time("producer.rpc.send.duration", "Time from creating an entry to its receipt");
     this.consumersOpened = count("consumer.opened", "Opened consumers");
     this.consumersClosed = count("consumer.closed", "Closed consumers");

@@ -69,6 +69,14 @@ describe("traces", () => {
     const producer = await client.createProducer({ topic: "orders" });
     await expect(producer.send({ data: 5 as never })).rejects.toThrow("InvalidMessage");
     expect(spans.getFinishedSpans()[0]?.status.message).toContain("InvalidMessage");
+    expect(spans.getFinishedSpans()[0]?.attributes["error.type"]).toBe("InvalidMessage");
+  });
+
+  it.each(["abc", "é", "日本語", "a😀b", "\ud83d!"])("contain the size of the text %j in bytes", async (text) => {
+    const { client } = await start();
+    const producer = await client.createProducer({ topic: "orders", batchingEnabled: false });
+    await producer.send(text);
+    expect(spans.getFinishedSpans()[0]?.attributes["messaging.message.body.size"]).toBe(Buffer.byteLength(text));
   });
 
   it("contain a span for each received message, which ends when the message is acknowledged", async () => {
@@ -84,6 +92,7 @@ describe("traces", () => {
     const [good, bad] = spans.getFinishedSpans();
     expect([good?.spanContext().traceId, good?.parentSpanContext?.spanId]).toEqual(["a".repeat(32), "b".repeat(16)]);
     expect([good?.status.code, bad?.status.message]).toEqual([0, "negatively acknowledged"]);
+    expect([good, bad].map((span) => span?.attributes["error.type"])).toEqual([undefined, "NegativelyAcknowledged"]);
     const work = tracerProvider.getTracer("app").startSpan("work", {}, contextOf(first));
     work.end();
     const child = spans.getFinishedSpans().at(-1);
@@ -137,15 +146,19 @@ describe("metrics", () => {
     const { client, broker, clock } = await start();
     const topic = "persistent://public/default/counted";
     const producer = await client.createProducer({ topic: "counted" });
-    const sent = Promise.all(["ab", "c"].map((data) => producer.send(data)));
+    const sent = Promise.all(["ab", "é"].map((data) => producer.send(data)));
     await clock.advance(10);
     await sent;
+    await expect(producer.send(new Uint8Array(6e6))).rejects.toThrow();
     const consumer = await client.subscribe({ topic: "counted", subscription: "s" });
     broker.deliver({ entryId: 0, texts: ["a", "b", "c"] });
     await consumer.acknowledge(await consumer.receive());
     const at = { "pulsar.topic": topic };
-    expect(await metric("pulsar.client.producer.message.send.size", at)).toBe(3);
-    expect(await metric("pulsar.client.producer.message.send.duration", at)).toBe(1);
+    expect(await metric("pulsar.client.producer.message.send.size", at)).toBe(4);
+    const withStatus = (status: string): Record<string, string> => ({ ...at, "pulsar.response.status": status });
+    expect(await metric("pulsar.client.producer.message.send.duration", withStatus("success"))).toBe(2);
+    expect(await metric("pulsar.client.producer.message.send.duration", withStatus("failed"))).toBe(1);
+    expect(await metric("pulsar.client.producer.rpc.send.duration", at)).toBe(1);
     expect(await metric("pulsar.client.producer.opened", at)).toBe(1);
     expect(await metric("pulsar.client.producer.message.pending.count", at)).toBe(0);
     expect(await metric("pulsar.client.consumer.message.received.count", at)).toBe(3);

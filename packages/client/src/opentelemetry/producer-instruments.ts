@@ -1,4 +1,5 @@
 import { type Attributes, context, type Span, SpanKind, SpanStatusCode, type Tracer, trace } from "@opentelemetry/api";
+import { PulsarError } from "../errors.ts";
 import type { MessageId } from "../message-id.ts";
 import type { Amount, ProducerTelemetry, SendTelemetry } from "../observability/telemetry.ts";
 import type { ProducerMessage } from "../producing/producer-message.ts";
@@ -7,18 +8,14 @@ import { setter } from "./message-context.ts";
 import { spanAttributes, topicAttributes } from "./topic-attributes.ts";
 import { propagator } from "./trace-context.ts";
 
-const NO_SEND: SendTelemetry = {
-  ended(): void {
-    // Do nothing, because tracing is disabled or the message is invalid.
-  },
-};
-
 /** Spans and metrics of the producer of one topic or partition. */
 export class ProducerInstruments implements ProducerTelemetry {
   readonly #topic: string;
   readonly #tracer: Tracer | undefined;
   readonly #instruments: Instruments | undefined;
   readonly #attributes: Attributes;
+  readonly #succeeded: Attributes;
+  readonly #failed: Attributes;
   readonly #stopPending: (() => void) | undefined;
 
   constructor(topic: string, pending: () => Amount, tracer: Tracer | undefined, instruments: Instruments | undefined) {
@@ -26,32 +23,41 @@ export class ProducerInstruments implements ProducerTelemetry {
     this.#tracer = tracer;
     this.#instruments = instruments;
     this.#attributes = topicAttributes(topic);
+    this.#succeeded = { ...this.#attributes, "pulsar.response.status": "success" };
+    this.#failed = { ...this.#attributes, "pulsar.response.status": "failed" };
     instruments?.producersOpened.add(1, this.#attributes);
     this.#stopPending = instruments?.pending(this.#attributes, pending);
   }
 
   sending(message: ProducerMessage): { message: ProducerMessage; sending: SendTelemetry } {
-    // Skip invalid messages. The producer rejects them later.
-    if (typeof message !== "object" || message === null) return { message, sending: NO_SEND };
-    const { data } = message;
-    if (data !== undefined && data !== null) this.#instruments?.sendSize.add(data.length, this.#attributes);
-    if (this.#tracer === undefined) return { message, sending: NO_SEND };
-    const attributes = {
-      ...spanAttributes(this.#topic, "send"),
-      ...(data === undefined || data === null ? {} : { "messaging.message.body.size": data.length }),
+    // The message can be invalid. The producer rejects it later.
+    const bytes = sizeOf(message?.data);
+    const span = typeof message === "object" && message !== null ? this.#startSpan(bytes) : undefined;
+    const sending: SendTelemetry = {
+      ended: (id, error, seconds = 0) => {
+        this.#instruments?.sendDuration.record(seconds, id === undefined ? this.#failed : this.#succeeded);
+        if (id !== undefined) this.#instruments?.sendSize.add(bytes ?? 0, this.#attributes);
+        if (span !== undefined) endSpan(span, id, error);
+      },
     };
-    const span = this.#tracer.startSpan(`send ${this.#topic}`, { kind: SpanKind.PRODUCER, attributes });
+    if (span === undefined) return { message, sending };
     const properties = { ...message.properties };
     propagator().inject(trace.setSpan(context.active(), span), properties, setter);
-    return { message: { ...message, properties }, sending: new SendSpan(span) };
+    return { message: { ...message, properties }, sending };
+  }
+
+  #startSpan(bytes: number | undefined): Span | undefined {
+    return this.#tracer?.startSpan(`send ${this.#topic}`, {
+      kind: SpanKind.PRODUCER,
+      attributes: {
+        ...spanAttributes(this.#topic, "send"),
+        ...(bytes === undefined ? {} : { "messaging.message.body.size": bytes }),
+      },
+    });
   }
 
   entrySettled(seconds: number, succeeded: boolean): void {
-    const instruments = this.#instruments;
-    if (instruments === undefined) return;
-    const attributes = { ...this.#attributes, "pulsar.response.status": succeeded ? "success" : "failed" };
-    instruments.rpcSendDuration.record(seconds, attributes);
-    instruments.sendDuration.record(seconds, attributes);
+    this.#instruments?.rpcSendDuration.record(seconds, succeeded ? this.#succeeded : this.#failed);
   }
 
   closed(): void {
@@ -60,20 +66,25 @@ export class ProducerInstruments implements ProducerTelemetry {
   }
 }
 
-class SendSpan implements SendTelemetry {
-  readonly #span: Span;
-
-  constructor(span: Span) {
-    this.#span = span;
+function endSpan(span: Span, id: MessageId | undefined, error: unknown): void {
+  if (id !== undefined) span.setAttribute("messaging.message.id", id.toString());
+  else {
+    const failure = error instanceof Error ? error : new Error(String(error));
+    span.recordException(failure);
+    span.setAttribute("error.type", failure instanceof PulsarError ? failure.code : failure.name);
+    span.setStatus({ code: SpanStatusCode.ERROR, message: failure.message });
   }
+  span.end();
+}
 
-  ended(id: MessageId | undefined, error?: unknown): void {
-    if (id !== undefined) this.#span.setAttribute("messaging.message.id", id.toString());
-    else {
-      const failure = error instanceof Error ? error : new Error(String(error));
-      this.#span.recordException(failure);
-      this.#span.setStatus({ code: SpanStatusCode.ERROR, message: failure.message });
-    }
-    this.#span.end();
+/** Returns the bytes of a payload. A string is sent as UTF-8. */
+function sizeOf(data: ProducerMessage["data"]): number | undefined {
+  if (typeof data !== "string") return data?.length;
+  let bytes = 0;
+  for (let i = 0; i < data.length; i++) {
+    const point = data.codePointAt(i) as number;
+    bytes += point < 0x80 ? 1 : point < 0x800 ? 2 : point < 0x1_0000 ? 3 : 4;
+    if (point >= 0x1_0000) i++;
   }
+  return bytes;
 }

@@ -196,13 +196,16 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
 
   #sendTraced(original: ProducerMessage, telemetry: ProducerTelemetry): Promise<MessageId> {
     const { message, sending } = telemetry.sending(original);
+    const { clock } = this.#context.runtime;
+    const startMs = clock.monotonicMs();
+    const seconds = (): number => (clock.monotonicMs() - startMs) / 1000;
     return this.#send(message).then(
       (id) => {
-        sending.ended(id);
+        sending.ended(id, undefined, seconds());
         return id;
       },
       (error) => {
-        sending.ended(undefined, error);
+        sending.ended(undefined, error, seconds());
         throw forCaller(error);
       },
     );
