@@ -69,6 +69,16 @@ describe("the metrics", () => {
     expect(linesOf(text, "pulsar_producer_msg_rate_in")).toEqual([`${own},producer_name="p",producer_id="1"} 0`]);
   });
 
+  it("have a series for each of several consumers with the same name and id", async () => {
+    await start({ exposeConsumerLevelMetricsInPrometheus: true });
+    const twin = { topic: TOPIC, subscription: "s", subType: 1, consumerId: 7, consumerName: "c" };
+    for (let i = 0; i < 2; i++) {
+      await (await ProtocolClient.connect(runtime, cluster.serviceUrl)).request(CommandType.SUBSCRIBE, twin);
+    }
+    const ends = linesOf(await scrape(), "pulsar_consumer_available_permits").map((line) => line.split('"7"')[1]);
+    expect(ends).toEqual(["} 0", ',duplicate="1"} 0', ',duplicate="2"} 0']);
+  });
+
   it("contain no topics if the settings hide them", async () => {
     await start({ exposeTopicLevelMetricsInPrometheus: false, exposeManagedLedgerMetricsInPrometheus: false });
     const text = await scrape();

@@ -92,10 +92,15 @@ export class TopicMetrics {
     const labels = `${topic},${labelsOf({ subscription: stats.name })}`;
     this.#subscriptions.add(labels, { stats, rates: this.#rates.ratesOf(partOf(name, "subscription", stats.name)) });
     if (!this.#settings.exposeConsumerLevelMetricsInPrometheus) return;
+    const counts = new Map<string, number>();
     for (const consumer of stats.consumers) {
       const rates = this.#rates.ratesOf(consumerKey(name, stats.name, consumer));
       const own = labelsOf({ consumer_name: consumer.consumerName, consumer_id: consumer.consumerId });
-      this.#consumers.add(`${labels},${own}`, { stats: consumer, rates });
+      // Consumers on different connections can have the same name and id, and Prometheus rejects repeated series.
+      const duplicate = counts.get(own) ?? 0;
+      counts.set(own, duplicate + 1);
+      const extra = duplicate === 0 ? "" : `,${labelsOf({ duplicate })}`;
+      this.#consumers.add(`${labels},${own}${extra}`, { stats: consumer, rates });
     }
   }
 
