@@ -17,7 +17,17 @@ export function awaitEndOfNpx(clock: Clock): { ended: Promise<void>; ignore(): v
   if (event !== "npx" || !/^\W*pulsewire\b/.test(script)) return { ended: ended.promise, ignore: () => undefined };
   const parent = process.ppid;
   const ticker = clock.setTicker(PERIOD_MS, () => {
-    if (process.ppid !== parent) ended.resolve();
+    if (process.ppid !== parent || !isRunning(parent)) ended.resolve();
   });
   return { ended: ended.promise, ignore: () => ticker.cancel() };
+}
+
+/** Returns whether a process exists. Windows gives an orphan no new parent, so `process.ppid` stays the same there. */
+function isRunning(pid: number): boolean {
+  try {
+    // The signal 0 is not delivered. It only checks the process.
+    return process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code !== "ESRCH";
+  }
 }
