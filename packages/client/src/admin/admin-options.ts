@@ -21,7 +21,7 @@ export interface AdminOptions {
   authentication?: Authentication;
   /** Certificates and checks for `https://`. Not supported in browsers. */
   tls?: ClientTlsOptions;
-  /** Time limit for a request to one host, in ms. Default 30,000. */
+  /** Time limit for a request to one host, in ms. Above 10,000, also for getting the credentials. Default 30,000. */
   timeoutMs?: number;
   /**
    * Whether to send the credentials to other brokers if a request is redirected to them. Needed for a cluster with
@@ -39,6 +39,9 @@ export interface ResolvedAdminOptions {
   readonly timeoutMs: number;
   readonly authenticateRedirects: boolean;
 }
+
+/** A short time limit for requests does not shorten the wait for credentials below this, in ms. */
+const CREDENTIALS_MS_MIN = 10_000;
 
 const KNOWN: Readonly<Record<keyof AdminOptions, true>> = {
   serviceUrl: true,
@@ -60,11 +63,13 @@ export function resolveAdminOptions(o: AdminOptions, runtime: ClientRuntime): Re
       `serviceUrl must be an http:// or https:// URL, such as http://localhost:8080, not ${describe(o.serviceUrl)}`,
     );
   }
+  const timeoutMs = wholeNumber("timeoutMs", o.timeoutMs, 30_000, 1);
+  const credentialsMs = Math.max(timeoutMs, CREDENTIALS_MS_MIN);
   return {
     serviceUrl: parseServiceUrl(o.serviceUrl),
-    authentication: bindAuthentication(checkAuthentication(o.authentication), runtime),
+    authentication: bindAuthentication(checkAuthentication(o.authentication), runtime, undefined, credentialsMs),
     tls: checkTls(o.tls),
-    timeoutMs: wholeNumber("timeoutMs", o.timeoutMs, 30_000, 1),
+    timeoutMs,
     authenticateRedirects: trueOrFalse("authenticateRedirects", o.authenticateRedirects, false),
   };
 }

@@ -1,6 +1,7 @@
 import { CommandType } from "@pulsewire/protocol";
-import type { ClientRuntime } from "@pulsewire/runtime";
+import { type ClientRuntime, deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
+import { CoreAdmin } from "../admin/core-admin.ts";
 import { CoreClient } from "../client.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { memoryRuntime, outcome, startFixture } from "../testing/fixture.ts";
@@ -12,7 +13,8 @@ const text = (data: Uint8Array | undefined): string => new TextDecoder().decode(
 
 /** Starts an OAuth 2.0 issuer that returns the tokens `t1`, `t2` and so on. */
 async function startIssuer(
-  answer: (n: number) => Response = (n) => Response.json({ access_token: `t${n}`, expires_in: 1000 }),
+  answer: (n: number) => Response | Promise<Response> = (n) =>
+    Response.json({ access_token: `t${n}`, expires_in: 1000 }),
 ): Promise<{ runtime: ClientRuntime; forms: URLSearchParams[]; advance(ms: number): Promise<void>; url: string }> {
   const { runtime, network, clock } = memoryRuntime();
   const forms: URLSearchParams[] = [];
@@ -160,8 +162,11 @@ describe("OAuth 2.0 authentication", () => {
       );
     await ask("/etc/key.json");
     await ask("file:///etc/key.json");
+    await ask("file:/etc/key.json");
+    await ask("file://localhost/etc/key.json");
+    await expect(ask("file://nas/etc/key.json")).rejects.toThrow("is on the host nas");
     await ask(`data:application/json;base64,${btoa(JSON.stringify(credentials))}`);
-    expect(forms.map((f) => f.get("client_id"))).toEqual(["me", "me", "me"]);
+    expect(forms.map((f) => f.get("client_id"))).toEqual(Array(5).fill("me"));
     await expect(ask("data:application/json,{}")).rejects.toThrow("AuthenticationError");
   });
 
@@ -194,6 +199,94 @@ describe("OAuth 2.0 authentication", () => {
     const authentication = oauth2Authentication({ issuerUrl: url, credentials });
     await expect(authentication.authData(undefined, runtime)).rejects.toMatchObject({ retryable: true });
     expect(await authentication.authData(undefined, runtime)).toBe("late");
+  });
+
+  it("uses a token until it expires if the issuer fails, and asks again at shrinking intervals", async () => {
+    const { runtime, forms, advance, url } = await startIssuer((n) =>
+      n === 1 ? Response.json({ access_token: "t1", expires_in: 1000 }) : new Response(null, { status: 503 }),
+    );
+    const authentication = oauth2Authentication({ issuerUrl: url, credentials });
+    const after = async (ms: number): Promise<unknown> => {
+      await advance(ms);
+      return [await authentication.authData(undefined, runtime), forms.length];
+    };
+    expect(await after(0)).toEqual(["t1", 1]);
+    expect(await after(900_000)).toEqual(["t1", 2]);
+    expect(await after(49_999)).toEqual(["t1", 2]);
+    expect(await after(1)).toEqual(["t1", 3]);
+    await expect(after(50_000)).rejects.toMatchObject({ code: "AuthenticationError", retryable: true });
+  });
+
+  it("waits only a second for a slow renewal, and uses its token once it arrives", async () => {
+    const slow = deferred<Response>();
+    const { runtime, advance, url } = await startIssuer((n) =>
+      n === 1 ? Response.json({ access_token: "t1", expires_in: 1000 }) : slow.promise,
+    );
+    const authentication = oauth2Authentication({ issuerUrl: url, credentials });
+    await authentication.authData(undefined, runtime);
+    await advance(900_000);
+    const waiting = authentication.authData(undefined, runtime);
+    await advance(1000);
+    expect(await waiting).toBe("t1");
+    slow.resolve(Response.json({ access_token: "t2" }));
+    await advance(100_000);
+    expect(await authentication.authData(undefined, runtime)).toBe("t2");
+  });
+
+  it.each([
+    [["client_secret_basic"], ["header", "header"]],
+    [
+      ["client_secret_basic", "client_secret_post"],
+      ["body", "header", "header"],
+    ],
+    [undefined, ["body", "header", "header"]],
+  ])("sends the secret in a header if the issuer needs that and lists the methods %j", async (methods, expected) => {
+    const { runtime, clock } = memoryRuntime();
+    const places: string[] = [];
+    const fetch = async (request: Request): Promise<Response> => {
+      const metadata = { token_endpoint: "http://i/token", token_endpoint_auth_methods_supported: methods };
+      if (request.method === "GET") return Response.json(metadata);
+      places.push((await request.text()).includes("client_secret") ? "body" : "header");
+      const isRight = request.headers.get("authorization") === `Basic ${btoa("a%3Ab:%C3%A9%2B")}`;
+      return isRight
+        ? Response.json({ access_token: "t" })
+        : Response.json({ error: "invalid_client" }, { status: 401 });
+    };
+    const own = { ...runtime, network: { ...runtime.network, fetch } };
+    const client = { client_id: "a:b", client_secret: "é+" };
+    const authentication = oauth2Authentication({ issuerUrl: "http://i", credentials: client });
+    expect(await authentication.authData(undefined, own)).toBe("t");
+    await clock.advance(3_600_000);
+    await authentication.authData(undefined, own);
+    expect(places).toEqual(expected);
+  });
+
+  it.each(["", "/tenant/a"])("finds the metadata of RFC 8414 for an issuer with the path %j", async (path) => {
+    const { runtime } = memoryRuntime();
+    const answers: Record<string, object> = {
+      [`http://i/.well-known/oauth-authorization-server${path}`]: { token_endpoint: "http://i/token" },
+      "http://i/token": { access_token: "t" },
+    };
+    const fetch = async ({ url }: Request): Promise<Response> =>
+      Response.json(answers[url] ?? {}, { status: url in answers ? 200 : 404 });
+    const ask = async (issuerUrl: string): Promise<unknown> =>
+      oauth2Authentication({ issuerUrl, credentials }).authData(undefined, {
+        ...runtime,
+        network: { ...runtime.network, fetch },
+      });
+    expect(await ask(`http://i${path}/`)).toBe("t");
+    await expect(ask("http://i/other")).rejects.toThrow("http://i/other/.well-known/openid-configuration rejected");
+  });
+
+  it("lets an admin client wait for a token as long as for a request", async () => {
+    const { runtime, clock } = memoryRuntime();
+    const token = deferred<string>();
+    const network = { ...runtime.network, fetch: async () => Response.json(["a"]) };
+    const options = { serviceUrl: "http://b:8080", authentication: tokenAuthentication(() => token.promise) };
+    const listing = new CoreAdmin(options, { ...runtime, network }).clusters.list();
+    await clock.advance(29_000);
+    token.resolve("t");
+    expect(await listing).toEqual(["a"]);
   });
 
   it("rejects invalid options", () => {

@@ -17,9 +17,12 @@ export interface OAuth2ClientCredentials {
 
 /** Options of `oauth2Authentication`. */
 export interface OAuth2Options {
-  /** The URL of the issuer. The token endpoint is looked up at `/.well-known/openid-configuration` below this URL. */
+  /**
+   * The URL of the issuer. The token endpoint is looked up at `/.well-known/openid-configuration` below this URL, and
+   * then at the address of RFC 8414.
+   */
   issuerUrl: string;
-  /** The client's id and secret, or a key file with them: a path, a `file://` URL or a `data:` URL. */
+  /** The client's id and secret, or a key file with them: a path, a `file:` URL or a `data:` URL. */
   credentials: OAuth2ClientCredentials | string;
   /** The audience of the token: the service that accepts it. */
   audience?: string;
@@ -27,7 +30,10 @@ export interface OAuth2Options {
   scope?: string;
   /** Certificates and checks for the connection to the issuer. */
   tls?: ClientTlsOptions;
-  /** Time limit in ms for each request to the issuer. Default 10,000. */
+  /**
+   * Time limit in ms for each request to the issuer. Default 10,000. The `connectionTimeoutMs` of a client, or the
+   * `timeoutMs` of an admin client, also limits the wait for a token.
+   */
   timeoutMs?: number;
 }
 
@@ -36,7 +42,8 @@ interface Token {
   /** Time at which the token was received, by the client's monotonic clock. */
   readonly hadMs: number;
   /** Time at which the token is to be renewed. */
-  readonly renewMs: number;
+  renewMs: number;
+  readonly expiresMs: number;
 }
 
 /** Fraction of a token's lifetime after which it is renewed. */
@@ -47,10 +54,12 @@ const LIFE_SECONDS = 3600;
  * Minimum age in ms of a token that is replaced when a broker asks for new credentials. A newer token is sent again.
  */
 const FRESH_MS = 1000;
+/** How long in ms a caller waits for a new token while the old one is valid. */
+const RENEWAL_WAIT_MS = 1000;
 
 /**
  * Authenticates with OAuth 2.0 client credentials. Requests a token from the issuer, uses it for all connections, and
- * renews it before it expires.
+ * renews it before it expires. If that fails, uses the token until it expires.
  *
  * @example
  * const authentication = oauth2Authentication({
@@ -104,7 +113,9 @@ class TokenIssuer {
   readonly #options: OAuth2Options;
   #token: Token | undefined;
   /** The token request in progress, which concurrent callers share. */
-  #asking: Promise<Token> | undefined;
+  #asking: Promise<string> | undefined;
+  /** Whether the issuer has accepted the secret in the header `Authorization` instead of the body. */
+  #usesBasic = false;
 
   constructor(options: OAuth2Options) {
     this.#options = options;
@@ -119,31 +130,59 @@ class TokenIssuer {
     this.#asking ??= this.#ask(runtime).finally(() => {
       this.#asking = undefined;
     });
-    this.#token = await this.#asking;
-    return this.#token.value;
+    const asking = this.#asking;
+    if (token === undefined || challenged || nowMs >= token.expiresMs) return asking;
+    // If this attempt fails, the next one starts after half of the remaining lifetime.
+    token.renewMs = (nowMs + token.expiresMs) / 2;
+    return new Promise((resolve) => {
+      const keep = (): void => resolve(runtime.clock.monotonicMs() < token.expiresMs ? token.value : asking);
+      const timer = runtime.clock.setTimer(RENEWAL_WAIT_MS, keep);
+      void asking.then(resolve, keep).then(() => timer.cancel());
+    });
   }
 
-  async #ask(runtime: ClientRuntime): Promise<Token> {
-    const { credentials, audience, scope } = this.#options;
-    const { client_id, client_secret } =
-      typeof credentials === "string" ? await keyFile(credentials, runtime) : credentials;
-    const form = new URLSearchParams({ grant_type: "client_credentials", client_id, client_secret });
-    if (audience !== undefined) form.set("audience", audience);
-    if (scope !== undefined) form.set("scope", scope);
-    const endpoint = await this.#endpoint(runtime);
-    const answer = await this.#json(runtime, new Request(endpoint, { method: "POST", body: form, redirect: "error" }));
-    const { access_token: value, expires_in: expiresIn } = answer;
+  async #ask(runtime: ClientRuntime): Promise<string> {
+    const { credentials } = this.#options;
+    const client = typeof credentials === "string" ? await keyFile(credentials, runtime) : credentials;
+    const metadata = await this.#metadata(runtime);
+    const { token_endpoint: endpoint, token_endpoint_auth_methods_supported: methods } = metadata;
+    if (typeof endpoint !== "string" || !URL.canParse(endpoint)) {
+      throw failed(`the metadata of ${this.#options.issuerUrl} contains no token_endpoint`);
+    }
+    const post = async (usesBasic: boolean): Promise<Record<string, unknown>> => {
+      const answer = await this.#json(runtime, this.#request(endpoint, client, usesBasic));
+      this.#usesBasic = usesBasic;
+      return answer;
+    };
+    // An issuer can list both methods and allow only one of them for a client, so the other one is tried too.
+    const first = this.#usesBasic || (/secret_basic/.test(`${methods}`) && !/secret_post/.test(`${methods}`));
+    const { access_token: value, expires_in: expiresIn } = await orElse(post(first), () => post(!first));
     if (typeof value !== "string" || value === "") throw failed(`${endpoint} returned no access_token`);
-    const lifeSeconds = Number(expiresIn) > 0 ? Number(expiresIn) : LIFE_SECONDS;
+    const lifeMs = (Number(expiresIn) > 0 ? Number(expiresIn) : LIFE_SECONDS) * 1000;
     const hadMs = runtime.clock.monotonicMs();
-    return { value, hadMs, renewMs: hadMs + lifeSeconds * 1000 * RENEW_AFTER };
+    this.#token = { value, hadMs, renewMs: hadMs + lifeMs * RENEW_AFTER, expiresMs: hadMs + lifeMs };
+    return value;
   }
 
-  async #endpoint(runtime: ClientRuntime): Promise<string> {
-    const url = `${this.#options.issuerUrl.replace(/\/$/, "")}/.well-known/openid-configuration`;
-    const { token_endpoint: endpoint } = await this.#json(runtime, new Request(url));
-    if (typeof endpoint !== "string" || !URL.canParse(endpoint)) throw failed(`${url} contains no token_endpoint`);
-    return endpoint;
+  #request(endpoint: string, { client_id, client_secret }: OAuth2ClientCredentials, usesBasic: boolean): Request {
+    const { audience, scope } = this.#options;
+    const body = new URLSearchParams({
+      grant_type: "client_credentials",
+      ...(!usesBasic && { client_id, client_secret }),
+    });
+    if (audience !== undefined) body.set("audience", audience);
+    if (scope !== undefined) body.set("scope", scope);
+    const pair = [client_id, client_secret].map(encodeURIComponent).join(":");
+    const headers = usesBasic ? { authorization: `Basic ${btoa(pair)}` } : {};
+    return new Request(endpoint, { method: "POST", headers, body, redirect: "error" });
+  }
+
+  #metadata(runtime: ClientRuntime): Promise<Record<string, unknown>> {
+    const issuerUrl = this.#options.issuerUrl.replace(/\/$/, "");
+    const get = (url: string): Promise<Record<string, unknown>> => this.#json(runtime, new Request(url));
+    // RFC 8414 puts its part between the host and the path.
+    const standard = issuerUrl.replace(/\/\/[^/]+/, "$&/.well-known/oauth-authorization-server");
+    return orElse(get(`${issuerUrl}/.well-known/openid-configuration`), () => get(standard));
   }
 
   async #json(runtime: ClientRuntime, request: Request): Promise<Record<string, unknown>> {
@@ -166,6 +205,13 @@ class TokenIssuer {
   }
 }
 
+/** Tries another request if the issuer rejects the first one. If it rejects both, reports the first error. */
+function orElse<T>(first: Promise<T>, other: () => Promise<T>): Promise<T> {
+  return first.catch((error: PulsarError) =>
+    error.retryable ? first : other().catch((second: PulsarError) => Promise.reject(second.retryable ? second : error)),
+  );
+}
+
 async function parsed(response: Response): Promise<Record<string, unknown> | undefined> {
   try {
     const body: unknown = await response.json();
@@ -182,8 +228,11 @@ function failed(detail: string, cause?: unknown, retryable = false): PulsarError
 
 const DATA_URL = /^data:application\/json(;base64)?,(.*)$/s;
 
-/** Returns the path in a `file:` URL. On Windows, `file:///C:/key.json` is `C:/key.json`. */
-function pathOf({ pathname }: URL): string {
+/** Returns a path, or the path in a `file:` URL. On Windows, `file:///C:/key.json` is `C:/key.json`. */
+function pathOf(place: string): string {
+  if (!place.startsWith("file:/")) return place.replace(/^file:/, "");
+  const { host, pathname } = new URL(place);
+  if (host !== "") throw failed(`the key file ${place} is on the host ${host}. Use its path, or file:///path`);
   return decodeURIComponent(pathname).replace(/^\/(?=[a-z]:\/)/i, "");
 }
 
@@ -191,7 +240,7 @@ async function keyFile(place: string, runtime: ClientRuntime): Promise<OAuth2Cli
   const data = DATA_URL.exec(place);
   const content =
     data === null
-      ? await readText(place.startsWith("file://") ? pathOf(new URL(place)) : place, runtime)
+      ? await readText(pathOf(place), runtime)
       : data[1] === undefined
         ? decodeURIComponent(data[2] ?? "")
         : new TextDecoder().decode(Uint8Array.from(atob(data[2] ?? ""), (c) => c.charCodeAt(0)));

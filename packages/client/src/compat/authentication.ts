@@ -1,7 +1,9 @@
+import { type ClientRuntime, type Network, NetworkError } from "@pulsewire/runtime";
 import { type Authentication, tokenAuthentication } from "../auth/authentication.ts";
 import { tlsAuthentication } from "../auth/authentication-files.ts";
 import { oauth2Authentication } from "../auth/oauth2-authentication.ts";
-import { present } from "./values.ts";
+import { readPem } from "./platform.ts";
+import { present, textIn } from "./values.ts";
 
 const MISSING = "Missing required parameter";
 
@@ -84,7 +86,7 @@ export interface Oauth2Params {
   client_id?: string;
   /** The secret of the client. */
   client_secret?: string;
-  /** A key file with the client's id and secret, as a path, a `file://` URL or a `data:` URL. */
+  /** A key file with the client's id and secret, as a path, a `file:` URL or a `data:` URL. */
   private_key?: string;
   /** The audience of the token: the service that accepts it. */
   audience?: string;
@@ -102,13 +104,37 @@ export class AuthenticationOauth2 {
   }
 
   /** @internal Returns the equivalent `Authentication` of `@pulsewire/client`. */
-  credentials(): Authentication {
+  credentials(trustCertsPath?: string): Authentication {
     const { issuer_url: issuerUrl, client_id, client_secret, private_key, audience, scope } = this.#params;
-    if (private_key === undefined && (client_id === undefined || client_secret === undefined)) throw new Error(MISSING);
-    const given = { client_id: client_id ?? "", client_secret: client_secret ?? "" };
-    const credentials = private_key ?? given;
-    return oauth2Authentication({ issuerUrl, credentials, ...present({ audience, scope }) });
+    const keyFile = textIn(private_key);
+    if (keyFile === undefined && (client_id === undefined || client_secret === undefined)) throw new Error(MISSING);
+    const credentials = keyFile ?? { client_id: client_id ?? "", client_secret: client_secret ?? "" };
+    const asked = present({ audience: textIn(audience), scope: textIn(scope) });
+    const oauth2 = oauth2Authentication({ issuerUrl, credentials, ...asked });
+    if (trustCertsPath === undefined) return oauth2;
+    const ca = readPem("tlsTrustCertsFilePath", trustCertsPath);
+    return {
+      ...oauth2,
+      authData: (challenge, runtime) => oauth2.authData(challenge, runtime && alsoTrusting(ca, runtime)),
+    };
   }
+}
+
+/**
+ * Returns a runtime whose requests trust these authorities and those of the platform. The brokers often have a private
+ * authority while the issuer has a public one, and the option `ca` alone would replace the platform's.
+ */
+function alsoTrusting(ca: string, runtime: ClientRuntime): ClientRuntime {
+  const { network } = runtime;
+  const fetch: Network["fetch"] = async (request, options) => {
+    try {
+      return await network.fetch(request.clone(), { ...options, tls: { ca } });
+    } catch (error) {
+      if (error instanceof NetworkError && error.code === "TlsFailed") return network.fetch(request, options);
+      throw error;
+    }
+  };
+  return { ...runtime, network: { ...network, fetch } };
 }
 
 /** Not supported. Only declared for compatibility of types. */

@@ -128,7 +128,7 @@ function serviceOf(config: ClientConfig): Pick<PulsarClientOptions, "serviceUrl"
   if (serviceUrlProvider !== undefined && serviceUrlProvider !== null) {
     if (serviceUrl !== undefined && serviceUrl !== null)
       throw new Error("Only one of serviceUrl or serviceUrlProvider can be configured");
-    return { serviceUrlProvider: failoverOf(serviceUrlProvider) };
+    return { serviceUrlProvider: failoverOf(serviceUrlProvider, textIn(config.tlsTrustCertsFilePath)) };
   }
   if (serviceUrl === undefined || serviceUrl === null) {
     const detail = "Service URL is required and must be specified as a string unless serviceUrlProvider is configured";
@@ -143,7 +143,8 @@ function serviceOf(config: ClientConfig): Pick<PulsarClientOptions, "serviceUrl"
 function clientOptions(config: ClientConfig): Partial<PulsarClientOptions> {
   const seconds = numberIn(config.operationTimeoutSeconds, 1);
   return present({
-    authentication: authenticationOf(config.authentication),
+    authentication: authenticationOf(config.authentication, textIn(config.tlsTrustCertsFilePath)),
+    authenticateRedirects: flagIn(config.authenticateRedirects),
     operationTimeoutMs: seconds === undefined ? undefined : seconds * 1000,
     connectionTimeoutMs: numberIn(config.connectionTimeoutMs, 1),
     listenerName: textIn(config.listenerName),

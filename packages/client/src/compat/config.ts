@@ -51,7 +51,7 @@ export interface ClientConfigBase {
   messageListenerThreads?: number | undefined;
   /** Ignored. */
   concurrentLookupRequest?: number | undefined;
-  /** A PEM file with the trusted certificates. Default: the platform's certificates. */
+  /** A PEM file with the trusted certificates, also for an OAuth 2.0 issuer. Default: the platform's certificates. */
   tlsTrustCertsFilePath?: string | undefined;
   /** A PEM file with the client certificate. */
   tlsCertificateFilePath?: string | undefined;
@@ -71,6 +71,8 @@ export interface ClientConfigBase {
   logLevel?: LogLevel | undefined;
   /** Time limit in ms to connect to a broker. Default 10,000. */
   connectionTimeoutMs?: number | undefined;
+  /** Whether to send the credentials to other brokers that an HTTP lookup is redirected to. Default false. Pulsewire only. */
+  authenticateRedirects?: boolean | undefined;
 }
 
 /** A cluster: its service URL, or an object with its authentication. */

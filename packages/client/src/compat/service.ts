@@ -13,10 +13,10 @@ const UINT32_MAX = 2 ** 32 - 1;
 
 const AUTHENTICATIONS = [AuthenticationTls, AuthenticationToken, AuthenticationBasic, AuthenticationOauth2] as const;
 
-/** Converts the official client's authentication. */
-export function authenticationOf(given: unknown): Authentication | undefined {
+/** Converts the official client's authentication. `trustCertsPath` is for the issuer of OAuth 2.0 tokens. */
+export function authenticationOf(given: unknown, trustCertsPath: string | undefined): Authentication | undefined {
   if (given === undefined || given === null) return undefined;
-  for (const type of AUTHENTICATIONS) if (given instanceof type) return given.credentials();
+  for (const type of AUTHENTICATIONS) if (given instanceof type) return given.credentials(trustCertsPath);
   throw new Error("Authentication must be a Pulsar authentication object");
 }
 
@@ -24,14 +24,17 @@ export function authenticationOf(given: unknown): Authentication | undefined {
  * Converts the official client's failover options. The official client counts checks, so the counts are converted to
  * durations.
  */
-export function failoverOf(config: AutoClusterFailoverConfig): ServiceUrlProvider {
+export function failoverOf(config: AutoClusterFailoverConfig, trustCertsPath: string | undefined): ServiceUrlProvider {
   if (typeof config !== "object") throw new Error("serviceUrlProvider must be an object");
   const { primary, secondary } = config;
   if (primary === undefined || primary === null) throw new Error("serviceUrlProvider.primary is required");
   if (!Array.isArray(secondary)) throw new Error("serviceUrlProvider.secondary is required and must be an array");
   if (secondary.length === 0) throw new Error("serviceUrlProvider.secondary must contain at least one service");
   const checkIntervalMs = positive("checkIntervalMs", config.checkIntervalMs) ?? CHECK_INTERVAL_MS;
-  const others = secondary.map((one, i) => ({ url: urlOf(`secondary[${i}]`, one), authentication: who(one) }));
+  const others = secondary.map((one, i) => ({
+    url: urlOf(`secondary[${i}]`, one),
+    authentication: who(one, trustCertsPath),
+  }));
   const known = others.filter(({ authentication }) => authentication !== undefined);
   return autoClusterFailover({
     primary: urlOf("primary", primary),
@@ -40,7 +43,7 @@ export function failoverOf(config: AutoClusterFailoverConfig): ServiceUrlProvide
     failoverDelayMs: checkIntervalMs * (positive("failoverThreshold", config.failoverThreshold) ?? 1),
     switchBackDelayMs: checkIntervalMs * (positive("switchBackThreshold", config.switchBackThreshold) ?? 1),
     ...present({
-      primaryAuthentication: who(primary),
+      primaryAuthentication: who(primary, trustCertsPath),
       secondaryAuthentication:
         known.length === 0
           ? undefined
@@ -60,8 +63,8 @@ function urlOf(field: string, info: ServiceInfo): string {
   throw new Error(`${name}.serviceUrl is required and must be a non-empty string`);
 }
 
-function who(info: ServiceInfo): Authentication | undefined {
-  return typeof info === "string" ? undefined : authenticationOf(info.authentication);
+function who(info: ServiceInfo, trustCertsPath: string | undefined): Authentication | undefined {
+  return typeof info === "string" ? undefined : authenticationOf(info.authentication, trustCertsPath);
 }
 
 function positive(field: string, value: unknown): number | undefined {

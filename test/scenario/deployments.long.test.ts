@@ -1,0 +1,183 @@
+// What lies between a client and a cluster in real deployments: forwarded ports, firewalls, DNS and issuers.
+import dns from "node:dns";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import http from "node:http";
+import https from "node:https";
+import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { PulsarClient, type PulsarClientOptions } from "@pulsewire/client";
+import { PulsarAdmin } from "@pulsewire/client/admin";
+import Pulsar from "@pulsewire/client/compat";
+import { NetworkError } from "@pulsewire/runtime";
+import { createNodeClientRuntime } from "@pulsewire/runtime/node";
+import { type Cluster, startCluster } from "@pulsewire/server";
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
+import { createCertificate } from "../../packages/server/src/cli/cli-fixture.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "pulsewire-deployments-"));
+/** Valid only for the name localhost. */
+const { certificate } = createCertificate(folder);
+const pair = { cert: readFileSync(certificate, "utf8"), key: readFileSync(join(folder, "key.pem"), "utf8") };
+
+let cluster: Cluster;
+const servers: Server[] = [];
+const sockets: Socket[] = [];
+beforeAll(async () => {
+  cluster = await startCluster({ tls: pair });
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  for (const socket of sockets.splice(0)) socket.destroy();
+  for (const server of servers.splice(0)) server.close();
+});
+afterAll(async () => {
+  await cluster.close();
+  rmSync(folder, { recursive: true });
+});
+
+async function listen(server: Server, host = "127.0.0.1", port = 0): Promise<number> {
+  servers.push(server.on("connection", (socket) => sockets.push(socket)));
+  await once(server.listen(port, host), "listening");
+  return (server.address() as AddressInfo).port;
+}
+
+const SCHEMES = ["pulsar", "pulsar+ssl", "http", "https", "ws", "wss"] as const;
+
+function portFor(scheme: (typeof SCHEMES)[number]): number {
+  const { serviceUrl, serviceUrlTls, adminUrl, adminUrlTls } = cluster;
+  const [plain, secure] = scheme.startsWith("pulsar") ? [serviceUrl, serviceUrlTls] : [adminUrl, adminUrlTls];
+  return Number(new URL((/(ssl|ps|ss)$/.test(scheme) ? secure : plain) as string).port);
+}
+
+async function partitionsVia(options: PulsarClientOptions): Promise<string[]> {
+  await using client = new PulsarClient(options);
+  await (await client.createProducer({ topic: "t" })).send("x");
+  return await client.getPartitionsForTopic("t");
+}
+
+describe("tls.serverName", () => {
+  it.each(["pulsar+ssl", "https", "wss"] as const)("applies to %s://", async (scheme) => {
+    const tls = { ca: pair.cert, serverName: "localhost" };
+    expect(await partitionsVia({ serviceUrl: `${scheme}://127.0.0.1:${portFor(scheme)}`, tls })).toHaveLength(1);
+  });
+
+  it("applies to the admin client, which verifies that name instead of the host", async () => {
+    const tenants = (host: string, serverName: string): Promise<string[]> =>
+      new PulsarAdmin({
+        serviceUrl: `https://${host}:${portFor("https")}`,
+        tls: { ca: pair.cert, serverName },
+      }).tenants.list();
+    expect(await tenants("127.0.0.1", "localhost")).toContain("public");
+    for (const other of ["other.example", "127.0.0.1"]) {
+      await expect(tenants("localhost", other)).rejects.toMatchObject({ code: "TlsFailed" });
+    }
+  });
+});
+
+it("requests and WebSocket handshakes have a User-Agent, unless the caller sets one", async () => {
+  const agents: unknown[] = [];
+  const port = await listen(
+    http.createServer(({ headers }, response) => {
+      agents.push(headers["user-agent"]);
+      response.end();
+    }),
+  );
+  const { network } = createNodeClientRuntime();
+  await network.fetch(new Request(`http://127.0.0.1:${port}`));
+  await expect(network.connect({ transport: "websocket", url: `ws://127.0.0.1:${port}` })).rejects.toThrow("200");
+  await network.fetch(new Request(`http://127.0.0.1:${port}`, { headers: { "User-Agent": "own" } }));
+  expect(agents).toEqual(["Pulsewire", "Pulsewire", "own"]);
+});
+
+describe("a host name with several addresses", () => {
+  function resolveTo(...addresses: string[]): void {
+    const found = addresses.map((address) => ({ address, family: 4 }));
+    const lookup = (_host: string, _options: unknown, done: (error: null, all: unknown) => void): void =>
+      void setImmediate(done, null, found);
+    vi.spyOn(dns, "lookup").mockImplementation(lookup as never);
+  }
+
+  it.each(SCHEMES)("works with %s:// if the first address accepts connections and stays silent", async (scheme) => {
+    await listen(createServer(), "127.0.0.2", portFor(scheme));
+    resolveTo("127.0.0.2", "127.0.0.1");
+    const runtime = createNodeClientRuntime();
+    const serviceUrl = `${scheme}://localhost:${portFor(scheme)}`;
+    const tls = { ca: pair.cert, serverName: "localhost" };
+    if (scheme.startsWith("http")) {
+      const admin = new PulsarAdmin({ serviceUrl, tls, runtime });
+      await expect(admin.tenants.list({ timeoutMs: 300 })).rejects.toMatchObject({ code: "ConnectTimeout" });
+      expect(await admin.tenants.list()).toContain("public");
+    } else expect(await partitionsVia({ serviceUrl, tls, connectionTimeoutMs: 500 })).toHaveLength(1);
+    expect(sockets.length).toBeGreaterThan(0);
+  });
+});
+
+describe("the compatible API", () => {
+  const credentials = { type: "client_credentials", client_id: "i", client_secret: "s" };
+
+  it("trusts tlsTrustCertsFilePath for the issuer, and omits empty parameters", async () => {
+    const forms: string[] = [];
+    const port: number = await listen(
+      https.createServer(pair, (request, response) => {
+        request.on("data", (form) => forms.push(String(form)));
+        request.on("end", () =>
+          response.end(JSON.stringify({ token_endpoint: `https://localhost:${port}/token`, access_token: "t" })),
+        );
+      }),
+    );
+    const empty = { scope: "", audience: "", private_key: "" };
+    const authentication = new Pulsar.AuthenticationOauth2({
+      ...credentials,
+      ...empty,
+      issuer_url: `https://localhost:${port}`,
+    });
+    const client = new Pulsar.Client({
+      serviceUrl: cluster.serviceUrl,
+      authentication,
+      tlsTrustCertsFilePath: certificate,
+    });
+    await client.createProducer({ topic: "t" });
+    await client.close();
+    expect(forms).toEqual(["grant_type=client_credentials&client_id=i&client_secret=s"]);
+  });
+
+  it("also trusts the platform's authorities for the issuer", async () => {
+    const node = createNodeClientRuntime();
+    const fetch: typeof node.network.fetch = async (_request, options) => {
+      if (options?.tls?.ca !== undefined) throw new NetworkError("TlsFailed", "unknown authority");
+      return Response.json({ token_endpoint: "https://issuer.example/token", access_token: "t" });
+    };
+    const oauth2 = new Pulsar.AuthenticationOauth2({ ...credentials, issuer_url: "https://issuer.example" });
+    const runtime = { ...node, network: { ...node.network, fetch } };
+    expect(await oauth2.credentials(certificate).authData(undefined, runtime)).toBe("t");
+  });
+
+  it.each([
+    [undefined, undefined],
+    [true, "Bearer t"],
+  ])("with authenticateRedirects: %s sends %s after a redirect", async (authenticateRedirects, expected) => {
+    let received: string | undefined = "no request";
+    const owner = await listen(
+      http.createServer(({ headers }, response) => {
+        received = headers.authorization;
+        response.end('{"partitions":0}');
+      }),
+    );
+    const first = await listen(
+      http.createServer(({ url }, response) =>
+        response.writeHead(307, { location: `http://127.0.0.1:${owner}${url}` }).end(),
+      ),
+    );
+    const authentication = new Pulsar.AuthenticationToken({ token: "t" });
+    const client = new Pulsar.Client({
+      serviceUrl: `http://127.0.0.1:${first}`,
+      authentication,
+      authenticateRedirects,
+    });
+    await client.getPartitionsForTopic("t");
+    await client.close();
+    expect(received).toBe(expected);
+  });
+});
