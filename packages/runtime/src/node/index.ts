@@ -27,6 +27,7 @@ export {
   removeAll,
   writePrivateFile,
 } from "./node-files.ts";
+export { heapLeftBytes } from "./node-heap.ts";
 export { sha256 } from "./node-sha256.ts";
 export { observeTraffic } from "./node-traffic.ts";
 export { RangeDownloader } from "./range-downloader.ts";

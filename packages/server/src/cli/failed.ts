@@ -28,6 +28,7 @@ function adviceFor(
 ): string | undefined {
   if (error instanceof StorageError && dataDir !== undefined) {
     if (error.code === "InUse") return "stop it, or choose another folder with --data-dir";
+    if (/ENOTDIR|EEXIST/.test(error.detail)) return "--data-dir needs a folder, not a file";
     const isReadOnly = /EACCES|EPERM|EROFS|Permission denied|Read-only file system/i.test(error.detail);
     return isReadOnly ? `make ${dataDir} writable for this user, or choose another folder with --data-dir` : undefined;
   }

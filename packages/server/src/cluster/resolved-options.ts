@@ -164,6 +164,10 @@ export function resolveOptions(options: InternalClusterOptions): ResolvedOptions
   const parsed = parseSettings({ loadBalancerEnabled: brokers > 1, ...ofBroker });
   if (options.offloadStoreFor === undefined) checkOffload(parsed);
   const listeners = parseListeners(parsed);
+  const secure = listeners.bound.find(({ field }) => field.endsWith("Tls"));
+  if (secure !== undefined && options.tls === undefined) {
+    throw new TypeError(`bindAddresses: ${secure.host}:${secure.port} needs a certificate for TLS`);
+  }
   return {
     clusterName,
     brokers,

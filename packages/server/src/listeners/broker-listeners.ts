@@ -168,7 +168,6 @@ export class BrokerListeners {
     for (const [index, { listener, field, host, port }] of options.listeners.bound.entries()) {
       const name: Name = `bound-${index}`;
       const isTls = field === "serviceUrlTls" || field === "webServiceUrlTls";
-      if (isTls && tls === undefined) throw new TypeError(`bindAddresses: ${host}:${port} needs a certificate for TLS`);
       const place = { host: host.replace(/^\[|\]$/g, ""), port: ports?.get(name) ?? (first ? port : 0) };
       const security = isTls ? { tls } : {};
       const onClient = (channel: Channel): void => this.#accept(channel, { listener });

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { int32Schema, stringSchema } from "@pulsewire/client";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { parseSeed } from "../cluster/seed/read-seed.ts";
 import { startTestCluster } from "./start-test-cluster.ts";
 import type { TestCluster } from "./test-cluster.ts";
 
@@ -186,10 +187,18 @@ describe("a seed file", () => {
     ],
     ["a.json", '[{"topic":"a","messages":[\n{"value":1},\n{"valu":2}]}]', "a.json, line 3, record 1: a message has no"],
     ["a.jsonl", '\n{"topic":"a"}\n\n{"topic":"a","partitions":0}', "a.jsonl, line 4, record 2: partitions"],
+    ["a.json", '[{"topic":"a","messages":[\n{"value":[1 // One\n]}]}]', "a.json, line 2: JSON has no comments"],
     ["a.jsonl", '{"topic":"a","topic":"b"}', "a.jsonl, line 1: duplicated mapping key"],
   ])("is rejected with its name and the line (%#)", async (name, text, message) => {
     await using t = await startTestCluster({ network: "memory", clock: "virtual", settings: { maxMessageSize: 2048 } });
     await expect(t.cluster.seed(await file(name, Buffer.from(text, "latin1")))).rejects.toThrow(message);
+  });
+
+  it.each(["json", "jsonl"] as const)("is rejected before it fills the heap: %s", (format) => {
+    const records = Array.from({ length: 5000 }, () => JSON.stringify({ topic: "a".repeat(220) }));
+    const bytes = Buffer.from(format === "json" ? `[${records.join()}]` : records.join("\n"));
+    const left = [2 ** 30, 0];
+    expect(() => parseSeed(bytes, format, "a", () => left.shift() as number)).toThrow("a does not fit into the heap");
   });
 
   it("is rejected if it is too large", async () => {

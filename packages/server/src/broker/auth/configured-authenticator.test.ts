@@ -157,6 +157,15 @@ describe.each([
     const keys = [saved(`${secret}\n`), Buffer.from(`${secret}\n`), Buffer.from(secret), SECRET];
     const roles = keys.map(async (key) => roleOf(auth, "token", await signed({ sub: "app" }, new Uint8Array(key))));
     expect(await Promise.all(roles)).toEqual(["app", "app", "app", undefined]);
+    expect(reasons).toEqual([
+      expect.stringMatching(/tokenSecretKey \(key\) ends with white space, which is part of the key$/),
+    ]);
+  });
+
+  it("without users is named in the log", async () => {
+    const auth = await authenticator({ authenticationProviders: `${PROVIDERS}Basic`, basicAuthConf: "f" }, saved("\n"));
+    expect(await roleOf(auth, "basic", "a:b")).toBe(undefined);
+    expect(reasons).toEqual(["Rejected the client 10.0.0.1:1: basicAuthConf (f) has no users"]);
   });
 
   it("is named if it has other content", async () => {

@@ -57,6 +57,13 @@ describe("a cluster with advertised listeners", () => {
   });
 });
 
+it("a bound address for TLS without a certificate is rejected before any port opens", async () => {
+  const runtime = createTestRuntime();
+  const settings = { advertisedListeners: "a:pulsar://h:1", bindAddresses: "a:pulsar+ssl://h:2" };
+  await expect(startRunningCluster({ runtime, settings, port: 6650 })).rejects.toThrow("h:2 needs a certificate");
+  await (await startRunningCluster({ runtime, port: 6650 })).close();
+});
+
 it("the advertised address names the broker, and is used for the URLs that its listener lacks", async () => {
   const settings = { advertisedListeners: "a.b : PULSAR://outside:6660" };
   const options = { settings, host: "broker", advertisedAddress: "inside", httpPort: 8080 };

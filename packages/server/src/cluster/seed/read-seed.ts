@@ -1,7 +1,7 @@
 import { decodeExactText } from "@pulsewire/runtime";
 import { FAILSAFE_SCHEMA, type LoadOptions, load, Type, types, YAMLException } from "js-yaml";
 import { SeedError } from "./seed-error.ts";
-import { isNumberText, readNumber, WrittenNumber } from "./written-number.ts";
+import { hasWrittenNumber, isNumberText, readNumber, WrittenNumber } from "./written-number.ts";
 
 /** Maximum size of a seed in MB, also after its aliases are expanded. */
 const SIZE_MAX_MB = 256;
@@ -14,13 +14,19 @@ const DEPTH_MAX = 200;
 const FORMATS: ReadonlyMap<string, SeedFormat> = new Map([
   ["yaml", "yaml"],
   ["yml", "yaml"],
-  ["json", "yaml"],
+  ["json", "json"],
   ["jsonl", "jsonl"],
   ["ndjson", "jsonl"],
 ]);
 
-/** YAML includes JSON. `jsonl` has one JSON object in each line. */
-export type SeedFormat = "yaml" | "jsonl";
+/** YAML includes JSON, so both have the same parser. `jsonl` has one JSON object in each line. */
+export type SeedFormat = "yaml" | "json" | "jsonl";
+
+/** Throws a `SeedError` unless the heap has room for this many more bytes. */
+type CheckHeap = (bytes: number) => void;
+
+/** The number of lines or nodes between two checks of the heap. */
+const CHECK_INTERVAL = 4096;
 
 /** The records of a seed before they are checked. */
 export interface ParsedSeed {
@@ -47,54 +53,80 @@ export async function readSeedFile(path: string): Promise<ParsedSeed> {
   if (format === undefined) {
     throw new SeedError("Unreadable", `the name of a seed file must end in .yaml, .yml, .json or .jsonl, not ${path}`);
   }
-  const { readBytesUpTo } = await import("@pulsewire/runtime/node");
+  const { heapLeftBytes, readBytesUpTo } = await import("@pulsewire/runtime/node");
   const bytes = await readBytesUpTo(path, SIZE_MAX).catch((cause: Error) => {
     throw new SeedError("Unreadable", `${path}: ${cause.message}`, { cause });
   });
-  if (bytes !== undefined) return parseSeed(bytes, format, path);
+  if (bytes !== undefined) return parseSeed(bytes, format, path, heapLeftBytes);
   throw new SeedError("Unreadable", `${path} is larger than ${SIZE_MAX_MB} MB; split it into several seeds`);
 }
 
 /**
  * Parses a seed. Throws a `SeedError` that names the place of the error.
  * @param source The name of the source, for error messages.
+ * @param heapLeftBytes Returns the free memory. Default: it is unlimited.
  */
-export function parseSeed(bytes: Uint8Array, format: SeedFormat, source: string): ParsedSeed {
+export function parseSeed(
+  bytes: Uint8Array,
+  format: SeedFormat,
+  source: string,
+  heapLeftBytes = (): number => Number.POSITIVE_INFINITY,
+): ParsedSeed {
+  const checkHeap: CheckHeap = (needed) => {
+    if (bytes.length < 2 ** 20 || heapLeftBytes() > needed) return;
+    throw new SeedError(
+      "Unreadable",
+      `${source} does not fit into the heap; split it, or raise Node's --max-old-space-size`,
+    );
+  };
+  // A text can take two bytes for each character, and the parser of YAML copies it.
+  checkHeap(bytes.length * (format === "jsonl" ? 2 : 4));
   const text = decodeExactText(bytes, (line) => {
     throw new SeedError("Invalid", `${source}, line ${line} is neither UTF-8 nor UTF-16; save the file as UTF-8`);
   });
-  const seed = format === "jsonl" ? parseLines(text, source) : parseList(text, source);
+  const seed = format === "jsonl" ? parseLines(text, source, checkHeap) : parseList(text, format, source, checkHeap);
   for (const record of seed.records) usePlainNumbers(record);
   return seed;
 }
 
-function parseLines(text: string, source: string): ParsedSeed {
+function parseLines(text: string, source: string, checkHeap: CheckHeap): ParsedSeed {
   const records: unknown[] = [];
   const lines: number[] = [];
   let line = 0;
   for (const [, content = ""] of text.matchAll(/([^\r\n]*)(?:\r\n?|\n|$)/g)) {
-    line++;
+    if (++line % CHECK_INTERVAL === 0) checkHeap(0);
     if (content.trim() === "") continue;
+    let record: unknown;
     try {
-      JSON.parse(content);
+      record = JSON.parse(content);
     } catch (cause) {
       throw new SeedError("Invalid", `${source}, line ${line} is not valid JSON: ${(cause as Error).message}`, {
         cause,
       });
     }
     // Parse the line again, because `JSON.parse` rounds numbers and drops repeated keys.
-    records.push(parseYaml(content, `${source}, line ${line}`));
+    const exact = parseYaml(content, "jsonl", `${source}, line ${line}`);
+    records.push(hasWrittenNumber(exact) ? exact : record);
     lines.push(line);
   }
   return { records, placeOf: (index) => `${source}, line ${lines[index]}` };
 }
 
-function parseList(text: string, source: string): ParsedSeed {
+function parseList(text: string, format: SeedFormat, source: string, checkHeap: CheckHeap): ParsedSeed {
   const lines = new Map<unknown, number>();
   const started: number[] = [];
-  const records = parseYaml(text, source, (event, { line, result }) => {
+  let nodes = 0;
+  const records = parseYaml(text, format, source, (event, state) => {
+    const { line, result, tag } = state;
     if (event === "open") return void started.push(line + 1);
     const start = started.pop() as number;
+    if (++nodes % CHECK_INTERVAL === 0) checkHeap(0);
+    // A list that has grown item by item has room for 17 of them.
+    if (state.kind === "sequence") state.result = (result as unknown[]).slice();
+    // YAML would read a comment as a part of the next key or the previous value.
+    if (format === "json" && tag === "?" && typeof result === "string" && /(^|[^:])\/[/*]/.test(result)) {
+      throw new SeedError("Invalid", `${source}, line ${start}: JSON has no comments; remove it, or use YAML`);
+    }
     // Records and messages are near the top. An alias repeats an object, which keeps its first line.
     if (started.length < 6 && isMapping(result) && !lines.has(result)) lines.set(result, start);
   });
@@ -116,17 +148,17 @@ function parseList(text: string, source: string): ParsedSeed {
   return { records, placeOf };
 }
 
-function parseYaml(text: string, source: string, listener?: LoadOptions["listener"]): unknown {
+function parseYaml(text: string, format: SeedFormat, source: string, listener?: LoadOptions["listener"]): unknown {
   try {
     return load(text, { schema: SCHEMA, maxDepth: DEPTH_MAX, maxTotalMergeKeys: 10_000 + 4 * text.length, listener });
   } catch (cause) {
     if (!(cause instanceof YAMLException)) throw cause;
     const { reason, mark } = cause;
     if (reason.includes("maxDepth")) throw new SeedError("Invalid", `${source} is nested too deeply`, { cause });
-    if (listener === undefined) throw new SeedError("Invalid", `${source}: ${reason}`, { cause });
+    if (format === "jsonl") throw new SeedError("Invalid", `${source}: ${reason}`, { cause });
     // The parser adds a line break to the end of the text.
     const at = mark === undefined ? "" : ` at line ${Math.min(mark.line + 1, lineCount(text))}`;
-    throw new SeedError("Invalid", `${source} is not valid YAML: ${reason}${at}`, { cause });
+    throw new SeedError("Invalid", `${source} is not valid ${format.toUpperCase()}: ${reason}${at}`, { cause });
   }
 }
 

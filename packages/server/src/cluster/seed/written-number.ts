@@ -63,7 +63,7 @@ export function exactJson(value: unknown): string {
   return `{${fields.join()}}`;
 }
 
-function hasWrittenNumber(value: unknown): boolean {
+export function hasWrittenNumber(value: unknown): boolean {
   if (typeof value !== "object" || value === null) return false;
   return value instanceof WrittenNumber || Object.values(value).some(hasWrittenNumber);
 }

@@ -16,8 +16,13 @@ declare module "js-yaml" {
     schema: Schema;
     maxDepth: number;
     maxTotalMergeKeys: number;
-    /** Called before and after each node. Lines count from 0. */
-    listener?: ((event: "open" | "close", state: { line: number; result: unknown }) => void) | undefined;
+    /** Called before and after each node. Lines count from 0. Text without quotes has the tag `?`. */
+    listener?:
+      | ((
+          event: "open" | "close",
+          state: { line: number; result: unknown; tag: string | null; kind: string | null },
+        ) => void)
+      | undefined;
   }
   export const FAILSAFE_SCHEMA: Schema;
   export const types: Readonly<Record<"null" | "bool" | "merge", Type>>;

@@ -18,10 +18,12 @@ export async function createBasicProvider(
   runtime: ProviderRuntime,
 ): Promise<AuthenticationProvider> {
   if (basicAuthConf === "") throw new TypeError("AuthenticationProviderBasic needs basicAuthConf");
-  const hashes = parseUsers(await readKeySource("basicAuthConf", basicAuthConf, runtime));
+  const source = await readKeySource("basicAuthConf", basicAuthConf, runtime);
+  const hashes = parseUsers(source);
   return {
     method: "basic",
     authenticate: async (data) => {
+      if (hashes.size === 0) throw new Error(`${source.name} has no users`);
       if (data.length > CREDENTIALS_BYTES_MAX) throw new Error("the password is too long");
       const credentials = new TextDecoder().decode(data);
       const colon = credentials.indexOf(":");

@@ -20,6 +20,8 @@ interface Keys {
   algorithms: string[];
   /** A token must be signed with one of these. */
   candidates: readonly KeyFor[];
+  /** A likely cause of a wrong signature, to append to the error. */
+  hint?: string;
 }
 
 /**
@@ -32,7 +34,7 @@ export async function createTokenProvider(
 ): Promise<AuthenticationProvider> {
   const { tokenAudienceClaim: audienceClaim, tokenAudience: audience } = settings;
   if (audienceClaim !== "" && audience === "") throw new TypeError("tokenAudienceClaim needs tokenAudience");
-  const { algorithms, candidates } = await readKey(settings, runtime);
+  const keys = await readKey(settings, runtime);
   return {
     method: "token",
     authenticate: async (data) => {
@@ -40,8 +42,7 @@ export async function createTokenProvider(
       if (token === "") throw new Error("the client sent no token");
       // Pulsar rejects such a token too. Many files end with a newline.
       if (/\s/.test(token)) throw new Error("the token contains white space, such as a newline at its end");
-      const { payload } = await verified(token, candidates, {
-        algorithms,
+      const { payload } = await verified(token, keys, {
         clockTolerance: settings.tokenAllowedClockSkewSeconds,
         currentDate: new Date(runtime.now()),
       });
@@ -55,20 +56,21 @@ type VerifyOptions = NonNullable<Parameters<typeof jwtVerify>[2]>;
 
 async function verified(
   token: string,
-  candidates: readonly KeyFor[],
+  { algorithms, candidates, hint = "" }: Keys,
   options: VerifyOptions,
 ): Promise<{ payload: JWTPayload }> {
   let failure: unknown;
   for (const keyFor of candidates) {
     try {
-      return await jwtVerify(token, ({ alg = "" }) => keyFor(alg), options);
+      return await jwtVerify(token, ({ alg = "" }) => keyFor(alg), { ...options, algorithms });
     } catch (error) {
       failure = error;
       if (!(error instanceof errors.JWSSignatureVerificationFailed)) break;
     }
   }
   // These messages describe the token without containing it.
-  throw new Error(failure instanceof errors.JOSEError ? `invalid token: ${failure.message}` : "invalid token");
+  const cause = failure instanceof errors.JWSSignatureVerificationFailed ? hint : "";
+  throw new Error(failure instanceof errors.JOSEError ? `invalid token: ${failure.message}${cause}` : "invalid token");
 }
 
 function authenticationOf(payload: JWTPayload, settings: AccessSettings): Authentication {
@@ -86,8 +88,10 @@ function checkAudience(found: unknown, claim: string, wanted: string): void {
 
 async function readKey(settings: AccessSettings, runtime: ProviderRuntime): Promise<Keys> {
   if (settings.tokenSecretKey !== "") {
-    const secrets = secretsIn(await readKeySource("tokenSecretKey", settings.tokenSecretKey, runtime));
-    return { algorithms: HMAC, candidates: secrets.map((secret) => () => secret) };
+    const source = await readKeySource("tokenSecretKey", settings.tokenSecretKey, runtime);
+    const isPadded = /^[\s!-~]*\s$/.test(decodeText(source.bytes));
+    const hint = isPadded ? `; ${source.name} ends with white space, which is part of the key` : "";
+    return { algorithms: HMAC, candidates: secretsIn(source).map((secret) => () => secret), hint };
   }
   if (settings.tokenPublicKey === "") {
     throw new TypeError("AuthenticationProviderToken needs tokenSecretKey or tokenPublicKey");
