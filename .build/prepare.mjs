@@ -7,8 +7,8 @@ import { join } from "node:path";
 const root = realpathSync(join(import.meta.dirname, ".."));
 const { npm_command: command, npm_config_local_prefix: project, npm_config_user_agent: agent = "" } = process.env;
 // pnpm prepares a git dependency by running npm in it, and only the user agent shows that.
-const isOwnInstallation =
-  agent.startsWith("npm/") && command !== "pack" && project !== undefined && realpathSync(project) === root;
+const isInstalling = command === "ci" || (agent.startsWith("npm/") && command !== "pack");
+const isOwnInstallation = isInstalling && project !== undefined && realpathSync(project) === root;
 
 if (!isOwnInstallation) {
   // The standard output belongs to the package manager: `npm pack` prints the name of the tarball there.

@@ -23,8 +23,6 @@ async function install() {
     console.error(`Installing dependencies${folder && ` of ${folder}`} ...`);
     const npm = spawn("npm", ["ci", "--include=dev", "--global=false", "--no-audit", "--no-fund", "--loglevel=error"], {
       cwd,
-      // With the user agent of another package manager, the script `prepare` would build the package.
-      env: { ...process.env, npm_config_user_agent: undefined },
       stdio: ["ignore", 2, 2],
       shell: process.platform === "win32",
     });
