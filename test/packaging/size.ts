@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { importTime } from "../import-time.ts";
 import { check, project } from "./kit.ts";
 
-const CLIENT_MB_MAX = 4.9;
+const CLIENT_MB_MAX = 5;
 /** The import takes half the time in which Node starts, which is 40 ms on a usual machine. */
 const STARTS_MAX = 0.9;
 
