@@ -193,6 +193,7 @@ interface ClientConfigBase {
     log?: LogHandler | undefined;
     logLevel?: LogLevel | undefined;
     connectionTimeoutMs?: number | undefined;
+    authenticateRedirects?: boolean | undefined;
 }
 type ServiceInfo = string | {
     serviceUrl: string;

@@ -39,7 +39,7 @@ interface ProducerTelemetry {
     closed(): void;
 }
 interface SendTelemetry {
-    ended(id: MessageId | undefined, error?: unknown): void;
+    ended(id: MessageId | undefined, error?: unknown, seconds?: number): void;
 }
 interface ConsumerTelemetry {
     received(messages: number, bytes: number): void;

@@ -71,7 +71,7 @@ describe("the metrics", () => {
 
   it("have a series for each of several consumers with the same name and id", async () => {
     await start({ exposeConsumerLevelMetricsInPrometheus: true });
-    const twin = { topic: TOPIC, subscription: "s", subType: 1, consumerId: 7, consumerName: "c" };
+    const twin = { topic: TOPIC, subscription: "s", subType: 1, consumerId: 7, consumerName: "c" } as const;
     for (let i = 0; i < 2; i++) {
       await (await ProtocolClient.connect(runtime, cluster.serviceUrl)).request(CommandType.SUBSCRIBE, twin);
     }
