@@ -163,7 +163,7 @@ module.exports = {
       from: { path: "^(protocol|packages)/", pathNot: [...tests, "/scripts/", "^packages/console/"] },
       // Peer dependencies are declared too, although they are installed only for the tests. The named libraries are bundled.
       to: {
-        pathNot: "node_modules/(long|jose|apache-md5)/",
+        pathNot: "node_modules/(long|jose|apache-md5|js-yaml|dot-properties)/",
         dependencyTypes: ["npm-no-pkg", "npm-unknown", "npm-dev"],
         dependencyTypesNot: ["npm-peer", "npm-optional"],
       },

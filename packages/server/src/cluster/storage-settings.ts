@@ -1,6 +1,9 @@
 import {
+  AUTO_RECOVERY_SETTINGS,
   type AutoRecoverySettings,
   autoRecoverySettingNames,
+  BOOKIE_SETTINGS,
+  BOOKKEEPER_CLIENT_SETTINGS,
   type BookieSettings,
   type BookKeeperClientSettings,
   bookieSettingNames,
@@ -9,6 +12,7 @@ import {
   parseBookieSettings,
   parseBookKeeperClientSettings,
 } from "../bookkeeper/index.ts";
+import type { SettingTable } from "../setting-table.ts";
 
 /** The settings of bookies, of their clients, and of auto-recovery. */
 export interface StorageSettings {
@@ -16,6 +20,12 @@ export interface StorageSettings {
   client: BookKeeperClientSettings;
   recovery: AutoRecoverySettings;
 }
+
+export const STORAGE_SETTINGS: SettingTable<BookieSettings & BookKeeperClientSettings & AutoRecoverySettings> = {
+  ...BOOKIE_SETTINGS,
+  ...BOOKKEEPER_CLIENT_SETTINGS,
+  ...AUTO_RECOVERY_SETTINGS,
+};
 
 export function storageSettingNames(): readonly string[] {
   return [...bookieSettingNames(), ...bookKeeperClientSettingNames(), ...autoRecoverySettingNames()];

@@ -1,5 +1,5 @@
-import { AUTO_RECOVERY_SETTINGS, BOOKIE_SETTINGS, BOOKKEEPER_CLIENT_SETTINGS } from "../../bookkeeper/index.ts";
 import { BROKER_SETTINGS } from "../../broker/broker-settings.ts";
+import { STORAGE_SETTINGS } from "../../cluster/storage-settings.ts";
 import { acceptedValue, describeValues, numberOf, type SettingSpec } from "../../setting-table.ts";
 import { printable } from "../printable.ts";
 import { UsageError } from "../usage-error.ts";
@@ -54,7 +54,7 @@ const UNUSED_VALUES: Readonly<Record<string, RegExp>> = {
  */
 export async function readSettings(sources: SettingSources & { host: string | undefined }): Promise<SortedSettings> {
   const sorted: SortedSettings = { options: {}, settings: {}, warnings: [] };
-  const tables = { ...BROKER_SETTINGS, ...BOOKIE_SETTINGS, ...BOOKKEEPER_CLIENT_SETTINGS, ...AUTO_RECOVERY_SETTINGS };
+  const tables = { ...BROKER_SETTINGS, ...STORAGE_SETTINGS };
   const specs = new Map(Object.entries<readonly [SettingSpec, unknown]>(tables).map(([name, [spec]]) => [name, spec]));
   const others: GivenSetting[] = [];
   for (const setting of await givenSettings(sources)) {

@@ -1,5 +1,5 @@
-import { AUTO_RECOVERY_SETTINGS, BOOKIE_SETTINGS, BOOKKEEPER_CLIENT_SETTINGS } from "../../bookkeeper/index.ts";
 import { BROKER_SETTINGS } from "../../broker/broker-settings.ts";
+import { STORAGE_SETTINGS } from "../../cluster/storage-settings.ts";
 import { UNUSED_SETTINGS } from "../settings/pulsar-settings.ts";
 import { OPTION_SETTINGS } from "../settings/read-settings.ts";
 import { SECURITY_NAMES } from "../settings/security-settings.ts";
@@ -24,7 +24,7 @@ const STANDALONE: Readonly<Record<string, string>> = {
  * without a prefix only change lines that exist.
  */
 export function standaloneFile(): string {
-  const tables = { ...BROKER_SETTINGS, ...BOOKIE_SETTINGS, ...BOOKKEEPER_CLIENT_SETTINGS, ...AUTO_RECOVERY_SETTINGS };
+  const tables = { ...BROKER_SETTINGS, ...STORAGE_SETTINGS };
   const withEffect = new Map<string, unknown>([
     ...OPTION_SETTINGS.map((name) => [name, ""] as const),
     ...Object.entries<readonly [unknown, unknown]>(tables).map(([name, [, byDefault]]) => [name, byDefault] as const),
