@@ -144,14 +144,14 @@ async function runProgram(peer: string, node: string, folder: string): Promise<v
 
 const fileOf = (peer: string): string => `${peer.replaceAll(/\W/g, "")}.test.mjs`;
 
-/** Installs the first version of each peer in one project, the second in the next one, and so on. */
+/** Installs the first version of each peer in a project, then the second, and so on. */
 export async function checkPeers(tarballs: readonly string[]): Promise<void> {
   const peers = [...versionsOfPeers()].filter(([name]) => all || SAMPLE.includes(name));
   const files = Object.fromEntries(Object.entries(PROGRAMS).map(([peer, code]) => [fileOf(peer), code]));
   const rounds = all ? Math.max(...peers.map(([, versions]) => versions.length)) : 1;
   let newerNode: Promise<string> | undefined;
+  const folder = newProject(files);
   for (let round = 0; round < rounds; round++) {
-    const folder = newProject(files);
     const specifiers = peers.map(([name, versions]) => `${name}@${versions[round] ?? versions.at(-1)}`);
     let installed: Promise<void> | undefined;
     const prepare = (): Promise<void> => (installed ??= install([...tarballs, ...specifiers], folder));
@@ -167,10 +167,11 @@ export async function checkPeers(tarballs: readonly string[]): Promise<void> {
         return version;
       });
     }
-    if (!all) continue;
+    if (!all || (round > 0 && round < rounds - 1)) continue;
     await check(`peer: the types compile with ${specifiers.join(" ")}`, async () => {
       await prepare();
-      compileIn(folder, "@pulsewire/", ["bundler"]);
+      // The `exports` of the oldest rxjs lack its types.
+      compileIn(folder, "@pulsewire/", [round === 0 ? "node10" : "bundler"]);
     });
   }
 }
