@@ -63,8 +63,10 @@ interface Manager {
   readonly program: string;
   /** The arguments that run the command of an installed package. */
   readonly exec: readonly string[];
-  /** Whether Node finds the packages only if this program starts it. */
-  readonly startsNode?: boolean;
+  /** Whether Yarn's Plug'n'Play provides the packages. Yarn must then start Node, and files cannot be synced. */
+  readonly isPlugAndPlay?: boolean;
+  /** Files of the project. */
+  readonly files?: Readonly<Record<string, string>>;
   /** The arguments for a git URL, as in the documentation. Missing if the program cannot build a git dependency. */
   readonly git?: (url: string) => readonly string[];
 }
@@ -78,18 +80,26 @@ const MANAGERS: Readonly<Record<string, Manager>> = {
     git: (url) => [`--allow-build=pulsewire@${url}`, "--allow-build=classic-level", url],
   },
   "Yarn 1": { from: "yarn@1", program: "yarn", exec: ["--silent", "run"] },
-  "Yarn 4": { from: "@yarnpkg/cli-dist@4", program: "yarn", exec: ["run"], startsNode: true },
+  "Yarn 4": { from: "@yarnpkg/cli-dist@4", program: "yarn", exec: ["run"], isPlugAndPlay: true },
+  "Yarn 4 with node_modules": {
+    from: "@yarnpkg/cli-dist@4",
+    program: "yarn",
+    exec: ["run"],
+    files: { ".yarnrc.yml": "nodeLinker: node-modules" },
+  },
   Bun: { from: "bun@1", program: "bun", exec: ["run"] },
 };
 
 /** Runs the README's example, a data directory, the console and the command in a project that has the packages. */
-async function use(folder: string, prefix: string, { program, exec, startsNode }: Manager): Promise<void> {
+async function use(folder: string, prefix: string, { program, exec, isPlugAndPlay }: Manager): Promise<void> {
   for (const [code, expected] of [
     [EXAMPLE, "42 apples\n"],
-    [SERVER, "stored\nstored\ntrue\n"],
+    isPlugAndPlay
+      ? [SERVER.replace('{ dataDir: "data" }', "").replace("[true, false]", "[true]"), "stored\ntrue\n"]
+      : [SERVER, "stored\nstored\ntrue\n"],
   ] as const) {
     writeFileSync(join(folder, "program.mjs"), code.replaceAll('"pulsewire/', `"${prefix}`));
-    const output = startsNode
+    const output = isPlugAndPlay
       ? await runBeside(program, ["node", "--no-warnings", "program.mjs"], folder)
       : await runBeside(process.execPath, ["program.mjs"], folder);
     if (output !== expected) throw new Error(output);
@@ -100,7 +110,7 @@ async function use(folder: string, prefix: string, { program, exec, startsNode }
 
 async function installAndUse(manager: Manager, args: readonly string[], prefix: string): Promise<string> {
   const program = manager.from === undefined ? manager.program : await tool(manager.from, manager.program);
-  const folder = newProject();
+  const folder = newProject(manager.files);
   // Not every program reads the settings of npm. Their caches would return an older tarball with the same path.
   const registry = run("npm", ["config", "get", "registry"], folder).trim();
   const settings = {

@@ -23,6 +23,15 @@ describe("a PROTOBUF_NATIVE schema", () => {
     expect(schema.decode(schema.encode(VALUE) as Uint8Array)).toMatchObject(VALUE);
   });
 
+  it("accepts a type with a map of messages before the type is first used", () => {
+    const { root } = protobuf.parse(
+      'syntax = "proto3"; message A { int32 n = 1; } message B { map<string, A> all = 1; }',
+    );
+    const schema = protobufNativeSchema<object>(root.lookupType("B"));
+    const reader = protobufFormat().reader(schema.info as NonNullable<typeof schema.info>);
+    expect(reader?.decode(schema.encode({ all: { a: { n: 1 } } }) as Uint8Array)).toEqual({ all: { a: { n: 1 } } });
+  });
+
   it("registers a descriptor that other clients can use", () => {
     const schema = protobufNativeSchema<Order>(type);
     const info = schema.info as NonNullable<typeof schema.info>;

@@ -56,7 +56,8 @@ export function protobufBytes(type: Type, value: unknown): Uint8Array {
 
 /** Returns the definition of a message type, including all other types in its root. */
 export function nativeDefinition(type: Type): Uint8Array {
-  const set = (type.root as unknown as Descriptors).toDescriptor("proto3");
+  // The descriptor of a map of messages needs their resolved type.
+  const set = (type.root.resolveAll() as unknown as Descriptors).toDescriptor("proto3");
   const packageName = packageOf(type);
   const owner = set.file.find((file) => (file.package ?? "") === packageName) ?? set.file[0];
   if (owner === undefined) throw new TypeError(`${type.fullName} is not part of a .proto file`);
