@@ -30,7 +30,7 @@ function addPackage(name) {
   for (const file of readdirSync(folder, { recursive: true })) {
     if (!/\.(c?js|d\.c?ts)$/.test(file)) continue;
     let text = readFileSync(join(folder, file), "utf8");
-    text = text.replaceAll(/(require\(|from |import\()(["'])@pulsewire\/(?=client|server)/g, "$1$2pulsewire/");
+    text = text.replaceAll(/(require\(|from |import[ (])(["'])@pulsewire\/(?=client|server)/g, "$1$2pulsewire/");
     // A module must not mix its own chunks with an entry of the separate package.
     for (const [, own] of entries) text = text.replaceAll(`require("./${own}")`, `require("./own-${own}")`);
     writeFileSync(join(folder, file), text);

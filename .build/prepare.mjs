@@ -1,7 +1,7 @@
 // The script `prepare`: builds the package `pulsewire` when a project installs this repository, or `npm pack` packs it.
 // npm also runs the script when it installs the dependencies of a clone, which needs no build.
 import { execFileSync } from "node:child_process";
-import { existsSync, realpathSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
 const root = realpathSync(join(import.meta.dirname, ".."));
@@ -13,6 +13,11 @@ const isOwnInstallation = isInstalling && project !== undefined && realpathSync(
 if (!isOwnInstallation) {
   // The standard output belongs to the package manager: `npm pack` prints the name of the tarball there.
   const run = (script) => execFileSync(process.execPath, [join(root, script)], { stdio: ["ignore", 2, 2] });
-  if (!existsSync(join(root, "node_modules", "esbuild"))) run(".ci/install.mjs");
+  // With NODE_ENV=production, the package manager has left out the build tools.
+  const { devDependencies } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+  if (!Object.keys(devDependencies).every((name) => existsSync(join(root, "node_modules", name)))) {
+    rmSync(join(root, "node_modules", ".package-lock.json"), { force: true });
+    run(".ci/install.mjs");
+  }
   run(".build/combined.mjs");
 }

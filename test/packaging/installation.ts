@@ -116,6 +116,8 @@ async function installAndUse(manager: Manager, args: readonly string[], prefix: 
   const settings = {
     YARN_NPM_REGISTRY_SERVER: registry,
     YARN_UNSAFE_HTTP_WHITELIST: new URL(registry).hostname,
+    // The build of a git dependency must still find its tools.
+    NODE_ENV: "production",
     BUN_INSTALL_CACHE_DIR: join(folder, ".bun"),
     ...(manager.from === "yarn@1" ? { YARN_REGISTRY: registry, YARN_CACHE_FOLDER: join(folder, ".yarn") } : {}),
   };

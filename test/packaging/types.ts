@@ -87,7 +87,8 @@ export type Options = [
 /** True if both types have the same keys, otherwise the keys that only one of them has. */
 type Same<A, B> = [Exclude<keyof A, keyof B> | Exclude<keyof B, keyof A>] extends [never] ? true : Exclude<keyof A, keyof B> | Exclude<keyof B, keyof A>;
 export const names: [
-  Same<Ours.ClientConfigBase, Theirs.ClientConfigBase>,
+  // This option is ours alone.
+  Same<Omit<Ours.ClientConfigBase, "authenticateRedirects">, Theirs.ClientConfigBase>,
   Same<Ours.ProducerConfig, Theirs.ProducerConfig>,
   Same<Ours.ConsumerConfig, Theirs.ConsumerConfig>,
   Same<Ours.ReaderConfig, Theirs.ReaderConfig>,
