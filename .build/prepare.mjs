@@ -1,7 +1,8 @@
 // The script `prepare`: builds the package `pulsewire` when a project installs this repository, or `npm pack` packs it.
 // npm also runs the script when it installs the dependencies of a clone, which needs no build.
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 const root = realpathSync(join(import.meta.dirname, ".."));
@@ -18,6 +19,8 @@ if (!isOwnInstallation) {
   if (!Object.keys(devDependencies).every((name) => existsSync(join(root, "node_modules", name)))) {
     rmSync(join(root, "node_modules", ".package-lock.json"), { force: true });
     run(".ci/install.mjs");
+    // pnpm can keep its temporary folder in node_modules, which the installation has emptied.
+    mkdirSync(tmpdir(), { recursive: true });
   }
   run(".build/combined.mjs");
 }
