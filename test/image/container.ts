@@ -88,8 +88,14 @@ export async function publish(port: number): Promise<{ authority: string; sent()
   return { authority: `127.0.0.1:${(server.address() as AddressInfo).port}`, sent: () => sent };
 }
 
+interface Trip {
+  topic?: string;
+  inTransaction?: boolean;
+}
+
 /** Sends a message and receives it. */
-export async function roundTrip(options: PulsarClientOptions, { topic = "orders", inTransaction = false } = {}) {
+export async function roundTrip(options: PulsarClientOptions, trip: Trip = {}): Promise<void> {
+  const { topic = "orders", inTransaction = false } = trip;
   await using client = new PulsarClient(options);
   const consumer = await client.subscribe({ topic, subscription: "billing" });
   const producer = await client.createProducer({ topic });
@@ -102,10 +108,10 @@ export async function roundTrip(options: PulsarClientOptions, { topic = "orders"
 /** Makes a round trip through a published port, and checks that the message itself has used it. */
 export async function publishedRoundTrip(
   options: Omit<PulsarClientOptions, "serviceUrl"> = {},
-  how: Parameters<typeof roundTrip>[1] = {},
+  trip: Trip = {},
 ): Promise<void> {
   const port = await publish(6650);
-  await roundTrip({ ...options, serviceUrl: `pulsar://${port.authority}` }, how);
+  await roundTrip({ ...options, serviceUrl: `pulsar://${port.authority}` }, trip);
   assert.match(port.sent(), /42 apples/);
 }
 
