@@ -20,6 +20,11 @@ export interface ReadPacingOptions {
  * reads succeed, the batches grow again. So an unreadable entry does not block the readable entries before it.
  */
 export class ReadPacing {
+  /**
+   * Whether a read is in progress. A cursor allows only one. The read can outlive its dispatcher: the last consumer
+   * leaves, and one of another type subscribes before the bookies answer.
+   */
+  running = false;
   readonly #options: ReadPacingOptions;
   #entriesMax = READ_BATCH_ENTRIES;
   #retryMs = RETRY_MS;

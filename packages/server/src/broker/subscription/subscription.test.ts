@@ -1,5 +1,6 @@
 import { ServerError } from "@pulsewire/protocol";
-import { describe, expect, it } from "vitest";
+import { deferred } from "@pulsewire/runtime";
+import { describe, expect, it, vi } from "vitest";
 import { ack, range, SubscriptionFixture } from "./subscription-fixture.ts";
 
 it.each([-(2 ** 31), 2 ** 31 - 1])(
@@ -12,6 +13,35 @@ it.each([-(2 ** 31), 2 ** 31 - 1])(
     expect(a.session.got).toHaveLength(10);
   },
 );
+
+it.each([
+  ["Exclusive", "Shared", "succeeds"],
+  ["Shared", "Key_Shared", "succeeds"],
+  ["Key_Shared", "Exclusive", "succeeds"],
+  ["Shared", "Failover", "fails"],
+  ["Exclusive", "Key_Shared", "fails"],
+] as const)("a subscription changes from %s to %s during a read that %s", async (before, after, outcome) => {
+  const f = await SubscriptionFixture.start();
+  const a = f.join(before);
+  await f.publishAll(0, 3, () => "key");
+  const { cursor } = f.subscription;
+  const read = cursor.read.bind(cursor);
+  const stored = deferred<void>();
+  const reads = vi.spyOn(cursor, "read").mockImplementationOnce(async (...bounds) => {
+    await stored.promise;
+    if (outcome === "fails") throw new Error("storage unavailable");
+    return read(...bounds);
+  });
+  await f.publish("3", { partitionKey: "key" });
+  a.consumer.close();
+  const b = f.join(after);
+  await f.clock.advance(1000);
+  // A cursor rejects a second read.
+  expect(reads).toHaveBeenCalledTimes(1);
+  stored.resolve();
+  await f.clock.advance(1000);
+  expect(b.session.texts).toEqual(range(0, 4));
+});
 
 describe("a subscription of any type", () => {
   it.each(["Exclusive", "Failover", "Shared", "Key_Shared"] as const)(

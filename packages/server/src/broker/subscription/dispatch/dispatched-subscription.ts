@@ -24,6 +24,8 @@ export interface DispatchedSubscription {
   checkEndOfTopic(): void;
   /** Set while another cluster takes over the subscription. */
   readonly moving: Promise<void> | undefined;
+  /** Lets the current dispatcher read. */
+  notify(): void;
   /** Schedules another read after a failed one. */
   readFailed(error: unknown): void;
 }

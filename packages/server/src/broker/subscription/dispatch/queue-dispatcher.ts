@@ -29,7 +29,6 @@ export abstract class QueueDispatcher implements Dispatcher {
   readonly #delayed: DelayedMessages;
   readonly #redeliveries = new PositionMap<number>();
   #consumers: AttachedConsumer[] = [];
-  #reading = false;
   #pumping = false;
   #pumpAgain = false;
   #generation = 0;
@@ -226,7 +225,7 @@ export abstract class QueueDispatcher implements Dispatcher {
 
   /** Reads and delivers one batch of entries. Returns whether to try another batch. */
   #step(): boolean {
-    if (this.#reading || this.#blocked || this.subscription.reads.paused) return false;
+    if (this.subscription.reads.running || this.#blocked || this.subscription.reads.paused) return false;
     const { reads, rates, entries } = this.subscription;
     const permits = this.#countPermits(reads.entriesMax * this.#messagesPerEntry);
     if (permits === 0) return false;
@@ -279,20 +278,22 @@ export abstract class QueueDispatcher implements Dispatcher {
   }
 
   #await({ kind, taken }: Read, reading: Promise<Entry[]>): void {
-    this.#reading = true;
+    this.subscription.reads.running = true;
     const generation = this.#generation;
     reading.then(
       (entries) => {
-        this.#reading = false;
+        this.subscription.reads.running = false;
         this.subscription.reads.succeeded();
         if (generation === this.#generation) this.#dispatchRead(kind, entries);
         // Discard the entries, because all consumers left during the read. The cursor starts again from the first
         // unacknowledged entry.
         else this.subscription.entries.rewind();
-        this.pump();
+        // Without consumers, this dispatcher may have been replaced.
+        if (this.#consumers.length > 0) this.pump();
+        else this.subscription.notify();
       },
       (error: unknown) => {
-        this.#reading = false;
+        this.subscription.reads.running = false;
         if (generation !== this.#generation) this.subscription.entries.rewind();
         // Put the entries back in the queue. Otherwise, they would only be delivered after all consumers have left.
         else for (const { position, hash } of taken) this.replay.add(position, hash);
@@ -364,6 +365,6 @@ export abstract class QueueDispatcher implements Dispatcher {
     this.#delayed.clear();
     this.#unackedMessages = 0;
     this.#blocked = false;
-    if (!this.#reading) this.subscription.entries.rewind();
+    if (!this.subscription.reads.running) this.subscription.entries.rewind();
   }
 }

@@ -24,7 +24,6 @@ export class SingleActiveDispatcher implements Dispatcher {
   #active: AttachedConsumer | undefined;
   /** Set while a new active consumer waits for the last acknowledgements of the previous one. */
   #switching: Timer | undefined;
-  #reading = false;
   /** Incremented with each rewind. Entries from earlier reads are discarded. */
   #generation = 0;
   /** Average number of messages per entry. Used to convert permits to a number of entries. */
@@ -139,12 +138,12 @@ export class SingleActiveDispatcher implements Dispatcher {
 
   #rewind(): void {
     this.#generation++;
-    if (!this.#reading) this.#subscription.entries.rewind();
+    if (!this.#subscription.reads.running) this.#subscription.entries.rewind();
   }
 
   #pump(): void {
     const { entries: source, reads, rates } = this.#subscription;
-    while (!this.#reading && !reads.paused && this.#switching === undefined && this.#active?.available === true) {
+    while (!reads.running && !reads.paused && this.#switching === undefined && this.#active?.available === true) {
       if (!source.hasMoreEntries()) {
         this.#subscription.checkEndOfTopic();
         return;
@@ -164,19 +163,21 @@ export class SingleActiveDispatcher implements Dispatcher {
   }
 
   #await(read: Promise<Entry[]>): void {
-    this.#reading = true;
+    this.#subscription.reads.running = true;
     const generation = this.#generation;
     read.then(
       (entries) => {
-        this.#reading = false;
+        this.#subscription.reads.running = false;
         this.#subscription.reads.succeeded();
         if (generation === this.#generation) this.#send(entries);
         // Rewind again, because the read has moved the cursor since the last rewind.
         else this.#subscription.entries.rewind();
-        this.#pump();
+        // Without consumers, this dispatcher may have been replaced.
+        if (this.#consumers.length > 0) this.#pump();
+        else this.#subscription.notify();
       },
       (error: unknown) => {
-        this.#reading = false;
+        this.#subscription.reads.running = false;
         if (generation !== this.#generation) this.#subscription.entries.rewind();
         this.#subscription.readFailed(error);
       },
