@@ -40,6 +40,8 @@ export class Producers {
   #exclusive: AttachedProducer | undefined;
   #waiting: Waiting[] = [];
   #topicEpoch: number | undefined;
+  /** How often the topic has removed all its producers. */
+  #removals = 0;
 
   constructor(options: ProducersOptions) {
     this.#options = options;
@@ -54,9 +56,16 @@ export class Producers {
     return this.#topicEpoch;
   }
 
-  /** Adds a producer. Rejects with `ProducerBusy` or `ProducerFenced`. */
+  /** Adds a producer. Rejects with `ProducerBusy`, `ProducerFenced` or `ServiceNotReady`. */
   async add(producer: AttachedProducer, topicEpoch: number | undefined): Promise<Admission> {
-    for (let taking = this.#takeName(producer); taking !== undefined; taking = this.#takeName(producer)) await taking;
+    const removals = this.#removals;
+    for (let taking = this.#takeName(producer); taking !== undefined; taking = this.#takeName(producer)) {
+      await taking;
+      // The topic can have closed during the check. It would then drop the producer's messages without an answer.
+      if (this.#removals !== removals) {
+        throw new BrokerError(ServerError.ServiceNotReady, `Topic ${this.#options.topic} has closed its producers`);
+      }
+    }
     // Do not await anything between this line and the addition of the producer. Otherwise, two producers could both
     // find the topic free.
     switch (producer.accessMode) {
@@ -93,6 +102,7 @@ export class Producers {
 
   /** Removes all producers. Returns those that were attached. */
   removeAll(error: BrokerError): AttachedProducer[] {
+    this.#removals++;
     const all = [...this.#byName.values()];
     for (const producer of all) producer.state = "removed";
     this.#byName.clear();
