@@ -7,16 +7,25 @@ const here = join(import.meta.dirname, "real-pulsar");
 /** Folder of the broker's files. It can be outside the checkout, so that several checkouts share the download. */
 export const realPulsarHome: string = process.env.REAL_PULSAR_HOME ?? here;
 
+/**
+ * Ports below those that systems give to outgoing connections. A broker needs seconds to open its ports, and such a
+ * connection could take one of them meanwhile.
+ */
+const [PORT_MIN, PORT_COUNT] = [10_000, 16_000];
+/** Starts at random, so that several processes rarely try the same ports. */
+let nextPort = Math.floor(Math.random() * PORT_COUNT);
+
 /** Returns an unused port. */
 export async function freePort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const server = createServer();
-    server.once("error", reject);
-    server.listen(0, "127.0.0.1", () => {
-      const address = server.address();
-      server.close(() => resolve(typeof address === "object" && address !== null ? address.port : 0));
+  for (let tried = 0; tried < PORT_COUNT; tried++) {
+    const port = PORT_MIN + (nextPort++ % PORT_COUNT);
+    const isFree = await new Promise<boolean>((resolve) => {
+      const server = createServer().once("error", () => resolve(false));
+      server.listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
     });
-  });
+    if (isFree) return port;
+  }
+  throw new Error(`no port from ${PORT_MIN} on is free`);
 }
 
 /** The versions of Apache Pulsar that the tests can start. 5.0.1 needs Java 21. */
