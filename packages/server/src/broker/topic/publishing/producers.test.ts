@@ -37,7 +37,7 @@ describe.each(["Shared", "Exclusive", "WaitForExclusive"] as const)("a producer 
     expect(producers.byName.get("p")).toBe(next);
   });
 
-  it("is told to retry if the topic closes while it waits for that name", async () => {
+  it("gets ServiceNotReady if the topic closes while it waits for that name", async () => {
     const { producers, isAlive, adding } = await contested();
     producers.removeAll(new BrokerError(ServerError.ServiceNotReady, "Topic is closing"));
     isAlive.resolve(false);
