@@ -38,6 +38,17 @@ export const SUITES: readonly Suite[] = [
     before: [...ACME, put("persistent/acme/app/full"), put("persistent/acme/app/full/subscription/s", "earliest")],
     filled: ["persistent://acme/app/full"],
   },
+  {
+    name: "values",
+    before: [
+      ...ACME,
+      put("namespaces/acme/values"),
+      // The first topic of a cluster gets the ledger 0, which the requests take for that of another topic.
+      ...["first", "t", "full"].map((topic) => put(`persistent/acme/values/${topic}`)),
+      put("persistent/acme/values/full/subscription/s", "earliest"),
+    ],
+    filled: ["persistent://acme/values/full"],
+  },
   { name: "shadow-topics", before: ACME },
   {
     name: "publishing",

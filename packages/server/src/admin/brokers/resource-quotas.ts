@@ -3,7 +3,7 @@ import type { AdminCall } from "../admin-call.ts";
 import { AdminError } from "../admin-error.ts";
 import { requireBundle } from "../namespaces/bundles.ts";
 import { existingNamespace } from "../namespaces/existing-namespace.ts";
-import { flag, integer, object } from "../policies/values.ts";
+import { double, flag, object } from "../policies/values.ts";
 
 /** The load that Pulsar expects of a bundle without a quota. */
 const INITIAL: ResourceQuota = {
@@ -17,11 +17,11 @@ const INITIAL: ResourceQuota = {
 const DEFAULT = "default";
 
 const resourceQuota = object({
-  msgRateIn: [integer, 0],
-  msgRateOut: [integer, 0],
-  bandwidthIn: [integer, 0],
-  bandwidthOut: [integer, 0],
-  memory: [integer, 0],
+  msgRateIn: [double, 0],
+  msgRateOut: [double, 0],
+  bandwidthIn: [double, 0],
+  bandwidthOut: [double, 0],
+  memory: [double, 0],
   dynamic: [flag, true],
 });
 

@@ -32,6 +32,13 @@ function flagPolicy(path: string, name: keyof Policies & string, names: Names, u
 const maximum = (path: string, name: keyof Policies & string, names: Names): NamespacePolicy =>
   count(path, name, names, `${path} must be 0 or more`);
 
+/** Adds properties, or replaces those with the same names. */
+const PROPERTIES: NamespacePolicy["slot"] = {
+  ...field("properties"),
+  set: (record, added, cluster) =>
+    field<Policies>("properties").set(record, added && { ...record.properties, ...(added as object) }, cluster),
+};
+
 /** The policies of namespaces. Backlog quotas, permissions and clusters have operations of their own. */
 export const NAMESPACE_POLICIES: readonly NamespacePolicy[] = [
   {
@@ -119,6 +126,7 @@ export const NAMESPACE_POLICIES: readonly NamespacePolicy[] = [
     slot: field("entryFilters"),
     read: values.entryFilters,
     check: checkEntryFilters,
+    mayBeEmpty: true,
   },
   flagPolicy("deduplication", "deduplicationEnabled", [
     "getDeduplication",
@@ -138,12 +146,15 @@ export const NAMESPACE_POLICIES: readonly NamespacePolicy[] = [
     ["getIsAllowAutoUpdateSchema", "setIsAllowAutoUpdateSchema"],
     true,
   ),
-  count(
-    "deduplicationSnapshotInterval",
-    "deduplicationSnapshotIntervalSeconds",
-    ["getDeduplicationSnapshotInterval", "setDeduplicationSnapshotInterval"],
-    "interval must be greater than or equal to 0",
-  ),
+  {
+    ...count(
+      "deduplicationSnapshotInterval",
+      "deduplicationSnapshotIntervalSeconds",
+      ["getDeduplicationSnapshotInterval", "setDeduplicationSnapshotInterval"],
+      "interval must be greater than or equal to 0",
+    ),
+    mayBeEmpty: true,
+  },
   count(
     "messageTTL",
     "message_ttl_in_seconds",
@@ -209,6 +220,7 @@ export const NAMESPACE_POLICIES: readonly NamespacePolicy[] = [
     slot: field("schema_compatibility_strategy"),
     read: choice(SCHEMA_COMPATIBILITY_STRATEGIES),
     method: "PUT",
+    mayBeEmpty: true,
     unset: "UNDEFINED",
   },
   {
@@ -226,6 +238,7 @@ export const NAMESPACE_POLICIES: readonly NamespacePolicy[] = [
       "FullTransitive",
     ]),
     method: "PUT",
+    mayBeEmpty: true,
     unsetStatus: 204,
   },
   {
@@ -233,6 +246,7 @@ export const NAMESPACE_POLICIES: readonly NamespacePolicy[] = [
     names: ["getSubscriptionAuthMode", "setSubscriptionAuthMode"],
     slot: field("subscription_auth_mode"),
     read: choice(["None", "Prefix"]),
+    mayBeEmpty: true,
     unset: "None",
   },
   {
@@ -251,12 +265,13 @@ export const NAMESPACE_POLICIES: readonly NamespacePolicy[] = [
     ],
     slot: field("allowed_topic_property_keys_for_metrics"),
     read: listOf(text),
+    mayBeEmpty: true,
   },
   {
     path: "properties",
     names: ["getProperties", "setProperties", "clearProperties"],
     permissions: ["tenant ADMINISTER", "tenant ADMINISTER"],
-    slot: field("properties"),
+    slot: PROPERTIES,
     read: textMap,
     method: "PUT",
     unset: {},

@@ -1,7 +1,7 @@
 import { INACTIVE_TOPIC_DELETE_MODES } from "../../broker/resources/delivery-policies.ts";
 import { BACKLOG_QUOTA_ACTIONS, SUBSCRIPTION_TYPES } from "../../broker/resources/policies.ts";
 import { AdminError } from "../admin-error.ts";
-import { choice, flag, integer, long, object, type Read, text } from "./values.ts";
+import { choice, double, flag, integer, long, object, type Read, text } from "./values.ts";
 
 /** The types of policies that both namespaces and topics have. */
 
@@ -12,7 +12,7 @@ export const persistence: Read = object({
   bookkeeperEnsemble: [integer, 2],
   bookkeeperWriteQuorum: [integer, 2],
   bookkeeperAckQuorum: [integer, 2],
-  managedLedgerMaxMarkDeleteRate: [integer, 0],
+  managedLedgerMaxMarkDeleteRate: [double, 0],
 });
 
 export const dispatchRate: Read = object({

@@ -33,7 +33,7 @@ export interface Policy<R> {
   readonly status?: 200;
   /** Whether the value is a query parameter with the name of the path. Otherwise it is the body. */
   readonly inQuery?: true;
-  /** Whether an empty body removes the policy. Otherwise it is an error. */
+  /** Whether an empty body or `null` removes the policy. Otherwise it is an error. */
   readonly mayBeEmpty?: true;
   /** What GET returns if the policy is not set. Default: an empty body. */
   readonly unset?: unknown;

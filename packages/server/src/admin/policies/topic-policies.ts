@@ -147,6 +147,7 @@ export const TOPIC_POLICIES: readonly TopicPolicy[] = [
     slot: field("entryFilters"),
     read: values.entryFilters,
     check: checkEntryFilters,
+    mayBeEmpty: true,
     applied: () => ({ entryFilterNames: "" }),
   },
   {
@@ -154,6 +155,7 @@ export const TOPIC_POLICIES: readonly TopicPolicy[] = [
     names: ["getDeduplication", "setDeduplication", "removeDeduplication"],
     slot: field("deduplicationEnabled"),
     read: flag,
+    mayBeEmpty: true,
     applied: (p) => p.deduplicationEnabled,
   },
   {
@@ -174,6 +176,7 @@ export const TOPIC_POLICIES: readonly TopicPolicy[] = [
     slot: field("deduplicationSnapshotIntervalSeconds"),
     read: integer,
     check: notNegative("interval must be 0 or more"),
+    mayBeEmpty: true,
   },
   {
     ...count(
@@ -221,24 +224,30 @@ export const TOPIC_POLICIES: readonly TopicPolicy[] = [
     ["getMaxSubscriptionsPerTopic", "setMaxSubscriptionsPerTopic", "removeMaxSubscriptionsPerTopic"],
     "maxSubscriptionsPerTopic must be 0 or more",
   ),
-  count(
-    "maxUnackedMessagesOnConsumer",
-    "maxUnackedMessagesOnConsumer",
-    ["getMaxUnackedMessagesOnConsumer", "setMaxUnackedMessagesOnConsumer", "deleteMaxUnackedMessagesOnConsumer"],
-    "maxUnackedNum must be 0 or more",
-    (p) => p.maxUnackedMessagesPerConsumer,
-  ),
-  count(
-    "maxUnackedMessagesOnSubscription",
-    "maxUnackedMessagesOnSubscription",
-    [
-      "getMaxUnackedMessagesOnSubscription",
-      "setMaxUnackedMessagesOnSubscription",
-      "deleteMaxUnackedMessagesOnSubscription",
-    ],
-    "maxUnackedNum must be 0 or more",
-    (p) => p.maxUnackedMessagesPerSubscription,
-  ),
+  {
+    ...count(
+      "maxUnackedMessagesOnConsumer",
+      "maxUnackedMessagesOnConsumer",
+      ["getMaxUnackedMessagesOnConsumer", "setMaxUnackedMessagesOnConsumer", "deleteMaxUnackedMessagesOnConsumer"],
+      "maxUnackedNum must be 0 or more",
+      (p) => p.maxUnackedMessagesPerConsumer,
+    ),
+    mayBeEmpty: true,
+  },
+  {
+    ...count(
+      "maxUnackedMessagesOnSubscription",
+      "maxUnackedMessagesOnSubscription",
+      [
+        "getMaxUnackedMessagesOnSubscription",
+        "setMaxUnackedMessagesOnSubscription",
+        "deleteMaxUnackedMessagesOnSubscription",
+      ],
+      "maxUnackedNum must be 0 or more",
+      (p) => p.maxUnackedMessagesPerSubscription,
+    ),
+    mayBeEmpty: true,
+  },
   {
     path: "maxMessageSize",
     names: ["getMaxMessageSize", "setMaxMessageSize", "removeMaxMessageSize"],
@@ -270,6 +279,7 @@ export const TOPIC_POLICIES: readonly TopicPolicy[] = [
     slot: field("schemaCompatibilityStrategy"),
     read: choice(SCHEMA_COMPATIBILITY_STRATEGIES),
     method: "PUT",
+    mayBeEmpty: true,
     applied: (p) => p.schemaCompatibility,
   },
   {

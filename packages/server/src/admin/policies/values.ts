@@ -11,10 +11,22 @@ function wrong(what: string, expected: string, value: unknown): AdminError {
   return new AdminError(400, `${what} must be ${expected}, not ${JSON.stringify(value)}`);
 }
 
-/** Accepts numbers, also as text, as Pulsar does. Removes the part after the decimal point. `null` stands for 0. */
+/** Converts a number in text form, as Pulsar does. `null` stands for 0. */
+function numeric(value: unknown): unknown {
+  return typeof value === "string" && value.trim() !== "" ? Number(value) : (value ?? 0);
+}
+
+/** A number that can have a fraction, such as a rate. */
+export const double: Read<number> = (value, what) => {
+  const number = numeric(value);
+  if (typeof number !== "number" || !Number.isFinite(number)) throw wrong(what, "a number", value);
+  return number;
+};
+
+/** Accepts a number, and removes the part after the decimal point. */
 function wholeNumber(max: number): Read<number> {
   return (value, what) => {
-    const number = typeof value === "string" && value.trim() !== "" ? Number(value) : (value ?? 0);
+    const number = numeric(value);
     if (typeof number !== "number" || !(Math.abs(number) <= max)) throw wrong(what, `an integer up to ${max}`, value);
     return Math.trunc(number);
   };

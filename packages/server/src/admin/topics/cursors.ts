@@ -89,7 +89,8 @@ export async function expireByPosition(call: AdminCall): Promise<void> {
     const reason = "partition index of passed in message position doesn't match partition index for the topic";
     throw new AdminError(412, `Invalid parameter for expire message by position, ${reason}`);
   }
-  const target = await seekTargetOf(topic, body);
+  // Stay in the ledger, as Pulsar does. A position before the topic's first ledger would otherwise expire a message.
+  const target = await seekTargetOf(topic, body, (entry) => ({ ...entry, entryId: entry.entryId + 1 }));
   if (target.kind !== "id") return;
   const { ledgerId, entryId } = target.messageId;
   const position = { ledgerId: Number(ledgerId), entryId: Number(entryId) };

@@ -23,7 +23,11 @@ function addInto(sum: Json, more: Json): void {
  * Returns the statistics of a partitioned topic as `/partitioned-stats` does: the sums of all partitions and, if
  * `perPartition` is set, the statistics of each partition.
  */
-export function partitionedStatsJson(partitions: ReadonlyMap<string, Json>, perPartition: boolean): Json {
+export function partitionedStatsJson(
+  partitions: ReadonlyMap<string, Json>,
+  metadata: unknown,
+  perPartition: boolean,
+): Json {
   const sum: Json = {};
   for (const stats of partitions.values()) {
     if (Object.keys(sum).length === 0) Object.assign(sum, stats);
@@ -36,7 +40,7 @@ export function partitionedStatsJson(partitions: ReadonlyMap<string, Json>, perP
     oldestBacklogMessageAgeSeconds: Math.max(0, Number(sum.oldestBacklogMessageAgeSeconds)),
     subscriptions: totalsByName(partitions, "subscriptions"),
     replication: totalsByName(partitions, "replication"),
-    metadata: { partitions: partitions.size, deleted: false },
+    metadata,
     partitions: perPartition ? Object.fromEntries(partitions) : {},
   };
 }

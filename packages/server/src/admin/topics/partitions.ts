@@ -37,11 +37,18 @@ export async function getPartitions(call: AdminCall): Promise<unknown> {
   if (topic.toString() === ASSIGN_TOPIC.toString()) {
     return { partitions: context.settings.transactionCoordinatorEnabled ? Math.max(1, partitions) : 0, deleted: false };
   }
+  // Pulsar leaves out the properties for a client that may create the topic.
+  if (partitions > 0 && !call.flag("checkAllowAutoCreation")) return partitionedMetadata(call, partitions);
   if (partitions > 0 || (await topicExists(context, topic))) return { partitions, deleted: false };
   // Clients with an HTTP service URL ask before they create the topic.
   const created = call.flag("checkAllowAutoCreation") ? await context.partitionsByPolicy(topic) : undefined;
   if (created === undefined) throw new AdminError(404, `Topic ${topic} not found`);
   return { partitions: created, deleted: false };
+}
+
+/** Returns the metadata of a topic with partitions. */
+export async function partitionedMetadata({ context, topic }: AdminCall, partitions: number): Promise<unknown> {
+  return { partitions, deleted: false, properties: await context.resources.partitionedTopics.storedProperties(topic) };
 }
 
 export async function deletePartitions(call: AdminCall): Promise<void> {

@@ -7,6 +7,7 @@ import { eachPartition, existingTopic, singleTopic } from "./existing-topic.ts";
 import { internalStatsJson } from "./internal-stats-json.ts";
 import { ledgerMetadataText } from "./ledger-metadata-json.ts";
 import { partitionedStatsJson } from "./partitioned-stats-json.ts";
+import { partitionedMetadata } from "./partitions.ts";
 import { topicStats } from "./topic-stats.ts";
 
 /** Returns the statistics of a topic without partitions. */
@@ -19,14 +20,14 @@ export async function getStats(call: AdminCall): Promise<unknown> {
 }
 
 export async function getPartitionedStats(call: AdminCall): Promise<unknown> {
-  await requirePartitions(call);
+  const metadata = await partitionedMetadata(call, await requirePartitions(call));
   const stats = new Map<string, Record<string, unknown>>();
   const earliestInBacklog = call.flag("getEarliestTimeInBacklog");
   await eachPartition(call.context, call.topic, async (partition) => {
     const json = await topicStats(call.server, partition, { earliestInBacklog });
     stats.set(partition.name.toString(), withoutExcluded(call, json));
   });
-  return partitionedStatsJson(stats, call.query("perPartition") !== "false");
+  return partitionedStatsJson(stats, metadata, call.query("perPartition") !== "false");
 }
 
 /** Omits producers and consumers if the request excludes them. */
@@ -67,7 +68,7 @@ export async function getPartitionedInternalStats(call: AdminCall): Promise<unkn
   await eachPartition(call.context, call.topic, async (partition) => {
     partitions[partition.name.toString()] = await withLedgerMetadata(call, partition);
   });
-  return { metadata: { partitions: count, deleted: false }, partitions };
+  return { metadata: await partitionedMetadata(call, count), partitions };
 }
 
 async function requirePartitions({ context, topic }: AdminCall): Promise<number> {

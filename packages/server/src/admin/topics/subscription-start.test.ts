@@ -62,3 +62,30 @@ it.each([
   }
   expect(got.join(", ")).toBe(expected);
 });
+
+it("expiry by position stays in the ledger of the position", async () => {
+  const call = async (method: string, path: string, body?: unknown): Promise<Response> => {
+    const url = `${cluster.adminUrl}/admin/v2/persistent/public/default/later/${path}`;
+    const response = await runtime.network.fetch(new Request(url, { method, body: JSON.stringify(body) ?? null }));
+    expect(response.ok).toBe(true);
+    return response;
+  };
+  const publish = async (producerId: number): Promise<number | undefined> => {
+    const sender = await ProtocolClient.connect(runtime, cluster.serviceUrl);
+    await sender.producer("later", producerId);
+    sender.publish(producerId, 0, "x");
+    return (await sender.next(CommandType.SEND_RECEIPT)).messageId?.ledgerId;
+  };
+  const backlogAfter = async (ledger: number | undefined): Promise<number> => {
+    await call("POST", "subscription/s/expireMessages", { ledgerId: ledger, entryId: 0, excluded: true });
+    const stats = (await (await call("GET", "stats")).json()) as { subscriptions: { s: { msgBacklog: number } } };
+    return stats.subscriptions.s.msgBacklog;
+  };
+  await call("PUT", "subscription/s", "earliest");
+  const first = await publish(1);
+  await call("PUT", "unload");
+  await publish(2);
+  // The ledger of another topic, which is older.
+  expect(await backlogAfter(ledgerId)).toBe(2);
+  expect(await backlogAfter(first)).toBe(1);
+});

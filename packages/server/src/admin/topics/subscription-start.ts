@@ -20,18 +20,23 @@ export function startOf(body: unknown): SubscriptionStart {
 /**
  * Parses the target of a cursor reset: a message, or the position after that message if `excluded` is set. Earlier
  * messages of the same batch count as acknowledged.
+ * @param after Returns the position after an entry. Default: that of the next entry, which can be in a later ledger.
  */
-export async function seekTargetOf(topic: AdminTopic, body: unknown): Promise<SeekTarget> {
+export async function seekTargetOf(
+  topic: AdminTopic,
+  body: unknown,
+  after: (entry: Position) => Position = (entry) => topic.ledger.nextPosition(entry),
+): Promise<SeekTarget> {
   const start = startOf(body);
   if (start === "earliest") return { kind: "id", messageId: EARLIEST };
   if (start === "latest") return { kind: "id", messageId: LATEST };
   const { batchIndex, excluded } = body as Record<string, unknown>;
   const batchSize = (await topic.ledger.readEntry(start))?.messageCount ?? 0;
   const index = Number(batchIndex ?? -1);
-  if (index < 0 || index >= batchSize) return at(excluded === true ? topic.ledger.nextPosition(start) : start);
+  if (index < 0 || index >= batchSize) return at(excluded === true ? after(start) : start);
   const first = excluded === true ? index + 1 : index;
   if (first === 0) return at(start);
-  if (first === batchSize) return at(topic.ledger.nextPosition(start));
+  if (first === batchSize) return at(after(start));
   return at(start, { batchSize, ackSet: messagesFrom(first, batchSize) });
 }
 

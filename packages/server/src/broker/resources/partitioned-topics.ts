@@ -43,8 +43,13 @@ export class PartitionedTopics {
     return this.#json.exists(paths.partitionedTopic(topic));
   }
 
+  /** Returns `undefined` if the topic has never had properties. */
+  async storedProperties(topic: TopicName): Promise<Readonly<Record<string, string>> | undefined> {
+    return (await this.#json.get(paths.partitionedTopic(topic)))?.properties;
+  }
+
   async properties(topic: TopicName): Promise<Readonly<Record<string, string>>> {
-    return (await this.#json.get(paths.partitionedTopic(topic)))?.properties ?? {};
+    return (await this.storedProperties(topic)) ?? {};
   }
 
   /** Returns the full names of a namespace's partitioned topics. */
