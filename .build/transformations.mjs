@@ -175,11 +175,12 @@ export function withLazyModules(text) {
   const loads = new Map([...text.matchAll(definition)].map(([, name, load]) => [name, load]));
   if (loads.size === 0) return text;
   const uses = new RegExp(`(?<![\\w$])(?:${[...loads.keys()].join("|")})(?![\\w$])`, "g");
+  // Without the parentheses, `new import_node_tls().TLSSocket()` would apply `new` to the function that loads the module.
   return text
     .replaceAll(definition, (_, name) => `var LAZY ${name};`)
-    .replaceAll(uses, (name) => `${name}()`)
+    .replaceAll(uses, (name) => `(${name}())`)
     .replaceAll(
-      /^var LAZY (\w+)\(\);$/gm,
+      /^var LAZY \((\w+)\(\)\);$/gm,
       (_, name) => `var ${name}_, ${name} = () => (${name}_ ??= ${loads.get(name)});`,
     );
 }

@@ -24,8 +24,7 @@ export function checkCertificates(pem: NamedPem): X509Certificate {
     .filter((block) => /^-----BEGIN (TRUSTED |X509 )?CERTIFICATE-----/.test(block))
     .map((block, index) => {
       try {
-        // The built package loads `node:crypto` through a function, to which `new` would apply.
-        return Reflect.construct(X509Certificate, [block]) as X509Certificate;
+        return new X509Certificate(block);
       } catch (cause) {
         throw new TypeError(`${pem.name}: certificate ${index + 1} is damaged or incomplete`, { cause });
       }
