@@ -2,11 +2,11 @@
 //   npm run image -- DIR [--packed]   --packed uses the tarballs that dist/ already contains
 import { execFileSync } from "node:child_process";
 import { chmodSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { standaloneFile } from "../packages/server/src/cli/standalone/standalone-file.ts";
 import { PULSAR_VERSION, VERSION } from "../packages/server/src/version.ts";
+import { copyDependencies, root } from "./packages.mjs";
 
-const root = resolve(import.meta.dirname, "..");
 const template = join(root, "packages", "server", "image");
 
 function stop(message) {
@@ -14,33 +14,13 @@ function stop(message) {
   process.exit(1);
 }
 
-/** Returns the folder from which a package in `from` loads a dependency. */
-function folderOf(name, from) {
-  const folder = join(from, "node_modules", name);
-  if (existsSync(folder)) return folder;
-  return from === root ? stop(`${name} is not installed. Run npm ci`) : folderOf(name, dirname(from));
-}
-
-/** Adds the folders of everything that a package needs at run time, in the versions of the lock file. */
-function addDependencies(from, folders) {
-  const { dependencies = {} } = JSON.parse(readFileSync(join(from, "package.json"), "utf8"));
-  for (const folder of Object.keys(dependencies).map((name) => folderOf(name, from))) {
-    if (!folders.has(folder)) addDependencies(folder, folders.add(folder));
-  }
-  return folders;
-}
-
 function writePackage(name, lib) {
-  const source = join(root, "packages", name);
   const target = join(lib, "node_modules", "@pulsewire", name);
   const tarball = join(root, "dist", `pulsewire-${name}-${VERSION}.tgz`);
   if (!existsSync(tarball)) stop(`${tarball} is missing. Leave out --packed`);
   mkdirSync(target, { recursive: true });
   execFileSync("tar", ["-xzf", "-", "--strip-components=1"], { cwd: target, input: readFileSync(tarball) });
-  for (const folder of addDependencies(source, new Set())) {
-    const copy = folder.startsWith(source) ? join(target, relative(source, folder)) : join(lib, relative(root, folder));
-    cpSync(folder, copy, { recursive: true, verbatimSymlinks: true });
-  }
+  copyDependencies(name, target, { shared: lib });
 }
 
 function writeScripts(bin) {

@@ -1,38 +1,17 @@
 // Builds the packages and packs them as they are published.
 //   npm run pack   writes dist/pulsewire-client-<version>.tgz and dist/pulsewire-server-<version>.tgz
 import { execFile } from "node:child_process";
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { promisify } from "node:util";
-import { buildPackages, folderOf, PACKAGES, publicManifest, root } from "./packages.mjs";
+import { buildPackages, copyDependencies, folderOf, PACKAGES, publicManifest, root } from "./packages.mjs";
 
 /** Dependencies with an install script. pnpm refuses to install those, unless they are inside the tarball. */
 const BUNDLED = ["classic-level"];
 
 const dist = join(root, "dist");
 const tarballsIn = (folder) => readdirSync(folder).filter((file) => file.endsWith(".tgz"));
-
-/** Copies an installed package and its dependencies to the folder of a package that bundles them. */
-function addDependency(name, staging) {
-  const target = join(staging, "node_modules", name);
-  if (existsSync(target)) return;
-  cpSync(join(root, "node_modules", name), target, { recursive: true });
-  const { dependencies = {} } = JSON.parse(readFileSync(join(target, "package.json"), "utf8"));
-  for (const other of Object.keys(dependencies)) {
-    if (!existsSync(join(target, "node_modules", other))) addDependency(other, staging);
-  }
-}
 
 async function pack(name) {
   const folder = folderOf(name);
@@ -44,7 +23,7 @@ async function pack(name) {
     writeFileSync(join(staging, "package.json"), `${JSON.stringify(published, null, 2)}\n`);
     const files = readdirSync(folder).filter((file) => /^(dist|LICENSE|README\.md|CHANGELOG\.md)$/.test(file));
     for (const file of files) cpSync(join(folder, file), join(staging, file), { recursive: true });
-    for (const dependency of bundleDependencies) addDependency(dependency, staging);
+    copyDependencies(name, staging, { only: bundleDependencies });
     // Windows starts npm through a shell, which would split a path with spaces. So no argument is a path.
     await promisify(execFile)("npm", ["pack", "--silent"], { cwd: staging, shell: process.platform === "win32" });
     for (const file of tarballsIn(staging)) cpSync(join(staging, file), join(dist, file));

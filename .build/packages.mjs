@@ -1,7 +1,7 @@
-// The two published packages: their manifests, and their builds.
+// The two published packages: their manifests, their dependencies, and their builds.
 import { execFile } from "node:child_process";
-import { cpSync, readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { cpSync, existsSync, readFileSync } from "node:fs";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import { promisify } from "node:util";
 
 export const root = resolve(import.meta.dirname, "..");
@@ -18,6 +18,35 @@ export function publicManifest(name) {
     return Object.keys(published).length > 0 ? [[entry, published]] : [];
   });
   return { ...manifest, exports: Object.fromEntries(exported) };
+}
+
+/** Returns the folder from which a package in `from` loads a dependency. */
+function installedFolder(dependency, from) {
+  const folder = join(from, "node_modules", dependency);
+  if (existsSync(folder)) return folder;
+  if (from === root) throw new Error(`${dependency} is not installed. Run npm ci`);
+  return installedFolder(dependency, dirname(from));
+}
+
+const dependenciesIn = (folder) =>
+  Object.keys(JSON.parse(readFileSync(join(folder, "package.json"), "utf8")).dependencies ?? {});
+
+/**
+ * Copies the dependencies of a package and all that they need at run time, in the versions of the lock file.
+ * @param target The folder of the package's copy.
+ * @param options.only The dependencies to copy. Default: all.
+ * @param options.shared The folder for those that are installed in the root of the repository. Default: `target`.
+ */
+export function copyDependencies(name, target, { only, shared = target } = {}) {
+  const source = folderOf(name);
+  const folders = new Set((only ?? dependenciesIn(source)).map((dependency) => installedFolder(dependency, source)));
+  // The loop also visits the folders that it adds.
+  for (const folder of folders) {
+    for (const dependency of dependenciesIn(folder)) folders.add(installedFolder(dependency, folder));
+    const isOwn = folder.startsWith(source + sep);
+    const copy = isOwn ? join(target, relative(source, folder)) : join(shared, relative(root, folder));
+    cpSync(folder, copy, { recursive: true, verbatimSymlinks: true });
+  }
 }
 
 async function runScript(script, cwd) {
