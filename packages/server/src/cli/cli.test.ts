@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { CALCULATIONS } from "@pulsewire/capacity";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { storageErrorOf } from "../cluster/data-folder/path-errors.ts";
 import { runCli } from "./cli-fixture.ts";
@@ -51,6 +52,24 @@ it.each([
   ["--xyzzy", "error: unknown option '--xyzzy'. --help lists the options"],
 ])("an unknown option gets one line with advice: %s", async (option, line) => {
   expect(await runCli(option)).toEqual([1, line]);
+});
+
+it.each([
+  ...["health", "explain", "lab", "capacity", "gateway", "move", "backup", "restore", "decommission", "standalone"],
+  ...["apply-config", "token", "tokens", "token create", "tokens create-key-pair", "token show"],
+  ...CALCULATIONS.map(({ name }) => `capacity ${name}`),
+])(
+  "an unknown option of `pulsewire %s` gets one line with advice, even if other arguments are missing",
+  async (name) => {
+    const run = (option: string) => runCli(...name.split(" "), option);
+    expect(await run("--xyzzy")).toEqual([1, "error: unknown option '--xyzzy'. --help lists the options"]);
+    expect(await run("--hlep")).toEqual([1, "error: unknown option '--hlep'. Did you mean --help?"]);
+    expect(await run("--x\n\u001by")).toEqual([1, expect.stringMatching(/^error: unknown option '[ -~]+$/)]);
+  },
+);
+
+it("a missing option is reported if all others are known", async () => {
+  expect(await runCli("gateway")).toEqual([1, "error: required option '--cluster <url>' not specified"]);
 });
 
 it.each(["EACCES: permission denied", "IO error: LOCK: Read-only file system"])(

@@ -1,18 +1,9 @@
 import { NetworkError } from "@pulsewire/runtime";
-import { CommanderError, type OutputConfiguration } from "commander";
+import { CommanderError } from "commander";
 import type { ClusterOptions } from "../cluster/cluster-options.ts";
 import { SeedError, StorageError } from "../index.ts";
 import { printable } from "./printable.ts";
 import { UsageError } from "./usage-error.ts";
-
-/** Makes a command report an invalid use in one line, with its suggestion or where to find help. */
-export const IN_ONE_LINE: OutputConfiguration = {
-  outputError(text, write): void {
-    const line = text.trim().replace(/\n\((.*)\)$/, ". $1");
-    const lacksAdvice = /unknown option|too many arguments/.test(line) && !line.includes("Did you mean");
-    write(`${printable(line)}${lacksAdvice ? `${line.endsWith(".") ? "" : "."} --help lists the options` : ""}\n`);
-  },
-};
 
 /** Reports a failed start as `failed` does. Says what to do if the cause is a port or the data folder. */
 export function failedToStart(error: unknown, options: ClusterOptions = {}): number {

@@ -6,7 +6,7 @@ import { type Cluster, StorageError } from "../index.ts";
 import { ManagedLedgerError } from "../managed-ledger/index.ts";
 import { awaitSignal } from "./await-signal.ts";
 import { addressesOf } from "./cluster-addresses.ts";
-import type { OnReady } from "./commands/command.ts";
+import type { OnReady, ServeInput } from "./commands/command.ts";
 import { commandOf } from "./commands/index.ts";
 import { connectToCluster } from "./connect-to-cluster.ts";
 import { failed, failedToStart } from "./failed.ts";
@@ -26,15 +26,15 @@ export async function main(args: readonly string[], onReady?: OnReady): Promise<
   } catch (error) {
     return failed(error);
   }
-  return serve(args, process.env, onReady);
+  return serve({ args, env: process.env }, onReady);
 }
 
 /** Runs a cluster until the process receives a signal. Returns the exit code. */
-async function serve(args: readonly string[], env: NodeJS.ProcessEnv, onReady?: OnReady): Promise<number> {
+async function serve({ args, env, fileSettings }: ServeInput, onReady?: OnReady): Promise<number> {
   let options: CliOptions | undefined;
   let cluster: RunningCluster;
   try {
-    options = await parseCommandLine(args, env);
+    options = await parseCommandLine(args, env, fileSettings);
     for (const warning of options.warnings) console.error(warning);
     if (options.regions !== undefined) return await runRegions(options, options.regions);
     cluster = await startWithControl({

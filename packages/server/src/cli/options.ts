@@ -1,12 +1,13 @@
 import { hostname } from "node:os";
-import { Command, InvalidArgumentError } from "commander";
+import { type Command, InvalidArgumentError } from "commander";
 import type { ClusterOptions } from "../cluster/cluster-options.ts";
 import { clusterSettingNames } from "../cluster/resolved-options.ts";
 import type { RegionsOptions } from "../regions/region-options.ts";
 import { VERSION } from "../version.ts";
+import { CliParser } from "./cli-parser.ts";
 import { commandsHelp } from "./commands/index.ts";
-import { IN_ONE_LINE } from "./failed.ts";
 import { readCertificates, readIdentity } from "./pem-files.ts";
+import type { GivenSetting } from "./settings/given-settings.ts";
 import {
   OPTION_SETTINGS,
   type OptionSetting,
@@ -69,7 +70,7 @@ interface Parsed {
 }
 
 function command(): Command {
-  return new Command("pulsewire")
+  return new CliParser("pulsewire")
     .description("Runs an Apache Pulsar cluster in one process.")
     .option("--port <port>", "port of the binary protocol, 0 for a free port (default: 6650)", port("--port"))
     .option(
@@ -115,9 +116,7 @@ function command(): Command {
       "after",
       `\n${commandsHelp()}\n\nSettings: ${[...clusterSettingNames(), ...OPTION_SETTINGS].sort().join(", ")}`,
     )
-    .allowExcessArguments(false)
-    .configureOutput(IN_ONE_LINE)
-    .exitOverride();
+    .allowExcessArguments(false);
 }
 
 type TlsOptions = Pick<ClusterOptions, "tls" | "tlsPort" | "httpsPort">;
@@ -211,15 +210,17 @@ function addressOptions({ options }: SortedSettings, parsed: Parsed): ClusterOpt
  * Parses the command line. Options take precedence over `--set`, `--set` over the environment, and the environment over
  * `--config`. Rejects with a `UsageError` for invalid settings. Rejects with a `CommanderError` with an exit code for
  * invalid options, and also after `--help` has printed the help text.
+ * @param fileSettings The settings of a file that the caller has read, in place of `--config`.
  */
 export async function parseCommandLine(
   args: readonly string[],
   env: NodeJS.ProcessEnv = process.env,
+  fileSettings?: readonly GivenSetting[],
 ): Promise<CliOptions> {
   const parsed = command()
     .parse([...args], { from: "user" })
     .opts<Parsed>();
-  const sorted = await readSettings({ file: parsed.config, env, set: parsed.set, host: parsed.host });
+  const sorted = await readSettings({ file: fileSettings ?? parsed.config, env, set: parsed.set, host: parsed.host });
   const { settings, warnings } = sorted;
   const { brokers, bookies = bookiesFor(settings), zones = 1, dataDir, memory, controlPort } = parsed;
   const data = dataDir === undefined ? {} : { dataDir };

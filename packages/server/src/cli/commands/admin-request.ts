@@ -1,5 +1,6 @@
 import { NetworkError, type ServerRuntime } from "@pulsewire/runtime";
-import { Command } from "commander";
+import type { Command } from "commander";
+import { CliParser } from "../cli-parser.ts";
 import { UsageError } from "../usage-error.ts";
 
 export interface AdminRequest {
@@ -18,11 +19,10 @@ export interface AdminOptions {
 
 /** Creates a command that sends a request to a running cluster. */
 export function adminCommand(name: string, description: string): Command {
-  return new Command(`pulsewire ${name}`)
+  return new CliParser(`pulsewire ${name}`)
     .description(description)
     .option("--admin-url <url>", "URL of the cluster's admin REST API", "http://127.0.0.1:8080")
-    .option("--token <token>", "token to authenticate with, or file:PATH (default: no authentication)")
-    .exitOverride();
+    .option("--token <token>", "token to authenticate with, or file:PATH (default: no authentication)");
 }
 
 /** Sends a request to a cluster. Rejects with a `UsageError` for an invalid URL, and with a `NetworkError`. */

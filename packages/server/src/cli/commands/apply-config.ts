@@ -1,7 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { decodeText } from "@pulsewire/runtime";
-import { Command } from "commander";
-import { IN_ONE_LINE } from "../failed.ts";
+import { CliParser } from "../cli-parser.ts";
 import { printable } from "../printable.ts";
 import { applyEnvironment } from "../standalone/apply-environment.ts";
 import { UsageError } from "../usage-error.ts";
@@ -15,12 +14,10 @@ export const applyConfig: CliCommand = {
   usage: "apply-config <files>",
   summary: "write variables of the environment into configuration files",
   async run(args) {
-    const command = new Command("pulsewire apply-config")
+    const command = new CliParser("pulsewire apply-config")
       .description("Replaces each setting of the files for which the environment has a variable with the same name.")
       .argument("<files...>", "the files to change")
       .option("--prefix <prefix>", "variables with this prefix win, and also add settings", "PULSAR_PREFIX_")
-      .configureOutput(IN_ONE_LINE)
-      .exitOverride()
       .parse([...args], { from: "user" });
     for (const path of command.args) applyTo(path, command.opts<{ prefix: string }>().prefix);
     return 0;

@@ -1,5 +1,6 @@
 import { CALCULATIONS, type Calculation, CapacityError, formatResult } from "@pulsewire/capacity";
-import { Command, InvalidArgumentError } from "commander";
+import { type Command, InvalidArgumentError } from "commander";
+import { CliParser } from "../cli-parser.ts";
 import { UsageError } from "../usage-error.ts";
 import type { CliCommand } from "./command.ts";
 
@@ -12,7 +13,7 @@ export const capacity: CliCommand = {
   usage: "capacity [name]",
   summary: "plan a cluster: traffic, recovery times, quorums and costs",
   async run(args) {
-    const command = new Command("pulsewire capacity").description(DESCRIPTION).exitOverride();
+    const command = new CliParser("pulsewire capacity").description(DESCRIPTION);
     command.option("--json", "print the results as JSON").action(({ json }: { json?: true }) => {
       if (json === true) print(CALCULATIONS.map((calculation) => resultOf(calculation, {})));
       else console.log(CALCULATIONS.map((calculation) => textOf(calculation, {})).join("\n\n"));
@@ -33,10 +34,7 @@ function checkName(name: string | undefined): void {
 
 /** Creates the subcommand of a calculation, with an option for each input. */
 function commandOf(calculation: Calculation): Command {
-  const command = new Command(calculation.name)
-    .summary(calculation.title)
-    .description(calculation.title)
-    .exitOverride();
+  const command = new CliParser(calculation.name).summary(calculation.title).description(calculation.title);
   for (const [name, input] of Object.entries(calculation.inputs)) {
     command.option(`--${optionOf(name)} <number>`, `${input.text} (default: ${input.default})`, numberOf);
   }

@@ -1,11 +1,21 @@
 import type { ServerRuntime } from "@pulsewire/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
+import type { GivenSetting } from "../settings/given-settings.ts";
 
 /** Called when a cluster runs and its URLs have been printed. */
 export type OnReady = (cluster: Cluster) => Promise<void>;
 
-/** Runs a cluster as `pulsewire` does with these arguments and this environment. Returns the exit code. */
-export type Serve = (args: readonly string[], env: NodeJS.ProcessEnv, onReady: OnReady) => Promise<number>;
+/** Where a cluster gets its options. */
+export interface ServeInput {
+  /** The arguments of `pulsewire`. */
+  readonly args: readonly string[];
+  readonly env: NodeJS.ProcessEnv;
+  /** The settings of a file that has already been read, in place of `--config`. */
+  readonly fileSettings?: readonly GivenSetting[];
+}
+
+/** Runs a cluster as `pulsewire` does. Returns the exit code. */
+export type Serve = (input: ServeInput, onReady: OnReady) => Promise<number>;
 
 /** A command such as `pulsewire backup`. */
 export interface CliCommand {

@@ -1,9 +1,10 @@
 import { NetworkError, type ServerRuntime } from "@pulsewire/runtime";
-import { Command, InvalidArgumentError } from "commander";
+import { type Command, InvalidArgumentError } from "commander";
 import { readConsoleFile } from "../../cluster/read-console-file.ts";
 import { Gateway } from "../../gateway/gateway.ts";
 import { RejectionLog } from "../../gateway/rejection-log.ts";
 import { awaitSignal } from "../await-signal.ts";
+import { CliParser } from "../cli-parser.ts";
 import { readCertificates, readIdentity } from "../pem-files.ts";
 import { printable } from "../printable.ts";
 import { UsageError } from "../usage-error.ts";
@@ -71,7 +72,7 @@ async function warnUnlessReachable({ cluster, adminUrl }: Options, { network }: 
 }
 
 function command(): Command {
-  return new Command("pulsewire gateway")
+  return new CliParser("pulsewire gateway")
     .description(DESCRIPTION)
     .requiredOption("--cluster <url>", "URL of the cluster, such as pulsar://pulsar.example.com:6650")
     .option("--admin-url <url>", "URL of its admin REST API (default: the same host with port 8080, or 8443 for TLS)")
@@ -95,8 +96,7 @@ function command(): Command {
       "the cluster's setting maxMessageSize, if it is above the default",
       whole("--max-message-size", 1024 ** 3),
     )
-    .option("--json", "print the addresses as one line of JSON")
-    .exitOverride();
+    .option("--json", "print the addresses as one line of JSON");
 }
 
 async function open(options: Options, runtime: ServerRuntime): Promise<Gateway> {

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { nearestName } from "@pulsewire/runtime";
-import { Command } from "commander";
 import type { Lab, LabReport } from "../../labs/index.ts";
+import { CliParser } from "../cli-parser.ts";
 import { loadClient } from "../load-client.ts";
 import { UsageError } from "../usage-error.ts";
 import { type CliCommand, failure } from "./command.ts";
@@ -22,12 +22,11 @@ export const lab: CliCommand = {
   usage: "lab [name]",
   summary: "show a failure of a cluster step by step",
   async run(args) {
-    const command = new Command("pulsewire lab")
+    const command = new CliParser("pulsewire lab")
       .description(DESCRIPTION)
       .argument("[name]", "name of the lab")
       .option("--json", "print the result, with all samples of the metrics, as JSON")
       .option("--graph <file>", "draw the metrics to an SVG file")
-      .exitOverride()
       .parse([...args], { from: "user" });
     const { json, graph } = command.opts<Options>();
     const { describeStep, drawGraph, LABS } = await loadClient("The command lab", () => import("../../labs/index.ts"));

@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
-import { Command } from "commander";
 import { restoreBackup } from "../../cluster/data-folder/backup/restore-backup.ts";
+import { CliParser } from "../cli-parser.ts";
 import { sizeOf } from "./backup.ts";
 import type { CliCommand } from "./command.ts";
 
@@ -9,11 +9,10 @@ export const restore: CliCommand = {
   usage: "restore <backup> <data-dir>",
   summary: "create a data directory from a backup",
   async run(args, { clock, random }) {
-    const command = new Command("pulsewire restore")
+    const command = new CliParser("pulsewire restore")
       .description("Checks a backup and creates a data directory from it. The backup is not changed.")
       .argument("<backup>", "the folder that `pulsewire backup` created")
       .argument("<data-dir>", "the data directory to create, an empty or missing folder")
-      .exitOverride()
       .parse([...args], { from: "user" });
     const [from, to] = command.args.map((path) => resolve(path)) as [string, string];
     const report = await restoreBackup({ from, to, clock, random });

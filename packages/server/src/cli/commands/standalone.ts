@@ -11,9 +11,9 @@ export const standalone: CliCommand = {
   usage: "standalone",
   summary: "run a cluster with the flags and the log lines of `pulsar standalone`",
   async run(given, _, serve) {
-    const { args, dataDir, wipesData, notes } = await standaloneStart(given, process.env);
+    const { args, fileSettings, dataDir, wipesData, notes } = await standaloneStart(given, process.env);
     if (wipesData) await wipe(dataDir);
-    return serve(args, {}, async (cluster) => {
+    return serve({ args, env: {}, fileSettings }, async (cluster) => {
       for (const note of notes) console.error(note);
       console.log(readinessLines(cluster));
     });

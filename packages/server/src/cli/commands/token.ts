@@ -1,12 +1,12 @@
 import { generateKeyPairSync, randomBytes } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { decodeText, type ServerRuntime } from "@pulsewire/runtime";
-import { Command, InvalidArgumentError, Option } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { ACCESS_SETTINGS, type AccessSettings } from "../../broker/auth/access-settings.ts";
 import { readKeySource } from "../../broker/auth/providers/key-source.ts";
 import { createTokenProvider, pemOf, secretsIn } from "../../broker/auth/providers/token-provider.ts";
 import { parseSettingsOf } from "../../setting-table.ts";
-import { IN_ONE_LINE } from "../failed.ts";
+import { CliParser } from "../cli-parser.ts";
 import { withLongFlags } from "../long-flags.ts";
 import { printable } from "../printable.ts";
 import { UsageError } from "../usage-error.ts";
@@ -35,7 +35,7 @@ export const tokens: CliCommand = {
 async function run(name: "token" | "tokens", args: readonly string[], runtime: ServerRuntime): Promise<number> {
   let exitCode = 0;
   const writeKey = (path: string, key: Uint8Array | string): void => writePrivate(path, key, name === "tokens");
-  const command = new Command(`pulsewire ${name}`).description("Creates keys and tokens, and validates tokens.");
+  const command = new CliParser(`pulsewire ${name}`).description("Creates keys and tokens, and validates tokens.");
   const add = (action: string, description: string): Command => command.command(action).description(description);
   const addReading = (action: string, description: string): Command =>
     add(action, description)
@@ -83,7 +83,6 @@ async function run(name: "token" | "tokens", args: readonly string[], runtime: S
     .action(async (text: string | undefined, options: TokenOptions & TokenSource) => {
       exitCode = await validate(readToken(text, options), options, runtime);
     });
-  for (const each of [command, ...command.commands]) each.configureOutput(IN_ONE_LINE).exitOverride();
   const keyFlag = args[0] === "validate" ? "--public-key" : "--private-key";
   await command.parseAsync(withLongFlags(args, { "-sk": "--secret-key", "-pk": keyFlag, "-hs": "--headers" }), {
     from: "user",

@@ -7,8 +7,8 @@ const PREFIX = "PULSAR_PREFIX_";
 
 /** Where settings come from, in the order of increasing precedence. */
 export interface SettingSources {
-  /** The path of a configuration file. */
-  file: string | undefined;
+  /** The path of a configuration file, or its settings if it has already been read. */
+  file: string | readonly GivenSetting[] | undefined;
   env: Readonly<Record<string, string | undefined>>;
   /** The values of `--set`. */
   set: Readonly<Record<string, string>>;
@@ -24,7 +24,7 @@ export interface GivenSetting {
 
 /** Returns the last value of each setting. Rejects with a `UsageError` if the file is unreadable. */
 export async function givenSettings({ file, env, set }: SettingSources): Promise<GivenSetting[]> {
-  const all: GivenSetting[] = file === undefined ? [] : await readProperties(file);
+  const all: GivenSetting[] = typeof file === "string" ? await readProperties(file) : [...(file ?? [])];
   for (const [variable, value = ""] of Object.entries(env)) {
     if (variable.startsWith(PREFIX)) all.push({ name: variable.slice(PREFIX.length), value, place: variable });
   }

@@ -13,8 +13,10 @@ afterAll(() => rmSync(folder, { recursive: true }));
 async function started(text: string, flags: string[] = [], env: NodeJS.ProcessEnv = {}) {
   const file = join(folder, "standalone.conf");
   writeFileSync(file, text);
-  const { args, notes } = await standaloneStart(flags, { PULSAR_STANDALONE_CONF: file, ...env });
-  const { cluster, warnings } = await parseCommandLine(args, {});
+  const { args, fileSettings, notes } = await standaloneStart(flags, { PULSAR_STANDALONE_CONF: file, ...env });
+  // The file must not be read again.
+  rmSync(file);
+  const { cluster, warnings } = await parseCommandLine(args, {}, fileSettings);
   return { ...resolveOptions(cluster), warnings, notes };
 }
 

@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { Command, Option } from "commander";
-import { IN_ONE_LINE } from "../failed.ts";
+import { type Command, Option } from "commander";
+import { CliParser } from "../cli-parser.ts";
 import { withLongFlags } from "../long-flags.ts";
 import { printable } from "../printable.ts";
-import { givenSettings } from "../settings/given-settings.ts";
+import { type GivenSetting, givenSettings } from "../settings/given-settings.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** Pulsar's defaults where this server has others. They apply if the configuration file lacks the setting. */
@@ -53,6 +53,8 @@ interface Flags {
 export interface StandaloneStart {
   /** The arguments of `pulsewire`. */
   args: string[];
+  /** The settings of the configuration file. It can be a pipe, which can be read only once. */
+  fileSettings: GivenSetting[];
   dataDir: string;
   wipesData: boolean;
   /** Lines to print after the start. */
@@ -60,7 +62,7 @@ export interface StandaloneStart {
 }
 
 function command(passedOn: string[]): Command {
-  const standalone = new Command("pulsewire standalone")
+  const standalone = new CliParser("pulsewire standalone")
     .description("Runs a cluster with the flags, the configuration file and the log lines of `pulsar standalone`.")
     .option("-c, --config <file>", `the configuration file (default: $PULSAR_STANDALONE_CONF, or ${DEFAULT_FILE})`)
     .option("-a, --advertised-address <host>", "the host name in the URLs that clients get")
@@ -71,9 +73,7 @@ function command(passedOn: string[]): Command {
     .option("--no-functions-worker", "also -nfw; this server never runs functions")
     .option("--in-container", "listen on bindAddress or all addresses, and accept all host names")
     .addHelpText("after", `\nAccepted without an effect: -nss, -fwc, ${UNUSED_FLAGS.join(", ")}`)
-    .allowExcessArguments(false)
-    .configureOutput(IN_ONE_LINE)
-    .exitOverride();
+    .allowExcessArguments(false);
   for (const flag of [...UNUSED_FLAGS, "--no-broker", "--only-broker"])
     standalone.addOption(new Option(flag).hideHelp());
   for (const flag of OWN_FLAGS) {
@@ -94,7 +94,8 @@ export async function standaloneStart(given: readonly string[], env: NodeJS.Proc
     throw new UsageError(`${flag} is not supported, because brokers and bookies run in one process. Remove it`);
   }
   const file = flags.config ?? (env.PULSAR_STANDALONE_CONF || (existsSync(DEFAULT_FILE) ? DEFAULT_FILE : undefined));
-  const inFile = new Map((await givenSettings({ file, env: {}, set: {} })).map(({ name, value }) => [name, value]));
+  const fileSettings = await givenSettings({ file, env: {}, set: {} });
+  const inFile = new Map(fileSettings.map(({ name, value }) => [name, value]));
   const javaOptions = `${env.PULSAR_MEM ?? ""} ${env.PULSAR_EXTRA_OPTS ?? ""}`;
   const defaults = {
     ...PULSAR_DEFAULTS,
@@ -108,13 +109,13 @@ export async function standaloneStart(given: readonly string[], env: NodeJS.Proc
   const dataDir = flags.dataDir ?? join(flags.bookkeeperDir, "pulsewire");
   return {
     args: [
-      ...(file === undefined ? [] : [`--config=${file}`]),
       ...(flags.inContainer ? [`--host=${inFile.get("bindAddress") || "0.0.0.0"}`] : []),
       `--data-dir=${dataDir}`,
       `--bookies=${flags.numBookies ?? (inFile.get("managedLedgerDefaultEnsembleSize") || "1")}`,
       ...Object.entries(settings).flatMap(([name, value]) => (value === undefined ? [] : [`--set=${name}=${value}`])),
       ...passedOn,
     ],
+    fileSettings,
     dataDir,
     wipesData: flags.wipeData === true,
     notes: notesAbout(flags, unappliedVariables(env, inFile)),
