@@ -1,7 +1,8 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { spawnBound } from "./bound-process.ts";
 import { freePort, realPulsarHome } from "./real-broker.ts";
 
 const minio = join(realPulsarHome, "run/bin/minio");
@@ -30,10 +31,7 @@ export async function startObjectStore(parent: string): Promise<ObjectStoreServe
   await mkdir(join(folder, BUCKET));
   const address = `127.0.0.1:${await freePort()}`;
   const env = { MINIO_ROOT_USER: CREDENTIALS.accessKeyId, MINIO_ROOT_PASSWORD: CREDENTIALS.secretAccessKey };
-  const child = spawn(minio, ["server", "--quiet", "--address", address, folder], {
-    env: { ...process.env, ...env },
-    stdio: ["ignore", "ignore", "inherit"],
-  });
+  const child = spawnBound(minio, ["server", "--quiet", "--address", address, folder], { env, output: "ignore" });
   const ended = new Promise<void>((resolve) => child.once("close", () => resolve()));
   const stop = async (): Promise<void> => {
     child.kill("SIGTERM");

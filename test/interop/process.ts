@@ -1,5 +1,6 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
 import { createInterface } from "node:readline";
+import { spawnBound } from "./bound-process.ts";
 
 export interface RunOptions {
   cwd?: string;
@@ -13,11 +14,7 @@ export interface RunOptions {
 /** Runs a program and returns its exit code. Its errors are printed to standard error. */
 export function run(command: string, args: readonly string[], options: RunOptions = {}): Promise<number> {
   return new Promise((resolve, reject) => {
-    const child = spawn(command, args, {
-      cwd: options.cwd,
-      env: { ...process.env, ...options.env },
-      stdio: ["ignore", "pipe", "inherit"],
-    });
+    const child = spawnBound(command, args, { cwd: options.cwd, env: options.env });
     const timer =
       options.timeoutMs === undefined
         ? undefined
@@ -25,7 +22,9 @@ export function run(command: string, args: readonly string[], options: RunOption
             console.error(`${command} did not end within ${options.timeoutMs} ms`);
             child.kill("SIGKILL");
           }, options.timeoutMs);
-    createInterface({ input: child.stdout }).on("line", (line) => (options.onLine ?? console.log)(line));
+    createInterface({ input: child.stdout as NodeJS.ReadableStream }).on("line", (line) =>
+      (options.onLine ?? console.log)(line),
+    );
     child.once("error", reject);
     child.once("close", (code) => {
       clearTimeout(timer);
@@ -79,7 +78,7 @@ async function start(root: string, command: readonly string[]): Promise<RunningS
     "0",
     "--json",
   ];
-  const child = spawn(process.execPath, args, { cwd: root, stdio: ["ignore", "pipe", "inherit"] });
+  const child = spawnBound(process.execPath, args, { cwd: root });
   const address = JSON.parse(await firstLine(child)) as ServerAddress;
   const ended = new Promise<void>((resolve) => child.once("close", () => resolve()));
   return {

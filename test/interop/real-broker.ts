@@ -1,6 +1,6 @@
-import { spawn } from "node:child_process";
 import { createServer } from "node:net";
 import { join } from "node:path";
+import { runAtEnd, spawnBound } from "./bound-process.ts";
 import { must, type RunningServer } from "./process.ts";
 
 const here = join(import.meta.dirname, "real-pulsar");
@@ -63,6 +63,9 @@ export async function startRealBroker(
     ...(hasDefaults ? { JAVA_EXTRA: "-XX:TieredStopAtLevel=1" } : {}),
   };
   const flags = [...settings.flatMap((s) => ["-s", s]), ...(hasDefaults ? ["--defaults"] : [])];
+  const stopping = [join(realPulsarHome, "stop.sh"), "-n", name];
+  // The broker leaves the process group of its script.
+  const cancelKill = runAtEnd("bash", [...stopping, "-9"]);
   await must("bash", [join(realPulsarHome, "start.sh"), "-n", name, "-v", version, "--wipe", ...flags], { env });
   await namespaceReady(`http://127.0.0.1:${web}`);
   return {
@@ -71,7 +74,7 @@ export async function startRealBroker(
     webSocketUrl: `ws://127.0.0.1:${web}`,
     isApache: true,
     pid: 0,
-    stop: () => must("bash", [join(realPulsarHome, "stop.sh"), "-n", name]),
+    stop: () => must("bash", stopping).then(cancelKill),
   };
 }
 
@@ -80,7 +83,7 @@ export async function startRealProxy(broker: RunningServer): Promise<RunningServ
   await downloadBroker("4.0.8");
   const [port, web] = [await freePort(), await freePort()];
   const ports = [port, web, new URL(broker.serviceUrl).port, new URL(broker.adminUrl).port].map(String);
-  const child = spawn("bash", [join(realPulsarHome, "proxy.sh"), ...ports], { stdio: "inherit" });
+  const child = spawnBound("bash", [join(realPulsarHome, "proxy.sh"), ...ports], { output: "inherit" });
   const ended = new Promise<void>((resolve) => child.once("close", () => resolve()));
   const stop = (): Promise<void> => {
     child.kill("SIGKILL");
