@@ -1,6 +1,7 @@
-import { constants, writev } from "node:fs";
+import { constants, fdatasync, fsync, writev } from "node:fs";
 import { type FileHandle, open, readdir, rename, rm, statfs } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { promisify } from "node:util";
 import type { Disk, DiskFile } from "../disk.ts";
 import { whileBusy } from "./busy-files.ts";
 import { createFolder } from "./node-files.ts";
@@ -26,7 +27,7 @@ class NodeFile implements DiskFile {
    */
   #durable: Promise<FileHandle> | undefined;
   /**
-   * Pending writes. `close` waits for them. Otherwise the system could reuse the file descriptor for another file while
+   * Pending writes and syncs. `close` waits for them. Otherwise the system could reuse the file descriptor for another file while
    * data is still being written.
    */
   readonly #writes = new Set<Promise<void>>();
@@ -65,8 +66,9 @@ class NodeFile implements DiskFile {
     }
   }
 
-  async sync(): Promise<void> {
-    await this.#handle.datasync();
+  sync(): Promise<void> {
+    // With Yarn's Plug'n'Play, a handle has neither `datasync` nor `sync`.
+    return this.#whileOpen(() => promisify(fdatasync)(this.#handle.fd));
   }
 
   async truncate(sizeBytes: number): Promise<void> {
@@ -84,8 +86,13 @@ class NodeFile implements DiskFile {
   }
 
   #write({ fd }: FileHandle, bytes: Uint8Array, roomBytes: number): Promise<void> {
+    return this.#whileOpen(() => this.#writeTo(fd, bytes, roomBytes));
+  }
+
+  /** Starts an operation on a file descriptor, and makes `close` wait for it. */
+  #whileOpen(start: () => Promise<void>): Promise<void> {
     if (this.#closed) return Promise.reject(new Error(`cannot write to ${this.#path}: the file is closed`));
-    const write = this.#writeTo(fd, bytes, roomBytes);
+    const write = start();
     this.#writes.add(write);
     const done = (): void => void this.#writes.delete(write);
     write.then(done, done);
@@ -150,7 +157,7 @@ export function createNodeDisk(root: string, platform: string = process.platform
       if (platform === "win32") return;
       const handle = await open(at(path), "r");
       try {
-        await handle.sync();
+        await promisify(fsync)(handle.fd);
       } finally {
         await handle.close();
       }
