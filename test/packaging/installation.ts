@@ -63,7 +63,7 @@ interface Manager {
   readonly program: string;
   /** The arguments that run the command of an installed package. */
   readonly exec: readonly string[];
-  /** Whether Yarn's Plug'n'Play provides the packages. Yarn must then start Node, and files cannot be synced. */
+  /** Whether Yarn's Plug'n'Play provides the packages. Yarn must then start Node. */
   readonly isPlugAndPlay?: boolean;
   /** Files of the project. */
   readonly files?: Readonly<Record<string, string>>;
@@ -94,9 +94,7 @@ const MANAGERS: Readonly<Record<string, Manager>> = {
 async function use(folder: string, prefix: string, { program, exec, isPlugAndPlay }: Manager): Promise<void> {
   for (const [code, expected] of [
     [EXAMPLE, "42 apples\n"],
-    isPlugAndPlay
-      ? [SERVER.replace('{ dataDir: "data" }', "").replace("[true, false]", "[true]"), "stored\ntrue\n"]
-      : [SERVER, "stored\nstored\ntrue\n"],
+    [SERVER, "stored\nstored\ntrue\n"],
   ] as const) {
     writeFileSync(join(folder, "program.mjs"), code.replaceAll('"pulsewire/', `"${prefix}`));
     const output = isPlugAndPlay
@@ -144,6 +142,7 @@ export async function checkGit(tarballs: readonly string[]): Promise<void> {
     await use(folder, "pulsewire/", MANAGERS.npm as Manager);
   });
   if (existsSync(join(folder, "node_modules", "pulsewire"))) await checkCombined(folder, tarballs);
+  if (all) await check("git: npx runs the repository, as in the recipe for a CI service", () => runRecipe(url()));
   for (const [name, manager] of Object.entries(all ? MANAGERS : {})) {
     const { git } = manager;
     if (git === undefined) continue;
@@ -151,6 +150,16 @@ export async function checkGit(tarballs: readonly string[]): Promise<void> {
       installAndUse(manager, git(url()), "pulsewire/"),
     );
   }
+}
+
+/** Runs the command of the guide's service with another URL. `--version` ends it before the server starts. */
+async function runRecipe(url: string): Promise<void> {
+  const guide = readFileSync(join(root, "docs", "guides", "ci.md"), "utf8");
+  const words = /command: \[npx, (.*)\]/.exec(guide)?.[1]?.split(", ") ?? [];
+  const args = words.map((word) => (word.startsWith('"git+') ? url : word));
+  if (!args.includes(url)) throw new Error("the guide has no command with a git URL");
+  const output = await runBeside("npx", [...args, "--version"], newProject());
+  if (!/^\d+\.\d+\.\d+/m.test(output)) throw new Error(output);
 }
 
 async function checkCombined(folder: string, tarballs: readonly string[]): Promise<void> {

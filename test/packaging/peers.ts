@@ -97,14 +97,19 @@ test("the fixture is a cluster", async ({ pulsar, expect }) => {
   expect((await (await pulsar.client.createProducer({ topic: "t" })).send("x")).entryId).toBe(0);
 });`,
   "@aws-sdk/client-s3": program(
-    'import { setTimeout } from "node:timers/promises";',
-    `const producer = await t.client.createProducer({ topic: "t" });
+    `import { setTimeout } from "node:timers/promises";
+import { MessageId } from "@pulsewire/client";`,
+    `await t.client.subscribe({ topic: "t", subscription: "keeps-the-messages" });
+const producer = await t.client.createProducer({ topic: "t" });
 await producer.send("cold");
 await t.admin.topics.unload("t");
 await t.admin.topics.offload("t", await producer.send("hot"));
 const isRunning = async () => (await t.admin.topics.offloadStatus("t")).status === "RUNNING";
 for (let seconds = 0; seconds < 90 && (await isRunning()); seconds++) await setTimeout(1000);
-assert.equal((await t.admin.topics.offloadStatus("t")).status, "SUCCESS");`,
+assert.equal((await t.admin.topics.offloadStatus("t")).status, "SUCCESS");
+await t.admin.topics.unload("t");
+const reader = await t.client.createReader({ topic: "t", startMessageId: MessageId.earliest });
+assert.equal((await reader.readNext()).text(), "cold");`,
     `{ settings: {
   managedLedgerOffloadDriver: "S3",
   s3ManagedLedgerOffloadBucket: "cold",
@@ -118,6 +123,10 @@ assert.equal((await t.admin.topics.offloadStatus("t")).status, "SUCCESS");`,
 /** The peers whose oldest versions are checked for every change. */
 const SAMPLE = ["rxjs", "avsc", "protobufjs", "@opentelemetry/api"];
 
+/** Returns the version of Vite to install. vitest 4.0.0 runs no test with a newer one, whatever the test imports. */
+const viteFor = (specifiers: readonly string[]): string[] =>
+  specifiers.includes("vitest@4.0.0") ? ["vite@7.1.11"] : [];
+
 /** Returns the oldest and the newest version of each major version that the packages accept, by peer. */
 function versionsOfPeers(): Map<string, string[]> {
   const { peerDependencies } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
@@ -130,31 +139,33 @@ function versionsOfPeers(): Map<string, string[]> {
   );
 }
 
-async function runProgram(peer: string, node: string, folder: string): Promise<void> {
+async function runProgram(peer: string, version: string, node: string, folder: string): Promise<void> {
   const file = fileOf(peer);
   if (peer === "vitest") await runBeside(node, ["node_modules/vitest/vitest.mjs", "run", file], folder);
   else if (peer === "@aws-sdk/client-s3") {
     await using storage = await S3Server.start();
     // Older versions of the SDK wait five minutes for a silent storage.
-    storage.unanswered = 1;
+    if (Number(version.split(".")[1]) >= 910) storage.unanswered = 1;
     await runBeside(node, [file, storage.url], folder);
     if (storage.objects.size === 0) throw new Error("nothing was offloaded");
+    if (storage.reads === 0) throw new Error("nothing was read from the storage");
   } else await runBeside(node, [file], folder);
 }
 
 const fileOf = (peer: string): string => `${peer.replaceAll(/\W/g, "")}.test.mjs`;
 
-/** Installs the first version of each peer in a project, then the second, and so on. */
+/** Installs the first version of each peer in a project, then the second in another one, and so on. */
 export async function checkPeers(tarballs: readonly string[]): Promise<void> {
   const peers = [...versionsOfPeers()].filter(([name]) => all || SAMPLE.includes(name));
   const files = Object.fromEntries(Object.entries(PROGRAMS).map(([peer, code]) => [fileOf(peer), code]));
   const rounds = all ? Math.max(...peers.map(([, versions]) => versions.length)) : 1;
   let newerNode: Promise<string> | undefined;
-  const folder = newProject(files);
   for (let round = 0; round < rounds; round++) {
+    const folder = newProject(files);
     const specifiers = peers.map(([name, versions]) => `${name}@${versions[round] ?? versions.at(-1)}`);
     let installed: Promise<void> | undefined;
-    const prepare = (): Promise<void> => (installed ??= install([...tarballs, ...specifiers], folder));
+    const prepare = (): Promise<void> =>
+      (installed ??= install([...tarballs, ...specifiers, ...viteFor(specifiers)], folder));
     for (const [name, versions] of peers.filter(([, { length }]) => round < length)) {
       await check(`peer: ${name} ${versions[round]}`, async () => {
         await prepare();
@@ -163,7 +174,7 @@ export async function checkPeers(tarballs: readonly string[]): Promise<void> {
         );
         const needsNewerNode = /^\W*2[2-9]/.test(engines?.node ?? "");
         if (needsNewerNode) newerNode ??= tool("node@24", "node");
-        await runProgram(name, (needsNewerNode && (await newerNode)) || process.execPath, folder);
+        await runProgram(name, version, (needsNewerNode && (await newerNode)) || process.execPath, folder);
         return version;
       });
     }
