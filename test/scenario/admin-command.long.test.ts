@@ -107,10 +107,8 @@ const VARYING =
 
 /** Commands to which our server gives another answer than Pulsar, with the same status. */
 const OTHER_ANSWER: readonly RegExp[] = [
-  /^namespaces get-properties/, // Setting properties replaces the earlier ones.
-  / get-persistence /, // The rate is a whole number.
+  /^topics get-persistence /, // Writes a whole rate as -1 instead of -1.0.
   /^namespaces get-offload-policies/, // Without the sizes that are not specific to a driver.
-  /^topics get-partitioned-topic-metadata .*tagged/, // Without the properties.
   / -ist/, // Without the topic for snapshots of transactions.
   /^topics (create|delete) acme\/missing/, // Other words for a missing namespace.
   /^topics expire-messages-all/, // Names any of the subscriptions.
@@ -119,8 +117,6 @@ const OTHER_ANSWER: readonly RegExp[] = [
 /** Commands to which our server answers with another status than Pulsar. */
 const OTHER_STATUS: readonly RegExp[] = [
   / -ro role /, // The role for S3 comes only from the server's AWS profile.
-  /^namespaces remove-deduplication-snapshot-interval/, // Needs a body.
-  / -p 0:0 /, // Fails if no message expires.
   /^namespaces clear-backlog .* -s /, // Succeeds although some topics lack the subscription.
 ];
 
