@@ -148,7 +148,7 @@ class LogManagedLedgerFactory implements ManagedLedgerFactory {
     for (const { ledgerId, offload } of ledgers) {
       if (offload === undefined) continue;
       const { uuid, location } = offload;
-      await discarded.add({ ledgerId, uuid, ledgerName: name, target: offloaders.targetOf(location) });
+      await discarded.add({ ledgerId, uuid, ledgerName: name, target: offloaders.targetOf(location) }, offload);
     }
     try {
       await metadata.delete(key, found.stat.version);

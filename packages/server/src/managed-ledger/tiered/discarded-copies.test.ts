@@ -14,7 +14,7 @@ it("deletes objects again if their previous owner has finished and discarded the
   const offloader: Pick<LedgerOffloader, "delete"> = {
     delete: async ({ uuid }) => {
       deleted.push(uuid);
-      if (deleted.length === 1) await previous.add(COPY);
+      if (deleted.length === 1) await previous.add(COPY, { complete: true });
     },
   };
   const offloaders = new Offloaders({
@@ -24,8 +24,28 @@ it("deletes objects again if their previous owner has finished and discarded the
   });
   const previous = new DiscardedCopies({ clock, metadata, offloaders });
   const next = new DiscardedCopies({ clock, metadata, offloaders });
-  await next.add(COPY);
+  await next.add(COPY, { complete: true });
   await next.deleteObjects();
   expect(deleted).toEqual(["a-b", "a-b"]);
+  expect(await metadata.children("/tiered-storage/discarded")).toEqual([]);
+});
+
+it("deletes an object of an incomplete copy that arrives after the first deletion, also after a restart", async () => {
+  const clock = new ManualClock();
+  const metadata = createMemoryMetadata({ clock }).session();
+  const objects = new Set(["data"]);
+  const offloader = { delete: async () => objects.clear() } as unknown as LedgerOffloader;
+  const offloaders = new Offloaders({ random: createSeededRandom(1), open: async () => offloader, concurrentMax: 1 });
+  {
+    using crashing = new DiscardedCopies({ clock, metadata, offloaders });
+    await crashing.add(COPY, { complete: false });
+    await crashing.deleteObjects();
+    expect([...objects]).toEqual([]);
+  }
+  using restarted = new DiscardedCopies({ clock, metadata, offloaders });
+  await restarted.deleteObjects();
+  objects.add("index");
+  await clock.advance(5 * 60_000);
+  expect([...objects]).toEqual([]);
   expect(await metadata.children("/tiered-storage/discarded")).toEqual([]);
 });

@@ -5,8 +5,12 @@ import type { OffloadTarget } from "../../offload/offload-target.ts";
 import type { Offloaders } from "../../offload/offloaders.ts";
 import { fromMetadataError } from "../managed-ledger-error.ts";
 import { decodeJson, encodeJson, type ManagedLedgerRecord, managedLedgerKey } from "../managed-ledger-record.ts";
+import type { OffloadRecord } from "./offload-options.ts";
 
 const KEY = "/tiered-storage/discarded";
+
+/** Time after which the objects of an incomplete copy are deleted once more, in ms. */
+const LATE_WRITES_MS = 5 * 60_000;
 
 /** A copy in tiered storage that its topic no longer needs. */
 export interface DiscardedCopy extends OffloadedCopy {
@@ -19,9 +23,20 @@ export interface DiscardedCopiesOptions {
   offloaders: Offloaders;
 }
 
+/** The result of one pass over the stored copies. */
+interface Round {
+  /** Whether a copy could not be deleted. */
+  failed: boolean;
+  /** When the next of the other copies is due, in ms since 1970, or infinity. */
+  nextDueMs: number;
+}
+
 /**
  * Deletes the objects of ledgers that topics no longer list. The metadata contains these copies until their objects are
  * deleted, so that none is left after a crash, or after a failure of the storage.
+ *
+ * The key of a copy is its uuid. An incomplete copy has a second key, `uuid@time`, which is due at that time: its objects
+ * can still arrive after the first deletion, from a broker that then crashes, or by a request that has timed out.
  */
 export class DiscardedCopies implements Disposable {
   readonly #options: DiscardedCopiesOptions;
@@ -42,10 +57,12 @@ export class DiscardedCopies implements Disposable {
    * Stores that a copy is no longer needed. Must be called before the copy is removed from the list of the topic. Rejects
    * with a `ManagedLedgerError`.
    */
-  async add(copy: DiscardedCopy): Promise<void> {
+  async add(copy: DiscardedCopy, { complete }: Pick<OffloadRecord, "complete">): Promise<void> {
+    const { metadata, clock } = this.#options;
     const key = `${KEY}/${copy.uuid}`;
     try {
-      await this.#options.metadata.put(key, encodeJson(copy));
+      await metadata.put(key, encodeJson(copy));
+      if (!complete) await metadata.put(`${key}@${Math.ceil(clock.now() + LATE_WRITES_MS)}`, encodeJson(copy));
     } catch (error) {
       throw fromMetadataError(error, key);
     }
@@ -71,19 +88,22 @@ export class DiscardedCopies implements Disposable {
     this.#retry?.cancel();
     while (this.#again && !this.#closed) {
       this.#again = false;
-      if (await this.#deleteAll()) this.#backoff.reset();
-      else this.#retryLater();
+      const { failed, nextDueMs } = await this.#deleteDue();
+      if (!failed) this.#backoff.reset();
+      const retryMs = failed ? this.#backoff.nextMs() : Number.POSITIVE_INFINITY;
+      this.#runAfter(Math.min(retryMs, nextDueMs - this.#options.clock.now()));
     }
   }
 
-  #retryLater(): void {
+  #runAfter(delayMs: number): void {
     this.#retry?.cancel();
-    if (!this.#closed) this.#retry = this.#options.clock.setTimer(this.#backoff.nextMs(), () => this.deleteObjects());
+    if (this.#closed || delayMs === Number.POSITIVE_INFINITY) return;
+    this.#retry = this.#options.clock.setTimer(Math.max(1, delayMs), () => this.deleteObjects());
   }
 
-  /** Returns whether all copies could be deleted. */
-  async #deleteAll(): Promise<boolean> {
-    const { metadata } = this.#options;
+  async #deleteDue(): Promise<Round> {
+    const { metadata, clock } = this.#options;
+    const round: Round = { failed: false, nextDueMs: Number.POSITIVE_INFINITY };
     let names: readonly string[];
     // Reset this first, because copies can be added in the meantime.
     this.#hasCopies = false;
@@ -91,20 +111,21 @@ export class DiscardedCopies implements Disposable {
       names = await metadata.children(KEY);
     } catch {
       this.#hasCopies = true;
-      return false;
+      return { ...round, failed: true };
     }
     if (names.length > 0) this.#hasCopies = true;
-    let complete = true;
     for (const name of names) {
-      if (this.#closed) return true;
+      if (this.#closed) break;
+      const dueMs = Number(name.split("@")[1] ?? 0);
       try {
-        await this.#delete(`${KEY}/${name}`);
+        if (dueMs > clock.now()) round.nextDueMs = Math.min(round.nextDueMs, dueMs);
+        else await this.#delete(`${KEY}/${name}`);
       } catch {
         // Continue with the next copy, which may be in another storage.
-        complete = false;
+        round.failed = true;
       }
     }
-    return complete;
+    return round;
   }
 
   async #delete(key: string): Promise<void> {

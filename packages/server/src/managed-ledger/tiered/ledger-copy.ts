@@ -50,10 +50,10 @@ export async function copyLedger(context: TieredContext, ledgerId: number, signa
 export async function discardCopy(
   { name, storage, settings, store }: TieredContext,
   ledgerId: number,
-  { location, uuid }: OffloadRecord,
+  { location, uuid, complete }: OffloadRecord,
 ): Promise<void> {
   const target = storage.offloaders.targetToStore(location, settings().target);
-  await storage.discarded.add({ ledgerId, uuid, ledgerName: name, target });
+  await storage.discarded.add({ ledgerId, uuid, ledgerName: name, target }, { complete });
   // Change the list before the objects are deleted. If the last change of the list had an unknown result, the copy may
   // be complete, and this change fails.
   try {

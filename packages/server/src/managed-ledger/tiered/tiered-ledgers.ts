@@ -136,7 +136,7 @@ export class TopicTieredLedgers implements TieredLedgers {
     for (const { ledgerId, offload } of slots) {
       if (offload === undefined) continue;
       const target = storage.offloaders.targetToStore(offload.location, settings().target);
-      await storage.discarded.add({ ledgerId, uuid: offload.uuid, ledgerName: name, target });
+      await storage.discarded.add({ ledgerId, uuid: offload.uuid, ledgerName: name, target }, offload);
     }
   }
 
