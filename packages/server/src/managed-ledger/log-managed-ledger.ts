@@ -184,7 +184,7 @@ export class LogManagedLedger extends ReadableLedger implements ManagedLedger {
     await this.registry.whenOpened();
     await this.#serial.run(async () => {
       await this.tiered.discard(this.list.slots);
-      await this.deleteCursors();
+      await this.deleteCursors(this.#records);
       await this.#records.delete();
       for (const { ledgerId } of this.list.slots) this.#deleteLedger(ledgerId);
     });

@@ -1,5 +1,5 @@
 import { type KeyWrite, MetadataError, type MetadataStore } from "../metadata/metadata-store.ts";
-import { fromMetadataError } from "./managed-ledger-error.ts";
+import { fromMetadataError, ManagedLedgerError } from "./managed-ledger-error.ts";
 import type { Position } from "./position.ts";
 import type { OffloadRecord } from "./tiered/offload-options.ts";
 
@@ -82,9 +82,19 @@ export class ManagedLedgerRecordStore {
 
   /** Returns whether the record is still the one that this broker last read or wrote. */
   async isCurrent(): Promise<boolean> {
+    return (await this.#storedVersion()) === this.#version;
+  }
+
+  /** Rejects with `Fenced` if the record exists, and is not the one that this broker last read or wrote. */
+  async requireUnchanged(): Promise<void> {
+    const version = await this.#storedVersion();
+    if (version === this.#version || version === -1) return;
+    throw new ManagedLedgerError("Fenced", `${this.#key}: the list of ledgers has changed`);
+  }
+
+  async #storedVersion(): Promise<number> {
     try {
-      const found = await this.#metadata.get(this.#key);
-      return (found?.stat.version ?? -1) === this.#version;
+      return (await this.#metadata.get(this.#key))?.stat.version ?? -1;
     } catch (error) {
       throw fromMetadataError(error, this.#key);
     }

@@ -10,6 +10,7 @@ import { LedgerList } from "./ledger-list.ts";
 import { type ManagedLedgerSettings, quorumSizesOf } from "./ledger-settings.ts";
 import type { LedgerInfo, ManagedCursor, ManagedLedger } from "./managed-ledger.ts";
 import { fromBookKeeperError, type ManagedLedgerError } from "./managed-ledger-error.ts";
+import type { ManagedLedgerRecordStore } from "./managed-ledger-record.ts";
 import { comparePositions, type Entry, type Position } from "./position.ts";
 
 export interface ReadableLedgerOptions {
@@ -192,10 +193,9 @@ export abstract class ReadableLedger implements CursorHost {
     return undefined;
   }
 
-  /** Deletes all cursors and the compacted entries. */
-  protected async deleteCursors(): Promise<void> {
-    for (const cursor of [...this.registry.cursors.values()]) await cursor.delete();
-    this.registry.cursors.clear();
+  /** Deletes all cursors and the compacted entries. Rejects with `Fenced` if another broker has taken over. */
+  protected async deleteCursors(records: ManagedLedgerRecordStore): Promise<void> {
+    await this.registry.deleteAll(() => records.requireUnchanged());
     await this.compacted.discard();
   }
 }

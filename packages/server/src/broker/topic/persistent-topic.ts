@@ -424,12 +424,18 @@ export class PersistentTopic implements Topic {
   async #delete(): Promise<void> {
     const { resources } = this.#context;
     this.#disconnectProducers(new BrokerError(ServerError.ServiceNotReady, "Topic is being deleted"));
-    await this.compaction.close();
-    await this.replication.close();
-    this.#subscriptions.disconnectAll();
-    await this.#subscriptions.closeAll();
-    await this.transactions.delete();
-    await this.ledger.delete();
+    try {
+      await this.compaction.close();
+      await this.replication.close();
+      this.#subscriptions.disconnectAll();
+      await this.#subscriptions.closeAll();
+      await this.transactions.delete();
+      await this.ledger.delete();
+    } catch (error) {
+      // Release what is left, so that the topic can be loaded again. Report the first failure.
+      await this.#close({}).catch(retriedLater);
+      throw toBrokerError(error);
+    }
     await resources.forgetTopic(this.name);
   }
 

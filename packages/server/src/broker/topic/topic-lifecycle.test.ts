@@ -297,3 +297,35 @@ describe("limits", () => {
     expect(loaded().subscriptions.size).toBe(3);
   });
 });
+
+describe("deletion after a failure of the metadata store", () => {
+  const key = "/managed-ledgers/public/default/persistent/t";
+  const remove = () => cluster.admin.deleteTopic(TopicName.parse(t), true);
+
+  beforeEach(async () => {
+    await client.consumer("t", 1);
+  });
+
+  it("leaves a topic that can be used and deleted", async () => {
+    await client.producer("t", 1);
+    client.publish(1, 0, "kept");
+    await receipt();
+    // The broker does not know the version of a write whose response was lost.
+    const session = cluster.metadata.session();
+    await session.put(key, (await session.get(key))?.value ?? new Uint8Array());
+    await expect(remove()).rejects.toMatchObject({ code: ServerError.ServiceNotReady });
+    await client.producer("t", 2);
+    expect(loaded().ledger.entryCount).toBe(1);
+    expect(loaded().subscriptions.size).toBe(1);
+    await remove();
+    expect(await session.exists(key)).toBe(false);
+  });
+
+  it("deletes a subscription whose creation was stored but not confirmed", async () => {
+    const session = cluster.metadata.session();
+    const [name] = await session.children(key);
+    await session.put(`${key}/unconfirmed`, (await session.get(`${key}/${name}`))?.value ?? new Uint8Array());
+    await remove();
+    expect(await session.children(key)).toEqual([]);
+  });
+});

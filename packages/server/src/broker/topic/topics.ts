@@ -131,11 +131,19 @@ export class Topics {
     return this.#close(topic);
   }
 
-  /** Deletes a topic. Rejects with `TopicNotFound` if it does not exist. */
+  /**
+   * Deletes a topic. Rejects with `TopicNotFound` if it does not exist. If the storage fails, the topic is unloaded, and
+   * the deletion can be repeated.
+   */
   async delete(name: TopicName, force: boolean): Promise<void> {
     const topic = await this.load(name, "never");
-    await topic.delete(force);
-    if (this.#loaded.get(name.toString()) === topic) this.#loaded.delete(name.toString());
+    try {
+      await topic.delete(force);
+    } catch (error) {
+      if (topic instanceof PersistentTopic && topic.state.kind === "closed") this.#forget(topic);
+      throw error;
+    }
+    this.#forget(topic);
   }
 
   /** Unloads all matching topics. */
@@ -145,9 +153,14 @@ export class Topics {
     await Promise.all(going.map((topic) => this.#close(topic, options)));
   }
 
-  async #close(topic: Topic, options?: CloseTopicOptions): Promise<void> {
+  #forget(topic: Topic): void {
     const key = topic.name.toString();
     if (this.#loaded.get(key) === topic) this.#loaded.delete(key);
+  }
+
+  async #close(topic: Topic, options?: CloseTopicOptions): Promise<void> {
+    const key = topic.name.toString();
+    this.#forget(topic);
     const closing = topic.close(options);
     this.#closing.set(key, closing);
     try {

@@ -44,15 +44,18 @@ export class CursorRegistry {
    * @param claims The cursors that this broker has already taken over. Default: none.
    */
   async recover(claims?: CursorClaims): Promise<void> {
+    const names = await this.#storedNames();
+    await Promise.all(names.map((name) => this.#openStored(name, claims)));
+  }
+
+  async #storedNames(): Promise<string[]> {
     const { metadata, ledgerName } = this.#options;
     const key = managedLedgerKey(ledgerName);
-    let names: string[];
     try {
-      names = await metadata.children(key);
+      return (await metadata.children(key)).map(decodeURIComponent);
     } catch (error) {
       throw fromMetadataError(error, key);
     }
-    await Promise.all(names.map((name) => this.#openStored(decodeURIComponent(name), claims)));
   }
 
   open(name: string, options: OpenCursorOptions): Promise<LedgerCursor> {
@@ -94,6 +97,19 @@ export class CursorRegistry {
     this.forget(cursor);
   }
 
+  /**
+   * Deletes all cursors. That includes those that are stored but not open, because the response to their creation was lost.
+   * @param confirmOwner Rejects if another broker has taken over.
+   */
+  async deleteAll(confirmOwner: () => Promise<void>): Promise<void> {
+    // List the cursors first, so that none of them can be a new one of the next owner.
+    const stored = await this.#storedNames();
+    await confirmOwner();
+    for (const name of stored) if (this.cursors.get(name)?.durable !== true) await this.#storeOf(name).delete();
+    for (const cursor of [...this.cursors.values()]) await cursor.delete();
+    this.cursors.clear();
+  }
+
   forget(cursor: LedgerCursor): void {
     if (this.cursors.get(cursor.name) === cursor) this.cursors.delete(cursor.name);
   }
@@ -129,9 +145,8 @@ export class CursorRegistry {
     { initialPosition = "latest", properties = {} }: OpenCursorOptions,
     claimed: number | undefined,
   ): Promise<LedgerCursor> {
-    const { host, ledgerName, metadata, bookkeeper, settings } = this.#options;
-    const { clock } = host;
-    const store = new CursorStore({ ledgerName, cursorName: name, metadata, bookkeeper, clock, settings });
+    const { host } = this.#options;
+    const store = this.#storeOf(name);
     let record = await store.load(claimed);
     if (record === undefined) {
       const start = initialPosition === "latest" ? host.ledger.lastConfirmed : host.list.previous(host.list.first());
@@ -141,6 +156,11 @@ export class CursorRegistry {
     const cursor = new LedgerCursor({ name, host, record, store });
     this.cursors.set(name, cursor);
     return cursor;
+  }
+
+  #storeOf(cursorName: string): CursorStore {
+    const { host, ledgerName, metadata, bookkeeper, settings } = this.#options;
+    return new CursorStore({ ledgerName, cursorName, metadata, bookkeeper, clock: host.clock, settings });
   }
 
   #newRecord(markDeleted: Position, properties: Readonly<Record<string, string>>): CursorRecord {

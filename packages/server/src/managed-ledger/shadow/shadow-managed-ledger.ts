@@ -124,10 +124,14 @@ export class ShadowManagedLedger extends ReadableLedger implements ManagedLedger
   async delete(): Promise<void> {
     this.#state = "closed";
     this.#stopWatching();
-    await this.registry.whenOpened();
-    await this.deleteCursors();
-    await this.#records.delete();
-    this.#closed();
+    try {
+      await this.registry.whenOpened();
+      await this.deleteCursors(this.#records);
+      await this.#records.delete();
+    } finally {
+      this.registry.abandon();
+      this.#closed();
+    }
   }
 
   override onFenced(listener: () => void): Disposable {
