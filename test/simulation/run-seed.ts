@@ -165,6 +165,7 @@ class Run {
     this.#putRight();
     this.#noteDamage(context.harmed);
     simulation.trace.note("run", "settling");
+    await this.#sendsSettled();
     await simulation.finish(working.producing, SETTLING_MS_MAX);
     // A failed send can still reach the log.
     await simulation.run(LATE_STORING_MS);
@@ -341,6 +342,14 @@ class Run {
       );
     }
     await simulation.finish(session.close());
+  }
+
+  /** Waits until no send is pending. An overloaded topic can take long, so the time limit restarts with each result. */
+  async #sendsSettled(): Promise<void> {
+    const pending = (): number => this.#producers.reduce((sum, producer) => sum + producer.pending, 0);
+    for (let left = pending(); left > 0; left = pending()) {
+      await this.#simulated.simulation.until(() => pending() < left, SETTLING_MS_MAX);
+    }
   }
 
   /** @param done Returns whether everything has settled. Receives the subscriptions with a backlog. */
