@@ -24,6 +24,10 @@ export class ScalableTopic {
 
   static async create(adminUrl: string, path: string): Promise<ScalableTopic> {
     const topic = new ScalableTopic(new PulsarAdmin({ serviceUrl: adminUrl }), path);
+    // Readers hold no messages. Without retention, a ledger that closes is deleted before a slow reader has finished it.
+    const namespace = path.slice(0, path.lastIndexOf("/"));
+    const body = { retentionTimeInMinutes: -1, retentionSizeInMB: -1 };
+    await topic.#admin.request("POST", `/admin/v2/namespaces/${namespace}/retention`, { body });
     await topic.#request("PUT", "", {});
     await topic.#request("POST", "/autoScalePolicy", { enabled: false });
     return topic;
