@@ -31,7 +31,9 @@ const GRAMMAR =
   /^(Missing required|Unknown option|Expected parameter|option '|Unmatched arg.* index [23])|is not an? \w+\n/;
 
 /** Returns what must be equal of the two tools' outcomes. */
-function comparable({ code, out, err }: Outcome, { args, exchanges, err: theirs }: Run): Outcome {
+function comparable({ code, out, err: all }: Outcome, { args, exchanges, err: theirs }: Run): Outcome {
+  // pulsar-admin has no warnings, and prints "null" before a reason that is not the broker's.
+  const err = all.replace(/^Warning: .*\n|^null\n\nReason: /gm, "");
   const lines = out
     .replace(/org\.apache\.[\w.$]+Exception: /, "")
     .replace(VERSION_5_FIELDS, "")
@@ -101,9 +103,32 @@ it("sends the requests of pulsar-admin, and prints what it prints for the same a
   }
 });
 
+/** Commands that print a policy or properties as they come. Any JSON object can be their answer. */
+const ANY_OBJECT = /^(?!schemas|tenants|clusters get )\S+ (get-|permissions|subscription-permission|remove-property)/;
+
+it.each<[string, () => Response, RegExp?]>([
+  ["a page", () => new Response("<html>Sign in</html>", { headers: { "content-type": "text/html" } })],
+  ["a page without its type", () => new Response("<html>Sign in</html>"), /^namespaces (get|remove)-property /],
+  ["a page with the status 404", () => new Response("<html>nginx</html>", { status: 404 })],
+  ["other JSON with the status 404", () => Response.json({ error: "no route" }, { status: 404 })],
+  ["other JSON", () => Response.json({ status: "up" }), ANY_OBJECT],
+])("fails if another server answers with %s", async (_, answer, exceptions) => {
+  const runtime = { ...NODE, network: { ...NODE.network, fetch: async () => answer() } };
+  const oneOfEach = new Map(
+    RUNS.filter(({ code, exchanges }) => code === 0 && exchanges.length > 0).map(({ args }) => [
+      `${args.slice(0, 2)}`,
+      args,
+    ]),
+  );
+  for (const args of oneOfEach.values()) {
+    const { code, out } = await outcomeOf(args, runtime);
+    if (!exceptions?.test(args.join(" "))) expect.soft([code, out], args.join(" ")).toEqual([1, ""]);
+  }
+});
+
 /** Commands whose output has addresses, times, ids or the name of the server. */
 const VARYING =
-  /^(brokers (version|list|leader|get-runtime)|topics (lookup|stats|partitioned-stats|last-message-id|terminate)|schemas get)/;
+  /^(brokers (version|list|leader|get-runtime)|topics (lookup|partitioned-lookup|stats|partitioned-stats|last-message-id|terminate)|schemas get)/;
 
 /** Commands to which our server gives another answer than Pulsar, with the same status. */
 const OTHER_ANSWER: readonly RegExp[] = [

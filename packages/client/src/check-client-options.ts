@@ -1,5 +1,5 @@
 import { type ClientTlsOptions, isBytes, pemText } from "@pulsewire/runtime";
-import { describe, knownOptions, trueOrFalse } from "./check-options.ts";
+import { describe, describeSecret, knownOptions, trueOrFalse } from "./check-options.ts";
 import { InvalidConfigurationError } from "./errors.ts";
 import { ERRORS_ONLY, guardedLogger, type Logger } from "./logger.ts";
 import type { Telemetry } from "./observability/telemetry.ts";
@@ -20,7 +20,7 @@ const TLS: Record<keyof ClientTlsOptions, true> = {
 export function checkTls(tls: ClientTlsOptions | undefined): ClientTlsOptions | undefined {
   if (tls === undefined) return undefined;
   if (typeof tls !== "object" || tls === null) {
-    throw new InvalidConfigurationError(`tls must be an object, not ${describe(tls)}`);
+    throw new InvalidConfigurationError(`tls must be an object, not ${describeSecret(tls)}`);
   }
   knownOptions("tls", tls, TLS);
   const resolved = { ...tls };

@@ -167,6 +167,17 @@ export function describe(value: unknown): string {
   return String(value);
 }
 
+/** Same as `checkOptions`, for a function whose caller can pass a secret in place of the options. */
+export function checkSecretOptions(...[what, options, known]: Parameters<typeof checkOptions>): void {
+  if (typeof options === "string") throw new InvalidConfigurationError(`${what} accepts an object, not a string`);
+  checkOptions(what, options, known);
+}
+
+/** Describes a value that can be a secret, without quoting it. */
+export function describeSecret(value: unknown): string {
+  return value && typeof value !== "object" ? `a ${typeof value}` : describe(value);
+}
+
 /**
  * Returns whether an argument is not meant as options. A method that is used as a listener gets such arguments, as in
  * `process.on("SIGTERM", client.close.bind(client))`: a signal, an exit code, an error or an event.

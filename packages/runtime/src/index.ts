@@ -8,6 +8,7 @@ export { Backoff, type BackoffOptions } from "./kit/backoff.ts";
 export { decodeExactText, decodeText } from "./kit/decode-text.ts";
 export { type Deferred, deferred } from "./kit/deferred.ts";
 export { isBytes } from "./kit/is-bytes.ts";
+export { looksSecret } from "./kit/looks-secret.ts";
 export { microtask } from "./kit/microtask.ts";
 export { nearestName } from "./kit/nearest-name.ts";
 export { pause } from "./kit/pause.ts";

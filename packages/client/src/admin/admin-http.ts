@@ -1,4 +1,5 @@
 import { type FetchOptions, type Network, NetworkError } from "@pulsewire/runtime";
+import { accessErrorCode } from "../auth/access-error.ts";
 import { authorizationHeaders } from "../auth/authorization-headers.ts";
 import { checkOptions, describe, text, trueOrFalse, wholeNumber } from "../check-options.ts";
 import { InvalidConfigurationError, PulsarError } from "../errors.ts";
@@ -34,6 +35,8 @@ const REDIRECTS_MAX = 20;
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 /** Codes of errors that occur before a connection exists. The cluster cannot have received the request. */
 const NEVER_SENT: ReadonlySet<unknown> = new Set(["ECONNREFUSED", "ENOTFOUND", "EHOSTUNREACH", "EAI_AGAIN"]);
+/** The challenge with which a broker asks for new credentials in the binary protocol. */
+const REFRESH = "PulsarAuthRefresh";
 
 /** Sends requests to one of a cluster's web services, and switches to the next one if it is unreachable. */
 export class AdminHttp {
@@ -76,13 +79,16 @@ export class AdminHttp {
     }
   }
 
+  /** Resolves with the text of the response. Rejects a web page, such as the sign-in page of a proxy. */
   async text(method: Method, path: string, request: AdminRequest = {}): Promise<string> {
-    return (await this.send(method, path, request)).text();
+    const text = await (await this.send(method, path, request)).text();
+    if (!/^\s*</.test(text)) return text;
+    throw new PulsarError("ProtocolViolation", `the response to ${method} ${path} is a web page; check serviceUrl`);
   }
 
   /** Sends a request whose response has no useful content. */
   async done(method: Method, path: string, request: AdminRequest = {}): Promise<void> {
-    await this.send(method, path, request);
+    await this.text(method, path, request);
   }
 
   async send(method: Method, path: string, request: AdminRequest = {}): Promise<Response> {
@@ -126,10 +132,27 @@ export class AdminHttp {
     return response;
   }
 
+  /** Sends a request. If the cluster rejects the credentials and newer ones exist, sends it once more with those. */
   async #fetch(url: URL, method: Method, request: AdminRequest): Promise<Response> {
+    const { authentication } = this.#options;
+    const credentials = await authorizationHeaders(authentication);
+    const response = await this.#fetchWith(credentials, url, method, request);
+    if (response.status !== 401) return response;
+    if (accessErrorCode(response, await response.clone().text()) !== "AuthenticationError") return response;
+    const renewed = await authorizationHeaders(authentication, new TextEncoder().encode(REFRESH));
+    if (renewed.authorization === credentials.authorization) return response;
+    return this.#fetchWith(renewed, url, method, request);
+  }
+
+  async #fetchWith(
+    credentials: Record<string, string>,
+    url: URL,
+    method: Method,
+    request: AdminRequest,
+  ): Promise<Response> {
     const { body, contentType = "application/json", signal, timeoutMs } = request;
     const { authentication, tls, timeoutMs: otherwise, authenticateRedirects } = this.#options;
-    const headers: Record<string, string> = { accept: "*/*", ...(await authorizationHeaders(authentication)) };
+    const headers: Record<string, string> = { accept: "*/*", ...credentials };
     const init: RequestInit = { method, headers, redirect: authenticateRedirects ? "manual" : "follow" };
     if (body !== undefined) {
       headers["content-type"] = contentType;

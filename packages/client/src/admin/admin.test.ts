@@ -45,6 +45,15 @@ const lines = (asked: readonly Asked[]): string[] =>
   asked.map(({ method, path, body }) => `${method} ${path}${body === "" ? "" : ` ${body}`}`);
 
 describe("an admin client", () => {
+  it("does not take the page of another server for a success", async () => {
+    const { admin } = await cluster(() => new Response("<html>Sign in</html>"));
+    for (const call of [() => admin.tenants.delete("a"), () => admin.brokers.version()]) {
+      await expect(call()).rejects.toThrow("is a web page");
+    }
+    await expect((await cluster(() => json({ status: "up" }))).admin.brokers.healthCheck()).rejects.toThrow('not "ok"');
+    await (await cluster(() => new Response("ok"))).admin.brokers.healthCheck();
+  });
+
   it("sends requests with Pulsar's paths, methods and bodies", async () => {
     const { admin, asked } = await cluster();
     await admin.tenants.create("a", { allowedClusters: ["c"] });

@@ -1,3 +1,4 @@
+import { PulsarError } from "../errors.ts";
 import { AdminError } from "./admin-error.ts";
 import type { AdminHttp, RequestOptions } from "./admin-http.ts";
 import { segment, topicPath } from "./paths.ts";
@@ -40,8 +41,9 @@ export class Brokers {
   }
 
   /** Rejects with an `AdminError` if the broker that receives the request is not healthy. */
-  healthCheck(options?: RequestOptions): Promise<void> {
-    return this.#http.done("GET", "/admin/v2/brokers/health", options);
+  async healthCheck(options?: RequestOptions): Promise<void> {
+    if ((await this.#http.text("GET", "/admin/v2/brokers/health", options)).trim() === "ok") return;
+    throw new PulsarError("ProtocolViolation", 'the response to the health check is not "ok"; check serviceUrl');
   }
 
   /** Resolves with the broker's Pulsar version. */

@@ -1,5 +1,5 @@
-import { type ClientRuntime, isBytes, pemText } from "@pulsewire/runtime";
-import { checkOptions, text } from "../check-options.ts";
+import { type ClientRuntime, isBytes, looksSecret, pemText } from "@pulsewire/runtime";
+import { checkSecretOptions, text } from "../check-options.ts";
 import { InvalidConfigurationError, PulsarError } from "../errors.ts";
 import type { Authentication } from "./authentication.ts";
 
@@ -38,7 +38,7 @@ const TLS_OPTIONS: Readonly<Record<keyof TlsAuthenticationOptions, true>> = {
 
 /** Authenticates with a TLS client certificate. Needs a `pulsar+ssl://` or `https://` service URL. */
 export function tlsAuthentication(options: TlsAuthenticationOptions): Authentication {
-  checkOptions("tlsAuthentication", options, TLS_OPTIONS);
+  checkSecretOptions("tlsAuthentication", options, TLS_OPTIONS);
   const { certificate, privateKey, certificatePath, privateKeyPath } = options ?? {};
   const given = isPem(certificate) && isPem(privateKey);
   const inFiles = typeof certificatePath === "string" && typeof privateKeyPath === "string";
@@ -74,11 +74,14 @@ async function readPem(option: string, path: string, runtime: ClientRuntime | un
 /** Reads a file. Rejects with a `PulsarError` if that fails or the platform has no file system. */
 export async function readText(path: string, runtime: ClientRuntime | undefined): Promise<string> {
   if (runtime?.readTextFile === undefined) {
-    throw new PulsarError("Unsupported", `cannot read ${path}: this platform has no file system`);
+    const file = looksSecret(path) ? "a file" : path;
+    throw new PulsarError("Unsupported", `cannot read ${file}: this platform has no file system`);
   }
   try {
     return await runtime.readTextFile(path);
   } catch (error) {
+    // The system's error quotes the path.
+    if (looksSecret(path)) throw new PulsarError("AuthenticationError", "expected a file's path, but got credentials");
     throw new PulsarError("AuthenticationError", `cannot read ${path}: ${String(error)}`, { cause: error });
   }
 }

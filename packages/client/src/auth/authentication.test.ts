@@ -1,8 +1,11 @@
+import { inspect } from "node:util";
 import { CommandType } from "@pulsewire/protocol";
 import { type ClientRuntime, deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { CoreAdmin } from "../admin/core-admin.ts";
 import { CoreClient } from "../client.ts";
+import { fixedKeys } from "../crypto/crypto-key-reader.ts";
+import { controlledClusterFailover } from "../failover/controlled-cluster-failover.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { memoryRuntime, outcome, startFixture } from "../testing/fixture.ts";
 import { type Authentication, basicAuthentication, tokenAuthentication } from "./authentication.ts";
@@ -170,6 +173,52 @@ describe("OAuth 2.0 authentication", () => {
     await expect(ask("data:application/json,{}")).rejects.toThrow("AuthenticationError");
   });
 
+  it.each([
+    'data:application/json;charset=utf-8,{"client_id":"me","client_secret":"é 10%x?>"}',
+    'data:,{"client_id":"me","client_secret":"%C3%A9%2010%x?>"}',
+    `data:;base64,${Buffer.from('{"client_id":"me","client_secret":"é 10%x?>"}').toString("base64")}`,
+    `DATA:text/plain;charset=utf-8;BASE64,${Buffer.from('{"client_id":"me","client_secret":"é 10%x?>"}').toString("base64url")}`,
+  ])("reads the credentials from %s", async (place) => {
+    const { runtime, forms, url } = await startIssuer();
+    await oauth2Authentication({ issuerUrl: url, credentials: place }).authData(undefined, runtime);
+    expect(forms[0]?.get("client_secret")).toBe("é 10%x?>");
+  });
+
+  it("takes the lifetime from the JWT if the issuer gives none", async () => {
+    const { runtime, forms, advance, url } = await startIssuer(() => {
+      const claims = JSON.stringify({ exp: runtime.clock.now() / 1000 + 100 });
+      return Response.json({ access_token: `e30.${Buffer.from(claims).toString("base64url")}.x` });
+    });
+    const authentication = oauth2Authentication({ issuerUrl: url, credentials });
+    const requests = [];
+    for (const ms of [0, 89_000, 2000]) {
+      await advance(ms);
+      await authentication.authData(undefined, runtime);
+      requests.push(forms.length);
+    }
+    expect(requests).toEqual([1, 1, 2]);
+  });
+
+  it("gives an admin client a new token when the cluster rejects the old one, but not for a missing permission", async () => {
+    const { runtime, forms, advance, url } = await startIssuer((n) => Response.json({ access_token: `t${n}` }));
+    let valid = "t1";
+    const fetch = async ({ headers, method }: Request): Promise<Response> => {
+      if (headers.get("authorization") !== `Bearer ${valid}`) return new Response("<html>", { status: 401 });
+      return method === "GET" ? Response.json(["a"]) : Response.json({ reason: "no permission" }, { status: 401 });
+    };
+    const { port } = await runtime.network.listenHttp({ host: "broker", port: 0 }, { fetch });
+    const authentication = oauth2Authentication({ issuerUrl: url, credentials });
+    const admin = new CoreAdmin({ serviceUrl: `http://broker:${port}`, authentication }, runtime);
+    await admin.tenants.list();
+    await advance(2000);
+    expect([await outcome(admin.tenants.delete("a")), forms.length]).toEqual(["AuthorizationError", 1]);
+    valid = "t2";
+    expect([await admin.tenants.list(), forms.length]).toEqual([["a"], 2]);
+    valid = "none";
+    await advance(2000);
+    expect([await outcome(admin.tenants.list()), forms.length]).toEqual(["AuthenticationError", 3]);
+  });
+
   it("reads the key file that a file: URL of Windows names", async () => {
     const { runtime, url } = await startIssuer();
     const readTextFile = async (path: string): Promise<string> => {
@@ -294,6 +343,53 @@ describe("OAuth 2.0 authentication", () => {
     expect(() => make({ issuerUrl: "issuer", credentials })).toThrow("issuerUrl");
     expect(() => make({ issuerUrl: "https://i", credentials: { client_id: "x" } })).toThrow("client_secret");
     expect(() => make({ issuerUrl: "https://i", credentials, timeoutMs: -1 })).toThrow("timeoutMs");
+  });
+});
+
+describe("an error contains no secret", () => {
+  const SECRET = "S3CR3T";
+  const pem = `-----BEGIN PRIVATE KEY-----\n${SECRET}\n-----END PRIVATE KEY-----`;
+  const key = (credentials: string) => (issuerUrl: string) => ({
+    authentication: oauth2Authentication({ issuerUrl, credentials }),
+  });
+  const failover = (options: object) =>
+    controlledClusterFailover({ defaultServiceUrl: "pulsar://a", urlProvider: "http://a", ...options });
+
+  it.each<[string, (issuerUrl: string) => object, string]>([
+    ["a key file that is not JSON", key("/key.json"), "the key file /key.json must be valid JSON"],
+    ["a data: URL that is not JSON", key(`data:,${SECRET}`), "in the data: URL must be valid JSON"],
+    ["a data: URL that is not base64", key(`data:;base64,${SECRET}!`), "in the data: URL must be valid JSON"],
+    ["a data: URL without a comma", key(`data:${SECRET}`), "expected a file's path"],
+    ["JSON in place of a path", key(`{"client_secret":"${SECRET}"}`), "expected a file's path"],
+    ["an issuer that quotes it", key(`data:,{"client_id":"a","client_secret":"${SECRET}"}`), "wrong secret ***"],
+    ["a password in issuerUrl", () => key("/key.json")(`http://a:${SECRET}@i`), "must not contain credentials"],
+    ["a password in serviceUrl", () => ({ serviceUrl: `http://a:${SECRET}@b` }), "must not contain credentials"],
+    ["a password in urlProvider", () => failover({ urlProvider: `http://a:${SECRET}@b` }), "must not contain"],
+    ["a wrapped header", () => failover({ headers: { authorization: `a\n${SECRET}` } }), "contains a line break"],
+    ["a wrapped token", () => ({ authentication: tokenAuthentication(`a\n${SECRET}`) }), "contains a line break"],
+    ["a token in place of a path", () => ({ authentication: tokenFileAuthentication(`eyJ${SECRET}`) }), "file's path"],
+    [
+      "a key in place of a path",
+      () => ({ authentication: tlsAuthentication({ certificatePath: pem, privateKeyPath: pem }) }),
+      "expected a file's path",
+    ],
+    ["a token in place of an authentication", () => ({ authentication: SECRET }), "not a string"],
+    ["a key in place of tls", () => ({ tls: pem }), "not a string"],
+    ["a password in place of options", () => basicAuthentication(SECRET as never), "not a string"],
+    ["a key in place of keys", () => fixedKeys({ privateKeys: pem as never }), "not a string"],
+  ])("for %s", async (_, optionsOf, message) => {
+    const { runtime, url } = await startIssuer(() =>
+      Response.json({ error: `wrong secret ${SECRET}` }, { status: 401 }),
+    );
+    const readTextFile = async (path: string): Promise<string> => {
+      if (path === "/key.json") return `{"client_secret":'${SECRET}'}`;
+      throw new Error(`ENOENT: ${path}`);
+    };
+    const list = async (): Promise<unknown> =>
+      new CoreAdmin({ serviceUrl: "http://b:8080", ...optionsOf(url) }, { ...runtime, readTextFile }).tenants.list();
+    const shown = inspect(await list().catch((error: unknown) => error), { depth: 9 });
+    expect(shown).toContain(message);
+    expect(shown).not.toContain(SECRET);
   });
 });
 

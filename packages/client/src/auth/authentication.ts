@@ -1,5 +1,5 @@
 import type { ClientRuntime } from "@pulsewire/runtime";
-import { checkOptions, describe } from "../check-options.ts";
+import { checkSecretOptions, describe, describeSecret } from "../check-options.ts";
 import { InvalidConfigurationError, PulsarError, TimeoutError } from "../errors.ts";
 import { Waits } from "../waits.ts";
 
@@ -59,7 +59,7 @@ export function basicAuthentication(options: {
   /** The password of the user. */
   password: string;
 }): Authentication {
-  checkOptions("basicAuthentication", options, { userId: true, password: true });
+  checkSecretOptions("basicAuthentication", options, { userId: true, password: true });
   const { userId, password } = options ?? {};
   if (typeof userId !== "string" || userId === "" || userId.includes(":") || typeof password !== "string") {
     throw new InvalidConfigurationError("basicAuthentication needs a password and a userId without a colon");
@@ -74,7 +74,7 @@ export function checkAuthentication(value: unknown): Authentication | undefined 
   if (typeof candidate?.authData === "function" && typeof candidate.methodName === "string")
     return candidate as Authentication;
   throw new InvalidConfigurationError(
-    `authentication must be an object such as tokenAuthentication(...), not ${describe(value)}`,
+    `authentication must be an object such as tokenAuthentication(...), not ${describeSecret(value)}`,
   );
 }
 

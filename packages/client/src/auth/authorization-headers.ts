@@ -1,14 +1,28 @@
+import { PulsarError } from "../errors.ts";
 import { toBase64 } from "../producing/producer-message.ts";
 import type { BoundAuthentication } from "./authentication.ts";
 
-/** Returns the HTTP headers with the credentials, or no headers for a certificate. */
+/**
+ * Returns the HTTP headers with the credentials, or no headers for a certificate. `challenge` asks for new credentials.
+ */
 export async function authorizationHeaders(
   auth: Pick<BoundAuthentication, "methodName" | "authData"> | undefined,
+  challenge?: Uint8Array,
 ): Promise<Record<string, string>> {
   if (auth === undefined || auth.methodName === "tls" || auth.methodName === "none") return {};
-  const data = await auth.authData();
+  const data = await auth.authData(challenge);
   const text = typeof data === "string" ? data : new TextDecoder().decode(data);
   const method = { "X-Pulsar-Auth-Method-Name": auth.methodName };
-  if (auth.methodName !== "basic") return { ...method, authorization: `Bearer ${text}` };
-  return { ...method, authorization: `Basic ${toBase64(new TextEncoder().encode(text))}` };
+  if (auth.methodName === "basic") {
+    return { ...method, authorization: `Basic ${toBase64(new TextEncoder().encode(text))}` };
+  }
+  if (!isHeaderValue(text)) {
+    throw new PulsarError("AuthenticationError", "the token contains a line break or another invalid character");
+  }
+  return { ...method, authorization: `Bearer ${text.trim()}` };
+}
+
+/** Returns whether a header can have this value. Check a secret first, because the platform's error quotes the value. */
+export function isHeaderValue(value: string): boolean {
+  return !/[^\t -\xff]/.test(value.trim());
 }

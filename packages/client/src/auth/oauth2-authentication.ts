@@ -1,6 +1,6 @@
-import type { ClientRuntime, ClientTlsOptions } from "@pulsewire/runtime";
+import { type ClientRuntime, type ClientTlsOptions, decodeText } from "@pulsewire/runtime";
 import { checkTls } from "../check-client-options.ts";
-import { checkOptions, optionalText, text, wholeNumber } from "../check-options.ts";
+import { checkSecretOptions, optionalText, text, wholeNumber } from "../check-options.ts";
 import { InvalidConfigurationError, PulsarError, toPulsarError } from "../errors.ts";
 import type { Authentication } from "./authentication.ts";
 import { readText } from "./authentication-files.ts";
@@ -48,7 +48,7 @@ interface Token {
 
 /** Fraction of a token's lifetime after which it is renewed. */
 const RENEW_AFTER = 0.9;
-/** Lifetime of a token whose response has no `expires_in`. */
+/** Lifetime of a token that has neither `expires_in` nor the claim `exp`. */
 const LIFE_SECONDS = 3600;
 /**
  * Minimum age in ms of a token that is replaced when a broker asks for new credentials. A newer token is sent again.
@@ -56,6 +56,8 @@ const LIFE_SECONDS = 3600;
 const FRESH_MS = 1000;
 /** How long in ms a caller waits for a new token while the old one is valid. */
 const RENEWAL_WAIT_MS = 1000;
+/** An issuer's error can quote the secret. A secret shorter than this is not removed, because it can be part of a word. */
+const SECRET_LENGTH_MIN = 6;
 
 /**
  * Authenticates with OAuth 2.0 client credentials. Requests a token from the issuer, uses it for all connections, and
@@ -89,9 +91,10 @@ const OPTIONS: Readonly<Record<keyof OAuth2Options, true>> = {
 };
 
 function resolve(options: OAuth2Options): OAuth2Options {
-  checkOptions("oauth2Authentication", options, OPTIONS);
+  checkSecretOptions("oauth2Authentication", options, OPTIONS);
   const { issuerUrl, credentials, audience, scope, timeoutMs } = options ?? {};
   const url = text("issuerUrl", issuerUrl);
+  if (/^[^/]*(\/\/)?[^/]*@/.test(url)) throw new InvalidConfigurationError("issuerUrl must not contain credentials");
   if (!/^https?:\/\//.test(url) || !URL.canParse(url)) {
     throw new InvalidConfigurationError(`issuerUrl must be an http or https URL, not ${JSON.stringify(url)}`);
   }
@@ -150,7 +153,7 @@ class TokenIssuer {
       throw failed(`the metadata of ${this.#options.issuerUrl} contains no token_endpoint`);
     }
     const post = async (usesBasic: boolean): Promise<Record<string, unknown>> => {
-      const answer = await this.#json(runtime, this.#request(endpoint, client, usesBasic));
+      const answer = await this.#json(runtime, this.#request(endpoint, client, usesBasic), client.client_secret);
       this.#usesBasic = usesBasic;
       return answer;
     };
@@ -158,7 +161,7 @@ class TokenIssuer {
     const first = this.#usesBasic || (/secret_basic/.test(`${methods}`) && !/secret_post/.test(`${methods}`));
     const { access_token: value, expires_in: expiresIn } = await orElse(post(first), () => post(!first));
     if (typeof value !== "string" || value === "") throw failed(`${endpoint} returned no access_token`);
-    const lifeMs = (Number(expiresIn) > 0 ? Number(expiresIn) : LIFE_SECONDS) * 1000;
+    const lifeMs = (Number(expiresIn) > 0 ? Number(expiresIn) : secondsLeft(value, runtime.clock.now())) * 1000;
     const hadMs = runtime.clock.monotonicMs();
     this.#token = { value, hadMs, renewMs: hadMs + lifeMs * RENEW_AFTER, expiresMs: hadMs + lifeMs };
     return value;
@@ -185,7 +188,7 @@ class TokenIssuer {
     return orElse(get(`${issuerUrl}/.well-known/openid-configuration`), () => get(standard));
   }
 
-  async #json(runtime: ClientRuntime, request: Request): Promise<Record<string, unknown>> {
+  async #json(runtime: ClientRuntime, request: Request, secret = ""): Promise<Record<string, unknown>> {
     const { tls, timeoutMs = 10_000 } = this.#options;
     const { url } = request;
     let response: Response;
@@ -196,13 +199,29 @@ class TokenIssuer {
     }
     const body = await parsed(response);
     if (response.ok && body !== undefined) return body;
-    const why = body?.error_description ?? body?.error ?? `status ${response.status}`;
+    const why = String(body?.error_description ?? body?.error ?? `status ${response.status}`);
     throw failed(
-      `${url} rejected the request: ${String(why)}`,
+      `${url} rejected the request: ${secret.length < SECRET_LENGTH_MIN ? why : why.replaceAll(secret, "***")}`,
       undefined,
       response.status >= 500 || response.status === 429,
     );
   }
+}
+
+/** Returns the lifetime that a JWT has left, at least a second. */
+function secondsLeft(token: string, nowMs: number): number {
+  try {
+    const { exp } = JSON.parse(base64Text(token.split(".")[1] ?? ""));
+    return typeof exp === "number" ? Math.max(exp - nowMs / 1000, 1) : LIFE_SECONDS;
+  } catch {
+    // The token is not a JWT.
+    return LIFE_SECONDS;
+  }
+}
+
+/** Decodes base64 in either alphabet. */
+function base64Text(encoded: string): string {
+  return decodeText(Uint8Array.from(atob(encoded.replaceAll("-", "+").replaceAll("_", "/")), (c) => c.charCodeAt(0)));
 }
 
 /** Tries another request if the issuer rejects the first one. If it rejects both, reports the first error. */
@@ -226,7 +245,7 @@ function failed(detail: string, cause?: unknown, retryable = false): PulsarError
   return new PulsarError("AuthenticationError", detail, cause === undefined ? { retryable } : { cause, retryable });
 }
 
-const DATA_URL = /^data:application\/json(;base64)?,(.*)$/s;
+const DATA_URL = /^\s*data:[^,]*?(;\s*base64)?,(.*)$/is;
 
 /** Returns a path, or the path in a `file:` URL. On Windows, `file:///C:/key.json` is `C:/key.json`. */
 function pathOf(place: string): string {
@@ -237,16 +256,15 @@ function pathOf(place: string): string {
 }
 
 async function keyFile(place: string, runtime: ClientRuntime): Promise<OAuth2ClientCredentials> {
-  const data = DATA_URL.exec(place);
-  const content =
-    data === null
-      ? await readText(pathOf(place), runtime)
-      : data[1] === undefined
-        ? decodeURIComponent(data[2] ?? "")
-        : new TextDecoder().decode(Uint8Array.from(atob(data[2] ?? ""), (c) => c.charCodeAt(0)));
+  const [, isBase64, data] = DATA_URL.exec(place) ?? [];
+  const content = data ?? (await readText(pathOf(place), runtime));
   try {
-    return checkCredentials(JSON.parse(content));
-  } catch (error) {
-    throw failed(`the key file ${data === null ? place : "in the data: URL"} is invalid: ${String(error)}`, error);
+    // As in a browser, a percent sign that starts no escape stands for itself.
+    const decoded = data?.replace(/(%[\da-f]{2})+/gi, decodeURIComponent) ?? content;
+    return checkCredentials(JSON.parse(isBase64 ? base64Text(decoded) : decoded));
+  } catch {
+    // The parser's error quotes the content.
+    const name = data === undefined ? place : "in the data: URL";
+    throw failed(`the key file ${name} must be valid JSON with client_id and client_secret`);
   }
 }

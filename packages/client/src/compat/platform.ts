@@ -3,7 +3,7 @@
 import { Buffer } from "node:buffer";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { decodeText, isBytes } from "@pulsewire/runtime";
+import { decodeText, isBytes, looksSecret } from "@pulsewire/runtime";
 
 export type { Buffer } from "node:buffer";
 
@@ -45,6 +45,8 @@ export function readFile(option: string, path: string): Buffer {
   try {
     return readFileSync(path);
   } catch (error) {
+    // The system's error quotes the path.
+    if (looksSecret(path)) throw new Error(`${option} must be the path of a file, not its content`);
     throw new Error(`${option}: cannot read ${path}`, { cause: error });
   }
 }

@@ -1,5 +1,5 @@
 import { isBytes } from "@pulsewire/runtime";
-import { checkOptions, describe, knownFunctions, optionalFunction, optionalText, text } from "../check-options.ts";
+import { checkSecretOptions, describeSecret, knownFunctions, optionalFunction, text } from "../check-options.ts";
 import { InvalidConfigurationError } from "../errors.ts";
 
 /** A key for end-to-end encryption. */
@@ -66,17 +66,17 @@ export function fixedKeys(keys: FixedKeys): CryptoKeyReader {
 
 function checkFixedKeys(keys: FixedKeys): void {
   const kinds = { publicKeys: true, privateKeys: true, passphrase: true } as const;
-  checkOptions("fixedKeys", keys ?? null, kinds);
+  checkSecretOptions("fixedKeys", keys ?? null, kinds);
   if (keys.publicKeys === undefined && keys.privateKeys === undefined) {
     throw new InvalidConfigurationError("fixedKeys needs publicKeys, privateKeys or both");
   }
-  optionalText("passphrase", keys.passphrase);
+  checkPassphrase("passphrase", keys.passphrase);
   for (const kind of ["publicKeys", "privateKeys"] as const) {
     const known: unknown = keys[kind];
     if (known === undefined) continue;
     if (typeof known !== "object" || known === null) {
       throw new InvalidConfigurationError(
-        `${kind} must be an object that maps key names to PEM texts, not ${describe(known)}`,
+        `${kind} must be an object that maps key names to PEM texts, not ${describeSecret(known)}`,
       );
     }
     for (const [name, key] of Object.entries(known)) checkKeyInfo({ key: key as string }, name);
@@ -88,7 +88,7 @@ export function checkKeyReader(value: unknown): CryptoKeyReader | undefined {
   if (value === undefined) return undefined;
   if (typeof value !== "object" || value === null) {
     throw new InvalidConfigurationError(
-      `cryptoKeyReader must be an object with getPublicKey or getPrivateKey, not ${describe(value)}`,
+      `cryptoKeyReader must be an object with getPublicKey or getPrivateKey, not ${describeSecret(value)}`,
     );
   }
   const reader = value as CryptoKeyReader;
@@ -102,8 +102,13 @@ export function checkKeyReader(value: unknown): CryptoKeyReader | undefined {
 export function checkKeyInfo(info: EncryptionKeyInfo | undefined, name: string): EncryptionKeyInfo {
   const key = info?.key;
   if (!(isBytes(key) && key.length > 0)) text(`the key ${JSON.stringify(name)}`, key);
-  optionalText(`the passphrase of the key ${JSON.stringify(name)}`, info?.passphrase);
+  checkPassphrase(`the passphrase of the key ${JSON.stringify(name)}`, info?.passphrase);
   return info as EncryptionKeyInfo;
+}
+
+function checkPassphrase(name: string, value: unknown): void {
+  if (value === undefined || (typeof value === "string" && value !== "")) return;
+  throw new InvalidConfigurationError(`${name} must be a non-empty string, not ${describeSecret(value)}`);
 }
 
 /** Returns the text of an error of a key reader or of the platform. */

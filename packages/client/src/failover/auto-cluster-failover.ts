@@ -1,7 +1,7 @@
 import type { ClientTlsOptions, Timer } from "@pulsewire/runtime";
 import { type Authentication, checkAuthentication } from "../auth/authentication.ts";
 import { checkTls } from "../check-client-options.ts";
-import { describe, knownOptions, text, wholeNumber } from "../check-options.ts";
+import { describeSecret, knownOptions, text, wholeNumber } from "../check-options.ts";
 import { InvalidConfigurationError } from "../errors.ts";
 import { parseServiceUrl } from "../lookup/service-url.ts";
 import type { ServiceChoice, ServiceUrlControl, ServiceUrlProvider } from "./service-url-provider.ts";
@@ -86,7 +86,9 @@ function byServiceUrl<K extends "secondaryAuthentication" | "secondaryTls">(
   const given = options[name];
   if (given === undefined) return {};
   if (typeof given !== "object" || given === null) {
-    throw new InvalidConfigurationError(`${name} must be an object with service URLs as names, not ${describe(given)}`);
+    throw new InvalidConfigurationError(
+      `${name} must be an object with service URLs as names, not ${describeSecret(given)}`,
+    );
   }
   for (const [url, value] of Object.entries(given)) {
     if (!options.secondaries.includes(url)) {

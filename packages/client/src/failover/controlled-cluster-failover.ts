@@ -1,5 +1,6 @@
 import type { ClientTlsOptions, Timer } from "@pulsewire/runtime";
 import { type Authentication, tokenAuthentication } from "../auth/authentication.ts";
+import { isHeaderValue } from "../auth/authorization-headers.ts";
 import { checkTls } from "../check-client-options.ts";
 import { knownOptions, text, textRecord, wholeNumber } from "../check-options.ts";
 import { InvalidConfigurationError, PulsarError } from "../errors.ts";
@@ -45,10 +46,19 @@ export function controlledClusterFailover(options: ControlledClusterFailoverOpti
   knownOptions("controlledClusterFailover", options, OPTIONS);
   parseServiceUrl(text("defaultServiceUrl", options.defaultServiceUrl));
   const urlProvider = text("urlProvider", options.urlProvider);
+  if (/^[^/]*(\/\/)?[^/]*@/.test(urlProvider)) {
+    throw new InvalidConfigurationError("urlProvider must not contain credentials; use headers");
+  }
   if (!/^https?:\/\//.test(urlProvider) || !URL.canParse(urlProvider)) {
     throw new InvalidConfigurationError(`urlProvider must be an http or https URL, not ${JSON.stringify(urlProvider)}`);
   }
-  textRecord("headers", options.headers);
+  if (typeof options.headers === "string")
+    throw new InvalidConfigurationError("headers must be an object, not a string");
+  for (const [name, value] of Object.entries(textRecord("headers", options.headers) ?? {})) {
+    if (!isHeaderValue(value)) {
+      throw new InvalidConfigurationError(`headers.${name} contains a line break or another invalid character`);
+    }
+  }
   checkTls(options.tls);
   for (const tls of Object.values(options.clusterTls ?? {})) checkTls(tls);
   const checkIntervalMs = wholeNumber("checkIntervalMs", options.checkIntervalMs, 30_000, 1);

@@ -45,6 +45,10 @@ function invalid(text: unknown, why: string): PulsarError {
 /** Throws a `PulsarError` with code `InvalidServiceUrl` that describes the problem. */
 export function parseServiceUrl(text: string): ServiceUrl {
   if (typeof text !== "string") throw invalid(text, "a service URL must be a string such as pulsar://localhost:6650");
+  // The other messages quote the URL.
+  if (/^(?!wss?:\/\/[^@]*[/?]).*@/.test(text)) {
+    throw new PulsarError("InvalidServiceUrl", "a service URL must not contain credentials; use authentication");
+  }
   const at = text.indexOf("://");
   if (at <= 0) throw invalid(text, "the URL needs a scheme, such as pulsar://");
   const scheme = text.slice(0, at) as ServiceScheme;

@@ -4,6 +4,7 @@ import { platformDelay } from "../kit/long-timer.ts";
 import { pemText } from "../kit/pem-text.ts";
 import { type Address, type Channel, type ClientTlsOptions, type ConnectOptions, NetworkError } from "../network.ts";
 import type { AddressOrder } from "./address-order.ts";
+import { checkCertificates, checkIdentity } from "./check-pem.ts";
 import { SocketChannel } from "./socket-channel.ts";
 import { system } from "./system-timers.ts";
 import { WebSocketChannel } from "./websocket-channel.ts";
@@ -85,11 +86,29 @@ function bounded(
   });
 }
 
-/** Converts an error of Node.js to a `NetworkError`. */
-export function failure(what: string, error: NodeJS.ErrnoException): NetworkError {
+/** Converts an error of Node.js to a `NetworkError`. `settings` are those of the failed connection. */
+export function failure(what: string, error: NodeJS.ErrnoException, settings?: ClientTlsOptions): NetworkError {
   const tls = /CERT|TLS|SSL|ALTNAME|SELF_SIGNED|UNABLE_TO|HOSTNAME_MISMATCH|EPROTO/.test(error.code ?? "");
-  const detail = `cannot connect to ${what}: ${error.message || error.code || "refused"}`;
-  return new NetworkError(tls ? "TlsFailed" : "ConnectFailed", detail, { cause: error });
+  const reason = tls ? tlsReason(error, settings) : error.message || error.code || "refused";
+  return new NetworkError(tls ? "TlsFailed" : "ConnectFailed", `cannot connect to ${what}: ${reason}`, {
+    cause: error,
+  });
+}
+
+/** Returns why TLS failed, without OpenSSL's codes and source locations. */
+function tlsReason({ message }: Error, { ca, cert, key }: ClientTlsOptions = {}): string {
+  if (/wrong version number|packet length too long/.test(message)) {
+    return "this port does not use TLS; use the server's TLS port, or a URL without TLS";
+  }
+  const named = (name: string, pem: string | Uint8Array) => ({ name: `tls.${name}`, text: pemText(pem) });
+  try {
+    // Node.js skips a damaged authority, and then blames the server's certificate.
+    if (ca !== undefined) checkCertificates(named("ca", ca));
+    if (cert !== undefined && key !== undefined) checkIdentity(named("cert", cert), named("key", key));
+  } catch (damage) {
+    return (damage as Error).message;
+  }
+  return /:SSL routines:[^:]*:([^:\n]+)/.exec(message)?.[1] ?? message.trim();
 }
 
 function connectSocket(
@@ -106,7 +125,8 @@ function connectSocket(
       ? connectTls({ ...target, ...(isIpAddress(host) ? {} : { servername: host }), ...tlsOptions(address.tls) })
       : connectTcp(target);
     order.watch(socket);
-    const onError = (error: Error): void => reject(failure(what, error));
+    const onError = (error: Error): void =>
+      reject(failure(what, error, address.transport === "tls" ? address.tls : undefined));
     socket.once("error", onError);
     socket.once(secure ? "secureConnect" : "connect", () => {
       const channel = new SocketChannel(socket);
@@ -132,7 +152,7 @@ async function connectWebSocket(
       ...order.optionsFor(portOf(new URL(address.url)), options.timeoutMs ?? CONNECT_TIMEOUT_MS),
       ...tlsOptions(address.tls),
     });
-    const onError = (error: Error): void => reject(failure(address.url, error));
+    const onError = (error: Error): void => reject(failure(address.url, error, address.tls));
     socket.on("error", onError);
     socket.once("open", () => {
       const channel = new WebSocketChannel(socket, {
@@ -149,11 +169,16 @@ async function connectWebSocket(
 
 /** Connects over TCP, TLS or WebSocket. */
 export function connect(address: Address, options: ConnectOptions, order: AddressOrder): Promise<Channel> {
-  if (address.transport === "websocket") return connectWebSocket(address, options, order);
   if (address.transport === "memory") {
     return Promise.reject(
       new NetworkError("Unsupported", 'the transport "memory" is not supported; use "tcp", "tls" or "websocket"'),
     );
   }
-  return connectSocket(address, options, order);
+  const isWebSocket = address.transport === "websocket";
+  const connecting = isWebSocket ? connectWebSocket(address, options, order) : connectSocket(address, options, order);
+  return connecting.catch((error: NodeJS.ErrnoException) => {
+    // Node.js throws before it connects if the client's certificate or key is damaged.
+    if (address.transport === "tcp" || !/^ERR_OSSL/.test(error.code ?? "")) throw error;
+    throw failure(isWebSocket ? address.url : `${address.host}:${address.port}`, error, address.tls);
+  });
 }

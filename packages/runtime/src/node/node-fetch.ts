@@ -50,7 +50,7 @@ export async function nodeFetch(
     if (request.signal.aborted) throw new NetworkError("Aborted", `the request to ${request.url} was aborted`);
     if (signal.aborted)
       throw new NetworkError("ConnectTimeout", `${request.url} did not respond within ${timeoutMs} ms`);
-    throw error instanceof NetworkError ? error : failure(hop.url.href, error as NodeJS.ErrnoException);
+    throw error instanceof NetworkError ? error : failure(hop.url.href, error as NodeJS.ErrnoException, options.tls);
   }
 }
 

@@ -19,7 +19,7 @@ export function remoteClients({ runtime, networkTo }: RemoteClientsOptions): Con
       const field = tls === undefined ? "brokerServiceUrl" : "brokerServiceUrlTls";
       throw new Error(`the cluster ${name} has no ${field}`);
     }
-    const authentication = remoteAuthentication(data, runtime.readTextFile);
+    const authentication = remoteAuthentication(data);
     const own: ClientRuntime = { ...runtime, network: networkTo(name) };
     return new RemoteCluster({
       serviceUrl,

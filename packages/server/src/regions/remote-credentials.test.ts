@@ -1,3 +1,4 @@
+import type { ClientRuntime } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { remoteAuthentication, remoteTls } from "./remote-credentials.ts";
 
@@ -5,10 +6,10 @@ const PLUGINS = "org.apache.pulsar.client.impl.auth";
 const readFile = async (path: string): Promise<string> => `content of ${path}\n`;
 
 const credentialsOf = (plugin: string, authenticationParameters: string): unknown =>
-  remoteAuthentication(
-    { authenticationPlugin: `${PLUGINS}.${plugin}`, authenticationParameters },
-    readFile,
-  )?.authData();
+  remoteAuthentication({ authenticationPlugin: `${PLUGINS}.${plugin}`, authenticationParameters })?.authData(
+    undefined,
+    { readTextFile: readFile } as ClientRuntime,
+  );
 
 describe("the credentials for another cluster", () => {
   it.each([
@@ -21,7 +22,7 @@ describe("the credentials for another cluster", () => {
   });
 
   it("are optional", () => {
-    expect(remoteAuthentication({}, readFile)).toBeUndefined();
+    expect(remoteAuthentication({})).toBeUndefined();
     expect(credentialsOf("AuthenticationDisabled", "")).toBeUndefined();
   });
 

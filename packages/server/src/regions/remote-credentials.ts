@@ -4,8 +4,9 @@ import {
   type ClientTlsOptions,
   tlsAuthentication,
   tokenAuthentication,
+  tokenFileAuthentication,
 } from "@pulsewire/client";
-import type { ServerRuntime } from "@pulsewire/runtime";
+import { looksSecret, type ServerRuntime } from "@pulsewire/runtime";
 import type { ClusterData } from "../broker/resources/cluster-data.ts";
 
 type ReadText = ServerRuntime["readTextFile"];
@@ -14,11 +15,11 @@ type ReadText = ServerRuntime["readTextFile"];
  * Returns how a cluster authenticates with another one, as the other cluster's data says. Throws if the plugin is not
  * supported, or if its parameters are invalid.
  */
-export function remoteAuthentication(data: ClusterData, readTextFile: ReadText): Authentication | undefined {
+export function remoteAuthentication(data: ClusterData): Authentication | undefined {
   const { authenticationPlugin: plugin, authenticationParameters: given } = data;
   if (typeof plugin !== "string") return undefined;
   const names = { plugin: "authenticationPlugin", parameters: "authenticationParameters" };
-  return pluginAuthentication({ plugin, parameters: typeof given === "string" ? given : "" }, names, readTextFile);
+  return pluginAuthentication({ plugin, parameters: typeof given === "string" ? given : "" }, names);
 }
 
 /** One of the authentication plugins of Pulsar's client for Java. */
@@ -36,7 +37,6 @@ interface PluginSettings {
 export function pluginAuthentication(
   { plugin, parameters: given }: PluginSettings,
   names: PluginSettings,
-  readTextFile: ReadText,
 ): Authentication | undefined {
   if (plugin === "" || plugin.endsWith("AuthenticationDisabled")) return undefined;
   const parameters = parametersOf(given, names.parameters);
@@ -48,7 +48,7 @@ export function pluginAuthentication(
   if (plugin.endsWith("AuthenticationToken")) {
     const { file } = parameters;
     if (file === undefined) return tokenAuthentication(/^[^:{]+$/.test(given) ? given : parameter("token"));
-    return tokenAuthentication(async () => (await readTextFile?.(file.replace(/^\/\//, "")))?.trim() ?? "");
+    return tokenFileAuthentication(parameter("file").replace(/^\/\//, ""));
   }
   if (plugin.endsWith("AuthenticationBasic")) {
     return basicAuthentication({ userId: parameter("userId"), password: parameter("password") });
@@ -56,6 +56,8 @@ export function pluginAuthentication(
   if (plugin.endsWith("AuthenticationTls")) {
     return tlsAuthentication({ certificatePath: parameter("tlsCertFile"), privateKeyPath: parameter("tlsKeyFile") });
   }
+  if (looksSecret(plugin))
+    throw new Error(`${names.plugin} must be a class name. Credentials go in ${names.parameters}`);
   throw new Error(`${names.plugin} ${plugin} is not supported`);
 }
 

@@ -1,11 +1,16 @@
+import { existsSync } from "node:fs";
 import { type Authentication, type ClientTlsOptions, oauth2Authentication } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
-import type { Network, ServerRuntime } from "@pulsewire/runtime";
+import { looksSecret, type Network, pemText, type ServerRuntime } from "@pulsewire/runtime";
+import { checkCertificates } from "@pulsewire/runtime/node";
 import { parametersOf, pluginAuthentication } from "../../regions/remote-credentials.ts";
 import { type GivenSetting, givenSettings } from "../settings/given-settings.ts";
 import { UsageError } from "../usage-error.ts";
 import { readUserFile } from "../user-file.ts";
+import { foreignAnswer } from "./answer.ts";
+import { quotable } from "./grammar.ts";
 import { byDefault, flag, int, type Option, text, type Values } from "./option.ts";
+import type { Context } from "./row.ts";
 
 /** A flag whose absence leaves the decision to `client.conf`. */
 function overriding(names: string, help: string): Option<boolean | undefined> {
@@ -30,6 +35,8 @@ export const GLOBAL_OPTIONS: {
   timeoutSeconds: byDefault(300, int("--request-timeout", "time limit of each request in seconds")),
 };
 
+const TOKEN_PLUGIN = "org.apache.pulsar.client.impl.auth.AuthenticationToken";
+
 /** Settings with the names of `client.conf`. Empty settings are absent. */
 type ClientConf = Readonly<Partial<Record<string, string>>>;
 
@@ -37,7 +44,7 @@ type ClientConf = Readonly<Partial<Record<string, string>>>;
 export async function connect(
   { timeoutSeconds, ...flags }: Values<typeof GLOBAL_OPTIONS>,
   env: Readonly<Record<string, string | undefined>>,
-  runtime: ServerRuntime,
+  { runtime, warn }: Pick<Context, "runtime" | "warn">,
 ): Promise<PulsarAdmin> {
   const inFile = await readClientConf(env.PULSAR_CLIENT_CONF || undefined);
   const given = Object.entries(flags).flatMap(([name, value]) => (value === undefined ? [] : [{ name, value }]));
@@ -45,10 +52,20 @@ export async function connect(
     [...inFile, ...given].map(({ name, value }) => [name, String(value).trim() || undefined]),
   );
   const serviceUrl = conf.webServiceUrl ?? conf.serviceUrl ?? "http://127.0.0.1:8080";
+  if (serviceUrl.includes("@")) {
+    throw new UsageError(
+      "--admin-url or webServiceUrl must not contain credentials. Use --auth-plugin and --auth-params",
+    );
+  }
   if (!/^https?:\/\//.test(serviceUrl)) {
-    throw new UsageError(`--admin-url or webServiceUrl must be a URL such as http://127.0.0.1:8080, not ${serviceUrl}`);
+    throw new UsageError(
+      `--admin-url or webServiceUrl must be a URL such as http://127.0.0.1:8080, not ${quotable([serviceUrl], 0)}`,
+    );
   }
   if (timeoutSeconds < 1) throw new UsageError("--request-timeout must be at least 1");
+  if (conf.authParams !== undefined && conf.authPlugin === undefined) {
+    warn(`--auth-params has no effect without --auth-plugin. For a token, add --auth-plugin ${TOKEN_PLUGIN}`);
+  }
   const authentication = authenticationOf(conf, runtime);
   return new PulsarAdmin({
     serviceUrl,
@@ -73,7 +90,7 @@ function authenticationOf(conf: ClientConf, runtime: ServerRuntime): Authenticat
   try {
     if (plugin.endsWith("AuthenticationOAuth2")) return oauth2Of(parameters, runtime);
     const names = { plugin: "authPlugin", parameters: "authParams" };
-    return pluginAuthentication({ plugin, parameters }, names, runtime.readTextFile);
+    return pluginAuthentication({ plugin, parameters }, names);
   } catch (error) {
     throw new UsageError((error as Error).message);
   }
@@ -93,7 +110,7 @@ function oauth2Of(parameters: string, runtime: ServerRuntime): Authentication {
     credentials: privateKey,
     ...(audience ? { audience } : {}),
     ...(scope ? { scope } : {}),
-    ...(trusted ? { tls: { ca: readUserFile("trustCertsFilePath", trusted) } } : {}),
+    ...(trusted ? { tls: { ca: readPem("trustCertsFilePath", trusted) } } : {}),
   });
   // The issuer is asked over the plain network, because its answers must be parsed.
   return { ...oauth2, authData: (challenge) => oauth2.authData(challenge, runtime) };
@@ -111,7 +128,7 @@ function tlsOf(conf: ClientConf): ClientTlsOptions {
   const files = { ca: "tlsTrustCertsFilePath", cert: "tlsCertificateFilePath", key: "tlsKeyFilePath" };
   const pems = Object.entries(files).flatMap(([key, setting]) => {
     const path = conf[setting];
-    return path === undefined ? [] : [[key, readUserFile(setting, path)]];
+    return path === undefined ? [] : [[key, readPem(setting, path)]];
   });
   return {
     allowInsecure: isOn("tlsAllowInsecureConnection", false),
@@ -120,9 +137,25 @@ function tlsOf(conf: ClientConf): ClientTlsOptions {
   };
 }
 
+/** Reads a file with certificates or a key. Throws a `UsageError` with the setting and the path. */
+function readPem(setting: string, path: string): string {
+  if (looksSecret(path) && !existsSync(path))
+    throw new UsageError(`${setting} must be the path of a file, not its content`);
+  const text = pemText(readUserFile(setting, path));
+  try {
+    if (setting !== "tlsKeyFilePath") checkCertificates({ name: `${setting}: ${path}`, text });
+  } catch (error) {
+    throw new UsageError((error as Error).message);
+  }
+  return text;
+}
+
+/** The statuses with which Pulsar declines to delete something that is missing or in use. */
+export const NOT_DELETED: readonly number[] = [404, 409, 412];
+
 /**
  * Returns a network that wraps each successful answer in a JSON string. The admin client then resolves with the text,
- * in which numbers above 2^53 are still exact.
+ * in which numbers above 2^53 are still exact. A web page becomes `null`.
  */
 function keepingText(network: Network): Network {
   return {
@@ -131,7 +164,16 @@ function keepingText(network: Network): Network {
     listenHttp: (options, handlers) => network.listenHttp(options, handlers),
     async fetch(request, options) {
       const response = await network.fetch(request, options);
-      return response.ok ? new Response(JSON.stringify(await response.text())) : response;
+      if (response.ok) {
+        const text = await response.text();
+        const type = response.headers.get("content-type") ?? "";
+        const isPage = text !== "" && /html/i.test(type);
+        // The client needs the type to find the port of a host.
+        return new Response(JSON.stringify(isPage ? null : text), { headers: { "content-type": type } });
+      }
+      const isDeclined = request.method === "DELETE" && NOT_DELETED.includes(response.status);
+      if (!isDeclined || /^\s*\{\s*"reason"\s*:/.test(await response.clone().text())) return response;
+      throw foreignAnswer(`a reason for the status ${response.status}. An older Pulsar can also lack this operation`);
     },
   };
 }

@@ -2,6 +2,7 @@
  * Parses arguments as `pulsar-admin` does. Commander cannot do that, because it has no short options with several
  * letters, such as `-ttl` and `-md`.
  */
+import { looksSecret } from "@pulsewire/runtime";
 import { UsageError } from "../usage-error.ts";
 import type { Option, Options, Values } from "./option.ts";
 
@@ -51,6 +52,22 @@ export function parseRest<O extends Options>(
   return { name: name ?? "", values };
 }
 
+const SECRET_OPTION = /^-[\w-]*(auth-?param|token|secret|password|pwd)[\w-]*/i;
+
+/** Returns an argument for an error message, with stars in place of credentials. */
+export function quotable(args: readonly string[], index: number): string {
+  const [before = "", arg = ""] = [args[index - 1], args[index]];
+  const option = SECRET_OPTION.exec(arg)?.[0];
+  if (option !== undefined) return option === arg ? arg : `${option}=***`;
+  const isValue = SECRET_OPTION.exec(before)?.[0] === before || /(token|password):$/.test(before);
+  return isValue || looksSecret(arg) || /:\/\/[^/]*@/.test(arg) ? "***" : arg;
+}
+
+/** Returns the name of the first argument that is one of the `options`, and not one of `others`. */
+export function optionAmong(args: readonly string[], options: Options, others: Options): string | undefined {
+  return args.map((arg) => arg.replace(/=.*/s, "")).find((name) => named(options, name) && !named(others, name));
+}
+
 function looksLikeOption(arg: string | undefined): boolean {
   return arg !== undefined && /^-[^\d]/.test(arg);
 }
@@ -97,7 +114,9 @@ function readValue(cursor: Cursor, option: Option<unknown>, options: Options): s
   const value = cursor.args[cursor.index++];
   if (value === undefined) throw new UsageError(`Missing required parameter for ${described(option)}`);
   if (optionsIn(value, options) === undefined) return value;
-  throw new UsageError(`Expected parameter for option '${nameOf(option)}' but found '${value}'`);
+  throw new UsageError(
+    `Expected parameter for option '${nameOf(option)}' but found '${quotable(cursor.args, cursor.index - 1)}'`,
+  );
 }
 
 function described(option: Option<unknown>): string {
@@ -131,5 +150,5 @@ function unmatched(args: readonly string[], indexes: readonly number[]): UsageEr
   const [first = 0] = indexes;
   const [s, at] = indexes.length === 1 ? ["", "at"] : ["s", "from"];
   const what = looksLikeOption(args[first]) ? `Unknown option${s}` : `Unmatched argument${s} ${at} index ${first}`;
-  return new UsageError(`${what}: ${indexes.map((index) => `'${args[index]}'`).join(", ")}`);
+  return new UsageError(`${what}: ${indexes.map((index) => `'${quotable(args, index)}'`).join(", ")}`);
 }

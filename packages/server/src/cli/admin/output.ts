@@ -1,5 +1,5 @@
 /** The forms in which `pulsar-admin` prints answers. Each function takes the text of an answer and returns lines. */
-import { parsed } from "./resource.ts";
+import { foreignAnswer, namesIn, objectIn, parsed, valueIn } from "./answer.ts";
 
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s{}[\],:]+/g;
 
@@ -26,18 +26,26 @@ export function json(answer: string): string[] {
   return pieces.join("").split("\n");
 }
 
+/** Returns a function that formats an object as `json` does. The object must have one of the `fields`. */
+export function jsonWith(...fields: readonly string[]): (answer: string) => string[] {
+  return (answer) => {
+    objectIn(answer, ...fields);
+    return json(answer);
+  };
+}
+
 /** Prints each item of a list in a line. */
 export function items(answer: string): string[] {
-  return parsed<string[] | null>(answer) ?? [];
+  return namesIn(answer);
 }
 
 /** Prints each key of a map with its value. */
 export function entries(answer: string, show: (value: never) => string = javaText): string[] {
-  const map = parsed<Record<string, never> | null>(answer) ?? {};
+  const map = objectIn<Record<string, never>>(answer);
   return Object.entries(map).map(([key, value]) => `${key}    ${show(value)}`);
 }
 
-function javaText(value: unknown): string {
+export function javaText(value: unknown): string {
   return Array.isArray(value) ? `[${value.join(", ")}]` : String(value);
 }
 
@@ -46,7 +54,15 @@ export function plain(answer: string): string[] {
   return [answer || "null"];
 }
 
+/** Returns a function that prints an answer that is not JSON, and has a known form. */
+export function matching(form: RegExp, expected: string): (answer: string) => string[] {
+  return (answer) => {
+    if (form.test(answer.trim())) return [answer.trim()];
+    throw foreignAnswer(expected);
+  };
+}
+
 /** Prints a JSON string without its quotes. */
 export function word(answer: string): string[] {
-  return [String(parsed(answer))];
+  return [String(valueIn(answer, "string"))];
 }

@@ -1,5 +1,6 @@
 import type { AdminRequest, Method, PulsarAdmin } from "@pulsewire/client/admin";
 import { UsageError } from "../usage-error.ts";
+import { foreignAnswer } from "./answer.ts";
 
 type Query = AdminRequest["query"];
 
@@ -8,7 +9,7 @@ export class Resource {
   readonly #admin: PulsarAdmin;
   readonly #path: string;
 
-  /** @param admin A client from `connect`, whose answers are texts. */
+  /** @param admin A client from `connect`, whose answers are texts, or null for a web page. */
   constructor(admin: PulsarAdmin, path: string) {
     this.#admin = admin;
     this.#path = path;
@@ -24,25 +25,27 @@ export class Resource {
     return this.send("GET", undefined, query);
   }
 
-  /** Resolves with the parsed answer. */
-  async read<T>(query?: Query): Promise<T> {
-    return parsed<T>(await this.get(query));
+  put(body?: unknown, query?: Query): Promise<undefined> {
+    return this.change("PUT", body, query);
   }
 
-  async put(body?: unknown, query?: Query): Promise<undefined> {
-    await this.send("PUT", body, query);
+  post(body?: unknown, query?: Query): Promise<undefined> {
+    return this.change("POST", body, query);
   }
 
-  async post(body?: unknown, query?: Query): Promise<undefined> {
-    await this.send("POST", body, query);
+  delete(query?: Query): Promise<undefined> {
+    return this.change("DELETE", undefined, query);
   }
 
-  async delete(query?: Query): Promise<undefined> {
-    await this.send("DELETE", undefined, query);
+  /** Sends a request that Pulsar confirms with an empty answer. */
+  async change(...request: Parameters<Resource["send"]>): Promise<undefined> {
+    if ((await this.send(...request)) !== "") throw foreignAnswer("an empty answer");
   }
 
   async send(method: Method, body?: unknown, query: Query = {}, contentType = "application/json"): Promise<string> {
-    return (await this.#admin.request<string | undefined>(method, this.#path, { body, query, contentType })) ?? "";
+    const answer = await this.#admin.request<string | null>(method, this.#path, { body, query, contentType });
+    if (answer === null) throw foreignAnswer("data, not a web page");
+    return answer;
   }
 }
 
@@ -50,13 +53,4 @@ export class Resource {
 export function segment(name: string): string {
   if (/^\.{0,2}$/.test(name)) throw new UsageError(`'${name}' is not a valid name`);
   return encodeURIComponent(name);
-}
-
-/** Parses an answer. An empty answer is `null`. Throws a `UsageError` if it is not JSON. */
-export function parsed<T>(answer: string): T {
-  try {
-    return JSON.parse(answer || "null") as T;
-  } catch {
-    throw new UsageError(`The answer is not from Pulsar's admin API, so check the admin URL: ${answer.slice(0, 100)}`);
-  }
 }

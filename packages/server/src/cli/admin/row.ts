@@ -19,6 +19,8 @@ export interface Context {
   /** The name of the subject, as the user wrote it. */
   readonly name: string;
   readonly runtime: ServerRuntime;
+  /** Prints a warning to standard error. The exit code stays as it is. */
+  warn(message: string): void;
 }
 
 /** A subcommand. */

@@ -152,12 +152,93 @@ it("reports in one line that no cluster answers", async () => {
   ]);
 });
 
+const TOKEN = ["--auth-plugin", `${PLUGINS}.AuthenticationToken`, "--auth-params"];
+
+it.each<[string[], string]>([
+  [
+    [...TOKEN, `file://${file("wrapped", "eyJS3CR3T\nS3CR3T")}`, "tenants", "list"],
+    "wrapped must contain only one line",
+  ],
+  [[...TOKEN, `file://${file("empty", "")}`, "tenants", "list"], `the token file ${join(folder, "empty")} is empty`],
+  [[...TOKEN, "S3CR3T\nS3CR3T", "tenants", "list"], "the token contains a line break"],
+  [[...TOKEN, "file:eyJS3CR3T", "tenants", "list"], "expected a file's path"],
+  [[...TOKEN, "token:", "S3CR3T", "tenants", "list"], "lacks the subcommand '***'"],
+  [["--auth-params", "userId:u", "password:S3CR3T", "tenants", "list"], "lacks the subcommand '***'"],
+  [["--auth-plugin", "token:S3CR3T", "tenants", "list"], "authPlugin must be a class name"],
+  [["--auth-plugin", "--auth-params=S3CR3T", "tenants", "list"], "but found '--auth-params=***'"],
+  [["--token=S3CR3T", "tenants", "list"], "Unknown option: '--token=***'"],
+  [["--admin-url", "http://u:S3CR3T@a", "tenants", "list"], "must not contain credentials"],
+  [["tenants", "list", "--auth-params", "S3CR3T"], "'--auth-params', '***'\nPut --auth-params before the group"],
+  [["topics", "list", "a/b", "--admin-url=http://a"], "\nPut --admin-url before the group"],
+  [["topics", "--admin-url", "http://a", "list", "a/b"], "Put --admin-url before the group"],
+  [
+    [
+      "--admin-url",
+      "https://a",
+      "--tls-trust-cert-path",
+      file("cut.pem", "-----BEGIN CERTIFICATE-----\nMII"),
+      "tenants",
+      "list",
+    ],
+    "cut.pem: certificate 1 is damaged or incomplete",
+  ],
+])("explains the mistake in %j, and prints no secret", async (args, message) => {
+  const [code, output] = await admin(args, { answer: never });
+  expect([code, output]).toEqual([1, expect.stringContaining(message)]);
+  expect(output).not.toContain("S3CR3T");
+});
+
+it("accepts a host whose name resembles credentials", async () => {
+  const args = ["--admin-url", "http://pulsar-token:8080", "tenants", "list"];
+  expect(await admin(args, { answer: () => Response.json(["a"]) })).toEqual([0, "a"]);
+});
+
+it("warns that --auth-params needs --auth-plugin", async () => {
+  expect(await admin(["--auth-params", "token:a", "tenants", "list"], { answer: () => Response.json([]) })).toEqual([
+    0,
+    expect.stringMatching(/^Warning: --auth-params has no effect without --auth-plugin/),
+  ]);
+});
+
+it.each([
+  ["30s", "500K", /^Warning: --time .* turns retention off.*\nWarning: --size .* turns retention off/],
+  ["0", "500K", /^Warning: --size is rounded down to 0 MB, which turns retention off. Use at least 1M$/],
+  ["30s", "1G", /^Warning: --time is rounded down to 0 minutes. Use at least 1m$/],
+  ["0", "0", /^$/],
+])("warns if the retention %s and %s is rounded down to 0", async (time, size, warning) => {
+  const answer = (): Response => new Response(null, { status: 204 });
+  for (const group of ["namespaces", "topics", "topicPolicies"]) {
+    const args = [group, "set-retention", group === "namespaces" ? "a/b" : "a", "-t", time, "-s", size];
+    expect(await admin(args, { answer })).toEqual([0, expect.stringMatching(warning)]);
+  }
+});
+
+it("waits for a compaction if asked to, and fails if the compaction failed", async () => {
+  const statuses = ["RUNNING", "RUNNING", "ERROR"];
+  const answer = (): Response => Response.json({ status: statuses.shift(), lastError: "no space" });
+  expect(await admin(["topics", "compaction-status", "a"], { answer })).toEqual([0, "Compaction is currently running"]);
+  expect(await admin(["topics", "compaction-status", "a", "-w"], { answer })).toEqual([
+    1,
+    "Error compacting: no space",
+  ]);
+});
+
+it("groups the partitions of a topic by broker", async () => {
+  const answer = ({ url }: Request): Response =>
+    Response.json(url.endsWith("partitions") ? { partitions: 18 } : { brokerUrl: /-(1|17)$/.test(url) ? "b" : "a" });
+  const [code, output] = await admin(["topics", "partitioned-lookup", "t", "-s"], { answer });
+  expect([code, output.replaceAll("persistent://public/default/t-partition-", "")]).toEqual([
+    0,
+    "a    [0, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16]\nb    [1, 17]",
+  ]);
+});
+
 it("prints numbers exactly, and no control characters", async () => {
   const answer = (): Response =>
-    new Response('{"a":9223372036854775807,"b":[{"c":1.0},[]],"d\u009b":"{\\"x\\":[1,2]}"}');
+    new Response('{"allowedClusters":9223372036854775807,"b":[{"c":1.0},[]],"d\u009b":"{\\"x\\":[1,2]}"}');
   expect(await admin(["tenants", "get", "a"], { answer })).toEqual([
     0,
-    '{\n  "a" : 9223372036854775807,\n  "b" : [ {\n    "c" : 1.0\n  }, [ ] ],\n  "d\\u009b" : "{\\"x\\":[1,2]}"\n}',
+    '{\n  "allowedClusters" : 9223372036854775807,\n  "b" : [ {\n    "c" : 1.0\n  }, [ ] ],\n  "d\\u009b" : "{\\"x\\":[1,2]}"\n}',
   ]);
   expect(await admin(["tenants", "list"], { answer: () => Response.json(["a\u001b[2J\nb"]) })).toEqual([
     0,

@@ -4,8 +4,9 @@ import { NetworkError, nearestName, type ServerRuntime } from "@pulsewire/runtim
 import { escapeControls } from "../printable.ts";
 import { UsageError } from "../usage-error.ts";
 import { connect, GLOBAL_OPTIONS } from "./connection.ts";
-import { type Cursor, parseLeadingOptions, parseRest } from "./grammar.ts";
+import { type Cursor, optionAmong, parseLeadingOptions, parseRest, quotable } from "./grammar.ts";
 import { adminHelp, groupHelp, rowHelp } from "./help.ts";
+import type { Options } from "./option.ts";
 import { Resource } from "./resource.ts";
 import type { Output } from "./row.ts";
 import { TABLE } from "./table.ts";
@@ -34,22 +35,32 @@ export async function runAdmin(args: readonly string[], surroundings: Surroundin
   }
 }
 
-async function execute(args: readonly string[], { runtime, env }: Surroundings): Promise<Output> {
+async function execute(args: readonly string[], { runtime, env, err }: Surroundings): Promise<Output> {
   const isHelp = (arg: string): boolean => arg === "-h" || arg === "--help";
   const wantsHelp = args.some(isHelp);
   const cursor: Cursor = { args: args.filter((arg) => !isHelp(arg)), index: 0 };
   const globals = parseLeadingOptions(cursor, GLOBAL_OPTIONS);
   const groupName = cursor.args[cursor.index++];
   if (groupName === undefined) return withoutSubcommand(adminHelp(), wantsHelp);
-  const group = lookUp(TABLE, groupName, "");
+  const group = lookUp(TABLE, cursor, "");
   const rowName = cursor.args[cursor.index++];
   if (rowName === undefined) return withoutSubcommand(groupHelp(groupName, group), wantsHelp);
-  const row = lookUp(group.rows, rowName, `${groupName} `);
+  const row = lookUp(group.rows, cursor, `${groupName} `);
   const help = rowHelp(`${groupName} ${rowName}`, row);
   if (wantsHelp) return help;
-  const { name, values } = withHelp(help, () => parseRest(cursor, row.options, row.subject.label));
+  const advice = misplaced(cursor.args.slice(cursor.index), row.options);
+  const { name, values } = withHelp(advice === undefined ? help : [advice], () =>
+    parseRest(cursor, row.options, row.subject.label),
+  );
   const path = row.subject.pathOf(name);
-  return row.run(new Resource(await connect(globals, env, runtime), path), values, { name, runtime });
+  const context = { name, runtime, warn: (message: string): void => err(escapeControls(`Warning: ${message}`)) };
+  return row.run(new Resource(await connect(globals, env, context), path), values, context);
+}
+
+/** Returns advice if the arguments after the group contain an option of the connection. */
+function misplaced(args: readonly string[], own: Options): string | undefined {
+  const option = optionAmong(args, GLOBAL_OPTIONS, own);
+  return option && `Put ${option} before the group: pulsewire admin [options] <group> <subcommand> [arguments]`;
 }
 
 /** A wrong use of the command, after whose message the help text is printed. */
@@ -75,8 +86,13 @@ function withoutSubcommand(help: string[], wantsHelp: boolean): Output {
   throw new ErrorWithHelp("Missing required subcommand", help);
 }
 
-function lookUp<T>(table: Readonly<Record<string, T>>, name: string, group: string): T {
-  if (Object.hasOwn(table, name)) return table[name] as T;
+/** Returns the entry for the word before the cursor. */
+function lookUp<T>(table: Readonly<Record<string, T>>, { args, index }: Cursor, group: string): T {
+  const word = args[index - 1] ?? "";
+  if (Object.hasOwn(table, word)) return table[word] as T;
+  const order = misplaced([word], {});
+  if (order !== undefined) throw new UsageError(order);
+  const name = quotable(args, index - 1);
   const nearest = nearestName(name, Object.keys(table));
   const advice =
     nearest === undefined ? `\`pulsewire admin ${group}--help\` lists what it has` : `Did you mean ${nearest}?`;

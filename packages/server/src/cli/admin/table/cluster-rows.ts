@@ -1,6 +1,7 @@
 import type { TenantInfo } from "@pulsewire/client/admin";
+import { namesIn, objectIn } from "../answer.ts";
 import { byDefault, choice, FORCE, flag, list, required, text } from "../option.ts";
-import { entries, items, json, plain } from "../output.ts";
+import { entries, items, json, jsonWith, matching } from "../output.ts";
 import { below, fixed, type Rows, row } from "../row.ts";
 
 const BROKER = fixed("brokers");
@@ -12,11 +13,18 @@ export const BROKERS: Rows = {
     BROKER,
     // Only pulsar-admin before version 5 has this option.
     { topicVersion: choice("--topic-version -tv", "form of the topic's name", ["V1", "V2"]) },
-    (brokers, query) => brokers.at("health").get(query).then(plain),
+    (brokers, query) => brokers.at("health").get(query).then(matching(/^ok$/, "'ok'")),
   ),
-  version: row("show the version of the broker", BROKER, {}, (brokers) => brokers.at("version").get().then(plain)),
+  version: row("show the version of the broker", BROKER, {}, (brokers) =>
+    brokers
+      .at("version")
+      .get()
+      .then(matching(/^\w.*\d.*$/, "a version")),
+  ),
   list: row("list the brokers of a cluster", below("brokers", "cluster"), {}, (brokers) => brokers.get().then(items)),
-  "leader-broker": row("show the leader", BROKER, {}, (brokers) => brokers.at("leaderBroker").get().then(json)),
+  "leader-broker": row("show the leader", BROKER, {}, (brokers) =>
+    brokers.at("leaderBroker").get().then(jsonWith("serviceUrl")),
+  ),
   "get-runtime-config": row("show all settings", BROKER, {}, (brokers) =>
     brokers.at("configuration/runtime").get().then(entries),
   ),
@@ -72,11 +80,13 @@ export const CLUSTERS: Rows = {
       const names = items(await clusters.get());
       if (!current) return names;
       const settings = clusters.at("/admin/v2/brokers/configuration/runtime");
-      const { clusterName } = await settings.read<{ clusterName: string }>();
+      const { clusterName } = objectIn<{ clusterName: string }>(await settings.get(), "clusterName");
       return names.map((name) => (name === clusterName ? `${name}(*)` : name));
     },
   ),
-  get: row("show the addresses of a cluster", CLUSTER, {}, (cluster) => cluster.get().then(json)),
+  get: row("show the addresses of a cluster", CLUSTER, {}, (cluster) =>
+    cluster.get().then(jsonWith(...Object.keys(CLUSTER_DATA))),
+  ),
   create: row("register a cluster", CLUSTER, CLUSTER_DATA, (cluster, data) => cluster.put(data)),
   update: row("replace the addresses of a cluster", CLUSTER, CLUSTER_DATA, (cluster, data) => cluster.post(data)),
   delete: row("remove a cluster from the list", CLUSTER, {}, (cluster) => cluster.delete()),
@@ -100,12 +110,15 @@ const TENANT_INFO = {
 
 export const TENANTS: Rows = {
   list: row("list the tenants", fixed("tenants"), {}, (tenants) => tenants.get().then(items)),
-  get: row("show the settings of a tenant", TENANT, {}, (tenant) => tenant.get().then(json)),
+  get: row("show the settings of a tenant", TENANT, {}, (tenant) => tenant.get().then(jsonWith("allowedClusters"))),
   create: row("create a tenant", TENANT, TENANT_INFO, async (tenant, { adminRoles = [], allowedClusters }) =>
-    tenant.put({ adminRoles, allowedClusters: allowedClusters ?? (await tenant.at("/admin/v2/clusters").read()) }),
+    tenant.put({
+      adminRoles,
+      allowedClusters: allowedClusters ?? namesIn(await tenant.at("/admin/v2/clusters").get()),
+    }),
   ),
   update: row("change the settings of a tenant", TENANT, TENANT_INFO, async (tenant, given) => {
-    const before = await tenant.read<TenantInfo>();
+    const before = objectIn<TenantInfo>(await tenant.get(), "allowedClusters");
     const { adminRoles = before.adminRoles, allowedClusters = before.allowedClusters } = given;
     return tenant.post({ adminRoles, allowedClusters });
   }),

@@ -1,7 +1,7 @@
 import { createInterface } from "node:readline";
 import { UsageError } from "../../usage-error.ts";
 import { byDefault, choice, FORCE, flag, int, list, pairs, required, text } from "../option.ts";
-import { entries, items, json, plain } from "../output.ts";
+import { entries, items, json, jsonWith, plain } from "../output.ts";
 import type { Resource } from "../resource.ts";
 import { below, NAMESPACE, type Rows, row } from "../row.ts";
 import { permissionRows } from "./permission-rows.ts";
@@ -26,8 +26,10 @@ export const NAMESPACES: Rows = {
     },
   ),
   delete: row("delete a namespace", NAMESPACE, FORCE, (namespace, query) => namespace.delete(query)),
-  policies: row("show all policies", NAMESPACE, {}, (namespace) => namespace.get().then(json)),
-  bundles: row("show the bundles", NAMESPACE, {}, (namespace) => namespace.at("bundles").get().then(json)),
+  policies: row("show all policies", NAMESPACE, {}, (namespace) => namespace.get().then(jsonWith("auth_policies"))),
+  bundles: row("show the bundles", NAMESPACE, {}, (namespace) =>
+    namespace.at("bundles").get().then(jsonWith("boundaries")),
+  ),
   topics: row(
     "list the topics",
     NAMESPACE,

@@ -1,8 +1,9 @@
 import type { BacklogQuota } from "@pulsewire/client/admin";
 import { UsageError } from "../../usage-error.ts";
+import { valueIn } from "../answer.ts";
 import { byDefault, choice, flag, int, list, type Option, required, size, text, time } from "../option.ts";
-import { entries, json, word } from "../output.ts";
-import { parsed, segment } from "../resource.ts";
+import { entries, json, matching, word } from "../output.ts";
+import { segment } from "../resource.ts";
 import { NAMESPACE, PERSISTENT_TOPIC, type Row, type Rows, row, type Subject } from "../row.ts";
 import { type Policies, type Policy, policyRows, setter, single } from "./policy.ts";
 import * as value from "./policy-values.ts";
@@ -85,6 +86,8 @@ const VALIDATION = policy("whether producers need a schema", "schemaValidationEn
   ...PERMANENT,
 });
 
+const number = matching(/^-?\d*$/, "a number");
+
 export const NAMESPACE_POLICIES: Rows = {
   ...policyRows(NAMESPACE, {
     ...OF_NAMESPACES,
@@ -155,7 +158,7 @@ export const NAMESPACE_POLICIES: Rows = {
       {
         ...PERMANENT,
         sentAs: "PUT",
-        print: (answer) => [parsed<string | null>(answer)?.toUpperCase() ?? "null"],
+        print: (answer) => [valueIn(answer, "string")?.toUpperCase() ?? "null"],
       },
     ),
     "offload-policies": policy("the tiered storage", "offloadPolicies", value.OFFLOAD, {
@@ -179,8 +182,8 @@ export const NAMESPACE_POLICIES: Rows = {
     NAMESPACE,
     {},
     async (namespace) => [
-      `offloadThresholdInBytes: ${await namespace.at("offloadThreshold").get()}`,
-      `offloadThresholdInSeconds: ${await namespace.at("offloadThresholdInSeconds").get()}`,
+      `offloadThresholdInBytes: ${await namespace.at("offloadThreshold").get().then(number)}`,
+      `offloadThresholdInSeconds: ${await namespace.at("offloadThresholdInSeconds").get().then(number)}`,
     ],
   ),
   "set-offload-threshold": row(
@@ -276,7 +279,7 @@ export const OLDER_TOPIC_POLICIES: Rows = {
 };
 
 function lagOf(answer: string): string[] {
-  const lagMs = parsed<number | null>(answer);
+  const lagMs = valueIn(answer, "number");
   return [
     lagMs === null ? "Unset for namespace. Defaulting to broker setting." : `${Math.trunc(lagMs / 60_000)} minute(s)`,
   ];

@@ -1,12 +1,12 @@
 import { flag, type Options, type Values } from "../option.ts";
 import { json } from "../output.ts";
 import type { Resource } from "../resource.ts";
-import { type Row, type Rows, row, type Subject } from "../row.ts";
+import { type Context, type Row, type Rows, row, type Subject } from "../row.ts";
 
 /** What the subcommand `set-…` of a policy takes, and what it sends. */
 export interface Setter<O extends Options = Options> {
   readonly options: O;
-  bodyOf(values: Values<O>): unknown;
+  bodyOf(values: Values<O>, warn: Context["warn"]): unknown;
 }
 
 export function setter<O extends Options>(options: O, bodyOf: Setter<O>["bodyOf"] = (values) => values): Setter {
@@ -54,9 +54,9 @@ export function policyRows(subject: Subject, policies: Policies, common: Options
     rows[`get-${name}`] = row(`show ${about}`, subject, { ...inherited, ...common }, (at, values) =>
       at.at(path).get(queryOf(values)).then(print),
     );
-    rows[`set-${name}`] = row(`set ${about}`, subject, { ...set.options, ...common }, (at, values) => {
+    rows[`set-${name}`] = row(`set ${about}`, subject, { ...set.options, ...common }, (at, values, { warn }) => {
       const own = Object.fromEntries(Object.keys(set.options).map((key) => [key, values[key]]));
-      return send(at.at(path), policy, set.bodyOf(own), queryOf(values));
+      return send(at.at(path), policy, set.bodyOf(own, warn), queryOf(values));
     });
     if (removal === false) continue;
     rows[`remove-${name}`] = row(`remove ${about}`, subject, common, (at, values) =>

@@ -1,6 +1,7 @@
 import type { StoredSchema } from "@pulsewire/client/admin";
 import { UsageError } from "../../usage-error.ts";
 import { readUserFile } from "../../user-file.ts";
+import { objectIn } from "../answer.ts";
 import { flag, long, required, text } from "../option.ts";
 import { json } from "../output.ts";
 import { type Rows, row, type Subject, topicOf, topicPath } from "../row.ts";
@@ -22,26 +23,37 @@ export const SCHEMAS: Rows = {
         throw new UsageError("--version must be at least 0, and cannot be combined with --all-version");
       }
       if (all) {
-        const { getSchemaResponses } = await topic.at("schemas").read<{ getSchemaResponses: StoredSchema[] }>();
+        const { getSchemaResponses } = objectIn<{ getSchemaResponses: StoredSchema[] }>(
+          await topic.at("schemas").get(),
+          "getSchemaResponses",
+        );
         return getSchemaResponses.flatMap((schema) => json(JSON.stringify(encoded(name, schema))));
       }
-      const schema = await topic.at(version === undefined ? "schema" : `schema/${version}`).read<StoredSchema>();
+      const answer = await topic.at(version === undefined ? "schema" : `schema/${version}`).get();
+      const schema = objectIn<StoredSchema>(answer, "properties");
       const schemaInfo = readable(name, schema);
       const shown = version === undefined ? { version: schema.version, schemaInfo } : schemaInfo;
       return JSON.stringify(shown, null, 2).split("\n");
     },
   ),
-  upload: row("register a schema", SCHEMA, FILE, (topic, { path }) => topic.at("schema").post(schemaIn(path))),
+  upload: row("register a schema", SCHEMA, FILE, (topic, { path }) =>
+    confirmed(topic.at("schema").send("POST", schemaIn(path)), "version"),
+  ),
   compatibility: row("fail if a schema could not be registered", SCHEMA, FILE, (topic, { path }) =>
-    topic.at("compatibility").post(schemaIn(path)),
+    confirmed(topic.at("compatibility").send("POST", schemaIn(path)), "compatibility", "isCompatibility"),
   ),
   delete: row(
     "delete the schema of a topic",
     SCHEMA,
     { force: flag("--force -f", "also delete its versions from storage") },
-    (topic, query) => topic.at("schema").delete(query),
+    (topic, query) => confirmed(topic.at("schema").send("DELETE", undefined, query), "version"),
   ),
 };
+
+/** Waits for a change that Pulsar confirms with an object that has one of the `fields`. */
+async function confirmed(answer: Promise<string>, ...fields: readonly string[]): Promise<undefined> {
+  objectIn(await answer, ...fields);
+}
 
 function schemaIn(path: string): unknown {
   const content = readUserFile("--filename", path);

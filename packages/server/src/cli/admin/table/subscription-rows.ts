@@ -1,6 +1,7 @@
 import { UsageError } from "../../usage-error.ts";
+import { objectIn } from "../answer.ts";
 import { flag, isEnabled, kind, long, type Options, pairs, required, SWITCH, text, time } from "../option.ts";
-import { entries, items } from "../output.ts";
+import { entries, items, json } from "../output.ts";
 import { type Resource, segment } from "../resource.ts";
 import { PERSISTENT_TOPIC, type Row, type Rows, row, TOPIC } from "../row.ts";
 
@@ -54,7 +55,7 @@ export const SUBSCRIPTIONS: Rows = {
     (subscription, query) => subscription.delete(query),
   ),
   "get-subscription-properties": subscriptionRow("show the properties of a subscription", {}, async (subscription) => [
-    JSON.stringify(await subscription.at("properties").read()),
+    JSON.stringify(objectIn(await subscription.at("properties").get())),
   ]),
   "update-subscription-properties": subscriptionRow(
     "replace the properties of a subscription",
@@ -73,6 +74,19 @@ export const SUBSCRIPTIONS: Rows = {
     "set whether a subscription is replicated",
     SWITCH,
     (subscription, given) => replication(subscription).post(isEnabled(given)),
+  ),
+  "analyze-backlog": subscriptionRow(
+    "count the entries and messages of the backlog",
+    {
+      start: messageId("--position -p", "id of the first message to count"),
+      plain: flag("--plain", "print one line"),
+      ignored: flag("--quiet -q", "no effect: only the result is printed"),
+    },
+    async (subscription, { start, plain }) => {
+      const answer = await subscription.at("analyzeBacklog").send("POST", start);
+      const counts = objectIn(answer, "entries");
+      return plain ? [JSON.stringify(counts)] : json(answer);
+    },
   ),
   skip: subscriptionRow(
     "acknowledge the next messages",

@@ -1,9 +1,21 @@
 import { AdminError } from "@pulsewire/client/admin";
 import { UsageError } from "../../usage-error.ts";
+import { foreignAnswer, objectIn } from "../answer.ts";
+import { NOT_DELETED } from "../connection.ts";
 import { choice, FORCE, flag, int, pairs, required, text } from "../option.ts";
-import { entries, items, json, plain } from "../output.ts";
-import { parsed, type Resource } from "../resource.ts";
-import { NAMESPACE, namespacePath, PERSISTENT_TOPIC, type Rows, row, TOPIC, topicOf, topicPath } from "../row.ts";
+import { entries, items, javaText, jsonWith, matching } from "../output.ts";
+import type { Resource } from "../resource.ts";
+import {
+  type Context,
+  NAMESPACE,
+  namespacePath,
+  PERSISTENT_TOPIC,
+  type Rows,
+  row,
+  TOPIC,
+  topicOf,
+  topicPath,
+} from "../row.ts";
 import { permissionRows } from "./permission-rows.ts";
 
 const DOMAINS = ["persistent", "non_persistent"] as const;
@@ -51,8 +63,7 @@ export const TOPICS: Rows = {
     async (topic, metadata) => {
       if (metadata.partitions < 1) throw new UsageError(`--partitions must be at least 1, not ${metadata.partitions}`);
       if (metadata.properties === undefined) return topic.at("partitions").put(metadata.partitions);
-      await topic.at("partitions").send("PUT", metadata, {}, "application/vnd.partitioned-topic-metadata+json");
-      return undefined;
+      return topic.at("partitions").change("PUT", metadata, {}, "application/vnd.partitioned-topic-metadata+json");
     },
   ),
   "update-partitioned-topic": row(
@@ -69,14 +80,14 @@ export const TOPICS: Rows = {
     topic.at("createMissedPartitions").post(),
   ),
   "get-partitioned-topic-metadata": row("show the number of partitions", TOPIC, {}, (topic) =>
-    topic.at("partitions").get().then(json),
+    topic.at("partitions").get().then(jsonWith("partitions")),
   ),
   delete: row("delete a topic without partitions", TOPIC, DELETION, async (topic, { force }, { name }) => {
     try {
       return await topic.delete({ force, deleteSchema: true });
     } catch (error) {
       // Scripts that clean up can rely on this: pulsar-admin reports these failures on standard output, and exits with 0.
-      if (!(error instanceof AdminError) || ![404, 409, 412].includes(error.status)) throw error;
+      if (!(error instanceof AdminError) || !NOT_DELETED.includes(error.status)) throw error;
       return [`Failed to delete topic: ${name}. Exception: ${error.reason}`];
     }
   }),
@@ -101,29 +112,42 @@ export const TOPICS: Rows = {
   ),
 
   stats: row("show rates, producers and subscriptions", TOPIC, STATS, (topic, query) =>
-    topic.at("stats").get(query).then(json),
+    topic.at("stats").get(query).then(jsonWith("subscriptions")),
   ),
   "partitioned-stats": row(
     "show the statistics of a topic with partitions",
     TOPIC,
     { perPartition: flag("--per-partition", "also show each partition"), ...STATS },
-    (topic, query) => topic.at("partitioned-stats").get(query).then(json),
+    (topic, query) => topic.at("partitioned-stats").get(query).then(jsonWith("subscriptions")),
   ),
   "stats-internal": row(
     "show ledgers and cursors",
     TOPIC,
     { metadata: flag("--metadata -m", "also show the metadata of ledgers") },
-    (topic, query) => topic.at("internalStats").get(query).then(json),
+    (topic, query) => topic.at("internalStats").get(query).then(jsonWith("entriesAddedCounter")),
   ),
   "last-message-id": row("show the id of the last message", PERSISTENT_TOPIC, {}, (topic) =>
-    topic.at("lastMessageId").get().then(json),
+    topic.at("lastMessageId").get().then(jsonWith("ledgerId")),
   ),
-  lookup: row("show the broker that serves a topic", TOPIC, {}, async (at, _, { name }) => {
-    const owner = await lookUp(at, name).read<{ brokerUrl?: string; brokerUrlTls?: string }>();
-    return [String(owner.brokerUrl ?? owner.brokerUrlTls)];
-  }),
+  lookup: row("show the broker that serves a topic", TOPIC, {}, async (at, _, { name }) => [await ownerOf(at, name)]),
+  "partitioned-lookup": row(
+    "show the broker that serves each partition",
+    TOPIC,
+    { byBroker: flag("--sort-by-broker -s", "list the partitions of each broker") },
+    async (topic, { byBroker }, { name }) => {
+      const owners = await partitionOwners(topic, String(topicOf(name)));
+      if (!byBroker) return owners.map(({ partition, broker }) => `${partition}    ${broker}`);
+      return [...new Set(owners.map(({ broker }) => broker))].map((broker) => {
+        const partitions = owners.filter((owner) => owner.broker === broker).map(({ partition }) => partition);
+        return `${broker}    ${javaText(partitions)}`;
+      });
+    },
+  ),
   "bundle-range": row("show the bundle of a topic", TOPIC, {}, (at, _, { name }) =>
-    lookUp(at, name).at("bundle").get().then(plain),
+    lookUp(at, name)
+      .at("bundle")
+      .get()
+      .then(matching(/^0x\w+_0x\w+$/, "a bundle")),
   ),
 
   unload: row("make the broker close a topic", TOPIC, {}, (topic) => topic.at("unload").put()),
@@ -135,8 +159,14 @@ export const TOPICS: Rows = {
     await topic.at("compaction").put();
     return [`Topic compaction requested for ${topicOf(name)}`];
   }),
+  "compaction-status": row(
+    "show the state of the last compaction",
+    PERSISTENT_TOPIC,
+    { waits: flag("--wait-complete -w", "wait until the compaction has ended") },
+    (topic, { waits }, context) => compactionStatus(topic, waits, context),
+  ),
   terminate: row("reject all further messages", PERSISTENT_TOPIC, {}, async (topic) => {
-    const last = parsed<Record<string, number>>(await topic.at("terminate").send("POST"));
+    const last = objectIn<Record<string, number>>(await topic.at("terminate").send("POST"), "ledgerId");
     return [`Topic successfully terminated at ${last.ledgerId}:${last.entryId}:${last.partitionIndex}`];
   }),
 };
@@ -148,7 +178,44 @@ async function listed(
   query: Parameters<Resource["get"]>[0],
 ): Promise<string[]> {
   const lists = domains.map((domain) => at.at(`/admin/v2/${domain.replace("_", "-")}/${path}`).get(query));
-  return (await Promise.all(lists)).flatMap(items);
+  // A broker can answer without content for a bundle that is not loaded.
+  return (await Promise.all(lists)).flatMap((answer) => items(answer || "[]"));
+}
+
+const COMPACTION_POLL_MS = 250;
+
+async function compactionStatus(topic: Resource, waits: boolean, { name, runtime }: Context): Promise<string[]> {
+  for (;;) {
+    const { status, lastError } = objectIn<Record<string, string>>(await topic.at("compaction").get(), "status");
+    if (status === "NOT_RUN") return [`Compaction has not been run for ${topicOf(name)} since broker startup`];
+    if (status === "SUCCESS") return ["Compaction was a success"];
+    if (status === "ERROR") throw new UsageError(`Error compacting: ${lastError}`);
+    if (status !== "RUNNING") throw foreignAnswer("the status of a compaction");
+    if (!waits) return ["Compaction is currently running"];
+    await new Promise<void>((resolve) => runtime.clock.setTimer(COMPACTION_POLL_MS, resolve));
+  }
+}
+
+/** Each lookup opens a connection. */
+const LOOKUPS_AT_ONCE = 16;
+
+async function partitionOwners(topic: Resource, name: string): Promise<{ partition: string; broker: string }[]> {
+  const { partitions } = objectIn<{ partitions: number }>(await topic.at("partitions").get(), "partitions");
+  if (partitions === 0) throw new UsageError(`Topic ${name} is not a partitioned topic`);
+  const owners = [];
+  for (let first = 0; first < partitions; first += LOOKUPS_AT_ONCE) {
+    const lookups = Array.from({ length: Math.min(LOOKUPS_AT_ONCE, partitions - first) }, async (_, index) => {
+      const partition = `${name}-partition-${first + index}`;
+      return { partition, broker: await ownerOf(topic, partition) };
+    });
+    owners.push(...(await Promise.all(lookups)));
+  }
+  return owners;
+}
+
+async function ownerOf(at: Resource, topic: string): Promise<string> {
+  const owner = objectIn<Record<string, string>>(await lookUp(at, topic).get(), "brokerUrl", "brokerUrlTls");
+  return String(owner.brokerUrl ?? owner.brokerUrlTls);
 }
 
 function lookUp(at: Resource, topic: string): Resource {
