@@ -259,7 +259,7 @@ async function keyFile(place: string, runtime: ClientRuntime): Promise<OAuth2Cli
   const [, isBase64, data] = DATA_URL.exec(place) ?? [];
   const content = data ?? (await readText(pathOf(place), runtime));
   try {
-    // As in a browser, a percent sign that starts no escape stands for itself.
+    // As in a browser, a percent sign that starts no escape is kept.
     const decoded = data?.replace(/(%[\da-f]{2})+/gi, decodeURIComponent) ?? content;
     return checkCredentials(JSON.parse(isBase64 ? base64Text(decoded) : decoded));
   } catch {
