@@ -9,7 +9,8 @@ Errors have the status codes of Pulsar and the body \`{"reason": "…"}\`. An op
 status 501 and says why.
 
 The column *permission* shows what an \`authorizer\` is asked: an action on the topic, namespace or tenant in the path. Only
-administrators of the cluster can use operations for a *super user*.
+administrators of the cluster can use operations for a *super user*. *anyone* means that the path requires no
+permission. If the body or the query names a tenant or its topics, the operation requires ADMINISTER on that tenant.
 
 Paths that begin with \`/admin/v2/persistent\` also exist for \`/admin/v2/non-persistent\`.
 `;
