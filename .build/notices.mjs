@@ -50,6 +50,7 @@ export function notices(folder, inputs) {
     parts.push(section(`${name} ${version} (${license})`, text));
     for (const inside of INSIDE[name] ?? []) parts.push(section(`${inside.name}, in ${name}`, inside.text));
   }
+  parts.push(section("Apache Pulsar", readFileSync(join(import.meta.dirname, "..", "NOTICE"), "utf8")));
   return `${parts.join("\n\n")}\n`;
 }
 
