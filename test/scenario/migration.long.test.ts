@@ -144,7 +144,7 @@ describe("after the migration of a cluster", () => {
     const closing = blue.client.close({ drain: true });
     await migrate(blue, green);
     await blue.admin.subscriptions.skipAll("orders", "billing");
-    await closing;
+    expect(await closing).toMatchObject({ drained: true });
   });
 
   it("clients of a partitioned topic wait until it exists on the other cluster", async () => {
