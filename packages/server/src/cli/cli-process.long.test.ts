@@ -44,12 +44,18 @@ describe("the command line", { timeout: 180_000 }, () => {
     expect(await server.exit).toBe(0);
   });
 
-  it("seeds the cluster before it is ready, and opens the control port", async () => {
-    const seed = join(folder, "seed.yaml");
-    writeFileSync(seed, "- { topic: orders, messages: [{ value: a }] }");
-    const server = spawnCli(...ANY_PORT, "--json", "--seed", seed, "--control-port", "0");
+  it("seeds the cluster from all files before it is ready, and opens the control port", async () => {
+    const seeds = ["a", "b"].flatMap((value) => {
+      const seed = join(folder, `${value}.yaml`);
+      writeFileSync(seed, `- { topic: orders, messages: [{ value: ${value} }] }`);
+      return ["--seed", seed];
+    });
+    const server = spawnCli(...ANY_PORT, "--json", ...seeds, "--control-port", "0");
     const { controlUrl } = JSON.parse((await server.line()) as string);
-    expect(await (await fetch(`${controlUrl}/messages?topic=orders`)).json()).toMatchObject([{ value: "a" }]);
+    expect(await (await fetch(`${controlUrl}/messages?topic=orders`)).json()).toMatchObject([
+      { value: "a" },
+      { value: "b" },
+    ]);
   });
 
   it.each([

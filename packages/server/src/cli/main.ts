@@ -46,7 +46,7 @@ async function serve({ args, env, fileSettings }: ServeInput, onReady?: OnReady)
       loadLabs: async () => (await loadClient("Labs", () => import("./controlled-labs.ts"))).controlledLabs(),
       ...options.cluster,
     });
-    if (options.seed !== undefined) await seed(cluster, options.seed);
+    await seed(cluster, options.seeds);
   } catch (error) {
     return failedToStart(error, options?.cluster);
   }
@@ -69,11 +69,11 @@ async function serve({ args, env, fileSettings }: ServeInput, onReady?: OnReady)
   return 0;
 }
 
-/** Creates the topics of a seed file. Closes the cluster and rejects with a `SeedError` if this fails. */
-async function seed(cluster: Cluster, path: string): Promise<void> {
+/** Creates the topics of seed files. Closes the cluster and rejects with a `SeedError` if this fails. */
+async function seed(cluster: RunningCluster, paths: readonly string[]): Promise<void> {
   try {
     // Skip existing topics, because a data directory contains them from the first start.
-    await cluster.seed(path, { skipExisting: true });
+    await cluster.seedAll(paths, { skipExisting: true });
   } catch (error) {
     await cluster.close();
     throw error;

@@ -7,6 +7,8 @@ import { VERSION } from "../version.ts";
 import { CliParser } from "./cli-parser.ts";
 import { commandsHelp } from "./commands/index.ts";
 import { readCertificates, readIdentity } from "./pem-files.ts";
+import { printable } from "./printable.ts";
+import { collected, joined } from "./repeated-option.ts";
 import type { GivenSetting } from "./settings/given-settings.ts";
 import {
   OPTION_SETTINGS,
@@ -26,8 +28,8 @@ export interface CliOptions {
   regions: Pick<RegionsOptions, "regions" | "replicatedNamespaces"> | undefined;
   /** Whether the web console can inject faults and move time. */
   consoleControl: boolean;
-  /** The path of the seed file, or `undefined`. */
-  seed: string | undefined;
+  /** The paths of the seed files. */
+  seeds: readonly string[];
   /** Warnings to print before the cluster starts. */
   warnings: readonly string[];
 }
@@ -57,14 +59,14 @@ interface Parsed {
   brokers: number;
   bookies?: number;
   zones?: number;
-  dataDir?: string;
+  dataDir?: string[];
   memory?: number;
-  seed?: string;
+  seed?: string[];
   controlPort?: number;
   consoleControl?: boolean;
-  clusters?: string;
+  clusters?: string[];
   replicate?: string;
-  config?: string;
+  config?: string[];
   set: Record<string, string>;
   json?: boolean;
 }
@@ -92,13 +94,17 @@ function command(): Command {
     .option("--brokers <count>", "brokers", integer("--brokers", 1, 64), 1)
     .option("--bookies <count>", "bookies (default: 3)", integer("--bookies", 1, 256))
     .option("--zones <count>", "number of zones to spread the bookies over", integer("--zones", 1, 256))
-    .option("--data-dir <folder>", "store data in this folder (default: in memory)")
+    .option("--data-dir <folder>", "store data in this folder (default: in memory)", collected)
     .option(
       "--memory <megabytes>",
       "memory for messages, caches and queues; older messages move to temporary files (default: 1024)",
       integer("--memory", 64, 1024 * 1024),
     )
-    .option("--seed <file>", "create the topics and messages of this YAML or JSON lines file, unless the topics exist")
+    .option(
+      "--seed <file>",
+      "create the topics and messages of this YAML or JSON lines file, unless the topics exist; can be repeated",
+      collected,
+    )
     .option(
       "--control-port <port>",
       "port on which tests can reset the cluster, inject faults and move time (default: none)",
@@ -106,9 +112,17 @@ function command(): Command {
     )
     .option("--console-control", "let the web console inject faults and move time (default: only without --data-dir)")
     .option("--no-console-control", "do not let the web console inject faults and move time")
-    .option("--clusters <names>", "start several clusters that can replicate topics to each other, such as east,west")
-    .option("--replicate <namespaces>", "namespaces to replicate between the clusters, such as public/default")
-    .option("--config <file>", "read settings from a file with key=value lines, such as Pulsar's broker.conf")
+    .option(
+      "--clusters <names>",
+      "start several clusters that can replicate topics to each other, such as east,west",
+      collected,
+    )
+    .option("--replicate <namespaces>", "namespaces to replicate between the clusters, such as public/default", joined)
+    .option(
+      "--config <file>",
+      "read settings from a file with key=value lines, such as Pulsar's broker.conf; can be repeated",
+      collected,
+    )
     .option("--set <key=value>", "set a setting by its name in Pulsar; can be repeated", setting, {})
     .version(VERSION, "--version", "print the version")
     .option("--json", "print the cluster's addresses as one line of JSON once it is ready")
@@ -178,9 +192,17 @@ function list(text = ""): string[] {
 }
 
 function regionsOf({ clusters, replicate }: Parsed): CliOptions["regions"] {
-  if (clusters !== undefined) return { regions: list(clusters), replicatedNamespaces: list(replicate) };
+  if (clusters !== undefined)
+    return { regions: list(clusters.at(-1)), replicatedNamespaces: [...new Set(list(replicate))] };
   if (replicate !== undefined) throw new UsageError("--replicate needs --clusters with the names of the clusters");
   return undefined;
+}
+
+/** Returns the warning about an option that has several values, of which only the last one counts. */
+function replacedValues(option: string, values: readonly string[] = []): string[] {
+  if (values.length < 2) return [];
+  const ignored = values.slice(0, -1).join(" and ");
+  return [printable(`${option} is repeated. The server uses ${values.at(-1)}, and ignores ${ignored}.`)];
 }
 
 /** Returns the default number of bookies. The file of a large cluster can need more than three for each ledger. */
@@ -222,7 +244,8 @@ export async function parseCommandLine(
     .opts<Parsed>();
   const sorted = await readSettings({ file: fileSettings ?? parsed.config, env, set: parsed.set, host: parsed.host });
   const { settings, warnings } = sorted;
-  const { brokers, bookies = bookiesFor(settings), zones = 1, dataDir, memory, controlPort } = parsed;
+  const { brokers, bookies = bookiesFor(settings), zones = 1, memory, controlPort } = parsed;
+  const dataDir = parsed.dataDir?.at(-1);
   const data = dataDir === undefined ? {} : { dataDir };
   return {
     cluster: {
@@ -238,8 +261,12 @@ export async function parseCommandLine(
     },
     regions: regionsOf(parsed),
     consoleControl: parsed.consoleControl ?? dataDir === undefined,
-    seed: parsed.seed,
+    seeds: parsed.seed ?? [],
     json: parsed.json === true,
-    warnings,
+    warnings: [
+      ...replacedValues("--data-dir", parsed.dataDir),
+      ...replacedValues("--clusters", parsed.clusters),
+      ...warnings,
+    ],
   };
 }

@@ -1,4 +1,5 @@
 import { createNodeRuntime } from "@pulsewire/runtime/node";
+import type { RunningCluster } from "../cluster/running-cluster.ts";
 import type { Clusters, RegionsOptions } from "../regions/regions.ts";
 import { awaitSignal } from "./await-signal.ts";
 import { addressesOf } from "./cluster-addresses.ts";
@@ -9,7 +10,7 @@ import { UsageError } from "./usage-error.ts";
 
 /** Runs several clusters until the process receives a signal. Returns the exit code. */
 export async function runRegions(
-  { cluster, seed, json }: CliOptions,
+  { cluster, seeds, json }: CliOptions,
   given: Pick<RegionsOptions, "regions" | "replicatedNamespaces">,
 ): Promise<number> {
   const { controlPort, clusterName, ...shared } = cluster;
@@ -20,7 +21,7 @@ export async function runRegions(
   await using clusters = await startClusters({ onError: report, onClientRejected: console.error, ...shared, ...given });
   // The other clusters receive the messages of replicated namespaces from the first one.
   const [first = ""] = clusters.regions;
-  if (seed !== undefined) await clusters.cluster(first).seed(seed, { skipExisting: true });
+  await (clusters.cluster(first) as RunningCluster).seedAll(seeds, { skipExisting: true });
   const interruption = awaitSignal();
   const npx = awaitEndOfNpx(createNodeRuntime().clock);
   const addresses = clusters.regions.map((region) => [region, addressesOf(clusters.cluster(region))]);

@@ -19,6 +19,7 @@ import {
   restoredOptions,
 } from "./resolved-options.ts";
 import { retryPorts } from "./retry-ports.ts";
+import type { ParsedSeed } from "./seed/read-seed.ts";
 import type { SeedRecord } from "./seed/seed-record.ts";
 import type { SeedOptions } from "./seed/seeder.ts";
 import type { ClusterSnapshot } from "./snapshot/cluster-snapshot.ts";
@@ -39,12 +40,13 @@ export interface ClusterControl {
   close(): Promise<void>;
 }
 
-/** The implementation of `Cluster`. Its additional members are for tests. */
+/** The implementation of `Cluster`. Its additional members are for tests and the command line. */
 export class RunningCluster implements Cluster {
   readonly options: ResolvedOptions;
   readonly #runtime: ServerRuntime;
   #parts: Parts;
   #restoring: Promise<void> = Promise.resolve();
+  #seeding: Promise<void> = Promise.resolve();
   #control: ClusterControl | undefined;
   #closing: Promise<void> | undefined;
   #onLost: (error: unknown) => void = () => undefined;
@@ -191,12 +193,23 @@ export class RunningCluster implements Cluster {
     if (typeof source !== "string" && !Array.isArray(source)) {
       throw new TypeError(`seed needs records or the path of a file, not ${JSON.stringify(source)}`);
     }
+    await this.seedAll([source], options);
+  }
+
+  /** Applies several sources as one seed, so that a later one can add to the topics of an earlier one. */
+  async seedAll(sources: readonly (string | readonly SeedRecord[])[], options: SeedOptions): Promise<void> {
+    if (sources.length === 0) return;
     const { Seeder } = await import("./seed/index.ts");
-    const seed =
-      typeof source === "string"
-        ? await (await import("./seed/read-seed.ts")).readSeedFile(source)
-        : { records: source };
-    await new Seeder(this.admin, options).add(seed);
+    const seeds: ParsedSeed[] = [];
+    for (const source of sources) {
+      if (typeof source !== "string") seeds.push({ records: source });
+      else seeds.push(await (await import("./seed/read-seed.ts")).readSeedFile(source));
+    }
+    const add = (): Promise<void> => new Seeder(this.admin, options).add(seeds);
+    if (options.skipExisting !== true) return add();
+    // Take turns, because the topics of a running seed look like those of an interrupted one.
+    this.#seeding = this.#seeding.then(add, add);
+    await this.#seeding;
   }
 
   async exportTopics(topics: readonly string[]): Promise<SeedRecord[]> {

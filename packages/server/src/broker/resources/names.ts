@@ -26,6 +26,7 @@ export const paths = {
   clusterMigrations: "/admin/cluster-migrations",
   localPoliciesOfAll: "/admin/local-policies",
   resourceQuotas: "/loadbalance/resource-quota",
+  unfinishedSeeds: "/admin/unfinished-seeds",
   dynamicSettings: "/admin/configuration",
   allPartitionedTopics: "/admin/partitioned-topics",
   partitionedTopics: (namespace: string, domain: string): string => `/admin/partitioned-topics/${namespace}/${domain}`,

@@ -46,6 +46,8 @@ export class Resources {
   readonly isolationPolicies: NamedRecords<Readonly<Record<string, IsolationPolicy>>>;
   /** Where the topics of each cluster were migrated to. */
   readonly clusterMigrations: NamedRecords<ClusterMigration>;
+  /** The topics that a seed has created and not yet filled, by their full names. */
+  readonly unfinishedSeeds: NamedRecords<true>;
 
   /** @param topicPoliciesChanged Called after the policies of a topic have changed. Default: none. */
   constructor(store: MetadataStore, clock: Clock, settings: ResourceSettings, topicPoliciesChanged?: PolicyListener) {
@@ -66,6 +68,7 @@ export class Resources {
     this.failureDomains = (cluster) => new NamedRecords(store, `${paths.cluster(cluster)}/failureDomain`);
     this.isolationPolicies = new NamedRecords(store, paths.isolationPolicies);
     this.clusterMigrations = new NamedRecords(store, paths.clusterMigrations);
+    this.unfinishedSeeds = new NamedRecords(store, paths.unfinishedSeeds);
   }
 
   /** Returns the cluster that a namespace of this cluster was migrated to, or undefined if it was not migrated. */

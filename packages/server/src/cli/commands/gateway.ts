@@ -7,6 +7,7 @@ import { awaitSignal } from "../await-signal.ts";
 import { CliParser } from "../cli-parser.ts";
 import { readCertificates, readIdentity } from "../pem-files.ts";
 import { printable } from "../printable.ts";
+import { joined } from "../repeated-option.ts";
 import { UsageError } from "../usage-error.ts";
 import { adminUrlOf, checkAdminUrl } from "./admin-request.ts";
 import type { CliCommand } from "./command.ts";
@@ -76,7 +77,11 @@ function command(): Command {
     .description(DESCRIPTION)
     .requiredOption("--cluster <url>", "URL of the cluster, such as pulsar://pulsar.example.com:6650")
     .option("--admin-url <url>", "URL of its admin REST API (default: the same host with port 8080, or 8443 for TLS)")
-    .option("--allow <brokers>", "further brokers that clients may connect to, such as broker-*.example.com:6650")
+    .option(
+      "--allow <brokers>",
+      "further brokers that clients may connect to, such as broker-*.example.com:6650",
+      joined,
+    )
     .option("--trust-certs <file>", "certificates that the cluster's certificates are checked with")
     .option("--host <address>", "address to listen on", "127.0.0.1")
     .option("--port <port>", "port for Pulsar clients", whole("--port", 65_535), 6650)
@@ -88,8 +93,12 @@ function command(): Command {
     )
     .option("--cert <file>", "certificate for TLS with clients, which needs --key")
     .option("--key <file>", "private key of the certificate")
-    .option("--allowed-hosts <names>", "further names of this gateway in URLs")
-    .option("--allowed-origins <origins>", "web pages that may use the gateway, such as https://app.example.com")
+    .option("--allowed-hosts <names>", "further names of this gateway in URLs", joined)
+    .option(
+      "--allowed-origins <origins>",
+      "web pages that may use the gateway, such as https://app.example.com",
+      joined,
+    )
     .option("--max-connections <number>", "maximum number of clients", whole("--max-connections", 1_000_000), 10_000)
     .option(
       "--max-message-size <bytes>",

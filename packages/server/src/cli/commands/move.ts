@@ -1,6 +1,7 @@
 import { Option } from "commander";
 import { loadClient } from "../load-client.ts";
 import type { MoveOptions } from "../move/move-options.ts";
+import { joined } from "../repeated-option.ts";
 import { adminCommand } from "./admin-request.ts";
 import type { CliCommand } from "./command.ts";
 
@@ -23,7 +24,7 @@ export const move: CliCommand = {
       )
       .option("--to-token <token>", "token for the target cluster, or file:PATH (default: no authentication)")
       .option("--to-trust-certs <file>", "certificates that the target cluster's certificate is checked with")
-      .option("--namespaces <names>", "namespaces to move, such as acme/orders,acme/users (default: all)")
+      .option("--namespaces <names>", "namespaces to move, such as acme/orders,acme/users (default: all)", joined)
       .option("--dry-run", "print what would be changed, without any change")
       .option("--switch", "move the clients when the target cluster has all messages")
       .option("--ignore-rejected", "move the clients even if the target cluster has rejected a policy")

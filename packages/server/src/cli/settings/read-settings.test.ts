@@ -13,8 +13,8 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function fileWith(content: string | Uint8Array): string {
-  const file = join(folder, "broker.conf");
+function fileWith(content: string | Uint8Array, name = "broker.conf"): string {
+  const file = join(folder, name);
   writeFileSync(file, content);
   return file;
 }
@@ -146,6 +146,29 @@ describe.each([
     await expect(parse("brokerServicePort=")).rejects.toThrow(/closes the port without TLS, which is not supported/);
   });
 
+  it.each([
+    "numIOThreads=4authenticationEnabled=true",
+    "anonymousUserRole=authenticationEnabled=true",
+    "superUserRoles=a,tlsEnabled = true",
+    "brokerClientAuthenticationParameters=tlsEnabled=true",
+    "metadataStoreUrl=zk:localhost?a=1authorizationEnabled: true",
+    "clusterName=east authenticationEnabled true",
+    "plugin=1strictAuthMethod=true",
+  ])("are rejected if their value hides a security setting: %s", async (line) => {
+    await expect(parse(line)).rejects.toThrow(`no effect, because it is part of the value of ${line.split("=")[0]}.`);
+  });
+
+  it.each([
+    'brokerClientAuthenticationParameters={"tlsKeyFilePath":"/k","tlsEnabled":true}',
+    "brokerClientAuthenticationParameters=tlsCertificateFilePath:/c,tlsKeyFilePath:/k",
+    "brokerClientTlsFactoryConfig=a=1, tlsProtocols=TLSv1.3",
+    "metadataStoreUrl=etcd:localhost?tlsEnabled=true",
+    "tokenSecretKey=/run/secrets/tokenSecretKey",
+    "superUserRoles=proxyRoles,superUserRoles",
+  ])("can have the name of a security setting in a parameter, a path or a role: %s", async (line) => {
+    await expect(parse(line)).resolves.toMatchObject({ cluster: { port: 6650 } });
+  });
+
   it("that disable a protection are accepted without a warning", async () => {
     const { warnings } = await parse(
       "authenticationEnabled=false",
@@ -168,7 +191,107 @@ it("--set overrides the environment, which overrides the file", async () => {
   expect(cluster.httpPort).toBe(3);
 });
 
+describe("a repeated option", () => {
+  const byFiles = (first: string, second: string): Promise<CliOptions> =>
+    parseCommandLine(["--config", fileWith(first, "a.conf"), "--config", fileWith(second, "b.conf")]);
+
+  it("--config merges its files in order", async () => {
+    const { cluster, warnings } = await byFiles("authenticationEnabled=true\nmaxTenants=1", "maxTenants=2");
+    expect([cluster.settings, warnings]).toEqual([{ authenticationEnabled: "true", maxTenants: "2" }, []]);
+  });
+
+  it.each(["false", ""])("--config warns if a later file turns protection off with %j", async (off) => {
+    const { warnings } = await byFiles("authenticationEnabled=true", `\nauthenticationEnabled=${off}`);
+    expect(warnings).toEqual([
+      expect.stringMatching(/b.conf:2: authenticationEnabled is turned off, although .*a.conf:1 sets it/),
+    ]);
+  });
+
+  it("adds to --seed and --replicate, and replaces --data-dir and --clusters with a warning", async () => {
+    const values = {
+      seed: ["a", "a", "b"],
+      replicate: ["t/a", "t/b,t/a"],
+      "data-dir": ["x", "y"],
+      clusters: ["e", "e,w"],
+    };
+    const args = Object.entries(values).flatMap(([option, all]) => all.map((value) => `--${option}=${value}`));
+    expect(await parseCommandLine(args)).toMatchObject({
+      seeds: ["a", "b"],
+      regions: { regions: ["e", "w"], replicatedNamespaces: ["t/a", "t/b"] },
+      cluster: { dataDir: "y" },
+      warnings: [
+        "--data-dir is repeated. The server uses y, and ignores x.",
+        "--clusters is repeated. The server uses e,w, and ignores e.",
+      ],
+    });
+  });
+});
+
+describe("a backslash in a file", () => {
+  it.each([
+    ["tokenSecretKey", "keys\\token.key"],
+    ["tokenSecretKey", "keys\\new"],
+    ["tokenPublicKey", "\\\\server\\share\\public.key"],
+    ["tokenPublicKey", "\\\\?\\C:\\u1234"],
+    ["basicAuthConf", "file:\\users\\.htpasswd"],
+    ["tokenSecretKey", "\\tools\\rp"],
+  ])("stays in a path: %s=%s", async (name, value) => {
+    const { cluster, warnings } = await byConfig(`${name}=${value}`);
+    expect([cluster.settings, warnings]).toEqual([{ [name]: value }, []]);
+  });
+
+  it.each([
+    ["superUserRoles", "CORP\\admin", "CORP\\admin", "keeps its backslash here, but not in Pulsar"],
+    ["proxyRoles", "CORP\\\\a,\\\n  CORP\\tom", "CORP\\a,CORP\\tom", "keeps its backslash"],
+    ["anonymousUserRole", "CORP\\ulla", "CORP\\ulla", "keeps its backslash"],
+    ["tokenAudience", "CORP\\news", "CORP\\news", "keeps its backslash"],
+    ["superUserRoles", "CORP\\u00411", "CORPA1", "has \\u and four digits"],
+    ["superUserRoles", "a\\@b", "a@b", "loses a backslash"],
+    ["tokenSecretKey", "file:///etc/a\\-b", "file:///etc/a-b", "loses a backslash"],
+    ["internalListenerName", "a\\b", "ab", "loses a backslash"],
+  ])("causes a warning if it is doubtful: %s=%s", async (name, written, value, problem) => {
+    const { cluster, warnings } = await byConfig("", `${name}=${written}`);
+    expect(cluster.settings).toEqual({ [name]: value });
+    expect(warnings).toEqual([expect.stringContaining(`broker.conf:2: ${name} ${problem}`)]);
+  });
+
+  it.each([
+    ["superUserRoles", "CORP\\\\admin,\\tb\\n,\\r\\nc", "CORP\\admin,\tb\n,\r\nc"],
+    ["tokenSecretKey", "C\\:\\\\my\\ keys\\\\t.key", "C:\\my keys\\t.key"],
+    ["tokenSecretKey", "\\\\\\\\server\\\\t.key", "\\\\server\\t.key"],
+    ["tokenSecretKey", `${"A".repeat(76)}\\nAA\\=\\=`, `${"A".repeat(76)}\nAA==`],
+    ["tokenPublicKey", "data:;base64,AA\\nAA", "data:;base64,AA\nAA"],
+  ])("is an escape in a value that is written for Java: %s=%s", async (name, written, value) => {
+    const { cluster, warnings } = await byConfig(`${name}=${written}`);
+    expect([cluster.settings, warnings]).toEqual([{ [name]: value }, []]);
+  });
+
+  it.each([
+    ["journalDirectory=C:\\data\\", "authenticationEnabled=true"],
+    ["journalDirectory=\\", "  tlsEnabled: true"],
+    ["journalDirectory=data\\", "superUserRoles admin"],
+  ])("prevents the start if it swallows a security setting: %s %s", async (...lines) => {
+    await expect(byConfig("", ...lines, "journalDirectory=later")).rejects.toThrow(
+      /broker.conf:2: \w+ has no effect, because it is part of the value of journalDirectory. Remove the backslash/,
+    );
+  });
+
+  it("causes a warning if it swallows another setting", async () => {
+    const { warnings } = await byConfig("tokenSecretKey=C:\\data\\", "maxTenants=1");
+    expect(warnings).toEqual([expect.stringMatching(/conf:1: tokenSecretKey ends with a backslash.* maxTenants /)]);
+  });
+});
+
 describe("an unknown name", () => {
+  it("is printed in part if it is very long", async () => {
+    expect((await byConfig("a".repeat(100_000))).warnings).toEqual([expect.stringMatching(/"a{160}…"$/)]);
+  });
+
+  it("prevents the start if it misspells a security setting after thousands of others", async () => {
+    const others = Array.from({ length: 5000 }, (_, index) => `pluginSetting${index}=1`);
+    await expect(byConfig(...others, "tlsEnabld=true")).rejects.toThrow(/conf:5001: .* did you mean tlsEnabled\?/);
+  });
+
   it.each([
     ["maxProducerPerTopic=1", 'Unknown setting "maxProducerPerTopic"; did you mean maxProducersPerTopic?'],
     ["numIoThread=1", 'Unknown setting "numIoThread"; did you mean numIOThreads?'],
@@ -197,14 +320,12 @@ describe("an unknown name", () => {
     expect(warnings.slice(10)).toEqual(["3 more settings are unknown."]);
   });
 
-  it.each([
-    "export authenticationEnabled=true",
-    '"authenticationEnabled": true',
-    "PULSAR_PREFIX_tlsEnabled=true",
-    "enableAuth=true",
-  ])("prevents the start if it may stand for protection: %s", async (line) => {
-    await expect(byConfig(line)).rejects.toThrow(/broker.conf:1: unknown setting .* does not start/);
-  });
+  it.each(['"authenticationEnabled": true', "PULSAR_PREFIX_tlsEnabled=true", "enableAuth=true"])(
+    "prevents the start if it may stand for protection: %s",
+    async (line) => {
+      await expect(byConfig(line)).rejects.toThrow(/broker.conf:1: unknown setting .* does not start/);
+    },
+  );
 });
 
 describe("a configuration file", () => {
@@ -263,6 +384,11 @@ describe("a configuration file", () => {
     ]);
   });
 
+  it("can mention security settings in comments", async () => {
+    const lines = ["#tlsEnabled=true", "# Needs authenticationEnabled=true", "# PULSAR_PREFIX_tlsEnabled=true"];
+    expect((await byConfig(...lines)).warnings).toEqual([]);
+  });
+
   it("causes no advice about bindAddress if --host is given", async () => {
     const { warnings } = await parseCommandLine(["--config", fileWith("bindAddress=0.0.0.0"), "--host", "0.0.0.0"]);
     expect(warnings).toEqual([]);
@@ -272,6 +398,7 @@ describe("a configuration file", () => {
     ["maxProducersPerTopic", "-1", "0"],
     ["maxMessageSize", "2147483647", "1073741824"],
     ["allowAutoTopicCreation", "yes", "false"],
+    ["journalSyncData", "off", "false"],
   ])("can have a value that only Pulsar accepts: %s=%s", async (name, value, used) => {
     const { cluster, warnings } = await byConfig(`${name}=${value}`);
     expect(cluster.settings).toEqual({ [name]: used });
@@ -290,6 +417,12 @@ describe("a configuration file", () => {
   });
 
   it.each([
+    ["journalSyncData=true # must stay on", 'journalSyncData must be true or false, not "true # must stay on"'],
+    ["brokerDeduplicationEnabled=yes", 'brokerDeduplicationEnabled must be true or false, not "yes"'],
+    ["managedLedgerDefaultAckQuorum=0", "managedLedgerDefaultAckQuorum must be an integer from 1"],
+    ["# The endauthenticationEnabled=true", "authenticationEnabled has no effect, because it is joined to a comment"],
+    ["#numIOThreads=tlsEnabled=true", "tlsEnabled has no effect, because it is joined to a comment"],
+    ["export tlsEnabled=true", "tlsEnabled has no effect, because it is part of the value of export. Remove the word"],
     ["maxTenants=many", 'maxTenants must be an integer from 0 to 2147483647, not "many"'],
     ["authenticationEnabled=true # for now", 'authenticationEnabled must be true or false, not "true # for now"'],
   ])("is rejected with the line of an invalid value: %s", async (line, message) => {

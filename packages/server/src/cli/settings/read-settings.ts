@@ -46,6 +46,26 @@ const UNUSED_VALUES: Readonly<Record<string, RegExp>> = {
   schemaCompatibilityStrategy: /^UNDEFINED$/,
 };
 
+/** Settings that keep messages from being lost or stored twice. A guess at their value could weaken that. */
+const DURABILITY_SETTINGS: ReadonlySet<string> = new Set([
+  "autoRecoveryDaemonEnabled",
+  "bookkeeperClientEnforceMinNumRacksPerWriteQuorum",
+  "bookkeeperClientMinNumRacksPerWriteQuorum",
+  "bookkeeperClientRackawarePolicyEnabled",
+  "bookkeeperClientRegionawarePolicyEnabled",
+  "brokerDeduplicationEnabled",
+  "createTopicToRemoteClusterForReplication",
+  "enableReplicatedSubscriptions",
+  "journalSyncData",
+  "managedLedgerDefaultAckQuorum",
+  "managedLedgerDefaultEnsembleSize",
+  "managedLedgerDefaultWriteQuorum",
+  "topicCompactionRetainNullKey",
+]);
+
+/** The number of doubtful lines that get a warning of their own. */
+const PROBLEM_LINES_MAX = 10;
+
 /**
  * Reads the settings of all sources, and sorts them into options of `startCluster` and values for its option
  * `settings`. Files and the environment are written for Pulsar, so what Pulsar accepts there is at most a warning.
@@ -53,18 +73,19 @@ const UNUSED_VALUES: Readonly<Record<string, RegExp>> = {
  * misspelt or not supported.
  */
 export async function readSettings(sources: SettingSources & { host: string | undefined }): Promise<SortedSettings> {
-  const sorted: SortedSettings = { options: {}, settings: {}, warnings: [] };
+  const given = await givenSettings(sources);
+  const sorted: SortedSettings = { options: {}, settings: {}, warnings: problemsOf(given) };
   const tables = { ...BROKER_SETTINGS, ...STORAGE_SETTINGS };
   const specs = new Map(Object.entries<readonly [SettingSpec, unknown]>(tables).map(([name, [spec]]) => [name, spec]));
   const others: GivenSetting[] = [];
-  for (const setting of await givenSettings(sources)) {
+  for (const setting of given) {
     const { name, value, place } = setting;
     const spec = specs.get(name);
     // An empty value stands for the default in Pulsar's files. Only an empty port is different: it disables the port.
     if ((OPTION_SETTINGS as readonly string[]).includes(name)) {
       if (value !== "" || name in PLAIN_PORTS) sorted.options[name as OptionSetting] = value;
     } else if (spec === undefined) {
-      if (!checkProtection(setting)) others.push(setting);
+      if (!checkProtection(name, value, place)) others.push(setting);
     } else if (place !== undefined && UNUSED_VALUES[name]?.test(value)) others.push(setting);
     else if (value !== "") sorted.settings[name] = place === undefined ? value : fitted(setting, spec, sorted.warnings);
   }
@@ -74,11 +95,23 @@ export async function readSettings(sources: SettingSources & { host: string | un
   return sorted;
 }
 
+/** Returns the warnings about lines that may not mean what the user expects, those of security settings first. */
+function problemsOf(given: readonly GivenSetting[]): string[] {
+  const doubtful = given.filter(({ problem }) => problem !== undefined);
+  const others = doubtful.filter(({ name }) => !isSecuritySetting(name));
+  const shown = [...doubtful.filter(({ name }) => isSecuritySetting(name)), ...others.slice(0, PROBLEM_LINES_MAX)];
+  const lines = shown.map(({ name, place, problem }) => printable(`${place}: ${name} ${problem}.`));
+  const more = doubtful.length - shown.length;
+  return more === 0 ? lines : [...lines, `${more} more settings have a doubtful backslash.`];
+}
+
 /** Returns a value of a file or the environment as this server accepts it. Adds a warning if it has to change. */
 function fitted({ name, value, place }: GivenSetting, spec: SettingSpec, warnings: string[]): string {
   if (acceptedValue(spec, value) !== undefined) return value;
   const problem = printable(`${place}: ${name} must be ${describeValues(spec)}, not ${JSON.stringify(value)}`);
-  const closest = isSecuritySetting(name) ? undefined : closestValue(spec, value);
+  const meansOff = spec.kind === "boolean" && /^["']?(false|no|off|0)\b/i.test(value);
+  const mustBeExact = isSecuritySetting(name) || (DURABILITY_SETTINGS.has(name) && !meansOff);
+  const closest = mustBeExact ? undefined : closestValue(spec, value);
   if (closest === undefined) throw new UsageError(problem);
   warnings.push(`${problem}. The server uses ${closest}.`);
   return closest;

@@ -1,7 +1,6 @@
 import { ACCESS_SETTINGS } from "../../broker/auth/access-settings.ts";
 import { printable } from "../printable.ts";
 import { UsageError } from "../usage-error.ts";
-import type { GivenSetting } from "./given-settings.ts";
 
 /**
  * Security settings of Pulsar that are not supported, each with the values that are accepted because they require no
@@ -65,7 +64,7 @@ export function isOff(value: string): boolean {
  * Returns whether a setting is a security setting that is not supported. Throws a `UsageError` if its value asks for
  * protection.
  */
-export function checkProtection({ name, value, place }: GivenSetting): boolean {
+export function checkProtection(name: string, value: string, place: string | undefined): boolean {
   const harmless = UNSUPPORTED.get(name);
   if (harmless === undefined) return false;
   // The server accepts TLS 1.2 and later, and so no older version than such a list allows.

@@ -8,29 +8,41 @@ import { createPartitionedTopic } from "../../admin/topics/partitions.ts";
 import { fromBase64 } from "../../broker/resources/base64.ts";
 import { newPolicies } from "../../broker/resources/resources.ts";
 import { encodeSchemaVersion, type SchemaVersion } from "../../broker/resources/schema-info.ts";
+import { topicMessages } from "../../control/topic-messages.ts";
 import { checkMessage, checkRecord, FIELDS_OF_CLUSTER } from "./check-record.ts";
 import { payloadOf } from "./payload.ts";
 import type { ParsedSeed } from "./read-seed.ts";
 import { SeedError, type SeedErrorCode } from "./seed-error.ts";
-import type { SeedMessage, SeedNamespace, SeedTenant, SeedTopic } from "./seed-record.ts";
+import type { SeedMessage, SeedNamespace, SeedRecord, SeedTenant, SeedTopic } from "./seed-record.ts";
 import { TopicWriter } from "./topic-writer.ts";
 import { exactJson } from "./written-number.ts";
 
 /** Options of `cluster.seed`. */
 export interface SeedOptions {
   /**
-   * Skips existing topics. If the seed fails, deletes the topics that it has created, so that a corrected seed fills
-   * them. Default false: adds subscriptions and messages to existing topics.
+   * Skips existing topics, but completes those of an interrupted seed. If the seed fails, deletes the topics that it has
+   * created, so that a corrected seed fills them. Default false: adds subscriptions and messages to existing topics.
    */
   skipExisting?: boolean;
 }
 
-/** Fills a cluster with the records of a seed. */
+/** The producer of a seed that skips existing topics. Its sequence ids show how far an interrupted seed has come. */
+const PRODUCER_NAME = "pulsewire-seed";
+
+/** What a seed that skips existing topics does with a topic. */
+type TopicState = "created" | "resumed" | "skipped";
+
+/**
+ * Fills a cluster with the records of a seed. If it skips existing topics, its own topics are marked as unfinished until
+ * all messages are stored. The next seed resumes a marked topic after the last message that is stored.
+ */
 export class Seeder {
   readonly #admin: AdminContext;
   readonly #options: SeedOptions;
-  /** For each topic of the seed, whether its records are skipped. */
-  readonly #skipped = new Map<string, boolean>();
+  /** Empty unless existing topics are skipped. */
+  readonly #states = new Map<string, TopicState>();
+  /** For each topic, the latest version of the schema that the records so far have given it. */
+  readonly #schemaVersions = new Map<string, number>();
   readonly #writers = new Map<string, Promise<TopicWriter>>();
   /** Number of messages without a key, which go to the partitions in turn. */
   #spread = 0;
@@ -42,13 +54,31 @@ export class Seeder {
     this.#options = options;
   }
 
-  /** Checks all records, then applies them in order. Rejects with a `SeedError` that names the record. */
-  async add({ records, placeOf }: ParsedSeed): Promise<void> {
-    const errorAt = (code: SeedErrorCode, index: number, cause: unknown): SeedError => {
-      const place = placeOf === undefined ? "" : `${placeOf(index, this.#message)}, `;
-      return new SeedError(code, `${place}record ${index + 1}: ${(cause as Error).message}`, { cause });
-    };
-    for (const [i, record] of records.entries()) {
+  /** Checks the records of all seeds, then applies them in order. Rejects with a `SeedError` that names the record. */
+  async add(seeds: readonly ParsedSeed[]): Promise<void> {
+    for (const seed of seeds) this.#check(seed);
+    try {
+      for (const seed of seeds) {
+        for (const [i, record] of (seed.records as readonly SeedRecord[]).entries()) {
+          this.#message = undefined;
+          await this.#apply(record).catch((cause) => {
+            throw this.#errorAt("Rejected", seed, i, cause);
+          });
+        }
+      }
+      await this.#close();
+    } catch (error) {
+      await this.#close().catch(() => undefined);
+      await this.#deleteCreated();
+      throw error;
+    }
+    for (const [topic, state] of this.#states) {
+      if (state !== "skipped") await this.#admin.resources.unfinishedSeeds.delete(topic);
+    }
+  }
+
+  #check(seed: ParsedSeed): void {
+    for (const [i, record] of seed.records.entries()) {
       try {
         this.#message = undefined;
         checkRecord(record);
@@ -57,25 +87,17 @@ export class Seeder {
           checkMessage(message);
         }
       } catch (cause) {
-        throw errorAt("Invalid", i, cause);
+        throw this.#errorAt("Invalid", seed, i, cause);
       }
-    }
-    try {
-      for (const [i, record] of (records as readonly (SeedTenant | SeedNamespace | SeedTopic)[]).entries()) {
-        this.#message = undefined;
-        await this.#apply(record).catch((cause) => {
-          throw errorAt("Rejected", i, cause);
-        });
-      }
-      await this.#close();
-    } catch (error) {
-      await this.#close().catch(() => undefined);
-      await this.#deleteCreated();
-      throw error;
     }
   }
 
-  async #apply(record: SeedTenant | SeedNamespace | SeedTopic): Promise<void> {
+  #errorAt(code: SeedErrorCode, { placeOf }: ParsedSeed, index: number, cause: unknown): SeedError {
+    const place = placeOf === undefined ? "" : `${placeOf(index, this.#message)}, `;
+    return new SeedError(code, `${place}record ${index + 1}: ${(cause as Error).message}`, { cause });
+  }
+
+  async #apply(record: SeedRecord): Promise<void> {
     if ("tenant" in record) await this.#tenant(record);
     else if ("namespace" in record) await this.#namespace(record);
     else await this.#topic(record);
@@ -102,12 +124,20 @@ export class Seeder {
   async #topic(record: SeedTopic): Promise<void> {
     const name = TopicName.parse(record.topic);
     if (!name.persistent) throw new TypeError(`${name} is not persistent, so it cannot store messages`);
-    if (await this.#isSkipped(name)) return;
-    await this.#create(name, record.partitions);
     const { schema, subscriptions = [], messages = [] } = record;
+    const state = this.#options.skipExisting === true ? await this.#stateOf(name) : undefined;
+    if (state === "skipped") {
+      // A resumed topic needs the same partition for each message as in the interrupted seed.
+      for (const message of messages) this.#partitionOf(message, 1);
+      return;
+    }
+    await this.#create(name, record.partitions);
+    // Create the partitions that an interruption has left out.
+    if (state === "resumed" && record.partitions !== undefined) await eachPartition(this.#admin, name, () => undefined);
     if (schema !== undefined) {
       const definition = typeof schema.schema === "string" ? schema.schema : exactJson(schema.schema);
-      await addSchema(this.#admin, name, { ...schema, schema: definition });
+      const version = await addSchema(this.#admin, name, { ...schema, schema: definition });
+      this.#schemaVersions.set(name.toString(), Math.max(version, this.#schemaVersions.get(name.toString()) ?? -1));
     }
     for (const subscription of subscriptions) {
       await eachPartition(this.#admin, name, async (topic) => {
@@ -117,24 +147,31 @@ export class Seeder {
     if (messages.length > 0) await this.#write(name, messages);
   }
 
-  async #isSkipped(name: TopicName): Promise<boolean> {
+  /** Decides what happens to a topic if existing topics are skipped. Marks a new one before it is created. */
+  async #stateOf(name: TopicName): Promise<TopicState> {
     const topic = name.toString();
-    let skipped = this.#skipped.get(topic);
-    if (skipped === undefined) {
-      skipped = this.#options.skipExisting === true && (await topicExists(this.#admin, name));
-      this.#skipped.set(topic, skipped);
+    let state = this.#states.get(topic);
+    if (state !== undefined) return state;
+    const { unfinishedSeeds } = this.#admin.resources;
+    if (await topicExists(this.#admin, name)) state = (await unfinishedSeeds.get(topic)) ? "resumed" : "skipped";
+    else {
+      await unfinishedSeeds.put(topic, true);
+      state = "created";
     }
-    return skipped;
+    this.#states.set(topic, state);
+    return state;
   }
 
-  /** Deletes the topics that this seed has created, if it skips existing topics. */
+  /** Deletes the topics that this seed has created. A resumed topic stays, because clients may have used it. */
   async #deleteCreated(): Promise<void> {
-    if (this.#options.skipExisting !== true) return;
-    for (const [topic, skipped] of this.#skipped) {
+    const { partitionedTopics, unfinishedSeeds } = this.#admin.resources;
+    for (const [topic, state] of this.#states) {
+      if (state !== "created") continue;
       const name = TopicName.parse(topic);
-      if (skipped || !(await topicExists(this.#admin, name))) continue;
-      const partitions = await this.#admin.resources.partitionedTopics.partitions(name);
-      await (partitions > 0 ? deletePartitionedTopic : deleteTopic)(this.#admin, name, true);
+      if (await topicExists(this.#admin, name)) {
+        await ((await partitionedTopics.exists(name)) ? deletePartitionedTopic : deleteTopic)(this.#admin, name, true);
+      }
+      await unfinishedSeeds.delete(topic);
     }
   }
 
@@ -153,13 +190,16 @@ export class Seeder {
 
   async #write(name: TopicName, messages: readonly SeedMessage[]): Promise<void> {
     const partitions = await partitionsOf(this.#admin, name);
-    const schemas = await this.#admin.resources.schemas.versions(name);
+    const isResumed = this.#states.get(name.toString()) === "resumed";
+    // A resumed topic can already have the schemas of later records.
+    const versionMax = isResumed ? (this.#schemaVersions.get(name.toString()) ?? -1) : Number.POSITIVE_INFINITY;
+    const schemas = (await this.#admin.resources.schemas.versions(name)).filter(({ version }) => version <= versionMax);
     for (const message of messages) {
       this.#message = message;
       const partition = partitions[this.#partitionOf(message, partitions.length)];
       if (partition === undefined) throw new TypeError(`${name} has no partition ${message.partition}`);
       const schema = schemaOf(name, message, schemas);
-      const writer = await this.#writerOf(partition);
+      const writer = await this.#writerOf(partition, isResumed);
       await writer.write(
         this.#metadataOf(message, schema),
         payloadOf(message, schema),
@@ -174,14 +214,24 @@ export class Seeder {
     return (text === undefined ? this.#spread++ : javaStringHash(text)) % partitions;
   }
 
-  #writerOf(partition: TopicName): Promise<TopicWriter> {
+  #writerOf(partition: TopicName, isResumed: boolean): Promise<TopicWriter> {
     const name = partition.toString();
     let writer = this.#writers.get(name);
     if (writer === undefined) {
-      writer = this.#admin.topic(partition, true).then((topic) => TopicWriter.attach(topic as AdminTopic));
+      writer = this.#attach(partition, isResumed);
       this.#writers.set(name, writer);
     }
     return writer;
+  }
+
+  async #attach(partition: TopicName, isResumed: boolean): Promise<TopicWriter> {
+    const topic = (await this.#admin.topic(partition, true)) as AdminTopic;
+    if (this.#options.skipExisting !== true) return TopicWriter.attach(topic);
+    let stored = 0;
+    for await (const { producerName, sequenceId } of isResumed ? topicMessages(this.#admin, partition) : []) {
+      if (producerName === PRODUCER_NAME) stored = sequenceId + 1;
+    }
+    return TopicWriter.attach(topic, undefined, { producerName: PRODUCER_NAME, stored });
   }
 
   #metadataOf(

@@ -9,6 +9,13 @@ const WINDOW = 1000;
 /** Clients accept frames that exceed `maxMessageSize` by 10 KB. This leaves room for the command. */
 const METADATA_BYTES_MAX = 9 * 1024;
 
+/** Where a writer continues the work of an earlier one. */
+export interface Continuation {
+  readonly producerName: string;
+  /** The number of messages that are already stored. The writer skips as many. */
+  readonly stored: number;
+}
+
 /** A producer inside the server, which writes messages to a topic without a connection. */
 export class TopicWriter implements ProducerSession {
   readonly remoteAddress = "internal";
@@ -18,6 +25,7 @@ export class TopicWriter implements ProducerSession {
   schemaVersion: Uint8Array = new Uint8Array(0);
   #producer: AttachedProducer | undefined;
   #sequenceId = 0;
+  #stored = 0;
   #underWay = 0;
   #failure: Error | undefined;
   #progress: Deferred<void> | undefined;
@@ -25,13 +33,14 @@ export class TopicWriter implements ProducerSession {
   /**
    * Attaches a writer to a topic. Rejects with a `BrokerError`.
    * @param schema The schema of the messages. Default: none.
+   * @param continuation Default: the broker generates a name, and all messages are written.
    */
-  static async attach(topic: Topic, schema?: Schema): Promise<TopicWriter> {
+  static async attach(topic: Topic, schema?: Schema, continuation?: Continuation): Promise<TopicWriter> {
     const writer = new TopicWriter();
     const grant = await topic.addProducer({
       producerId: 0,
-      producerName: "",
-      userProvidedName: false,
+      producerName: continuation?.producerName ?? "",
+      userProvidedName: continuation !== undefined,
       epoch: 0,
       accessMode: 0,
       topicEpoch: undefined,
@@ -42,6 +51,7 @@ export class TopicWriter implements ProducerSession {
       session: writer,
     });
     writer.#producer = grant.producer;
+    writer.#stored = continuation?.stored ?? 0;
     writer.schemaVersion = grant.schemaVersion;
     return writer;
   }
@@ -58,6 +68,7 @@ export class TopicWriter implements ProducerSession {
     await this.#until(WINDOW - 1);
     const producer = this.#producer as AttachedProducer;
     const sequenceId = this.#sequenceId++;
+    if (sequenceId < this.#stored) return;
     const entry = encodeEntry({ ...metadata, producerName: producer.name, sequenceId }, payload);
     if (payload.length > maxMessageSize || entry.length > maxMessageSize + METADATA_BYTES_MAX) {
       throw new TypeError(
