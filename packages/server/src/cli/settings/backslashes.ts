@@ -1,4 +1,4 @@
-// In Java's properties, every backslash is an escape. Paths and roles of Windows contain backslashes that are none.
+// In Java's properties, every backslash is an escape. Paths and roles of Windows contain ordinary backslashes.
 
 /** Settings that name a file or a folder. */
 const PATH_SETTING = /(Path|File|Dir|Directory|Directories)$|^(token(Secret|Public)Key|basicAuthConf)$/;

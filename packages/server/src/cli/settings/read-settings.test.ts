@@ -249,7 +249,7 @@ describe("a backslash in a file", () => {
     ["superUserRoles", "a\\@b", "a@b", "loses a backslash"],
     ["tokenSecretKey", "file:///etc/a\\-b", "file:///etc/a-b", "loses a backslash"],
     ["internalListenerName", "a\\b", "ab", "loses a backslash"],
-  ])("causes a warning if it is doubtful: %s=%s", async (name, written, value, problem) => {
+  ])("causes a warning if it is ambiguous: %s=%s", async (name, written, value, problem) => {
     const { cluster, warnings } = await byConfig("", `${name}=${written}`);
     expect(cluster.settings).toEqual({ [name]: value });
     expect(warnings).toEqual([expect.stringContaining(`broker.conf:2: ${name} ${problem}`)]);

@@ -63,7 +63,7 @@ const DURABILITY_SETTINGS: ReadonlySet<string> = new Set([
   "topicCompactionRetainNullKey",
 ]);
 
-/** The number of doubtful lines that get a warning of their own. */
+/** The number of ambiguous lines that get a warning of their own. */
 const PROBLEM_LINES_MAX = 10;
 
 /**
@@ -97,12 +97,12 @@ export async function readSettings(sources: SettingSources & { host: string | un
 
 /** Returns the warnings about lines that may not mean what the user expects, those of security settings first. */
 function problemsOf(given: readonly GivenSetting[]): string[] {
-  const doubtful = given.filter(({ problem }) => problem !== undefined);
-  const others = doubtful.filter(({ name }) => !isSecuritySetting(name));
-  const shown = [...doubtful.filter(({ name }) => isSecuritySetting(name)), ...others.slice(0, PROBLEM_LINES_MAX)];
+  const ambiguous = given.filter(({ problem }) => problem !== undefined);
+  const others = ambiguous.filter(({ name }) => !isSecuritySetting(name));
+  const shown = [...ambiguous.filter(({ name }) => isSecuritySetting(name)), ...others.slice(0, PROBLEM_LINES_MAX)];
   const lines = shown.map(({ name, place, problem }) => printable(`${place}: ${name} ${problem}.`));
-  const more = doubtful.length - shown.length;
-  return more === 0 ? lines : [...lines, `${more} more settings have a doubtful backslash.`];
+  const more = ambiguous.length - shown.length;
+  return more === 0 ? lines : [...lines, `${more} more settings have an ambiguous backslash.`];
 }
 
 /** Returns a value of a file or the environment as this server accepts it. Adds a warning if it has to change. */
