@@ -1,9 +1,12 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { decodeText } from "@pulsewire/runtime";
 import { CliParser } from "../cli-parser.ts";
 import { printable } from "../printable.ts";
 import { applyEnvironment } from "../standalone/apply-environment.ts";
+import { securityVariables } from "../standalone/security-variables.ts";
 import { UsageError } from "../usage-error.ts";
+import { isOutOfSpace, writeUserFiles } from "../write-user-files.ts";
 import type { CliCommand } from "./command.ts";
 
 /** Names of settings whose values must stay out of a container's log. */
@@ -28,14 +31,28 @@ function applyTo(path: string, prefix: string): void {
   try {
     const before = decodeText(readFileSync(path));
     const { text, applied } = applyEnvironment(before, process.env, prefix);
-    // Writes in place, because a file that is mounted into a container cannot be replaced.
-    if (text !== before) writeFileSync(path, text);
+    if (text !== before) writeUserFiles([{ path, content: text }]);
     for (const { name, value } of applied) {
       console.log(printable(`[${path}] Applying config ${name} = ${SECRET.test(name) ? "********" : value}`));
     }
+    for (const [name] of securityVariables(process.env)) {
+      if (applied.some((setting) => setting.name === name)) continue;
+      const advice = `To add it, name the variable ${prefix}${name}`;
+      console.error(printable(`[${path}] Not applying ${name}, because the file has no line for it. ${advice}`));
+    }
   } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    const advice = code === "ENOENT" ? "Check the path" : "Make the file writable, or apply the settings to a copy";
-    throw new UsageError(`Cannot apply the environment to ${path}: ${message}. ${advice}`);
+    const { message } = error as Error;
+    throw new UsageError(
+      printable(`Cannot apply the environment to ${resolve(path)}: ${message}. ${adviceFor(error)}`),
+    );
   }
+}
+
+function adviceFor(error: unknown): string {
+  if (isOutOfSpace(error)) return "The file is unchanged. Free space on its disk";
+  const { code = "" } = error as NodeJS.ErrnoException;
+  if (code === "EISDIR") return "Name a file, such as conf/standalone.conf";
+  return /^(EACCES|EPERM|EROFS)$/.test(code)
+    ? "Make the file writable, or apply the settings to a copy"
+    : "Check the path";
 }

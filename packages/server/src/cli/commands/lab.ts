@@ -1,9 +1,9 @@
-import { writeFileSync } from "node:fs";
 import { nearestName } from "@pulsewire/runtime";
 import type { Lab, LabReport } from "../../labs/index.ts";
 import { CliParser } from "../cli-parser.ts";
 import { loadClient } from "../load-client.ts";
 import { UsageError } from "../usage-error.ts";
+import { writeUserFiles } from "../write-user-files.ts";
 import { type CliCommand, failure } from "./command.ts";
 
 const DESCRIPTION = `Shows a failure of a Pulsar cluster step by step, with the metrics that an operator would see.
@@ -67,7 +67,7 @@ function labNamed(labs: readonly Lab[], name: string): Lab {
 
 function write(path: string, content: string): void {
   try {
-    writeFileSync(path, content);
+    writeUserFiles([{ path, content }]);
   } catch (error) {
     throw new UsageError(`cannot write the graph: ${(error as Error).message}`);
   }

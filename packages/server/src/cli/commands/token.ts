@@ -1,5 +1,6 @@
 import { generateKeyPairSync, randomBytes } from "node:crypto";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { decodeText, type ServerRuntime } from "@pulsewire/runtime";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { ACCESS_SETTINGS, type AccessSettings } from "../../broker/auth/access-settings.ts";
@@ -7,10 +8,12 @@ import { readKeySource } from "../../broker/auth/providers/key-source.ts";
 import { createTokenProvider, pemOf, secretsIn } from "../../broker/auth/providers/token-provider.ts";
 import { parseSettingsOf } from "../../setting-table.ts";
 import { CliParser } from "../cli-parser.ts";
+import { absoluteKeyPath } from "../key-path.ts";
 import { withLongFlags } from "../long-flags.ts";
 import { printable } from "../printable.ts";
 import { UsageError } from "../usage-error.ts";
 import { readUserFile } from "../user-file.ts";
+import { type UserFile, writeUserFiles } from "../write-user-files.ts";
 import { type CliCommand, failure } from "./command.ts";
 
 const CURVES: Readonly<Record<string, string>> = { ES256: "P-256", ES384: "P-384", ES512: "P-521" };
@@ -34,7 +37,7 @@ export const tokens: CliCommand = {
 
 async function run(name: "token" | "tokens", args: readonly string[], runtime: ServerRuntime): Promise<number> {
   let exitCode = 0;
-  const writeKey = (path: string, key: Uint8Array | string): void => writePrivate(path, key, name === "tokens");
+  const writeKeys = (...files: UserFile[]): void => writePrivate(files, name === "tokens");
   const command = new CliParser(`pulsewire ${name}`).description("Creates keys and tokens, and validates tokens.");
   const add = (action: string, description: string): Command => command.command(action).description(description);
   const addReading = (action: string, description: string): Command =>
@@ -50,7 +53,7 @@ async function run(name: "token" | "tokens", args: readonly string[], runtime: S
       const bytes = randomBytes(SECRET_BYTES[signatureAlgorithm] as number);
       const key = base64 ? bytes.toString("base64") : bytes;
       if (output === undefined) process.stdout.write(key);
-      else writeKey(output, key);
+      else writeKeys({ path: output, content: key });
     });
   add("create-key-pair", "Creates a private key that signs tokens, and a public key that validates them.")
     .requiredOption("--output-private-key <file>", "the file to create for the private key")
@@ -58,8 +61,7 @@ async function run(name: "token" | "tokens", args: readonly string[], runtime: S
     .addOption(algorithmOption(ALGORITHMS))
     .action(({ outputPrivateKey, outputPublicKey, signatureAlgorithm }: KeyPairOptions) => {
       const { privateKey, publicKey } = createKeyPair(signatureAlgorithm);
-      writeKey(outputPrivateKey, privateKey);
-      writeKey(outputPublicKey, publicKey);
+      writeKeys({ path: outputPrivateKey, content: privateKey }, { path: outputPublicKey, content: publicKey });
     });
   add("create", "Prints a new token.")
     .requiredOption("-s, --subject <role>", "the role of clients with this token")
@@ -123,7 +125,7 @@ function header(text: string, before: Record<string, string>): Record<string, st
 }
 
 function readToken(text: string | undefined, { stdin, tokenFile }: TokenSource): string {
-  const fromFile = (): string | undefined => tokenFile && readUserFile("--token-file", tokenFile);
+  const fromFile = (): string | undefined => tokenFile && readUserFile("--token-file", resolve(tokenFile));
   const found = text ?? (stdin ? decodeText(readFileSync(0)) : fromFile()) ?? process.env.TOKEN;
   if (found === undefined) throw new UsageError("Pass a token as an argument, or with --stdin, --token-file or $TOKEN");
   return found.trim();
@@ -142,12 +144,13 @@ function seconds(text: string): number {
   return Number(count) * (UNITS[unit || "s"] as number);
 }
 
-/** Writes a file. If it is new, only the current user can read it. */
-function writePrivate(path: string, key: Uint8Array | string, replaces: boolean): void {
+/** Writes all files or none. Only the current user can read a new one. */
+function writePrivate(files: readonly UserFile[], replaces: boolean): void {
   try {
-    writeFileSync(path, key, { mode: 0o600, flag: replaces ? "w" : "wx" });
+    writeUserFiles(files, { mode: 0o600, replaces });
   } catch (error) {
-    throw new TypeError(`Cannot create ${path}: ${(error as Error).message}`);
+    const { path = "", message } = error as NodeJS.ErrnoException;
+    throw new UsageError(printable(`Cannot create ${resolve(path)}: ${message}`));
   }
 }
 
@@ -176,12 +179,12 @@ async function createToken(options: TokenOptions, runtime: ServerRuntime): Promi
   const unsigned = new SignJWT().setSubject(subject);
   if (expiryTime !== undefined) unsigned.setExpirationTime(Math.floor(runtime.clock.now() / 1000) + expiryTime);
   if (secretKey !== undefined) {
-    const [secret] = secretsIn(await readKeySource("--secret-key", secretKey, source));
+    const [secret] = secretsIn(await readKeySource("--secret-key", absoluteKeyPath(secretKey), source));
     return unsigned
       .setProtectedHeader({ ...headers, alg: signatureAlgorithm in SECRET_BYTES ? signatureAlgorithm : "HS256" })
       .sign(secret);
   }
-  const { name, bytes } = await readKeySource("--private-key", privateKey as string, source);
+  const { name, bytes } = await readKeySource("--private-key", absoluteKeyPath(privateKey as string), source);
   const key = await importPKCS8(pemOf(bytes, "PRIVATE KEY"), signatureAlgorithm).catch(() => {
     throw new TypeError(`${name} is not a private key for ${signatureAlgorithm}, in DER or PEM format (PKCS#8)`);
   });
@@ -192,8 +195,8 @@ async function createToken(options: TokenOptions, runtime: ServerRuntime): Promi
 async function validate(text: string, options: TokenOptions, runtime: ServerRuntime): Promise<number> {
   const { secretKey = "", publicKey = "", signatureAlgorithm } = options;
   const settings = parseSettingsOf<AccessSettings>(ACCESS_SETTINGS, {
-    tokenSecretKey: secretKey,
-    tokenPublicKey: publicKey,
+    tokenSecretKey: absoluteKeyPath(secretKey),
+    tokenPublicKey: absoluteKeyPath(publicKey),
     ...(publicKey === "" ? {} : { tokenPublicAlg: signatureAlgorithm }),
   });
   const provider = await createTokenProvider(settings, { now: () => runtime.clock.now(), readFile: runtime.readFile });
