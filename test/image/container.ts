@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { dirname } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -12,8 +13,15 @@ export type Environment = Record<string, string>;
 /** The container's address in its network. Only a server that listens on all addresses answers there. */
 export const ADDRESS = "127.0.0.2";
 const PATIENCE_MS = 30_000;
-/** The environment of the Dockerfile. */
-const IMAGE = { PATH: `${dirname(process.execPath)}:/usr/bin:/bin`, PULSEWIRE_CONTAINER: "true" };
+
+/** Returns the environment of the Dockerfile. */
+function imageEnvironment(): Environment {
+  const image: Environment = { PATH: `${dirname(process.execPath)}:/usr/bin:/bin` };
+  for (const [, name = "", value = ""] of readFileSync("/tmp/test/Dockerfile", "utf8").matchAll(/^ENV (\w+)=(.*)$/gm)) {
+    image[name] = value.replace(/\$(\w+)/g, (_, variable) => image[variable] ?? "");
+  }
+  return image;
+}
 
 /** A process in the container. */
 export class Running {
@@ -23,7 +31,7 @@ export class Running {
   readonly #child;
 
   constructor([program = "", ...args]: readonly string[], environment: Environment = {}) {
-    this.#child = spawn(program, args, { cwd: "/pulsar", env: { ...IMAGE, ...environment } });
+    this.#child = spawn(program, args, { cwd: "/pulsar", env: { ...imageEnvironment(), ...environment } });
     this.#child.stdout.on("data", (text) => (this.stdout += text));
     this.#child.stderr.on("data", (text) => (this.stderr += text));
     this.exit = once(this.#child, "close").then(([code]) => code);

@@ -23,7 +23,8 @@ const [tree, emptyRoot] = [join(folder, "tree"), join(folder, "root")];
 mkdirSync(emptyRoot);
 execFileSync("npm", ["run", "--silent", "image", "--", tree, ...(values.packed ? ["--packed"] : [])], { cwd: root });
 await bundle({ entry: "test/image/start.ts", outfile: join(folder, "start.mjs") });
-copyFileSync(join(root, "packages/server/image/compose.yaml"), join(folder, "compose.yaml"));
+for (const file of ["compose.yaml", "Dockerfile"])
+  copyFileSync(join(root, "packages/server/image", file), join(folder, file));
 
 const NAMESPACES = ["--map-root-user", "--net", "--mount", "--pid", "--mount-proc", "--fork", "--kill-child"];
 const enter = ["sh", join(import.meta.dirname, "enter.sh"), tree, emptyRoot];

@@ -14,6 +14,7 @@ WORKDIR /pulsar
 RUN mkdir data logs && chown 10000:0 . data logs && chmod -R g+w bin conf data logs && chmod g+w .
 
 ENV PULSEWIRE_CONTAINER=true
+ENV PATH=$PATH:/pulsar/bin
 USER 10000:0
 EXPOSE 6650 8080
 HEALTHCHECK --interval=5s --start-period=10s CMD ["bin/health"]

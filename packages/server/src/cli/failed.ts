@@ -5,12 +5,24 @@ import { SeedError, StorageError } from "../index.ts";
 import { printable } from "./printable.ts";
 import { UsageError } from "./usage-error.ts";
 
-/** Reports a failed start as `failed` does. Says what to do if the cause is a port or the data folder. */
-export function failedToStart(error: unknown, options: ClusterOptions = {}): number {
+/** Reports a failed start as `failed` does. Says what to do if the cause is a port, the data folder or the number of bookies. */
+export function failedToStart(error: unknown, options: ClusterOptions = {}, bookiesFlag = "--bookies"): number {
+  const shortage = shortageOfBookies(error, bookiesFlag);
+  if (shortage !== undefined) return failed(new UsageError(shortage));
   const advice = adviceFor(error, options);
   if (advice === undefined) return failed(error);
   console.error(`${(error as NetworkError | StorageError).detail}; ${advice}`);
   return 1;
+}
+
+/** Returns a message with the flag to change, if the data or the settings need more bookies. */
+function shortageOfBookies(error: unknown, flag: string): string | undefined {
+  if (error instanceof StorageError && error.detail.includes("Set the number of bookies")) {
+    return error.detail.replace("the number of bookies", flag);
+  }
+  const tooLarge = /^settings\.(\w+EnsembleSize) must be an integer from 1 to (\d+), not (\d+)$/;
+  const [, name, bookies, size] = (error instanceof TypeError && tooLarge.exec(error.message)) || [];
+  return name && `${name}=${size} needs ${size} bookies, not ${bookies}. Lower the setting, or raise ${flag}`;
 }
 
 function adviceFor(

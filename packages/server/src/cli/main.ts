@@ -1,12 +1,13 @@
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { ReplicationError } from "../broker/replication/replication-error.ts";
+import { EVERY_ADDRESS } from "../cluster/resolved-options.ts";
 import type { RunningCluster } from "../cluster/running-cluster.ts";
 import { startWithControl } from "../cluster/start-cluster.ts";
-import { type Cluster, StorageError } from "../index.ts";
+import { StorageError } from "../index.ts";
 import { ManagedLedgerError } from "../managed-ledger/index.ts";
 import { awaitSignal } from "./await-signal.ts";
 import { addressesOf } from "./cluster-addresses.ts";
-import type { OnReady, ServeInput } from "./commands/command.ts";
+import type { OnReady, Serve, ServeInput } from "./commands/command.ts";
 import { commandOf } from "./commands/index.ts";
 import { connectToCluster } from "./connect-to-cluster.ts";
 import { failed, failedToStart } from "./failed.ts";
@@ -20,9 +21,14 @@ import { runRegions } from "./run-regions.ts";
  * @param onReady Called when the cluster runs and its URLs have been printed.
  */
 export async function main(args: readonly string[], onReady?: OnReady): Promise<number> {
+  const serveCommand: Serve = (input, ofCommand) =>
+    serve(input, async (cluster) => {
+      await ofCommand(cluster);
+      await onReady?.(cluster);
+    });
   try {
     const command = commandOf(args);
-    if (command !== undefined) return await command.run(args.slice(1), createNodeRuntime(), serve);
+    if (command !== undefined) return await command.run(args.slice(1), createNodeRuntime(), serveCommand);
   } catch (error) {
     return failed(error);
   }
@@ -30,13 +36,15 @@ export async function main(args: readonly string[], onReady?: OnReady): Promise<
 }
 
 /** Runs a cluster until the process receives a signal. Returns the exit code. */
-async function serve({ args, env, fileSettings }: ServeInput, onReady?: OnReady): Promise<number> {
+async function serve(input: ServeInput, onReady?: OnReady): Promise<number> {
+  const { args, env, fileSettings, bookiesFlag, beforeStart } = input;
   let options: CliOptions | undefined;
   let cluster: RunningCluster;
   try {
     options = await parseCommandLine(args, env, fileSettings);
     for (const warning of options.warnings) console.error(warning);
     if (options.regions !== undefined) return await runRegions(options, options.regions);
+    await beforeStart?.(options);
     cluster = await startWithControl({
       onError: report,
       onRecovered: console.error,
@@ -48,12 +56,12 @@ async function serve({ args, env, fileSettings }: ServeInput, onReady?: OnReady)
     });
     await seed(cluster, options.seeds);
   } catch (error) {
-    return failedToStart(error, options?.cluster);
+    return failedToStart(error, options?.cluster, bookiesFlag);
   }
   const interruption = awaitSignal();
   const npx = awaitEndOfNpx(createNodeRuntime().clock);
   if (options.json) console.log(JSON.stringify(addressesOf(cluster)));
-  else console.log(greeting(cluster, options.cluster.dataDir));
+  else console.log(greeting(cluster));
   try {
     await onReady?.(cluster);
     const failure = await Promise.race([interruption.received, npx.ended, cluster.lost]);
@@ -89,7 +97,8 @@ function report(error: unknown): void {
   if (error instanceof StorageError || error instanceof ReplicationError || cannotBeRead) console.error(error.message);
 }
 
-function greeting(cluster: Cluster, dataDir: string | undefined): string {
+function greeting(cluster: RunningCluster): string {
+  const { host, dataDir } = cluster.options;
   const { brokers, bookies, unstartedBookies, serviceUrl, serviceUrlTls, webSocketUrl, adminUrl, controlUrl } = cluster;
   const missing = unstartedBookies.length === 0 ? "" : ` (${unstartedBookies.length} not started)`;
   const count = (n: number, what: string): string => `${n} ${what}${n === 1 ? "" : "s"}`;
@@ -102,6 +111,7 @@ function greeting(cluster: Cluster, dataDir: string | undefined): string {
     `  Admin      ${adminUrl}/admin/v2`,
     `  Metrics    ${adminUrl}/metrics/`,
     ...(controlUrl === undefined ? [] : [`  Control    ${controlUrl}`]),
+    ...(EVERY_ADDRESS.has(host) ? [`Listening on all addresses (${host}), so other machines can connect.`] : []),
     "Press Ctrl-C to stop.",
   ].join("\n");
 }

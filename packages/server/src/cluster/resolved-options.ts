@@ -321,7 +321,7 @@ function texts(option: string, given: unknown, fits: (text: string) => boolean, 
   throw new TypeError(`${option} must be an array of ${what}, not ${JSON.stringify(given)}`);
 }
 
-const EVERY_ADDRESS: ReadonlySet<string> = new Set(["0.0.0.0", "::"]);
+export const EVERY_ADDRESS: ReadonlySet<string> = new Set(["0.0.0.0", "::"]);
 
 function inUrl(address: string): string {
   return address.includes(":") && !address.startsWith("[") ? `[${address}]` : address;

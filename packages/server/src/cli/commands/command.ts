@@ -1,9 +1,17 @@
 import type { ServerRuntime } from "@pulsewire/runtime";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { ClusterOptions } from "../../cluster/cluster-options.ts";
+import type { RunningCluster } from "../../cluster/running-cluster.ts";
 import type { GivenSetting } from "../settings/given-settings.ts";
 
 /** Called when a cluster runs and its URLs have been printed. */
-export type OnReady = (cluster: Cluster) => Promise<void>;
+export type OnReady = (cluster: RunningCluster) => Promise<void>;
+
+/** What the arguments and settings ask for. */
+export interface ParsedStart {
+  readonly cluster: ClusterOptions;
+  /** The paths of the seed files. */
+  readonly seeds: readonly string[];
+}
 
 /** Where a cluster gets its options. */
 export interface ServeInput {
@@ -12,6 +20,10 @@ export interface ServeInput {
   readonly env: NodeJS.ProcessEnv;
   /** The settings of a file that has already been read, in place of `--config`. */
   readonly fileSettings?: readonly GivenSetting[];
+  /** The flag that sets the number of bookies, for error messages. Default: `--bookies`. */
+  readonly bookiesFlag?: string;
+  /** Called when the options are parsed. A rejection prevents the start. */
+  readonly beforeStart?: (options: ParsedStart) => Promise<void>;
 }
 
 /** Runs a cluster as `pulsewire` does. Returns the exit code. */

@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { resolveOptions } from "../../cluster/resolved-options.ts";
 import { parseCommandLine } from "../options.ts";
@@ -13,11 +13,11 @@ afterAll(() => rmSync(folder, { recursive: true }));
 async function started(text: string, flags: string[] = [], env: NodeJS.ProcessEnv = {}) {
   const file = join(folder, "standalone.conf");
   writeFileSync(file, text);
-  const { args, fileSettings, notes } = await standaloneStart(flags, { PULSAR_STANDALONE_CONF: file, ...env });
+  const { args, fileSettings, hints, notes } = await standaloneStart(flags, { PULSAR_STANDALONE_CONF: file, ...env });
   // The file must not be read again.
   rmSync(file);
   const { cluster, warnings } = await parseCommandLine(args, {}, fileSettings);
-  return { ...resolveOptions(cluster), warnings, notes };
+  return { ...resolveOptions(cluster), warnings, hints, notes };
 }
 
 it("starts from the image's file without a warning, and with Pulsar's defaults", async () => {
@@ -33,8 +33,8 @@ it("starts from the image's file without a warning, and with Pulsar's defaults",
 
 it("stays private outside a container", async () => {
   const options = await started(standaloneFile());
-  expect(options).toMatchObject({ host: "127.0.0.1", allowedHosts: [] });
-  expect(options.warnings).toEqual([expect.stringContaining("add --host 0.0.0.0")]);
+  expect(options).toMatchObject({ host: "127.0.0.1", allowedHosts: [], warnings: [] });
+  expect(options.hints).toEqual([expect.stringContaining("add --host 0.0.0.0")]);
 });
 
 it("prefers the file to its own defaults", async () => {
@@ -52,6 +52,27 @@ it("prefers flags to the file", async () => {
     port: 0,
     dataDir: join(folder, "pulsewire"),
   });
+});
+
+it("prefers --set to the file", async () => {
+  const { settings } = await started("maxProducersPerTopic=1", ["--set", "maxProducersPerTopic=2"]);
+  expect(settings.maxProducersPerTopic).toBe(2);
+});
+
+it("names missing files by their absolute paths", async () => {
+  await expect(started("", ["-c", "missing.conf"])).rejects.toThrow(resolve("missing.conf"));
+  await expect(started("tlsCertificateFilePath=a.pem\ntlsKeyFilePath=a.pem")).rejects.toThrow(resolve("a.pem"));
+});
+
+it.each(["authenticationEnabled", "authorizationEnabled"])("rejects %s if it had no line to replace", async (name) => {
+  await expect(started("", [], { [name]: "true" })).rejects.toThrow(`The variable ${name} has no effect`);
+  expect(await started("", ["-nfw"], { [name]: "false" })).toMatchObject({ notes: [] });
+});
+
+it("names security variables without a prefix that were not applied", async () => {
+  const env = { authenticationEnabled: "true", superUserRoles: "admin", proxyRoles: "proxy" };
+  const { notes } = await started("authenticationEnabled=false\nproxyRoles=proxy", ["-nfw"], env);
+  expect(notes).toEqual([expect.stringContaining("no effect: authenticationEnabled, superUserRoles. ")]);
 });
 
 it("finds the password file in the options of Java", async () => {

@@ -1,11 +1,13 @@
 import { existsSync } from "node:fs";
-import { join } from "node:path";
-import { type Command, Option } from "commander";
+import { join, resolve } from "node:path";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { CliParser } from "../cli-parser.ts";
+import { absoluteKeyPath } from "../key-path.ts";
 import { withLongFlags } from "../long-flags.ts";
 import { printable } from "../printable.ts";
 import { type GivenSetting, givenSettings } from "../settings/given-settings.ts";
 import { UsageError } from "../usage-error.ts";
+import { securityVariables } from "./security-variables.ts";
 
 /** Pulsar's defaults where this server has others. They apply if the configuration file lacks the setting. */
 export const PULSAR_DEFAULTS: Readonly<Record<string, string>> = {
@@ -34,14 +36,26 @@ const LONG_FLAGS: Readonly<Record<string, string>> = {
 };
 
 /** Flags of `pulsewire` that this command passes on. */
-const OWN_FLAGS: readonly string[] = ["--port", "--http-port", "--tls-port", "--https-port", "--host", "--seed"];
+const OWN_FLAGS: readonly string[] = [
+  "--port",
+  "--http-port",
+  "--tls-port",
+  "--https-port",
+  "--host",
+  "--seed",
+  "--set",
+];
+
+const BOOKIES_MAX = 256;
+const KEY_SETTING = /^(tls\w+FilePath|token(Secret|Public)Key|basicAuthConf)$/;
 
 interface Flags {
   config?: string;
   advertisedAddress?: string;
   bookkeeperDir: string;
   dataDir?: string;
-  numBookies?: string;
+  numBookies?: number;
+  addressFile?: string;
   wipeData?: boolean;
   functionsWorker: boolean;
   broker: boolean;
@@ -57,7 +71,11 @@ export interface StandaloneStart {
   fileSettings: GivenSetting[];
   dataDir: string;
   wipesData: boolean;
-  /** Lines to print after the start. */
+  /** Where to write the URL of the running server. */
+  addressFile: string | undefined;
+  /** Information to print after the start. */
+  hints: string[];
+  /** Warnings to print after the start. */
   notes: string[];
 }
 
@@ -68,23 +86,38 @@ function command(passedOn: string[]): Command {
     .option("-a, --advertised-address <host>", "the host name in the URLs that clients get")
     .option("--bookkeeper-dir <folder>", "store the data in the subfolder pulsewire of this folder", "data")
     .option("--data-dir <folder>", "store the data in this folder instead")
-    .option("--num-bookies <count>", "bookies (default: the ensemble size of the file, or 1)")
-    .addOption(new Option("--wipe-data", "delete the subfolder pulsewire before the start").conflicts("dataDir"))
+    .option("--num-bookies <count>", "bookies (default: the ensemble size of the file, or 1)", bookies)
+    .addOption(new Option("--wipe-data", "empty the subfolder pulsewire before the start").conflicts("dataDir"))
     .option("--no-functions-worker", "also -nfw; this server never runs functions")
     .option("--in-container", "listen on bindAddress or all addresses, and accept all host names")
+    .option("--address-file <file>", "keep the local URL of the admin REST API in this file while the server runs")
     .addHelpText("after", `\nAccepted without an effect: -nss, -fwc, ${UNUSED_FLAGS.join(", ")}`)
     .allowExcessArguments(false);
   for (const flag of [...UNUSED_FLAGS, "--no-broker", "--only-broker"])
     standalone.addOption(new Option(flag).hideHelp());
   for (const flag of OWN_FLAGS) {
-    standalone.option(`${flag} <value>`, "as for pulsewire", (value: string) => passedOn.push(`${flag}=${value}`));
+    standalone.option(`${flag} <value>`, "as for pulsewire", (value: string) =>
+      passedOn.push(`${flag}=${flag === "--seed" ? resolve(value) : value}`),
+    );
   }
   return standalone;
 }
 
+function bookies(text: string): number {
+  const count = Number(text);
+  if (Number.isInteger(count) && count >= 1 && count <= BOOKIES_MAX) return count;
+  throw new InvalidArgumentError(`--num-bookies must be an integer from 1 to ${BOOKIES_MAX}.`);
+}
+
+/** Returns the number of bookies for an ensemble size. The check of the settings reports an invalid size. */
+function bookiesFor(ensembleSize: string | undefined): number {
+  const size = Number(ensembleSize);
+  return Number.isInteger(size) ? Math.min(Math.max(size, 1), BOOKIES_MAX) : 1;
+}
+
 /**
  * Translates the flags and the environment of `pulsar standalone`. Rejects with a `CommanderError` for invalid flags, and
- * with a `UsageError` for an unreadable configuration file.
+ * with a `UsageError` for an unreadable configuration file, or one that has lost the protection of a variable.
  */
 export async function standaloneStart(given: readonly string[], env: NodeJS.ProcessEnv): Promise<StandaloneStart> {
   const passedOn: string[] = [];
@@ -94,8 +127,37 @@ export async function standaloneStart(given: readonly string[], env: NodeJS.Proc
     throw new UsageError(`${flag} is not supported, because brokers and bookies run in one process. Remove it`);
   }
   const file = flags.config ?? (env.PULSAR_STANDALONE_CONF || (existsSync(DEFAULT_FILE) ? DEFAULT_FILE : undefined));
-  const fileSettings = await givenSettings({ file, env: {}, set: {} });
+  const fileSettings = await givenSettings({ file: file && resolve(file), env: {}, set: {} });
   const inFile = new Map(fileSettings.map(({ name, value }) => [name, value]));
+  checkSwitches(env, inFile, file);
+  const dataDir = flags.dataDir === "" ? "" : resolve(flags.dataDir ?? join(flags.bookkeeperDir, "pulsewire"));
+  // Pulsar's default is no choice of the user, so it causes no warning where it does not apply.
+  const isDefaultAddress = ({ name, value }: GivenSetting): boolean => name === "bindAddress" && value === "0.0.0.0";
+  const hasHost = flags.inContainer || passedOn.some((argument) => argument.startsWith("--host="));
+  const staysPrivate = !hasHost && fileSettings.some(isDefaultAddress);
+  return {
+    args: [
+      ...(flags.inContainer ? [`--host=${inFile.get("bindAddress") || "0.0.0.0"}`] : []),
+      `--data-dir=${dataDir}`,
+      `--bookies=${flags.numBookies ?? bookiesFor(inFile.get("managedLedgerDefaultEnsembleSize"))}`,
+      ...settingArguments(flags, env, inFile),
+      ...passedOn,
+    ],
+    fileSettings: fileSettings.filter((setting) => !isDefaultAddress(setting)).map(withAbsolutePath),
+    dataDir,
+    wipesData: flags.wipeData === true,
+    addressFile: flags.addressFile && resolve(flags.addressFile),
+    hints: staysPrivate ? ["Only this machine can connect. To listen on all addresses, add --host 0.0.0.0."] : [],
+    notes: notesAbout(flags, unappliedVariables(env, inFile)),
+  };
+}
+
+function withAbsolutePath(setting: GivenSetting): GivenSetting {
+  return KEY_SETTING.test(setting.name) ? { ...setting, value: absoluteKeyPath(setting.value) } : setting;
+}
+
+/** Returns the settings that the flags choose, and Pulsar's defaults for those that the file lacks. */
+function settingArguments(flags: Flags, env: NodeJS.ProcessEnv, inFile: ReadonlyMap<string, string>): string[] {
   const javaOptions = `${env.PULSAR_MEM ?? ""} ${env.PULSAR_EXTRA_OPTS ?? ""}`;
   const defaults = {
     ...PULSAR_DEFAULTS,
@@ -106,26 +168,24 @@ export async function standaloneStart(given: readonly string[], env: NodeJS.Proc
     ...(flags.inContainer && !inFile.get("allowedHosts") ? { allowedHosts: "*" } : {}),
     advertisedAddress: flags.advertisedAddress,
   };
-  const dataDir = flags.dataDir ?? join(flags.bookkeeperDir, "pulsewire");
-  return {
-    args: [
-      ...(flags.inContainer ? [`--host=${inFile.get("bindAddress") || "0.0.0.0"}`] : []),
-      `--data-dir=${dataDir}`,
-      `--bookies=${flags.numBookies ?? (inFile.get("managedLedgerDefaultEnsembleSize") || "1")}`,
-      ...Object.entries(settings).flatMap(([name, value]) => (value === undefined ? [] : [`--set=${name}=${value}`])),
-      ...passedOn,
-    ],
-    fileSettings,
-    dataDir,
-    wipesData: flags.wipeData === true,
-    notes: notesAbout(flags, unappliedVariables(env, inFile)),
-  };
+  return Object.entries(settings).flatMap(([name, value]) => (value === undefined ? [] : [`--set=${name}=${value}`]));
+}
+
+/** Throws a `UsageError` if a variable turns on access control, but had no line to replace. The server would be open. */
+function checkSwitches(env: NodeJS.ProcessEnv, inFile: ReadonlyMap<string, string>, file = DEFAULT_FILE): void {
+  for (const [name] of securityVariables(env)) {
+    if (!/^auth(entic|oriz)ationEnabled$/.test(name) || inFile.has(name)) continue;
+    const problem = `The variable ${name} has no effect, because ${resolve(file)} lacks that setting`;
+    throw new UsageError(printable(`${problem}. Add the setting to the file, or remove the variable`));
+  }
 }
 
 /** Returns the variables with settings that the file lacks. Pulsar reads only the file, and so does this command. */
 function unappliedVariables(env: NodeJS.ProcessEnv, inFile: ReadonlyMap<string, string>): string[] {
+  // A variable with the prefix overrides the one without it.
+  const plain = securityVariables(env).flatMap(([name]) => (`PULSAR_PREFIX_${name}` in env ? [] : [name]));
   return Object.entries(env).flatMap(([variable, value = ""]) => {
-    const name = /^PULSAR_PREFIX_(.+)/.exec(variable)?.[1];
+    const name = plain.includes(variable) ? variable : /^PULSAR_PREFIX_(.+)/.exec(variable)?.[1];
     const isApplied = name === undefined || inFile.get(name) === value.trim();
     // The file's escapes have changed a value with a backslash.
     return isApplied || (value.includes("\\") && inFile.get(name)) ? [] : [variable];
@@ -135,11 +195,14 @@ function unappliedVariables(env: NodeJS.ProcessEnv, inFile: ReadonlyMap<string, 
 function notesAbout({ functionsWorker, bookkeeperDir }: Flags, unapplied: readonly string[]): string[] {
   const notes: string[] = [];
   if (unapplied.length > 0) {
-    const advice = "As with Pulsar, run `bin/apply-config-from-env.py conf/standalone.conf` first.";
+    const advice =
+      "As with Pulsar, run `bin/apply-config-from-env.py conf/standalone.conf` first. Only a variable with PULSAR_PREFIX_ adds a setting.";
     notes.push(`These variables have no effect: ${printable(unapplied.join(", "))}. ${advice}`);
   }
   if (["current", join("standalone", "bookkeeper")].some((folder) => existsSync(join(bookkeeperDir, folder)))) {
-    notes.push(`${printable(bookkeeperDir)} contains data of Apache Pulsar. This server neither reads nor changes it.`);
+    notes.push(
+      `${printable(resolve(bookkeeperDir))} contains data of Apache Pulsar. This server neither reads nor changes it.`,
+    );
   }
   if (functionsWorker) notes.push("This server does not run Pulsar Functions and connectors.");
   return notes;

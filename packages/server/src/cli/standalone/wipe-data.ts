@@ -1,0 +1,105 @@
+import { constants, existsSync } from "node:fs";
+import { access, readdir, readFile, rm, rmdir } from "node:fs/promises";
+import { join } from "node:path";
+import type { Listener, ServerRuntime } from "@pulsewire/runtime";
+import { authenticatorOf } from "../../cluster/client-access.ts";
+import { currentFormat, FORMAT_FILE, RESTORE_FILE } from "../../cluster/data-folder/data-format.ts";
+import { openLevel } from "../../cluster/data-folder/level-database.ts";
+import { type ResolvedOptions, resolveOptions } from "../../cluster/resolved-options.ts";
+import type { ParsedStart } from "../commands/command.ts";
+import { printable } from "../printable.ts";
+import { UsageError } from "../usage-error.ts";
+
+/** The files that mark a folder as a data directory. */
+const MARKERS: readonly string[] = [FORMAT_FILE, `${FORMAT_FILE}.new`, RESTORE_FILE];
+
+/**
+ * Empties a data directory before a start. Rejects without deleting anything if the folder has other content, if a server
+ * uses it, or if a setting, a key or a port would prevent the start.
+ */
+export async function wipeData(dataDir: string, options: ParsedStart, runtime: ServerRuntime): Promise<void> {
+  if (!existsSync(dataDir)) return;
+  const cannotDelete = ({ code, message }: NodeJS.ErrnoException): never => {
+    const advice = code === "ENOTDIR" ? "It must be a folder" : "Make it writable for this user";
+    throw new UsageError(printable(`--wipe-data: cannot empty ${dataDir}: ${message}. ${advice}`));
+  };
+  const names = await readdir(dataDir).catch(cannotDelete);
+  if (names.length === 0) return;
+  if (!(await isDataDirectory(dataDir, names).catch(cannotDelete))) {
+    const problem = `${dataDir} is not a data directory of Pulsewire, so nothing was deleted`;
+    throw new UsageError(printable(`--wipe-data: ${problem}. Choose another folder with --bookkeeper-dir`));
+  }
+  await checkUnused(dataDir);
+  await checkStart(options, runtime);
+  // Delete the markers last, so that an interrupted run can be repeated. They stay if a mount point does.
+  const isEmptied = await empty(dataDir, MARKERS).catch(cannotDelete);
+  if (isEmptied) await empty(dataDir).catch(cannotDelete);
+}
+
+async function isDataDirectory(dataDir: string, names: readonly string[]): Promise<boolean> {
+  if (names.includes(RESTORE_FILE)) return true;
+  if (!names.includes(FORMAT_FILE)) return names.every((name) => MARKERS.includes(name));
+  // Damage is a reason to wipe, so the folders identify a directory whose marker is unreadable.
+  if (existsSync(join(dataDir, "metadata", "CURRENT")) && names.includes("bookies")) return true;
+  return (await readFile(join(dataDir, FORMAT_FILE), "utf8")).includes(`"${currentFormat("").format}"`);
+}
+
+/** Rejects with a `StorageError` if a server uses the directory. */
+async function checkUnused(dataDir: string): Promise<void> {
+  const metadata = join(dataDir, "metadata");
+  if (!existsSync(metadata)) return;
+  // The open database is the lock of a running server. Damaged data is a reason to wipe, so other errors do not count.
+  await openLevel(metadata, "utf8").then(
+    (level) => level.close(),
+    (error) => (error.code === "InUse" ? Promise.reject(error) : undefined),
+  );
+}
+
+/** Rejects as the start would for an invalid setting, an unreadable key or seed, or an unavailable port. */
+async function checkStart({ cluster, seeds }: ParsedStart, runtime: ServerRuntime): Promise<void> {
+  const options = resolveOptions(cluster);
+  await authenticatorOf(options, runtime);
+  for (const seed of seeds) {
+    await access(seed, constants.R_OK).catch(({ message }: Error) => {
+      throw new UsageError(printable(`--seed: cannot read ${seed}: ${message}`));
+    });
+  }
+  const listeners: Listener[] = [];
+  try {
+    for (const address of addressesOf(options)) {
+      listeners.push(await runtime.network.listen(address, (channel) => channel.destroy()));
+    }
+  } finally {
+    await Promise.all(listeners.map((listener) => listener.close()));
+  }
+}
+
+function addressesOf(options: ResolvedOptions): { host: string; port: number }[] {
+  const { host, port, httpPort, tls, tlsPort, httpsPort, listeners } = options;
+  return [
+    ...[port, httpPort, ...(tls === undefined ? [] : [tlsPort, httpsPort])].map((port) => ({ host, port })),
+    ...listeners.bound.map(({ host, port }) => ({ host: host.replace(/^\[|\]$/g, ""), port })),
+  ];
+}
+
+/**
+ * Deletes the content of a folder, without following links in it. Keeps the folder, which can be a link or a mount point.
+ * Returns false if a mount point inside it remains.
+ */
+async function empty(folder: string, kept: readonly string[] = []): Promise<boolean> {
+  let isEmptied = true;
+  for (const entry of await readdir(folder, { withFileTypes: true })) {
+    const path = join(folder, entry.name);
+    if (kept.includes(entry.name)) continue;
+    if (!entry.isDirectory()) await rm(path);
+    else if (!((await empty(path)) && (await removeUnlessMounted(path)))) isEmptied = false;
+  }
+  return isEmptied;
+}
+
+function removeUnlessMounted(folder: string): Promise<boolean> {
+  return rmdir(folder).then(
+    () => true,
+    (error) => (error.code === "EBUSY" ? false : Promise.reject(error)),
+  );
+}
