@@ -37,6 +37,13 @@ it("stays private outside a container", async () => {
   expect(options.hints).toEqual([expect.stringContaining("add --host 0.0.0.0")]);
 });
 
+it("merges several configuration files in order", async () => {
+  const base = join(folder, "base.conf");
+  writeFileSync(base, "maxTenants=4\nmaxNamespacesPerTenant=5");
+  const { settings } = await started("maxTenants=6", ["-c", base, "-c", join(folder, "standalone.conf")]);
+  expect(settings).toMatchObject({ maxTenants: 6, maxNamespacesPerTenant: 5 });
+});
+
 it("prefers the file to its own defaults", async () => {
   const text = "bindAddress=127.0.0.1\nallowedHosts=a.example\ntransactionCoordinatorEnabled=true";
   const options = await started(`${text}\nmanagedLedgerDefaultEnsembleSize=2`, ["--in-container"]);

@@ -5,6 +5,7 @@ import { CliParser } from "../cli-parser.ts";
 import { absoluteKeyPath } from "../key-path.ts";
 import { withLongFlags } from "../long-flags.ts";
 import { printable } from "../printable.ts";
+import { collected } from "../repeated-option.ts";
 import { type GivenSetting, givenSettings } from "../settings/given-settings.ts";
 import { UsageError } from "../usage-error.ts";
 import { securityVariables } from "./security-variables.ts";
@@ -50,7 +51,7 @@ const BOOKIES_MAX = 256;
 const KEY_SETTING = /^(tls\w+FilePath|token(Secret|Public)Key|basicAuthConf)$/;
 
 interface Flags {
-  config?: string;
+  config?: string[];
   advertisedAddress?: string;
   bookkeeperDir: string;
   dataDir?: string;
@@ -82,7 +83,11 @@ export interface StandaloneStart {
 function command(passedOn: string[]): Command {
   const standalone = new CliParser("pulsewire standalone")
     .description("Runs a cluster with the flags, the configuration file and the log lines of `pulsar standalone`.")
-    .option("-c, --config <file>", `the configuration file (default: $PULSAR_STANDALONE_CONF, or ${DEFAULT_FILE})`)
+    .option(
+      "-c, --config <file>",
+      `the configuration file; several are merged in order (default: $PULSAR_STANDALONE_CONF, or ${DEFAULT_FILE})`,
+      collected,
+    )
     .option("-a, --advertised-address <host>", "the host name in the URLs that clients get")
     .option("--bookkeeper-dir <folder>", "store the data in the subfolder pulsewire of this folder", "data")
     .option("--data-dir <folder>", "store the data in this folder instead")
@@ -126,10 +131,11 @@ export async function standaloneStart(given: readonly string[], env: NodeJS.Proc
     const flag = flags.broker ? "--only-broker" : "--no-broker";
     throw new UsageError(`${flag} is not supported, because brokers and bookies run in one process. Remove it`);
   }
-  const file = flags.config ?? (env.PULSAR_STANDALONE_CONF || (existsSync(DEFAULT_FILE) ? DEFAULT_FILE : undefined));
-  const fileSettings = await givenSettings({ file: file && resolve(file), env: {}, set: {} });
+  const usual = env.PULSAR_STANDALONE_CONF || (existsSync(DEFAULT_FILE) ? DEFAULT_FILE : "");
+  const files = (flags.config ?? [usual]).filter((file) => file !== "").map((file) => resolve(file));
+  const fileSettings = await givenSettings({ file: files, env: {}, set: {} });
   const inFile = new Map(fileSettings.map(({ name, value }) => [name, value]));
-  checkSwitches(env, inFile, file);
+  checkSwitches(env, inFile, files.at(-1));
   const dataDir = flags.dataDir === "" ? "" : resolve(flags.dataDir ?? join(flags.bookkeeperDir, "pulsewire"));
   // Pulsar's default is no choice of the user, so it causes no warning where it does not apply.
   const isDefaultAddress = ({ name, value }: GivenSetting): boolean => name === "bindAddress" && value === "0.0.0.0";
