@@ -1,5 +1,5 @@
 import { createSeededRandom } from "@pulsewire/runtime";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { createBookKeeperClient } from "../bookkeeper/client/bookkeeper-client.ts";
 import { MetadataStatistics, MeteredMetadata } from "../metadata/metadata-statistics.ts";
 import { createManagedLedgerFactory } from "./managed-ledger-factory.ts";
@@ -80,4 +80,22 @@ test("a previous owner can neither store its cursor nor append after a takeover"
   expect(after.cursors.get("active")?.markDeleted).toEqual(positions[0]);
   await append(after, "next");
   expect(textOf((await after.readEntry(after.lastConfirmed))?.data as Uint8Array)).toBe("next");
+});
+
+test("a flush stores a state that only the last entry of the previous owner contains", async () => {
+  const fixture = await StorageFixture.start();
+  const first = await fixture.open({}, NAME);
+  await appendMany(first, 10);
+  const { ledgerId } = first.lastConfirmed;
+  const cursor = await first.openCursor("c", { initialPosition: "earliest" });
+  for (const entryId of [2, 6]) {
+    cursor.acknowledgeCumulative({ ledgerId, entryId });
+    await cursor.flush();
+  }
+  const second = await fixture.open({}, NAME);
+  await second.cursors.get("c")?.flush();
+  // An entry that has reached too few bookies can be missing in a later recovery.
+  const third = fixture.node();
+  vi.spyOn(third.bookkeeper, "lastEntry").mockResolvedValue(undefined);
+  expect((await third.factory.open(NAME)).cursors.get("c")?.markDeleted).toEqual({ ledgerId, entryId: 6 });
 });

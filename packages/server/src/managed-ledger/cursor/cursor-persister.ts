@@ -48,7 +48,8 @@ export class CursorPersister {
       }
       if (this.#changedAfterClose)
         throw new ManagedLedgerError("Closed", "cannot store the latest acknowledgements: the cursor is closed");
-      if (this.#state === "dirty") await this.#save();
+      const isInherited = this.#state === "clean" && this.#options.store.isInherited;
+      if (this.#state === "dirty" || isInherited) await this.#save();
     });
   }
 

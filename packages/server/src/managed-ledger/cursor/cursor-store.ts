@@ -56,6 +56,14 @@ export class CursorStore {
   }
 
   /**
+   * Whether the state exists only in the ledger of a previous owner. Its last entry may have reached too few bookies, so
+   * the next owner can find an older one.
+   */
+  get isInherited(): boolean {
+    return this.#ledgerId >= 0 && this.#writer === undefined;
+  }
+
+  /**
    * Loads the state and takes over the cursor from its previous owner. Returns `undefined` if the cursor does not
    * exist.
    * @param claimed The version of the key, if this broker has already taken over the cursor. See `cursor-claims.ts`.
