@@ -90,6 +90,7 @@ export interface BrokerOptions {
 
 /** Interval between two attempts to free storage while it is full, in ms. */
 const MAKE_ROOM_MS = 1_000;
+const MEGABYTE = 1024 * 1024;
 
 /** Serves topics and the connections of their clients, and owns bundles of namespaces. Composes the folders below. */
 export class Broker implements BrokerContext, AsyncDisposable {
@@ -140,7 +141,7 @@ export class Broker implements BrokerContext, AsyncDisposable {
     this.authenticator = options.authenticator;
     this.authorizer = options.authorizer;
     this.interceptor = options.interceptor;
-    this.publishBuffer = new PublishBuffer(settings.maxMessagePublishBufferSizeInMB * 1024 * 1024, this.connections);
+    this.publishBuffer = new PublishBuffer(settings.maxMessagePublishBufferSizeInMB * MEGABYTE, this.connections);
     this.#limits = new BrokerLimits(clock, settings, options.resourceGroups ?? new ResourceGroupLimits(clock));
     this.resources = new Resources(metadata, clock, settings, options.topicPoliciesChanged);
     this.replication = new BrokerReplication({
@@ -172,7 +173,7 @@ export class Broker implements BrokerContext, AsyncDisposable {
         }),
       onError,
     });
-    this.lookupLimit = new RequestLimit(settings.maxConcurrentLookupRequest);
+    this.lookupLimit = new RequestLimit(() => settings.maxConcurrentLookupRequest);
     this.transactions = new BrokerTransactions({
       broker: this,
       clock,
@@ -256,6 +257,13 @@ export class Broker implements BrokerContext, AsyncDisposable {
 
   get throughServiceUrl(): boolean {
     return this.#options.directory.all.length === 1;
+  }
+
+  /** Applies the settings after some of them have changed. */
+  settingsChanged(): void {
+    this.publishBuffer.resize(this.settings.maxMessagePublishBufferSizeInMB * MEGABYTE);
+    this.entryCache.resize(this.settings.managedLedgerCacheSizeMB * MEGABYTE);
+    for (const topic of this.topics.loaded.values()) topic.policiesChanged().catch(this.#onError);
   }
 
   /** Serves a connection. */

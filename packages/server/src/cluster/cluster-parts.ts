@@ -168,7 +168,9 @@ async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise
     dynamicSettings: new DynamicSettings({
       metadata: session,
       settings: options.settings,
-      onChange: () => applySettings(directory, options),
+      onChange: () => {
+        for (const broker of directory.all) broker.settingsChanged();
+      },
     }),
     faults,
     offloadedObjects,
@@ -181,13 +183,6 @@ async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise
       openStore: options.offloadStoreFor,
     }),
   };
-}
-
-/** Notifies all loaded topics that settings have changed. */
-function applySettings(directory: BrokerDirectory<Broker>, { onError }: ResolvedOptions): void {
-  for (const broker of directory.all) {
-    for (const topic of broker.topics.loaded.values()) topic.policiesChanged().catch((error) => onError?.(error));
-  }
 }
 
 /**

@@ -186,6 +186,7 @@ export class RunningCluster implements Cluster {
     await Promise.all(brokers.map((_, index) => faults.broker(index).kill()));
     await closeParts(this.#parts);
     faults.killAll();
+    this.#parts.admin.dynamicSettings.revert();
     try {
       this.#parts = await retryPorts(this.#runtime.clock, () => startParts(options, this.#runtime, ports));
       void this.#parts.shutdown.lastClosed.then(() => this.#onLost(undefined));

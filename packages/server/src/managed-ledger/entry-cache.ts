@@ -22,7 +22,7 @@ const SEARCH_SHARE = 1 / 16;
  * active cursors have read are evicted first, and then the oldest chunks.
  */
 export class EntryCacheBudget {
-  readonly bytesMax: number;
+  bytesMax: number;
   /** The oldest chunk is first. */
   readonly #chunks = new Set<Chunk>();
   #usedBytes = 0;
@@ -37,6 +37,11 @@ export class EntryCacheBudget {
 
   get usedBytes(): number {
     return this.#usedBytes;
+  }
+
+  resize(bytesMax: number): void {
+    this.bytesMax = bytesMax;
+    this.grew(0);
   }
 
   opened(chunk: Chunk): void {

@@ -231,6 +231,8 @@ export interface EntryCacheInfo {
   readonly usedBytes: number;
   /** Number of entries found in the cache, number of entries read from ledgers, and number of evicted bytes. */
   readonly stats: { readonly hits: number; readonly misses: number; readonly evictedBytes: number };
+  /** Changes the maximum size, and evicts the entries beyond it. */
+  resize(bytesMax: number): void;
 }
 
 /** The managed ledger whose entries a shadow shows. */

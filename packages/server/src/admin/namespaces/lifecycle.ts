@@ -36,7 +36,6 @@ const SHOWN_ALWAYS = {
   offload_threshold: -1,
   offload_threshold_in_seconds: -1,
   schema_compatibility_strategy: "UNDEFINED",
-  is_allow_auto_update_schema: true,
   schema_validation_enforced: false,
   subscription_types_enabled: [],
   properties: {},
@@ -51,7 +50,12 @@ export async function listNamespaces(call: AdminCall): Promise<string[]> {
 
 export async function getPolicies(call: AdminCall): Promise<unknown> {
   const { migrated = false } = await call.context.resources.localPolicies.get(call.namespace);
-  return { ...SHOWN_ALWAYS, ...(await existingNamespace(call)), migrated };
+  return {
+    ...SHOWN_ALWAYS,
+    is_allow_auto_update_schema: call.context.settings.isAllowAutoUpdateSchemaEnabled,
+    ...(await existingNamespace(call)),
+    migrated,
+  };
 }
 
 export async function createNamespace(call: AdminCall): Promise<void> {

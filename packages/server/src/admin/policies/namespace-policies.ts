@@ -144,12 +144,13 @@ export const NAMESPACE_POLICIES: readonly NamespacePolicy[] = [
     ),
     isForced: ({ context }) => context.settings.isSchemaValidationEnforced,
   },
-  flagPolicy(
-    "isAllowAutoUpdateSchema",
-    "is_allow_auto_update_schema",
-    ["getIsAllowAutoUpdateSchema", "setIsAllowAutoUpdateSchema"],
-    true,
-  ),
+  {
+    ...flagPolicy("isAllowAutoUpdateSchema", "is_allow_auto_update_schema", [
+      "getIsAllowAutoUpdateSchema",
+      "setIsAllowAutoUpdateSchema",
+    ]),
+    unsetSetting: "isAllowAutoUpdateSchemaEnabled",
+  },
   {
     ...count(
       "deduplicationSnapshotInterval",

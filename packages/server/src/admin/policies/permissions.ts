@@ -78,7 +78,9 @@ export function revokeOnSubscription(call: AdminCall): Promise<void> {
 
 async function requireTopic({ context, topic }: AdminCall): Promise<string> {
   const exists =
-    (await topicExists(context, topic)) || (await context.resources.scalableTopics.get(topic)) !== undefined;
+    context.settings.allowAclChangesOnNonExistentTopics ||
+    (await topicExists(context, topic)) ||
+    (await context.resources.scalableTopics.get(topic)) !== undefined;
   if (!exists) throw new AdminError(404, `Topic ${topic} not found`);
   return topic.toString();
 }

@@ -54,6 +54,7 @@ function getter<R>(policy: Policy<R>, record: PolicyRecord<R>): Handler {
     if (policy.applied !== undefined && call.flag("applied")) {
       return policy.applied(await effectiveTopicPolicies(call));
     }
+    if (policy.unsetSetting !== undefined) return call.context.settings[policy.unsetSetting];
     if (value !== undefined || policy.unset !== undefined) return value ?? policy.unset;
     return policy.unsetStatus === undefined ? call.empty() : undefined;
   };

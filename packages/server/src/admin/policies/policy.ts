@@ -1,5 +1,6 @@
 import type { EffectivePolicies } from "../../broker/policies/effective-policies.ts";
 import type { Policies, TopicPolicies } from "../../broker/policies/policies.ts";
+import type { BrokerSettings } from "../../broker/settings/broker-settings.ts";
 import type { AdminCall } from "../admin-call.ts";
 import type { Permission } from "../operation.ts";
 import type { Read } from "./values.ts";
@@ -37,6 +38,8 @@ export interface Policy<R> {
   readonly mayBeEmpty?: true;
   /** What GET returns if the policy is not set. Default: an empty body. */
   readonly unset?: unknown;
+  /** The setting whose value GET returns instead of `unset`. */
+  readonly unsetSetting?: keyof BrokerSettings;
   /** The status of GET if the policy is not set and `unset` is not given. Default: 200. */
   readonly unsetStatus?: 204;
   /** Returns the value that applies to a topic, for `applied=true`. */

@@ -35,6 +35,9 @@ export async function effectiveTopicPolicies(call: AdminCall): Promise<Effective
 
 async function topicWithPolicies(call: AdminCall): Promise<AdminCall["topic"]> {
   const { topic } = call;
+  if (!call.context.settings.topicLevelPoliciesEnabled) {
+    throw new AdminError(405, "Topic level policies is disabled. Set topicLevelPoliciesEnabled to true");
+  }
   if (topic.partitionIndex >= 0) throw new AdminError(412, "Not allowed to set/get topic policy for a partition");
   if (!(await topicExists(call.context, topic))) throw new AdminError(404, `Topic ${topic} not found`);
   return topic;

@@ -3,9 +3,6 @@ import type { AdminCall } from "../admin-call.ts";
 import { existingSubscription, singleTopic } from "../targets/existing-topic.ts";
 import { startOf } from "./subscription-start.ts";
 
-/** Pulsar's default for `subscriptionBacklogScanMaxEntries`. */
-const ENTRIES_MAX = 10_000;
-
 /** Counts the entries and messages in the backlog of a subscription, beginning at the position in the body. */
 export async function analyzeBacklog(call: AdminCall): Promise<unknown> {
   const topic = await singleTopic(
@@ -20,8 +17,11 @@ export async function analyzeBacklog(call: AdminCall): Promise<unknown> {
   if (typeof start !== "string") position = ledger.nextPosition(ledger.previousPosition(start));
   let [entries, messages, markers] = [0, 0, 0];
   let [first, last]: (string | undefined)[] = [];
-  const slices = new TimeSlices(call.context.clock);
-  for (; entries < ENTRIES_MAX; position = ledger.nextPosition(position)) {
+  const { clock, settings } = call.context;
+  const slices = new TimeSlices(clock);
+  const endMs = clock.monotonicMs() + settings.subscriptionBacklogScanMaxTimeMs;
+  let aborted = false;
+  for (; !aborted; position = ledger.nextPosition(position)) {
     position = cursor.nextUnacknowledged(position);
     const entry = await ledger.readEntry(position);
     if (entry === undefined) break;
@@ -31,6 +31,7 @@ export async function analyzeBacklog(call: AdminCall): Promise<unknown> {
     else markers++;
     last = `${position.ledgerId}:${position.entryId}`;
     first ??= last;
+    aborted = entries >= settings.subscriptionBacklogScanMaxEntries || clock.monotonicMs() > endMs;
   }
   // The server has no entry filters, so all entries count as accepted.
   return {
@@ -43,7 +44,7 @@ export async function analyzeBacklog(call: AdminCall): Promise<unknown> {
     filterRejectedMessages: 0,
     filterAcceptedMessages: messages,
     filterRescheduledMessages: 0,
-    aborted: entries === ENTRIES_MAX,
+    aborted,
     ...(first === undefined ? {} : { firstMessageId: first, lastMessageId: last }),
   };
 }

@@ -1,5 +1,6 @@
 import { ServerError } from "@pulsewire/protocol";
 import { BrokerError } from "../../broker/broker-error.ts";
+import { whyForbiddenSubscription } from "../../broker/resources/subscription-name.ts";
 import { ownProperties, setOwnProperties, withReplication } from "../../broker/subscription/replicated-state.ts";
 import type { AdminCall } from "../admin-call.ts";
 import { AdminError } from "../admin-error.ts";
@@ -22,6 +23,8 @@ export async function createSubscription(call: AdminCall): Promise<void> {
   const body = await call.json();
   const name = call.subscription;
   const properties = isRecord(body) && isRecord(body.properties) ? textMap(body.properties, "properties") : {};
+  const forbidden = whyForbiddenSubscription(name, call.context.settings);
+  if (forbidden !== undefined) throw new AdminError(400, forbidden);
   await createMissingTopic(call);
   let created = 0;
   await eachPartition(call.context, call.topic, async (topic) => {

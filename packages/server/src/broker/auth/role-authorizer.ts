@@ -45,18 +45,18 @@ const OF_ALL_SUBSCRIPTIONS: readonly Action[] = ["CLEAR_BACKLOG", "EXPIRE_MESSAG
 /** Checks permissions by Pulsar's rules: super users, administrators of tenants, and permissions of roles. */
 export class RoleAuthorizer implements Authorizer {
   readonly #source: PermissionSource;
-  readonly #superUsers: ReadonlySet<string>;
+  readonly #settings: AccessSettings;
   readonly #wildcards: boolean;
 
   constructor(source: PermissionSource, settings: AccessSettings) {
     this.#source = source;
-    this.#superUsers = new Set(settings.superUserRoles);
+    this.#settings = settings;
     this.#wildcards = settings.authorizationAllowWildcardsMatching;
   }
 
   authorize(role: string | undefined, action: Action, resource: Resource): boolean | Promise<boolean> {
     if (role === undefined) return false;
-    if (this.#superUsers.has(role)) return true;
+    if (this.#settings.superUserRoles.includes(role)) return true;
     if (action === "SUPER_USER" || resource.type === "cluster") return false;
     return this.#isPermitted(role, action, resource);
   }

@@ -3,10 +3,11 @@ import { BrokerError } from "../broker-error.ts";
 
 /** Limits the number of concurrent requests. */
 export class RequestLimit {
-  readonly #max: number;
+  readonly #max: () => number;
   #underWay = 0;
 
-  constructor(max: number) {
+  /** @param max Returns the current limit. */
+  constructor(max: () => number) {
     this.#max = max;
   }
 
@@ -16,10 +17,10 @@ export class RequestLimit {
 
   /** Rejects with `TooManyRequests` at the limit. */
   async run<T>(work: () => Promise<T>): Promise<T> {
-    if (this.#underWay >= this.#max) {
+    if (this.#underWay >= this.#max()) {
       throw new BrokerError(
         ServerError.TooManyRequests,
-        `The broker already serves ${this.#max} requests of this kind. Try again later`,
+        `The broker already serves ${this.#underWay} requests of this kind. Try again later`,
       );
     }
     this.#underWay++;

@@ -34,8 +34,8 @@ export interface DispatchPacingOptions {
   limits(): readonly DispatchLimit[];
   /** Returns whether the limits apply at the moment. Default: they always apply. */
   applies?(): boolean;
-  /** Whether a batch counts as one message (`dispatchThrottlingOnBatchMessageEnabled`). */
-  countsBatches: boolean;
+  /** Returns whether a batch counts as one message (`dispatchThrottlingOnBatchMessageEnabled`). Default: false. */
+  countsBatches?(): boolean;
   /** Called when the delivery can continue. */
   onReady(): void;
 }
@@ -78,7 +78,7 @@ export class DispatchPacing {
     let bytes = bytesMax;
     for (const { rate } of this.#activeLimits()) {
       const available = rate.available();
-      const perEntry = this.#options.countsBatches ? 1 : messagesPerEntry;
+      const perEntry = this.#options.countsBatches?.() ? 1 : messagesPerEntry;
       entries = Math.min(entries, Math.max(1, Math.ceil(available.messages / perEntry)));
       bytes = Math.min(bytes, Math.max(1, Math.ceil(available.bytes)));
     }
@@ -86,7 +86,7 @@ export class DispatchPacing {
   }
 
   delivered(entries: number, messages: number, bytes: number): void {
-    for (const { rate } of this.#activeLimits()) rate.take(this.#options.countsBatches ? entries : messages, bytes);
+    for (const { rate } of this.#activeLimits()) rate.take(this.#options.countsBatches?.() ? entries : messages, bytes);
   }
 
   /** Called when the limits may have changed. */

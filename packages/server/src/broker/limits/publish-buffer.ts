@@ -11,7 +11,7 @@ export interface PublishingConnection {
  * the limit, the broker stops reading from all connections until half of the buffer is free.
  */
 export class PublishBuffer {
-  readonly #bytesMax: number;
+  #bytesMax: number;
   readonly #connections: ReadonlySet<PublishingConnection>;
   #pendingBytes = 0;
   #full = false;
@@ -19,6 +19,12 @@ export class PublishBuffer {
   constructor(bytesMax: number, connections: ReadonlySet<PublishingConnection>) {
     this.#bytesMax = bytesMax;
     this.#connections = connections;
+  }
+
+  resize(bytesMax: number): void {
+    this.#bytesMax = bytesMax;
+    this.add(0);
+    this.remove(0);
   }
 
   add(bytes: number): void {

@@ -191,7 +191,7 @@ function schemaPolicies(settings: BrokerSettings, namespace: Partial<Policies>, 
     schemaValidationEnforced:
       settings.isSchemaValidationEnforced ||
       (topic.schemaValidationEnforced ?? namespace.schema_validation_enforced ?? false),
-    autoUpdateSchema: namespace.is_allow_auto_update_schema ?? true,
+    autoUpdateSchema: namespace.is_allow_auto_update_schema ?? settings.isAllowAutoUpdateSchemaEnabled,
   };
 }
 

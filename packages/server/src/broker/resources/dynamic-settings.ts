@@ -1,50 +1,10 @@
 import type { MetadataStore } from "../../metadata/index.ts";
+import { parseSettingsOf } from "../../setting-table.ts";
+import { ownValue } from "../policies/own-value.ts";
 import { type BrokerSettings, parseSettings } from "../settings/broker-settings.ts";
-import { POLICY_SETTINGS } from "../settings/policy-settings.ts";
+import { DYNAMIC_SETTINGS, TUNING_SETTINGS } from "../settings/dynamic-names.ts";
 import { JsonResource } from "./json-resource.ts";
 import { paths } from "./names.ts";
-
-/** The settings that brokers read each time they use them, so that a change takes effect immediately. */
-const DYNAMIC_SETTINGS: readonly (keyof BrokerSettings)[] = [
-  ...(Object.keys(POLICY_SETTINGS) as (keyof BrokerSettings)[]),
-  "allowAutoSubscriptionCreation",
-  "allowAutoTopicCreation",
-  "allowAutoTopicCreationType",
-  "backlogQuotaCheckEnabled",
-  "backlogQuotaDefaultLimitGB",
-  "brokerDeduplicationEnabled",
-  "brokerMaxConnections",
-  "brokerPublisherThrottlingMaxByteRate",
-  "brokerPublisherThrottlingMaxMessageRate",
-  "defaultNumPartitions",
-  "defaultNumberOfNamespaceBundles",
-  "defaultRetentionSizeInMB",
-  "defaultRetentionTimeInMinutes",
-  "dispatchThrottlingRateInByte",
-  "dispatchThrottlingRateInMsg",
-  "encryptionRequireOnProducer",
-  "forceDeleteNamespaceAllowed",
-  "forceDeleteTenantAllowed",
-  "isSchemaValidationEnforced",
-  "managedLedgerMaxEntriesPerLedger",
-  "managedLedgerMaxLedgerRolloverTimeMinutes",
-  "managedLedgerMaxSizePerLedgerMbytes",
-  "managedLedgerMinLedgerRolloverTimeMinutes",
-  "maxConsumersPerSubscription",
-  "maxConsumersPerTopic",
-  "maxNamespacesPerTenant",
-  "maxProducersPerTopic",
-  "maxSameAddressConsumersPerTopic",
-  "maxSameAddressProducersPerTopic",
-  "maxSubscriptionsPerTopic",
-  "maxTenants",
-  "maxTopicsPerNamespace",
-  "preciseTimeBasedBacklogQuotaCheck",
-  "replicationStartAt",
-  "schemaCompatibilityStrategy",
-  "subscriptionTypesEnabled",
-  "ttlDurationDefaultInSeconds",
-];
 
 export interface DynamicSettingsOptions {
   metadata: MetadataStore;
@@ -56,7 +16,7 @@ export interface DynamicSettingsOptions {
 
 /** Changes settings while the cluster runs, and stores the changes. */
 export class DynamicSettings {
-  readonly names: readonly string[] = [...DYNAMIC_SETTINGS].sort();
+  readonly names: readonly string[] = [...new Set([...DYNAMIC_SETTINGS, ...Object.keys(TUNING_SETTINGS)])].sort();
   readonly #options: DynamicSettingsOptions;
   readonly #initial: BrokerSettings;
   readonly #stored: JsonResource<Readonly<Record<string, string>>>;
@@ -79,6 +39,8 @@ export class DynamicSettings {
 
   /** Changes one of the settings in `names`. Rejects with a `TypeError` if the value is invalid. */
   async set(name: string, value: string): Promise<void> {
+    const tuning = ownValue(TUNING_SETTINGS, name);
+    if (tuning !== undefined) parseSettingsOf({ [name]: [tuning, undefined] }, { [name]: value });
     parseSettings({ [name]: value });
     await this.#stored.update(paths.dynamicSettings, (changed) => ({ ...changed, [name]: value }), {});
     this.#apply(name, value);
@@ -92,12 +54,20 @@ export class DynamicSettings {
       (changed) => Object.fromEntries(Object.entries(changed).filter(([other]) => other !== name)),
       {},
     );
-    Object.assign(this.#options.settings, { [name]: this.#initial[name as keyof BrokerSettings] });
+    this.#copy(name, this.#initial);
     this.#options.onChange();
   }
 
+  /** Restores the values that all settings had at the start, for a cluster that starts again with other metadata. */
+  revert(): void {
+    Object.assign(this.#options.settings, this.#initial);
+  }
+
   #apply(name: string, value: string): void {
-    const parsed = parseSettings({ [name]: value });
-    Object.assign(this.#options.settings, { [name]: parsed[name as keyof BrokerSettings] });
+    this.#copy(name, parseSettings({ [name]: value }));
+  }
+
+  #copy(name: string, from: BrokerSettings): void {
+    if (name in from) Object.assign(this.#options.settings, { [name]: from[name as keyof BrokerSettings] });
   }
 }

@@ -18,13 +18,17 @@ const PARTITIONS_MAX = 10_000;
  */
 export class PartitionedTopics {
   readonly #json: JsonResource<PartitionedTopicMetadata>;
-  /** Maximum number of partitions of a topic. */
-  readonly max: number;
+  readonly #max: () => number;
 
-  /** @param max The setting `maxNumPartitionsPerPartitionedTopic`. 0 means 10,000. */
-  constructor(store: MetadataStore, max: number) {
+  /** @param max Returns the setting `maxNumPartitionsPerPartitionedTopic`. 0 means 10,000. */
+  constructor(store: MetadataStore, max: () => number) {
     this.#json = new JsonResource(store);
-    this.max = max > 0 ? max : PARTITIONS_MAX;
+    this.#max = max;
+  }
+
+  /** Maximum number of partitions of a topic. */
+  get max(): number {
+    return this.#max() || PARTITIONS_MAX;
   }
 
   /**

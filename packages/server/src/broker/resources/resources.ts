@@ -62,7 +62,7 @@ export class Resources {
   constructor(store: MetadataStore, clock: Clock, settings: ResourceSettings, topicPoliciesChanged?: PolicyListener) {
     this.tenants = new Tenants(store);
     this.namespaces = new Namespaces(store);
-    this.partitionedTopics = new PartitionedTopics(store, settings.maxNumPartitionsPerPartitionedTopic);
+    this.partitionedTopics = new PartitionedTopics(store, () => settings.maxNumPartitionsPerPartitionedTopic);
     this.topics = new TopicList(store);
     this.scalableTopics = new ScalableTopics(store);
     this.topicPolicies = new TopicPoliciesStore(store, topicPoliciesChanged);

@@ -115,6 +115,18 @@ export interface BrokerSettings
   isSchemaValidationEnforced: boolean;
   /** Accepts JSON schemas that are defined in the JSON Schema format of Pulsar 2.0, not in Avro's. Default: false. */
   schemaJsonAllowLegacyJacksonFormat: boolean;
+  /** Registers the new schemas of producers and consumers, unless a namespace decides otherwise. Default: true. */
+  isAllowAutoUpdateSchemaEnabled: boolean;
+  /** Rejects new subscriptions whose names contain characters other than letters, digits and `-=:._`. Default: false. */
+  strictlyVerifySubscriptionName: boolean;
+  /** Allows reading and changing the policies of individual topics. Stored policies always apply. Default: true. */
+  topicLevelPoliciesEnabled: boolean;
+  /** Allows reading and changing the permissions of topics that do not exist. Default: false. */
+  allowAclChangesOnNonExistentTopics: boolean;
+  /** Maximum number of entries that one analysis of a subscription's backlog reads. Default: 10,000. */
+  subscriptionBacklogScanMaxEntries: number;
+  /** Milliseconds after which an analysis of a subscription's backlog stops. Default: 120,000. */
+  subscriptionBacklogScanMaxTimeMs: number;
   /** Seconds that a client has to answer a request for new credentials. Default: 60. */
   authenticationRefreshCheckSeconds: number;
   /** Allows deleting a namespace together with its topics. Default: false. */
@@ -175,7 +187,7 @@ export const BROKER_SETTINGS: SettingTable<BrokerSettings> = {
   keepAliveIntervalSeconds: [positiveOrOff, 30],
   maxPendingPublishRequestsPerConnection: [positive, 1000],
   maxMessagePublishBufferSizeInMB: [positiveOrOff, 128],
-  maxConcurrentLookupRequest: [positive, 50_000],
+  maxConcurrentLookupRequest: [count, 50_000],
   maxConcurrentTopicLoadRequest: [positive, 5000],
   topicLoadTimeoutSeconds: [positive, 60],
   allowAutoTopicCreation: [flag, true],
@@ -206,6 +218,12 @@ export const BROKER_SETTINGS: SettingTable<BrokerSettings> = {
   ],
   isSchemaValidationEnforced: [flag, false],
   schemaJsonAllowLegacyJacksonFormat: [flag, false],
+  isAllowAutoUpdateSchemaEnabled: [flag, true],
+  strictlyVerifySubscriptionName: [flag, false],
+  topicLevelPoliciesEnabled: [flag, true],
+  allowAclChangesOnNonExistentTopics: [flag, false],
+  subscriptionBacklogScanMaxEntries: [positive, 10_000],
+  subscriptionBacklogScanMaxTimeMs: [positive, 120_000],
   authenticationRefreshCheckSeconds: [positiveOrOff, 60],
   forceDeleteNamespaceAllowed: [flag, false],
   forceDeleteTenantAllowed: [flag, false],

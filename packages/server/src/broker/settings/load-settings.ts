@@ -16,6 +16,7 @@ const MODULAR = "org.apache.pulsar.broker.loadbalance.impl.ModularLoadManagerImp
 /** The class name of the extensible load manager. */
 export const EXTENSIBLE = "org.apache.pulsar.broker.loadbalance.extensions.ExtensibleLoadManagerImpl";
 /** The class name of the load manager that never moves bundles. */
+const SIMPLE = "org.apache.pulsar.broker.loadbalance.impl.SimpleLoadManagerImpl";
 const NONE = "org.apache.pulsar.broker.loadbalance.NoopLoadManager";
 
 /** Settings of the load manager, with Pulsar's names. */
@@ -24,9 +25,10 @@ export interface LoadSettings {
   loadBalancerEnabled: boolean;
   /**
    * The load manager. With the modular one, clients of a moved bundle look up its new owner. With the extensible one,
-   * they learn the new owner when they are disconnected. Default: the modular one.
+   * they learn the new owner when they are disconnected. The simple one stands for the modular one. Default: the
+   * modular one.
    */
-  loadManagerClassName: typeof MODULAR | typeof EXTENSIBLE | typeof NONE;
+  loadManagerClassName: typeof MODULAR | typeof EXTENSIBLE | typeof SIMPLE | typeof NONE;
   /** Moves bundles away from overloaded brokers. Default: true. */
   loadBalancerSheddingEnabled: boolean;
   /** Minutes between two checks for overloaded brokers. Default: 1. */
@@ -105,7 +107,7 @@ const weight = { kind: "number", min: 0, max: 1000 } as const;
 
 export const LOAD_SETTINGS: SettingTable<LoadSettings> = {
   loadBalancerEnabled: [flag, true],
-  loadManagerClassName: [{ kind: "choice", of: [MODULAR, EXTENSIBLE, NONE] }, MODULAR],
+  loadManagerClassName: [{ kind: "choice", of: [MODULAR, EXTENSIBLE, SIMPLE, NONE] }, MODULAR],
   loadBalancerSheddingEnabled: [flag, true],
   loadBalancerSheddingIntervalMinutes: [positive, 1],
   loadBalancerSheddingGracePeriodMinutes: [count, 30],

@@ -1,4 +1,4 @@
-import { flag, type SettingTable } from "../../setting-table.ts";
+import { flag, list, type SettingTable } from "../../setting-table.ts";
 
 /** Settings that select which metrics the server prints, with Pulsar's names. */
 export interface MetricSettings {
@@ -10,6 +10,17 @@ export interface MetricSettings {
   exposeProducerLevelMetricsInPrometheus: boolean;
   /** Prints the metrics of each namespace's managed ledgers. Default: true. */
   exposeManagedLedgerMetricsInPrometheus: boolean;
+  /** Prints the metrics of each cursor. Default: false. */
+  exposeManagedCursorMetricsInPrometheus: boolean;
+  /** Adds the allowed properties of a topic to its metrics as labels. Default: false. */
+  exposeCustomTopicMetricLabelsEnabled: boolean;
+  /** The properties of topics that become labels, unless a namespace lists others. Default: none. */
+  allowedTopicPropertyKeysForMetrics: readonly string[];
+  /**
+   * Adds up the producers of a partitioned topic's statistics by their names, and not by their places in each
+   * partition's list. Default: false.
+   */
+  aggregatePublisherStatsByProducerName: boolean;
   /** Prints the partition of a topic as a label of its own. Default: false. */
   splitTopicAndPartitionLabelInPrometheus: boolean;
   /** Includes geo-replication in the metrics. Default: true. */
@@ -21,6 +32,10 @@ export const METRIC_SETTINGS: SettingTable<MetricSettings> = {
   exposeConsumerLevelMetricsInPrometheus: [flag, false],
   exposeProducerLevelMetricsInPrometheus: [flag, false],
   exposeManagedLedgerMetricsInPrometheus: [flag, true],
+  exposeManagedCursorMetricsInPrometheus: [flag, false],
+  exposeCustomTopicMetricLabelsEnabled: [flag, false],
+  allowedTopicPropertyKeysForMetrics: [list, []],
+  aggregatePublisherStatsByProducerName: [flag, false],
   splitTopicAndPartitionLabelInPrometheus: [flag, false],
   replicationMetricsEnabled: [flag, true],
 };

@@ -75,7 +75,7 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
       clock: context.clock,
       limits: () => context.dispatchLimits?.() ?? [],
       applies: () => context.dispatchLimitsApply?.() ?? true,
-      countsBatches: context.countsBatches ?? false,
+      countsBatches: () => context.countsBatches ?? false,
       onReady: () => this.notify(),
     });
   }

@@ -18,7 +18,8 @@ export async function autoCreatedPartitions(context: AutoCreationContext, topic:
   const partitions = await partitionedTopics.partitions(topic);
   if (partitions > 0 || topic.partitionIndex >= 0 || (await context.topics.exists(topic))) return partitions;
   const { autoTopicCreation, maxTopicsPerNamespace } = await context.policiesOf(topic);
-  const { allowAutoTopicCreation, topicType, defaultNumPartitions } = autoTopicCreation;
+  const { allowAutoTopicCreation, topicType } = autoTopicCreation;
+  const defaultNumPartitions = Math.min(autoTopicCreation.defaultNumPartitions, partitionedTopics.max);
   if (!allowAutoTopicCreation || topicType === "non-partitioned") return 0;
   // A regular topic must not be created beside a scalable one.
   if ((await scalableTopics.get(topic)) !== undefined) return 0;

@@ -12,6 +12,7 @@ import {
 } from "@pulsewire/protocol";
 import { topicResource } from "../../auth/authorizer.ts";
 import { BrokerError } from "../../broker-error.ts";
+import { whyForbiddenSubscription } from "../../resources/subscription-name.ts";
 import { PersistentTopic } from "../../topic/persistent-topic.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
 import type { ConnectedConsumer } from "../connected-consumer.ts";
@@ -62,6 +63,10 @@ async function attach(connection: BrokerConnection, command: CommandSubscribe): 
   const pending = connection.authorized("CONSUME", { ...topicResource(name), subscription });
   if (pending !== undefined) await pending;
   const topic = await connection.broker.topics.load(name, (command.forceTopicCreation ?? true) ? "by-policy" : "never");
+  const forbidden = whyForbiddenSubscription(subscription, connection.broker.settings);
+  if (forbidden !== undefined && !topic.stats().subscriptions.has(subscription)) {
+    throw new BrokerError(ServerError.ProducerBusy, forbidden);
+  }
   if (topic instanceof PersistentTopic && (command.durable ?? true)) {
     const start = command.initialPosition === CommandSubscribeInitialPosition.Earliest ? "earliest" : "latest";
     await connection.broker.scalable.segments.subscribeOthers(topic, subscription, start);

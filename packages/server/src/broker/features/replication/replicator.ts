@@ -84,7 +84,6 @@ export class Replicator {
     this.#pacing = new DispatchPacing({
       clock: context.clock,
       limits: () => (this.#rate.active ? [{ scope: "Topic", rate: this.#rate }] : []),
-      countsBatches: false,
       onReady: () => this.notify(),
     });
     this.configure();

@@ -43,7 +43,8 @@ export interface LoadManagerOptions<B> {
 export class LoadManager<B extends BalancedBroker<B>> implements Disposable {
   readonly statistics: LoadStatistics = new LoadStatistics();
   readonly #options: LoadManagerOptions<B>;
-  readonly #shedder: Shedder;
+  readonly #transferShedder: Shedder;
+  readonly #thresholdShedder: Shedder;
   readonly #splits: SplitSelection;
   readonly #timers: readonly Timer[];
   /** When each bundle was moved. */
@@ -56,17 +57,28 @@ export class LoadManager<B extends BalancedBroker<B>> implements Disposable {
     const { clock, settings } = options;
     this.#options = options;
     this.#splits = new SplitSelection(settings);
-    const isExtensible = settings.loadManagerClassName === EXTENSIBLE;
-    this.#shedder = isExtensible ? new TransferShedder(settings) : new ThresholdShedder(settings);
+    this.#transferShedder = new TransferShedder(settings);
+    this.#thresholdShedder = new ThresholdShedder(settings);
     this.#cpu = this.#readCpu();
-    const every = (minutes: number, check: () => Promise<void>): Timer =>
-      clock.setTicker(minutes * MINUTE_MS, () => {
+    // Reads the settings each minute, because they can change.
+    const every = (minutes: () => number, check: () => Promise<void>): Timer => {
+      let passed = 0;
+      return clock.setTicker(MINUTE_MS, () => {
+        if (!isBalanced(settings) || ++passed < minutes()) return;
+        passed = 0;
         this.#checks.run(check).catch(options.onError);
       });
-    this.#timers = isBalanced(settings)
+    };
+    this.#timers = settings.loadBalancerEnabled
       ? [
-          every(settings.loadBalancerSplitIntervalMinutes, () => this.#splitLarge()),
-          every(settings.loadBalancerSheddingIntervalMinutes, () => this.#balance()),
+          every(
+            () => settings.loadBalancerSplitIntervalMinutes,
+            () => this.#splitLarge(),
+          ),
+          every(
+            () => settings.loadBalancerSheddingIntervalMinutes,
+            () => this.#balance(),
+          ),
         ]
       : [];
   }
@@ -85,7 +97,8 @@ export class LoadManager<B extends BalancedBroker<B>> implements Disposable {
     this.#loads = await this.#measure();
     this.#options.placement.usage.report(this.#loads);
     if (!settings.loadBalancerSheddingEnabled || this.#loads.length < 2) return;
-    const moves = this.#shedder.select(this.#loads, (load) => this.#isMovable(load));
+    const shedder = settings.loadManagerClassName === EXTENSIBLE ? this.#transferShedder : this.#thresholdShedder;
+    const moves = shedder.select(this.#loads, (load) => this.#isMovable(load));
     const max = settings.maxUnloadBundleNumPerShedding;
     const all = brokers();
     for (const from of all) {

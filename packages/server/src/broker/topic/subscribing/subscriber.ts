@@ -6,7 +6,7 @@ import { checkConsumerRoom } from "../../limits/client-limits.ts";
 import type { EffectivePolicies } from "../../policies/effective-policies.ts";
 import type { BrokerSettings } from "../../settings/broker-settings.ts";
 import type { BrokerConsumer, Subscription } from "../../subscription/contracts.ts";
-import { setReplicated, withReplication } from "../../subscription/replicated-state.ts";
+import { setOwnProperties, setReplicated, withReplication } from "../../subscription/replicated-state.ts";
 import type { SubscribeRequest } from "../topic.ts";
 import type { Subscriptions } from "./subscriptions.ts";
 import { startOfReader } from "./topic-positions.ts";
@@ -81,12 +81,13 @@ export class Subscriber {
     if (existing === undefined && !policies.autoSubscriptionCreation) {
       throw new BrokerError(ServerError.SubscriptionNotFound, "Subscription does not exist");
     }
-    const properties = Object.fromEntries((command.subscriptionProperties ?? []).map((p) => [p.key, p.value]));
-    const { replicateSubscriptionState: replicated } = command;
+    const replicated = this.#options.settings.enableReplicatedSubscriptions
+      ? command.replicateSubscriptionState
+      : undefined;
     const subscription = await subscriptions.open(
       name,
       command.initialPosition === CommandSubscribeInitialPosition.Earliest ? "earliest" : "latest",
-      withReplication(properties, replicated === true),
+      withReplication(propertiesOf(command), replicated === true),
     );
     if (replicated !== undefined) await setReplicated(subscription.cursor, replicated);
     return subscription;
@@ -101,6 +102,15 @@ export class Subscriber {
     const start = await startOfReader(ledger, command, clock.now());
     // Reuse an existing subscription. It may have been created in the meantime, or kept for a reader that reconnects
     // after a seek.
-    return subscriptions.byName.get(name) ?? subscriptions.addNonDurable(name, ledger.newNonDurableCursor(name, start));
+    const existing = subscriptions.byName.get(name);
+    if (existing !== undefined) return existing;
+    const cursor = ledger.newNonDurableCursor(name, start);
+    const subscription = subscriptions.addNonDurable(name, cursor);
+    if (command.subscriptionProperties?.length) await setOwnProperties(cursor, propertiesOf(command));
+    return subscription;
   }
+}
+
+function propertiesOf({ subscriptionProperties = [] }: CommandSubscribe): Record<string, string> {
+  return Object.fromEntries(subscriptionProperties.map(({ key, value }) => [key, value]));
 }

@@ -33,7 +33,6 @@ export class TopicSubscriptionContext implements SubscriptionContext {
   readonly clock: Clock;
   readonly ledger: ManagedLedger;
   readonly topicName: string;
-  readonly countsBatches: boolean;
   readonly failoverDelayMs: number;
   readonly onError: (error: unknown) => void;
   readonly dispatchLimits: () => readonly DispatchLimit[];
@@ -51,7 +50,6 @@ export class TopicSubscriptionContext implements SubscriptionContext {
     this.clock = context.clock;
     this.ledger = topic.ledger;
     this.topicName = topic.name.toString();
-    this.countsBatches = context.settings.dispatchThrottlingOnBatchMessageEnabled;
     this.failoverDelayMs = context.settings.activeConsumerFailoverDelayTimeMillis;
     this.onError = context.onError;
     this.dispatchLimits = rates.dispatchLimitsOf(name);
@@ -61,6 +59,10 @@ export class TopicSubscriptionContext implements SubscriptionContext {
     this.#name = name;
     this.#cursor = cursor;
     this.policiesChanged();
+  }
+
+  get countsBatches(): boolean {
+    return this.#settings.dispatchThrottlingOnBatchMessageEnabled;
   }
 
   /** Copies the policies that each delivery reads. With many topics, each lookup would miss the CPU cache. */
