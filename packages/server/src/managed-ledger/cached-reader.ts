@@ -16,6 +16,8 @@ export interface CachedReaderOptions {
 
 /** Reads the entries of one managed ledger from the cache or from its ledgers. */
 export class CachedReader {
+  /** Number of entries that `read` has returned. */
+  entriesRead = 0;
   readonly #options: CachedReaderOptions;
   readonly #budget: EntryCacheBudget;
   readonly #cache: EntryCache;
@@ -54,6 +56,7 @@ export class CachedReader {
     try {
       const entries = await (await opening).read(first, last);
       this.#budget.stats.misses += entries.length;
+      this.entriesRead += entries.length;
       return entries.map((entry) => new Entry(ledgerId, entry.entryId, entry.payload));
     } catch (error) {
       // Read again if the ledger has moved in the meantime.

@@ -121,6 +121,10 @@ export class LogManagedLedger extends ReadableLedger implements ManagedLedger {
     return this.settings.writeQuorum;
   }
 
+  get entriesRead(): number {
+    return this.#entries.entriesRead;
+  }
+
   get entriesAdded(): number {
     return this.#log.entriesAdded;
   }

@@ -79,6 +79,8 @@ export interface ManagedLedger {
   readonly backlogBytes: number;
   /** Number of entries appended since this owner opened the managed ledger. */
   readonly entriesAdded: number;
+  /** Number of entries read from ledgers, and not from the cache, since the managed ledger was opened. */
+  readonly entriesRead: number;
   readonly cursors: ReadonlyMap<string, ManagedCursor>;
   readonly ledgers: readonly LedgerInfo[];
   /** The entries that compaction has kept. */
@@ -157,6 +159,18 @@ export interface PositionRange {
   upperInclusive: Position;
 }
 
+/** Where a durable cursor is stored, and its writes since it was opened. */
+export interface CursorStorage {
+  /** Id of the cursor's ledger, or -1 if its state is in the metadata. */
+  readonly ledgerId: number;
+  /** The last entry that this broker has written to that ledger, or -1. */
+  readonly lastEntryId: number;
+  readonly ledgerWrites: number;
+  readonly ledgerFailures: number;
+  readonly metadataWrites: number;
+  readonly metadataFailures: number;
+}
+
 /**
  * The acknowledgements of one subscription: all entries up to `markDeleted`, and individual entries or messages after
  * that position.
@@ -168,6 +182,8 @@ export interface ManagedCursor extends EntrySource {
   readonly markDeleted: Position;
   /** When `markDeleted` last moved, in ms since 1970. 0 if it has not moved since the cursor was opened. */
   readonly markDeletedMs: number;
+  /** Undefined for a non-durable cursor. */
+  readonly storage: CursorStorage | undefined;
   /** Position of the next entry that `read` returns. */
   readonly readPosition: Position;
   readonly properties: Readonly<Record<string, string>>;

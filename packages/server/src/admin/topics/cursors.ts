@@ -101,7 +101,7 @@ export async function expireByPosition(call: AdminCall): Promise<void> {
     const what = `Expire message by position not issued on topic ${topic.name} for subscription ${subscription.name}`;
     throw new AdminError(409, `${what} ${why}`);
   }
-  subscription.expireUpTo(position);
+  subscription.expireMessages(position);
 }
 
 /** Returns Pulsar's error message unchanged, because tools recognize it. */

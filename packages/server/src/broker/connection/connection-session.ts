@@ -65,6 +65,15 @@ export class ConnectionSession implements ProducerSession, ConsumerSession {
     return this.#channel.remoteAddress;
   }
 
+  get role(): string | undefined {
+    const { client } = this.#connection;
+    return client?.originalRole ?? client?.role;
+  }
+
+  get supportsPartialProducer(): boolean {
+    return this.#connection.client?.features.supportsPartialProducer === true;
+  }
+
   get clientVersion(): string {
     return this.#connection.client?.clientVersion ?? "";
   }

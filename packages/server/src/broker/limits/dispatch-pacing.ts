@@ -7,7 +7,7 @@ export interface DispatchLimit {
   rate: RateLimit;
 }
 
-/** How often each limit has stopped the delivery, with Pulsar's names. */
+/** How often each limit has stopped the delivery or shortened a read, with Pulsar's names. */
 export interface DispatchThrottling {
   dispatchThrottledMsgEventsBySubscriptionLimit: number;
   dispatchThrottledBytesEventsBySubscriptionLimit: number;
@@ -76,9 +76,11 @@ export class DispatchPacing {
   readable(entriesMax: number, bytesMax: number, messagesPerEntry: number): { entries: number; bytes: number } {
     let entries = entriesMax;
     let bytes = bytesMax;
-    for (const { rate } of this.#activeLimits()) {
+    for (const { scope, rate } of this.#activeLimits()) {
       const available = rate.available();
       const perEntry = this.#options.countsBatches?.() ? 1 : messagesPerEntry;
+      if (available.messages / perEntry < entries) this.#throttled[`dispatchThrottledMsgEventsBy${scope}Limit`]++;
+      if (available.bytes < bytes) this.#throttled[`dispatchThrottledBytesEventsBy${scope}Limit`]++;
       entries = Math.min(entries, Math.max(1, Math.ceil(available.messages / perEntry)));
       bytes = Math.min(bytes, Math.max(1, Math.ceil(available.bytes)));
     }

@@ -290,6 +290,7 @@ export class DispatchedConsumer implements AttachedConsumer {
       connectedSinceMs: this.#connectedSinceMs,
       address: options.session.remoteAddress,
       clientVersion: options.session.clientVersion,
+      role: options.session.role,
       metadata: options.metadata,
       keyHashRanges: this.#dispatcher.keyHashRanges(this),
       times: this.#times,

@@ -27,6 +27,8 @@ export interface Delivery {
 export interface ConsumerSession {
   readonly remoteAddress: string;
   readonly clientVersion: string;
+  /** The role of the client. Undefined without authentication. */
+  readonly role?: string | undefined;
   /** Whether the socket has room. If not, deliveries wait for `onWritable`. */
   readonly writable: boolean;
   /** Sends a MESSAGE command for each delivery, in order. */
@@ -102,6 +104,7 @@ export interface ConsumerStats {
   connectedSinceMs: number;
   address: string;
   clientVersion: string;
+  role: string | undefined;
   metadata: Readonly<Record<string, string>>;
   /** The hash ranges of a Key_Shared consumer, sorted. */
   keyHashRanges: readonly HashRange[] | undefined;
@@ -178,6 +181,12 @@ export interface SubscriptionStats {
   consumers: readonly ConsumerStats[];
   lastConsumedTimestamp: number;
   lastAckedTimestamp: number;
+  /** Number of entries that have expired. */
+  expiredCounter: number;
+  /** When entries last expired, in ms since 1970, or 0. */
+  lastExpireTimestamp: number;
+  /** Number of entries of a non-persistent topic that no consumer had permits for. */
+  droppedCounter: number;
 }
 
 /** A subscription of a persistent topic: a cursor, its consumers, and the dispatcher between them. */
@@ -217,6 +226,8 @@ export interface Subscription {
   clearBacklog(): void;
   /** Acknowledges all entries published before a time in ms since 1970. */
   expireBefore(timestampMs: number): Promise<void>;
+  /** Acknowledges all entries up to and including a position, and counts them as expired. */
+  expireMessages(position: Position): void;
   /** Acknowledges all entries up to and including a position. */
   expireUpTo(position: Position): void;
   stats(): SubscriptionStats;

@@ -59,6 +59,8 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
   #redelivered = 0;
   lastConsumedMs = 0;
   lastAckedMs = 0;
+  #expired = 0;
+  #lastExpiredMs = 0;
 
   constructor(context: SubscriptionContext, name: string, cursor: ManagedCursor) {
     this.context = context;
@@ -325,7 +327,15 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
   async expireBefore(timestampMs: number): Promise<void> {
     const { ledger } = this.context;
     const newest = await ledger.findNewestMatching((entry) => entry.metadata.publishTime <= timestampMs);
-    if (newest !== undefined) this.expireUpTo(newest);
+    if (newest !== undefined) this.expireMessages(newest);
+  }
+
+  expireMessages(position: Position): void {
+    const before = this.cursor.backlogEntries;
+    this.expireUpTo(position);
+    if (this.cursor.backlogEntries >= before) return;
+    this.#expired += before - this.cursor.backlogEntries;
+    this.#lastExpiredMs = this.context.clock.now();
   }
 
   expireUpTo(position: Position): void {
@@ -365,6 +375,9 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
       readFailures: this.reads.failures,
       readsFail: this.reads.failing,
       throttled: this.rates.throttled,
+      expiredCounter: this.#expired,
+      lastExpireTimestamp: this.#lastExpiredMs,
+      droppedCounter: 0,
       isReplicated: isReplicated(this.cursor),
       properties: ownProperties(this.cursor),
       consumers,

@@ -13,6 +13,8 @@ export interface ProducerStats {
   msgInCounter: number;
   bytesInCounter: number;
   chunkedMessageCounter: number;
+  /** Whether the client can connect a producer to only some partitions of a topic. */
+  supportsPartialProducer: boolean;
 }
 
 export interface TopicStats {
@@ -42,6 +44,8 @@ export interface TopicStats {
   publishRateLimitedTimes: number;
   /** The sizes of the entries, and the time to store them. Undefined for a non-persistent topic. */
   entries: EntryHistograms | undefined;
+  /** Number of entries read from ledgers, and not from the cache. Default: 0. */
+  entriesRead?: number;
   /** Undefined if the topic does not use compaction. */
   compaction: CompactionStats | undefined;
   /** The transactions with messages in the topic. Undefined if the topic does not use transactions. */
@@ -138,6 +142,7 @@ export function producerStatsOf(producer: AttachedProducer): ProducerStats {
     msgInCounter: producer.msgInCounter,
     bytesInCounter: producer.bytesInCounter,
     chunkedMessageCounter: producer.chunkedMessageCounter,
+    supportsPartialProducer: producer.session.supportsPartialProducer ?? false,
   };
 }
 

@@ -7,6 +7,7 @@ import { managedLedgerName } from "../resources/names.ts";
 import { TurnGate } from "../turns/turn-gate.ts";
 import { ForeignNamespaceError, isForeign } from "./foreign-namespace.ts";
 import { ledgerOptionsOf } from "./ledger-options.ts";
+import { LoadTimes } from "./load-times.ts";
 import { NonPersistentTopic } from "./non-persistent/non-persistent-topic.ts";
 import { PersistentTopic } from "./persistent-topic.ts";
 import { isReserved } from "./subscribing/subscriptions.ts";
@@ -41,6 +42,7 @@ export type TopicUser = "client" | "cluster";
  * closing topic waits until the topic has closed, then loads it again.
  */
 export class Topics {
+  readonly loadTimes: LoadTimes = new LoadTimes();
   readonly #options: TopicsOptions;
   readonly #loaded = new Map<string, Topic>();
   readonly #loading = new Map<string, { readonly name: TopicName; readonly topic: Promise<Topic> }>();
@@ -185,6 +187,7 @@ export class Topics {
     const { context, checkOwnership } = this.#options;
     const key = name.toString();
     const changesBefore = context.policyChanges();
+    const startedMs = context.clock.monotonicMs();
     try {
       await this.#turns.enter();
       // Ignore a failure here. The caller that closes the topic handles it.
@@ -210,11 +213,14 @@ export class Topics {
       await this.#checkStillOwned(topic);
       checkStillOpen(topic);
       this.#loaded.set(key, topic);
+      this.loadTimes.add(context.clock.monotonicMs() - startedMs);
       // Only loaded topics are notified of changes, so the topic may have missed one.
       if (context.policyChanges() !== changesBefore) await topic.policiesChanged();
       return topic;
     } catch (error) {
-      throw toBrokerError(error);
+      const failure = toBrokerError(error);
+      if (failure.code !== ServerError.TopicNotFound) this.loadTimes.failures++;
+      throw failure;
     } finally {
       this.#creating.delete(name);
     }

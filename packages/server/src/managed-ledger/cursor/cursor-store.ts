@@ -37,6 +37,10 @@ export function cursorKey(ledgerName: string, cursorName: string): string {
  * All methods reject with a `ManagedLedgerError`, which is `Fenced` if another broker has taken over the cursor.
  */
 export class CursorStore {
+  ledgerWrites = 0;
+  ledgerFailures = 0;
+  metadataWrites = 0;
+  metadataFailures = 0;
   readonly #options: CursorStoreOptions;
   readonly #key: string;
   #version = -1;
@@ -53,6 +57,10 @@ export class CursorStore {
   /** Id of the cursor's ledger, or -1 if the cursor has no ledger. */
   get ledgerId(): number {
     return this.#ledgerId;
+  }
+
+  get lastEntryId(): number {
+    return this.#writer?.lastConfirmed ?? -1;
   }
 
   /**
@@ -95,8 +103,10 @@ export class CursorStore {
     if (writer !== undefined && !this.#isFull(writer)) {
       try {
         await append(writer, record);
+        this.ledgerWrites++;
         return;
       } catch (error) {
+        this.ledgerFailures++;
         if (error instanceof BookKeeperError && error.code === "LedgerFenced") throw this.#fenced(error);
         // After any other failure, continue and store the state in a new ledger.
       }
@@ -167,7 +177,9 @@ export class CursorStore {
     let writer: LedgerWriter | undefined;
     try {
       writer = await this.#newLedger(record);
+      this.ledgerWrites++;
     } catch (error) {
+      this.ledgerFailures++;
       if (!(error instanceof BookKeeperError) || error.code === "MetadataUnavailable") {
         throw fromMetadataError(error, this.#key);
       }
@@ -203,7 +215,9 @@ export class CursorStore {
       const put = { expectedVersion: this.#version };
       const { stat } = await this.#options.metadata.put(this.#key, bytes, put);
       this.#version = stat.version;
+      this.metadataWrites++;
     } catch (error) {
+      this.metadataFailures++;
       if (error instanceof MetadataError && error.code === "Unavailable") this.#unconfirmedPut = bytes;
       if (error instanceof MetadataError && error.code === "BadVersion" && this.#version >= 0)
         throw this.#fenced(error);

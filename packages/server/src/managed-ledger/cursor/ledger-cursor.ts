@@ -50,6 +50,7 @@ export class LedgerCursor implements ManagedCursor {
   readonly name: string;
   readonly durable: boolean;
   markDeletedMs = 0;
+  readonly storage: CursorStore | undefined;
   readonly #host: CursorHost;
   readonly #acks: AckState;
   readonly #persister: CursorPersister | undefined;
@@ -69,6 +70,7 @@ export class LedgerCursor implements ManagedCursor {
   constructor({ name, host, record, store }: LedgerCursorOptions) {
     this.name = name;
     this.durable = store !== undefined;
+    this.storage = store;
     this.#host = host;
     this.#acks = new AckState(host.list, record.markDeleted);
     this.#acks.restore(record);

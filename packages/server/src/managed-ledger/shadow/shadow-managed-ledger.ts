@@ -50,6 +50,8 @@ export class ShadowManagedLedger extends ReadableLedger implements ManagedLedger
   readonly writeQuorum = 0;
   readonly tiered: TieredLedgers = new NoTieredLedgers();
   entriesAdded = 0;
+  /** The source counts the entries that a shadow reads. */
+  readonly entriesRead = 0;
   readonly #options: ShadowManagedLedgerOptions;
   readonly #source: ReadableLedger | undefined;
   readonly #records: ManagedLedgerRecordStore;

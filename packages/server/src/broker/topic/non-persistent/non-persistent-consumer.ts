@@ -90,6 +90,7 @@ export class NonPersistentConsumer implements BrokerConsumer {
       connectedSinceMs: this.#connectedSinceMs,
       address: session.remoteAddress,
       clientVersion: session.clientVersion,
+      role: session.role,
       keyHashRanges: undefined,
       times: newConsumerTimes(),
       messagesPerEntry: 0,

@@ -38,11 +38,6 @@ export class NonPersistentSubscription {
     return this.#consumers;
   }
 
-  /** Number of messages dropped because no consumer had permits. */
-  get dropped(): number {
-    return this.#dropped;
-  }
-
   add(options: ConsumerOptions): NonPersistentConsumer {
     const [first] = this.#consumers;
     if (first !== undefined && options.type !== this.#type) throw busy("Subscription is of different type");
@@ -106,6 +101,9 @@ export class NonPersistentSubscription {
       throttled: NOT_THROTTLED,
       lastConsumedTimestamp: 0,
       lastAckedTimestamp: 0,
+      expiredCounter: 0,
+      lastExpireTimestamp: 0,
+      droppedCounter: this.#dropped,
     };
   }
 

@@ -28,6 +28,8 @@ export interface ProducerTopic {
 export interface ProducerSession {
   readonly remoteAddress: string;
   readonly clientVersion: string;
+  /** Whether the client can connect a producer to only some partitions of a topic. Default: false. */
+  readonly supportsPartialProducer?: boolean;
   /** Whether the connection is open. */
   readonly open: boolean;
   /** Sends SEND_RECEIPT. The position is -1:-1 for a duplicate that was not stored. */
