@@ -146,7 +146,8 @@ function clientOptions(config: ClientConfig): Partial<PulsarClientOptions> {
     authenticateRedirects: flagIn(config.authenticateRedirects),
     operationTimeoutMs: seconds === undefined ? undefined : seconds * 1000,
     connectionTimeoutMs: numberIn(config.connectionTimeoutMs, 1),
-    listenerName: textIn(config.listenerName),
+    // The HTTP lookup of the official client does not name a listener.
+    listenerName: /^https?:/i.test(config.serviceUrl ?? "") ? undefined : textIn(config.listenerName),
     tls: tlsOf(config),
   });
 }

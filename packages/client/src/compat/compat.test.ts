@@ -3,6 +3,7 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { memoryRuntime } from "../testing/fixture.ts";
 import { Client } from "./client.ts";
+import { consumerOptions } from "./consumer-mapping.ts";
 import PulsarByDefault, * as Pulsar from "./index.ts";
 
 interface Started {
@@ -321,5 +322,27 @@ describe("a client of the compatible API", () => {
     const { client } = await start();
     expect(await client.getPartitionsForTopic(topic)).toEqual([topic]);
     expect(await client.close()).toBeNull();
+  });
+});
+
+describe("the compatible API", () => {
+  it("waits at least 100 ms after a negative acknowledgement", () => {
+    const options = consumerOptions({ topic, subscription: "s", nAckRedeliverTimeoutMs: 50 });
+    expect(options.negativeAckRedeliveryDelayMs).toBe(100);
+  });
+
+  it("names no listener in HTTP lookups", async () => {
+    const { network, runtime } = memoryRuntime();
+    const broker = await FakeBroker.start(network);
+    const lookups: string[] = [];
+    const fetch = async ({ url }: Request): Promise<Response> => {
+      if (url.includes("/lookup/")) lookups.push(new URL(url).search);
+      return Response.json({ partitions: 0, brokerUrl: broker.url });
+    };
+    await network.listenHttp({ host: "web", port: 8080 }, { fetch });
+    const client = new Client({ serviceUrl: "http://web:8080", listenerName: "inside" }, runtime);
+    await client.createProducer({ topic });
+    await client.close();
+    expect(lookups).toEqual([""]);
   });
 });

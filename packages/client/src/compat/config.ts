@@ -63,7 +63,7 @@ export interface ClientConfigBase {
   tlsAllowInsecureConnection?: boolean | undefined;
   /** Ignored. */
   statsIntervalInSeconds?: number | undefined;
-  /** The advertised listener of the brokers to connect to. */
+  /** The advertised listener of the brokers to connect to. Ignored with an HTTP service URL. */
   listenerName?: string | undefined;
   /** Receives log messages. Same as `Client.setLogHandler`. */
   log?: LogHandler | undefined;
@@ -186,7 +186,7 @@ export interface ConsumerConfig {
    * timeout. Default 0.
    */
   ackTimeoutMs?: number | undefined;
-  /** Time in ms between a negative acknowledgement and the redelivery. Default 60,000. */
+  /** Time in ms between a negative acknowledgement and the redelivery, at least 100. Default 60,000. */
   nAckRedeliverTimeoutMs?: number | undefined;
   /** Number of messages to fetch per partition before the application receives them. Default 1000. */
   receiverQueueSize?: number | undefined;

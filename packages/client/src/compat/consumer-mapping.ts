@@ -16,6 +16,8 @@ const MODES = {
   AllTopics: "AllTopics",
 } as const;
 const ACK_TIMEOUT_MS_MIN = 10_000;
+/** The official client raises a shorter delay of negative acknowledgements to this one. */
+const NACK_DELAY_MS_MIN = 100;
 
 /** Converts the official client's options. Throws the errors of the official client. */
 export function consumerOptions(c: ConsumerConfig): ConsumerOptions {
@@ -38,7 +40,7 @@ export function consumerOptions(c: ConsumerConfig): ConsumerOptions {
       initialPosition: nameIn(POSITIONS, c.subscriptionInitialPosition),
       consumerName: textIn(c.consumerName),
       ackTimeoutMs,
-      negativeAckRedeliveryDelayMs: nackDelayMs,
+      negativeAckRedeliveryDelayMs: nackDelayMs === undefined ? undefined : Math.max(nackDelayMs, NACK_DELAY_MS_MIN),
       receiverQueueSize: numberIn(c.receiverQueueSize, 0),
       maxTotalReceiverQueueSizeAcrossPartitions: numberIn(c.receiverQueueSizeAcrossPartitions, 1),
       properties: propertiesIn(c.properties),
