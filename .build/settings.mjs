@@ -13,6 +13,7 @@ const SECTIONS = {
   BrokerSettings: "Brokers, topics and ledgers",
   PolicySettings: "Defaults of policies",
   LimitSettings: "Limits",
+  EntrySettings: "Broker entry metadata",
   AccessSettings: "Authentication and permissions",
   ListenerSettings: "Listeners",
   WebSocketSettings: "JSON WebSocket API",

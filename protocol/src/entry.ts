@@ -25,7 +25,7 @@ function hasMagic(entry: Uint8Array, offset: number, magic: number): boolean {
 }
 
 /** Returns the offset of the checksum, which follows the broker's entry metadata if present. */
-function checksumOffset(entry: Uint8Array): number {
+export function checksumOffset(entry: Uint8Array): number {
   return hasMagic(entry, 0, MAGIC_BROKER_ENTRY_METADATA) ? 6 + uint32(entry, 2) : 0;
 }
 

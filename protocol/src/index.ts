@@ -1,4 +1,9 @@
 export { type BatchedMessage, decodeBatch, encodeBatch, encodeBatchedHead } from "./batch.ts";
+export {
+  parseBrokerEntryMetadata,
+  withBrokerEntryMetadata,
+  withoutBrokerEntryMetadata,
+} from "./broker-entry-metadata.ts";
 export { crc32c } from "./crc32c.ts";
 export { decodeName, encodeName } from "./encoded-name.ts";
 export { type ParsedEntry, parseEntry, parseMetadata, verifyChecksum } from "./entry.ts";

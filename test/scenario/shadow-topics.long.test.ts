@@ -62,6 +62,20 @@ describe("a shadow topic", () => {
     expect((await receive(consumer, 1))[0]).toMatch(/^b /);
   });
 
+  it("has the messages that its source stored when it was created, even if it is not listed", async () => {
+    await using t = await startTestCluster({ network: "memory", clock: "virtual" });
+    const producer = await t.client.createProducer({ topic: SOURCE });
+    const id = await producer.send("a");
+    await t.admin.request("PUT", `${PATH}/shadow`, { body: { "PULSAR.SHADOW_SOURCE": SOURCE } });
+    await producer.send("b");
+    await t.admin.topics.unload("shadow");
+    const consumer = await subscribe(t);
+    expect(await receive(consumer, 1)).toEqual([`a ${id}`]);
+    await expect(consumer.receive(5000)).rejects.toThrow();
+    await t.admin.request("PUT", `${PATH}/source/shadowTopics`, { body: [SHADOW] });
+    expect((await receive(consumer, 1))[0]).toMatch(/^b /);
+  });
+
   it("gets no messages while its source does not list it, even after an unload", async () => {
     await using t = await start();
     const producer = await t.client.createProducer({ topic: SOURCE });

@@ -2,7 +2,7 @@ import { type Context, Hono } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { AdminCall, type AdminServer } from "./admin-call.ts";
 import { AdminError, adminErrorOf } from "./admin-error.ts";
-import { accessOf, requireAccess } from "./admin-permission.ts";
+import { requirePermission } from "./admin-permission.ts";
 import type { Method, Operation } from "./operation.ts";
 import { OperationRouter } from "./operation-router.ts";
 import { FORMER_OPERATIONS, OPERATIONS } from "./operation-table.ts";
@@ -43,9 +43,7 @@ function errorResponse(c: Context, status: number, reason: string): Response {
 }
 
 async function perform({ permission, action }: Operation, call: AdminCall): Promise<Response> {
-  const access = accessOf(permission, call);
-  const { authorizer } = call.server;
-  if (access !== undefined) await requireAccess(authorizer, call.c.env, access.action, access.resource);
+  await requirePermission(permission, call);
   if (typeof action === "string") throw new AdminError(501, action);
   const result = await action(call);
   if (result instanceof Response) return result;

@@ -13,7 +13,7 @@ import type { Permission } from "./operation.ts";
 import type { RequestBindings } from "./request-bindings.ts";
 
 /** Returns the action and resource of a permission. Returns undefined if all clients have the permission. */
-export function accessOf(permission: Permission, call: AdminCall): { action: Action; resource: Resource } | undefined {
+function accessOf(permission: Permission, call: AdminCall): { action: Action; resource: Resource } | undefined {
   if (permission === "anyone") return undefined;
   if (permission === "super user") {
     return { action: "SUPER_USER", resource: { type: "cluster", name: call.c.req.path } };
@@ -22,6 +22,20 @@ export function accessOf(permission: Permission, call: AdminCall): { action: Act
   const name = type === "topic" ? call.topic.toString() : type === "namespace" ? call.namespace : call.param("tenant");
   const subscription = call.c.req.param("subscription") === undefined ? undefined : call.subscription;
   return { action, resource: { type, name, subscription } };
+}
+
+/** Throws an `AdminError` if the client lacks a permission. As in Pulsar, its status is 404 if the tenant is missing. */
+export async function requirePermission(permission: Permission, call: AdminCall): Promise<void> {
+  const access = accessOf(permission, call);
+  if (access === undefined) return;
+  try {
+    await requireAccess(call.server.authorizer, call.c.env, access.action, access.resource);
+  } catch (error) {
+    const { settings, resources } = call.context;
+    const tenant = access.resource.type === "cluster" ? undefined : call.c.req.param("tenant");
+    if (!settings.authorizationEnabled || tenant === undefined || (await resources.tenants.get(tenant))) throw error;
+    throw new AdminError(404, "Tenant does not exist", { cause: error });
+  }
 }
 
 /** Throws an `AdminError` if the authorizer denies an action. */

@@ -13,6 +13,7 @@ import { type Bundle, bundleOf, bundlesOf } from "../broker/ownership/bundle.ts"
 import { bundleHash } from "../broker/ownership/bundle-hash.ts";
 import { ownerOf } from "../broker/ownership/owner-of.ts";
 import { hex32 } from "../broker/policies/policies.ts";
+import { CHANGE_EVENTS, isSystemTopic } from "../broker/policies/system-topics.ts";
 import type { DynamicSettings } from "../broker/resources/dynamic-settings.ts";
 import type { Resources } from "../broker/resources/resources.ts";
 import type { BrokerSettings } from "../broker/settings/broker-settings.ts";
@@ -117,9 +118,20 @@ export class ClusterAdmin implements AdminContext {
 
   async topic(name: TopicName, create: boolean): Promise<AdminTopic | undefined> {
     const owner = await this.ownerOf(name);
-    if (!create && !(await owner.topics.exists(name))) return undefined;
-    const topic = await owner.topics.load(name, create ? "always" : "never");
+    const creates = create || (await this.#isExpected(name));
+    if (!creates && !(await owner.topics.exists(name))) return undefined;
+    const topic = await owner.topics.load(name, creates ? "always" : "never");
     return topic instanceof PersistentTopic ? topic : undefined;
+  }
+
+  /**
+   * Returns whether Pulsar would have created a topic by itself: `__change_events` of a namespace in use. This server
+   * creates it on demand, so that a namespace costs no ledger.
+   */
+  async #isExpected(name: TopicName): Promise<boolean> {
+    if (name.localName !== CHANGE_EVENTS || !isSystemTopic(name.toString())) return false;
+    const isInUse = this.loadedTopics().some((other) => other.name.namespace === name.namespace);
+    return isInUse && (await this.resources.partitionedTopics.partitions(name)) === 0;
   }
 
   nonPersistentTopic(name: TopicName): Topic | undefined {

@@ -8,7 +8,8 @@ import type { Authenticator } from "./auth/authenticator.ts";
 import type { Authorizer } from "./auth/authorizer.ts";
 import { BrokerError } from "./broker-error.ts";
 import { BrokerConnection, type BrokerConnectionOptions } from "./connection/broker-connection.ts";
-import type { BrokerContext, ClientConnection } from "./connection/broker-context.ts";
+import type { BrokerContext } from "./connection/broker-context.ts";
+import { ClientConnections, rejectChannel } from "./connection/client-connections.ts";
 import type { CommandInterceptor } from "./connection/command-interceptor.ts";
 import { COMMANDS } from "./connection/command-table.ts";
 import { ConnectionCounters } from "./connection/connection-counters.ts";
@@ -108,7 +109,7 @@ export class Broker implements BrokerContext, AsyncDisposable {
   readonly scalable: BrokerScalableTopics;
   readonly transactions: BrokerTransactions;
   readonly lookupLimit: RequestLimit;
-  readonly connections: Set<ClientConnection> = new Set();
+  readonly connections: ClientConnections = new ClientConnections();
   readonly counters: ConnectionCounters = new ConnectionCounters();
   readonly publishBuffer: PublishBuffer;
   readonly replication: BrokerReplication;
@@ -268,12 +269,13 @@ export class Broker implements BrokerContext, AsyncDisposable {
 
   /** Serves a connection. */
   accept(channel: Channel, from: Pick<BrokerConnectionOptions, "proxy" | "listener"> = {}): void {
-    const { brokerMaxConnections } = this.settings;
+    const exceeded = this.connections.exceededLimit(channel, this.settings);
     this.counters.created++;
-    if (this.#closing !== undefined || (brokerMaxConnections > 0 && this.connections.size >= brokerMaxConnections)) {
+    if (this.#closing !== undefined || exceeded !== undefined) {
       this.counters.rejected++;
       this.counters.closed++;
-      channel.destroy(new Error("the broker does not accept more connections"));
+      if (exceeded === undefined) channel.destroy(new Error("the broker is closing"));
+      else rejectChannel(channel, exceeded);
       return;
     }
     BrokerConnection.accept({ ...from, channel, broker: this, commands: COMMANDS });

@@ -134,6 +134,7 @@ async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise
     clusterName: options.clusterName,
     clock,
     load: async (topic) => (await ownerOf(directory.all[0], topic, false)).topics.load(topic, "always"),
+    partitionsOf: (topic): Promise<number> => resources.partitionedTopics.partitions(topic),
     onError: (error) => options.onError?.(error),
   });
   const resources = new Resources(session, clock, options.settings, policyEvents.changed);

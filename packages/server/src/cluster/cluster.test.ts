@@ -176,7 +176,7 @@ describe("a cluster", () => {
       { settings: { authenticationEnabled: true, authenticationProviders: `${AUTH}.AuthenticationProviderTls` } },
       /^AuthenticationProviderTls needs the authorities .*\(tls\.ca\)$/,
     ],
-    [{ settings: { maxMessageSize: "big" } }, /^settings\.maxMessageSize must be an integer from 1024/],
+    [{ settings: { maxMessageSize: "big" } }, /^settings\.maxMessageSize must be an integer from 1 /],
     [{ settings: { allowAutoTopicCreation: "yes" } }, /must be true or false, not "yes"$/],
     [{ settings: { allowAutoTopicCreationType: "some" } }, /must be one of non-partitioned, partitioned, not "some"$/],
   ])("rejects an invalid option and lists its valid values: %o", async (options, message) => {

@@ -4,6 +4,7 @@ import { BookKeeperError } from "../bookkeeper/client/bookkeeper-error.ts";
 import type { LedgerWriter } from "../bookkeeper/client/ledger-writer.ts";
 import { type KeyWrite, MetadataError } from "../metadata/metadata-store.ts";
 import type { CachedReader } from "./cached-reader.ts";
+import { EntryStamper } from "./entry-stamper.ts";
 import type { LedgerClient } from "./ledger-client.ts";
 import type { LedgerList, LedgerSlot } from "./ledger-list.ts";
 import { propertiesOf } from "./ledger-properties.ts";
@@ -78,6 +79,10 @@ export class AppendLog implements AppendOwner {
   #terminatedAt: Position | undefined;
   #lastConfirmed: Position = { ledgerId: -1, entryId: -1 };
   #entriesAdded = 0;
+  /** Undefined unless entries get broker entry metadata. */
+  readonly #stamper: EntryStamper | undefined;
+  /** The index of the last acknowledged message. Kept while indexes are disabled, so that they can continue later. */
+  #lastIndex: number | undefined;
   /** Appends whose result the writer has not reported. */
   #pending = 0;
   #nextTryAtMs = Number.NEGATIVE_INFINITY;
@@ -97,6 +102,8 @@ export class AppendLog implements AppendOwner {
     this.#clock = options.clock;
     this.#list = options.list;
     this.settings = options.settings;
+    const { stamps } = options.settings;
+    if (stamps.timestamp || stamps.index) this.#stamper = new EntryStamper(stamps, options.clock);
   }
 
   get lastConfirmed(): Position {
@@ -118,6 +125,7 @@ export class AppendLog implements AppendOwner {
    */
   async start(record: ManagedLedgerRecord, cursors: readonly KeyWrite[]): Promise<void> {
     this.#terminatedAt = record.terminatedAt;
+    this.#lastIndex = record.lastIndex ?? (this.settings.stamps.index ? -1 : undefined);
     this.#lastConfirmed = this.#list.lastEntry();
     if (record.terminatedAt !== undefined) {
       await this.#options.records.saveWith(this.record(), cursors);
@@ -147,6 +155,7 @@ export class AppendLog implements AppendOwner {
     this.#list.grow(ledger.slot, append.data.length);
     this.#lastConfirmed = position;
     this.#entriesAdded++;
+    if (this.#stamper !== undefined) this.#lastIndex = entry.lastIndex ?? this.#lastIndex;
     this.#options.entries.added(entry);
     this.#resultReported();
     append.listener.onAppended(position);
@@ -215,7 +224,8 @@ export class AppendLog implements AppendOwner {
 
   record(): ManagedLedgerRecord {
     const ledgers = this.#list.slots.map(recordOf);
-    return this.#terminatedAt === undefined ? { ledgers } : { ledgers, terminatedAt: this.#terminatedAt };
+    const record = this.#lastIndex === undefined ? { ledgers } : { ledgers, lastIndex: this.#lastIndex };
+    return this.#terminatedAt === undefined ? record : { ...record, terminatedAt: this.#terminatedAt };
   }
 
   /** Ends the log because another broker has taken over. Returns the error for the caller to throw. */
@@ -241,6 +251,10 @@ export class AppendLog implements AppendOwner {
   }
 
   #write(ledger: OpenLedger, append: PendingAppend): void {
+    if (this.#stamper !== undefined) {
+      if (this.#pending === 0) this.#stamper.continueAfter(this.#lastIndex ?? -1);
+      this.#stamper.stamp(append);
+    }
     this.#pending++;
     ledger.sentEntries++;
     ledger.sentBytes += append.data.length;
@@ -415,12 +429,12 @@ export class AppendLog implements AppendOwner {
    */
   async #createListed(others: readonly KeyWrite[]): Promise<LedgerWriter> {
     const { records, name } = this.#options;
-    const { ledgers } = this.record();
+    const record = this.record();
     try {
       const writer = await this.#createLedger({
         evenIfReadOnly: true,
         alongside: ({ ledgerId, createdMs }) => [
-          records.writeOf({ ledgers: [...ledgers, openedLedger(ledgerId, createdMs)] }),
+          records.writeOf({ ...record, ledgers: [...record.ledgers, openedLedger(ledgerId, createdMs)] }),
           ...others,
         ],
       });

@@ -2,6 +2,7 @@ import { BookKeeperError } from "../bookkeeper/client/bookkeeper-error.ts";
 import type { LedgerClient } from "./ledger-client.ts";
 import type { LedgerList } from "./ledger-list.ts";
 import type { LedgerRecord, ManagedLedgerRecord } from "./managed-ledger-record.ts";
+import type { Entry, Position } from "./position.ts";
 
 /**
  * Fills the list of ledgers from the previous owner's record. Recovers the last ledger to find its end, which fences
@@ -21,6 +22,22 @@ export async function recoverLedgers(
     if (known.entries > 0) list.append({ ...known, closedAtMs: known.closedAtMs ?? known.createdMs });
     else bookkeeper.deleteLedger(known.ledgerId).catch(() => undefined);
   }
+}
+
+/**
+ * Returns the previous owner's record with the index of the last message. Reads the last entry if it is newer than the
+ * record can know.
+ */
+export async function withLastIndex(
+  record: ManagedLedgerRecord,
+  list: LedgerList,
+  read: (position: Position) => Promise<Entry | undefined>,
+): Promise<ManagedLedgerRecord> {
+  const open = record.ledgers.at(-1);
+  const last = list.lastEntry();
+  if (record.lastIndex === undefined || open?.ledgerId !== last.ledgerId || open.closedAtMs !== undefined)
+    return record;
+  return { ...record, lastIndex: (await read(last))?.lastIndex ?? record.lastIndex };
 }
 
 /**

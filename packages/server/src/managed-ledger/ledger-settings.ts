@@ -20,6 +20,7 @@ const DEFAULTS: ManagedLedgerSettings = {
   cursorMaxEntriesPerLedger: 50_000,
   cursorRolloverMs: 14_400_000,
   offload: OFFLOAD_DEFAULTS,
+  stamps: { timestamp: false, index: false },
 };
 
 /** Returns a copy of `base` with the given options changed. */

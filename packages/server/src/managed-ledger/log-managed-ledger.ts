@@ -3,7 +3,7 @@ import { AppendLog } from "./append-log.ts";
 import { CachedReader } from "./cached-reader.ts";
 import { COMPACTION_CURSOR } from "./compacted/compacted-ledger.ts";
 import type { EntryCacheBudget } from "./entry-cache.ts";
-import { recoverLedgers } from "./ledger-recovery.ts";
+import { recoverLedgers, withLastIndex } from "./ledger-recovery.ts";
 import { settingsOf } from "./ledger-settings.ts";
 import type {
   AppendListener,
@@ -222,8 +222,9 @@ export class LogManagedLedger extends ReadableLedger implements ManagedLedger {
   }
 
   async #takeOver(): Promise<void> {
-    const record = (await this.#records.load()) ?? { ledgers: [] };
-    await recoverLedgers(this.dataLedgers, record, this.list);
+    const stored = (await this.#records.load()) ?? { ledgers: [] };
+    await recoverLedgers(this.dataLedgers, stored, this.list);
+    const record = await withLastIndex(stored, this.list, (position) => this.readEntry(position));
     const claims = await this.registry.claim();
     await this.#log.start(record, claims.writes);
     await this.registry.recover(claims);

@@ -20,6 +20,13 @@ export interface LedgerRecord {
 export interface ManagedLedgerRecord {
   ledgers: readonly LedgerRecord[];
   terminatedAt?: Position;
+  /**
+   * The index of the last message when the record was stored, or -1. Only the last ledger can have later messages.
+   * Missing if indexes have never been enabled.
+   */
+  lastIndex?: number;
+  /** For a shadow: the last ledger of its source, as it was when the shadow was created. */
+  inherited?: Pick<LedgerRecord, "ledgerId" | "entries" | "sizeBytes">;
 }
 
 /** Returns a copy of the list with another copy in tiered storage for one ledger. */

@@ -266,12 +266,25 @@ test("a managed ledger keeps the first ledger with an unacknowledged entry, and 
   const positions = await appendMany(ledger, 7);
   for (const [i, position] of positions.entries()) if (i !== 2) cursor.acknowledge(position);
   await fixture.clock.settle();
+  // The cursor is at the end of the first ledger, and has not left it.
+  expect(ledger.ledgers.map((l) => l.entries)).toEqual([2, 2, 2, 1]);
+  await ledger.trim();
   expect(ledger.ledgers.map((l) => l.entries)).toEqual([2, 2, 1]);
   expect(cursor.backlogEntries).toBe(1);
   cursor.acknowledge(positions[2] as never);
   await fixture.clock.settle();
   expect(ledger.ledgers.map((l) => l.entries)).toEqual([1]);
   expect(cursor.markDeleted).toEqual(positions[6]);
+});
+
+test("a reader that passes the end of a ledger does not delete it", async () => {
+  const fixture = await StorageFixture.start();
+  await appendMany(await fixture.open(), 2);
+  const ledger = await fixture.open();
+  const reader = ledger.newNonDurableCursor("reader", { ledgerId: -1, entryId: -1 });
+  reader.acknowledgeCumulative(await append(ledger, "later"));
+  await fixture.clock.settle();
+  expect(ledger.entryCount).toBe(3);
 });
 
 test("a managed ledger deletes acknowledged ledgers that exceed either the retention time or the retention size", async () => {

@@ -320,4 +320,14 @@ export interface ManagedLedgerOptions {
   cursorRolloverMs?: number;
   /** When and where closed ledgers are offloaded. Default: they stay on the bookies. */
   offload?: OffloadOptions;
+  /** What is added to each entry. Only for entries with messages. Cannot be changed later. Default: nothing. */
+  stamps?: EntryStamps;
+}
+
+/** The fields of the broker entry metadata. */
+export interface EntryStamps {
+  /** Whether entries get the time at which they are written. */
+  readonly timestamp: boolean;
+  /** Whether entries get the number of their last message, counted from 0. */
+  readonly index: boolean;
 }

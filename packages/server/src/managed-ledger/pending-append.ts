@@ -10,7 +10,7 @@ export interface AppendOwner {
 
 /** An append that is not acknowledged yet. If a ledger's writer fails, the append moves to the next ledger. */
 export class PendingAppend implements LedgerAppendListener {
-  readonly data: Uint8Array;
+  data: Uint8Array;
   readonly listener: AppendListener;
   readonly messageCountIfPlain: number | undefined;
   readonly #owner: AppendOwner;

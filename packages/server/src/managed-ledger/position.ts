@@ -1,4 +1,10 @@
-import { type Decoded, isBatchSize, type MessageMetadata, parseMetadata } from "@pulsewire/protocol";
+import {
+  type Decoded,
+  isBatchSize,
+  type MessageMetadata,
+  parseBrokerEntryMetadata,
+  parseMetadata,
+} from "@pulsewire/protocol";
 
 /** A position in a managed ledger. Entry -1 is the position before the first entry of a ledger. */
 export interface Position {
@@ -31,8 +37,8 @@ export function isPlain({ markerType, uuid, deliverAtTime }: MessageMetadata): b
 }
 
 /**
- * One stored entry. `data` contains the checksum, metadata and payload as the producer sent them. The cache and all
- * consumers share `data`, so it must not be modified.
+ * One stored entry. `data` contains the checksum, metadata and payload as the producer sent them, after the broker
+ * entry metadata if there is any. The cache and all consumers share `data`, so it must not be modified.
  */
 export class Entry implements Position {
   readonly ledgerId: number;
@@ -56,6 +62,19 @@ export class Entry implements Position {
   get metadata(): Decoded<MessageMetadata> {
     this.#metadata ??= parseMetadata(this.data);
     return this.#metadata;
+  }
+
+  /**
+   * The time by which brokers seek and expire the entry, in ms since 1970: their own timestamp, or else the producer's.
+   * Throws a `ProtocolError` if the entry is malformed.
+   */
+  get timestampMs(): number {
+    return parseBrokerEntryMetadata(this.data)?.brokerTimestamp ?? this.metadata.publishTime;
+  }
+
+  /** The index of the entry's last message in its topic. Undefined if the broker has not added one. */
+  get lastIndex(): number | undefined {
+    return parseBrokerEntryMetadata(this.data)?.index;
   }
 
   /** Whether the entry is not a marker, a chunk or a delayed message. Throws a `ProtocolError` if it is malformed. */

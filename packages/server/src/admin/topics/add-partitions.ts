@@ -1,17 +1,19 @@
 import { TopicName } from "@pulsewire/protocol";
 import { BrokerError } from "../../broker/broker-error.ts";
+import { isSystemTopic } from "../../broker/policies/system-topics.ts";
 import { requireRoomForTopics } from "../../broker/topic/topic-count.ts";
 import { inTurns } from "../../broker/turns/time-slices.ts";
 import type { AdminContext } from "../admin-context.ts";
 import { AdminError } from "../admin-error.ts";
 import { partitionsOf } from "../targets/existing-topic.ts";
 
-/** Rejects with status 412 if the namespace would have too many topics. */
+/** Rejects with status 412 if the namespace would have too many topics. System topics do not count. */
 export async function requireRoom(
   { resources, settings }: AdminContext,
   name: TopicName,
   added: number,
 ): Promise<void> {
+  if (isSystemTopic(name.toString())) return;
   const { max_topics_per_namespace: own } = (await resources.namespaces.get(name.namespace)) ?? {};
   try {
     await requireRoomForTopics(resources, name.namespace, added, own ?? settings.maxTopicsPerNamespace);

@@ -1,3 +1,5 @@
+import type { TopicName } from "@pulsewire/protocol";
+import { isSystemTopic } from "../../broker/policies/system-topics.ts";
 import { inTurns } from "../../broker/turns/time-slices.ts";
 import type { AdminCall } from "../admin-call.ts";
 import { AdminError } from "../admin-error.ts";
@@ -43,8 +45,13 @@ export async function unloadTopic({ context, topic }: AdminCall): Promise<void> 
 
 export async function terminateTopic(call: AdminCall): Promise<unknown> {
   if (!call.topic.persistent) throw new AdminError(405, "Termination of a non-persistent topic is not allowed");
+  checkMayTerminate(call.topic);
   const topic = await singleTopic(call, "Termination of a partitioned topic is not allowed");
   return messageIdJson(await topic.terminate(), -1);
+}
+
+function checkMayTerminate(topic: TopicName): void {
+  if (isSystemTopic(topic.toString())) throw new AdminError(405, "Termination of a system topic is not allowed");
 }
 
 /** Terminates all partitions. Returns the last message id of each. */
@@ -53,6 +60,7 @@ export async function terminatePartitions({ context, topic }: AdminCall): Promis
     const advice = "is not allowed using partitioned-terminate, please use terminate commands";
     throw new AdminError(405, `Termination of a non-partitioned topic ${advice}`);
   }
+  checkMayTerminate(topic);
   const last: Record<string, unknown> = {};
   await eachPartition(context, topic, async (partition) => {
     last[partition.name.partitionIndex] = messageIdJson(await partition.terminate(), -1);

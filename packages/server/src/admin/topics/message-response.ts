@@ -49,7 +49,7 @@ const HEADERS: Readonly<Record<string, keyof MessageMetadata>> = {
 
 /** Returns a stored entry as Pulsar's REST API does: the payload as the body, and the metadata as headers. */
 export async function messageResponse(context: AdminContext, visible: VisibleLog, entry: Entry): Promise<Response> {
-  const { metadata, payload } = parseEntry(entry.data);
+  const { metadata, payload, brokerEntryMetadata } = parseEntry(entry.data);
   const isEncrypted = metadata.encryptionKeys.length > 0;
   const headers = new Headers({
     "content-type": "application/octet-stream",
@@ -61,6 +61,9 @@ export async function messageResponse(context: AdminContext, visible: VisibleLog
     const value = metadata[field];
     if (value !== undefined) headers.set(`X-Pulsar-${name}`, headerValue(name, value));
   }
+  const { brokerTimestamp, index } = brokerEntryMetadata ?? {};
+  if (brokerTimestamp !== undefined) headers.set("X-Pulsar-Broker-Entry-METADATA-timestamp", timeText(brokerTimestamp));
+  if (index !== undefined) headers.set("X-Pulsar-Broker-Entry-METADATA-index", String(index));
   for (const cluster of metadata.replicateTo) headers.append("X-Pulsar-replicated-to", headerText(cluster));
   for (const key of metadata.encryptionKeys) {
     headers.append(

@@ -1,4 +1,5 @@
 import { TimeSlices } from "../../broker/turns/time-slices.ts";
+import { EARLIEST_POSITION } from "../../managed-ledger/index.ts";
 import type { AdminCall } from "../admin-call.ts";
 import { AdminError } from "../admin-error.ts";
 import { existingSubscription, singleTopic } from "../targets/existing-topic.ts";
@@ -62,12 +63,27 @@ export async function getMessageIdByTime(call: AdminCall): Promise<unknown> {
     "Get message ID by timestamp on a partitioned topic is not allowed, please try do it on specific topic partition",
   );
   const time = call.integerParam("timestamp");
-  const before = await topic.ledger.findNewestMatching((entry) => entry.metadata.publishTime < time);
+  const before = await topic.ledger.findNewestMatching((entry) => entry.timestampMs < time);
   const position = before === undefined ? topic.ledger.firstPosition : topic.ledger.nextPosition(before);
   return messageIdJson(position, topic.name.partitionIndex);
 }
 
-/** Indexes are part of the broker entry metadata, which the server does not add. Returns Pulsar's error for this case. */
-export function getMessageIdByIndex(): never {
-  throw new AdminError(412, "GetMessageIDByIndex is not allowed when broker entry metadata is disabled");
+/** Returns the id of the entry that contains the message with an index, or the earliest id if it has been deleted. */
+export async function getMessageIdByIndex(call: AdminCall): Promise<unknown> {
+  if (call.context.settings.brokerEntryMetadataInterceptors.length === 0) {
+    throw new AdminError(412, "GetMessageIDByIndex is not allowed when broker entry metadata is disabled");
+  }
+  const text = call.query("index") || "0";
+  if (!/^\d+$/.test(text)) throw new AdminError(404, `Invalid message index: ${text}`);
+  if (!call.topic.persistent)
+    throw new AdminError(405, "Get message id by index on a non-persistent topic is not allowed");
+  const { ledger, name } = await singleTopic(call, "GetMessageIDByIndex is not allowed on partitioned-topic");
+  if (ledger.entryCount === 0) throw new AdminError(404, `No messages found in topic ${name}`);
+  const index = Number(text);
+  const before = await ledger.findNewestMatching(({ lastIndex }) => lastIndex !== undefined && lastIndex < index);
+  const entry = await ledger.readEntry(before === undefined ? ledger.firstPosition : ledger.nextPosition(before));
+  if (entry === undefined) throw new AdminError(404, `Message not found for index ${text}`);
+  const { lastIndex, messageCount } = entry;
+  if (lastIndex === undefined) throw new AdminError(412, "Broker entry metadata is not present in the message");
+  return messageIdJson(index > lastIndex - messageCount ? entry : EARLIEST_POSITION, name.partitionIndex);
 }

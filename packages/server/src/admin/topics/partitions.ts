@@ -37,6 +37,7 @@ export async function getPartitions(call: AdminCall): Promise<unknown> {
   if (topic.toString() === ASSIGN_TOPIC.toString()) {
     return { partitions: context.settings.transactionCoordinatorEnabled ? Math.max(1, partitions) : 0, deleted: false };
   }
+  if (partitions > 1 && context.settings.clientLibraryVersionCheckEnabled) checkClient(call.c.req.header("user-agent"));
   // Pulsar leaves out the properties for a client that may create the topic.
   if (partitions > 0 && !call.flag("checkAllowAutoCreation")) return partitionedMetadata(call, partitions);
   if (partitions > 0 || (await topicExists(context, topic))) return { partitions, deleted: false };
@@ -44,6 +45,16 @@ export async function getPartitions(call: AdminCall): Promise<unknown> {
   const created = call.flag("checkAllowAutoCreation") ? await context.partitionsByPolicy(topic) : undefined;
   if (created === undefined) throw new AdminError(404, `Topic ${topic} not found`);
   return { partitions: created, deleted: false };
+}
+
+/** Throws status 405 for C++ clients before 1.21, which cannot use partitions. The oldest ones send no name. */
+function checkClient(userAgent = ""): void {
+  const problem = "Client lib is not compatible to access partitioned metadata";
+  if (userAgent.trim() === "") throw new AdminError(405, `${problem}: version in user-agent is not present`);
+  const [, major, minor] = (/Pulsar-CPP-v(\d+)\.(\d+)/.exec(userAgent) ?? []).map(Number);
+  if (major === 0 || (major === 1 && (minor as number) < 21)) {
+    throw new AdminError(405, `${problem}: version ${userAgent} is not supported`);
+  }
 }
 
 /** Returns the metadata of a topic with partitions. */

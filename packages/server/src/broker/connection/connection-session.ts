@@ -5,12 +5,14 @@ import {
   CommandTopicMigratedResourceType,
   CommandType,
   type ServerError,
+  withoutBrokerEntryMetadata,
 } from "@pulsewire/protocol";
 import type { Channel, Clock } from "@pulsewire/runtime";
 import type { Position } from "../../managed-ledger/position.ts";
 import { type Destination, isBroker } from "../addresses/broker-urls.ts";
 import type { PublishLimits } from "../limits/rate-wait.ts";
 import { ownValue } from "../policies/own-value.ts";
+import type { EntrySettings } from "../settings/entry-settings.ts";
 import type { ConsumerSession, Delivery } from "../subscription/contracts.ts";
 import type { AttachedProducer, ProducerSession, Publication } from "../topic/publishing/producer.ts";
 import { sourcePositionOf } from "../topic/publishing/remote-producer.ts";
@@ -27,6 +29,8 @@ const MARKER_RECEIPT = 2n ** 63n;
 
 /** The first protocol version with ACTIVE_CONSUMER_CHANGE. */
 const ACTIVE_CONSUMER_VERSION = 12;
+/** The first protocol version with broker entry metadata in MESSAGE. */
+const BROKER_ENTRY_METADATA_VERSION = 18;
 /** The first protocol version with TOPIC_MIGRATED. */
 const TOPIC_MIGRATED_VERSION = 20;
 /** The request id in commands that do not answer a request. */
@@ -37,7 +41,7 @@ type AssignedAddress = Pick<CommandCloseProducer, "assignedBrokerServiceUrl" | "
 
 /** What a session needs from its connection. */
 export interface SessionConnection {
-  readonly broker: { readonly clock: Clock };
+  readonly broker: { readonly clock: Clock; readonly settings: EntrySettings };
   readonly client: ClientInfo | undefined;
   /** The listener whose port the client connected to, if it belongs to one. */
   readonly listener: string | undefined;
@@ -128,6 +132,7 @@ export class ConnectionSession implements ProducerSession, ConsumerSession {
 
   deliver(consumerId: number, deliveries: readonly Delivery[], consumerEpoch: number | undefined): void {
     const partition = this.#connection.consumers.get(consumerId)?.topic.name.partitionIndex ?? -1;
+    const exposes = this.#exposesBrokerEntryMetadata;
     for (const { entry, redeliveryCount, ackSet } of deliveries) {
       const { ledgerId, entryId, data } = entry;
       const command: Command = {
@@ -140,8 +145,16 @@ export class ConnectionSession implements ProducerSession, ConsumerSession {
           consumerEpoch,
         },
       };
-      this.#connection.sendEntry(command, data);
+      this.#connection.sendEntry(command, exposes ? data : withoutBrokerEntryMetadata(data));
     }
+  }
+
+  get #exposesBrokerEntryMetadata(): boolean {
+    const { broker, client } = this.#connection;
+    if (!broker.settings.exposingBrokerEntryMetadataToClientEnabled || client === undefined) return false;
+    return (
+      client.protocolVersion >= BROKER_ENTRY_METADATA_VERSION && client.features.supportsBrokerEntryMetadata === true
+    );
   }
 
   activeConsumerChanged(consumerId: number, isActive: boolean): void {

@@ -76,16 +76,23 @@ describe("a broker that receives hostile input", () => {
     await expect(client.producer("t", 3)).rejects.toThrow(/a connection can have at most 2/);
   });
 
-  it("limits the number of connections", async () => {
+  it.each(["brokerMaxConnections", "brokerMaxConnectionsPerIp"])("limits the connections to %s", async (setting) => {
     await using small = await startRunningCluster({
       runtime: withOwnMessenger(runtime),
-      settings: { brokerMaxConnections: 1 },
+      settings: { [setting]: 1 },
     });
     const first = await ProtocolClient.connect(runtime, small.serviceUrl);
     const second = await ProtocolClient.open(runtime, small.serviceUrl);
+    expect(await second.next(CommandType.ERROR)).toMatchObject({
+      error: ServerError.NotAllowedError,
+      message: expect.stringContaining(`${setting} is 1`),
+    });
     await runtime.clock.settle();
     expect(second.closed).toBe(true);
     await works(first);
+    first.close();
+    await runtime.clock.settle();
+    expect((await ProtocolClient.connect(runtime, small.serviceUrl)).closed).toBe(false);
   });
 
   it("serves other clients after random bytes before or after a handshake", async () => {

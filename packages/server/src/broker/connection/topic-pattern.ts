@@ -16,9 +16,12 @@ const PROGRAM_SIZE_MAX = 256;
  */
 export function compileTopicPattern(pattern: string, lengthMax: number): ((topic: string) => boolean) | undefined {
   if (pattern.length > lengthMax) return undefined;
+  const local = withoutDomain(pattern);
+  // The domain is a pattern itself, as in `.*://`.
+  if (local.includes("://")) return undefined;
   let expression: RE2JS;
   try {
-    expression = RE2JS.compile(withoutDomain(pattern));
+    expression = RE2JS.compile(local);
   } catch (error) {
     if (error instanceof RE2JSException) return undefined;
     throw error;
@@ -27,6 +30,7 @@ export function compileTopicPattern(pattern: string, lengthMax: number): ((topic
   return (topic) => expression.testExact(withoutDomain(TopicName.parse(topic).partitionedTopicName));
 }
 
+/** Removes the domain wherever it is, because a pattern can have an anchor or `\Q` before it. */
 function withoutDomain(text: string): string {
-  return text.replace(/^[\^]?(?:persistent|non-persistent):\/\//, "");
+  return text.replace(/(?:non-)?persistent:\/\//g, "");
 }

@@ -5,7 +5,7 @@ export interface InactivityOptions {
   clock: Clock;
   /** Returns the current policies. */
   policies(): InactiveTopicPolicies;
-  /** Returns whether producers or consumers are connected. */
+  /** Returns whether producers or other topics use the topic. Consumers only count through their subscriptions. */
   hasClients(): boolean;
   hasSubscriptions(): boolean;
   /** Returns whether any subscription has unacknowledged messages. */

@@ -38,6 +38,23 @@ describe("an inactive topic", () => {
     expect(await remaining(inactive("delete_when_subscriptions_caught_up"))).toEqual(["backlog", "used"]);
   });
 
+  it("is deleted although a consumer is connected, once it has caught up", async () => {
+    const namespace = inactive("delete_when_subscriptions_caught_up");
+    await using fixture = await LimitsFixture.start({}, { namespace });
+    const { client, runtime, cluster } = fixture;
+    await client.consumer("t", 1);
+    await client.producer("t", 1);
+    client.publish(1, 0);
+    const { messageId } = await client.next(CommandType.MESSAGE);
+    await client.request(CommandType.CLOSE_PRODUCER, { producerId: 1 });
+    await runtime.clock.advance(5 * MINUTE);
+    expect(await cluster.admin.resources.topics.exists(TOPIC)).toBe(true);
+    client.send(CommandType.ACK, { consumerId: 1, ackType: 0, messageId: [messageId] });
+    await runtime.clock.advance(5 * MINUTE);
+    expect(await cluster.admin.resources.topics.exists(TOPIC)).toBe(false);
+    expect(fixture.received(CommandType.CLOSE_CONSUMER)).toBe(1);
+  });
+
   it.each([
     [60, ["backlog"], []],
     [-1, ["backlog"], ["backlog"]],

@@ -5,9 +5,12 @@ import { type EffectivePolicies, effectivePolicies } from "./effective-policies.
 /** The topic of each namespace that records the changes of topic policies. */
 export const CHANGE_EVENTS = "__change_events";
 
+/** The namespace of Pulsar's own topics. Clients can create topics in it regardless of the policies. */
+export const SYSTEM_NAMESPACE = "pulsar/system";
+
 /** The topics that Pulsar creates in each namespace. */
 const OF_NAMESPACE =
-  /^persistent:\/\/[^/]+\/[^/]+\/(__change_events|__transaction_buffer_snapshot(_segments|_indexes)?)$/;
+  /^persistent:\/\/[^/]+\/[^/]+\/(__change_events|__transaction_buffer_snapshot(_segments|_indexes)?)(-partition-\d+)?$/;
 /** The topics of Pulsar's transaction coordinators. */
 const OF_COORDINATORS =
   /^persistent:\/\/pulsar\/system\/(transaction_coordinator_assign(-partition-\d+)?|__transaction_log_\d+)$/;
@@ -25,6 +28,11 @@ export function isTransactionLog(name: string): boolean {
   return OF_COORDINATORS.test(name);
 }
 
+/** Returns the same policies, but allows the automatic creation of topics. */
+export function withAutoCreation(policies: EffectivePolicies): EffectivePolicies {
+  return { ...policies, autoTopicCreation: { ...policies.autoTopicCreation, allowAutoTopicCreation: true } };
+}
+
 /** Size of the uncompacted messages above which system topics are compacted. Only the last event of each key matters. */
 const COMPACTION_THRESHOLD_BYTES = 1024 * 1024;
 
@@ -34,7 +42,7 @@ export function systemTopicPolicies(settings: BrokerSettings): EffectivePolicies
   const rate = { dispatchThrottlingRateInMsg: 0, dispatchThrottlingRateInByte: 0 };
   const dispatchRate = { ...rate, relativeToPublishRate: false, ratePeriodInSecond: 1 };
   return {
-    ...effectivePolicies(settings),
+    ...withAutoCreation(effectivePolicies(settings)),
     retention: { retentionTimeInMinutes: -1, retentionSizeInMB: -1 },
     messageTtlSeconds: 0,
     compactionThresholdBytes: COMPACTION_THRESHOLD_BYTES,

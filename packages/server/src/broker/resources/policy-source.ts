@@ -1,6 +1,6 @@
 import type { TopicName } from "@pulsewire/protocol";
 import { type EffectivePolicies, effectivePolicies } from "../policies/effective-policies.ts";
-import { isSystemTopic, systemTopicPolicies } from "../policies/system-topics.ts";
+import { isSystemTopic, SYSTEM_NAMESPACE, systemTopicPolicies, withAutoCreation } from "../policies/system-topics.ts";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
 import type { Resources } from "./resources.ts";
 
@@ -19,7 +19,8 @@ export async function readPolicies(source: PolicySource, topic: TopicName): Prom
     resources.topicPolicies.get(topic),
     resources.migratedTo(clusterName, topic.namespace),
   ]);
-  const policies = { ...effectivePolicies(settings, namespace, own, clusterName), migratedTo };
+  const combined = effectivePolicies(settings, namespace, own, clusterName);
+  const policies = { ...(topic.namespace === SYSTEM_NAMESPACE ? withAutoCreation(combined) : combined), migratedTo };
   // Like Pulsar, do not replicate scalable topics.
   if (topic.domain === "segment") policies.replicationClusters = [clusterName];
   const group = namespace?.resource_group_name;

@@ -9,6 +9,7 @@ import {
   type SettingTable,
 } from "../../setting-table.ts";
 import { ACCESS_SETTINGS, type AccessSettings } from "./access-settings.ts";
+import { ENTRY_SETTINGS, type EntrySettings } from "./entry-settings.ts";
 import { LIMIT_SETTINGS, type LimitSettings } from "./limit-settings.ts";
 import { LISTENER_SETTINGS, type ListenerSettings } from "./listener-settings.ts";
 import { LOAD_SETTINGS, type LoadSettings } from "./load-settings.ts";
@@ -28,6 +29,7 @@ import { WEB_SOCKET_SETTINGS, type WebSocketSettings } from "./web-socket-settin
 /** Settings of a broker, with Pulsar's names. */
 export interface BrokerSettings
   extends AccessSettings,
+    EntrySettings,
     ListenerSettings,
     PolicySettings,
     LimitSettings,
@@ -109,6 +111,13 @@ export interface BrokerSettings
   maxProducersAndConsumersPerConnection: number;
   /** Maximum number of connections of a broker. 0 means no limit. Default: 50,000. */
   brokerMaxConnections: number;
+  /** Maximum number of connections of a broker from one IP address. Default: 0, no limit. */
+  brokerMaxConnectionsPerIp: number;
+  /**
+   * Rejects HTTP requests for the metadata of a topic with several partitions if they have no `User-Agent`, or that of a
+   * C++ client before 1.21. Default: false.
+   */
+  clientLibraryVersionCheckEnabled: boolean;
   /** Compatibility that a new schema must have with earlier versions. Default: `FULL`. */
   schemaCompatibilityStrategy: Exclude<SchemaCompatibilityStrategy, "UNDEFINED">;
   /** Rejects producers without a schema if the topic has one. Default: false. */
@@ -175,6 +184,7 @@ export const BROKER_SETTINGS: SettingTable<BrokerSettings> = {
   ...ACCESS_SETTINGS,
   ...LISTENER_SETTINGS,
   ...POLICY_SETTINGS,
+  ...ENTRY_SETTINGS,
   ...LIMIT_SETTINGS,
   ...LOAD_SETTINGS,
   ...METRIC_SETTINGS,
@@ -183,7 +193,7 @@ export const BROKER_SETTINGS: SettingTable<BrokerSettings> = {
   ...OFFLOAD_SETTINGS,
   ...REPLICATION_SETTINGS,
   ...SCALABLE_SETTINGS,
-  maxMessageSize: [{ kind: "integer", min: 1024, max: 2 ** 30 }, 5 * 1024 * 1024],
+  maxMessageSize: [{ kind: "integer", min: 1, max: 2 ** 30 }, 5 * 1024 * 1024],
   keepAliveIntervalSeconds: [positiveOrOff, 30],
   maxPendingPublishRequestsPerConnection: [positive, 1000],
   maxMessagePublishBufferSizeInMB: [positiveOrOff, 128],
@@ -212,6 +222,8 @@ export const BROKER_SETTINGS: SettingTable<BrokerSettings> = {
   subscriptionPatternMaxLength: [count, 50],
   maxProducersAndConsumersPerConnection: [positive, 10_000],
   brokerMaxConnections: [count, 50_000],
+  brokerMaxConnectionsPerIp: [count, 0],
+  clientLibraryVersionCheckEnabled: [flag, false],
   schemaCompatibilityStrategy: [
     { kind: "choice", of: SCHEMA_COMPATIBILITY_STRATEGIES.filter((strategy) => strategy !== "UNDEFINED") },
     "FULL",

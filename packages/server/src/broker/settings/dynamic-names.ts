@@ -19,6 +19,7 @@ export const DYNAMIC_SETTINGS: readonly (keyof BrokerSettings)[] = [
   "brokerPublisherThrottlingMaxByteRate",
   "brokerPublisherThrottlingMaxMessageRate",
   "brokerReplicationInactiveThresholdSeconds",
+  "clientLibraryVersionCheckEnabled",
   "defaultNamespaceBundleSplitAlgorithm",
   "defaultNumPartitions",
   "defaultNumberOfNamespaceBundles",

@@ -18,7 +18,7 @@ export interface LimitSettings {
    */
   backlogQuotaDefaultLimitGB: number;
   /**
-   * Measures the age of a message from its publish time. If false, measures it from the time at which its ledger was
+   * Measures the age of a message from its publish time, or from the broker's time. If false, measures it from the time at which its ledger was
    * closed. Default: false.
    */
   preciseTimeBasedBacklogQuotaCheck: boolean;

@@ -145,7 +145,12 @@ export function isMultiPhase({ loadManagerClassName, loadBalancerMultiPhaseBundl
   return loadManagerClassName === EXTENSIBLE && loadBalancerMultiPhaseBundleUnload;
 }
 
-/** Returns whether a load manager runs. */
+/** Returns whether a load manager assigns bundles. It applies the isolation policies even if it does not balance. */
+export function hasLoadManager(settings: LoadSettings): boolean {
+  return settings.loadManagerClassName !== NONE;
+}
+
+/** Returns whether a load manager balances the load. */
 export function isBalanced(settings: LoadSettings): boolean {
-  return settings.loadBalancerEnabled && settings.loadManagerClassName !== NONE;
+  return settings.loadBalancerEnabled && hasLoadManager(settings);
 }

@@ -326,7 +326,7 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
 
   async expireBefore(timestampMs: number): Promise<void> {
     const { ledger } = this.context;
-    const newest = await ledger.findNewestMatching((entry) => entry.metadata.publishTime <= timestampMs);
+    const newest = await ledger.findNewestMatching((entry) => entry.timestampMs <= timestampMs);
     if (newest !== undefined) this.expireMessages(newest);
   }
 

@@ -1,4 +1,5 @@
-import type { TopicName } from "@pulsewire/protocol";
+import { ServerError, type TopicName } from "@pulsewire/protocol";
+import { BrokerError } from "../broker-error.ts";
 import { ResourceError } from "../resources/resource-error.ts";
 import type { TopicContext } from "./topic-context.ts";
 import { requireRoomForTopics } from "./topic-count.ts";
@@ -11,12 +12,18 @@ export interface AutoCreationContext extends Pick<TopicContext, "resources" | "p
 /**
  * Returns the number of partitions of a topic, or 0 for a topic without partitions. If the topic is missing and the
  * policies make new topics partitioned, creates it. Topics without partitions are created later, when they load.
+ * Rejects with `TopicNotFound` for a partition beyond the last one.
  */
 export async function autoCreatedPartitions(context: AutoCreationContext, topic: TopicName): Promise<number> {
   const { partitionedTopics, scalableTopics } = context.resources;
   if (topic.domain === "segment") return 0;
   const partitions = await partitionedTopics.partitions(topic);
-  if (partitions > 0 || topic.partitionIndex >= 0 || (await context.topics.exists(topic))) return partitions;
+  if (partitions > 0 || (await context.topics.exists(topic))) return partitions;
+  if (topic.partitionIndex >= 0) {
+    const existing = await partitionedTopics.partitions(topic.whole);
+    if (existing === 0 || topic.partitionIndex < existing) return 0;
+    throw new BrokerError(ServerError.TopicNotFound, `Topic ${topic} not found: its topic has ${existing} partitions`);
+  }
   const { autoTopicCreation, maxTopicsPerNamespace } = await context.policiesOf(topic);
   const { allowAutoTopicCreation, topicType } = autoTopicCreation;
   const defaultNumPartitions = Math.min(autoTopicCreation.defaultNumPartitions, partitionedTopics.max);

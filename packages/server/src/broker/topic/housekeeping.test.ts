@@ -130,3 +130,30 @@ describe("while the metadata store is unavailable", () => {
     await cluster.close();
   });
 });
+
+describe("a topic that is loaded again", () => {
+  async function entriesAfterLoad(): Promise<number> {
+    await cluster.admin.unloadTopic(TOPIC);
+    const { ledger } = await topic();
+    await runtime.clock.settle();
+    return ledger.entryCount;
+  }
+
+  it("deletes the previous ledger if all subscriptions have consumed it", async () => {
+    await publish(await start({}), 0);
+    expect(await entriesAfterLoad()).toBe(1);
+    (await topic()).subscriptions.get("s")?.cursor.clearBacklog();
+    expect(await entriesAfterLoad()).toBe(0);
+  });
+
+  it.each([
+    ["retention keeps it", { defaultRetentionTimeInMinutes: 10, defaultRetentionSizeInMB: 10 }, false],
+    ["it has no subscriptions", {}, true],
+  ])("keeps the previous ledger if %s", async (_, settings, unsubscribes) => {
+    const client = await start(settings);
+    await publish(client, 0);
+    if (unsubscribes) await client.request(CommandType.UNSUBSCRIBE, { consumerId: 1 });
+    else (await topic()).subscriptions.get("s")?.cursor.clearBacklog();
+    expect(await entriesAfterLoad()).toBe(1);
+  });
+});

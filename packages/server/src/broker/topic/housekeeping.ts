@@ -1,4 +1,4 @@
-import { COMPACTION_CURSOR } from "../../managed-ledger/index.ts";
+import { COMPACTION_CURSOR, comparePositions } from "../../managed-ledger/index.ts";
 import { Inactivity } from "../limits/inactivity.ts";
 import type { AttachedFeatures } from "./attached-features.ts";
 import type { Publisher } from "./publishing/publisher.ts";
@@ -31,7 +31,7 @@ export class TopicHousekeeping {
       policies: () => topic.policies.inactiveTopics,
       hasClients: () =>
         topic.producers.size > 0 ||
-        subscriptions.consumerCount > 0 ||
+        topic.policies.shadowTopics.length > 0 ||
         topic.features.all.some(({ preventsInactiveDeletion }) => preventsInactiveDeletion),
       hasSubscriptions: () => subscriptions.byName.size > 0,
       hasBacklog: () => !this.#isConsumed,
@@ -57,6 +57,18 @@ export class TopicHousekeeping {
     // deleted.
     const closesEarly = context.storageFull() !== undefined && this.#isConsumed;
     (closesEarly ? topic.ledger.rollover() : topic.ledger.trim()).catch(retriedLater);
+  }
+
+  /**
+   * Trims a topic that has just been loaded, if its subscriptions have consumed the ledger of the previous owner. Like
+   * Pulsar, leaves a topic without subscriptions to the periodic check.
+   */
+  trimAfterLoad(): void {
+    const { ledger } = this.#options.topic;
+    const consumed = [...ledger.cursors.values()].map(({ markDeleted }) => markDeleted);
+    const [slowest] = consumed.sort(comparePositions);
+    if (slowest === undefined || slowest.entryId < 0) return;
+    if (ledger.nextPosition(slowest).ledgerId !== slowest.ledgerId) ledger.trim().catch(retriedLater);
   }
 
   /** Acknowledges messages older than the message TTL on every subscription. */

@@ -1,6 +1,5 @@
-import { ServerError, TopicName } from "@pulsewire/protocol";
+import { TopicName } from "@pulsewire/protocol";
 import type { Clock, Timer } from "@pulsewire/runtime";
-import { BrokerError } from "../broker-error.ts";
 import { isSystemTopic } from "../policies/system-topics.ts";
 import type { Resources } from "../resources/resources.ts";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
@@ -34,15 +33,12 @@ async function deleteInactiveTopics(options: InactiveTopicsOptions): Promise<voi
   const loaded = [...topics.loaded.values()].filter(
     ({ name }) => name.domain !== "segment" && !isSystemTopic(`${name}`),
   );
-  await inTurns(clock, loaded, async ({ name, inactivity }) => {
-    if (!inactivity.isOver()) return;
-    try {
-      await topics.delete(name, false);
-      await deletePartitionedTopic(options, name);
-    } catch (error) {
-      // Keep a topic that a client has connected to in the meantime.
-      if (!(error instanceof BrokerError) || error.code !== ServerError.NotAllowedError) throw error;
-    }
+  await inTurns(clock, loaded, async (topic) => {
+    // A topic that was unloaded in the meantime no longer knows its clients and subscriptions.
+    if (topic.isClosing || !topic.inactivity.isOver()) return;
+    // Disconnect the consumers that have caught up.
+    await topics.delete(topic.name, true);
+    await deletePartitionedTopic(options, topic.name);
   });
 }
 

@@ -1,8 +1,9 @@
-import type { ManagedLedgerOptions } from "../../managed-ledger/managed-ledger.ts";
+import type { EntryStamps, ManagedLedgerOptions } from "../../managed-ledger/managed-ledger.ts";
 import type { OffloadOptions } from "../../managed-ledger/tiered/offload-options.ts";
 import type { EffectivePolicies } from "../policies/effective-policies.ts";
 import { offloadTargetOf } from "../policies/offload-policies.ts";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
+import { INDEX_INTERCEPTOR, TIMESTAMP_INTERCEPTOR } from "../settings/entry-settings.ts";
 import { READ_PRIORITY_POLICIES } from "../settings/offload-settings.ts";
 
 const MEGABYTE = 1024 * 1024;
@@ -28,6 +29,11 @@ export function ledgerOptionsOf(settings: BrokerSettings, policies: EffectivePol
     cursorRolloverMs: settings.managedLedgerCursorRolloverTimeInSeconds * 1000,
     offload: offloadOptionsOf(settings, policies),
   };
+}
+
+/** Returns what the brokers add to the entries of topics. */
+export function entryStampsOf({ brokerEntryMetadataInterceptors: names }: BrokerSettings): EntryStamps {
+  return { timestamp: names.includes(TIMESTAMP_INTERCEPTOR), index: names.includes(INDEX_INTERCEPTOR) };
 }
 
 function offloadOptionsOf(settings: BrokerSettings, { offload }: EffectivePolicies): OffloadOptions {

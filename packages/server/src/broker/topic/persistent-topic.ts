@@ -124,6 +124,7 @@ export class PersistentTopic implements Topic, FeatureHost {
       await topic.close().catch(retriedLater);
       throw error;
     }
+    topic.housekeeping.trimAfterLoad();
     return topic;
   }
 

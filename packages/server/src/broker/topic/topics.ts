@@ -6,7 +6,7 @@ import { isTransactionLog } from "../policies/system-topics.ts";
 import { managedLedgerName } from "../resources/names.ts";
 import { TurnGate } from "../turns/turn-gate.ts";
 import { ForeignNamespaceError, isForeign } from "./foreign-namespace.ts";
-import { ledgerOptionsOf } from "./ledger-options.ts";
+import { entryStampsOf, ledgerOptionsOf } from "./ledger-options.ts";
 import { LoadTimes } from "./load-times.ts";
 import { NonPersistentTopic } from "./non-persistent/non-persistent-topic.ts";
 import { PersistentTopic } from "./persistent-topic.ts";
@@ -248,7 +248,8 @@ export class Topics {
 
   async #openPersistent(name: TopicName, policies: EffectivePolicies, openLedger: LedgerOpener): Promise<Topic> {
     const { context } = this.#options;
-    const ledger = await openLedger(managedLedgerName(name), ledgerOptionsOf(context.settings, policies));
+    const options = { ...ledgerOptionsOf(context.settings, policies), stamps: entryStampsOf(context.settings) };
+    const ledger = await openLedger(managedLedgerName(name), options);
     try {
       return await PersistentTopic.open(name, ledger, context);
     } catch (error) {

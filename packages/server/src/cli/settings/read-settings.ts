@@ -41,6 +41,8 @@ export interface SortedSettings {
 const UNUSED_VALUES: Readonly<Record<string, RegExp>> = {
   // Pulsar reads a URL without the name of a listener as a listener without a URL.
   advertisedListeners: /^[a-z+]+:\/\/[^,]*(,\s*[a-z+]+:\/\/[^,]*)*$/i,
+  // A list with a Java class of the user's own.
+  brokerEntryMetadataInterceptors: /(^|,)\s*(?!org\.apache\.pulsar\.common\.intercept\.)\w+\.\w/,
   loadManagerClassName: /^(?!.*\.(ModularLoadManagerImpl|ExtensibleLoadManagerImpl|NoopLoadManager)$)\w+(\.\w+)+$/,
   managedLedgerOffloadDriver: /^(google-cloud-storage|azureblob|aliyun-oss)$/i,
   schemaCompatibilityStrategy: /^UNDEFINED$/,

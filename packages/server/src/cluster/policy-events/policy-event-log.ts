@@ -22,6 +22,8 @@ export interface PolicyEventLogOptions {
   clock: Clock;
   /** Loads a topic on the broker that owns it, and creates the topic if necessary. */
   load(topic: TopicName): Promise<Topic>;
+  /** Returns the number of partitions of a topic, or 0. */
+  partitionsOf(topic: TopicName): Promise<number>;
   /** Called when an event could not be written. It is written together with the next one. */
   onError(error: unknown): void;
 }
@@ -66,7 +68,7 @@ export class PolicyEventLog {
 
   async #write(waiting: Map<string, PolicyChange>): Promise<void> {
     for (const [name, change] of [...waiting]) {
-      const log = await this.#options.load(TopicName.parse(`persistent://${change.topic.namespace}/${CHANGE_EVENTS}`));
+      const log = await this.#logOf(change.topic.namespace);
       // Start with all policies that were set before the log existed, for example by an earlier version.
       const earlier = log.stats().storageSize === 0 ? await change.others() : [];
       const writer = await TopicWriter.attach(log, SCHEMA);
@@ -75,6 +77,13 @@ export class PolicyEventLog {
       await writer.close();
       if (waiting.get(name) === change) waiting.delete(name);
     }
+  }
+
+  /** Returns the topic of a namespace's events. If it is partitioned, the first partition keeps them in order. */
+  async #logOf(namespace: string): Promise<Topic> {
+    const { load, partitionsOf } = this.#options;
+    const name = TopicName.parse(`persistent://${namespace}/${CHANGE_EVENTS}`);
+    return load((await partitionsOf(name)) === 0 ? name : TopicName.parse(name.partition(0)));
   }
 
   async #writeOne(writer: TopicWriter, change: PolicyChange): Promise<void> {

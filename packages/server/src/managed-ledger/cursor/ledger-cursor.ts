@@ -293,18 +293,11 @@ export class LedgerCursor implements ManagedCursor {
     if (before !== mark) {
       this.markDeletedMs = this.#lastActiveMs;
       this.#skipAcknowledged();
-      // Notify the managed ledger if the mark-delete position has passed the end of a ledger, which can then be
-      // deleted.
-      if (mark.ledgerId !== this.#host.list.last?.ledgerId) this.#whenConsumed(mark);
-      else if (before.ledgerId !== mark.ledgerId) this.#host.onLedgerConsumed();
+      // As in Pulsar, a ledger is deleted at once only if a durable cursor has left it, not just reached its end.
+      if (this.durable && before.ledgerId !== mark.ledgerId) this.#host.onLedgerConsumed();
     }
     this.#persister?.changed();
     this.#acknowledgedListener?.();
-  }
-
-  #whenConsumed(mark: Position): void {
-    const slot = this.#host.list.get(mark.ledgerId);
-    if (slot === undefined || mark.entryId >= slot.entries - 1) this.#host.onLedgerConsumed();
   }
 
   /** Moves the read position forward if it is behind the mark-delete position. */

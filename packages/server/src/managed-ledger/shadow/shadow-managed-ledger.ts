@@ -11,7 +11,7 @@ import type {
   TieredLedgers,
 } from "../managed-ledger.ts";
 import { ManagedLedgerError } from "../managed-ledger-error.ts";
-import { ManagedLedgerRecordStore } from "../managed-ledger-record.ts";
+import { type ManagedLedgerRecord, ManagedLedgerRecordStore } from "../managed-ledger-record.ts";
 import type { Entry, Position } from "../position.ts";
 import { ReadableLedger, type ReadableLedgerOptions } from "../readable-ledger.ts";
 import type { OffloadStatus } from "../tiered/offload-options.ts";
@@ -184,9 +184,11 @@ export class ShadowManagedLedger extends ReadableLedger implements ManagedLedger
 
   async #open(): Promise<void> {
     // The topic exists as long as it has this record.
-    await this.#records.save((await this.#records.load()) ?? { ledgers: [] });
+    const record = (await this.#records.load()) ?? this.#firstRecord();
+    await this.#records.save(record);
     // The owner of the source decides who can read it. Without this check, an unload would show all new entries.
     if (this.#options.source.listed) this.#addNew();
+    else this.#addInherited(record);
     if (this.#source !== undefined) {
       this.#watches.push(
         this.#source.onAdvance(() => this.#update()),
@@ -196,6 +198,22 @@ export class ShadowManagedLedger extends ReadableLedger implements ManagedLedger
     this.#watches.push(this.#options.source.watch({ changed: () => this.#update(), lost: () => this.#lost() }));
     await this.registry.recover();
     await this.compacted.load();
+  }
+
+  #firstRecord(): ManagedLedgerRecord {
+    const last = this.#source?.list.slots.findLast(({ entries }) => entries > 0);
+    if (last === undefined) return { ledgers: [] };
+    const { ledgerId, entries, sizeBytes } = last;
+    return { ledgers: [], inherited: { ledgerId, entries, sizeBytes } };
+  }
+
+  /** Adds the entries that the source had when the shadow was created. Its creator was allowed to read them. */
+  #addInherited({ inherited }: ManagedLedgerRecord): void {
+    if (inherited === undefined) return;
+    for (const theirs of this.#source?.list.slots ?? []) {
+      if (theirs.ledgerId < inherited.ledgerId) this.list.append(theirs);
+      else if (theirs.ledgerId === inherited.ledgerId) this.list.append({ ...theirs, ...inherited });
+    }
   }
 
   /** Follows the changes of the source. While the source does not list this shadow, only forgets deleted ledgers. */

@@ -1,7 +1,7 @@
 // ACK, all versions. Answered by ACK_RESPONSE if `request_id` is set (from version 17), once the acknowledgement is
 // stored.
 // An acknowledgement in a transaction takes effect when the transaction commits. It gets TransactionConflict if another
-// transaction has acknowledged the same message.
+// transaction has acknowledged the same message, and NotAllowedError if transactions are disabled.
 // Gaps: ignores `validation_error` and `properties`.
 
 import { type CommandAck, CommandAckAckType, CommandType, type MessageIdData, ServerError } from "@pulsewire/protocol";
@@ -29,6 +29,10 @@ export function handleAck(connection: BrokerConnection, body: CommandAck): void 
 async function handleTransactionAck(connection: BrokerConnection, body: CommandAck): Promise<void> {
   let failure: BrokerError | undefined;
   try {
+    if (!connection.broker.settings.transactionCoordinatorEnabled) {
+      const message = "The transaction is disabled. Set transactionCoordinatorEnabled to acknowledge in transactions";
+      throw new BrokerError(ServerError.NotAllowedError, message);
+    }
     if (!isTransactionId(body))
       throw new BrokerError(ServerError.TransactionNotFound, "The transaction does not exist");
     const { topic, consumer } = connectedConsumer(connection, body);

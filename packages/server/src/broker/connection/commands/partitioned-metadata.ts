@@ -1,6 +1,6 @@
 // PARTITIONED_METADATA, all versions. Answered by PARTITIONED_METADATA_RESPONSE with the number of partitions, which is
 // 0 for a topic without partitions. Creates a missing partitioned topic if the policies allow it and the client does
-// not forbid it. Errors: TopicNotFound for a missing namespace or topic.
+// not forbid it. Errors: TopicNotFound for a missing tenant, namespace or topic.
 import {
   type CommandPartitionedTopicMetadata,
   type CommandPartitionedTopicMetadataResponse,
@@ -29,7 +29,7 @@ export async function handlePartitionedMetadata(
   try {
     const topic = topicArgument(body.topic);
     const pending = connection.authorized("LOOKUP", topicResource(topic));
-    if (pending !== undefined) await pending;
+    if (pending !== undefined) await pending.catch((error: unknown) => explainDenial(broker, topic, error));
     const mayCreate = body.metadataAutoCreationEnabled ?? true;
     const partitions = await broker.lookupLimit.run(() => partitionsOf(broker, topic, mayCreate));
     respond(connection, { partitions, requestId, response: Success });
@@ -37,6 +37,12 @@ export async function handlePartitionedMetadata(
     const { code, message } = toBrokerError(error);
     respond(connection, { requestId, response: Failed, error: code, message });
   }
+}
+
+/** Rejects with `TopicNotFound` if the tenant is missing, because no permission can exist then. */
+async function explainDenial({ resources, settings }: BrokerContext, topic: TopicName, error: unknown): Promise<never> {
+  if (!settings.authorizationEnabled || (await resources.tenants.get(topic.tenant)) !== undefined) throw error;
+  throw new BrokerError(ServerError.TopicNotFound, `Tenant or namespace or topic does not exist: ${topic.namespace}`);
 }
 
 async function partitionsOf(broker: BrokerContext, topic: TopicName, mayCreate: boolean): Promise<number> {

@@ -17,6 +17,7 @@ import {
   parseMetadata,
   ServerError,
   verifyChecksum,
+  withoutBrokerEntryMetadata,
 } from "@pulsewire/protocol";
 import { BrokerError } from "../../broker-error.ts";
 import { attachTransactions } from "../../features/transactions/topic-transactions.ts";
@@ -36,6 +37,8 @@ export function handleSend(connection: BrokerConnection, body: CommandSend, entr
     connection.fail("the client sent SEND without a message");
     return;
   }
+  // Otherwise, a producer could choose the broker's time and the index of its message.
+  entry = withoutBrokerEntryMetadata(entry);
   if (!verifyChecksum(entry)) {
     refuse(connection, body, ServerError.ChecksumError, "Checksum failed on the broker");
     return;
@@ -70,7 +73,7 @@ export function handleSend(connection: BrokerConnection, body: CommandSend, entr
     return;
   }
   // Otherwise, deduplication would take the message for one of another cluster, and discard later ones from there.
-  if (metadata.replicatedFrom !== undefined && producer.remoteCluster === undefined) {
+  if (metadata.replicatedFrom !== undefined && producer.remoteCluster === undefined && !mayReplicate(connection)) {
     refuse(connection, body, ServerError.NotAllowedError, "Only brokers can replicate messages");
     return;
   }
@@ -79,6 +82,14 @@ export function handleSend(connection: BrokerConnection, body: CommandSend, entr
     publish(connection, producer, body, metadata, entry, inTransaction);
   else
     hold(connection, producer, inTransaction, (answer) => publish(connection, producer, body, metadata, entry, answer));
+}
+
+/** Returns whether the client could also connect as the replicator of another cluster. */
+function mayReplicate(connection: BrokerConnection): boolean {
+  const pending = connection.authorized("SUPER_USER", { type: "cluster", name: "replicated messages" });
+  // Messages are stored in order, so they cannot wait for an authorizer that answers later.
+  pending?.catch(() => undefined);
+  return pending === undefined;
 }
 
 /** Publishes a message once it is known whether it belongs to a transaction, and after the producer's earlier ones. */

@@ -6,6 +6,7 @@ import {
   encodeEntry,
   type MessageMetadata,
   parseEntry,
+  withBrokerEntryMetadata,
 } from "@pulsewire/protocol";
 import type { Codec, CompressionName } from "@pulsewire/runtime";
 import type { Entry } from "../../../managed-ledger/index.ts";
@@ -47,7 +48,7 @@ export async function openEntry(codec: Codec, entry: Entry): Promise<OpenedEntry
 
 async function opened(codec: Codec, { data, metadata }: Entry): Promise<OpenedEntry> {
   const unchanged = async (): Promise<Uint8Array> => data;
-  const { payload } = parseEntry(data);
+  const { payload, brokerEntryMetadata } = parseEntry(data);
   if (metadata.numMessagesInBatch === undefined) {
     const isTombstone = metadata.nullValue === true || payload.length === 0;
     return { messages: [{ key: metadata.partitionKey, batchIndex: -1, isTombstone }], withOnly: unchanged };
@@ -75,7 +76,8 @@ async function opened(codec: Codec, { data, metadata }: Entry): Promise<OpenedEn
         ),
       );
       const packed = compression === "NONE" ? rewritten : await codec.compress(compression, rewritten);
-      return encodeEntry({ ...metadata, uncompressedSize: rewritten.length }, packed);
+      const entry = encodeEntry({ ...metadata, uncompressedSize: rewritten.length }, packed);
+      return brokerEntryMetadata === undefined ? entry : withBrokerEntryMetadata(entry, brokerEntryMetadata);
     },
   };
 }

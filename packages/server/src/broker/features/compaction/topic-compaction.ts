@@ -101,7 +101,7 @@ export class TopicCompaction implements TopicFeature {
   async lastCompactedMessage(): Promise<MessagePosition | undefined> {
     const { ledger, maxReadPosition } = this.#topic;
     const { record } = ledger.compacted;
-    if (record === undefined || comparePositions(maxReadPosition, record.horizon) > 0) return undefined;
+    if (record === undefined || ledger.countEntries(record.horizon, maxReadPosition) > 0) return undefined;
     const last = await ledger.compacted.last();
     if (last === undefined) return { position: EARLIEST_POSITION, batchIndex: -1 };
     const batchIndex = (await openEntry(this.#context.codec, last)).messages?.at(-1)?.batchIndex ?? -1;

@@ -105,7 +105,7 @@ export class TopicQuotas implements TopicFeature {
   async #waitingSince({ cursor }: BacklogHolder): Promise<number | undefined> {
     const { ledger } = this.#topic;
     const oldest = ledger.nextPosition(cursor.markDeleted);
-    if (this.#settings.preciseTimeBasedBacklogQuotaCheck) return (await ledger.readEntry(oldest))?.metadata.publishTime;
+    if (this.#settings.preciseTimeBasedBacklogQuotaCheck) return (await ledger.readEntry(oldest))?.timestampMs;
     return ledger.ledgers.find(({ ledgerId }) => ledgerId === oldest.ledgerId)?.closedAtMs;
   }
 
@@ -131,7 +131,7 @@ export class TopicQuotas implements TopicFeature {
     let last: Position | undefined;
     if (this.#settings.preciseTimeBasedBacklogQuotaCheck) {
       const beforeMs = nowMs - REMAINING_SHARE * limitTime * 1000;
-      last = await ledger.findNewestMatching((entry) => entry.metadata.publishTime <= beforeMs);
+      last = await ledger.findNewestMatching((entry) => entry.timestampMs <= beforeMs);
     } else {
       const old = ledger.ledgers.filter((l) => l.closedAtMs !== undefined && nowMs - l.closedAtMs > limitTime * 1000);
       const newest = old.at(-1);

@@ -162,7 +162,7 @@ export class Replicator {
   /** Acknowledges messages that were published before a time, in ms since 1970. */
   async expireBefore(timestampMs: number): Promise<void> {
     if (this.cursor.backlogEntries === 0) return;
-    const newest = await this.cursor.ledger.findNewestMatching((entry) => entry.metadata.publishTime <= timestampMs);
+    const newest = await this.cursor.ledger.findNewestMatching((entry) => entry.timestampMs <= timestampMs);
     if (newest !== undefined) this.expireUpTo(newest);
   }
 

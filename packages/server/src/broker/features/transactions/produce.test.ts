@@ -221,14 +221,6 @@ describe("messages in a transaction", () => {
     });
   });
 
-  it("cannot pretend to come from another cluster", async () => {
-    const copy = entryOf(0, "x", { replicatedFrom: "west" });
-    fixture.client.send(CommandType.SEND, { producerId: 1, sequenceId: 0 }, copy);
-    expect(await fixture.client.next(CommandType.SEND_ERROR)).toMatchObject({
-      message: "Only brokers can replicate messages",
-    });
-  });
-
   it("are rejected if the command names another transaction than the message", async () => {
     const txn = await fixture.begin({ topics });
     fixture.client.send(CommandType.SEND, { producerId: 1, sequenceId: 0 }, entryOf(0, "x", txn));

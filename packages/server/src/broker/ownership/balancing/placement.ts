@@ -1,7 +1,7 @@
 import { murmur3Hash } from "@pulsewire/protocol";
 import type { FailureDomain, IsolationPolicy } from "../../policies/cluster-data.ts";
 import type { Resources } from "../../resources/resources.ts";
-import { isBalanced, type LoadSettings } from "../../settings/load-settings.ts";
+import { hasLoadManager, isBalanced, type LoadSettings } from "../../settings/load-settings.ts";
 import type { Bundle } from "../bundle.ts";
 import type { BundleOwnership } from "../bundle-ownership.ts";
 import { ExpectedUsage } from "./expected-usage.ts";
@@ -35,8 +35,9 @@ export class Placement {
    */
   async choose(bundle: Bundle, brokerIds: readonly string[]): Promise<string | undefined> {
     const { settings } = this.#options;
-    if (!isBalanced(settings) || brokerIds.length === 0) return chooseBroker(bundle, brokerIds);
+    if (!hasLoadManager(settings) || brokerIds.length === 0) return chooseBroker(bundle, brokerIds);
     const allowed = allowedBrokers(bundle.namespace, brokerIds, await this.#isolationPolicies());
+    if (!isBalanced(settings)) return chooseBroker(bundle, allowed);
     const apart = await this.#apartFromGroup(bundle.namespace, allowed);
     const isEven = settings.loadBalancerDistributeBundlesEvenlyEnabled;
     const counts = isEven ? this.#bundleCounts(bundle.namespace) : undefined;
@@ -53,7 +54,7 @@ export class Placement {
 
   /** Returns whether the isolation policies permit a broker to own the bundles of a namespace. */
   async permits(namespace: string, brokerId: string): Promise<boolean> {
-    if (!isBalanced(this.#options.settings)) return true;
+    if (!hasLoadManager(this.#options.settings)) return true;
     const running = this.#options.brokers().map(({ urls }) => urls.brokerId);
     return allowedBrokers(namespace, running, await this.#isolationPolicies()).includes(brokerId);
   }

@@ -16,7 +16,7 @@ export function positionOfId(ledger: ManagedLedger, id: MessageIdData): Position
 
 /** Returns the position of the first message published at or after a time. */
 export async function positionAtTime(ledger: ManagedLedger, publishTimeMs: number): Promise<Position> {
-  const before = await ledger.findNewestMatching((entry) => entry.metadata.publishTime < publishTimeMs);
+  const before = await ledger.findNewestMatching((entry) => entry.timestampMs < publishTimeMs);
   return before === undefined ? ledger.firstPosition : ledger.nextPosition(before);
 }
 
