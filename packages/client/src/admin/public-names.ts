@@ -36,6 +36,7 @@ export type {
   LedgerStats,
   PartitionedTopicStats,
   PublisherStats,
+  ScalableTopicStats,
   SubscriptionStats,
   TopicStats,
 } from "./resources/stats.ts";

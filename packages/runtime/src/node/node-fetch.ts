@@ -9,6 +9,8 @@ import { brokenResponses } from "./fake-microtasks.ts";
 import { CONNECT_TIMEOUT_MS, failure, portOf, tlsOptions, USER_AGENT } from "./node-connect.ts";
 
 const TIMEOUT_MS = 30_000;
+/** Brokers return the properties of a stored message as a header, which can be as large as the message. */
+const HEADER_BYTES_MAX = 16 * 1024 * 1024;
 const REDIRECTS_MAX = 20;
 const REDIRECTS = new Set([301, 302, 303, 307, 308]);
 
@@ -81,6 +83,7 @@ function send(hop: Hop, options: FetchOptions, signal: AbortSignal, order: Addre
       headers,
       signal,
       agent: false,
+      maxHeaderSize: HEADER_BYTES_MAX,
       ...order.optionsFor(portOf(hop.url), connectMs),
     };
     const outgoing = secure

@@ -5,6 +5,7 @@ import { AdminError, adminErrorOf } from "../admin/admin-error.ts";
 import { type RequestBindings, requireLocalOrRole } from "../admin/request-bindings.ts";
 import { jsonBody, limitedBody, recordBody } from "../admin/request-body.ts";
 import { authorized } from "../broker/auth/authorizer.ts";
+import { parseAnyName } from "../broker/resources/scalable-name.ts";
 import { checkNames } from "../check-names.ts";
 import type { RunningCluster } from "../cluster/running-cluster.ts";
 import { exportTopic, seedMessage } from "../cluster/seed/index.ts";
@@ -116,7 +117,7 @@ function addContentRoutes(app: App, { cluster, faults }: Controlled): void {
     return c.body(null, 204);
   });
   app.get("/messages", async (c) => {
-    const name = TopicName.parse(queryOf(c, "topic"));
+    const name = parseAnyName(queryOf(c, "topic"));
     const limit = Number(c.req.query("limit") ?? Number.POSITIVE_INFINITY);
     if (!(limit >= 0)) throw new AdminError(400, "limit must be a number of at least 0");
     const schemas = await cluster.admin.resources.schemas.versions(name);

@@ -2,6 +2,7 @@ import { TopicName } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/runtime";
 import type { AdminTopic } from "../admin/admin-context.ts";
 import { partitionsOf } from "../admin/targets/existing-topic.ts";
+import { parseAnyName } from "../broker/resources/scalable-name.ts";
 import { checkNames } from "../check-names.ts";
 import type { RunningCluster } from "../cluster/running-cluster.ts";
 import { countMessages } from "../stored-messages/topic-messages.ts";
@@ -42,7 +43,7 @@ const MEASURES: Readonly<Record<string, { fields: readonly string[]; measure: Me
   },
   messages: {
     fields: ["topic"],
-    measure: ({ cluster }, c) => countMessages(cluster.admin, TopicName.parse(text(c, "topic"))),
+    measure: ({ cluster }, c) => countMessages(cluster.admin, parseAnyName(text(c, "topic"))),
   },
   hits: { fields: ["fault"], measure: ({ faults }, { fault }) => faults.hitsOf(fault) },
 };

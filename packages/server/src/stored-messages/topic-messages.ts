@@ -1,5 +1,5 @@
 import { type Decoded, decodeBatch, type MessageMetadata, parseEntry, type TopicName } from "@pulsewire/protocol";
-import type { AdminContext } from "../admin/admin-context.ts";
+import type { AdminContext, AdminTopic } from "../admin/admin-context.ts";
 import { AdminError } from "../admin/admin-error.ts";
 import { partitionsOf } from "../admin/targets/existing-topic.ts";
 import { uncompressed } from "../admin/topics/message-response.ts";
@@ -21,7 +21,8 @@ interface WholeEntry {
  * Returns the messages that a topic stores, without consuming them and without connecting a client. Reads the messages
  * that have been acknowledged to their producers when the function is called, including delayed ones. Omits messages of
  * transactions that are open or aborted. The partitions of
- * a partitioned topic follow one another. Yields nothing if the topic does not exist. Throws an `AdminError` with status
+ * a partitioned topic, and the segments of a scalable topic with this name, follow one another.
+ * Yields nothing if the topic does not exist. Throws an `AdminError` with status
  * 422 when it reaches a message that is damaged or too large.
  */
 export async function* topicMessages(admin: AdminContext, name: TopicName): AsyncGenerator<StoredMessage> {
@@ -47,10 +48,17 @@ async function countOf(admin: AdminContext, entry: WholeEntry): Promise<number> 
   }
 }
 
-async function* wholeEntries(admin: AdminContext, name: TopicName): AsyncGenerator<WholeEntry> {
+/** Returns the segments of a scalable topic, each after its parents, or the partitions of a regular topic. */
+async function partsOf(admin: AdminContext, name: TopicName): Promise<(AdminTopic | undefined)[]> {
+  const scalable = name.domain === "persistent" ? await admin.resources.scalableTopics.get(name) : undefined;
+  if (scalable !== undefined)
+    return [...(await admin.scalable.segments.all(name, Object.values(scalable.segments))).values()];
   const partitions = await partitionsOf(admin, name);
-  const topics = await Promise.all(partitions.map((partition) => admin.topic(partition, false)));
-  const logs = topics.flatMap((topic) => {
+  return Promise.all(partitions.map((partition) => admin.topic(partition, false)));
+}
+
+async function* wholeEntries(admin: AdminContext, name: TopicName): AsyncGenerator<WholeEntry> {
+  const logs = (await partsOf(admin, name)).flatMap((topic) => {
     const ledger = topic?.ledger;
     if (topic === undefined || ledger === undefined) return [];
     return [{ topic, ledger, last: topic.maxReadPosition }];

@@ -1,7 +1,8 @@
 import { MessageId, type Schema, SchemaError, type SchemaInfo, type SchemaReader } from "@pulsewire/client";
-import { TopicName } from "@pulsewire/protocol";
+import type { TopicName } from "@pulsewire/protocol";
 import { fromBase64 } from "@pulsewire/runtime";
 import type { AdminContext } from "../admin/admin-context.ts";
+import { parseAnyName } from "../broker/resources/scalable-name.ts";
 import { decodeSchemaVersion, schemaTypeName } from "../broker/schemas/schema-info.ts";
 import { checkNames } from "../check-names.ts";
 import type { StoredMessage } from "../stored-messages/stored-message.ts";
@@ -85,7 +86,7 @@ function persistentTopic(topic: unknown): TopicName {
   if (typeof topic !== "string") throw new TypeError(`messages needs the name of a topic, not ${String(topic)}`);
   let name: TopicName;
   try {
-    name = TopicName.parse(topic);
+    name = parseAnyName(topic);
   } catch (cause) {
     throw new TypeError(`messages needs a valid topic name: ${(cause as Error).message}`, { cause });
   }

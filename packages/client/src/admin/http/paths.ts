@@ -34,6 +34,12 @@ export function topicPath(topic: unknown): string {
   }
 }
 
+/** Returns the path of a topic such as `topic://public/default/orders`, or undefined for a regular topic. */
+export function scalablePath(topic: unknown): string | undefined {
+  if (typeof topic !== "string" || !topic.startsWith("topic://")) return undefined;
+  return `/admin/v2/scalable/${topicPathWithoutDomain(topic.replace("topic", "persistent"))}`;
+}
+
 /** Returns a topic as `tenant/namespace/local`. */
 export function topicPathWithoutDomain(topic: unknown): string {
   const path = topicPath(topic);

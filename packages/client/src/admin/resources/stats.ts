@@ -165,3 +165,19 @@ export interface InternalStats {
   readonly cursors: Readonly<Record<string, CursorStats>>;
   readonly [field: string]: unknown;
 }
+
+/** The statistics of a scalable topic: the sums of its segments. */
+export interface ScalableTopicStats {
+  /** Published messages per second. */
+  readonly msgRateIn: number;
+  /** Delivered messages per second. */
+  readonly msgRateOut: number;
+  /** Stored bytes. */
+  readonly storageSize: number;
+  /** Bytes that are not acknowledged. */
+  readonly backlogSize: number;
+  /** The subscriptions by their names, each with its unacknowledged entries and its delivered messages among them. */
+  readonly subscriptions: Readonly<
+    Record<string, { readonly type: "STREAM" | "QUEUE"; readonly msgBacklog: number; readonly unackedMessages: number }>
+  >;
+}

@@ -1,4 +1,4 @@
-import { decodeBatch } from "@pulsewire/protocol";
+import { decodeBatch, splitLengthPrefixed } from "@pulsewire/protocol";
 import { toPulsarError } from "../../errors/errors.ts";
 import { MessageId } from "../../messages/message-id.ts";
 
@@ -24,6 +24,12 @@ export interface StoredMessage {
 
 const PROPERTY = "x-pulsar-property-";
 
+/** Asks Pulsewire to send the texts of a message in the body, because headers cannot hold every text. Pulsar ignores it. */
+export const TEXTS_IN_BODY = { textsInBody: true } as const;
+const WITH_TEXTS = "application/vnd.pulsewire.message";
+
+type Texts = Pick<StoredMessage, "key" | "producerName" | "properties">;
+
 /**
  * Returns the messages in a response that contains an entry. The payload is in the body, and the metadata is in the
  * headers. Brokers also store markers among the entries, for example of transactions. These contain no messages.
@@ -34,11 +40,11 @@ export async function storedMessages(response: Response): Promise<StoredMessage[
     await response.body?.cancel();
     return [];
   }
-  const payload = new Uint8Array(await response.arrayBuffer());
+  const [{ key, producerName, properties }, payload] = await contentOf(response);
   const [ledgerId = -1, entryId = -1] = (headers.get("x-pulsar-message-id") ?? "").split(":").map(Number);
   const entry = {
     publishTime: timeFrom(headers.get("x-pulsar-publish-time")),
-    producerName: headers.get("x-pulsar-producer-name") ?? undefined,
+    producerName,
   };
   const count = headers.get("x-pulsar-num-batch-message");
   if (count !== null) return batched(payload, Number(count), { ledgerId, entryId }, entry);
@@ -47,12 +53,28 @@ export async function storedMessages(response: Response): Promise<StoredMessage[
       ...entry,
       messageId: MessageId.of({ ledgerId, entryId }),
       data: payload,
-      properties: propertiesFrom(headers),
-      key: headers.get("x-pulsar-partition-key") ?? undefined,
+      properties,
+      key,
       eventTime: timeFrom(headers.get("x-pulsar-event-time")),
       hasNullValue: headers.get("x-pulsar-null-value") === "true",
     },
   ];
+}
+
+async function contentOf(response: Response): Promise<[Texts, Uint8Array]> {
+  const { headers } = response;
+  const body = new Uint8Array(await response.arrayBuffer());
+  try {
+    if (headers.get("content-type") === WITH_TEXTS) {
+      const [texts, payload] = splitLengthPrefixed(body, 2) as [Uint8Array, Uint8Array];
+      return [JSON.parse(new TextDecoder().decode(texts)) as Texts, payload];
+    }
+    const key = headers.get("x-pulsar-partition-key") ?? undefined;
+    const producerName = headers.get("x-pulsar-producer-name") ?? undefined;
+    return [{ key, producerName, properties: propertiesFrom(headers) }, body];
+  } catch (error) {
+    throw toPulsarError(error);
+  }
 }
 
 function batched(

@@ -1,10 +1,11 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { MessageId } from "../../messages/message-id.ts";
 import { wholeNumber } from "../../options/check-options.ts";
-import { type AdminHttp, flagged, type RequestOptions } from "../http/admin-http.ts";
-import { subscriptionPath, topicPath } from "../http/paths.ts";
+import { type AdminHttp, type AdminRequest, flagged, type RequestOptions } from "../http/admin-http.ts";
+import { scalablePath, segment, subscriptionPath, topicPath } from "../http/paths.ts";
 import { messageIdJson } from "./message-id-json.ts";
-import { type StoredMessage, storedMessages } from "./stored-message.ts";
+import type { ScalableTopicStats } from "./stats.ts";
+import { type StoredMessage, storedMessages, TEXTS_IN_BODY } from "./stored-message.ts";
 import { timeOf } from "./topics.ts";
 
 /** A position of a subscription: the start or the end of the topic, or a message. */
@@ -27,9 +28,11 @@ export class Subscriptions {
     this.#http = http;
   }
 
-  /** Resolves with the names of a topic's subscriptions. */
+  /** Resolves with the names of a topic's subscriptions, including those of connected readers. */
   async list(topic: string, options?: RequestOptions): Promise<string[]> {
-    return this.#http.json("GET", `/admin/v2/${topicPath(topic)}/subscriptions`, options);
+    const scalable = scalablePath(topic);
+    if (scalable === undefined) return this.#http.json("GET", `/admin/v2/${topicPath(topic)}/subscriptions`, options);
+    return Object.keys((await this.#http.json<ScalableTopicStats>("GET", `${scalable}/stats`, options)).subscriptions);
   }
 
   /** Creates a subscription. Rejects with status 409 if the subscription exists. */
@@ -44,7 +47,11 @@ export class Subscriptions {
 
   /** Deletes a subscription. */
   async delete(topic: string, subscription: string, options?: DeleteSubscriptionOptions): Promise<void> {
-    return this.#http.done("DELETE", pathOf(topic, subscription), flagged("delete", options, { force: undefined }));
+    return this.#http.done(
+      "DELETE",
+      onScalable(topic, subscription) ?? pathOf(topic, subscription),
+      flagged("delete", options, { force: undefined }),
+    );
   }
 
   /** Acknowledges the next `count` messages. */
@@ -55,7 +62,12 @@ export class Subscriptions {
 
   /** Acknowledges all messages. */
   async skipAll(topic: string, subscription: string, options?: RequestOptions): Promise<void> {
-    return this.#http.done("POST", `${pathOf(topic, subscription)}/skip_all`, options);
+    const scalable = onScalable(topic, subscription);
+    return this.#http.done(
+      "POST",
+      scalable === undefined ? `${pathOf(topic, subscription)}/skip_all` : `${scalable}/skip-all`,
+      options,
+    );
   }
 
   /**
@@ -90,11 +102,12 @@ export class Subscriptions {
 
   /**
    * Resolves with the messages of the `nth` unacknowledged entry, counted from 1, without receiving them. A batch is
-   * one entry. Rejects with status 404 if the entry does not exist.
+   * one entry. Creates a missing subscription at the earliest message. Rejects with status 404 if the entry does not
+   * exist.
    */
   async peek(topic: string, subscription: string, nth: number = 1, options?: RequestOptions): Promise<StoredMessage[]> {
     const path = `${pathOf(topic, subscription)}/position/${wholeNumber("nth", nth, 1, 1)}`;
-    return storedMessages(await this.#http.send("GET", path, options));
+    return this.#messages(path, options);
   }
 
   /** Resolves with the messages of one entry. */
@@ -105,7 +118,7 @@ export class Subscriptions {
     options?: RequestOptions,
   ): Promise<StoredMessage[]> {
     const place = `${wholeNumber("ledgerId", ledgerId, 0)}/entry/${wholeNumber("entryId", entryId, 0)}`;
-    return storedMessages(await this.#http.send("GET", `/admin/v2/${topicPath(topic)}/ledger/${place}`, options));
+    return this.#messages(`/admin/v2/${topicPath(topic)}/ledger/${place}`, options);
   }
 
   /** Resolves with the messages of the `nth` entry, counted from 1, from the start or the end of the topic. */
@@ -117,12 +130,23 @@ export class Subscriptions {
   ): Promise<StoredMessage[]> {
     const query = { initialPosition: from, messagePosition: wholeNumber("nth", nth, 1, 1) };
     const path = `/admin/v2/${topicPath(topic)}/examinemessage`;
-    return storedMessages(await this.#http.send("GET", path, { ...options, query }));
+    return this.#messages(path, { ...options, query });
+  }
+
+  async #messages(path: string, request: AdminRequest | undefined): Promise<StoredMessage[]> {
+    return storedMessages(
+      await this.#http.send("GET", path, { ...request, query: { ...request?.query, ...TEXTS_IN_BODY } }),
+    );
   }
 }
 
 function pathOf(topic: string, subscription: string): string {
   return `/admin/v2/${subscriptionPath(topic, subscription)}`;
+}
+
+function onScalable(topic: string, subscription: string): string | undefined {
+  const path = scalablePath(topic);
+  return path && `${path}/subscriptions/${segment("subscription", subscription)}`;
 }
 
 function positionJson(position: SubscriptionPosition): unknown {

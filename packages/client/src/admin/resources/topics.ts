@@ -2,13 +2,13 @@ import { decodeName } from "@pulsewire/protocol";
 import type { MessageId } from "../../messages/message-id.ts";
 import { textRecord, wholeNumber } from "../../options/check-options.ts";
 import { type AdminHttp, flagged, type RequestOptions } from "../http/admin-http.ts";
-import { namespacePath, segment, topicPath } from "../http/paths.ts";
+import { namespacePath, scalablePath, segment, topicPath } from "../http/paths.ts";
 import { type BacklogQuotas, removeQuotaAt, setQuotaAt } from "../policies/backlog-quotas.ts";
 import { type AuthAction, grantAt } from "../policies/permissions.ts";
 import type { BacklogQuota, BacklogQuotaType, TopicPolicy, TopicPolicyValues } from "../policies/policies.ts";
 import { ruleOf, TOPIC_POLICIES } from "../policies/policy-table.ts";
 import { type MessageIdJson, messageIdFrom, messageIdJson } from "./message-id-json.ts";
-import type { InternalStats, PartitionedTopicStats, TopicStats } from "./stats.ts";
+import type { InternalStats, PartitionedTopicStats, ScalableTopicStats, TopicStats } from "./stats.ts";
 import type { DeleteOptions } from "./tenants.ts";
 
 /** The content type that Pulsar requires for a number of partitions with properties. */
@@ -95,7 +95,11 @@ export class Topics {
 
   /** Deletes a topic without partitions. Rejects with status 412 if clients use it, unless `force` is set. */
   async delete(topic: string, options?: DeleteOptions): Promise<void> {
-    return this.#http.done("DELETE", pathOf(topic), flagged("delete", options, { force: undefined }));
+    return this.#http.done(
+      "DELETE",
+      scalablePath(topic) ?? pathOf(topic),
+      flagged("delete", options, { force: undefined }),
+    );
   }
 
   /** Deletes a topic with all its partitions. Rejects with status 412 if clients use it, unless `force` is set. */
@@ -107,9 +111,12 @@ export class Topics {
     );
   }
 
+  /** Resolves with the statistics of a scalable topic. Needs Pulsar 5. */
+  stats(topic: `topic://${string}`, options?: RequestOptions): Promise<ScalableTopicStats>;
   /** Resolves with the statistics of a topic or partition. */
-  async stats(topic: string, options?: RequestOptions): Promise<TopicStats> {
-    return this.#http.json("GET", `${pathOf(topic)}/stats`, options);
+  stats(topic: string, options?: RequestOptions): Promise<TopicStats>;
+  async stats(topic: string, options?: RequestOptions): Promise<TopicStats | ScalableTopicStats> {
+    return this.#http.json("GET", `${scalablePath(topic) ?? pathOf(topic)}/stats`, options);
   }
 
   /**

@@ -1,4 +1,4 @@
-import { ServerError, type TopicName } from "@pulsewire/protocol";
+import { ServerError, TopicName } from "@pulsewire/protocol";
 import { BrokerError } from "../broker-error.ts";
 
 const SCHEME = "topic://";
@@ -11,6 +11,11 @@ export function isScalableName(name: string): boolean {
 /** Returns the name of the regular topic that corresponds to a scalable one. */
 export function regularName(scalableName: string): string {
   return `persistent://${scalableName.slice(SCHEME.length)}`;
+}
+
+/** Parses the name of a regular or scalable topic, and returns the regular one. Throws a `ProtocolError`. */
+export function parseAnyName(name: string): TopicName {
+  return TopicName.parse(isScalableName(name) ? regularName(name) : name);
 }
 
 /** Returns the name of the scalable topic that corresponds to a regular one, or that a segment belongs to. */
