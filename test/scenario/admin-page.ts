@@ -20,6 +20,12 @@ permission. Some requests need more than the column shows:
 | Offload policies with a folder or an endpoint other than those of the server's settings | super user |
 | Creating a shadow topic | CONSUME on its source |
 
+A \`+\` in the name of a topic in a path is a space, as in Pulsar. Write \`%2B\` for a plus sign.
+
+A stored message is returned with its key, properties and producer name in headers. A key or name with characters outside
+Latin-1 is percent-encoded there. With \`textsInBody=true\` (Pulsewire only), the body contains these three unchanged as JSON and
+then the payload, each after its length as a big-endian 32-bit integer. The admin client uses this form.
+
 Paths that begin with \`/admin/v2/persistent\` also exist for \`/admin/v2/non-persistent\`. Only the latter has
 \`GET /{tenant}/{namespace}/{bundle}\` (getListFromBundle, namespace GET_BUNDLE). The requests below \`/api/v1\` are in
 [Storage](../guides/storage.md), [Durability](../guides/durability.md) and [Stuck subscriptions](../guides/stuck-subscriptions.md).

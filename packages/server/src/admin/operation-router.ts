@@ -50,6 +50,11 @@ export class OperationRouter<T> implements Router<T> {
   }
 }
 
+/** Pulsar decodes the name of a topic like a form, and Java's admin client writes a space in it as `+`. */
+function encodedValue(name: string, value: string): string {
+  return name === "topic" ? value.replaceAll("+", "%20") : value;
+}
+
 function partsOf(path: string): string[] {
   const parts = path.split("/").slice(1);
   if (parts.at(-1) === "") parts.pop();
@@ -68,7 +73,10 @@ function find<T>(
   if (part === undefined) {
     return node.handlers
       .get(method)
-      ?.map(({ handler, names }) => [handler, Object.fromEntries(names.map((name, i) => [name, values[i] as string]))]);
+      ?.map(({ handler, names }) => [
+        handler,
+        Object.fromEntries(names.map((name, i) => [name, encodedValue(name, values[i] as string)])),
+      ]);
   }
   const fixed = node.fixed.get(part);
   return (

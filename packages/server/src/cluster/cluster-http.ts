@@ -152,6 +152,9 @@ export class ClusterHttp {
       offloads: this.#options.offloads,
       clusterName: admin.clusterName,
       topics: () => this.#samples(),
+      ledgers: () => admin.loadedLedgers(),
+      loadTimes: () => directory.all.map(({ topics }) => topics.loadTimes),
+      resources: admin.resources,
       bookies: () =>
         bookies.map(({ id, bookie }) => ({
           id,

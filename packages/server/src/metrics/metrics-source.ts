@@ -1,9 +1,12 @@
+import type { TopicName } from "@pulsewire/protocol";
 import type { BookieHealth, RecoveryStatistics } from "../bookkeeper/index.ts";
 import type { SnapshotCounters } from "../broker/features/replication/replication-context.ts";
 import type { TransactionCoordinator } from "../broker/features/transactions/coordinator.ts";
+import type { Resources } from "../broker/resources/resources.ts";
 import type { Controllers } from "../broker/scalable/controller/controllers.ts";
 import type { MetricSettings } from "../broker/settings/metric-settings.ts";
-import type { EntryCacheInfo } from "../managed-ledger/index.ts";
+import type { LoadTimes } from "../broker/topic/load-times.ts";
+import type { EntryCacheInfo, ManagedLedger } from "../managed-ledger/index.ts";
 import type { MetadataStatistics } from "../metadata/index.ts";
 import type { OffloadStatistics } from "../offload/offload-statistics.ts";
 import type { BookieSample } from "./bookie-metrics.ts";
@@ -28,6 +31,11 @@ export interface MetricsSource {
   /** Whether the cluster can store messages. */
   healthy(): boolean;
   topics(): Iterable<TopicSample>;
+  /** The managed ledgers of all loaded topics. */
+  ledgers(): Iterable<{ name: TopicName; ledger: ManagedLedger }>;
+  /** The load times of each broker's topics. */
+  loadTimes(): readonly LoadTimes[];
+  readonly resources: Resources;
   bookies(): Iterable<BookieSample>;
   /** The state of all bookies, including those that did not start. */
   bookieHealth(): Iterable<BookieHealth>;

@@ -1,4 +1,4 @@
-import { CommandType } from "@pulsewire/protocol";
+import { CommandType, TopicName } from "@pulsewire/protocol";
 import { afterEach, describe, expect, it } from "vitest";
 import { createTestRuntime, ProtocolClient, type TestRuntime } from "../broker/connection/protocol-client-fixture.ts";
 import { type RunningCluster, startRunningCluster } from "../cluster/running-cluster.ts";
@@ -45,6 +45,25 @@ describe("the metrics", () => {
       .filter((line) => /^\w/.test(line));
     expect(wanted.length).toBeGreaterThan(40);
     expect(wanted.filter((name) => !found.has(name))).toEqual([]);
+  });
+
+  it("have the allowed properties of a topic as labels, unless they would be invalid", async () => {
+    const properties = { team: 'a"b', secret: "x", subscription: "x", "a-b": "x" };
+    const allowedTopicPropertyKeysForMetrics = ["team", "subscription", "a-b"];
+    await start({ exposeCustomTopicMetricLabelsEnabled: true, allowedTopicPropertyKeysForMetrics });
+    await cluster.admin.resources.topicProperties.update(TopicName.parse(TOPIC), () => properties);
+    expect(linesOf(await scrape(), "pulsar_subscription_back_log")).toEqual([
+      `{cluster="standalone",namespace="public/default",topic="${TOPIC}",team="a\\"b",subscription="s"} 0`,
+    ]);
+  });
+
+  it("count the loads of topics, and on request the writes of cursors", async () => {
+    await start({ exposeManagedCursorMetricsInPrometheus: true });
+    const text = await scrape();
+    expect(linesOf(text, "pulsar_topic_load_times_count")).toEqual(['{cluster="standalone"} 1']);
+    expect(linesOf(text, "pulsar_ml_cursor_persistZookeeperSucceed")).toEqual([
+      expect.stringMatching(/cursor_name="s",ledger_name="public\/default\/persistent\/orders".*} 1$/),
+    ]);
   });
 
   it("are valid: each metric is described once, and each line is unique", async () => {

@@ -3,12 +3,15 @@ import { TimeSlices } from "../broker/turns/time-slices.ts";
 import { bookieMetrics } from "./bookie-metrics.ts";
 import { clusterMetrics } from "./cluster-metrics.ts";
 import { connectionMetrics } from "./connection-metrics.ts";
+import { cursorMetrics } from "./cursor-metrics.ts";
+import { withCustomLabels } from "./custom-labels.ts";
 import { loadMetrics } from "./load-metrics.ts";
 import { metadataMetrics } from "./metadata-metrics.ts";
 import type { MetricsSource } from "./metrics-source.ts";
 import { offloadMetrics } from "./offload-metrics.ts";
 import { scalableMetrics } from "./scalable-metrics.ts";
 import type { MetricTable } from "./series/series.ts";
+import { topicLoadMetrics } from "./topic-load-metrics.ts";
 import { TopicMetrics } from "./topic-metrics.ts";
 import { transactionMetrics } from "./transaction-metrics.ts";
 
@@ -21,18 +24,23 @@ const CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
  * are served in between.
  */
 export async function renderMetrics(source: MetricsSource, clock: Clock): Promise<Response> {
-  const { clusterName: cluster } = source;
+  const { clusterName: cluster, settings } = source;
   const slices = new TimeSlices(clock);
-  const topics = await TopicMetrics.read(source, source.topics(), slices);
+  const samples = settings.exposeCustomTopicMetricLabelsEnabled
+    ? withCustomLabels(source.topics(), source.resources, settings)
+    : source.topics();
+  const topics = await TopicMetrics.read(source, samples, slices);
   const tables = [
     ...clusterMetrics(source, topics.perNamespace),
     ...bookieMetrics(source.bookies(), source.bookieHealth()),
     ...topics.tables,
+    ...(settings.exposeManagedCursorMetricsInPrometheus ? [cursorMetrics(cluster, source.ledgers())] : []),
+    topicLoadMetrics(cluster, source.loadTimes()),
     ...connectionMetrics(cluster, source.connections()),
     ...loadMetrics(cluster, source.load),
     transactionMetrics(cluster, source.coordinators()),
     ...scalableMetrics(cluster, source.scalableTopics()),
-    ...(source.settings.exposeTopicLevelMetricsInPrometheus ? offloadMetrics(cluster, source.offloads) : []),
+    ...(settings.exposeTopicLevelMetricsInPrometheus ? offloadMetrics(cluster, source.offloads) : []),
     ...metadataMetrics(cluster, { statistics: source.metadata, failing: source.metadataFailing }),
   ];
   return new Response(streamOf(textOf(tables, slices)), { headers: { "content-type": CONTENT_TYPE } });

@@ -16,8 +16,12 @@ export interface TopicCounters {
   redelivered?: number;
   /** Acknowledged messages. Default: 0. */
   acknowledged?: number;
-  /** Messages that were too old to be replicated. Default: 0. */
+  /** Messages that were too old to be delivered or replicated. Default: 0. */
   expired?: number;
+  /** Messages of a non-persistent topic that no consumer had permits for. Default: 0. */
+  dropped?: number;
+  /** Entries read from ledgers. Default: 0. */
+  entriesRead?: number | undefined;
   /** The entries of a persistent topic. Default: none. */
   entries?: { readonly sizes: Distribution; readonly latencies: Distribution } | undefined;
 }
@@ -37,6 +41,10 @@ export interface TopicRates {
   msgRateRedeliver: number;
   messageAckRate: number;
   msgRateExpired: number;
+  /** The messages that expired in the last period. */
+  msgExpired: number;
+  msgDropRate: number;
+  entryReadRate: number;
   entryRateIn: number;
   /** The sizes of the entries of the last period, and the time in ms that it took to store them. */
   sizes: Distribution;
@@ -58,6 +66,9 @@ const NO_RATES: TopicRates = Object.freeze({
   msgRateRedeliver: 0,
   messageAckRate: 0,
   msgRateExpired: 0,
+  msgExpired: 0,
+  msgDropRate: 0,
+  entryReadRate: 0,
   entryRateIn: 0,
   sizes: NO_VALUES,
   latencies: NO_VALUES,
@@ -155,6 +166,9 @@ export class RateSampler implements Disposable {
       msgRateRedeliver: rate(current.redelivered, base.redelivered),
       messageAckRate: rate(current.acknowledged, base.acknowledged, earlier.messageAckRate),
       msgRateExpired: rate(current.expired, base.expired),
+      msgExpired: Math.max(0, (current.expired ?? 0) - (base.expired ?? 0)),
+      msgDropRate: rate(current.dropped, base.dropped),
+      entryReadRate: rate(current.entriesRead, base.entriesRead),
       ...entryRates(current.entries, restarted ? NO_ENTRIES : before.entries, seconds),
     };
   }

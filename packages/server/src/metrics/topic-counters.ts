@@ -5,7 +5,10 @@ import { partOf, type TopicCounters } from "./rate-sampler.ts";
 /** Returns the counters of a topic and of its producers, subscriptions and consumers, with their keys. */
 export function* countersOf(topic: string, stats: TopicStats): Iterable<readonly [string, TopicCounters]> {
   const { createdMs: startedAtMs } = stats;
-  yield [topic, { startedAtMs, ...published(stats), ...delivered(stats), entries: stats.entries }];
+  yield [
+    topic,
+    { startedAtMs, ...published(stats), ...delivered(stats), entries: stats.entries, entriesRead: stats.entriesRead },
+  ];
   for (const producer of stats.publishers) {
     yield [
       partOf(topic, "producer", producer.producerName),
@@ -20,11 +23,16 @@ export function* countersOf(topic: string, stats: TopicStats): Iterable<readonly
     yield [partOf(topic, "replication", cluster), { msgIn: msgInCount, bytesIn: bytesInCount, ...sent }];
   }
   for (const [name, subscription] of stats.subscriptions) {
-    const { consumers, redeliveredCounter: redelivered } = subscription;
+    const {
+      consumers,
+      redeliveredCounter: redelivered,
+      expiredCounter: expired,
+      droppedCounter: dropped,
+    } = subscription;
     const acknowledged = consumers.reduce((sum, consumer) => sum + consumer.messageAckCounter, 0);
     yield [
       partOf(topic, "subscription", name),
-      { startedAtMs, msgIn: 0, bytesIn: 0, ...delivered(subscription), redelivered, acknowledged },
+      { startedAtMs, msgIn: 0, bytesIn: 0, ...delivered(subscription), redelivered, acknowledged, expired, dropped },
     ];
     for (const consumer of consumers) yield [consumerKey(topic, name, consumer), ofConsumer(consumer)];
   }

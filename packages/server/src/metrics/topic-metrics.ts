@@ -39,11 +39,11 @@ export class TopicMetrics {
   /** Reads the values of all topics. */
   static async read(
     source: { clusterName: string; settings: MetricSettings; rates: Pick<RateSampler, "ratesOf"> },
-    samples: Iterable<TopicSample>,
+    samples: AsyncIterable<TopicSample> | Iterable<TopicSample>,
     slices: TimeSlices,
   ): Promise<TopicMetrics> {
     const metrics = new TopicMetrics(source.clusterName, source.settings, source.rates);
-    for (const sample of samples) {
+    for await (const sample of samples) {
       metrics.#add(sample);
       if (slices.over) await slices.pause();
     }
@@ -112,10 +112,11 @@ export class TopicMetrics {
     }
   }
 
-  #labelsOfTopic({ namespace, topic }: TopicSample): string {
+  #labelsOfTopic({ namespace, topic, labels }: TopicSample): string {
     const cluster = this.#cluster;
-    if (!this.#settings.splitTopicAndPartitionLabelInPrometheus) return labelsOf({ cluster, namespace, topic });
+    if (!this.#settings.splitTopicAndPartitionLabelInPrometheus)
+      return labelsOf({ cluster, namespace, topic, ...labels });
     const [, name = topic, partition = "-1"] = /^(.*)-partition-(\d+)$/.exec(topic) ?? [];
-    return labelsOf({ cluster, namespace, topic: name, partition });
+    return labelsOf({ cluster, namespace, topic: name, partition, ...labels });
   }
 }

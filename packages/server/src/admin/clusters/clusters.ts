@@ -24,7 +24,8 @@ const URLS = [
 async function existing({ context }: AdminCall, name: string): Promise<ClusterData> {
   const stored = await context.resources.clusters.get(name);
   if (stored !== undefined) return stored;
-  if (name !== context.clusterName) throw new AdminError(404, "Cluster does not exist");
+  if (name !== context.clusterName || context.resources.isOwnClusterDeleted)
+    throw new AdminError(404, "Cluster does not exist");
   const [broker] = context.brokers;
   return {
     serviceUrl: broker?.webServiceUrl ?? "",
@@ -44,7 +45,8 @@ export async function requireCluster(call: AdminCall, status: 404 | 412 = 412): 
 }
 
 export async function listClusters({ context }: AdminCall): Promise<string[]> {
-  return [...new Set([context.clusterName, ...(await context.resources.clusters.list())])].sort();
+  const { clusters, isOwnClusterDeleted } = context.resources;
+  return [...new Set([...(isOwnClusterDeleted ? [] : [context.clusterName]), ...(await clusters.list())])].sort();
 }
 
 export async function getCluster(call: AdminCall): Promise<unknown> {
@@ -84,10 +86,11 @@ export async function deleteCluster(call: AdminCall): Promise<void> {
   await existing(call, name);
   const { tenants, clusters } = call.context.resources;
   const used = await Promise.all((await tenants.list()).map((tenant) => tenants.get(tenant)));
-  if (name === call.context.clusterName || used.some((tenant) => tenant?.allowedClusters.includes(name))) {
+  if (used.some((tenant) => tenant?.allowedClusters.includes(name))) {
     throw new AdminError(412, "Cluster not empty");
   }
-  await clusters.delete(name);
+  if ((await clusters.get(name)) !== undefined) await clusters.delete(name);
+  if (name === call.context.clusterName) call.context.resources.isOwnClusterDeleted = true;
 }
 
 export async function getPeers(call: AdminCall): Promise<unknown> {

@@ -6,6 +6,8 @@ import type {
   PersistencePolicies,
   RetentionPolicies,
 } from "../../broker/policies/policies.ts";
+import { isLabelName } from "../../metrics/custom-labels.ts";
+import type { AdminCall } from "../admin-call.ts";
 import { AdminError } from "../admin-error.ts";
 
 /** Pulsar's default for `managedLedgerMaxEnsembleSize`, `managedLedgerMaxWriteQuorum` and `managedLedgerMaxAckQuorum`. */
@@ -48,7 +50,7 @@ export function checkRetention(value: unknown): void {
   }
 }
 
-export function checkAutoTopicCreation(value: unknown): void {
+export function checkAutoTopicCreation(value: unknown, { context }: Pick<AdminCall, "context">): void {
   const { topicType, defaultNumPartitions: partitions } = value as AutoTopicCreation;
   const detail = ((): string | undefined => {
     if (topicType === "partitioned") {
@@ -60,8 +62,10 @@ export function checkAutoTopicCreation(value: unknown): void {
       ? undefined
       : "[defaultNumPartitions] is not allowed to be set when the type is non-partition.";
   })();
-  if (detail === undefined) return;
-  throw new AdminError(412, `Invalid configuration for autoTopicCreationOverride. the detail is ${detail}`);
+  if (detail !== undefined)
+    throw new AdminError(412, `Invalid configuration for autoTopicCreationOverride. the detail is ${detail}`);
+  const { max } = context.resources.partitionedTopics;
+  if ((partitions ?? 0) > max) throw new AdminError(406, `Number of partitions should be less than or equal to ${max}`);
 }
 
 /** Throws for any filter, because the server has none. */
@@ -94,8 +98,17 @@ export function retentionFitsQuota(
   quotas: BacklogQuotas | undefined,
   where: "namespace" | "topic",
 ): void {
-  const quota = quotas?.destination_storage;
-  if (quota === undefined || quotaFitsRetention(quota, value as RetentionPolicies)) return;
+  // Pulsar ignores the quota by age of a namespace here.
+  const checked = [quotas?.destination_storage, where === "topic" ? quotas?.message_age : undefined];
+  if (checked.every((quota) => quota === undefined || quotaFitsRetention(quota, value as RetentionPolicies))) return;
   const advice = where === "topic" ? " Please increase retention quota and retry" : "";
   throw new AdminError(412, `Retention Quota must exceed configured backlog quota for ${where}.${advice}`);
+}
+
+/** Throws status 400 for a name that cannot be a label of metrics, if such labels are enabled. */
+export function checkLabelNames(value: unknown, { context }: Pick<AdminCall, "context">): void {
+  const invalid = (value as string[]).find((name) => !isLabelName(name));
+  if (invalid === undefined || !context.settings.exposeCustomTopicMetricLabelsEnabled) return;
+  const rule = "must match the regex [a-zA-Z_][a-zA-Z0-9_]*, and must not start with __ or otel_";
+  throw new AdminError(400, `Label name '${invalid}' is invalid: ${rule}`);
 }

@@ -3,6 +3,7 @@ import { SCHEMA_COMPATIBILITY_STRATEGIES } from "../../broker/settings/policy-se
 import {
   checkAutoTopicCreation,
   checkEntryFilters,
+  checkLabelNames,
   checkPersistence,
   checkRetention,
   notNegative,
@@ -270,6 +271,7 @@ export const NAMESPACE_POLICIES: readonly NamespacePolicy[] = [
     ],
     slot: field("allowed_topic_property_keys_for_metrics"),
     read: listOf(text),
+    check: checkLabelNames,
     mayBeEmpty: true,
   },
   {

@@ -39,7 +39,7 @@ async function change(call: AdminCall, update: (roles: Roles, permission: TopicP
   }
   const [tenant = ""] = first.namespace.split("/");
   await requireAccess(server.authorizer, c.env, "ADMINISTER", { type: "tenant", name: tenant });
-  for (const topic of topics) {
+  for (const topic of context.settings.allowAclChangesOnNonExistentTopics ? [] : topics) {
     if (!(await topicExists(context, topic))) throw new AdminError(404, `Topic ${topic} not found`);
   }
   await context.resources.namespaces.update(first.namespace, (policies) =>

@@ -1,5 +1,6 @@
 import { TopicName } from "@pulsewire/protocol";
 import type { Subscription } from "../../broker/subscription/contracts.ts";
+import type { Topic } from "../../broker/topic/topic.ts";
 import { inTurns } from "../../broker/turns/time-slices.ts";
 import type { AdminCall } from "../admin-call.ts";
 import type { AdminContext, AdminTopic } from "../admin-context.ts";
@@ -8,6 +9,19 @@ import { AdminError } from "../admin-error.ts";
 /** Returns the topic. Rejects with status 404 if it does not exist. */
 export async function existingTopic(context: AdminContext, name: TopicName): Promise<AdminTopic> {
   const topic = await context.topic(name, false);
+  if (topic === undefined) throw new AdminError(404, `Topic ${name} not found`);
+  return topic;
+}
+
+/** Returns a persistent or non-persistent topic. Rejects with status 404 if it does not exist. */
+export async function anyTopic(context: AdminContext, name: TopicName): Promise<Topic | AdminTopic> {
+  if (name.persistent) return existingTopic(context, name);
+  // The partitions of a non-persistent topic exist even while no broker has loaded them.
+  const { partitionIndex, whole } = name;
+  if (partitionIndex >= 0 && partitionIndex < (await context.resources.partitionedTopics.partitions(whole))) {
+    await context.topic(name, true);
+  }
+  const topic = context.nonPersistentTopic(name);
   if (topic === undefined) throw new AdminError(404, `Topic ${name} not found`);
   return topic;
 }
@@ -47,6 +61,18 @@ export async function eachPartition(
     const topic = partition === name ? await existingTopic(context, name) : await context.topic(partition, true);
     if (topic !== undefined) await action(topic);
   });
+}
+
+/** Like `eachPartition`, but also accepts a non-persistent topic. */
+export async function eachAnyPartition(
+  context: AdminContext,
+  name: TopicName,
+  action: (topic: Topic | AdminTopic) => Promise<void> | void,
+): Promise<void> {
+  if (name.persistent) return eachPartition(context, name, action);
+  await inTurns(context.clock, await partitionsOf(context, name), async (partition) =>
+    action(await anyTopic(context, partition)),
+  );
 }
 
 /** Returns the subscription. Throws status 404 if it does not exist. */

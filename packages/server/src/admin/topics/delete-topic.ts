@@ -1,19 +1,25 @@
 import { TopicName } from "@pulsewire/protocol";
 import { TopicReplication } from "../../broker/features/replication/topic-replication.ts";
+import type { Topic } from "../../broker/topic/topic.ts";
 import { inTurns } from "../../broker/turns/time-slices.ts";
 import type { AdminContext, AdminTopic } from "../admin-context.ts";
 import { AdminError } from "../admin-error.ts";
-import { existingTopic } from "../targets/existing-topic.ts";
+import { anyTopic } from "../targets/existing-topic.ts";
 
 /** Deletes a topic, its schema, its policies and its permissions. */
 export async function deleteTopic(context: AdminContext, name: TopicName, force: boolean): Promise<void> {
-  const topic = await existingTopic(context, name);
+  await deleteLoaded(context, await anyTopic(context, name), force);
+}
+
+async function deleteLoaded(context: AdminContext, topic: Topic | AdminTopic, force: boolean): Promise<void> {
+  const { name } = topic;
   if (!force) {
-    refuseWhileReplicated(topic);
+    if ("features" in topic) refuseWhileReplicated(topic);
     await refuseWhileShadowed(context, name);
     refuseWhileInUse(topic);
   }
   await context.deleteTopic(name, force);
+  if (!name.persistent) await context.resources.forgetTopic(name);
 }
 
 async function refuseWhileShadowed({ resources }: AdminContext, name: TopicName): Promise<void> {
@@ -28,8 +34,8 @@ function refuseWhileReplicated({ features }: AdminTopic): void {
   throw new AdminError(422, `Delete forbidden topic is replicated on clusters [${clusters.join(", ")}]`);
 }
 
-function refuseWhileInUse(topic: AdminTopic): void {
-  const attached = [...topic.subscriptions.values()].filter((s) => s.consumers.length > 0);
+function refuseWhileInUse(topic: Topic): void {
+  const attached = [...topic.stats().subscriptions.values()].filter((s) => s.consumers.length > 0);
   if (topic.producers.size > 0 || attached.length > 0) {
     throw new AdminError(412, `Topic has active producers/subscriptions`);
   }
@@ -38,24 +44,22 @@ function refuseWhileInUse(topic: AdminTopic): void {
 /** Deletes a partitioned topic with all its partitions. */
 export async function deletePartitionedTopic(context: AdminContext, name: TopicName, force: boolean): Promise<void> {
   const { partitionedTopics, topics } = context.resources;
+  if (name.partitionIndex >= 0) throw new AdminError(412, "Partitioned Topic Name should not contain '-partition-'");
   if (!(await partitionedTopics.exists(name))) {
-    if (!(await topics.exists(name))) throw new AdminError(404, `Topic ${name} not found.`);
+    const exists = name.persistent ? await topics.exists(name) : context.nonPersistentTopic(name) !== undefined;
+    if (!exists) throw new AdminError(404, `Topic ${name} not found.`);
     const hint = "Instead of calling delete-partitioned-topic please call delete.";
     throw new AdminError(409, `${name} is a non-partitioned topic. ${hint}`);
   }
   // Find the partitions in the list of stored topics. A topic with too many partitions cannot be loaded, but it can be
   // deleted.
-  const stored = (await topics.list(name.namespace)).map((topic) => TopicName.parse(topic));
+  const stored = name.persistent
+    ? (await topics.list(name.namespace)).map((topic) => TopicName.parse(topic))
+    : context.nonPersistentTopics(name.namespace).map((topic) => topic.name);
   const partitions = stored.filter((t) => t.partitionIndex >= 0 && t.partitionedTopicName === name.toString());
   await inTurns(context.clock, partitions, async (partition) => {
-    const topic = await context.topic(partition, false);
-    if (topic === undefined) return;
-    if (!force) {
-      refuseWhileReplicated(topic);
-      await refuseWhileShadowed(context, partition);
-      refuseWhileInUse(topic);
-    }
-    await context.deleteTopic(partition, force);
+    const topic = name.persistent ? await context.topic(partition, false) : context.nonPersistentTopic(partition);
+    if (topic !== undefined) await deleteLoaded(context, topic, force);
   });
   await partitionedTopics.delete(name);
   await context.resources.forgetTopic(name);

@@ -1,6 +1,7 @@
 import { encodeName } from "@pulsewire/protocol";
 import { TRANSACTION_CURSOR } from "../../broker/features/transactions/buffer-snapshots.ts";
-import type { SubscriptionStats } from "../../broker/subscription/contracts.ts";
+import type { Subscription, SubscriptionStats } from "../../broker/subscription/contracts.ts";
+import type { TopicStats } from "../../broker/topic/topic-statistics.ts";
 import {
   comparePositions,
   formatPosition,
@@ -12,8 +13,6 @@ type Json = Record<string, unknown>;
 
 /** Parts of Pulsar's cursors that this server does not have, or that change too quickly to be useful. */
 const NOT_KNOWN = {
-  cursorLedger: -1,
-  cursorLedgerLastEntry: -1,
   active: false,
   subscriptionHavePendingReplayRead: false,
 };
@@ -34,7 +33,7 @@ function cursorJson(cursor: ManagedCursor, subscription: SubscriptionStats | und
   const ranges = cursor.deletedRanges.map(
     (r) => `(${formatPosition(r.lowerExclusive)}..${formatPosition(r.upperInclusive)}]`,
   );
-  const { ledger } = cursor;
+  const { ledger, storage } = cursor;
   return {
     ...NOT_KNOWN,
     ...readsJson(cursor, subscription),
@@ -46,7 +45,9 @@ function cursorJson(cursor: ManagedCursor, subscription: SubscriptionStats | und
       comparePositions(cursor.readPosition, cursor.markDeleted) > 0
         ? ledger.countEntries(cursor.markDeleted, ledger.previousPosition(cursor.readPosition)) + 1
         : 0,
-    state: "Open",
+    cursorLedger: storage?.ledgerId ?? -1,
+    cursorLedgerLastEntry: storage?.lastEntryId ?? -1,
+    state: storage !== undefined && storage.lastEntryId < 0 ? "NoLedger" : "Open",
     messagesConsumedCounter: ledger.countEntries(ledger.previousPosition(ledger.firstPosition), cursor.markDeleted),
     lastLedgerSwitchTimestamp: new Date(cursor.lastActiveMs).toISOString(),
     // Pulsar returns only numbers here, and its Java client cannot read texts. The properties of a subscription have an
@@ -59,7 +60,11 @@ function cursorJson(cursor: ManagedCursor, subscription: SubscriptionStats | und
  * Returns the state of a managed ledger as `/internalStats` does.
  * @param subscriptions The subscriptions of its cursors. Default: none.
  */
-export function internalStatsJson(ledger: ManagedLedger, subscriptions?: ReadonlyMap<string, SubscriptionStats>): Json {
+export function internalStatsJson(
+  ledger: ManagedLedger,
+  subscriptions: ReadonlyMap<string, Subscription> = new Map(),
+): Json {
+  const readers = [...subscriptions].map(([name, { cursor }]) => [name, cursor] as const).filter(([, c]) => !c.durable);
   const current = ledger.ledgers.at(-1);
   return {
     entriesAddedCounter: ledger.entriesAdded,
@@ -81,9 +86,9 @@ export function internalStatsJson(ledger: ManagedLedger, subscriptions?: Readonl
       underReplicated: false,
     })),
     cursors: Object.fromEntries(
-      [...ledger.cursors]
-        .filter(([name, c]) => c.durable && name !== TRANSACTION_CURSOR)
-        .map(([n, c]) => [encodeName(n), cursorJson(c, subscriptions?.get(n))]),
+      [...[...ledger.cursors].filter(([name, c]) => c.durable && name !== TRANSACTION_CURSOR), ...readers].map(
+        ([n, c]) => [encodeName(n), cursorJson(c, subscriptions.get(n)?.stats())],
+      ),
     ),
     properties: {},
     schemaLedgers: [],
@@ -95,4 +100,10 @@ export function internalStatsJson(ledger: ManagedLedger, subscriptions?: Readonl
       underReplicated: false,
     },
   };
+}
+
+/** Returns the internal statistics of a non-persistent topic, which has neither ledgers nor positions. */
+export function nonPersistentStatsJson({ msgInCounter, subscriptions }: TopicStats): Json {
+  const cursors = Object.fromEntries([...subscriptions.keys()].map((name) => [name, {}]));
+  return { entriesAddedCounter: msgInCounter, numberOfEntries: 0, totalSize: 0, cursors };
 }

@@ -9,6 +9,7 @@ import { TOPIC_POLICIES } from "../policies/topic-policies.ts";
 import { analyzeBacklog } from "./analyze-backlog.ts";
 import * as compaction from "./compaction.ts";
 import * as cursors from "./cursors.ts";
+import { getLedgerInfo } from "./ledger-info.ts";
 import * as lifecycle from "./lifecycle.ts";
 import * as lists from "./lists.ts";
 import * as messages from "./messages.ts";
@@ -66,7 +67,7 @@ export const TOPIC_OPERATIONS: readonly OperationRow[] = [
     "topic GET_STATS",
     stats.getPartitionedInternalStats,
   ],
-  ["GET", `${TOPIC}/internal-info`, "getManagedLedgerInfo", "topic GET_STATS", stats.getLedgerInfo],
+  ["GET", `${TOPIC}/internal-info`, "getManagedLedgerInfo", "topic GET_STATS", getLedgerInfo],
   ["PUT", `${TOPIC}/backlogSize`, "getBacklogSizeByMessageId", "topic GET_BACKLOG_SIZE", stats.getBacklogSize],
   ["GET", `${TOPIC}/backlog`, "getBacklog", "topic GET_BACKLOG_SIZE", getOfflineBacklog],
 

@@ -12,9 +12,10 @@ async function isPartitioned({ context, topic }: AdminCall): Promise<boolean> {
   return context.resources.partitionedTopics.exists(topic);
 }
 
-export async function getTopicProperties(call: AdminCall): Promise<Properties> {
+/** Like Pulsar, returns no content for a partitioned topic that has never had properties. */
+export async function getTopicProperties(call: AdminCall): Promise<Properties | undefined> {
   const { partitionedTopics, topicProperties } = call.context.resources;
-  return (await isPartitioned(call)) ? partitionedTopics.properties(call.topic) : topicProperties.get(call.topic);
+  return (await isPartitioned(call)) ? partitionedTopics.storedProperties(call.topic) : topicProperties.get(call.topic);
 }
 
 /** Adds properties to a topic, or replaces those with the same names. */
@@ -36,5 +37,7 @@ async function change(call: AdminCall, changed: (properties: Properties) => Prop
   };
   const { partitionedTopics, topicProperties } = call.context.resources;
   if (!(await isPartitioned(call))) return topicProperties.update(call.topic, update);
-  await partitionedTopics.setProperties(call.topic, update(await partitionedTopics.properties(call.topic)));
+  const before = await partitionedTopics.storedProperties(call.topic);
+  const after = update(before ?? {});
+  if (before !== undefined || Object.keys(after).length > 0) await partitionedTopics.setProperties(call.topic, after);
 }

@@ -15,7 +15,8 @@ export async function getTopicClusters(call: AdminCall): Promise<unknown> {
 export async function setTopicClusters(call: AdminCall): Promise<void> {
   const ids = listOf(text)((await call.json()) ?? [], "The body");
   if (ids.length === 0) throw new AdminError(412, "ClusterIds should not be null or empty");
-  if (!ids.includes(call.context.clusterName)) {
+  if (call.flag("isGlobal")) await requireNamespaceClusters(call, ids);
+  else if (!ids.includes(call.context.clusterName)) {
     const reason = "Can not remove local cluster from the local topic-level replication clusters policy";
     throw new AdminError(412, reason);
   }
@@ -23,6 +24,23 @@ export async function setTopicClusters(call: AdminCall): Promise<void> {
   await requireTenantAllows(call, ids);
   requireReplication(call, ids);
   await changeTopicPolicies(call, (policies) => ({ ...policies, replicationClusters: ids }));
+}
+
+/** Rejects with status 412 unless the policies of a topic can reach all these clusters. */
+async function requireNamespaceClusters(call: AdminCall, ids: readonly string[]): Promise<void> {
+  const { replication_clusters: clusters } = await existingNamespace(call);
+  if (clusters.length < 2) {
+    throw new AdminError(
+      412,
+      "A global topic policy needs namespace-level replication. Set the clusters of the namespace first",
+    );
+  }
+  const foreign = ids.find((id) => !clusters.includes(id));
+  if (foreign === undefined) return;
+  throw new AdminError(
+    412,
+    `The namespace-level replication does not include ${foreign}. Add it to the clusters of the namespace first`,
+  );
 }
 
 export function removeTopicClusters(call: AdminCall): Promise<void> {

@@ -14,6 +14,7 @@ import type {
 import type { ManagedCursor, ManagedLedger } from "../../managed-ledger/index.ts";
 import { partOf, type RateSampler, type TopicRates } from "../../metrics/rate-sampler.ts";
 import { consumerKey } from "../../metrics/topic-counters.ts";
+import { bytesAfter } from "./backlog-bytes.ts";
 
 type Json = Record<string, unknown>;
 
@@ -98,6 +99,7 @@ function consumerJson(
     bytesOutCounter: c.bytesOutCounter,
     msgOutCounter: c.msgOutCounter,
     consumerName: c.consumerName,
+    ...(c.role === undefined ? {} : { appId: c.role }),
     availablePermits: c.availablePermits,
     unackedMessages: c.unackedMessages,
     blockedConsumerOnUnackedMsgs: c.blockedOnUnackedMessages,
@@ -113,16 +115,20 @@ function subscriptionJson(topic: string, s: SubscriptionStats, sources: StatsSou
   const { ledger, rates, earliestMs } = sources;
   const cursor: ManagedCursor | undefined = ledger?.cursors.get(s.name);
   const consumers = s.consumers.map((consumer) => [consumer, consumer.drainingHashes?.() ?? NOT_DRAINING] as const);
+  const own = rates.ratesOf(partOf(topic, "subscription", s.name));
+  const ranges = cursor?.deletedRanges ?? [];
+  const earliest = earliestMs.get(s.name);
   return {
-    ...deliveryRates(rates.ratesOf(partOf(topic, "subscription", s.name))),
+    ...deliveryRates(own),
+    ...(ledger === undefined ? { msgDropRate: own.msgDropRate } : {}),
     ...drainingJson(consumers.map(([, draining]) => draining)),
     chunkedMessageRate: 0,
     ...NO_ENTRY_FILTERS,
     bytesOutCounter: s.bytesOutCounter,
     msgOutCounter: s.msgOutCounter,
     msgBacklog: s.msgBacklog,
-    backlogSize: ledger === undefined ? 0 : backlogBytes(ledger, s.backlogEntries),
-    earliestMsgPublishTimeInBacklog: earliestMs.get(s.name) ?? 0,
+    backlogSize: ledger === undefined ? 0 : backlogBytes(ledger, cursor, s.backlogEntries),
+    earliestMsgPublishTimeInBacklog: earliest !== undefined && s.msgBacklog === 0 ? -1 : (earliest ?? 0),
     msgBacklogNoDelayed: s.msgBacklog - s.msgDelayed,
     blockedSubscriptionOnUnackedMsgs: s.blockedOnUnackedMessages,
     msgDelayed: s.msgDelayed,
@@ -130,10 +136,10 @@ function subscriptionJson(topic: string, s: SubscriptionStats, sources: StatsSou
     unackedMessages: s.unackedMessages,
     type: nameOf(CommandSubscribeSubType, s.type),
     ...(s.activeConsumerName === undefined ? {} : { activeConsumerName: s.activeConsumerName }),
-    msgRateExpired: 0,
-    msgExpired: 0,
-    totalMsgExpired: 0,
-    lastExpireTimestamp: 0,
+    msgRateExpired: own.msgRateExpired,
+    msgExpired: own.msgExpired,
+    totalMsgExpired: s.expiredCounter,
+    lastExpireTimestamp: s.lastExpireTimestamp,
     lastConsumedFlowTimestamp: Math.max(0, ...s.consumers.map(({ times }) => times.lastConsumedFlowTimestamp)),
     lastConsumedTimestamp: s.lastConsumedTimestamp,
     lastAckedTimestamp: s.lastAckedTimestamp,
@@ -146,17 +152,30 @@ function subscriptionJson(topic: string, s: SubscriptionStats, sources: StatsSou
     allowOutOfOrderDelivery: s.keySharing?.allowOutOfOrderDelivery ?? false,
     ...(s.keySharing === undefined ? {} : { keySharedMode: s.keySharing.mode }),
     consumersAfterMarkDeletePosition: {},
-    nonContiguousDeletedMessagesRanges: cursor?.deletedRanges.length ?? 0,
-    nonContiguousDeletedMessagesRangesSerializedSize: 0,
+    nonContiguousDeletedMessagesRanges: ranges.length,
+    nonContiguousDeletedMessagesRangesSerializedSize: serializedBytes(ranges),
     delayedMessageIndexSizeInBytes: 0,
     subscriptionProperties: s.properties,
     ...s.throttled,
   };
 }
 
-/** Estimates the unacknowledged bytes of a cursor from its share of the entries. */
-function backlogBytes(ledger: ManagedLedger, entries: number): number {
-  return ledger.entryCount === 0 ? 0 : Math.round((ledger.sizeBytes * entries) / ledger.entryCount);
+/** Estimates the bytes of a backlog. For a reader, which has no stored cursor, uses its share of the entries. */
+function backlogBytes(ledger: ManagedLedger, cursor: ManagedCursor | undefined, entries: number): number {
+  if (entries === 0 || ledger.entryCount === 0) return 0;
+  if (cursor !== undefined) return bytesAfter(ledger, cursor.markDeleted);
+  return Math.round((ledger.sizeBytes * entries) / ledger.entryCount);
+}
+
+/** Returns the size of ranges in Pulsar's format: four varints each, and ten bytes of tags and lengths. */
+function serializedBytes(ranges: ManagedCursor["deletedRanges"]): number {
+  let bytes = 10 * ranges.length;
+  for (const { lowerExclusive: from, upperInclusive: to } of ranges) {
+    for (const id of [from.ledgerId, from.entryId, to.ledgerId, to.entryId]) {
+      bytes += id < 0 ? 10 : Math.max(1, Math.ceil(Math.log2(id + 1) / 7));
+    }
+  }
+  return bytes;
 }
 
 /** Returns the statistics of a topic as `/stats` does. */
@@ -166,6 +185,7 @@ export function topicStatsJson(sources: StatsSources): Json {
   const subscriptions = [...stats.subscriptions].map(
     ([name, s]) => [name, subscriptionJson(stats.name, s, sources)] as const,
   );
+  const sum = (field: string): number => subscriptions.reduce((total, [, s]) => total + (s[field] as number), 0);
   const oldest = stats.backlog?.oldest;
   const earliest = [...earliestMs.values()].filter((ms) => ms > 0);
   return {
@@ -173,6 +193,7 @@ export function topicStatsJson(sources: StatsSources): Json {
     msgThroughputIn,
     msgRateOut,
     msgThroughputOut,
+    ...(ledger === undefined ? { msgDropRate: sum("msgDropRate") } : {}),
     compaction: {
       lastCompactionRemovedEventCount: stats.compaction?.lastCompactionRemovedEventCount ?? 0,
       lastCompactionSucceedTimestamp: stats.compaction?.lastCompactionSucceedTimestamp ?? 0,
@@ -208,11 +229,8 @@ export function topicStatsJson(sources: StatsSources): Json {
     subscriptions: Object.fromEntries(subscriptions),
     deduplicationStatus: stats.deduplicationStatus,
     ...(stats.topicEpoch === undefined ? {} : { topicEpoch: stats.topicEpoch }),
-    nonContiguousDeletedMessagesRanges: subscriptions.reduce(
-      (sum, [, s]) => sum + (s.nonContiguousDeletedMessagesRanges as number),
-      0,
-    ),
-    nonContiguousDeletedMessagesRangesSerializedSize: 0,
+    nonContiguousDeletedMessagesRanges: sum("nonContiguousDeletedMessagesRanges"),
+    nonContiguousDeletedMessagesRangesSerializedSize: sum("nonContiguousDeletedMessagesRangesSerializedSize"),
     delayedMessageIndexSizeInBytes: 0,
     ownerBroker: sources.ownerBroker,
     topicCreationTimeStamp: stats.createdMs,

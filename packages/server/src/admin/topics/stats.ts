@@ -1,20 +1,18 @@
-import { encodeName } from "@pulsewire/protocol";
 import type { LedgerMetadata } from "../../bookkeeper/index.ts";
-import type { LedgerInfo } from "../../managed-ledger/index.ts";
+import type { Topic } from "../../broker/topic/topic.ts";
 import type { AdminCall } from "../admin-call.ts";
 import type { AdminTopic } from "../admin-context.ts";
 import { AdminError } from "../admin-error.ts";
-import { eachPartition, existingTopic, singleTopic } from "../targets/existing-topic.ts";
-import { internalStatsJson } from "./internal-stats-json.ts";
+import { anyTopic, eachAnyPartition, singleTopic } from "../targets/existing-topic.ts";
+import { bytesAfter } from "./backlog-bytes.ts";
+import { internalStatsJson, nonPersistentStatsJson } from "./internal-stats-json.ts";
 import { partitionedStatsJson } from "./partitioned-stats-json.ts";
 import { partitionedMetadata } from "./partitions.ts";
 import { topicStats } from "./topic-stats.ts";
 
 /** Returns the statistics of a topic without partitions. */
 export async function getStats(call: AdminCall): Promise<unknown> {
-  const { context, topic: name } = call;
-  const topic = name.persistent ? await existingTopic(context, name) : context.nonPersistentTopic(name);
-  if (topic === undefined) throw new AdminError(404, `Topic ${name} not found`);
+  const topic = await anyTopic(call.context, call.topic);
   const earliestInBacklog = call.flag("getEarliestTimeInBacklog");
   return withoutExcluded(call, await topicStats(call.server, topic, { earliestInBacklog }));
 }
@@ -23,35 +21,42 @@ export async function getPartitionedStats(call: AdminCall): Promise<unknown> {
   const metadata = await partitionedMetadata(call, await requirePartitions(call));
   const stats = new Map<string, Record<string, unknown>>();
   const earliestInBacklog = call.flag("getEarliestTimeInBacklog");
-  await eachPartition(call.context, call.topic, async (partition) => {
+  await eachAnyPartition(call.context, call.topic, async (partition) => {
     const json = await topicStats(call.server, partition, { earliestInBacklog });
     stats.set(partition.name.toString(), withoutExcluded(call, json));
   });
   return partitionedStatsJson(stats, metadata, call.query("perPartition") !== "false");
 }
 
-/** Omits producers and consumers if the request excludes them. */
+/** Omits producers, consumers and the sizes of backlogs if the request excludes them. */
 function withoutExcluded(call: AdminCall, stats: Record<string, unknown>): Record<string, unknown> {
   const subscriptions = Object.entries(stats.subscriptions as Record<string, Record<string, unknown>>);
+  const omitted = {
+    ...(call.flag("excludeConsumers") ? { consumers: [] } : {}),
+    ...(call.topic.persistent && call.query("subscriptionBacklogSize") === "false" ? { backlogSize: -1 } : {}),
+  };
   return {
     ...stats,
     ...(call.flag("excludePublishers") ? { publishers: [] } : {}),
-    ...(call.flag("excludeConsumers")
-      ? { subscriptions: Object.fromEntries(subscriptions.map(([name, s]) => [name, { ...s, consumers: [] }])) }
-      : {}),
+    subscriptions: Object.fromEntries(subscriptions.map(([name, s]) => [name, { ...s, ...omitted }])),
   };
 }
 
 export async function getInternalStats(call: AdminCall): Promise<unknown> {
-  if (!call.topic.persistent && call.context.nonPersistentTopic(call.topic) === undefined) {
+  if (
+    !call.topic.persistent &&
+    call.topic.partitionIndex < 0 &&
+    call.context.nonPersistentTopic(call.topic) === undefined
+  ) {
     throw new AdminError(404, "Topic not found");
   }
-  return withLedgerMetadata(call, await existingTopic(call.context, call.topic));
+  return withLedgerMetadata(call, await anyTopic(call.context, call.topic));
 }
 
 /** Returns the state of a managed ledger. Adds where its ledgers are stored if the request asks for `metadata`. */
-async function withLedgerMetadata(call: AdminCall, topic: AdminTopic): Promise<Record<string, unknown>> {
-  const json = internalStatsJson(topic.ledger, topic.stats().subscriptions);
+async function withLedgerMetadata(call: AdminCall, topic: Topic | AdminTopic): Promise<Record<string, unknown>> {
+  if (!("ledger" in topic)) return nonPersistentStatsJson(topic.stats());
+  const json = internalStatsJson(topic.ledger, topic.subscriptions);
   if (!call.flag("metadata")) return json;
   const stored = await call.context.storedLedgers(topic.ledger.ledgers.map(({ ledgerId }) => ledgerId));
   const ledgers = (json.ledgers as { ledgerId: number }[]).map((info) => {
@@ -65,7 +70,7 @@ async function withLedgerMetadata(call: AdminCall, topic: AdminTopic): Promise<R
 export async function getPartitionedInternalStats(call: AdminCall): Promise<unknown> {
   const count = await requirePartitions(call);
   const partitions: Record<string, unknown> = {};
-  await eachPartition(call.context, call.topic, async (partition) => {
+  await eachAnyPartition(call.context, call.topic, async (partition) => {
     partitions[partition.name.toString()] = await withLedgerMetadata(call, partition);
   });
   return { metadata: await partitionedMetadata(call, count), partitions };
@@ -80,47 +85,11 @@ async function requirePartitions({ context, topic }: AdminCall): Promise<number>
   );
 }
 
-function offloadJson(offload: LedgerInfo["offload"]): Record<string, unknown> {
-  return offload?.complete === true
-    ? { isOffloaded: true, offloadedContextUuid: offload.uuid }
-    : { isOffloaded: false };
-}
-
-/** Returns the ledgers of a topic, as they are stored in the metadata. */
-export async function getLedgerInfo(call: AdminCall): Promise<unknown> {
-  const info = (ledger: Awaited<ReturnType<typeof existingTopic>>["ledger"]): unknown => ({
-    ledgers: ledger.ledgers.map(({ ledgerId, entries, sizeBytes, closedAtMs, offload }) =>
-      closedAtMs === undefined
-        ? { ledgerId, isOffloaded: false }
-        : { ledgerId, entries, size: sizeBytes, timestamp: closedAtMs, ...offloadJson(offload) },
-    ),
-    cursors: Object.fromEntries(
-      [...ledger.cursors]
-        .filter(([, cursor]) => cursor.durable)
-        .map(([name, { markDeleted }]) => {
-          const markDelete = { ledgerId: markDeleted.ledgerId, entryId: markDeleted.entryId };
-          return [encodeName(name), { version: 0, cursorsLedgerId: -1, markDelete, individualDeletedMessages: [] }];
-        }),
-    ),
-  });
-  const { context, topic } = call;
-  if ((await context.resources.partitionedTopics.partitions(topic)) === 0) {
-    return info((await existingTopic(context, topic)).ledger);
-  }
-  const partitions: Record<string, unknown> = {};
-  await eachPartition(context, topic, (partition) => {
-    partitions[partition.name.toString()] = info(partition.ledger);
-  });
-  return { version: 0, partitions };
-}
-
 /** Returns the size of the entries after the message in the body. */
 export async function getBacklogSize(call: AdminCall): Promise<unknown> {
   const { ledger } = await singleTopic(call, "calculate backlog size is not allowed for partitioned-topic");
   const { ledgerId = -1, entryId = -1 } = ((await call.json()) ?? {}) as { ledgerId?: number; entryId?: number };
-  if (ledgerId === -1 || ledger.entryCount === 0) return ledger.sizeBytes;
-  const entries = ledger.countEntries({ ledgerId, entryId }, ledger.lastConfirmed);
-  return Math.round((ledger.sizeBytes * entries) / ledger.entryCount);
+  return bytesAfter(ledger, { ledgerId, entryId });
 }
 
 /** Returns the metadata of a ledger as the text that Pulsar's `/internalStats?metadata=true` contains. */

@@ -6,14 +6,14 @@ import type { AdminCall } from "../admin-call.ts";
 import { AdminError } from "../admin-error.ts";
 import { textMap } from "../policies/values.ts";
 import { isRecord } from "../request-body.ts";
-import { eachPartition, existingSubscription } from "../targets/existing-topic.ts";
+import { eachAnyPartition, eachPartition, existingSubscription } from "../targets/existing-topic.ts";
 import { startOf } from "./subscription-start.ts";
 
-/** Returns the durable subscriptions of a topic, sorted. */
+/** Returns the subscriptions of a topic, including those of readers, sorted. */
 export async function listSubscriptions({ context, topic }: AdminCall): Promise<string[]> {
   const names = new Set<string>();
-  await eachPartition(context, topic, (partition) => {
-    for (const [name, s] of partition.subscriptions) if (s.cursor.durable) names.add(name);
+  await eachAnyPartition(context, topic, (partition) => {
+    for (const name of partition.stats().subscriptions.keys()) names.add(name);
   });
   return [...names].sort();
 }
@@ -52,8 +52,10 @@ async function createMissingTopic({ context, topic }: AdminCall): Promise<void> 
 export async function deleteSubscription(call: AdminCall): Promise<void> {
   const name = call.subscription;
   const force = call.flag("force");
-  await eachPartition(call.context, call.topic, async (topic) => {
-    if (existingSubscription(topic, name).consumers.length > 0 && !force) {
+  await eachAnyPartition(call.context, call.topic, async (topic) => {
+    const stats = topic.subscriptionStats(name);
+    if (stats === undefined) throw new AdminError(404, `Subscription ${name} not found for topic ${topic.name}`);
+    if (stats.consumers.length > 0 && !force) {
       throw new AdminError(412, "Subscription has active connected consumers");
     }
     await topic.unsubscribe(name, undefined, force);

@@ -118,6 +118,7 @@ export interface Policies {
   schema_compatibility_strategy?: SchemaCompatibilityStrategy;
   schema_validation_enforced?: boolean;
   is_allow_auto_update_schema?: boolean;
+  allowed_topic_property_keys_for_metrics?: readonly string[];
   subscription_types_enabled?: readonly SubscriptionTypeName[];
   properties?: Readonly<Record<string, string>>;
   resource_group_name?: string;

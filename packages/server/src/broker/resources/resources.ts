@@ -1,4 +1,4 @@
-import type { TopicName } from "@pulsewire/protocol";
+import { TopicName } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/runtime";
 import type { MetadataStore } from "../../metadata/metadata-store.ts";
 import type {
@@ -46,6 +46,8 @@ export class Resources {
   readonly schemas: Schemas;
   /** The other clusters that this one knows. */
   readonly clusters: NamedRecords<ClusterData>;
+  /** Whether an administrator has deleted the record of this cluster. Each start creates it again. */
+  isOwnClusterDeleted = false;
   readonly resourceGroups: NamedRecords<ResourceGroup>;
   /** The expected load of bundles, and of all others under the name `default`. */
   readonly resourceQuotas: NamedRecords<ResourceQuota>;
@@ -94,8 +96,14 @@ export class Resources {
     await this.topicProperties.delete(topic);
     await this.namespaces.removeTopicPermissions(topic);
     if (topic.partitionIndex >= 0 || topic.domain === "segment") return;
-    await this.schemas.purge(topic);
+    if (topic.persistent || !(await this.#hasPersistentTwin(topic))) await this.schemas.purge(topic);
     await this.topicPolicies.delete(topic);
+  }
+
+  /** Returns whether a persistent topic has the name of a non-persistent one. They share their schema. */
+  async #hasPersistentTwin({ namespace, localName }: TopicName): Promise<boolean> {
+    const twin = TopicName.parse(`persistent://${namespace}/${localName}`);
+    return (await this.topics.exists(twin)) || this.partitionedTopics.exists(twin);
   }
 }
 

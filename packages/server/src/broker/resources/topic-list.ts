@@ -1,5 +1,5 @@
 import { crc32c, type TopicName } from "@pulsewire/protocol";
-import type { MetadataStore } from "../../metadata/metadata-store.ts";
+import type { MetadataStat, MetadataStore } from "../../metadata/metadata-store.ts";
 import { managedLedgerName, paths, topicOfLedger } from "./names.ts";
 
 /** Reports that a persistent topic was created or deleted. */
@@ -31,6 +31,11 @@ export class TopicList {
 
   exists(topic: TopicName): Promise<boolean> {
     return this.#store.exists(`/managed-ledgers/${managedLedgerName(topic)}`);
+  }
+
+  /** Returns the version and the times of the list of a topic's ledgers. */
+  async stat(topic: TopicName): Promise<MetadataStat | undefined> {
+    return (await this.#store.get(paths.ledger(topic)))?.stat;
   }
 
   watch(namespace: string, listener: (event: TopicListEvent) => void): Disposable {

@@ -1,3 +1,5 @@
+import { isSystemTopic } from "../../broker/policies/system-topics.ts";
+import { COMPACTION_CURSOR } from "../../managed-ledger/index.ts";
 import { gauge, type Series } from "./series.ts";
 import type { TopicSample } from "./topic-series.ts";
 
@@ -12,15 +14,18 @@ export class BrokerTotals {
   msgThroughputIn = 0;
   msgThroughputOut = 0;
   entryRateIn = 0;
+  entryReadRate = 0;
   msgBacklog = 0;
   storedBytes = 0;
   storageSize = 0;
   bytesIn = 0;
   bytesOut = 0;
+  systemBytesIn = 0;
+  systemBytesOut = 0;
   evictionsBySize = 0;
   evictionsByAge = 0;
 
-  add({ stats, rates }: TopicSample): void {
+  add({ topic, stats, rates }: TopicSample): void {
     this.topics++;
     this.subscriptions += stats.subscriptions.size;
     this.producers += stats.publishers.length;
@@ -33,10 +38,13 @@ export class BrokerTotals {
     this.msgThroughputIn += rates.msgThroughputIn;
     this.msgThroughputOut += rates.msgThroughputOut;
     this.entryRateIn += rates.entryRateIn;
+    this.entryReadRate += rates.entryReadRate;
     this.storedBytes += stats.storedBytes;
     this.storageSize += stats.storageSize;
-    this.bytesIn += stats.bytesInCounter;
-    this.bytesOut += stats.bytesOutCounter;
+    this[isSystemTopic(topic) ? "systemBytesIn" : "bytesIn"] += stats.bytesInCounter;
+    const systemBytesOut = stats.subscriptions.get(COMPACTION_CURSOR)?.bytesOutCounter ?? 0;
+    this.systemBytesOut += systemBytesOut;
+    this.bytesOut += stats.bytesOutCounter - systemBytesOut;
     this.evictionsBySize += stats.backlog?.evictionsBySize ?? 0;
     this.evictionsByAge += stats.backlog?.evictionsByAge ?? 0;
   }
@@ -55,11 +63,14 @@ export const BROKER_SERIES: readonly Series<BrokerTotals>[] = [
   gauge("pulsar_broker_throughput_in", "Bytes published per second", (t) => t.msgThroughputIn),
   gauge("pulsar_broker_throughput_out", "Bytes delivered per second", (t) => t.msgThroughputOut),
   gauge("pulsar_broker_in_bytes_total", "Bytes published", (t) => t.bytesIn, 'system_topic="false"'),
+  gauge("pulsar_broker_in_bytes_total", "", (t) => t.systemBytesIn, 'system_topic="true"'),
   gauge("pulsar_broker_out_bytes_total", "Bytes delivered", (t) => t.bytesOut, 'system_subscription="false"'),
+  gauge("pulsar_broker_out_bytes_total", "", (t) => t.systemBytesOut, 'system_subscription="true"'),
   gauge("pulsar_broker_msg_backlog", "Unacknowledged entries", (t) => t.msgBacklog),
   gauge("pulsar_broker_storage_size", "Stored bytes, including all copies", (t) => t.storedBytes),
   gauge("pulsar_broker_storage_logical_size", "Stored bytes of one copy", (t) => t.storageSize),
   gauge("pulsar_broker_storage_write_rate", "Entries stored per second", (t) => t.entryRateIn),
+  gauge("pulsar_broker_storage_read_rate", "Entries read from ledgers per second", (t) => t.entryReadRate),
   gauge(EVICTIONS, "Times that messages were evicted from a backlog", (t) => t.evictionsBySize, 'quota_type="size"'),
   gauge(EVICTIONS, "", (t) => t.evictionsByAge, 'quota_type="time"'),
 ];

@@ -52,6 +52,18 @@ export const SUBSCRIPTION_SERIES: readonly Series<Subscription>[] = [
     "Time of the last acknowledgement",
     ({ stats }) => stats.lastAckedTimestamp,
   ),
+  gauge(
+    "pulsar_subscription_last_expire_timestamp",
+    "Time of the last expiry",
+    ({ stats }) => stats.lastExpireTimestamp,
+  ),
+  gauge("pulsar_subscription_msg_rate_expired", "Entries expired per second", ({ rates }) => rates.msgRateExpired),
+  gauge("pulsar_subscription_total_msg_expired", "Expired entries", ({ stats }) => stats.expiredCounter),
+  gauge(
+    "pulsar_subscription_msg_drop_rate",
+    "Non-persistent messages dropped per second",
+    ({ rates }) => rates.msgDropRate,
+  ),
   ...throttledSeries("pulsar_subscription_dispatch_throttled_msg_events", MESSAGE_EVENTS, "Msg"),
   ...throttledSeries("pulsar_subscription_dispatch_throttled_bytes_events", BYTE_EVENTS, "Bytes"),
   counter(

@@ -8,6 +8,8 @@ export interface TopicSample {
   readonly topic: string;
   readonly stats: TopicStats;
   readonly rates: TopicRates;
+  /** Additional labels from the properties of the topic. Default: none. */
+  readonly labels?: Readonly<Record<string, string>>;
 }
 
 const SIZES = ["128", "512", "1_kb", "2_kb", "4_kb", "16_kb", "100_kb", "1_mb", "overflow"];
@@ -109,6 +111,7 @@ export const TOPIC_SERIES: readonly Series<TopicSample>[] = [
   gauge("pulsar_txn_tb_committed_total", "Committed transactions", ({ stats }) => stats.transactions?.committed ?? 0),
   gauge("pulsar_txn_tb_aborted_total", "Aborted transactions", ({ stats }) => stats.transactions?.aborted ?? 0),
   gauge("pulsar_storage_write_rate", "Entries stored per second", ({ rates }) => rates.entryRateIn),
+  gauge("pulsar_storage_read_rate", "Entries read from ledgers per second", ({ rates }) => rates.entryReadRate),
   ...latencySeries("pulsar_storage_write_latency", "Entries by the time to publish them"),
   ...latencySeries("pulsar_storage_ledger_write_latency", "Entries by the time to store them"),
   ...SIZES.map((bound, i) =>

@@ -1,0 +1,106 @@
+import { CommandType } from "@pulsewire/protocol";
+import { afterEach, describe, expect, it } from "vitest";
+import { ProtocolClient } from "../../broker/connection/protocol-client-fixture.ts";
+import type { BrokerSettings } from "../../broker/settings/broker-settings.ts";
+import { type AdminFixture, startAdminFixture } from "../admin-fixture.ts";
+
+let f: AdminFixture;
+let client: ProtocolClient;
+let nextId = 0;
+afterEach(() => f.close());
+
+async function start(settings: Partial<BrokerSettings> = {}): Promise<void> {
+  f = await startAdminFixture(settings);
+  client = await ProtocolClient.connect(f.runtime, f.cluster.serviceUrl);
+}
+
+async function subscribe(topic: string, more: object = {}): Promise<void> {
+  await client.request(CommandType.LOOKUP, { topic });
+  await client.request(CommandType.SUBSCRIBE, { topic, subscription: "s", subType: 1, consumerId: nextId++, ...more });
+}
+
+describe("the statistics of a topic", () => {
+  it("list a reader with its cursor and properties", async () => {
+    await start();
+    await subscribe("t", { durable: false, subType: 0, subscriptionProperties: [{ key: "k", value: "v" }] });
+    expect(await f.ask("GET", "~/t/subscriptions")).toEqual(["s"]);
+    expect(await f.ask("GET", "~/t/internalStats")).toMatchObject({ cursors: { s: { state: "Open" } } });
+    expect(await f.ask("GET", "~/t/stats")).toMatchObject({
+      subscriptions: { s: { subscriptionProperties: { k: "v" } } },
+    });
+  });
+
+  it("say whether a cursor has a ledger", async () => {
+    await start();
+    await subscribe("t");
+    expect(await f.ask("GET", "~/t/internalStats")).toMatchObject({ cursors: { s: { state: "NoLedger" } } });
+    await f.ask("PUT", "~/t/subscription/s/properties", { k: "v" });
+    expect(await f.ask("GET", "~/t/internalStats")).toMatchObject({
+      cursors: { s: { state: "Open", cursorLedgerLastEntry: 0 } },
+    });
+  });
+
+  it("count expired entries, and have no earliest time without a backlog", async () => {
+    await start();
+    await subscribe("t");
+    await f.publish("t", { payload: "a" }, { payload: "b" });
+    await f.ask("POST", "~/t/subscription/s/expireMessages/0");
+    const expected = { totalMsgExpired: 2, lastExpireTimestamp: f.runtime.clock.now() };
+    expect(await f.ask("GET", "~/t/stats?getEarliestTimeInBacklog=true&subscriptionBacklogSize=false")).toMatchObject({
+      subscriptions: { s: { ...expected, earliestMsgPublishTimeInBacklog: -1, backlogSize: -1 } },
+    });
+  });
+
+  it("show a client of all partitions once", async () => {
+    await start();
+    await f.ask("PUT", "~/p/partitions", 3);
+    for (let i = 0; i < 3; i++) {
+      const topic = `p-partition-${i}`;
+      for (const consumerName of i === 1 ? ["b", "a"] : ["a", "b"]) await subscribe(topic, { consumerName });
+      await client.request(CommandType.PRODUCER, { topic, producerId: i });
+    }
+    expect(await f.ask("GET", "~/p/partitioned-stats")).toMatchObject({
+      publishers: [{}],
+      subscriptions: { s: { consumers: [{ consumerName: "a" }, { consumerName: "b" }] } },
+    });
+  });
+
+  it("stop the analysis of a backlog at the limit of entries", async () => {
+    await start({ subscriptionBacklogScanMaxEntries: 2 });
+    await subscribe("t");
+    await f.publish("t", { payload: "a" }, { payload: "b" }, { payload: "c" });
+    expect(await f.ask("POST", "~/t/subscription/s/analyzeBacklog")).toMatchObject({ entries: 2, aborted: true });
+  });
+});
+
+describe("a non-persistent topic", () => {
+  const PATH = "non-persistent/public/default/t";
+
+  it("has subscriptions and internal statistics, and is only deleted by force while it is used", async () => {
+    await start();
+    await subscribe("non-persistent://public/default/t");
+    expect(await f.ask("GET", `${PATH}/subscriptions`)).toEqual(["s"]);
+    expect(await f.ask("GET", `${PATH}/internalStats`)).toMatchObject({ cursors: { s: {} } });
+    expect(await f.status("DELETE", PATH)).toBe(412);
+    expect(await f.status("DELETE", `${PATH}?force=true`)).toBe(204);
+    expect(await f.status("GET", `${PATH}/stats`)).toBe(404);
+  });
+
+  it("has partitions before a client uses them, which are deleted with it", async () => {
+    await start();
+    await f.ask("PUT", `${PATH}/partitions`, 2);
+    const { partitions } = (await f.ask("GET", `${PATH}/partitioned-stats`)) as { partitions: object };
+    expect(Object.keys(partitions)).toHaveLength(2);
+    await f.ask("DELETE", `${PATH}/partitions`);
+    expect(await f.ask("GET", "non-persistent/public/default")).toEqual([]);
+  });
+
+  it("leaves the schema to a persistent topic with the same name", async () => {
+    await start();
+    await f.ask("PUT", "~/t");
+    await f.publish("t", { payload: "a" });
+    await f.ask("PUT", PATH);
+    await f.ask("DELETE", PATH);
+    expect(await f.ask("GET", "schemas/public/default/t/schema")).toMatchObject({ type: "STRING" });
+  });
+});
