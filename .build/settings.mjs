@@ -12,6 +12,7 @@ import { folderOf, root } from "./packages.mjs";
 const SECTIONS = {
   BrokerSettings: "Brokers, topics and ledgers",
   PolicySettings: "Defaults of policies",
+  DeliverySettings: "Delivery",
   LimitSettings: "Limits",
   EntrySettings: "Broker entry metadata",
   AccessSettings: "Authentication and permissions",

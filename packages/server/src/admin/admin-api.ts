@@ -1,5 +1,6 @@
 import { type Context, Hono } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
+import { hasRoute, profileOf } from "../broker/settings/profiles.ts";
 import { AdminCall, type AdminServer } from "./admin-call.ts";
 import { AdminError, adminErrorOf } from "./admin-error.ts";
 import { requirePermission } from "./admin-permission.ts";
@@ -21,7 +22,11 @@ const METHODS: readonly Method[] = ["GET", "PUT", "POST", "DELETE"];
 export function createAdminApi(server: AdminServer): RequestHandler {
   const app = new Hono<RequestBindings>({ router: new OperationRouter() });
   const limit = limitedBody();
-  for (const operation of [...OPERATIONS, ...FORMER_OPERATIONS]) {
+  const { settings } = server.context;
+  const profile = profileOf(settings);
+  const isOwn = settings.pulsarVersion === "none";
+  const operations = isOwn ? [...OPERATIONS, ...FORMER_OPERATIONS] : OPERATIONS.filter((one) => hasRoute(profile, one));
+  for (const operation of operations) {
     app.on(operation.method, operation.path, limit, (c) => perform(operation, new AdminCall(c, server)));
   }
   app.onError((error, c) => {
@@ -33,7 +38,8 @@ export function createAdminApi(server: AdminServer): RequestHandler {
     if (METHODS.some((other) => app.router.match(other, path)[0].length > 0)) return c.body(null, 405);
     // Do not wait for the rest of the body.
     if (method !== "GET") c.header("connection", "close");
-    return errorResponse(c, 404, `HTTP 404 Not Found: ${method} ${path}`);
+    const hint = isOwn ? "" : `. The server behaves as Pulsar ${profile.release}, which has no such route`;
+    return errorResponse(c, 404, `HTTP 404 Not Found: ${method} ${path}${hint}`);
   });
   return (request, client) => app.fetch(request, client);
 }

@@ -10,8 +10,9 @@ import { BrokerError } from "./broker-error.ts";
 import { BrokerConnection, type BrokerConnectionOptions } from "./connection/broker-connection.ts";
 import type { BrokerContext } from "./connection/broker-context.ts";
 import { ClientConnections, rejectChannel } from "./connection/client-connections.ts";
+import type { CommandTable } from "./connection/command-handler.ts";
 import type { CommandInterceptor } from "./connection/command-interceptor.ts";
-import { COMMANDS } from "./connection/command-table.ts";
+import { commandsOf } from "./connection/command-table.ts";
 import { ConnectionCounters } from "./connection/connection-counters.ts";
 import { RequestLimit } from "./connection/request-limit.ts";
 import { watchPermissions } from "./connection/revoked-permissions.ts";
@@ -48,6 +49,7 @@ import type { PolicyListener } from "./resources/topic-policies.ts";
 import { BrokerScalableTopics } from "./scalable/broker-scalable-topics.ts";
 import type { BrokerSettings } from "./settings/broker-settings.ts";
 import { isMultiPhase } from "./settings/load-settings.ts";
+import { profileOf } from "./settings/profiles.ts";
 import { watchInactiveTopics } from "./topic/inactive-topics.ts";
 import { startPeriodicChecks } from "./topic/periodic-checks.ts";
 import { PolicyWatch } from "./topic/policy-watch.ts";
@@ -117,6 +119,7 @@ export class Broker implements BrokerContext, AsyncDisposable {
   readonly authorizer: Authorizer;
   readonly interceptor: CommandInterceptor | undefined;
   readonly #options: BrokerOptions;
+  readonly #commands: CommandTable<BrokerConnection>;
   readonly #limits: BrokerLimits;
   readonly #registry: BrokerRegistry;
   readonly #onError: (error: unknown) => void;
@@ -138,6 +141,7 @@ export class Broker implements BrokerContext, AsyncDisposable {
     this.clusterName = options.clusterName;
     this.urls = urls;
     this.settings = settings;
+    this.#commands = commandsOf(profileOf(settings));
     this.clock = clock;
     this.authenticator = options.authenticator;
     this.authorizer = options.authorizer;
@@ -278,7 +282,7 @@ export class Broker implements BrokerContext, AsyncDisposable {
       else rejectChannel(channel, exceeded);
       return;
     }
-    BrokerConnection.accept({ ...from, channel, broker: this, commands: COMMANDS });
+    BrokerConnection.accept({ ...from, channel, broker: this, commands: this.#commands });
   }
 
   peer(address: string): Broker | undefined {

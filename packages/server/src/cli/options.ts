@@ -1,6 +1,8 @@
 import { hostname } from "node:os";
 import { type Command, InvalidArgumentError } from "commander";
+import { PULSAR_VERSIONS, type PulsarVersion } from "../broker/settings/profiles.ts";
 import type { ClusterOptions } from "../cluster/options/cluster-options.ts";
+import { parsePulsarVersion } from "../cluster/options/pulsar-version.ts";
 import { clusterSettingNames } from "../cluster/options/resolved-options.ts";
 import type { RegionsOptions } from "../regions/region-options.ts";
 import { VERSION } from "../version.ts";
@@ -48,6 +50,14 @@ function setting(text: string, before: Record<string, string>): Record<string, s
   return { ...before, [text.slice(0, at)]: text.slice(at + 1) };
 }
 
+function version(text: string): PulsarVersion {
+  try {
+    return parsePulsarVersion("--pulsar-version", text);
+  } catch (error) {
+    throw new InvalidArgumentError(`${(error as Error).message}.`);
+  }
+}
+
 const port = (name: string) => integer(name, 0, 65535);
 
 interface Parsed {
@@ -56,6 +66,7 @@ interface Parsed {
   tlsPort?: number;
   httpsPort?: number;
   host?: string;
+  pulsarVersion?: PulsarVersion;
   brokers: number;
   bookies?: number;
   zones?: number;
@@ -91,6 +102,11 @@ function command(): Command {
       port("--https-port"),
     )
     .option("--host <host>", "address to listen on (default: 127.0.0.1)")
+    .option(
+      "--pulsar-version <version>",
+      `behave as this version of Pulsar: ${PULSAR_VERSIONS.join(", ")} (default: PULSEWIRE_PULSAR_VERSION, or none)`,
+      version,
+    )
     .option("--brokers <count>", "brokers", integer("--brokers", 1, 64), 1)
     .option("--bookies <count>", "bookies (default: 3)", integer("--bookies", 1, 256))
     .option("--zones <count>", "number of zones to spread the bookies over", integer("--zones", 1, 256))
@@ -244,7 +260,7 @@ export async function parseCommandLine(
     .opts<Parsed>();
   const sorted = await readSettings({ file: fileSettings ?? parsed.config, env, set: parsed.set, host: parsed.host });
   const { settings, warnings } = sorted;
-  const { brokers, bookies = bookiesFor(settings), zones = 1, memory, controlPort } = parsed;
+  const { brokers, bookies = bookiesFor(settings), zones = 1, memory, controlPort, pulsarVersion } = parsed;
   const dataDir = parsed.dataDir?.at(-1);
   const data = dataDir === undefined ? {} : { dataDir };
   return {
@@ -257,6 +273,7 @@ export async function parseCommandLine(
       ...data,
       ...(memory === undefined ? {} : { memoryLimitBytes: memory * 1024 * 1024 }),
       ...(controlPort === undefined ? {} : { controlPort }),
+      ...(pulsarVersion === undefined ? {} : { pulsarVersion }),
       ...tlsOptions(sorted, parsed),
     },
     regions: regionsOf(parsed),

@@ -26,7 +26,7 @@ export class LabCluster implements LabWorld {
   }
 
   static async start(options: TestClusterOptions = {}): Promise<LabCluster> {
-    const test = await startTestCluster({ clock: "virtual", network: "memory", ...options });
+    const test = await startTestCluster({ clock: "virtual", network: "memory", pulsarVersion: "none", ...options });
     if (!(test.cluster instanceof RunningCluster)) throw new TypeError("a lab needs a cluster in this process");
     return new LabCluster(test, test.cluster);
   }

@@ -17,6 +17,8 @@ const DEFAULTS: ManagedLedgerSettings = {
   retentionBytes: 0,
   maxRangesToPersist: 10_000,
   cursorPersistIntervalMs: 1_000,
+  cursorFlushMs: 0,
+  batchAcks: "stored",
   cursorMaxEntriesPerLedger: 50_000,
   cursorRolloverMs: 14_400_000,
   offload: OFFLOAD_DEFAULTS,

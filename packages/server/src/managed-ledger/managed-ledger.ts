@@ -310,6 +310,13 @@ export interface ManagedLedgerOptions {
   /** Minimum ms between two writes of a cursor (`managedLedgerDefaultMarkDeleteRateLimit`). Default: 1,000. */
   cursorPersistIntervalMs?: number;
   /**
+   * Milliseconds that a change of a cursor waits if it comes too soon after a write, unless a later change stores it
+   * (`managedLedgerCursorPositionFlushSeconds`). Default: 0, until the interval has passed.
+   */
+  cursorFlushMs?: number;
+  /** How long a cursor remembers the acknowledged messages of a partly acknowledged batch. Default: `stored`. */
+  batchAcks?: "stored" | "until closed" | "ignored";
+  /**
    * Number of entries at which a cursor gets a new ledger (`managedLedgerCursorMaxEntriesPerLedger`). Default: 50,000.
    */
   cursorMaxEntriesPerLedger?: number;

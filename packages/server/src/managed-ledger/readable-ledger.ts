@@ -119,12 +119,8 @@ export abstract class ReadableLedger implements CursorHost {
     return this.list.slots;
   }
 
-  get maxRangesToPersist(): number {
-    return this.settings.maxRangesToPersist;
-  }
-
-  get persistIntervalMs(): number {
-    return this.settings.cursorPersistIntervalMs;
+  get cursorSettings(): CursorHost["cursorSettings"] {
+    return this.settings;
   }
 
   newNonDurableCursor(name: string, start: Position): ManagedCursor {

@@ -1,4 +1,4 @@
-import { PULSAR_VERSION } from "../../version.ts";
+import { profileOf } from "../../broker/settings/profiles.ts";
 import type { AdminCall } from "../admin-call.ts";
 import { AdminError } from "../admin-error.ts";
 
@@ -17,8 +17,8 @@ export function isReady({ c }: AdminCall): Response {
   return c.text("ok");
 }
 
-export function getVersion({ c }: AdminCall): Response {
-  return c.text(PULSAR_VERSION);
+export function getVersion({ c, context }: AdminCall): Response {
+  return c.text(profileOf(context.settings).release);
 }
 
 export function getLeader({ context }: AdminCall): unknown {

@@ -1,4 +1,5 @@
-import { type CommandBodies, CommandType } from "@pulsewire/protocol";
+import { COMMAND_NAMES, type CommandBodies, CommandType } from "@pulsewire/protocol";
+import type { Profile } from "../settings/profiles.ts";
 import type { BrokerConnection } from "./broker-connection.ts";
 import type { CommandHandler, CommandTable } from "./command-handler.ts";
 import { handleAck } from "./commands/ack.ts";
@@ -67,6 +68,16 @@ export const COMMANDS: CommandTable<BrokerConnection> = {
   [CommandType.WATCH_TC_ASSIGNMENTS]: handleWatchTcAssignments,
   [CommandType.WATCH_TC_ASSIGNMENTS_CLOSE]: handleWatchTcAssignmentsClose,
 };
+
+/** Returns the handlers of a profile. A command that its version lacks closes the connection, as it does in Pulsar. */
+export function commandsOf({ missingCommands, release }: Profile): CommandTable<BrokerConnection> {
+  const commands: CommandTable<BrokerConnection> = { ...COMMANDS };
+  for (const type of missingCommands) {
+    const reason = `the client sent ${COMMAND_NAMES[type]}, which Pulsar ${release} does not have`;
+    Object.assign(commands, { [type]: (connection: BrokerConnection) => connection.fail(reason) });
+  }
+  return commands;
+}
 
 /**
  * Delays a command until the previous large answer of its connection has been sent. Ignores the command if the

@@ -10,6 +10,7 @@ import {
 } from "../../setting-table.ts";
 import { ACCESS_SETTINGS, type AccessSettings } from "./access-settings.ts";
 import { ENTRY_SETTINGS, type EntrySettings } from "./entry-settings.ts";
+import { DELIVERY_SETTINGS, type DeliverySettings } from "./delivery-settings.ts";
 import { LIMIT_SETTINGS, type LimitSettings } from "./limit-settings.ts";
 import { LISTENER_SETTINGS, type ListenerSettings } from "./listener-settings.ts";
 import { LOAD_SETTINGS, type LoadSettings } from "./load-settings.ts";
@@ -21,6 +22,7 @@ import {
   SCHEMA_COMPATIBILITY_STRATEGIES,
   type SchemaCompatibilityStrategy,
 } from "./policy-settings.ts";
+import { PULSAR_VERSIONS, type PulsarVersion } from "./profiles.ts";
 import { REPLICATION_SETTINGS, type ReplicationSettings } from "./replication-settings.ts";
 import { SCALABLE_SETTINGS, type ScalableSettings } from "./scalable-settings.ts";
 import { TRANSACTION_SETTINGS, type TransactionSettings } from "./transaction-settings.ts";
@@ -30,6 +32,7 @@ import { WEB_SOCKET_SETTINGS, type WebSocketSettings } from "./web-socket-settin
 export interface BrokerSettings
   extends AccessSettings,
     EntrySettings,
+    DeliverySettings,
     ListenerSettings,
     PolicySettings,
     LimitSettings,
@@ -40,6 +43,8 @@ export interface BrokerSettings
     ScalableSettings,
     TransactionSettings,
     WebSocketSettings {
+  /** The version of Pulsar that the server behaves as. It changes other defaults. Pulsewire only. Default: `none`. */
+  pulsarVersion: PulsarVersion;
   /** Maximum size of a message, in bytes. Default: 5 MiB. */
   maxMessageSize: number;
   /** Seconds between pings. The broker closes a connection that does not answer a ping. Default: 30. */
@@ -182,6 +187,7 @@ export interface BrokerSettings
 
 export const BROKER_SETTINGS: SettingTable<BrokerSettings> = {
   ...ACCESS_SETTINGS,
+  ...DELIVERY_SETTINGS,
   ...LISTENER_SETTINGS,
   ...POLICY_SETTINGS,
   ...ENTRY_SETTINGS,
@@ -194,6 +200,7 @@ export const BROKER_SETTINGS: SettingTable<BrokerSettings> = {
   ...REPLICATION_SETTINGS,
   ...SCALABLE_SETTINGS,
   maxMessageSize: [{ kind: "integer", min: 1, max: 2 ** 30 }, 5 * 1024 * 1024],
+  pulsarVersion: [{ kind: "choice", of: PULSAR_VERSIONS }, "none"],
   keepAliveIntervalSeconds: [positiveOrOff, 30],
   maxPendingPublishRequestsPerConnection: [positive, 1000],
   maxMessagePublishBufferSizeInMB: [positiveOrOff, 128],

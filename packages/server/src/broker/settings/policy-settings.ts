@@ -75,8 +75,8 @@ export interface PolicySettings {
   /** Delivers delayed messages at their time instead of immediately. Default: true. */
   delayedDeliveryEnabled: boolean;
   /**
-   * Reported in the policy for delayed delivery, in ms. It has no effect, because delayed messages are delivered at their
-   * exact time. Default: 1000.
+   * Milliseconds that a delayed message can arrive early if `isDelayedDeliveryDeliverAtTimeStrict` is false. Default:
+   * 1000.
    */
   delayedDeliveryTickTimeMillis: number;
   /** Maximum delay of a message, in ms. Default: 0, no limit. */

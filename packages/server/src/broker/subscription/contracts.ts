@@ -5,6 +5,7 @@ import type { AckSet } from "../../managed-ledger/managed-ledger.ts";
 import type { Destination } from "../addresses/broker-urls.ts";
 import type { DispatchLimit, DispatchThrottling } from "../limits/dispatch-pacing.ts";
 import type { ClusterUrls } from "../policies/cluster-migration.ts";
+import type { Profile } from "../settings/profiles.ts";
 import type { ConsumerTimes } from "./consumer-times.ts";
 import type { SubscriptionTransactions, TransactionAcks } from "./subscription-transactions.ts";
 import type { TransactionId } from "./transaction-id.ts";
@@ -150,7 +151,15 @@ export interface BrokerConsumer {
 export interface KeySharing {
   readonly mode: "AUTO_SPLIT" | "STICKY";
   readonly allowOutOfOrderDelivery: boolean;
+  /** The consumers that wait until all entries before a position are acknowledged. Only classic subscriptions have it. */
+  readonly waiting?: readonly { readonly options: ConsumerOptions; readonly position: Position }[];
 }
+
+/** How a classic Key_Shared subscription hashes keys and consumers. */
+export type ClassicKeys = Pick<Profile, "ringPoints" | "groupsKeylessMessages">;
+
+/** How a Failover subscription chooses its active consumer. */
+export type FailoverRule = "partitions in turn" | "always by hash" | "oldest unless partitioned";
 
 export interface SubscriptionStats {
   name: string;
@@ -256,6 +265,12 @@ export interface SubscriptionContext {
   handOver?: () => Promise<boolean> | undefined;
   /** The setting `activeConsumerFailoverDelayTimeMillis`. */
   failoverDelayMs: number;
+  /** Default: `partitions in turn`. */
+  failoverRule?: FailoverRule;
+  /** Set if Key_Shared subscriptions have their classic form. */
+  classicKeys?: ClassicKeys | undefined;
+  /** Milliseconds that a delayed message can arrive before its time. Default: 0. */
+  deliversEarlyMs?: number;
   /** Whether messages are delivered at their time instead of immediately. Default: true. */
   delaysMessages?: boolean;
   /**

@@ -21,8 +21,10 @@ import type {
   SubscriptionStats,
   SubscriptionType,
 } from "./contracts.ts";
+import { ClassicKeySharedDispatcher } from "./dispatch/classic-key-shared-dispatcher.ts";
 import type { DispatchedSubscription } from "./dispatch/dispatched-subscription.ts";
 import type { Dispatcher } from "./dispatch/dispatcher.ts";
+import { isByBucket } from "./dispatch/key-selector.ts";
 import { KeySharedDispatcher } from "./dispatch/key-shared-dispatcher.ts";
 import { PositionMap } from "./dispatch/position-map.ts";
 import { NO_HASH } from "./dispatch/replay-queue.ts";
@@ -104,7 +106,7 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
       if (this.consumers.length > 0) {
         throw new BrokerError(ServerError.ConsumerBusy, "Subscription is of different type");
       }
-      this.#dispatcher = this.#createDispatcher(options.type);
+      this.#dispatcher = this.#createDispatcher(options);
     }
     this.#selectEntries(options);
     const consumer = new DispatchedConsumer(this, this.#dispatcher, options);
@@ -398,12 +400,13 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
     await this.cursor.close();
   }
 
-  #createDispatcher(type: SubscriptionType): Dispatcher {
+  #createDispatcher({ type, keySharedMeta }: ConsumerOptions): Dispatcher {
+    const classicKeys = isByBucket(keySharedMeta) ? undefined : this.context.classicKeys;
     switch (type) {
       case CommandSubscribeSubType.Shared:
         return new SharedDispatcher(this);
       case CommandSubscribeSubType.Key_Shared:
-        return new KeySharedDispatcher(this);
+        return classicKeys ? new ClassicKeySharedDispatcher(this, classicKeys) : new KeySharedDispatcher(this);
       default:
         return new SingleActiveDispatcher(this, type);
     }

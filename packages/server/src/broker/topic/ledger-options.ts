@@ -1,10 +1,12 @@
 import type { EntryStamps, ManagedLedgerOptions } from "../../managed-ledger/managed-ledger.ts";
 import type { OffloadOptions } from "../../managed-ledger/tiered/offload-options.ts";
+import { INT_MAX } from "../../setting-table.ts";
 import type { EffectivePolicies } from "../policies/effective-policies.ts";
 import { offloadTargetOf } from "../policies/offload-policies.ts";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
 import { INDEX_INTERCEPTOR, TIMESTAMP_INTERCEPTOR } from "../settings/entry-settings.ts";
 import { READ_PRIORITY_POLICIES } from "../settings/offload-settings.ts";
+import { profileOf } from "../settings/profiles.ts";
 
 const MEGABYTE = 1024 * 1024;
 const MINUTE_MS = 60_000;
@@ -13,6 +15,8 @@ const MINUTE_MS = 60_000;
 export function ledgerOptionsOf(settings: BrokerSettings, policies: EffectivePolicies): ManagedLedgerOptions {
   const { retentionTimeInMinutes, retentionSizeInMB } = policies.retention;
   const rate = policies.markDeleteRate;
+  const { storesAcksLate, forgetsBatchAcks } = profileOf(settings);
+  const keptBatchAcks = forgetsBatchAcks ? "until closed" : "stored";
   return {
     ensembleSize: policies.ensembleSize,
     writeQuorum: policies.writeQuorum,
@@ -25,6 +29,8 @@ export function ledgerOptionsOf(settings: BrokerSettings, policies: EffectivePol
     retentionBytes: retentionSizeInMB < 0 ? -1 : retentionSizeInMB * MEGABYTE,
     maxRangesToPersist: settings.managedLedgerMaxUnackedRangesToPersist,
     cursorPersistIntervalMs: rate > 0 ? 1000 / rate : 0,
+    cursorFlushMs: storesAcksLate ? Math.min(settings.managedLedgerCursorPositionFlushSeconds * 1000, INT_MAX) : 0,
+    batchAcks: settings.acknowledgmentAtBatchIndexLevelEnabled ? keptBatchAcks : "ignored",
     cursorMaxEntriesPerLedger: settings.managedLedgerCursorMaxEntriesPerLedger,
     cursorRolloverMs: settings.managedLedgerCursorRolloverTimeInSeconds * 1000,
     offload: offloadOptionsOf(settings, policies),

@@ -3,6 +3,7 @@ import type { AutoRecoverySettings, BookieSettings, BookKeeperClientSettings } f
 import type { BrokerUrls } from "../../broker/addresses/broker-urls.ts";
 import type { Authenticator } from "../../broker/auth/authenticator.ts";
 import type { BrokerSettings } from "../../broker/settings/broker-settings.ts";
+import type { PulsarVersion } from "../../broker/settings/profiles.ts";
 import type { MetadataStore } from "../../metadata/metadata-store.ts";
 import type { ClusterSnapshot } from "../snapshot/cluster-snapshot.ts";
 
@@ -40,6 +41,12 @@ interface AnySettings {
  * Options of `startCluster`. By default, a cluster has one broker and three bookies, and keeps everything in memory.
  */
 export interface ClusterOptions {
+  /**
+   * Behaves as this version of Pulsar does with its default settings, and no kinder. For example, transactions are then
+   * off, and delayed messages can arrive early. `settings` take precedence. A release such as `3.2.4` stands for `3.2`.
+   * Default: the environment variable `PULSEWIRE_PULSAR_VERSION`, or else `none`.
+   */
+  pulsarVersion?: PulsarVersion | `${Exclude<PulsarVersion, "none">}.${number}`;
   /** The name of the cluster. Default: `standalone`. */
   clusterName?: string;
   /** Number of brokers, 1 to 64. Default: 1. */
@@ -51,7 +58,7 @@ export interface ClusterOptions {
    * in turn. The copies of an entry are stored in different racks. Default: 1, which assigns no racks.
    */
   zones?: number;
-  /** Number of bookies that store each ledger (E). Default: 3, or all bookies if there are fewer. */
+  /** Number of bookies that store each ledger (E). Default: 3, or 2 with `pulsarVersion`, but at most all bookies. */
   ensembleSize?: number;
   /** Number of copies of each entry (Qw). Default: `ensembleSize`. */
   writeQuorum?: number;

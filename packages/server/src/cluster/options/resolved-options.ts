@@ -8,6 +8,7 @@ import { offloadTargetOf } from "../../broker/policies/offload-policies.ts";
 import { ownValue } from "../../broker/policies/own-value.ts";
 import { type BrokerSettings, parseSettings, settingNames } from "../../broker/settings/broker-settings.ts";
 import type { OffloadSettings } from "../../broker/settings/offload-settings.ts";
+import { profileOf } from "../../broker/settings/profiles.ts";
 import { checkNames } from "../../check-names.ts";
 import type { ReadConsoleFile } from "../../listeners/console-pages.ts";
 import { isHostname, isOrigin } from "../../listeners/hostname.ts";
@@ -21,6 +22,7 @@ import type { SnapshotContent } from "../snapshot/snapshot-content.ts";
 import { SnapshotError } from "../snapshot/snapshot-error.ts";
 import type { ClusterOptions, HttpHandler } from "./cluster-options.ts";
 import type { ControlledLab } from "./controlled-lab.ts";
+import { chosenPulsarVersion } from "./pulsar-version.ts";
 import { parseStorageSettings, type StorageSettings, storageSettingNames } from "./storage-settings.ts";
 
 /** The storage of a bookie. Returned by the option `storageFor`. */
@@ -105,6 +107,7 @@ export interface ResolvedOptions {
 
 /** The names of all public options. */
 export const CLUSTER_OPTION_NAMES: readonly (keyof ClusterOptions)[] = [
+  "pulsarVersion",
   "clusterName",
   "brokers",
   "bookies",
@@ -162,8 +165,10 @@ export function resolveOptions(options: InternalClusterOptions): ResolvedOptions
   if (from !== undefined) checkMatch(from, { ...options, bookies, clusterName });
   const { ofBroker, ofStorage } = splitSettings(options.settings);
   const brokers = integer("brokers", options.brokers, 1, 1, 64);
+  const pulsarVersion = chosenPulsarVersion(options.pulsarVersion, ofBroker.pulsarVersion);
+  const defaults = profileOf({ pulsarVersion }).settings;
   // As in Pulsar's standalone mode, a single broker has no load manager.
-  const parsed = parseSettings({ loadBalancerEnabled: brokers > 1, ...ofBroker });
+  const parsed = parseSettings({ loadBalancerEnabled: brokers > 1, ...defaults, ...ofBroker, pulsarVersion });
   if (options.offloadStoreFor === undefined) checkOffload(parsed);
   const listeners = parseListeners(parsed);
   const secure = listeners.bound.find(({ field }) => field.endsWith("Tls"));
@@ -199,7 +204,7 @@ export function resolveOptions(options: InternalClusterOptions): ResolvedOptions
       authenticateMetricsEndpoint: parsed.authenticateMetricsEndpoint || options.authenticator !== undefined,
     },
     listeners,
-    storage: parseStorageSettings(ofStorage),
+    storage: parseStorageSettings({ ...defaults, ...ofStorage }),
     dataDir: folder("dataDir", options.dataDir),
     from,
     controlPort:
@@ -262,7 +267,8 @@ function quorumsOf(
     ofBroker[setting] === undefined
       ? integer(option, options[option], byDefault, 1, max)
       : integer(`settings.${setting}`, parsed[setting], byDefault, 1, max);
-  const ensemble = size("ensembleSize", "managedLedgerDefaultEnsembleSize", Math.min(3, bookies), bookies);
+  const usual = Math.min(parsed.managedLedgerDefaultEnsembleSize, bookies);
+  const ensemble = size("ensembleSize", "managedLedgerDefaultEnsembleSize", usual, bookies);
   const write = size("writeQuorum", "managedLedgerDefaultWriteQuorum", ensemble, ensemble);
   const ack = size("ackQuorum", "managedLedgerDefaultAckQuorum", Math.min(2, write), write);
   return {
@@ -307,7 +313,7 @@ function splitSettings(settings: Readonly<Record<string, unknown>> = {}): {
       const hint = option !== undefined ? `; use the option ${option}` : nearest && `; did you mean ${nearest}?`;
       throw new TypeError(`settings has no setting ${JSON.stringify(name)}${hint ?? ""}`);
     }
-    (storageNames.has(name) ? ofStorage : ofBroker)[name] = value;
+    if (value !== undefined) (storageNames.has(name) ? ofStorage : ofBroker)[name] = value;
   }
   return { ofBroker, ofStorage };
 }

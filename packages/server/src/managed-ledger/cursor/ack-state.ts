@@ -1,4 +1,5 @@
 import type { LedgerList } from "../ledger-list.ts";
+import type { ManagedLedgerSettings } from "../ledger-settings.ts";
 import type { AcknowledgeOutcome, AckSet, PositionRange } from "../managed-ledger.ts";
 import { comparePositions, type Position } from "../position.ts";
 import { AckedEntries } from "./acked-entries.ts";
@@ -15,9 +16,11 @@ export class AckState {
   readonly #list: LedgerList;
   readonly #acked = new AckedEntries();
   readonly #partial = new PartialAcks();
+  readonly #batchAcks: ManagedLedgerSettings["batchAcks"];
   #markDeleted: Position;
 
-  constructor(list: LedgerList, markDeleted: Position) {
+  constructor(list: LedgerList, markDeleted: Position, batchAcks: ManagedLedgerSettings["batchAcks"]) {
+    this.#batchAcks = batchAcks;
     this.#list = list;
     this.#markDeleted = markDeleted;
   }
@@ -61,6 +64,7 @@ export class AckState {
     if (this.has(ledgerId, entryId) || !this.#list.has(position)) return NOTHING;
     let messages = this.#partial.left(position) ?? batchSize ?? 1;
     if (ackSet !== undefined && ackSet.length > 0) {
+      if (this.#batchAcks === "ignored") return NOTHING;
       const outcome = this.#partial.acknowledge(position, ackSet, batchSize);
       if (outcome.left > 0) return { completed: false, messages: outcome.messages };
       messages = outcome.messages;
@@ -100,7 +104,8 @@ export class AckState {
 
   record(runsMax: number): Pick<CursorRecord, "markDeleted" | "acked" | "partial"> {
     const acked = this.#acked.runs(runsMax);
-    return { markDeleted: this.#markDeleted, acked, partial: this.#partial.records(runsMax) };
+    const partial = this.#batchAcks === "stored" ? this.#partial.records(runsMax) : [];
+    return { markDeleted: this.#markDeleted, acked, partial };
   }
 
   restore({ acked, partial }: Pick<CursorRecord, "acked" | "partial">): void {

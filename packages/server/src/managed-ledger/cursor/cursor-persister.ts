@@ -1,15 +1,18 @@
 import { type Clock, Serial, type Timer } from "@pulsewire/runtime";
+import type { ManagedLedgerSettings } from "../ledger-settings.ts";
 import { ManagedLedgerError } from "../managed-ledger-error.ts";
 import type { CursorRecord } from "./cursor-record.ts";
 import type { CursorStore } from "./cursor-store.ts";
 import type { SharedTimers } from "./shared-timers.ts";
 
+export type PersistPacing = Pick<ManagedLedgerSettings, "cursorPersistIntervalMs" | "cursorFlushMs">;
+
 export interface CursorPersisterOptions {
   clock: Clock;
   timers: SharedTimers;
   store: CursorStore;
-  /** Returns the minimum time between two writes, in ms. Called before each write, because the setting can change. */
-  intervalMs(): number;
+  /** Returns the times between writes. Called before each write, because the settings can change. */
+  pacing(): PersistPacing;
   /** Returns the cursor's current state, to be stored. */
   record(): CursorRecord;
   /** Called once if another broker has taken over the cursor. */
@@ -22,6 +25,8 @@ export class CursorPersister {
   readonly #serial = new Serial();
   #state: "clean" | "dirty" | "closed" | "abandoned" = "clean";
   #timer: Timer | undefined;
+  /** Set while the timer waits longer than the interval. A change from this time on is stored at once. */
+  #allowedMs: number | undefined;
   #lastSaveMs = Number.NEGATIVE_INFINITY;
   /** Whether the state has changed since the cursor was closed. Such a change is never stored. */
   #changedAfterClose = false;
@@ -37,6 +42,10 @@ export class CursorPersister {
     }
     this.#state = "dirty";
     if (this.#timer === undefined) this.#arm();
+    else if (this.#allowedMs !== undefined && this.#options.clock.monotonicMs() >= this.#allowedMs) {
+      this.#timer.cancel();
+      this.#arm();
+    }
   }
 
   /** Stores the current state immediately. Rejects with a `ManagedLedgerError`. */
@@ -77,8 +86,12 @@ export class CursorPersister {
   }
 
   #arm(): void {
-    const { timers, intervalMs } = this.#options;
-    this.#timer = timers.setTimerAt(this.#lastSaveMs + intervalMs(), () => {
+    const { timers, pacing, clock } = this.#options;
+    const { cursorPersistIntervalMs, cursorFlushMs } = pacing();
+    const allowedMs = this.#lastSaveMs + cursorPersistIntervalMs;
+    const isHeldBack = cursorFlushMs > cursorPersistIntervalMs && clock.monotonicMs() < allowedMs;
+    this.#allowedMs = isHeldBack ? allowedMs : undefined;
+    this.#timer = timers.setTimerAt(isHeldBack ? this.#lastSaveMs + cursorFlushMs : allowedMs, () => {
       this.#timer = undefined;
       this.flush().catch(() => this.#retryLater());
     });

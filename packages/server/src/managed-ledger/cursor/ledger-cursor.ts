@@ -1,10 +1,11 @@
 import type { Clock } from "@pulsewire/runtime";
 import type { LedgerList } from "../ledger-list.ts";
+import type { ManagedLedgerSettings } from "../ledger-settings.ts";
 import type { AcknowledgeOutcome, AckSet, ManagedCursor, ManagedLedger, PositionRange } from "../managed-ledger.ts";
 import { ManagedLedgerError } from "../managed-ledger-error.ts";
 import { comparePositions, type Entry, type Position } from "../position.ts";
 import { AckState } from "./ack-state.ts";
-import { CursorPersister } from "./cursor-persister.ts";
+import { CursorPersister, type PersistPacing } from "./cursor-persister.ts";
 import type { CursorRecord } from "./cursor-record.ts";
 import type { CursorStore } from "./cursor-store.ts";
 import { readPositions } from "./positional-read.ts";
@@ -16,8 +17,7 @@ export interface CursorHost {
   readonly clock: Clock;
   readonly cursorTimers: SharedTimers;
   readonly list: LedgerList;
-  readonly maxRangesToPersist: number;
-  readonly persistIntervalMs: number;
+  readonly cursorSettings: Pick<ManagedLedgerSettings, "maxRangesToPersist" | "batchAcks"> & PersistPacing;
   cached(ledgerId: number, entryId: number): Entry | undefined;
   readEntries(ledgerId: number, first: number, last: number): Promise<Entry[]>;
   /** Called when the mark-delete position has moved past the end of a ledger. */
@@ -72,17 +72,16 @@ export class LedgerCursor implements ManagedCursor {
     this.durable = store !== undefined;
     this.storage = store;
     this.#host = host;
-    this.#acks = new AckState(host.list, record.markDeleted);
+    this.#acks = new AckState(host.list, record.markDeleted, host.cursorSettings.batchAcks);
     this.#acks.restore(record);
     this.#properties = record.properties;
     this.#lastActiveMs = record.lastActiveMs;
     if (store !== undefined) {
-      const intervalMs = (): number => host.persistIntervalMs;
       this.#persister = new CursorPersister({
         clock: host.clock,
         timers: host.cursorTimers,
         store,
-        intervalMs,
+        pacing: () => host.cursorSettings,
         record: () => this.record(),
         onFenced: (error) => host.onCursorFenced(error),
       });
@@ -120,7 +119,7 @@ export class LedgerCursor implements ManagedCursor {
   }
 
   get canStoreAllAcks(): boolean {
-    return !this.#acks.hasMoreRangesThan(this.#host.maxRangesToPersist);
+    return !this.#acks.hasMoreRangesThan(this.#host.cursorSettings.maxRangesToPersist);
   }
 
   get lastActiveMs(): number {
@@ -283,7 +282,7 @@ export class LedgerCursor implements ManagedCursor {
 
   record(): CursorRecord {
     // List the fields, because a spread with further fields is much slower.
-    const { markDeleted, acked, partial } = this.#acks.record(this.#host.maxRangesToPersist);
+    const { markDeleted, acked, partial } = this.#acks.record(this.#host.cursorSettings.maxRangesToPersist);
     return { markDeleted, acked, partial, properties: this.#properties, lastActiveMs: this.#lastActiveMs };
   }
 

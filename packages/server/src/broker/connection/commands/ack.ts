@@ -1,5 +1,5 @@
 // ACK, all versions. Answered by ACK_RESPONSE if `request_id` is set (from version 17), once the acknowledgement is
-// stored.
+// stored, or at once if the profile stores acknowledgements late.
 // An acknowledgement in a transaction takes effect when the transaction commits. It gets TransactionConflict if another
 // transaction has acknowledged the same message, and NotAllowedError if transactions are disabled.
 // Gaps: ignores `validation_error` and `properties`.
@@ -7,6 +7,7 @@
 import { type CommandAck, CommandAckAckType, CommandType, type MessageIdData, ServerError } from "@pulsewire/protocol";
 import { BrokerError } from "../../broker-error.ts";
 import { attachTransactions } from "../../features/transactions/topic-transactions.ts";
+import { profileOf } from "../../settings/profiles.ts";
 import type { AckRequest } from "../../subscription/contracts.ts";
 import { isTransactionId, type TransactionId, transactionIdOf } from "../../subscription/transaction-id.ts";
 import { toBrokerError } from "../../topic/to-broker-error.ts";
@@ -22,7 +23,8 @@ export function handleAck(connection: BrokerConnection, body: CommandAck): void 
     failure = BrokerError.from(error);
   }
   if (body.requestId === undefined) return;
-  if (failure === undefined) return answerWhenStored(connection, body);
+  if (failure === undefined && !profileOf(connection.broker.settings).storesAcksLate)
+    return answerWhenStored(connection, body);
   answer(connection, body, failure);
 }
 

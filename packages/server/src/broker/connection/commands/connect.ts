@@ -4,15 +4,17 @@
 // connection.
 // A proxy names the role of its client in `original_principal`, or sends the client's credentials in `original_auth_data`
 // if the broker checks them. Invalid roles are answered by ERROR too.
-import { type CommandConnect, CommandType, PROTOCOL_VERSION, ServerError } from "@pulsewire/protocol";
+import { type CommandConnect, CommandType, ServerError } from "@pulsewire/protocol";
 import { SERVER_VERSION } from "../../auth/authentication-round.ts";
 import type { ClientRoles } from "../../auth/authorizer.ts";
 import { clientRoles } from "../../auth/original-role.ts";
 import { BrokerError } from "../../broker-error.ts";
+import { profileOf } from "../../settings/profiles.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
 
 /** The request id in an ERROR that answers CONNECT, which has no request id. */
 const CONNECT_REQUEST = -1;
+const NO_SCALABLE_TOPICS = { supportsScalableTopics: false, supportsTcMetadataDiscovery: false };
 
 export function handleConnect(connection: BrokerConnection, body: CommandConnect): void | Promise<void> {
   if (connection.state.kind !== "awaiting-connect") {
@@ -87,7 +89,10 @@ function refuse(connection: BrokerConnection, error: unknown): void {
 
 function completeHandshake(connection: BrokerConnection, body: CommandConnect, roles: ClientRoles): void {
   if (connection.state.kind === "closed" || connection.state.kind === "closing") return;
-  const protocolVersion = Math.min(body.protocolVersion ?? 0, PROTOCOL_VERSION);
+  const { settings } = connection.broker;
+  const profile = profileOf(settings);
+  const protocolVersion = Math.min(body.protocolVersion ?? 0, profile.protocolVersion);
+  const disabled = settings.scalableTopicsEnabled ? {} : NO_SCALABLE_TOPICS;
   connection.connected({
     protocolVersion,
     clientVersion: body.clientVersion,
@@ -99,14 +104,8 @@ function completeHandshake(connection: BrokerConnection, body: CommandConnect, r
     body: {
       serverVersion: SERVER_VERSION,
       protocolVersion,
-      maxMessageSize: connection.broker.settings.maxMessageSize,
-      featureFlags: {
-        supportsTopicWatchers: true,
-        supportsGetPartitionedMetadataWithoutAutoCreation: true,
-        supportsReplDedupByLidAndEid: true,
-        supportsScalableTopics: connection.broker.settings.scalableTopicsEnabled,
-        supportsTcMetadataDiscovery: connection.broker.settings.scalableTopicsEnabled,
-      },
+      maxMessageSize: settings.maxMessageSize,
+      featureFlags: { ...profile.features, ...disabled },
     },
   });
 }

@@ -12,6 +12,7 @@ import {
 import { topicResource } from "../../auth/authorizer.ts";
 import { BrokerError } from "../../broker-error.ts";
 import { ASSIGN_TOPIC } from "../../features/transactions/coordinators.ts";
+import { profileOf } from "../../settings/profiles.ts";
 import { autoCreatedPartitions } from "../../topic/auto-creation.ts";
 import { toBrokerError } from "../../topic/to-broker-error.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
@@ -30,7 +31,8 @@ export async function handlePartitionedMetadata(
     const topic = topicArgument(body.topic);
     const pending = connection.authorized("LOOKUP", topicResource(topic));
     if (pending !== undefined) await pending.catch((error: unknown) => explainDenial(broker, topic, error));
-    const mayCreate = body.metadataAutoCreationEnabled ?? true;
+    const canForbid = profileOf(broker.settings).features.supportsGetPartitionedMetadataWithoutAutoCreation;
+    const mayCreate = canForbid !== true || body.metadataAutoCreationEnabled !== false;
     const partitions = await broker.lookupLimit.run(() => partitionsOf(broker, topic, mayCreate));
     respond(connection, { partitions, requestId, response: Success });
   } catch (error) {

@@ -15,6 +15,7 @@ import {
 } from "@pulsewire/protocol";
 import { topicResource } from "../../auth/authorizer.ts";
 import { BrokerError } from "../../broker-error.ts";
+import { profileOf } from "../../settings/profiles.ts";
 import type { AttachedProducer } from "../../topic/publishing/producer.ts";
 import { sourceClusterOf } from "../../topic/publishing/remote-producer.ts";
 import type { ProducerGrant } from "../../topic/topic.ts";
@@ -74,7 +75,7 @@ async function attach(connection: BrokerConnection, body: CommandProducer): Prom
     producerName: body.producerName ?? "",
     userProvidedName: (body.userProvidedProducerName ?? true) && (body.producerName ?? "") !== "",
     epoch: body.epoch ?? 0,
-    accessMode: body.producerAccessMode ?? ProducerAccessMode.Shared,
+    accessMode: accessModeOf(connection, body),
     topicEpoch: body.topicEpoch,
     metadata: Object.fromEntries((body.metadata ?? []).map((p) => [p.key, p.value])),
     schema: body.schema,
@@ -82,6 +83,11 @@ async function attach(connection: BrokerConnection, body: CommandProducer): Prom
     initialSubscriptionName: body.initialSubscriptionName,
     session: connection.session,
   });
+}
+
+function accessModeOf({ broker }: BrokerConnection, { producerAccessMode: mode }: CommandProducer): ProducerAccessMode {
+  const isUnknown = mode === ProducerAccessMode.ExclusiveWithFencing && !profileOf(broker.settings).fencesProducers;
+  return mode === undefined || isUnknown ? ProducerAccessMode.Shared : mode;
 }
 
 async function awaitTurn(

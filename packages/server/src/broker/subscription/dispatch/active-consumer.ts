@@ -1,4 +1,5 @@
 import { murmur3Hash, partitionIndexOf } from "@pulsewire/protocol";
+import type { FailoverRule } from "../contracts.ts";
 
 /**
  * Number of points per consumer on the hash ring. The same number as in Pulsar, so that both choose the same consumer.
@@ -20,13 +21,18 @@ export function activeCandidates<C extends ActiveCandidate>(consumers: readonly 
  * Returns the active consumer of a Failover subscription, by Pulsar's rules. Only consumers with the best priority are
  * considered, sorted by name. The partitions of a topic are assigned to these consumers in turn. For a topic without
  * partitions, the hash of the topic's name selects a point on a ring of consumer names. So the choice does not depend
- * on the order in which consumers joined.
+ * on the order in which consumers joined. `rule` can change one of the two cases.
  */
-export function chooseActive<C extends ActiveCandidate>(consumers: readonly C[], topicName: string): C | undefined {
+export function chooseActive<C extends ActiveCandidate>(
+  consumers: readonly C[],
+  topicName: string,
+  rule: FailoverRule = "partitions in turn",
+): C | undefined {
+  const partitionIndex = partitionIndexOf(topicName);
+  if (partitionIndex < 0 && rule === "oldest unless partitioned") return consumers[0];
   const candidates = activeCandidates(consumers);
   if (candidates.length < 2) return candidates[0];
-  const partitionIndex = partitionIndexOf(topicName);
-  if (partitionIndex >= 0) return candidates[partitionIndex % candidates.length];
+  if (partitionIndex >= 0 && rule !== "always by hash") return candidates[partitionIndex % candidates.length];
   return onRing(candidates, murmur3Hash(topicName));
 }
 

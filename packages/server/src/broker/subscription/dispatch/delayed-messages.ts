@@ -1,5 +1,6 @@
-import type { Clock, Timer } from "@pulsewire/runtime";
+import type { Timer } from "@pulsewire/runtime";
 import type { Position } from "../../../managed-ledger/position.ts";
+import type { SubscriptionContext } from "../contracts.ts";
 import { PositionMap } from "./position-map.ts";
 
 /** An entry with a delivery time, and its key hash. */
@@ -9,23 +10,35 @@ export interface DelayedEntry {
   hash: number;
 }
 
+type Timing = Pick<SubscriptionContext, "clock" | "deliversEarlyMs">;
+
 /**
  * Stores entries whose delivery time is in the future, in a binary heap. A timer expires when the first entry is due.
  */
 export class DelayedMessages {
-  readonly #clock: Clock;
+  readonly #timing: Timing;
   readonly #onDue: (entries: readonly DelayedEntry[]) => void;
   readonly #known = new PositionMap<number>();
   #heap: DelayedEntry[] = [];
   #timer: { dueMs: number; timer: Timer } | undefined;
 
-  constructor(clock: Clock, onDue: (entries: readonly DelayedEntry[]) => void) {
-    this.#clock = clock;
+  constructor(timing: Timing, onDue: (entries: readonly DelayedEntry[]) => void) {
+    this.#timing = timing;
     this.#onDue = onDue;
   }
 
   get size(): number {
     return this.#known.size;
+  }
+
+  /** Returns whether an entry with this delivery time can be delivered now. */
+  isDue(deliverAtMs: number): boolean {
+    return deliverAtMs <= this.#timing.clock.now() + (this.#timing.deliversEarlyMs ?? 0);
+  }
+
+  /** Releases the entries that may arrive before their time. Pulsar does this whenever it reads for a consumer. */
+  releaseEarly(): void {
+    if ((this.#timing.deliversEarlyMs ?? 0) > 0) this.#release();
   }
 
   add(position: Position, deliverAtMs: number, hash: number): void {
@@ -48,15 +61,19 @@ export class DelayedMessages {
     this.#timer?.timer.cancel();
     // Limit the delay to the maximum of a timer, 2^31 - 1 ms. When that timer expires, another one waits for the
     // remaining time.
-    const delayMs = Math.min(Math.max(0, first.deliverAtMs - this.#clock.now()), 2 ** 31 - 1);
-    this.#timer = { dueMs: first.deliverAtMs, timer: this.#clock.setTimer(delayMs, () => this.#onTimer()) };
+    const { clock } = this.#timing;
+    const delayMs = Math.min(Math.max(0, first.deliverAtMs - clock.now()), 2 ** 31 - 1);
+    this.#timer = { dueMs: first.deliverAtMs, timer: clock.setTimer(delayMs, () => this.#onTimer()) };
   }
 
   #onTimer(): void {
     this.#timer = undefined;
-    const now = this.#clock.now();
+    this.#release();
+  }
+
+  #release(): void {
     const due: DelayedEntry[] = [];
-    while (this.#heap[0] !== undefined && this.#heap[0].deliverAtMs <= now) {
+    while (this.#heap[0] !== undefined && this.isDue(this.#heap[0].deliverAtMs)) {
       const entry = this.#pop();
       if (this.#known.delete(entry.position)) due.push(entry);
     }

@@ -21,7 +21,7 @@ export interface KeySelector<C extends Holder> {
 }
 
 /** The setting `subscriptionKeySharedConsistentHashingReplicaPoints`. */
-const POINTS_PER_CONSUMER = 100;
+export const POINTS_PER_CONSUMER: number = 100;
 const DIGIT_0 = "0".charCodeAt(0);
 
 /** The place of a consumer on the ring. */
@@ -42,6 +42,29 @@ function pointsOf(consumerName: string, nameIndex: number): Uint16Array {
     bytes[end - 1] = DIGIT_0 + (i % 10);
     return autoSplitHash(murmur3Hash(isShort ? bytes.subarray(0, end - 1) : bytes));
   });
+}
+
+/** Returns the lowest number that no other consumer with the same name has. */
+export function freeNameIndex(consumer: Holder, others: ReadonlyMap<Holder, { readonly nameIndex: number }>): number {
+  const taken = new Set<number>();
+  for (const [{ options }, { nameIndex }] of others) {
+    if (options.consumerName === consumer.options.consumerName) taken.add(nameIndex);
+  }
+  let index = 0;
+  while (taken.has(index)) index++;
+  return index;
+}
+
+/** Returns the index of the first of the sorted points that is not below a hash, or their number if there is none. */
+export function firstAtOrAbove(points: ArrayLike<number>, hash: number): number {
+  let low = 0;
+  let high = points.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((points[middle] as number) < hash) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
 /**
@@ -71,7 +94,7 @@ class AutoSplitSelector<C extends Holder> implements KeySelector<C> {
 
   add(consumer: C): void {
     const { consumerName } = consumer.options;
-    const nameIndex = this.#freeNameIndex(consumerName);
+    const nameIndex = freeNameIndex(consumer, this.#shares);
     const points = pointsOf(consumerName, nameIndex);
     this.#shares.set(consumer, { nameIndex, points });
     for (const hash of points) {
@@ -97,16 +120,6 @@ class AutoSplitSelector<C extends Holder> implements KeySelector<C> {
     return ring;
   }
 
-  #freeNameIndex(name: string): number {
-    const taken = new Set<number>();
-    for (const [consumer, { nameIndex }] of this.#shares) {
-      if (consumer.options.consumerName === name) taken.add(nameIndex);
-    }
-    let index = 0;
-    while (taken.has(index)) index++;
-    return index;
-  }
-
   remove(consumer: C): void {
     const { points } = this.#shares.get(consumer) ?? { points: [] };
     this.#shares.delete(consumer);
@@ -126,14 +139,7 @@ class AutoSplitSelector<C extends Holder> implements KeySelector<C> {
 
   select(hash: number): C | undefined {
     const hashes = this.#hashes;
-    let low = 0;
-    let high = hashes.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((hashes[middle] as number) < hash) low = middle + 1;
-      else high = middle;
-    }
-    const point = hashes[low] ?? hashes[0];
+    const point = hashes[firstAtOrAbove(hashes, hash)] ?? hashes[0];
     return point === undefined ? undefined : this.#points.get(point)?.[0];
   }
 

@@ -1,5 +1,5 @@
-import { CommandSubscribeSubType, KeySharedMode, ServerError } from "@pulsewire/protocol";
-import type { Entry } from "../../../managed-ledger/index.ts";
+import { CommandSubscribeSubType, type KeySharedMeta, KeySharedMode, ServerError } from "@pulsewire/protocol";
+import type { Entry, Position } from "../../../managed-ledger/index.ts";
 import { BrokerError } from "../../broker-error.ts";
 import type { AttachedConsumer } from "../attached-consumer.ts";
 import type { DrainingHash, DrainingHashes, HashRange, KeySharing, SubscriptionType } from "../contracts.ts";
@@ -61,7 +61,7 @@ export class KeySharedDispatcher extends QueueDispatcher {
   protected join(consumer: AttachedConsumer): void {
     const meta = consumer.options.keySharedMeta;
     if (this.consumers.length === 0) this.#selector = undefined;
-    const selector = this.#selector ?? createKeySelector(meta);
+    const selector = this.#selector ?? this.createSelector(meta);
     const [other] = this.consumers;
     if (other !== undefined && !isSameKeySharing(other.options.keySharedMeta, meta)) {
       throw new BrokerError(ServerError.ConsumerBusy, "Subscription is of different type");
@@ -73,22 +73,30 @@ export class KeySharedDispatcher extends QueueDispatcher {
     this.#outOfOrderAllowed = meta?.allowOutOfOrderDelivery === true;
   }
 
+  protected createSelector(meta: KeySharedMeta | undefined): KeySelector<AttachedConsumer> {
+    return createKeySelector(meta);
+  }
+
   protected leave(consumer: AttachedConsumer): void {
     this.#selector?.remove(consumer);
     this.#hasMoved = this.held.size > 0;
   }
 
   protected hashOf(entry: Entry): number {
-    const hash = this.#isByBucket ? entryHash(entry.metadata) : keyHash(entry.metadata);
-    return (this.#selector as KeySelector<AttachedConsumer>).hashOf(hash);
+    return (this.#selector as KeySelector<AttachedConsumer>).hashOf(this.keyHashOf(entry));
   }
 
-  protected deliverable(hash: number): boolean {
+  protected keyHashOf(entry: Entry): number {
+    return this.#isByBucket ? entryHash(entry.metadata) : keyHash(entry.metadata);
+  }
+
+  protected deliverable(hash: number, position: Position): boolean {
     const consumer = this.#selector?.select(hash);
-    return consumer?.available === true && this.#mayTake(hash, consumer);
+    return consumer?.available === true && this.mayTake(hash, consumer, position);
   }
 
-  #mayTake(hash: number, consumer: AttachedConsumer): boolean {
+  /** Returns whether the consumer that a hash belongs to can receive an entry without waiting for other consumers. */
+  protected mayTake(hash: number, consumer: AttachedConsumer, _position: Position): boolean {
     if (this.#outOfOrderAllowed || (this.held.ownerOf(hash) ?? consumer) === consumer) return true;
     this.held.block(hash);
     return false;
@@ -118,6 +126,6 @@ export class KeySharedDispatcher extends QueueDispatcher {
     if (this.#outOfOrderAllowed) return true;
     // Hold the entry back if the queue has an earlier entry with the same key. The entry itself is not in the queue
     // while it is being dispatched.
-    return this.#mayTake(hash, consumer) && !this.replay.hasBefore(hash, entry);
+    return this.mayTake(hash, consumer, entry) && !this.replay.hasBefore(hash, entry);
   }
 }

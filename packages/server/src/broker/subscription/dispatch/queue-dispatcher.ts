@@ -40,7 +40,7 @@ export abstract class QueueDispatcher implements Dispatcher {
 
   constructor(subscription: DispatchedSubscription) {
     this.subscription = subscription;
-    this.#delayed = new DelayedMessages(subscription.context.clock, (due) => {
+    this.#delayed = new DelayedMessages(subscription.context, (due) => {
       for (const { position, hash } of due) this.replay.add(position, hash);
       this.pump();
     });
@@ -164,7 +164,7 @@ export abstract class QueueDispatcher implements Dispatcher {
   /** Sends entries to available consumers. Puts entries that no consumer can receive now in the replay queue. */
   protected abstract dispatch(entries: readonly Entry[]): void;
   /** Returns whether an entry with this hash could be delivered now. */
-  protected abstract deliverable(hash: number): boolean;
+  protected abstract deliverable(hash: number, position: Position): boolean;
   /** Whether to read new entries although the replay queue contains entries that cannot be delivered yet. */
   protected abstract readonly mayReadAhead: boolean;
   /** Called when the last pending entry with a hash is settled. */
@@ -201,8 +201,8 @@ export abstract class QueueDispatcher implements Dispatcher {
     if (entry.isPlain) return false;
     const { deliverAtTime } = entry.metadata;
     if (deliverAtTime === undefined) return false;
-    const { clock, delaysMessages = true } = this.subscription.context;
-    if (!delaysMessages || deliverAtTime <= clock.now()) return false;
+    const { delaysMessages = true } = this.subscription.context;
+    if (!delaysMessages || this.#delayed.isDue(deliverAtTime)) return false;
     this.#delayed.add(entry, deliverAtTime, this.hashOf(entry));
     return true;
   }
@@ -229,6 +229,7 @@ export abstract class QueueDispatcher implements Dispatcher {
     const { reads, rates, entries } = this.subscription;
     const permits = this.#countPermits(reads.entriesMax * this.#messagesPerEntry);
     if (permits === 0) return false;
+    if (this.#delayed.size > 0) this.#delayed.releaseEarly();
     if ((this.replay.size > 0 || entries.hasMoreEntries()) && rates.mustWait()) return false;
     const entriesMax = Math.min(reads.entriesMax, Math.max(1, Math.ceil(permits / this.#messagesPerEntry)));
     const allowed = rates.readable(entriesMax, READ_BATCH_BYTES, this.#messagesPerEntry);
@@ -255,7 +256,7 @@ export abstract class QueueDispatcher implements Dispatcher {
       // Another cluster may deliver the rest.
       this.subscription.checkEndOfTopic();
       if (this.subscription.moving !== undefined) return undefined;
-      const positions = this.replay.peek(entriesMax, (hash) => this.deliverable(hash));
+      const positions = this.replay.peek(entriesMax, (hash, position) => this.deliverable(hash, position));
       if (positions.length > 0) {
         const taken = positions.map((position) => ({ position, hash: this.replay.remove(position) }));
         return { kind: "replay", entries: entries.readAt(positions), taken };

@@ -64,13 +64,13 @@ export class ReplayQueue {
   }
 
   /** Returns the first `count` positions that `accept` allows, without removing them. */
-  peek(count: number, accept: (hash: number) => boolean): Position[] {
+  peek(count: number, accept: (hash: number, position: Position) => boolean): Position[] {
     this.#tidy();
     const positions: Position[] = [];
     for (const position of this.#sorted) {
       if (positions.length >= count) break;
       const hash = this.#hashes.get(position);
-      if (hash !== undefined && accept(hash)) positions.push(position);
+      if (hash !== undefined && accept(hash, position)) positions.push(position);
     }
     return positions;
   }

@@ -120,7 +120,8 @@ export class SingleActiveDispatcher implements Dispatcher {
 
   #choose(): AttachedConsumer | undefined {
     if (this.type === CommandSubscribeSubType.Exclusive) return this.#consumers[0];
-    return chooseActive(this.#consumers, this.#subscription.context.topicName);
+    const { topicName, failoverRule } = this.#subscription.context;
+    return chooseActive(this.#consumers, topicName, failoverRule);
   }
 
   #activate(): void {

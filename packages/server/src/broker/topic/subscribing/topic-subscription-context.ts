@@ -7,7 +7,8 @@ import type { DispatchLimit } from "../../limits/dispatch-pacing.ts";
 import type { TopicRateLimits } from "../../limits/topic-rate-limits.ts";
 import type { ClusterUrls } from "../../policies/cluster-migration.ts";
 import type { BrokerSettings } from "../../settings/broker-settings.ts";
-import type { Subscription, SubscriptionContext } from "../../subscription/contracts.ts";
+import { profileOf } from "../../settings/profiles.ts";
+import type { ClassicKeys, FailoverRule, Subscription, SubscriptionContext } from "../../subscription/contracts.ts";
 import type { SubscriptionTransactions } from "../../subscription/subscription-transactions.ts";
 import type { AttachedFeatures } from "../attached-features.ts";
 import type { TopicContext } from "../topic-context.ts";
@@ -87,6 +88,20 @@ export class TopicSubscriptionContext implements SubscriptionContext {
 
   get delaysMessages(): boolean {
     return this.#topic.policies.delayedDelivery.active;
+  }
+
+  get deliversEarlyMs(): number {
+    return this.#settings.isDelayedDeliveryDeliverAtTimeStrict ? 0 : this.#topic.policies.delayedDelivery.tickTime;
+  }
+
+  get failoverRule(): FailoverRule {
+    if (this.#settings.activeConsumerFailoverConsistentHashing) return "always by hash";
+    return profileOf(this.#settings).failsOverInJoiningOrder ? "oldest unless partitioned" : "partitions in turn";
+  }
+
+  get classicKeys(): ClassicKeys | undefined {
+    const isClassic = this.#settings.subscriptionKeySharedUseClassicPersistentImplementation;
+    return isClassic ? profileOf(this.#settings) : undefined;
   }
 
   get transactions(): SubscriptionTransactions | undefined {

@@ -1,0 +1,238 @@
+// Everything that distinguishes the versions of Pulsar. The rest of the server reads these values and never compares
+// versions. `npm run test:profiles` checks them against the real broker of each version.
+import { CommandType, type FeatureFlags, PROTOCOL_VERSION } from "@pulsewire/protocol";
+import { PULSAR_VERSION } from "../../version.ts";
+
+/** The versions of Pulsar that the server can behave as, and `none` for its own behaviour. */
+export const PULSAR_VERSIONS = ["2.10", "3.0", "3.2", "4.0", "4.2", "5.0", "none"] as const;
+
+/** A version of Pulsar that the server can behave as, or `none` for its own behaviour. */
+export type PulsarVersion = (typeof PULSAR_VERSIONS)[number];
+
+/** The text that is hashed for a point on the ring of classic Key_Shared subscriptions. */
+export type RingPoints = "name and point" | "name, separator and point" | "name, number of the name and point";
+
+/** How a version of Pulsar behaves with its default settings. */
+export interface Profile {
+  /** The release that the profile was taken from. */
+  readonly release: string;
+  /** The defaults that differ from those of this server. */
+  readonly settings: Readonly<Record<string, boolean | number | string>>;
+  readonly protocolVersion: number;
+  /** The features that CONNECTED announces, unless a setting disables them. */
+  readonly features: Readonly<FeatureFlags>;
+  readonly missingCommands: readonly CommandType[];
+  /** Admin routes as `METHOD path`. A path without a method stands for all routes that begin with it. */
+  readonly missingRoutes: readonly string[];
+  /** Whether acknowledgements are confirmed before they are stored, so that a crash loses the recent ones. */
+  readonly storesAcksLate: boolean;
+  /** Whether a topic that loads has forgotten which messages of a partly acknowledged batch were acknowledged. */
+  readonly forgetsBatchAcks: boolean;
+  /** Whether the REST API answers a misspelt or incompatible schema with status 500. */
+  readonly failsOnWrongSchemas: boolean;
+  /** Whether the access mode `ExclusiveWithFencing` exists. Otherwise it means `Shared`. */
+  readonly fencesProducers: boolean;
+  /** Whether the oldest Failover consumer of a topic without partitions is active, whatever its name and priority. */
+  readonly failsOverInJoiningOrder: boolean;
+  /** Whether a classic Key_Shared subscription sends all messages without a key to one consumer. */
+  readonly groupsKeylessMessages: boolean;
+  readonly ringPoints: RingPoints;
+}
+
+const NAMESPACE = "/admin/v2/namespaces/:tenant/:namespace";
+
+/** Returns the routes of persistent and non-persistent topics with these endings. */
+function ofTopics(...routes: readonly string[]): string[] {
+  return ["persistent", "non-persistent"].flatMap((domain) =>
+    routes.map((route) => route.replace("/", `/admin/v2/${domain}/:tenant/:namespace/:topic/`)),
+  );
+}
+
+const OWN: Profile = {
+  release: PULSAR_VERSION,
+  settings: {},
+  protocolVersion: PROTOCOL_VERSION,
+  features: {
+    supportsTopicWatchers: true,
+    supportsGetPartitionedMetadataWithoutAutoCreation: true,
+    supportsReplDedupByLidAndEid: true,
+    supportsScalableTopics: true,
+    supportsTcMetadataDiscovery: true,
+  },
+  missingCommands: [],
+  missingRoutes: [],
+  storesAcksLate: false,
+  forgetsBatchAcks: false,
+  failsOnWrongSchemas: false,
+  fencesProducers: true,
+  failsOverInJoiningOrder: false,
+  groupsKeylessMessages: false,
+  ringPoints: "name, number of the name and point",
+};
+
+/** What all versions have in common. */
+const PULSAR: Profile = {
+  ...OWN,
+  settings: {
+    bookkeeperClientSpeculativeReadTimeoutInMillis: 0,
+    bookkeeperClientTimeoutInSeconds: 30,
+    brokerDeleteInactiveTopicsEnabled: true,
+    isDelayedDeliveryDeliverAtTimeStrict: false,
+    managedLedgerDefaultEnsembleSize: 2,
+    managedLedgerDefaultWriteQuorum: 2,
+    transactionCoordinatorEnabled: false,
+    webSocketServiceEnabled: false,
+  },
+  storesAcksLate: true,
+  forgetsBatchAcks: true,
+  failsOnWrongSchemas: true,
+};
+
+const V5_0: Profile = {
+  ...PULSAR,
+  release: "5.0.1",
+  settings: {
+    ...PULSAR.settings,
+    authenticateOriginalAuthData: true,
+    defaultNumberOfNamespaceBundles: 32,
+    loadBalancerDistributeBundlesEvenlyEnabled: false,
+    managedLedgerMaxUnackedRangesToPersist: 200_000,
+    scalableTopicAutoScaleEnabled: true,
+  },
+};
+
+const V4_2: Profile = {
+  ...PULSAR,
+  release: "4.2.4",
+  settings: { ...PULSAR.settings, scalableTopicsEnabled: false },
+  features: {
+    supportsTopicWatchers: true,
+    supportsGetPartitionedMetadataWithoutAutoCreation: true,
+    supportsReplDedupByLidAndEid: true,
+  },
+  missingCommands: [
+    CommandType.SCALABLE_TOPIC_LOOKUP,
+    CommandType.SCALABLE_TOPIC_CLOSE,
+    CommandType.SCALABLE_TOPIC_SUBSCRIBE,
+    CommandType.SCALABLE_TOPIC_UNSUBSCRIBE,
+    CommandType.WATCH_SCALABLE_TOPICS,
+    CommandType.WATCH_SCALABLE_TOPICS_CLOSE,
+    CommandType.WATCH_TC_ASSIGNMENTS,
+    CommandType.WATCH_TC_ASSIGNMENTS_CLOSE,
+  ],
+  missingRoutes: ["/admin/v2/scalable"],
+};
+
+const V4_0: Profile = {
+  ...V4_2,
+  release: "4.0.8",
+  settings: {
+    ...V4_2.settings,
+    acknowledgmentAtBatchIndexLevelEnabled: false,
+    replicatedSubscriptionsSnapshotMaxCachedPerSubscription: 10,
+    schemaJsonAllowLegacyJacksonFormat: true,
+  },
+  missingRoutes: [
+    ...V4_2.missingRoutes,
+    `${NAMESPACE}/allowedTopicPropertyKeysForMetrics`,
+    ...ofTopics("/getMessageIdByIndex", "/subscriptionExpirationTime"),
+  ],
+};
+
+/** What 3.0 and 3.2 have in common. The last releases of 3.0 have some things that 3.2 lacks. */
+const V3: Profile = {
+  ...V4_0,
+  settings: { ...V4_0.settings, subscriptionKeySharedUseClassicPersistentImplementation: true },
+  missingRoutes: [
+    ...V4_0.missingRoutes,
+    "/admin/v2/namespaces/grantPermissionsOnTopics",
+    "/admin/v2/namespaces/revokePermissionsOnTopics",
+    `${NAMESPACE}/dispatcherPauseOnAckStatePersistent`,
+    ...ofTopics("/dispatcherPauseOnAckStatePersistent", "/policies"),
+    "/admin/v2/schemas/:tenant/:namespace/:topic/metadata",
+    "/admin/v3/transactions/abortTransaction",
+  ],
+  groupsKeylessMessages: true,
+};
+
+const V3_2: Profile = {
+  ...V3,
+  release: "3.2.3",
+  features: { supportsTopicWatchers: true },
+  missingRoutes: [...V3.missingRoutes, `${NAMESPACE}/allowedClusters`],
+  ringPoints: "name, separator and point",
+};
+
+const V3_0: Profile = {
+  ...V3,
+  release: "3.0.7",
+  settings: { ...V3.settings, topicCompactionRetainNullKey: true },
+  features: { supportsTopicWatchers: true, supportsGetPartitionedMetadataWithoutAutoCreation: true },
+  missingRoutes: [
+    ...V3.missingRoutes,
+    `${NAMESPACE}/migration`,
+    "GET /admin/v2/clusters/:cluster/migrate",
+    "/admin/v3/transactions/transactionBufferInternalStats",
+  ],
+};
+
+const V2_10: Profile = {
+  ...V3_0,
+  release: "2.10.2",
+  settings: {
+    ...V3_0.settings,
+    // The brokers of this version leave patterns to their clients.
+    subscriptionPatternMaxLength: 0,
+    supportedNamespaceBundleSplitAlgorithms: "range_equally_divide,topic_count_equally_divide",
+  },
+  protocolVersion: 19,
+  features: {},
+  missingCommands: [...V3_0.missingCommands, CommandType.WATCH_TOPIC_LIST, CommandType.WATCH_TOPIC_LIST_CLOSE],
+  missingRoutes: [
+    ...V3_0.missingRoutes,
+    `${NAMESPACE}/:bundle/topicHashPositions`,
+    `${NAMESPACE}/allowedClusters`,
+    `${NAMESPACE}/entryFilters`,
+    `${NAMESPACE}/offloadThresholdInSeconds`,
+    `${NAMESPACE}/scanOffloadedLedgers`,
+    ...ofTopics(
+      "/:subscription/dispatchRate",
+      "/autoSubscriptionCreation",
+      "/entryFilters",
+      "PUT /properties",
+      "DELETE /properties",
+      "/schemaValidationEnforced",
+      "/shadowTopics",
+      "/subscription/:subscription/analyzeBacklog",
+      "GET /subscription/:subscription/properties",
+      "/trim",
+    ),
+    "GET /admin/v2/brokers",
+    "/admin/v2/clusters/:cluster/migrate",
+    "/admin/v3/transactions/coordinators",
+    "/admin/v3/transactions/positionStatsInPendingAck",
+    "/admin/v3/transactions/transactionCoordinator/replicas",
+  ],
+  fencesProducers: false,
+  failsOverInJoiningOrder: true,
+  ringPoints: "name and point",
+};
+
+const PROFILES: Readonly<Record<PulsarVersion, Profile>> = {
+  "2.10": V2_10,
+  "3.0": V3_0,
+  "3.2": V3_2,
+  "4.0": V4_0,
+  "4.2": V4_2,
+  "5.0": V5_0,
+  none: OWN,
+};
+
+export function profileOf({ pulsarVersion }: { readonly pulsarVersion: PulsarVersion }): Profile {
+  return PROFILES[pulsarVersion];
+}
+
+/** Returns whether the admin REST API of a profile has a route. */
+export function hasRoute({ missingRoutes }: Profile, { method, path }: { method: string; path: string }): boolean {
+  return !missingRoutes.some((missing) => missing === `${method} ${path}` || `${path}/`.startsWith(`${missing}/`));
+}
