@@ -2,6 +2,7 @@ import { type CryptoKeyReader, type Logger, PulsarClient } from "@pulsewire/clie
 import type { PulsarAdmin } from "@pulsewire/client/admin";
 import { Side } from "./side.ts";
 import type { Step } from "./step.ts";
+import type { Rules } from "./subscription-model.ts";
 import { consumerPermits, differences, ENTRY_COUNTS, visibleStats } from "./visible-stats.ts";
 import { PLAIN_WALK, type Walk } from "./walk.ts";
 
@@ -26,8 +27,12 @@ export interface PairOptions {
   /** An existing namespace without, and one with, deduplication. */
   readonly namespaces: readonly [plain: string, deduplicating: string];
   readonly run: string;
+  readonly rules: Rules;
   readonly keys: CryptoKeyReader;
 }
+
+/** Returns the acknowledged messages that have arrived again. How often depends on the timing of reconnections. */
+const repeatsOf = ({ model }: Side): string => String([...new Set(model.repeated)].sort((a, b) => a - b));
 
 /** The same walk on two servers. */
 export class Pair {
@@ -37,6 +42,8 @@ export class Pair {
   readonly #ignored: readonly string[];
   /** False in the reproduction of a quirk, which expects the real broker to miss messages. */
   readonly #toleratesStalls: boolean;
+  /** A consumer hides repeated messages that it has acknowledged itself, and in a Shared subscription chance decides who gets them. */
+  readonly #comparesRepeats: boolean;
   readonly #problems: string[] = [];
   #changed: () => void = () => undefined;
   /** A seek to the last message finds only its last chunk, and deduplication leaves incomplete messages behind. */
@@ -51,16 +58,17 @@ export class Pair {
     error: () => undefined,
   };
 
-  constructor({ servers, namespaces, run, keys }: PairOptions, walk: Walk) {
+  constructor({ servers, namespaces, run, rules, keys }: PairOptions, walk: Walk) {
     this.#servers = servers;
     this.#toleratesStalls = walk.seed !== PLAIN_WALK.seed;
+    this.#comparesRepeats = walk.type !== "Shared" || walk.consumersMax === 1;
     this.#mayLackChunks = walk.deduplication;
     this.#ignored = walk.deduplication && walk.packings.includes("chunks") ? ENTRY_COUNTS : [];
     this.#topic = `persistent://${namespaces[walk.deduplication ? 1 : 0]}/${run}-${walk.seed}`;
     // a connection of its own for each walk, so that none disturbs another
     const side = ({ name, serviceUrl, admin }: Server): Side => {
       const client = new PulsarClient({ serviceUrl, ...(name === servers[0].name ? { logger: this.#repairs } : {}) });
-      return new Side({ name, client, admin, topic: this.#topic, walk, keys, onDelivery: () => this.#changed() });
+      return new Side({ name, client, admin, topic: this.#topic, walk, rules, keys, onDelivery: () => this.#changed() });
     };
     this.#sides = [side(servers[0]), side(servers[1])];
   }
@@ -113,16 +121,19 @@ export class Pair {
     const [ours, real] = this.#sides;
     const settled = (): boolean =>
       this.#sides.every(({ model }) => model.due.length === 0) &&
-      String(ours.model.heldLabels) === String(real.model.heldLabels);
+      String(ours.model.heldLabels) === String(real.model.heldLabels) &&
+      (!this.#comparesRepeats || repeatsOf(ours) === repeatsOf(real));
     const isStalled = (): boolean => this.#toleratesStalls && ours.model.due.length === 0;
     if (!(await this.#until(ARRIVAL_MS, settled)) && !(isStalled() && (await this.#until(STALL_MS, settled)))) {
-      for (const [i, { name, model }] of this.#sides.entries()) {
+      for (const [i, side] of this.#sides.entries()) {
+        const { name, model } = side;
         const missing = model.due.map(({ label }) => label);
         const permits = await consumerPermits((this.#servers[i] as Server).admin, this.#topic);
         const misses = missing.length > 0 ? ` and misses ${missing}` : "";
-        this.#problems.push(`${name} holds ${model.heldLabels}${misses}; permits: ${permits}`);
+        this.#problems.push(`${name} holds ${model.heldLabels}${misses}; repeated: ${repeatsOf(side)}; permits: ${permits}`);
       }
     }
+    await Promise.all(this.#sides.map((side) => side.acknowledgeRepeated()));
     return this.problems.length === 0;
   }
 

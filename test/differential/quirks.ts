@@ -1,5 +1,5 @@
 import type { Step } from "./step.ts";
-import type { SubscriptionModel } from "./subscription-model.ts";
+import type { Rules, SubscriptionModel } from "./subscription-model.ts";
 import { CONSUMERS, type Walk } from "./walk.ts";
 
 /** A case in which Pulsar breaks its own rules and our server does not. Walks avoid it. */
@@ -7,6 +7,8 @@ export interface Quirk {
   readonly name: string;
   /** Returns whether the quirk would affect this step. */
   isMetBy(step: Step, model: SubscriptionModel): boolean;
+  /** Returns whether the servers differ under these rules. Default: under all. */
+  differsWith?(rules: Rules): boolean;
   /** A walk that reproduces the quirk. If the servers agree, Pulsar has fixed it. */
   readonly reproduction: { readonly walk: Partial<Walk>; readonly steps: readonly Step[] };
 }
@@ -29,11 +31,13 @@ const PARTLY_IN_TRANSACTION: Extract<Step, { do: "transaction" }> = {
 export const QUIRKS: readonly Quirk[] = [
   {
     name: "an unload forgets which messages of a batch were acknowledged, unless all of them were",
+    differsWith: (rules) => !rules.repeatsBatches,
     isMetBy: (step, model) => step.do === "unload" && model.hasPartlyAcknowledgedEntry,
     reproduction: { walk: { type: "Shared" }, steps: [BATCH, OPEN, PARTLY, { do: "unload" }] },
   },
   {
     name: "a Shared subscription that moves back does not redeliver messages of a batch that were acknowledged one by one",
+    differsWith: (rules) => rules.keepsBatchIndexes,
     isMetBy: (step, model) => isMove(step) && !model.singleActive && model.hasPartlyAcknowledgedEntry,
     reproduction: {
       walk: { type: "Shared" },
@@ -42,6 +46,7 @@ export const QUIRKS: readonly Quirk[] = [
   },
   {
     name: "a subscription that moves back does not redeliver messages of a batch that a transaction acknowledged one by one",
+    differsWith: (rules) => rules.keepsBatchIndexes,
     isMetBy: (step, model) =>
       isMove(step) && model.singleActive && model.hasTransactionalAcks && model.hasPartlyAcknowledgedEntry,
     reproduction: {
@@ -60,6 +65,7 @@ export const QUIRKS: readonly Quirk[] = [
   },
   {
     name: "a cumulative acknowledgement inside a batch forgets those of later messages of the batch",
+    differsWith: (rules) => rules.keepsBatchIndexes,
     isMetBy: (step, model) => step.do === "acknowledge cumulatively" && model.hasAcknowledgedBehind(step.label),
     reproduction: {
       walk: { type: "Exclusive" },

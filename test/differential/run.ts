@@ -4,12 +4,14 @@ import { generateKeyPairSync } from "node:crypto";
 import { type CryptoKeyReader, fixedKeys } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { startCluster } from "@pulsewire/server";
-import { startRealBroker } from "../interop/real-broker.ts";
-import { exitCodeOf, readArguments, wholeArgument } from "../run-arguments.ts";
+import { limitsOf } from "../interop/client/broker-limits.ts";
+import { BASE_SETTINGS, startRealBroker, VERSIONS } from "../interop/real-broker.ts";
+import { chosenArgument, exitCodeOf, readArguments, wholeArgument } from "../run-arguments.ts";
 import type { PairOptions, Server } from "./pair.ts";
 import { playQuirk, playSeed, type WalkResult } from "./play-walk.ts";
 import { QUIRKS } from "./quirks.ts";
 import { shrink } from "./shrink.ts";
+import type { Rules } from "./subscription-model.ts";
 import { describeWalk } from "./walk.ts";
 
 const USAGE = `npm run test:differential -- [options]
@@ -18,6 +20,7 @@ const USAGE = `npm run test:differential -- [options]
   --steps N      steps in all; a walk that was begun is played to its end (default 1000)
   --jobs N       walks at a time (default 4)
   --real URL,URL service URL and admin URL of a running Pulsar broker (default: starts one)
+  --version V    compares the profile of a version with its real broker: ${VERSIONS.join(", ")}
   --stop         stop at the first walk that fails
   --shrink       look for the fewest steps of a walk that fail
   --verbose      print every walk
@@ -29,6 +32,7 @@ const { values } = readArguments(USAGE, {
     steps: { type: "string", default: "1000" },
     jobs: { type: "string", default: "4" },
     real: { type: "string" },
+    version: { type: "string" },
     stop: { type: "boolean", default: false },
     shrink: { type: "boolean", default: false },
     verbose: { type: "boolean", default: false },
@@ -37,6 +41,9 @@ const { values } = readArguments(USAGE, {
 const firstSeed = values.seed === undefined ? Date.now() % 1_000_000_000 : wholeArgument("--seed", values.seed, USAGE);
 const stepsMin = wholeArgument("--steps", values.steps, USAGE, 1);
 const jobs = wholeArgument("--jobs", values.jobs, USAGE, 1);
+const version = values.version === undefined ? undefined : chosenArgument("--version", values.version, VERSIONS, USAGE);
+const { keepsBatchIndexes, drainsKeys } = limitsOf(version, false);
+const rules: Rules = { repeatsBatches: version !== undefined, keepsBatchIndexes, drainsKeys };
 
 /** Distinguishes the topics of this run on a broker that is used again. */
 const run = Date.now().toString(36);
@@ -55,11 +62,12 @@ async function realBroker(): Promise<Address> {
   if (serviceUrl !== undefined && adminUrl !== undefined) {
     return { serviceUrl, adminUrl, stop: () => Promise.resolve() };
   }
-  return startRealBroker(Object.entries(SETTINGS).map(([name, value]) => `${name}=${value}`));
+  const settings = Object.entries(SETTINGS).map(([name, value]) => `${name}=${value}`);
+  return startRealBroker(settings, version === undefined ? {} : { version, hasDefaults: true });
 }
 
 async function ourServer(): Promise<Address> {
-  const cluster = await startCluster({ settings: SETTINGS });
+  const cluster = await startCluster({ pulsarVersion: version ?? "none", settings: { ...BASE_SETTINGS, ...SETTINGS } });
   return { serviceUrl: cluster.serviceUrl, adminUrl: cluster.adminUrl, stop: () => cluster.close() };
 }
 
@@ -105,13 +113,17 @@ class Run {
     this.#options = options;
   }
 
-  /** Checks that Pulsar still has each quirk. */
+  /** Checks that Pulsar still has each quirk. With a profile, checks that the servers agree on those that are no longer avoided. */
   async playQuirks(): Promise<void> {
     for (const [i, quirk] of QUIRKS.entries()) {
+      const differs = quirk.differsWith?.(rules) ?? true;
+      if (differs && version !== undefined) continue;
       const { problems } = await playQuirk(quirk, { ...this.#options, run: `${run}-quirk-${i}` });
-      if (problems.length > 0) this.passed++;
+      const isExpected = problems.length > 0 === differs;
+      if (isExpected) this.passed++;
       else this.failed++;
-      console.log(`${problems.length > 0 ? "still exists" : "FIXED, remove it"}: ${quirk.name}`);
+      const verdicts = differs ? ["still exists", "FIXED, remove it"] : ["the same on both", `DIFFERS (${problems})`];
+      console.log(`${verdicts[isExpected ? 0 : 1]}: ${quirk.name}`);
     }
   }
 
@@ -149,7 +161,7 @@ class Run {
 async function main(): Promise<void> {
   const [ours, real] = await Promise.all([ourServer(), realBroker()]);
   const servers = [await prepare("ours", ours), await prepare("real", real)] as const;
-  const played = new Run({ servers, namespaces: NAMESPACES, run, keys: makeKeys() });
+  const played = new Run({ servers, namespaces: NAMESPACES, run, rules, keys: makeKeys() });
   await played.playQuirks();
   await Promise.all(Array.from({ length: jobs }, () => played.playWalks()));
   await Promise.all([ours.stop(), real.stop()]);

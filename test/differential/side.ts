@@ -10,7 +10,7 @@ import {
 } from "@pulsewire/client";
 import type { PulsarAdmin } from "@pulsewire/client/admin";
 import type { Outgoing, Step, Target } from "./step.ts";
-import { type Stored, SubscriptionModel } from "./subscription-model.ts";
+import { type Rules, type Stored, SubscriptionModel } from "./subscription-model.ts";
 import type { Packing, Walk } from "./walk.ts";
 
 export const SUBSCRIPTION = "walkers";
@@ -26,6 +26,7 @@ export interface SideOptions {
   readonly admin: PulsarAdmin;
   readonly topic: string;
   readonly walk: Walk;
+  readonly rules: Rules;
   readonly keys: CryptoKeyReader;
   /** Called after each delivery. */
   readonly onDelivery: () => void;
@@ -45,11 +46,15 @@ export class Side {
   readonly #onRedeliveryAsked = new Map<Consumer<unknown>, () => void>();
   /** The latest delivery of each message. */
   readonly #messages = new Map<number, Message>();
+  /** The acknowledgements of messages that have arrived again. */
+  readonly #repeating: Promise<unknown>[] = [];
+  /** Resolves when the latest consumer is open. Its listener can be called earlier. */
+  #opened: Promise<void> = Promise.resolve();
 
   constructor(options: SideOptions) {
     this.#options = options;
     this.name = options.name;
-    this.model = new SubscriptionModel(options.walk.type);
+    this.model = new SubscriptionModel(options.walk.type, options.rules);
   }
 
   /** Creates the subscription, at the start of the topic. */
@@ -84,7 +89,8 @@ export class Side {
         return this.#consumer(step.consumer).redeliverUnacknowledgedMessages();
       case "open consumer":
         model.open(step.consumer);
-        return this.#open(step.consumer);
+        this.#opened = this.#open(step.consumer);
+        return this.#opened;
       case "close consumer":
         model.close(step.consumer);
         await this.#consumer(step.consumer).close();
@@ -97,6 +103,11 @@ export class Side {
     }
   }
 
+  /** Resolves when all messages that have arrived again are acknowledged again. */
+  async acknowledgeRepeated(): Promise<void> {
+    await Promise.all(this.#repeating.splice(0));
+  }
+
   async end(): Promise<void> {
     await this.#options.client.close();
   }
@@ -105,6 +116,7 @@ export class Side {
     const { admin, topic } = this.#options;
     if (step.do === "unload") {
       this.model.disconnectAll();
+      this.model.forgetBatches();
       await admin.topics.unload(topic);
     } else if (step.do === "skip all over REST") {
       this.model.moveTo("latest");
@@ -213,8 +225,16 @@ export class Side {
   #onMessage(consumer: string, message: Message): void {
     const label = Number(message.text());
     this.#messages.set(label, message);
-    this.problems.push(...this.model.onDelivered({ label, consumer, redeliveryCount: message.redeliveryCount }));
+    if (this.model.mayRepeat(label)) this.#onRepeated(consumer, message);
+    else this.problems.push(...this.model.onDelivered({ label, consumer, redeliveryCount: message.redeliveryCount }));
     this.#options.onDelivery();
+  }
+
+  /** Acknowledges a message again, as an idempotent application does. */
+  #onRepeated(name: string, message: Message): void {
+    this.model.repeated.push(Number(message.text()));
+    const acknowledging = this.#opened.then(() => this.#consumer(name).acknowledge(message));
+    this.#repeating.push(acknowledging.catch((error: unknown) => this.problems.push(`${name}: ${error}`)));
   }
 
   async #acknowledge(labels: readonly number[], copied: boolean): Promise<void> {

@@ -31,9 +31,10 @@ export class StepChooser {
       () => this.#restartProducer(),
       ...(this.#walk.transactional ? Array.from({ length: 4 }, () => () => this.#transact(model)) : []),
     ];
+    const quirks = QUIRKS.filter((quirk) => quirk.differsWith?.(model.rules) ?? true);
     for (;;) {
       const step = pick(this.#random, choices)();
-      if (step !== undefined && !QUIRKS.some((quirk) => quirk.isMetBy(step, model))) return step;
+      if (step !== undefined && !quirks.some((quirk) => quirk.isMetBy(step, model))) return step;
     }
   }
 

@@ -15,6 +15,16 @@ export interface Delivery {
   readonly redeliveryCount: number;
 }
 
+/** How the servers of a run deliver. */
+export interface Rules {
+  /** Whether an acknowledged message can arrive again because other messages of its batch were not acknowledged. */
+  readonly repeatsBatches: boolean;
+  /** Whether that only happens after an unload. */
+  readonly keepsBatchIndexes: boolean;
+  /** Whether a Key_Shared consumer that joins waits for its own keys only, instead of all earlier messages. */
+  readonly drainsKeys: boolean;
+}
+
 const entryOf = ({ id }: Stored): string => `${id.ledgerId}:${id.entryId}`;
 
 /**
@@ -22,6 +32,7 @@ const entryOf = ({ id }: Stored): string => `${id.ledgerId}:${id.entryId}`;
  * acknowledged. Each server has a model of its own, since with several consumers chance decides who gets a message.
  */
 export class SubscriptionModel {
+  readonly rules: Rules;
   readonly #type: SubscriptionType;
   /** Confirmed messages in the order of the topic. */
   readonly log: Stored[] = [];
@@ -34,6 +45,12 @@ export class SubscriptionModel {
   readonly #held = new Map<number, string>();
   /** Key_Shared: messages that were held when a consumer came or left. */
   #heldBefore: ReadonlySet<number> = new Set();
+  /** Classic Key_Shared: the messages that the topic had when the latest consumer joined others. */
+  #beforeJoin: readonly Stored[] = [];
+  /** Entries of which the broker may have forgotten some acknowledgements. */
+  readonly #forgotten = new Set<string>();
+  /** Acknowledged messages that have arrived again. */
+  readonly repeated: number[] = [];
   /** How often each entry was sent again because a consumer asked for it, in all and since its last acknowledgement. */
   readonly #redeliveries = new Map<string, { all: number; recent: number }>();
   /** The consumer that gets everything, if the subscription has such a one. */
@@ -42,7 +59,8 @@ export class SubscriptionModel {
   readonly #early: Delivery[] = [];
   #sending = false;
 
-  constructor(type: SubscriptionType) {
+  constructor(type: SubscriptionType, rules: Rules) {
+    this.rules = rules;
     this.#type = type;
   }
 
@@ -67,6 +85,8 @@ export class SubscriptionModel {
   /** Owed messages that nothing holds back. */
   get due(): readonly Stored[] {
     if (this.consumers.length === 0) return [];
+    const isWaiting = this.#beforeJoin.some(({ label }) => !this.#acknowledged.has(label));
+    if (isWaiting && this.consumers.length > 1) return [];
     const blocked = this.#keysHeldBefore;
     return this.owed.filter(({ key }) => !blocked.has(key));
   }
@@ -82,13 +102,22 @@ export class SubscriptionModel {
 
   /** Some messages of a batch are acknowledged and some are not. */
   get hasPartlyAcknowledgedEntry(): boolean {
-    const states = new Map<string, boolean>();
-    return this.log.some((stored) => {
-      const [entry, acknowledged] = [entryOf(stored), this.#acknowledged.has(stored.label)];
-      if (states.has(entry)) return states.get(entry) !== acknowledged;
-      states.set(entry, acknowledged);
-      return false;
-    });
+    return this.#partlyAcknowledged.length > 0;
+  }
+
+  get #partlyAcknowledged(): readonly string[] {
+    const open = new Set(this.log.filter(({ label }) => !this.#acknowledged.has(label)).map(entryOf));
+    return this.log.flatMap((one) => (this.#acknowledged.has(one.label) && open.has(entryOf(one)) ? entryOf(one) : []));
+  }
+
+  /** Notes that the broker forgets the acknowledgements of partly acknowledged batches, if its rules allow that. */
+  forgetBatches(): void {
+    if (this.rules.repeatsBatches) for (const entry of this.#partlyAcknowledged) this.#forgotten.add(entry);
+  }
+
+  /** Returns whether a message is acknowledged, but may arrive again. */
+  mayRepeat(label: number): boolean {
+    return this.#acknowledged.has(label) && this.#forgotten.has(entryOf(this.#stored(label)));
   }
 
   /** Returns whether an entry of these messages also has other ones. */
@@ -166,6 +195,7 @@ export class SubscriptionModel {
       this.#acknowledged.add(label);
       this.#held.delete(label);
     }
+    if (!this.rules.keepsBatchIndexes) this.forgetBatches();
   }
 
   acknowledgeUpTo(label: number): void {
@@ -199,6 +229,9 @@ export class SubscriptionModel {
   }
 
   open(consumer: string): void {
+    if (this.#type === "Key_Shared" && !this.rules.drainsKeys && this.consumers.length > 0) {
+      this.#beforeJoin = [...this.log];
+    }
     this.consumers.push(consumer);
     this.#keysMayMove();
   }
@@ -211,7 +244,7 @@ export class SubscriptionModel {
   }
 
   #keysMayMove(): void {
-    if (this.#type === "Key_Shared") this.#heldBefore = new Set(this.#held.keys());
+    if (this.#type === "Key_Shared" && this.rules.drainsKeys) this.#heldBefore = new Set(this.#held.keys());
   }
 
   /** The subscription continues at a message. Acknowledgements from there on are forgotten. */
@@ -220,6 +253,8 @@ export class SubscriptionModel {
     this.disconnectAll();
     this.#acknowledged.clear();
     for (const { label } of this.log.slice(0, start)) this.#acknowledged.add(label);
+    this.#forgotten.clear();
+    if (!this.rules.keepsBatchIndexes) this.forgetBatches();
   }
 
   #placeOf(target: Target): number {

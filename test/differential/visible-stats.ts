@@ -34,7 +34,7 @@ export async function visibleStats(admin: PulsarAdmin, topic: string): Promise<R
       .sort(),
     ...Object.fromEntries(fields.map((field) => [field, subscription?.[field]])),
     consumers: consumers.map(({ consumerName }) => consumerName),
-    keyHashRanges: consumers.map(({ keyHashRangeArrays }) => keyHashRangeArrays),
+    keyHashRanges: consumers.map(({ keyHashRangeArrays, keyHashRanges }) => keyHashRangeArrays ?? keyHashRanges),
   };
 }
 

@@ -36,6 +36,11 @@ export class ClassicKeySharedDispatcher extends KeySharedDispatcher {
     if (this.#admit()) this.pump();
   }
 
+  protected override get mayReadAhead(): boolean {
+    this.#admit();
+    return super.mayReadAhead && this.consumers.some((one) => one.available && !this.#joined.has(one));
+  }
+
   protected override createSelector(meta: KeySharedMeta | undefined): KeySelector<AttachedConsumer> {
     const isSticky = meta?.keySharedMode === KeySharedMode.STICKY;
     return isSticky ? super.createSelector(meta) : new ClassicSelector(this.#keys.ringPoints);

@@ -165,7 +165,7 @@ export abstract class QueueDispatcher implements Dispatcher {
   protected abstract dispatch(entries: readonly Entry[]): void;
   /** Returns whether an entry with this hash could be delivered now. */
   protected abstract deliverable(hash: number, position: Position): boolean;
-  /** Whether to read new entries although the replay queue contains entries that cannot be delivered yet. */
+  /** Whether to read new entries when the replay queue has none that can be delivered. */
   protected abstract readonly mayReadAhead: boolean;
   /** Called when the last pending entry with a hash is settled. */
   protected released(_hash: number, _owner: AttachedConsumer): void {
@@ -261,13 +261,12 @@ export abstract class QueueDispatcher implements Dispatcher {
         const taken = positions.map((position) => ({ position, hash: this.replay.remove(position) }));
         return { kind: "replay", entries: entries.readAt(positions), taken };
       }
-      if (!this.mayReadAhead) return undefined;
     }
     if (!entries.hasMoreEntries()) {
       this.subscription.checkEndOfTopic();
       return undefined;
     }
-    if (this.#mustWaitForAcks()) return undefined;
+    if (!this.mayReadAhead || this.#mustWaitForAcks()) return undefined;
     return { kind: "new", entries: entries.read(entriesMax, bytesMax), taken: [] };
   }
 
