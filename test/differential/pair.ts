@@ -18,6 +18,7 @@ const QUIET_MS = 100;
 export interface Server {
   readonly name: string;
   readonly serviceUrl: string;
+  readonly adminUrl: string;
   readonly admin: PulsarAdmin;
 }
 
@@ -158,7 +159,7 @@ export class Pair {
     const endMs = performance.now() + STATS_MS;
     for (;;) {
       const [ours, real] = this.#servers;
-      const stats = await Promise.all([visibleStats(ours.admin, this.#topic), visibleStats(real.admin, this.#topic)]);
+      const stats = await Promise.all([visibleStats(ours.adminUrl, this.#topic), visibleStats(real.adminUrl, this.#topic)]);
       const found = differences(...stats, this.#ignored);
       if (found.length === 0) {
         for (const { model } of this.#sides)

@@ -4,7 +4,7 @@ import type { Quirk } from "./quirks.ts";
 import type { Step } from "./step.ts";
 import { StepChooser } from "./step-chooser.ts";
 import type { SubscriptionModel } from "./subscription-model.ts";
-import { CONSUMERS, PLAIN_WALK, planWalk, type Walk } from "./walk.ts";
+import { CONSUMERS, fitted, PLAIN_WALK, planWalk, type Walk } from "./walk.ts";
 
 export interface WalkResult {
   readonly walk: Walk;
@@ -16,7 +16,7 @@ export interface WalkResult {
 /** Plays the walk of a seed. */
 export function playSeed(seed: number, options: PairOptions): Promise<WalkResult> {
   const random = createSeededRandom(seed);
-  const walk = planWalk(seed, random.fork("walk"));
+  const walk = fitted(planWalk(seed, random.fork("walk")), options.rules);
   const chooser = new StepChooser(walk, random.fork("steps"));
   return playWalk(walk, options, function* (model) {
     const early = CONSUMERS.slice(0, walk.startsWithConsumers ? walk.consumersMax : 0);

@@ -82,6 +82,12 @@ export const QUIRKS: readonly Quirk[] = [
       steps: [OPEN, IN_CHUNKS, { do: "seek", to: "last message", copied: false }],
     },
   },
+  {
+    name: "messages that a consumer holds when the backlog is skipped still count as unacknowledged",
+    differsWith: ({ version = "" }) => /^[23]\./.test(version),
+    isMetBy: (step, model) => step.do === "skip all over REST" && !model.singleActive && model.heldLabels.length > 0,
+    reproduction: { walk: { type: "Shared" }, steps: [BATCH, OPEN, { do: "skip all over REST" }] },
+  },
 ];
 
 function isMove({ do: what }: Step): boolean {

@@ -5,12 +5,13 @@ import { type CryptoKeyReader, fixedKeys } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { startCluster } from "@pulsewire/server";
 import { limitsOf } from "../interop/client/broker-limits.ts";
-import { BASE_SETTINGS, startRealBroker, VERSIONS } from "../interop/real-broker.ts";
+import { startRealBroker, VERSIONS } from "../interop/real-broker.ts";
 import { chosenArgument, exitCodeOf, readArguments, wholeArgument } from "../run-arguments.ts";
 import type { PairOptions, Server } from "./pair.ts";
 import { playQuirk, playSeed, type WalkResult } from "./play-walk.ts";
 import { QUIRKS } from "./quirks.ts";
 import { shrink } from "./shrink.ts";
+import type { Step } from "./step.ts";
 import type { Rules } from "./subscription-model.ts";
 import { describeWalk } from "./walk.ts";
 
@@ -21,6 +22,7 @@ const USAGE = `npm run test:differential -- [options]
   --jobs N       walks at a time (default 4)
   --real URL,URL service URL and admin URL of a running Pulsar broker (default: starts one)
   --version V    compares the profile of a version with its real broker: ${VERSIONS.join(", ")}
+  --transactions with --version, turns on transactions, which are off by default
   --stop         stop at the first walk that fails
   --shrink       look for the fewest steps of a walk that fail
   --verbose      print every walk
@@ -33,6 +35,7 @@ const { values } = readArguments(USAGE, {
     jobs: { type: "string", default: "4" },
     real: { type: "string" },
     version: { type: "string" },
+    transactions: { type: "boolean", default: false },
     stop: { type: "boolean", default: false },
     shrink: { type: "boolean", default: false },
     verbose: { type: "boolean", default: false },
@@ -43,13 +46,14 @@ const stepsMin = wholeArgument("--steps", values.steps, USAGE, 1);
 const jobs = wholeArgument("--jobs", values.jobs, USAGE, 1);
 const version = values.version === undefined ? undefined : chosenArgument("--version", values.version, VERSIONS, USAGE);
 const { keepsBatchIndexes, drainsKeys } = limitsOf(version, false);
-const rules: Rules = { repeatsBatches: version !== undefined, keepsBatchIndexes, drainsKeys };
+const hasTransactions = version === undefined || values.transactions;
+const rules: Rules = { version, repeatsBatches: version !== undefined, keepsBatchIndexes, drainsKeys, hasTransactions };
 
 /** Distinguishes the topics of this run on a broker that is used again. */
 const run = Date.now().toString(36);
 const NAMESPACES = [`public/walks-${run}`, `public/walks-dedup-${run}`] as const;
 
-const SETTINGS = { activeConsumerFailoverDelayTimeMillis: 0 } as const;
+const SETTINGS = { activeConsumerFailoverDelayTimeMillis: 0, transactionCoordinatorEnabled: hasTransactions } as const;
 
 interface Address {
   serviceUrl: string;
@@ -67,7 +71,7 @@ async function realBroker(): Promise<Address> {
 }
 
 async function ourServer(): Promise<Address> {
-  const cluster = await startCluster({ pulsarVersion: version ?? "none", settings: { ...BASE_SETTINGS, ...SETTINGS } });
+  const cluster = await startCluster({ pulsarVersion: version ?? "none", settings: SETTINGS });
   return { serviceUrl: cluster.serviceUrl, adminUrl: cluster.adminUrl, stop: () => cluster.close() };
 }
 
@@ -78,7 +82,7 @@ async function prepare(name: string, { serviceUrl, adminUrl }: Address): Promise
   // Keep acknowledged messages, because the random walks seek back to them.
   const retention = { retentionTimeInMinutes: -1, retentionSizeInMB: -1 };
   for (const namespace of NAMESPACES) await admin.namespaces.setPolicy(namespace, "retention", retention);
-  return { name, serviceUrl, admin };
+  return { name, serviceUrl, adminUrl, admin };
 }
 
 function makeKeys(): CryptoKeyReader {
@@ -100,6 +104,11 @@ function report(verdict: "ok  " | "once" | "FAIL", { walk, steps, problems }: Wa
   console.log(`  replay: npm run test:differential -- --seed ${walk.seed} --steps 1 --jobs 1`);
 }
 
+/** Returns whether the walks of this run could contain these steps. */
+function canPlay(steps: readonly Step[]): boolean {
+  return hasTransactions ? keepsBatchIndexes : steps.every((step) => step.do !== "transaction");
+}
+
 /** Counts what was played, and prints what differs. */
 class Run {
   readonly #options: PairOptions;
@@ -113,11 +122,11 @@ class Run {
     this.#options = options;
   }
 
-  /** Checks that Pulsar still has each quirk. With a profile, checks that the servers agree on those that are no longer avoided. */
+  /** Checks that the servers differ in each quirk that the walks avoid, and agree in the others. */
   async playQuirks(): Promise<void> {
     for (const [i, quirk] of QUIRKS.entries()) {
       const differs = quirk.differsWith?.(rules) ?? true;
-      if (differs && version !== undefined) continue;
+      if (version !== undefined && (quirk.differsWith === undefined || !canPlay(quirk.reproduction.steps))) continue;
       const { problems } = await playQuirk(quirk, { ...this.#options, run: `${run}-quirk-${i}` });
       const isExpected = problems.length > 0 === differs;
       if (isExpected) this.passed++;

@@ -17,12 +17,15 @@ export interface Delivery {
 
 /** How the servers of a run deliver. */
 export interface Rules {
+  /** The version whose profile our server has, if any. */
+  readonly version: string | undefined;
   /** Whether an acknowledged message can arrive again because other messages of its batch were not acknowledged. */
   readonly repeatsBatches: boolean;
   /** Whether that only happens after an unload. */
   readonly keepsBatchIndexes: boolean;
   /** Whether a Key_Shared consumer that joins waits for its own keys only, instead of all earlier messages. */
   readonly drainsKeys: boolean;
+  readonly hasTransactions: boolean;
 }
 
 const entryOf = ({ id }: Stored): string => `${id.ledgerId}:${id.entryId}`;

@@ -1,4 +1,5 @@
-import type { PulsarAdmin } from "@pulsewire/client/admin";
+import type { PulsarAdmin, TopicStats } from "@pulsewire/client/admin";
+import { adminPath } from "../interop/client/kit.ts";
 import { SUBSCRIPTION } from "./side.ts";
 
 /** Fields of a subscription's statistics that have to be the same on both servers. */
@@ -19,8 +20,11 @@ const FIELDS_OF_CONSUMERS = ["type", "keySharedMode", "allowOutOfOrderDelivery"]
 const RECOVERY_CURSOR = "transaction-buffer-sub";
 
 /** What statistics say of a topic and its subscription, without rates, times and addresses. */
-export async function visibleStats(admin: PulsarAdmin, topic: string): Promise<Readonly<Record<string, unknown>>> {
-  const stats = await admin.topics.stats(topic);
+export async function visibleStats(adminUrl: string, topic: string): Promise<Readonly<Record<string, unknown>>> {
+  // After a move, the estimate of Pulsar 3.2 still leaves out entries that were acknowledged individually.
+  const response = await fetch(`${adminUrl}${adminPath(topic)}/stats?getPreciseBacklog=true`);
+  if (!response.ok) return { status: response.status };
+  const stats = (await response.json()) as TopicStats;
   const subscription = stats.subscriptions[SUBSCRIPTION];
   const consumers = [...(subscription?.consumers ?? [])].sort((a, b) =>
     String(a.consumerName).localeCompare(String(b.consumerName)),

@@ -1,5 +1,6 @@
 import type { SubscriptionType } from "@pulsewire/client";
 import type { Random } from "@pulsewire/runtime";
+import type { Rules } from "./subscription-model.ts";
 
 /** How a producer packs messages into entries. */
 export type Packing = "single" | "batch" | "key batch" | "chunks" | "encrypted batch" | "compressed batch";
@@ -76,6 +77,16 @@ export function planWalk(seed: number, random: Random): Walk {
     transactional: !deduplication && random.integer(3) === 0,
     startsWithConsumers: type !== "Exclusive" && random.integer(2) === 0,
   };
+}
+
+/**
+ * Returns a walk without what the servers lack. Batches are left out if transactions are on and batch indexes are off:
+ * Pulsar then remembers some acknowledgements within batches nevertheless, in its state of transactions.
+ */
+export function fitted(walk: Walk, { hasTransactions, keepsBatchIndexes }: Rules): Walk {
+  if (!hasTransactions) return { ...walk, transactional: false };
+  if (keepsBatchIndexes) return walk;
+  return { ...walk, packings: walk.packings.includes("chunks") ? ["single", "chunks"] : ["single"] };
 }
 
 /** Key_Shared needs all messages of an entry to have one key, so batches of mixed keys are not drawn for it. */

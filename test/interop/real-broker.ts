@@ -32,9 +32,6 @@ export async function freePort(): Promise<number> {
 export const VERSIONS = ["2.10.2", "3.0.7", "3.2.3", "4.0.8", "4.2.4", "5.0.1"] as const;
 export type Version = (typeof VERSIONS)[number];
 
-/** What real-pulsar/conf/base.conf turns on in every version. Our server needs the same to be compared with one. */
-export const BASE_SETTINGS: Readonly<Record<string, boolean>> = { transactionCoordinatorEnabled: true };
-
 export interface RealBrokerOptions {
   /** Default: a free port. */
   readonly brokerPort?: number;

@@ -1,5 +1,6 @@
 import { clientOf } from "./consumer-reasons.ts";
 import type { Rule } from "./rule.ts";
+import type { ConsumerStatistics } from "./statistics.ts";
 import { count, entries, waiting } from "./text.ts";
 
 const HASHES = 65_536;
@@ -45,9 +46,13 @@ function firstGap(ranges: readonly (readonly [number, number])[]): number | unde
   return next < HASHES ? next : undefined;
 }
 
+function rangesOf({ keyHashRangeArrays, keyHashRanges = [] }: ConsumerStatistics): readonly (readonly [number, number])[] {
+  return keyHashRangeArrays ?? keyHashRanges.map((text) => text.match(/\d+/g)?.map(Number) as [number, number]);
+}
+
 export const unassignedKeys: Rule = ({ stats }) => {
   if (stats.keySharedMode !== "STICKY" || (stats.msgInReplay ?? 0) === 0) return undefined;
-  const gap = firstGap(stats.consumers.flatMap(({ keyHashRangeArrays = [] }) => keyHashRangeArrays));
+  const gap = firstGap(stats.consumers.flatMap(rangesOf));
   if (gap === undefined) return undefined;
   return {
     reason: "UnassignedKeys",

@@ -13,6 +13,8 @@ export interface ConsumerStatistics {
     readonly unackMsgs: number;
     readonly blockedAttempts: number;
   }[];
+  /** The ranges of a classic Key_Shared subscription, such as `[0, 99]`. */
+  readonly keyHashRanges?: readonly string[];
   readonly keyHashRangeArrays?: readonly (readonly [first: number, last: number])[];
 }
 

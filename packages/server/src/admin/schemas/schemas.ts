@@ -12,6 +12,7 @@ import {
 } from "../../broker/schemas/schema-info.ts";
 import { invalidData, whyInvalid } from "../../broker/schemas/schema-validity.ts";
 import type { SchemaCompatibilityStrategy } from "../../broker/settings/policy-settings.ts";
+import { profileOf } from "../../broker/settings/profiles.ts";
 import type { AdminCall } from "../admin-call.ts";
 import type { AdminContext } from "../admin-context.ts";
 import { AdminError } from "../admin-error.ts";
@@ -38,8 +39,11 @@ export function schemaTypeOf(name: unknown): number {
   return type;
 }
 
-function schemaOf(body: Record<string, unknown>): SchemaInfo {
+function schemaOf(body: Record<string, unknown>, { settings }: AdminContext): SchemaInfo {
   const type = schemaTypeOf(body.type);
+  if (profileOf(settings).failsOnWrongSchemas && body.type !== schemaTypeName(type)) {
+    throw new AdminError(500, `Unknown schema type ${String(body.type)}. Use ${schemaTypeName(type)}`);
+  }
   const given = Object.entries(isRecord(body.properties) ? body.properties : {});
   const properties = Object.fromEntries(given.map(([key, value]) => [key, String(value)]));
   try {
@@ -65,7 +69,7 @@ export async function addSchema(
   topic: TopicName,
   body: Record<string, unknown>,
 ): Promise<number> {
-  return context.resources.schemas.add(topic, schemaOf(body), await strategyOf(context, topic));
+  return context.resources.schemas.add(topic, schemaOf(body, context), await strategyOf(context, topic));
 }
 
 function found(schema: SchemaVersion | undefined): SchemaVersion {
@@ -109,18 +113,20 @@ export async function deleteSchema(call: AdminCall): Promise<unknown> {
 /** Returns whether a schema is valid and compatible. Where it is not, Pulsar answers with status 500. */
 export async function testCompatibility(call: AdminCall): Promise<Response> {
   const { context, topic } = call;
-  const schema = schemaOf(await recordBody(call.c, "A schema"));
+  const schema = schemaOf(await recordBody(call.c, "A schema"), call.context);
   const strategy = await strategyOf(context, topic);
   const versions = await context.resources.schemas.versions(topic);
-  const compatibility =
-    whyInvalid(schema, context.settings) === undefined &&
-    incompatibilities(versions, schema, strategy, context.settings).length === 0;
-  return call.c.json({ compatibility, schemaCompatibilityStrategy: strategy }, 202);
+  const problem =
+    whyInvalid(schema, context.settings) ?? incompatibilities(versions, schema, strategy, context.settings)[0]?.message;
+  if (problem !== undefined && profileOf(context.settings).failsOnWrongSchemas) {
+    throw new AdminError(500, `IncompatibleSchemaException: ${problem}`);
+  }
+  return call.c.json({ compatibility: problem === undefined, schemaCompatibilityStrategy: strategy }, 202);
 }
 
 /** Returns the version with exactly the bytes of a schema, or -1 if the topic has none. */
 export async function getVersionBySchema(call: AdminCall): Promise<unknown> {
-  const schema = schemaOf(await recordBody(call.c, "A schema"));
+  const schema = schemaOf(await recordBody(call.c, "A schema"), call.context);
   const versions = await call.context.resources.schemas.versions(call.topic);
   return { version: versions.find((version) => isIdentical(version, schema))?.version ?? -1 };
 }

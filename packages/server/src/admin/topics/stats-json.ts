@@ -11,7 +11,7 @@ import type {
   ReplicationStats,
   TopicStats,
 } from "../../broker/topic/topic-statistics.ts";
-import type { ManagedCursor, ManagedLedger } from "../../managed-ledger/index.ts";
+import { formatPosition, type ManagedCursor, type ManagedLedger } from "../../managed-ledger/index.ts";
 import { partOf, type RateSampler, type TopicRates } from "../../metrics/rate-sampler.ts";
 import { consumerKey } from "../../metrics/topic-counters.ts";
 import { bytesAfter } from "./backlog-bytes.ts";
@@ -82,13 +82,13 @@ function deliveryRates({ msgRateOut, msgThroughputOut, msgRateRedeliver, message
 
 function consumerJson(
   topic: string,
-  subscription: string,
+  subscription: SubscriptionStats,
   [c, draining]: readonly [ConsumerStats, DrainingHashes],
   { rates }: StatsSources,
 ): Json {
   const { lastConsumedTimestamp, lastAckedTimestamp } = c.times;
   return {
-    ...deliveryRates(rates.ratesOf(consumerKey(topic, subscription, c))),
+    ...deliveryRates(rates.ratesOf(consumerKey(topic, subscription.name, c))),
     ...drainingJson([draining]),
     ...(c.drainingHashes === undefined ? {} : { drainingHashes: draining.hashes }),
     chunkedMessageRate: 0,
@@ -107,8 +107,15 @@ function consumerJson(
     connectedSince: isoTime(c.connectedSinceMs),
     clientVersion: c.clientVersion,
     metadata: c.metadata,
-    ...(c.keyHashRanges === undefined ? {} : { keyHashRangeArrays: c.keyHashRanges }),
+    ...keyHashRangesJson(c, subscription),
   };
+}
+
+/** Classic Key_Shared subscriptions write each range as a string. */
+function keyHashRangesJson({ keyHashRanges }: ConsumerStats, { keySharing }: SubscriptionStats): Json {
+  if (keyHashRanges === undefined) return {};
+  if (keySharing?.waiting === undefined) return { keyHashRangeArrays: keyHashRanges };
+  return { keyHashRanges: keyHashRanges.map(([start, end]) => `[${start}, ${end}]`) };
 }
 
 function subscriptionJson(topic: string, s: SubscriptionStats, sources: StatsSources): Json {
@@ -144,14 +151,16 @@ function subscriptionJson(topic: string, s: SubscriptionStats, sources: StatsSou
     lastConsumedTimestamp: s.lastConsumedTimestamp,
     lastAckedTimestamp: s.lastAckedTimestamp,
     lastMarkDeleteAdvancedTimestamp: cursor?.markDeletedMs ?? 0,
-    consumers: consumers.map((consumer) => consumerJson(topic, s.name, consumer, sources)),
+    consumers: consumers.map((consumer) => consumerJson(topic, s, consumer, sources)),
     isDurable: s.durable,
     durable: s.durable,
     isReplicated: s.isReplicated,
     replicated: s.isReplicated,
     allowOutOfOrderDelivery: s.keySharing?.allowOutOfOrderDelivery ?? false,
     ...(s.keySharing === undefined ? {} : { keySharedMode: s.keySharing.mode }),
-    consumersAfterMarkDeletePosition: {},
+    consumersAfterMarkDeletePosition: Object.fromEntries(
+      (s.keySharing?.waiting ?? []).map(({ options, position }) => [options.consumerName, formatPosition(position)]),
+    ),
     nonContiguousDeletedMessagesRanges: ranges.length,
     nonContiguousDeletedMessagesRangesSerializedSize: serializedBytes(ranges),
     delayedMessageIndexSizeInBytes: 0,
