@@ -66,6 +66,7 @@ const SUITES: TestUserConfig = {
     project("leaks", "leaks/*"),
     project("interop", "interop/*"),
     project("versions", "interop/versions/*"),
+    project("profiles", "interop/profiles/*"),
     project("cluster", "interop/cluster/*"),
     project("mixed-real", "interop/mixed/*"),
     project("offload", "interop/offload/*"),

@@ -13,10 +13,8 @@ public class Facts {
       "broker.admin.v2", "/admin/v2", "broker.admin.v3", "/admin/v3", "broker.lookup.v2", "/lookup", "broker.rest", "/topics");
 
   public static void main(String[] args) throws Exception {
-    Object[] protocols = Class.forName(PULSAR + "common.api.proto.ProtocolVersion").getEnumConstants();
     System.out.println(new ObjectMapper().writeValueAsString(Map.of(
         "settings", settings(),
-        "protocolVersion", protocols.length - 1,
         "commands", Class.forName(PULSAR + "common.api.proto.BaseCommand$Type").getEnumConstants(),
         "routes", routes())));
   }

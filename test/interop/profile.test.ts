@@ -1,0 +1,8 @@
+// Compares one profile of our server with the real broker of its version. `test:profiles` compares all.
+import { describe } from "vitest";
+import { compareProfile, testClientOnProfile } from "./profiles/compare.ts";
+
+describe("3.2.3", () => {
+  describe("the profile", () => compareProfile("3.2.3"));
+  testClientOnProfile("3.2.3", ["transaction", "batch", "Key_Shared", "missing topic", "delay"]);
+});
