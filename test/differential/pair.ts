@@ -69,7 +69,16 @@ export class Pair {
     // a connection of its own for each walk, so that none disturbs another
     const side = ({ name, serviceUrl, admin }: Server): Side => {
       const client = new PulsarClient({ serviceUrl, ...(name === servers[0].name ? { logger: this.#repairs } : {}) });
-      return new Side({ name, client, admin, topic: this.#topic, walk, rules, keys, onDelivery: () => this.#changed() });
+      return new Side({
+        name,
+        client,
+        admin,
+        topic: this.#topic,
+        walk,
+        rules,
+        keys,
+        onDelivery: () => this.#changed(),
+      });
     };
     this.#sides = [side(servers[0]), side(servers[1])];
   }
@@ -131,7 +140,9 @@ export class Pair {
         const missing = model.due.map(({ label }) => label);
         const permits = await consumerPermits((this.#servers[i] as Server).admin, this.#topic);
         const misses = missing.length > 0 ? ` and misses ${missing}` : "";
-        this.#problems.push(`${name} holds ${model.heldLabels}${misses}; repeated: ${repeatsOf(side)}; permits: ${permits}`);
+        this.#problems.push(
+          `${name} holds ${model.heldLabels}${misses}; repeated: ${repeatsOf(side)}; permits: ${permits}`,
+        );
       }
     }
     await Promise.all(this.#sides.map((side) => side.acknowledgeRepeated()));
@@ -159,7 +170,10 @@ export class Pair {
     const endMs = performance.now() + STATS_MS;
     for (;;) {
       const [ours, real] = this.#servers;
-      const stats = await Promise.all([visibleStats(ours.adminUrl, this.#topic), visibleStats(real.adminUrl, this.#topic)]);
+      const stats = await Promise.all([
+        visibleStats(ours.adminUrl, this.#topic),
+        visibleStats(real.adminUrl, this.#topic),
+      ]);
       const found = differences(...stats, this.#ignored);
       if (found.length === 0) {
         for (const { model } of this.#sides)

@@ -47,7 +47,7 @@ export class Side {
   /** The latest delivery of each message. */
   readonly #messages = new Map<number, Message>();
   /** The acknowledgements of messages that have arrived again. */
-  readonly #repeating: Promise<unknown>[] = [];
+  readonly #repeating: Promise<number>[] = [];
   /** Resolves when the latest consumer is open. Its listener can be called earlier. */
   #opened: Promise<void> = Promise.resolve();
 
@@ -105,7 +105,8 @@ export class Side {
 
   /** Resolves when all messages that have arrived again are acknowledged again. */
   async acknowledgeRepeated(): Promise<void> {
-    await Promise.all(this.#repeating.splice(0));
+    const labels = await Promise.all(this.#repeating.splice(0));
+    if (labels.length > 0) this.model.acknowledge(labels);
   }
 
   async end(): Promise<void> {
@@ -232,9 +233,12 @@ export class Side {
 
   /** Acknowledges a message again, as an idempotent application does. */
   #onRepeated(name: string, message: Message): void {
-    this.model.repeated.push(Number(message.text()));
+    const label = Number(message.text());
+    this.model.repeated.push(label);
     const acknowledging = this.#opened.then(() => this.#consumer(name).acknowledge(message));
-    this.#repeating.push(acknowledging.catch((error: unknown) => this.problems.push(`${name}: ${error}`)));
+    this.#repeating.push(
+      acknowledging.catch((error: unknown) => this.problems.push(`${name}: ${error}`)).then(() => label),
+    );
   }
 
   async #acknowledge(labels: readonly number[], copied: boolean): Promise<void> {

@@ -79,14 +79,18 @@ export function planWalk(seed: number, random: Random): Walk {
   };
 }
 
-/**
- * Returns a walk without what the servers lack. Batches are left out if transactions are on and batch indexes are off:
- * Pulsar then remembers some acknowledgements within batches nevertheless, in its state of transactions.
- */
-export function fitted(walk: Walk, { hasTransactions, keepsBatchIndexes }: Rules): Walk {
-  if (!hasTransactions) return { ...walk, transactional: false };
-  if (keepsBatchIndexes) return walk;
-  return { ...walk, packings: walk.packings.includes("chunks") ? ["single", "chunks"] : ["single"] };
+/** Returns a walk without what the servers lack, and without what timing decides under their rules. */
+export function fitted(walk: Walk, { hasTransactions, keepsBatchIndexes, drainsKeys }: Rules): Walk {
+  // With transactions on, Pulsar remembers some acknowledgements within batches although batch indexes are off.
+  const hasBatches = keepsBatchIndexes || !hasTransactions;
+  // In a classic Key_Shared subscription, who gets what depends on how full the queues are when a consumer joins.
+  const needsRoom = !drainsKeys && walk.type === "Key_Shared" && walk.consumersMax > 1;
+  return {
+    ...walk,
+    transactional: walk.transactional && hasTransactions,
+    packings: hasBatches ? walk.packings : ["single", ...walk.packings.filter((packing) => packing === "chunks")],
+    receiverQueueSize: needsRoom ? PLAIN_WALK.receiverQueueSize : walk.receiverQueueSize,
+  };
 }
 
 /** Key_Shared needs all messages of an entry to have one key, so batches of mixed keys are not drawn for it. */

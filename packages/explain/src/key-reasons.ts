@@ -46,7 +46,10 @@ function firstGap(ranges: readonly (readonly [number, number])[]): number | unde
   return next < HASHES ? next : undefined;
 }
 
-function rangesOf({ keyHashRangeArrays, keyHashRanges = [] }: ConsumerStatistics): readonly (readonly [number, number])[] {
+function rangesOf({
+  keyHashRangeArrays,
+  keyHashRanges = [],
+}: ConsumerStatistics): readonly (readonly [number, number])[] {
   return keyHashRangeArrays ?? keyHashRanges.map((text) => text.match(/\d+/g)?.map(Number) as [number, number]);
 }
 

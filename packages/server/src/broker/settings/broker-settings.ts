@@ -9,8 +9,8 @@ import {
   type SettingTable,
 } from "../../setting-table.ts";
 import { ACCESS_SETTINGS, type AccessSettings } from "./access-settings.ts";
-import { ENTRY_SETTINGS, type EntrySettings } from "./entry-settings.ts";
 import { DELIVERY_SETTINGS, type DeliverySettings } from "./delivery-settings.ts";
+import { ENTRY_SETTINGS, type EntrySettings } from "./entry-settings.ts";
 import { LIMIT_SETTINGS, type LimitSettings } from "./limit-settings.ts";
 import { LISTENER_SETTINGS, type ListenerSettings } from "./listener-settings.ts";
 import { LOAD_SETTINGS, type LoadSettings } from "./load-settings.ts";

@@ -184,6 +184,7 @@ const V2_10: Profile = {
     // The brokers of this version leave patterns to their clients.
     subscriptionPatternMaxLength: 0,
     supportedNamespaceBundleSplitAlgorithms: "range_equally_divide,topic_count_equally_divide",
+    topicLevelPoliciesEnabled: false,
   },
   protocolVersion: 19,
   features: {},
