@@ -19,7 +19,7 @@ import { gateway } from "./suites/gateway.ts";
 import { growth } from "./suites/growth.ts";
 import { journal } from "./suites/journal.ts";
 import { memory } from "./suites/memory.ts";
-import { offload } from "./suites/offload.ts";
+import { offload, offloadMemory } from "./suites/offload.ts";
 import { replication } from "./suites/replication.ts";
 import { durable, servers } from "./suites/servers.ts";
 import { simulation } from "./suites/simulation.ts";
@@ -44,6 +44,7 @@ const suites: readonly Suite[] = [
   transactions,
   replication,
   offload,
+  offloadMemory,
   gateway,
   webConsole,
   durable,

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { BUCKET, CREDENTIALS } from "./object-store.ts";
+import { BUCKET, CREDENTIALS } from "./object-stores/servers.ts";
 import { realPulsarHome } from "./real-broker.ts";
 
 const drivers = join(realPulsarHome, "offloaders");

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { it } from "vitest";
 import { S3Server } from "../../packages/server/src/offload/stores/s3-server-fixture.ts";
 import { root } from "../bundle.ts";
+import { AZURE_ACCOUNT, startObjectStore } from "../interop/object-stores/servers.ts";
 import { outputOf } from "../interop/process.ts";
 import { runsAll } from "../suite.ts";
 import { install, newProject, tarballs, tool } from "./kit.ts";
@@ -26,6 +27,23 @@ async function roundTrip(schema, format, value) {
 ${body}
 await t.close();
 `;
+
+const OFFLOADING = program(
+  `import { setTimeout } from "node:timers/promises";
+import { MessageId } from "@pulsewire/client";`,
+  `await t.client.subscribe({ topic: "t", subscription: "keeps-the-messages" });
+const producer = await t.client.createProducer({ topic: "t" });
+await producer.send("cold");
+await t.admin.topics.unload("t");
+await t.admin.topics.offload("t", await producer.send("hot"));
+const isRunning = async () => (await t.admin.topics.offloadStatus("t")).status === "RUNNING";
+for (let seconds = 0; seconds < 90 && (await isRunning()); seconds++) await setTimeout(1000);
+assert.equal((await t.admin.topics.offloadStatus("t")).status, "SUCCESS");
+await t.admin.topics.unload("t");
+const reader = await t.client.createReader({ topic: "t", startMessageId: MessageId.earliest });
+assert.equal((await reader.readNext()).text(), "cold");`,
+  "{ settings: JSON.parse(process.argv[2]) }",
+);
 
 /** A program for each peer dependency, which uses it through our packages. */
 const PROGRAMS: Readonly<Record<string, string>> = {
@@ -100,28 +118,9 @@ server.close();`,
 test("the fixture is a cluster", async ({ pulsar, expect }) => {
   expect((await (await pulsar.client.createProducer({ topic: "t" })).send("x")).entryId).toBe(0);
 });`,
-  "@aws-sdk/client-s3": program(
-    `import { setTimeout } from "node:timers/promises";
-import { MessageId } from "@pulsewire/client";`,
-    `await t.client.subscribe({ topic: "t", subscription: "keeps-the-messages" });
-const producer = await t.client.createProducer({ topic: "t" });
-await producer.send("cold");
-await t.admin.topics.unload("t");
-await t.admin.topics.offload("t", await producer.send("hot"));
-const isRunning = async () => (await t.admin.topics.offloadStatus("t")).status === "RUNNING";
-for (let seconds = 0; seconds < 90 && (await isRunning()); seconds++) await setTimeout(1000);
-assert.equal((await t.admin.topics.offloadStatus("t")).status, "SUCCESS");
-await t.admin.topics.unload("t");
-const reader = await t.client.createReader({ topic: "t", startMessageId: MessageId.earliest });
-assert.equal((await reader.readNext()).text(), "cold");`,
-    `{ settings: {
-  managedLedgerOffloadDriver: "S3",
-  s3ManagedLedgerOffloadBucket: "cold",
-  s3ManagedLedgerOffloadServiceEndpoint: process.argv[2],
-  s3ManagedLedgerOffloadCredentialId: "id",
-  s3ManagedLedgerOffloadCredentialSecret: "secret",
-} }`,
-  ),
+  "@aws-sdk/client-s3": OFFLOADING,
+  "@azure/storage-blob": OFFLOADING,
+  "@google-cloud/storage": OFFLOADING,
 };
 
 /** The peers whose oldest versions are checked for every change. */
@@ -143,16 +142,25 @@ function versionsOfPeers(): Map<string, string[]> {
   );
 }
 
-async function runProgram(peer: string, version: string, node: string, folder: string): Promise<void> {
+async function runProgram(peer: string, node: string, folder: string): Promise<void> {
   const file = fileOf(peer);
   if (peer === "vitest") await outputOf(node, ["node_modules/vitest/vitest.mjs", "run", file], folder);
   else if (peer === "@aws-sdk/client-s3") {
     await using storage = await S3Server.start();
-    // Older versions of the SDK wait five minutes for a silent storage.
-    if (Number(version.split(".")[1]) >= 910) storage.unanswered = 1;
-    await outputOf(node, [file, storage.url], folder);
+    storage.unanswered = 1;
+    const settings = {
+      managedLedgerOffloadDriver: "S3",
+      s3ManagedLedgerOffloadBucket: "cold",
+      s3ManagedLedgerOffloadServiceEndpoint: storage.url,
+      s3ManagedLedgerOffloadCredentialId: "id",
+      s3ManagedLedgerOffloadCredentialSecret: "secret",
+    };
+    await outputOf(node, [file, JSON.stringify(settings)], folder);
     if (storage.objects.size === 0) throw new Error("nothing was offloaded");
     if (storage.reads === 0) throw new Error("nothing was read from the storage");
+  } else if (PROGRAMS[peer] === OFFLOADING) {
+    await using storage = await startObjectStore(peer.includes("azure") ? "azurite" : "gcp-storage-emulator", folder);
+    await outputOf(node, [file, JSON.stringify(storage.settings)], folder, AZURE_ACCOUNT);
   } else await outputOf(node, [file], folder);
 }
 
@@ -176,12 +184,10 @@ export function testPeers(): void {
     for (const [name, versions] of peers.filter(([, { length }]) => round < length)) {
       it(`peer: ${name} ${versions[round]}`, async () => {
         const folder = await prepare();
-        const { version, engines } = JSON.parse(
-          readFileSync(join(folder, "node_modules", name, "package.json"), "utf8"),
-        );
+        const { engines } = JSON.parse(readFileSync(join(folder, "node_modules", name, "package.json"), "utf8"));
         const needsNewerNode = /^\W*2[2-9]/.test(engines?.node ?? "");
         if (needsNewerNode) newerNode ??= tool("node@24", "node");
-        await runProgram(name, version, (needsNewerNode && (await newerNode)) || process.execPath, folder);
+        await runProgram(name, (needsNewerNode && (await newerNode)) || process.execPath, folder);
       });
     }
     if (!runsAll || (round > 0 && round < rounds - 1)) continue;

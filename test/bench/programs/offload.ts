@@ -1,14 +1,14 @@
 // Fills a topic, offloads it, and reads it from tiered storage. Does the same with the object store alone. Prints one line
-// of JSON.
-// offload.ts SERVICE_URL ADMIN_URL SERVER_PID S3_URL S3_PID BUCKET MEGABYTES
+// of JSON. Without the arguments of S3, it only measures the memory of the offload.
+// offload.ts SERVICE_URL ADMIN_URL SERVER_PID MEGABYTES [S3_URL S3_PID BUCKET]
 import { GetObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { MessageId, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
-import { S3ObjectStore } from "../../../packages/server/src/offload/stores/s3-store.ts";
-import { CREDENTIALS } from "../../interop/object-store.ts";
+import { openBucket } from "../../../packages/server/src/cluster/tiered-storage/offload-bucket.ts";
+import { CREDENTIALS } from "../../interop/object-stores/servers.ts";
 import { cpuSeconds, residentMb } from "../program.ts";
 
-const [serviceUrl = "", adminUrl = "", pid = "", endpoint = "", storePid = "", bucket = "", megabytes = ""] =
+const [serviceUrl = "", adminUrl = "", pid = "", megabytes = "", endpoint = "", storePid = "", bucket = ""] =
   process.argv.slice(2);
 const TOPIC = "persistent://public/default/bench-offload";
 const MESSAGE_BYTES = 10_000;
@@ -24,7 +24,14 @@ export interface Measured {
   cpuMsPerMb: { client: number; server: number; store: number };
 }
 
-export interface OffloadRun {
+/** Memory of the server before some work, and the highest value during it. */
+export interface Memory {
+  memoryBeforeMb: number;
+  memoryPeakMb: number;
+}
+
+/** Its memory is that of the offload and of the reads after it. */
+export interface OffloadRun extends Memory {
   offload: Measured;
   read: Measured;
   /** The same reader before the offload. */
@@ -32,9 +39,6 @@ export interface OffloadRun {
   /** The object store without a server. */
   storeWrite: Measured;
   storeRead: Measured;
-  /** Memory of the server before the offload, and the highest value until all messages were read again. */
-  memoryBeforeMb: number;
-  memoryPeakMb: number;
 }
 
 const client = new PulsarClient({ serviceUrl });
@@ -100,40 +104,46 @@ async function* pieces(): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < OBJECT_BYTES; at += PIECE_BYTES) yield joined;
 }
 
-const store = await S3ObjectStore.open({ driver: "S3", bucket, endpoint, credentials: CREDENTIALS });
-const s3 = new S3Client({ endpoint, region: "us-east-1", forcePathStyle: true, credentials: CREDENTIALS });
-
-async function readObject(): Promise<void> {
-  const { Body } = await s3.send(new GetObjectCommand({ Bucket: bucket, Key: "alone" }));
-  for await (const chunk of Body as AsyncIterable<Uint8Array>) void chunk;
-}
-
 /** Measures several times how fast the object store returns an object, and returns the median. */
 async function readStore(): Promise<Measured> {
+  const s3 = new S3Client({ endpoint, region: "us-east-1", forcePathStyle: true, credentials: CREDENTIALS });
+  const readObject = async (): Promise<void> => {
+    const { Body } = await s3.send(new GetObjectCommand({ Bucket: bucket, Key: "alone" }));
+    for await (const chunk of Body as AsyncIterable<Uint8Array>) void chunk;
+  };
   const rounds: Measured[] = [];
   for (let i = 0; i < 5; i++) rounds.push(await measured(OBJECT_BYTES, readObject));
+  s3.destroy();
   return rounds.sort((a, b) => a.mbPerSecond - b.mbPerSecond)[2] as Measured;
 }
 
+async function withMemory<T>(work: () => Promise<T>): Promise<T & Memory> {
+  const memoryBeforeMb = residentMb(Number(pid));
+  let memoryPeakMb = memoryBeforeMb;
+  const watch = setInterval(() => {
+    memoryPeakMb = Math.max(memoryPeakMb, residentMb(Number(pid)));
+  }, 50);
+  const result = await work();
+  clearInterval(watch);
+  return { ...result, memoryBeforeMb, memoryPeakMb };
+}
+
+async function measureAll(): Promise<OffloadRun> {
+  const store = await openBucket({ driver: "S3", bucket, endpoint, credentials: CREDENTIALS });
+  const bytes = MESSAGES * MESSAGE_BYTES;
+  const bookies = await measured(bytes, readAll);
+  const storeWrite = await measured(OBJECT_BYTES, () => store.put("alone", pieces(), {}));
+  const tiered = await withMemory(async () => ({
+    offload: await measured(bytes, offload),
+    storeRead: await readStore(),
+    read: await measured(bytes, readAll),
+  }));
+  await store.delete("alone");
+  store.close();
+  return { ...tiered, bookies, storeWrite };
+}
+
 await fill();
-const bytes = MESSAGES * MESSAGE_BYTES;
-const bookies = await measured(bytes, readAll);
-const storeWrite = await measured(OBJECT_BYTES, () => store.put("alone", pieces(), {}));
-const memoryBeforeMb = residentMb(Number(pid));
-let memoryPeakMb = memoryBeforeMb;
-const watch = setInterval(() => {
-  memoryPeakMb = Math.max(memoryPeakMb, residentMb(Number(pid)));
-}, 100);
-const offloaded = await measured(bytes, offload);
-const storeRead = await readStore();
-const read = await measured(bytes, readAll);
-clearInterval(watch);
+const result = await (endpoint === "" ? withMemory(offload) : measureAll());
 await client.close();
-await store.delete("alone");
-store.close();
-s3.destroy();
-const result: OffloadRun = {
-  ...{ offload: offloaded, read, bookies, storeWrite, storeRead },
-  ...{ memoryBeforeMb, memoryPeakMb },
-};
 console.log(JSON.stringify(result));

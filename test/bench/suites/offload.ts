@@ -2,18 +2,18 @@ import { cpus } from "node:os";
 import { join } from "node:path";
 import { root } from "../../bundle.ts";
 import {
+  AZURE_ACCOUNT,
   BUCKET,
-  CREDENTIALS,
   type ObjectStoreServer,
-  objectStoreMissing,
+  type ServerName,
   startObjectStore,
-} from "../../interop/object-store.ts";
+} from "../../interop/object-stores/servers.ts";
 import { offloadDriverMissing, realOffloadSettings } from "../../interop/real-offloader.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, OURS } from "../figures.ts";
 import { output } from "../program.ts";
-import type { Measured, OffloadRun } from "../programs/offload.ts";
-import { type BenchServer, realMissing, startDurable, startReal } from "../servers.ts";
+import type { Measured, Memory, OffloadRun } from "../programs/offload.ts";
+import { type BenchServer, flagsOf, realMissing, startDurable, startReal } from "../servers.ts";
 
 const REAL = "Apache Pulsar";
 const STORE = "bare MinIO";
@@ -30,14 +30,31 @@ const COMMON = [
   "managedLedgerMinLedgerRolloverTimeMinutes=0",
 ];
 
-function ourSettings(endpoint: string): string[] {
-  return [
-    "managedLedgerOffloadDriver=S3",
-    `managedLedgerOffloadBucket=${BUCKET}`,
-    `managedLedgerOffloadServiceEndpoint=${endpoint}`,
-    `s3ManagedLedgerOffloadCredentialId=${CREDENTIALS.accessKeyId}`,
-    `s3ManagedLedgerOffloadCredentialSecret=${CREDENTIALS.secretAccessKey}`,
-  ];
+/** Memory that offloading one ledger of 1 GB may add. */
+const LEDGER_MEMORY_MB = 200;
+const ONE_LEDGER = ["managedLedgerMaxSizePerLedgerMbytes=2000", "managedLedgerMaxEntriesPerLedger=1000000"];
+const SERVICES: Readonly<Record<string, ServerName>> = { S3: "minio", Azure: "azurite", Google: "fakestorage" };
+
+function startOurs({ bundles }: Context, store: ObjectStoreServer, settings: readonly string[]): Promise<BenchServer> {
+  // The driver of Azure reads the account from the environment.
+  Object.assign(process.env, AZURE_ACCOUNT);
+  const own = Object.entries(store.settings).map(([name, value]) => `${name}=${value}`);
+  return startDurable(bundles.cli, ["--bookies", "1", ...flagsOf([...own, ...settings])]);
+}
+
+async function ledgerMemory(context: Context, service: string, name: ServerName): Promise<Figure> {
+  await using store = await startObjectStore(name, join(root, ".cache"));
+  const { serviceUrl, adminUrl, pid, stop } = await startOurs(context, store, ONE_LEDGER);
+  try {
+    context.progress(`${OURS}: offload of one ledger to ${name}`);
+    const command = [process.execPath, context.bundles.offload, serviceUrl, adminUrl, String(pid), "1000"] as const;
+    const { lines } = await output(command, {}, 1_800_000);
+    const { memoryBeforeMb, memoryPeakMb } = JSON.parse(lines.at(-1) as string) as Memory;
+    const what = `added memory, ledger of 1 GB to ${service}`;
+    return { what, who: OURS, value: memoryPeakMb - memoryBeforeMb, unit: "MB", more: false, target: LEDGER_MEMORY_MB };
+  } finally {
+    await stop();
+  }
 }
 
 async function measure(
@@ -45,13 +62,13 @@ async function measure(
   who: string,
   start: (store: ObjectStoreServer) => Promise<BenchServer>,
 ): Promise<OffloadRun> {
-  await using store = await startObjectStore(join(root, ".cache"));
+  await using store = await startObjectStore("minio", join(root, ".cache"));
   const server = await start(store);
   try {
     const megabytes = quick ? 1000 : 10_000;
     progress(`${who}: offload of ${megabytes} MB`);
     const { serviceUrl, adminUrl, pid } = server;
-    const args = [serviceUrl, adminUrl, String(pid), store.endpoint, String(store.pid), BUCKET, String(megabytes)];
+    const args = [serviceUrl, adminUrl, String(pid), String(megabytes), store.endpoint, String(store.pid), BUCKET];
     const { lines } = await output([process.execPath, bundles.offload, ...args], {}, 1_800_000);
     return JSON.parse(lines.at(-1) as string) as OffloadRun;
   } finally {
@@ -92,12 +109,7 @@ function costOf(what: string, { cpuMsPerMb }: Measured): string {
 }
 
 async function run(context: Context): Promise<Findings> {
-  const missing = objectStoreMissing();
-  if (missing !== undefined) return { figures: [], notes: [`Skipped: ${missing}`] };
-  const ours = await measure(context, OURS, ({ endpoint }) => {
-    const flags = [...ourSettings(endpoint), ...COMMON].flatMap((setting) => ["--set", setting]);
-    return startDurable(context.bundles.cli, ["--bookies", "1", ...flags]);
-  });
+  const ours = await measure(context, OURS, (store) => startOurs(context, store, COMMON));
   const figures = figuresOf(OURS, ours);
   const notes = [
     `All processes share ${cpus().length} processors.`,
@@ -112,6 +124,15 @@ async function run(context: Context): Promise<Findings> {
     notes: [...notes, costOf(`Read from tiered storage of ${REAL}`, real.read)],
   };
 }
+
+async function measureMemory(context: Context): Promise<Findings> {
+  const figures: Figure[] = [];
+  for (const [service, name] of Object.entries(SERVICES)) figures.push(await ledgerMemory(context, service, name));
+  return { figures, notes: [] };
+}
+
+/** Offloads one large ledger to a stand-in for each cloud service. */
+export const offloadMemory: Suite = { name: "offload-memory", title: "Memory of an offload", run: measureMemory };
 
 /** Offloads a topic to an S3-compatible object store on this machine, and reads it there. */
 export const offload: Suite = { name: "offload", title: "Tiered storage", run };

@@ -1,17 +1,17 @@
 // Checks that Pulsar reads objects that our offloader has written, and the other way round. Starts a real broker that
-// offloads to MinIO. Needs both MinIO and the driver, which `real-pulsar/offload.sh install` downloads.
+// offloads to MinIO. Needs the driver, which `real-pulsar/offload.sh install` downloads.
 import { MessageId, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { it } from "vitest";
 import type { ReadEntry } from "../../../packages/server/src/bookkeeper/client/ledger-reader.ts";
+import { openBucket } from "../../../packages/server/src/cluster/tiered-storage/offload-bucket.ts";
 import { BlockOffloader } from "../../../packages/server/src/offload/block-offloader.ts";
 import type { OffloadedCopy } from "../../../packages/server/src/offload/ledger-offloader.ts";
 import { closedLedger } from "../../../packages/server/src/offload/offload-fixture.ts";
 import { ReadBuffers } from "../../../packages/server/src/offload/read-buffers.ts";
-import { S3ObjectStore } from "../../../packages/server/src/offload/stores/s3-store.ts";
 import { forSuite } from "../../suite.ts";
 import { equal, until } from "../client/kit.ts";
-import { BUCKET, CREDENTIALS, objectStoreMissing, startObjectStore } from "../object-store.ts";
+import { BUCKET, CREDENTIALS, startObjectStore } from "../object-stores/servers.ts";
 import { cache } from "../programs.ts";
 import { startRealBroker } from "../real-broker.ts";
 import { offloadDriverMissing, realOffloadSettings } from "../real-offloader.ts";
@@ -77,9 +77,9 @@ async function isUnreadableWithoutObject(client: PulsarClient, admin: PulsarAdmi
 }
 
 const storage = forSuite(() => {
-  const missing = objectStoreMissing() ?? offloadDriverMissing();
+  const missing = offloadDriverMissing();
   if (missing !== undefined) throw new Error(missing);
-  return startObjectStore(cache);
+  return startObjectStore("minio", cache);
 });
 const broker = forSuite(() => startRealBroker(realOffloadSettings(storage().endpoint)));
 
@@ -89,7 +89,7 @@ it("we read a ledger that Pulsar has offloaded, and Pulsar reads our copy of it"
   const admin = new PulsarAdmin({ serviceUrl: pulsar.adminUrl });
   await offload(client, admin);
   const target = { driver: "S3", bucket: BUCKET, endpoint: server.endpoint, credentials: CREDENTIALS };
-  const store = await S3ObjectStore.open(target);
+  const store = await openBucket(target);
   const offloader = new BlockOffloader({ store, buffers: new ReadBuffers(16 * MESSAGE_BYTES), clusterName: "ours" });
   const copies = [];
   for await (const { uuid, ledgerId, name } of offloader.list()) {

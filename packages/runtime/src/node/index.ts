@@ -44,6 +44,11 @@ export async function writeBytes(path: string, bytes: Uint8Array): Promise<void>
   await writeFile(path, bytes);
 }
 
+/** Returns a variable of the process's environment. */
+export function environmentVariable(name: string): string | undefined {
+  return process.env[name];
+}
+
 const noListening = (): Promise<never> =>
   Promise.reject(new NetworkError("Unsupported", "this runtime cannot accept connections; use createNodeRuntime"));
 

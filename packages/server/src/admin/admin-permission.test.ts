@@ -40,10 +40,14 @@ function recordedFor(client: "stranger" | "tenant administrator"): [string, stri
   ]);
 }
 
-it("only super users choose the folder of tiered storage", async () => {
+it.each([
+  { managedLedgerOffloadDriver: "filesystem", fileSystemURI: "file:///tmp/elsewhere" },
+  { managedLedgerOffloadDriver: "azureblob", managedLedgerOffloadServiceEndpoint: "http://storage.invalid" },
+  { managedLedgerOffloadDriver: "google-cloud-storage", gcsManagedLedgerOffloadServiceAccountKeyFile: "/key.json" },
+])("only super users choose the folder, endpoint or key of $managedLedgerOffloadDriver", async (fields) => {
   isTenantAdmin = true;
   try {
-    const policies = { managedLedgerOffloadDriver: "filesystem", fileSystemURI: "file:///tmp/elsewhere" };
+    const policies = { ...fields, managedLedgerOffloadBucket: "cold" };
     const post = (method: string, path: string, body: object): Promise<Response> =>
       network.fetch(new Request(`${cluster.adminUrl}${path}`, { method, body: JSON.stringify(body) }));
     const changed = await post("POST", "/admin/v2/namespaces/public/default/offloadPolicies", policies);

@@ -168,9 +168,24 @@ describe("a cluster with the driver filesystem", () => {
 
   it.each([
     [{ fileSystemURI: "relative/folder" }, "supports only the URI of a folder, not relative/folder"],
+    [{ fileSystemURI: "file://nas.invalid/share/cold" }, "cannot reach the host nas.invalid"],
+    [{ fileSystemURI: "file:///100%" }, "Write a percent sign as %25"],
+    [{ managedLedgerOffloadDriver: "azureblob", managedLedgerOffloadBucket: "../x" }, "without a scheme or a folder"],
     [{ managedLedgerOffloadDriver: "aws-s3" }, "the driver aws-s3 needs managedLedgerOffloadBucket"],
   ])("does not start with %j", async (settings, reason) => {
     await expect(start(settings)).rejects.toThrow(reason);
+  });
+
+  it("does not offload to the local disk if a policy names a folder on another host", async () => {
+    await using cluster = await start();
+    const fileSystemURI = pathToFileURL(folder).href.replace("file://", "file://nas.invalid");
+    await ask(cluster, "PUT", TOPIC);
+    await ask(cluster, "POST", `${TOPIC}/offloadPolicies`, { managedLedgerOffloadDriver: "filesystem", fileSystemURI });
+    (await publish(cluster, 15)).close();
+    await offload(cluster);
+    const lastError = expect.stringContaining("cannot reach the host nas.invalid");
+    await expect.poll(() => status(cluster)).toMatchObject({ status: "ERROR", lastError });
+    expect(await readdir(folder)).toEqual([]);
   });
 
   it("reports a wrong folder in the status and keeps the messages", async () => {

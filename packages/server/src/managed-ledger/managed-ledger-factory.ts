@@ -49,8 +49,8 @@ class LogManagedLedgerFactory implements ManagedLedgerFactory {
 
   constructor(options: ManagedLedgerFactoryOptions) {
     this.#options = options;
-    const { clock, metadata, offloaders = noOffloaders() } = options;
-    this.#tieredStorage = { offloaders, discarded: new DiscardedCopies({ clock, metadata, offloaders }) };
+    const { clock, metadata, offloaders = noOffloaders(), onError } = options;
+    this.#tieredStorage = { offloaders, discarded: new DiscardedCopies({ clock, metadata, offloaders, onError }) };
     this.#cursorTimers = new SharedTimers(clock);
     this.cache = new EntryCacheBudget(options.cacheBytesMax ?? CACHE_BYTES_MAX_DEFAULT);
     this.#fullDisks = options.bookkeeper.pool.onAllReadOnly(() => this.#rollOverAll());

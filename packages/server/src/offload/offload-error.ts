@@ -15,11 +15,14 @@ export type OffloadErrorCode =
 /** Thrown when an operation on tiered storage fails. */
 export class OffloadError extends Error {
   readonly code: OffloadErrorCode;
+  /** The message without the code. */
+  readonly detail: string;
 
   constructor(code: OffloadErrorCode, detail: string, options?: ErrorOptions) {
     super(`${code}: ${detail}`, options);
     this.name = "OffloadError";
     this.code = code;
+    this.detail = detail;
   }
 
   /** Whether the same operation can succeed without a change of the configuration. */

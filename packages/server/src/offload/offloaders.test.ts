@@ -24,9 +24,15 @@ it("the credentials of a topic are never sent to another address", () => {
   expect(offloaders.targetOf(location, current)).toEqual(location);
 });
 
+it("a ledger in another cloud is not read with the credentials of the topic", () => {
+  const google = { driver: "google-cloud-storage", bucket: "one", credentials: { keyFile: "/key.json" } };
+  const withDefault = new Offloaders({ ...options, credentialsFor: () => ofBroker });
+  expect(withDefault.targetOf({ driver: "aws-s3", bucket: "one" }, google).credentials).toEqual(ofBroker);
+});
+
 it("the credentials of the broker's settings are not stored in the metadata", () => {
   const location = { driver: "S3", bucket: "one" };
-  const withDefault = new Offloaders({ ...options, byDefault: { ...location, credentials: ofBroker } });
+  const withDefault = new Offloaders({ ...options, credentialsFor: () => ofBroker });
   expect(withDefault.targetToStore(location, { ...location, credentials: ofBroker })).toEqual(location);
   expect(withDefault.targetToStore(location, { ...location, credentials: own }).credentials).toEqual(own);
   expect(withDefault.targetOf(location).credentials).toEqual(ofBroker);

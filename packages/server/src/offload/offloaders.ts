@@ -1,13 +1,19 @@
 import type { Random } from "@pulsewire/runtime";
 import type { LedgerOffloader } from "./ledger-offloader.ts";
-import { locationOf, type OffloadCredentials, type OffloadLocation, type OffloadTarget } from "./offload-target.ts";
+import {
+  locationOf,
+  type OffloadCredentials,
+  type OffloadLocation,
+  type OffloadTarget,
+  serviceOf,
+} from "./offload-target.ts";
 
 export interface OffloadersOptions {
   random: Random;
   /** Opens a storage. Rejects with an `OffloadError`. */
   open(target: OffloadTarget): Promise<LedgerOffloader>;
-  /** The storage that the broker's settings name, with its credentials. */
-  byDefault?: OffloadTarget | undefined;
+  /** Returns the credentials that the broker's settings have for a driver. */
+  credentialsFor?: (driver: string) => OffloadCredentials | undefined;
   /** Number of ledgers that are copied at the same time. */
   concurrentMax: number;
 }
@@ -31,9 +37,9 @@ export class Offloaders {
    *   address. Otherwise, those of the broker's settings are used.
    */
   targetOf(location: OffloadLocation, current?: OffloadTarget): OffloadTarget {
-    const { byDefault } = this.#options;
+    const { credentialsFor } = this.#options;
     const hasSameAddress = current !== undefined && isSameAddress(current, location);
-    const credentials = (hasSameAddress ? current.credentials : undefined) ?? byDefault?.credentials;
+    const credentials = (hasSameAddress ? current.credentials : undefined) ?? credentialsFor?.(location.driver);
     return credentials === undefined ? location : { ...location, credentials };
   }
 
@@ -43,7 +49,8 @@ export class Offloaders {
    */
   targetToStore(location: OffloadLocation, current?: OffloadTarget): OffloadTarget {
     const target = this.targetOf(location, current);
-    return areEqual(target.credentials, this.#options.byDefault?.credentials) ? locationOf(target) : target;
+    const ofBroker = this.#options.credentialsFor?.(location.driver);
+    return areEqual(target.credentials, ofBroker) ? locationOf(target) : target;
   }
 
   /** Opens the storage of a ledger. Rejects with an `OffloadError`. */
@@ -85,9 +92,9 @@ export class Offloaders {
 
 /** Compares two storages. Different names of a driver can mean the same one. */
 function isSameAddress(a: OffloadLocation, b: OffloadLocation): boolean {
-  return a.endpoint === b.endpoint && (a.driver === "filesystem") === (b.driver === "filesystem");
+  return a.endpoint === b.endpoint && serviceOf(a.driver) === serviceOf(b.driver);
 }
 
 function areEqual(a: OffloadCredentials | undefined, b: OffloadCredentials | undefined): boolean {
-  return a?.accessKeyId === b?.accessKeyId && a?.secretAccessKey === b?.secretAccessKey;
+  return a?.accessKeyId === b?.accessKeyId && a?.secretAccessKey === b?.secretAccessKey && a?.keyFile === b?.keyFile;
 }

@@ -1,10 +1,11 @@
-import { namespaceOffloadPolicies } from "../../broker/policies/offload-policies.ts";
+import { inherited, namespaceOffloadPolicies } from "../../broker/policies/offload-policies.ts";
 import type { Policies } from "../../broker/policies/policies.ts";
 import {
   OFFLOAD_DRIVERS,
   type OffloadPolicies,
   READ_PRIORITY_POLICIES,
 } from "../../broker/settings/offload-settings.ts";
+import { serviceOf } from "../../offload/offload-target.ts";
 import type { AdminCall } from "../admin-call.ts";
 import { AdminError } from "../admin-error.ts";
 import { requireAccess } from "../admin-permission.ts";
@@ -53,6 +54,9 @@ const read = object({
   s3ManagedLedgerOffloadCredentialSecret: [text],
   s3ManagedLedgerOffloadRole: [text],
   s3ManagedLedgerOffloadRoleSessionName: [text, DEFAULTS.s3ManagedLedgerOffloadRoleSessionName],
+  gcsManagedLedgerOffloadBucket: [text],
+  gcsManagedLedgerOffloadRegion: [text],
+  gcsManagedLedgerOffloadServiceAccountKeyFile: [text],
   gcsManagedLedgerOffloadMaxBlockSizeInBytes: [integer, DEFAULTS.gcsManagedLedgerOffloadMaxBlockSizeInBytes],
   gcsManagedLedgerOffloadReadBufferSizeInBytes: [integer, DEFAULTS.gcsManagedLedgerOffloadReadBufferSizeInBytes],
   fileSystemProfilePath: [text],
@@ -66,7 +70,7 @@ function shown(policies: OffloadPolicies): unknown {
     ...DEFAULTS,
     ...policies,
     s3Driver: driver === "S3" || driver === "aws-s3",
-    gcsDriver: false,
+    gcsDriver: driver === "google-cloud-storage",
     fileSystemDriver: driver === "filesystem",
   };
 }
@@ -87,28 +91,35 @@ export function offloadPoliciesOf(body: unknown): OffloadPolicies {
   if (!PULSAR_DRIVERS.includes(driver)) {
     throw new AdminError(412, `The driver is not supported, support value: ${PULSAR_DRIVERS.join(",")}`);
   }
-  const { managedLedgerOffloadBucket, s3ManagedLedgerOffloadBucket } = policies;
-  if (driver !== "filesystem" && !managedLedgerOffloadBucket && !s3ManagedLedgerOffloadBucket) {
+  const service = serviceOf(driver);
+  const hasBucket =
+    policies.managedLedgerOffloadBucket ||
+    (service === "s3" && policies.s3ManagedLedgerOffloadBucket) ||
+    (service === "google" && policies.gcsManagedLedgerOffloadBucket);
+  if (service !== "filesystem" && !hasBucket) {
     throw new AdminError(412, "The bucket must be specified for namespace offload.");
   }
   checkSupported(driver, policies);
   return policies;
 }
 
-/** Fields that make the server write to a folder, or send requests with its own credentials to an address. */
+/** Fields that make the server write to a folder, read a key, or send requests with its own credentials to an address. */
 const ADDRESSES = [
   "fileSystemURI",
+  "gcsManagedLedgerOffloadServiceAccountKeyFile",
   "managedLedgerOffloadServiceEndpoint",
   "s3ManagedLedgerOffloadServiceEndpoint",
 ] as const;
 
-/** Allows only super users to choose a folder or an endpoint other than those of the server's settings. */
+/** Allows only super users to choose a folder, a key file or an endpoint other than those of the server's settings. */
 export async function requireAddressRight(call: AdminCall, policies: OffloadPolicies): Promise<void> {
-  const { settings } = call.context;
-  const own = ADDRESSES.map((name) => settings[name]);
+  const driver = policies.managedLedgerOffloadDriver || call.context.settings.managedLedgerOffloadDriver;
+  const settings = inherited(call.context.settings, driver);
+  const endpoints = [settings.managedLedgerOffloadServiceEndpoint];
+  if (serviceOf(driver) === "s3") endpoints.push(settings.s3ManagedLedgerOffloadServiceEndpoint);
   for (const name of ADDRESSES) {
     const value = policies[name];
-    if (!value || own.includes(value)) continue;
+    if (!value || value === settings[name] || (name.endsWith("Endpoint") && endpoints.includes(value))) continue;
     await requireAccess(call.server.authorizer, call.c.env, "SUPER_USER", { type: "cluster", name });
   }
 }

@@ -1,4 +1,9 @@
-import type { OffloadTarget } from "../../offload/offload-target.ts";
+import {
+  type OffloadCredentials,
+  type OffloadService,
+  type OffloadTarget,
+  serviceOf,
+} from "../../offload/offload-target.ts";
 import type { OffloadPolicies, OffloadSettings } from "../settings/offload-settings.ts";
 import type { Policies, TopicPolicies } from "./policies.ts";
 
@@ -17,28 +22,71 @@ export function namespaceOffloadPolicies(namespace: Partial<Policies>): OffloadP
 /** Merges the policies of a topic and its namespace. Returns undefined if neither has one. */
 export function mergedOffloadPolicies(namespace: Partial<Policies>, topic: TopicPolicies): OffloadPolicies | undefined {
   const shared = namespaceOffloadPolicies(namespace);
-  return shared === undefined ? topic.offloadPolicies : { ...shared, ...topic.offloadPolicies };
+  const own = topic.offloadPolicies;
+  return shared === undefined ? own : { ...inherited(shared, own?.managedLedgerOffloadDriver), ...own };
 }
+
+/** The texts that both the settings and a policy can have. */
+type Field = Extract<
+  keyof OffloadSettings,
+  `${string}${"Driver" | "Bucket" | "Region" | "Endpoint" | "Id" | "Secret" | "File" | "URI"}`
+>;
+type Fields = { readonly [F in Field]?: string };
+
+/** The fields that only one service uses. Those that all services share take precedence. */
+const OWN_FIELDS: Readonly<Partial<Record<OffloadService, Partial<Record<"bucket" | "region" | "endpoint", Field>>>>> =
+  {
+    s3: {
+      bucket: "s3ManagedLedgerOffloadBucket",
+      region: "s3ManagedLedgerOffloadRegion",
+      endpoint: "s3ManagedLedgerOffloadServiceEndpoint",
+    },
+    google: { bucket: "gcsManagedLedgerOffloadBucket", region: "gcsManagedLedgerOffloadRegion" },
+  };
 
 /** Returns the storage of a topic, or undefined if its ledgers stay on the bookies. */
 export function offloadTargetOf(settings: OffloadSettings, policies: OffloadPolicies = {}): OffloadTarget | undefined {
-  const value = (...names: (keyof OffloadPolicies & keyof OffloadSettings)[]): string | undefined => {
-    const all = [...names.map((name) => policies[name]), ...names.map((name) => settings[name])];
-    return all.find((one): one is string => typeof one === "string" && one !== "");
-  };
-  const driver = value("managedLedgerOffloadDriver");
-  if (driver === undefined) return undefined;
-  if (driver === "filesystem") return { driver, ...given("folder", value("fileSystemURI")) };
-  const accessKeyId = value("s3ManagedLedgerOffloadCredentialId");
-  const secretAccessKey = value("s3ManagedLedgerOffloadCredentialSecret");
-  const hasKey = accessKeyId !== undefined && secretAccessKey !== undefined;
+  const driver = policies.managedLedgerOffloadDriver || settings.managedLedgerOffloadDriver;
+  if (driver === "") return undefined;
+  const sources = [policies, inherited(settings, driver)];
+  if (driver === "filesystem") return { driver, ...given("folder", firstValue(sources, "fileSystemURI")) };
+  const own = OWN_FIELDS[serviceOf(driver)];
+  const credentials = offloadCredentialsOf(driver, ...sources);
   return {
     driver,
-    ...given("bucket", value("managedLedgerOffloadBucket", "s3ManagedLedgerOffloadBucket")),
-    ...given("region", value("managedLedgerOffloadRegion", "s3ManagedLedgerOffloadRegion")),
-    ...given("endpoint", value("managedLedgerOffloadServiceEndpoint", "s3ManagedLedgerOffloadServiceEndpoint")),
-    ...(hasKey ? { credentials: { accessKeyId, secretAccessKey } } : {}),
+    ...given("bucket", firstValue(sources, "managedLedgerOffloadBucket", own?.bucket)),
+    ...given("region", firstValue(sources, "managedLedgerOffloadRegion", own?.region)),
+    ...given("endpoint", firstValue(sources, "managedLedgerOffloadServiceEndpoint", own?.endpoint)),
+    ...(credentials === undefined ? {} : { credentials }),
   };
+}
+
+/** Returns the credentials of a driver. Takes each field from the first policy or settings that have it. */
+export function offloadCredentialsOf(driver: string, ...sources: Fields[]): OffloadCredentials | undefined {
+  const service = serviceOf(driver);
+  const keyFile = firstValue(sources, "gcsManagedLedgerOffloadServiceAccountKeyFile");
+  if (service === "google" && keyFile !== undefined) return { keyFile };
+  const accessKeyId = firstValue(sources, "s3ManagedLedgerOffloadCredentialId");
+  const secretAccessKey = firstValue(sources, "s3ManagedLedgerOffloadCredentialSecret");
+  const hasKey = service === "s3" && accessKeyId !== undefined && secretAccessKey !== undefined;
+  return hasKey ? { accessKeyId, secretAccessKey } : undefined;
+}
+
+/**
+ * Returns what a policy with the given driver inherits from the settings or from its namespace. It does not inherit
+ * the endpoint of another cloud service, which would receive the credentials of this one.
+ */
+export function inherited<T extends Fields>(fields: T, driver: string | undefined): T {
+  const other = fields.managedLedgerOffloadDriver;
+  const drivers = [driver, other].filter((name): name is string => !!name && name !== "filesystem");
+  if (new Set(drivers.map(serviceOf)).size < 2) return fields;
+  const { managedLedgerOffloadServiceEndpoint: _foreign, ...others } = fields;
+  return others as T;
+}
+
+function firstValue(sources: readonly Fields[], ...names: (Field | undefined)[]): string | undefined {
+  const values = sources.flatMap((source) => names.map((name) => name && source[name]));
+  return values.find((value): value is string => typeof value === "string" && value !== "");
 }
 
 function given<K extends string>(name: K, value: string | undefined): { [key in K]?: string } {

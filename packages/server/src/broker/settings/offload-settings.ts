@@ -1,7 +1,7 @@
 import { orUnlimited, positive, type SettingTable, text } from "../../setting-table.ts";
 
 /** The drivers of this server. `S3` and `aws-s3` are the same. */
-export const OFFLOAD_DRIVERS = ["aws-s3", "S3", "filesystem"] as const;
+export const OFFLOAD_DRIVERS = ["aws-s3", "S3", "google-cloud-storage", "azureblob", "filesystem"] as const;
 
 /** Which copy of an offloaded ledger is read while both exist. */
 export const OFFLOAD_READ_PRIORITIES = ["tiered-storage-first", "bookkeeper-first"] as const;
@@ -14,13 +14,13 @@ export const READ_PRIORITY_POLICIES = {
 
 /** Broker settings of tiered storage. They apply to topics without a policy of their own or of their namespace. */
 export interface OffloadSettings {
-  /** Where closed ledgers are stored: `aws-s3`, `S3` or `filesystem`. Default: none, they stay on the bookies. */
+  /** Where closed ledgers are stored. Default: none, they stay on the bookies. */
   managedLedgerOffloadDriver: (typeof OFFLOAD_DRIVERS)[number] | "";
-  /** Bucket of the drivers `aws-s3` and `S3`. */
+  /** The bucket, or the container of the driver `azureblob`. */
   managedLedgerOffloadBucket: string;
-  /** Region of the bucket. Default: as configured for the AWS SDK. */
+  /** Region of the bucket. Only S3 needs it. Default: as configured for the AWS SDK. */
   managedLedgerOffloadRegion: string;
-  /** URL of a storage that is compatible with S3. Default: that of AWS. */
+  /** URL of a compatible storage, or of a private endpoint. Default: that of the cloud service. */
   managedLedgerOffloadServiceEndpoint: string;
   /** The same as `managedLedgerOffloadBucket`, which takes precedence. */
   s3ManagedLedgerOffloadBucket: string;
@@ -32,6 +32,12 @@ export interface OffloadSettings {
   s3ManagedLedgerOffloadCredentialId: string;
   /** Secret access key. */
   s3ManagedLedgerOffloadCredentialSecret: string;
+  /** Bucket of the driver `google-cloud-storage`. `managedLedgerOffloadBucket` takes precedence. */
+  gcsManagedLedgerOffloadBucket: string;
+  /** Region of that bucket. It is stored with each ledger, but Google finds a bucket without it. */
+  gcsManagedLedgerOffloadRegion: string;
+  /** Path of the JSON key of a Google service account. Default: the credentials that Google's SDK finds. */
+  gcsManagedLedgerOffloadServiceAccountKeyFile: string;
   /** Folder of the driver `filesystem`, such as `file:///var/lib/pulsar-offload`. */
   fileSystemURI: string;
   /** Bytes of each topic above which its oldest ledgers are offloaded. Default: -1, never. */
@@ -57,6 +63,9 @@ export interface OffloadPolicies {
   s3ManagedLedgerOffloadServiceEndpoint?: string;
   s3ManagedLedgerOffloadCredentialId?: string;
   s3ManagedLedgerOffloadCredentialSecret?: string;
+  gcsManagedLedgerOffloadBucket?: string;
+  gcsManagedLedgerOffloadRegion?: string;
+  gcsManagedLedgerOffloadServiceAccountKeyFile?: string;
   fileSystemURI?: string;
   managedLedgerOffloadThresholdInBytes?: number;
   managedLedgerOffloadThresholdInSeconds?: number;
@@ -75,6 +84,9 @@ export const OFFLOAD_SETTINGS: SettingTable<OffloadSettings> = {
   s3ManagedLedgerOffloadServiceEndpoint: [text, ""],
   s3ManagedLedgerOffloadCredentialId: [text, ""],
   s3ManagedLedgerOffloadCredentialSecret: [text, ""],
+  gcsManagedLedgerOffloadBucket: [text, ""],
+  gcsManagedLedgerOffloadRegion: [text, ""],
+  gcsManagedLedgerOffloadServiceAccountKeyFile: [text, ""],
   fileSystemURI: [text, ""],
   managedLedgerOffloadAutoTriggerSizeThresholdBytes: [{ kind: "integer", min: -1, max: Number.MAX_SAFE_INTEGER }, -1],
   managedLedgerOffloadThresholdInSeconds: [orUnlimited, -1],

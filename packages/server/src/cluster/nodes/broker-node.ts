@@ -6,7 +6,7 @@ import type { CommandInterceptor } from "../../broker/connection/command-interce
 import type { ResourceGroupLimits } from "../../broker/limits/broker-limits.ts";
 import type { Placement } from "../../broker/ownership/balancing/placement.ts";
 import type { BrokerDirectory } from "../../broker/ownership/broker-directory.ts";
-import { offloadTargetOf } from "../../broker/policies/offload-policies.ts";
+import { offloadCredentialsOf } from "../../broker/policies/offload-policies.ts";
 import { createSubscription } from "../../broker/subscription/subscription.ts";
 import { BrokerListeners, type ListenerPorts } from "../../listeners/broker-listeners.ts";
 import { createManagedLedgerFactory } from "../../managed-ledger/index.ts";
@@ -134,7 +134,7 @@ function startBroker(node: BrokerNodeOptions, metadata: MetadataStore, { urls }:
         // Not a fork, because a restarted broker must not use the ids of its previous process again.
         random,
         open: (target) => node.offloadStorage.open(target, clock),
-        byDefault: offloadTargetOf(options.settings),
+        credentialsFor: (driver) => offloadCredentialsOf(driver, options.settings),
         concurrentMax: options.settings.managedLedgerOffloadMaxThreads,
       }),
       onError: (error) => options.onError?.(error),

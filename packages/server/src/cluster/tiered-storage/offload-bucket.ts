@@ -1,9 +1,30 @@
-import { RangeDownloader, sha256 } from "@pulsewire/runtime/node";
+import {
+  createNodeRuntime,
+  environmentVariable,
+  RangeDownloader,
+  readBytesUpTo,
+  sha256,
+} from "@pulsewire/runtime/node";
+import { bucketTargetOf } from "../../offload/check-target.ts";
 import type { ObjectStore } from "../../offload/object-store.ts";
-import type { OffloadTarget } from "../../offload/offload-target.ts";
-import { S3ObjectStore } from "../../offload/stores/s3-store.ts";
+import { type BucketTarget, type OffloadTarget, serviceOf } from "../../offload/offload-target.ts";
+import { AzureBucket } from "../../offload/stores/azure-bucket.ts";
+import type { Bucket } from "../../offload/stores/bucket.ts";
+import { BucketStore, type BucketStoreOptions } from "../../offload/stores/bucket-store.ts";
+import { GcsBucket } from "../../offload/stores/gcs-bucket.ts";
+import { S3Bucket } from "../../offload/stores/s3-bucket.ts";
 
-/** Opens a bucket of S3, or of a compatible storage. Rejects with `InvalidConfiguration` if the AWS SDK is missing. */
-export function openBucket(target: OffloadTarget): Promise<ObjectStore> {
-  return S3ObjectStore.open(target, { downloader: new RangeDownloader(), sha256 });
+/** Opens a bucket of a cloud service. Rejects with `InvalidConfiguration` if a setting is wrong or the SDK is missing. */
+export async function openBucket(
+  target: OffloadTarget,
+  options: BucketStoreOptions = createNodeRuntime(),
+): Promise<ObjectStore> {
+  return new BucketStore(await bucketOf(bucketTargetOf(target)), options);
+}
+
+function bucketOf(target: BucketTarget): Promise<Bucket> {
+  const service = serviceOf(target.driver);
+  if (service === "google") return GcsBucket.open(target, readBytesUpTo);
+  if (service === "azure") return AzureBucket.open(target, environmentVariable);
+  return S3Bucket.open(target, { downloader: new RangeDownloader(), sha256 });
 }

@@ -1,6 +1,7 @@
 import { Backoff, type Clock, type Timer } from "@pulsewire/runtime";
 import { MetadataError, type MetadataStore } from "../../metadata/metadata-store.ts";
 import type { OffloadedCopy } from "../../offload/ledger-offloader.ts";
+import { OffloadError } from "../../offload/offload-error.ts";
 import type { OffloadTarget } from "../../offload/offload-target.ts";
 import type { Offloaders } from "../../offload/offloaders.ts";
 import { fromMetadataError } from "../managed-ledger-error.ts";
@@ -21,6 +22,8 @@ export interface DiscardedCopiesOptions {
   clock: Clock;
   metadata: MetadataStore;
   offloaders: Offloaders;
+  /** Receives the first error of the storages in each pass over the copies. */
+  onError?: ((error: unknown) => void) | undefined;
 }
 
 /** The result of one pass over the stored copies. */
@@ -114,15 +117,20 @@ export class DiscardedCopies implements Disposable {
       return { ...round, failed: true };
     }
     if (names.length > 0) this.#hasCopies = true;
+    let isReported = false;
     for (const name of names) {
       if (this.#closed) break;
       const dueMs = Number(name.split("@")[1] ?? 0);
       try {
         if (dueMs > clock.now()) round.nextDueMs = Math.min(round.nextDueMs, dueMs);
         else await this.#delete(`${KEY}/${name}`);
-      } catch {
+      } catch (error) {
         // Continue with the next copy, which may be in another storage.
         round.failed = true;
+        if (isReported || this.#closed || !(error instanceof OffloadError)) continue;
+        isReported = true;
+        const detail = "cannot delete an offloaded ledger, and will try again";
+        this.#options.onError?.(new OffloadError(error.code, `${detail}: ${error.detail}`, { cause: error }));
       }
     }
     return round;

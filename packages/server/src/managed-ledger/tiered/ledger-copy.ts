@@ -1,5 +1,6 @@
 import { randomUuid } from "@pulsewire/runtime";
 import type { LedgerReader } from "../../bookkeeper/client/ledger-reader.ts";
+import { checkIsLocal } from "../../offload/check-target.ts";
 import type { LedgerSize, OpenOptions } from "../../offload/ledger-offloader.ts";
 import { OffloadError } from "../../offload/offload-error.ts";
 import { locationOf } from "../../offload/offload-target.ts";
@@ -21,6 +22,7 @@ export async function copyLedger(context: TieredContext, ledgerId: number, signa
   const { target } = settings();
   if (target === undefined)
     throw new OffloadError("InvalidConfiguration", `no offload driver is configured for ${name}`);
+  checkIsLocal(target);
   const offloader = await storage.offloaders.open(target, target);
   const uuid = randomUuid(storage.offloaders.random);
   const record = (complete: boolean): OffloadRecord => ({

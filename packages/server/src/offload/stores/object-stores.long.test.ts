@@ -1,12 +1,13 @@
 import { createHash } from "node:crypto";
 import { createMemoryDisk, type Disk, deferred, ManualClock } from "@pulsewire/runtime";
-import { RangeDownloader, sha256 } from "@pulsewire/runtime/node";
+import { createNodeRuntime, RangeDownloader, sha256 } from "@pulsewire/runtime/node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { ObjectStore } from "../object-store.ts";
+import { BucketStore } from "./bucket-store.ts";
 import { type FolderRegistry, FolderStore, type FolderStoreOptions, MARK } from "./folder-store.ts";
 import { MemoryObjectStore } from "./memory-store.ts";
+import { S3Bucket } from "./s3-bucket.ts";
 import { S3Server } from "./s3-server-fixture.ts";
-import { S3ObjectStore, type S3Platform } from "./s3-store.ts";
 
 const MIB = 1024 * 1024;
 const METADATA = { role: "data", managedledgername: "public/default/persistent/t" };
@@ -18,9 +19,11 @@ beforeEach(async () => {
 afterEach(() => server[Symbol.asyncDispose]());
 
 const credentials = { accessKeyId: "id", secretAccessKey: "secret" };
-const platform = (): S3Platform => ({ downloader: new RangeDownloader(), sha256 });
-const openS3 = (bucket = "cold", platform?: S3Platform): Promise<S3ObjectStore> =>
-  S3ObjectStore.open({ driver: "S3", bucket, endpoint: server.url, credentials }, platform);
+const openS3 = async (bucket = "cold"): Promise<ObjectStore> => {
+  const target = { driver: "S3", bucket, endpoint: server.url, credentials };
+  const s3 = await S3Bucket.open(target, { downloader: new RangeDownloader(), sha256 });
+  return new BucketStore(s3, createNodeRuntime());
+};
 
 async function* pieces(...sizes: number[]): AsyncGenerator<Uint8Array> {
   for (const [i, size] of sizes.entries()) yield new Uint8Array(size).fill(i + 1);
@@ -33,7 +36,6 @@ const STORES: [string, () => Promise<ObjectStore>][] = [
   ["memory", async () => new MemoryObjectStore()],
   ["a folder", async () => folderStore(createMemoryDisk())],
   ["S3", () => openS3()],
-  ["S3 with the functions of the platform", () => openS3("cold", platform())],
 ];
 
 describe.each(STORES)("objects in %s", (_, open) => {
@@ -153,7 +155,7 @@ describe("the S3 store", () => {
   });
 
   it("reads objects with the SDK after three responses in a row that the downloader does not support", async () => {
-    const store = await openS3("cold", platform());
+    const store = await openS3();
     await store.put("a", pieces(3), {});
     server.reads = 0;
     expect(await store.read("a", 0, 3)).toHaveLength(3);
@@ -168,7 +170,7 @@ describe("the S3 store", () => {
   });
 
   it("signs the hash of each part", async () => {
-    const store = await openS3("cold", platform());
+    const store = await openS3();
     await store.put("a", pieces(8 * MIB, 2), {});
     const expected = [new Uint8Array(8 * MIB).fill(1), new Uint8Array(2).fill(2)];
     expect(server.hashes.slice(0, 2)).toEqual(expected.map((part) => createHash("sha256").update(part).digest("hex")));
@@ -203,7 +205,8 @@ describe("the S3 store", () => {
     [403, "InvalidAccessKeyId", "AccessDenied", false],
     [403, "AccessDenied", "AccessDenied", false],
     [400, "InvalidBucketName", "InvalidConfiguration", false],
-    [501, "NotImplemented", "StorageUnavailable", true],
+    [501, "NotImplemented", "InvalidConfiguration", false],
+    [400, "RequestTimeout", "StorageUnavailable", true],
   ])("reports status %d %s as %s", async (status, code, expected, retryable) => {
     const store = await openS3();
     server.failure = { status, code };
@@ -211,25 +214,26 @@ describe("the S3 store", () => {
     await expect(store.put("a", pieces(1), {})).rejects.toMatchObject(error);
   });
 
-  it("repeats requests that the storage does not answer", async () => {
-    const store = await S3ObjectStore.open(
-      { driver: "S3", bucket: "cold", endpoint: server.url, credentials },
-      undefined,
-      1500,
-    );
-    server.unanswered = 1;
+  it("deletes objects in a storage that rejects missing keys and cannot list uploads", async () => {
+    const store = await openS3();
     await store.put("a", pieces(3), {});
-    expect(server.objects.size).toBe(1);
-    server.unanswered = 1;
+    server.isMinimal = true;
+    await store.delete("a-index");
     await store.delete("a");
     expect(server.objects.size).toBe(0);
-    server.unanswered = Number.POSITIVE_INFINITY;
-    await expect(store.put("a", pieces(3), {})).rejects.toMatchObject({ code: "StorageUnavailable", retryable: true });
-  }, 30_000);
+  });
+
+  it("ends a list at an empty token", async () => {
+    const store = await openS3();
+    await store.put("a", pieces(3), {});
+    server.isMinimal = true;
+    const names: string[] = [];
+    for await (const { name } of store.list("")) names.push(name);
+    expect(names).toEqual(["a"]);
+  });
 
   it("reports a missing bucket", async () => {
     await expect((await openS3("warm")).put("a", pieces(1), {})).rejects.toMatchObject({ code: "BucketNotFound" });
-    await expect(S3ObjectStore.open({ driver: "S3" })).rejects.toMatchObject({ code: "InvalidConfiguration" });
   });
 
   it("reports a storage that does not run", async () => {

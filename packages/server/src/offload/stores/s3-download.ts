@@ -32,8 +32,8 @@ export interface DownloadedPart {
 }
 
 /**
- * Makes a command of the SDK use a downloader. The SDK still finds the endpoint, signs the request and repeats it after
- * a failure. It also sends the request itself if the downloader does not support the response, such as an error.
+ * Makes a command of the SDK use a downloader. The SDK still finds the endpoint and signs the request. It also sends
+ * the request itself if the downloader does not support the response, such as an error.
  */
 export function downloadWith(downloader: Downloader, command: GetObjectCommand, lengthMax: number): DownloadedPart {
   const part: DownloadedPart = {};

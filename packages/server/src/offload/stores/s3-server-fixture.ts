@@ -17,6 +17,8 @@ export class S3Server implements AsyncDisposable {
   unanswered = 0;
   /** Whether objects are sent in chunks, without their length. */
   isChunked = false;
+  /** Whether to answer as some compatible storages: no list of uploads, 404 for deleting a missing key, empty tokens. */
+  isMinimal = false;
   /** Number of requests for the bytes of an object. */
   reads = 0;
   /** Sizes of the received bodies. */
@@ -61,12 +63,14 @@ export class S3Server implements AsyncDisposable {
     const [, bucket, key = ""] = decodeURIComponent(pathname).split("/");
     const { status, code } = this.failure ?? (bucket === "cold" ? {} : { status: 404, code: "NoSuchBucket" });
     if (status !== undefined) return error(response, status, code);
+    if (this.isMinimal && searchParams.has("uploads")) return error(response, 501, "NotImplemented");
     if (searchParams.has("uploads") || searchParams.has("uploadId")) {
       return this.#upload(request, response, key, searchParams, body);
     }
     if (key === "") return this.#list(response, searchParams.get("prefix") ?? "");
     if (request.method === "PUT") this.objects.set(key, { bytes: body, headers: metadataOf(request) });
-    if (request.method === "DELETE") this.objects.delete(key);
+    const isMissing = request.method === "DELETE" && !this.objects.delete(key);
+    if (isMissing && this.isMinimal) return error(response, 404, "NoSuchKey");
     if (request.method === "GET" || request.method === "HEAD") return this.#get(request, response, key);
     return response.writeHead(request.method === "DELETE" ? 204 : 200, { etag: '"e"' }).end();
   }
@@ -87,7 +91,8 @@ export class S3Server implements AsyncDisposable {
     const contents = [...this.objects]
       .filter(([key]) => key.startsWith(prefix))
       .map(([key, { bytes }]) => `<Contents><Key>${key}</Key><Size>${bytes.length}</Size></Contents>`);
-    return xml(response, `<ListBucketResult>${contents.join("")}</ListBucketResult>`);
+    const token = this.isMinimal ? "<NextContinuationToken></NextContinuationToken>" : "";
+    return xml(response, `<ListBucketResult>${contents.join("")}${token}</ListBucketResult>`);
   }
 
   #upload(

@@ -1,0 +1,31 @@
+import { expect, it } from "vitest";
+import type { OffloadSettings } from "../settings/offload-settings.ts";
+import { mergedOffloadPolicies, offloadTargetOf } from "./offload-policies.ts";
+
+const MINIO = {
+  managedLedgerOffloadDriver: "S3",
+  managedLedgerOffloadServiceEndpoint: "http://minio.invalid",
+  s3ManagedLedgerOffloadBucket: "amazon",
+  s3ManagedLedgerOffloadCredentialId: "id",
+  s3ManagedLedgerOffloadCredentialSecret: "secret",
+};
+const settings = { ...MINIO, gcsManagedLedgerOffloadServiceAccountKeyFile: "/key.json" } as OffloadSettings;
+const GOOGLE = { managedLedgerOffloadDriver: "google-cloud-storage", gcsManagedLedgerOffloadBucket: "google" };
+
+it("a policy for another cloud inherits only the credentials of that cloud, and no endpoint", () => {
+  const target = { driver: "google-cloud-storage", bucket: "google", credentials: { keyFile: "/key.json" } };
+  expect(offloadTargetOf(settings, GOOGLE)).toEqual(target);
+  const merged = mergedOffloadPolicies({ offload_policies: MINIO }, { offloadPolicies: GOOGLE });
+  expect(offloadTargetOf(settings, merged)).toEqual(target);
+  const azure = { managedLedgerOffloadDriver: "azureblob", managedLedgerOffloadBucket: "azure" };
+  expect(offloadTargetOf(settings, azure)).toEqual({ driver: "azureblob", bucket: "azure" });
+});
+
+it("a policy for the same cloud inherits the endpoint and the key", () => {
+  expect(offloadTargetOf(settings, { managedLedgerOffloadDriver: "aws-s3" })).toEqual({
+    driver: "aws-s3",
+    bucket: "amazon",
+    endpoint: "http://minio.invalid",
+    credentials: { accessKeyId: "id", secretAccessKey: "secret" },
+  });
+});

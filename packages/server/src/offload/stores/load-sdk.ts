@@ -1,0 +1,16 @@
+import { OffloadError } from "../offload-error.ts";
+
+/**
+ * Loads an optional package. Its name is not in the import itself, so that bundlers do not require it. Rejects with
+ * `InvalidConfiguration` if it is not installed.
+ *
+ * @param version The versions to recommend, such as `@7`, if the latest one does not run on all supported platforms.
+ */
+export async function loadSdk<Sdk>(driver: string, name: string, version = ""): Promise<Sdk> {
+  try {
+    return await import(/* webpackIgnore: true */ /* @vite-ignore */ name);
+  } catch (cause) {
+    const detail = `the offload driver ${driver} needs a package that is not installed. Run "npm install ${name}${version}"`;
+    throw new OffloadError("InvalidConfiguration", detail, { cause });
+  }
+}
