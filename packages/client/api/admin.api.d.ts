@@ -376,6 +376,17 @@ interface InternalStats {
     readonly cursors: Readonly<Record<string, CursorStats>>;
     readonly [field: string]: unknown;
 }
+interface ScalableTopicStats {
+    readonly msgRateIn: number;
+    readonly msgRateOut: number;
+    readonly storageSize: number;
+    readonly backlogSize: number;
+    readonly subscriptions: Readonly<Record<string, {
+        readonly type: "STREAM" | "QUEUE";
+        readonly msgBacklog: number;
+        readonly unackedMessages: number;
+    }>>;
+}
 type TopicDomainName = "persistent" | "non-persistent";
 interface LongRunningStatus {
     readonly status: "NOT_RUN" | "RUNNING" | "SUCCESS" | "ERROR";
@@ -397,6 +408,7 @@ declare class Topics {
     partitions(topic: string, options?: RequestOptions): Promise<number>;
     delete(topic: string, options?: DeleteOptions): Promise<void>;
     deletePartitioned(topic: string, options?: DeleteOptions): Promise<void>;
+    stats(topic: `topic://${string}`, options?: RequestOptions): Promise<ScalableTopicStats>;
     stats(topic: string, options?: RequestOptions): Promise<TopicStats>;
     partitionedStats(topic: string, options?: PartitionedStatsOptions): Promise<PartitionedTopicStats>;
     internalStats(topic: string, options?: RequestOptions): Promise<InternalStats>;
@@ -443,4 +455,4 @@ declare const PulsarAdmin: {
     readonly prototype: PulsarAdmin;
 };
 export { AdminError, AdminOptions, Bookies, Brokers, Clusters, Lookups, Namespaces, PulsarAdmin, ResourceGroups, Schemas, Subscriptions, Tenants, Topics };
-export type { AdminRequest, AuthAction, AutoTopicCreation, BacklogQuota, BacklogQuotaType, BacklogQuotas, Bundles, ClusterData, ConsumerStats, CreateTopicOptions, CursorStats, DelayedDeliveryPolicies, DeleteOptions, DeleteSubscriptionOptions, DispatchRate, InactiveTopicPolicies, InternalStats, LeaderBroker, LedgerStats, LongRunningStatus, Method, NamespaceOptions, NamespacePolicy, NamespacePolicyValues, PartitionedTopicStats, PersistencePolicies, Policies, PublishRate, PublisherStats, RequestOptions, ResourceGroupLimits, RetentionPolicies, SchemaCompatibilityStrategy, SchemaPayload, SplitOptions, StoredMessage, StoredSchema, SubscribeRate, SubscriptionPosition, SubscriptionStats, SubscriptionTypeName, TenantInfo, TopicDomainName, TopicOwner, TopicPolicy, TopicPolicyValues, TopicStats, UnloadBundleOptions };
+export type { AdminRequest, AuthAction, AutoTopicCreation, BacklogQuota, BacklogQuotaType, BacklogQuotas, Bundles, ClusterData, ConsumerStats, CreateTopicOptions, CursorStats, DelayedDeliveryPolicies, DeleteOptions, DeleteSubscriptionOptions, DispatchRate, InactiveTopicPolicies, InternalStats, LeaderBroker, LedgerStats, LongRunningStatus, Method, NamespaceOptions, NamespacePolicy, NamespacePolicyValues, PartitionedTopicStats, PersistencePolicies, Policies, PublishRate, PublisherStats, RequestOptions, ResourceGroupLimits, RetentionPolicies, ScalableTopicStats, SchemaCompatibilityStrategy, SchemaPayload, SplitOptions, StoredMessage, StoredSchema, SubscribeRate, SubscriptionPosition, SubscriptionStats, SubscriptionTypeName, TenantInfo, TopicDomainName, TopicOwner, TopicPolicy, TopicPolicyValues, TopicStats, UnloadBundleOptions };

@@ -1,7 +1,7 @@
 import { T as TestClusterOptions, a as TestCluster } from './types-start-test-cluster.d.js';
 export { M as MessagesOptions, S as SettleOptions, b as TestClientOptions, c as TopicMessage, V as VirtualTime, s as startTestCluster } from './types-start-test-cluster.d.js';
 import { PulsarClientOptions, PulsarClient } from '@pulsewire/client';
-import { _ as NodeId, $ as Disk, a0 as Messenger, a1 as ServerRuntime, a2 as Clock, a3 as Random, C as ClusterOptions, a as Cluster } from './types-cluster.d.js';
+import { $ as NodeId, a0 as Disk, a1 as Messenger, a2 as ServerRuntime, a3 as Clock, a4 as Random, C as ClusterOptions, a as Cluster } from './types-cluster.d.js';
 import '@pulsewire/client/admin';
 interface TestHooks {
     before?: Hook | undefined;

@@ -462,7 +462,7 @@ interface LimitSettings {
     brokerDeleteInactivePartitionedTopicMetadataEnabled: boolean;
     brokerDeduplicationSnapshotFrequencyInSeconds: number;
 }
-declare const OFFLOAD_DRIVERS: readonly ["aws-s3", "S3", "filesystem"];
+declare const OFFLOAD_DRIVERS: readonly ["aws-s3", "S3", "google-cloud-storage", "azureblob", "filesystem"];
 declare const OFFLOAD_READ_PRIORITIES: readonly ["tiered-storage-first", "bookkeeper-first"];
 interface OffloadSettings {
     managedLedgerOffloadDriver: (typeof OFFLOAD_DRIVERS)[number] | "";
@@ -474,6 +474,9 @@ interface OffloadSettings {
     s3ManagedLedgerOffloadServiceEndpoint: string;
     s3ManagedLedgerOffloadCredentialId: string;
     s3ManagedLedgerOffloadCredentialSecret: string;
+    gcsManagedLedgerOffloadBucket: string;
+    gcsManagedLedgerOffloadRegion: string;
+    gcsManagedLedgerOffloadServiceAccountKeyFile: string;
     fileSystemURI: string;
     managedLedgerOffloadAutoTriggerSizeThresholdBytes: number;
     managedLedgerOffloadThresholdInSeconds: number;
@@ -532,14 +535,26 @@ interface AccessSettings {
     authenticateOriginalAuthData: boolean;
     authorizationAllowWildcardsMatching: boolean;
 }
+interface DeliverySettings {
+    acknowledgmentAtBatchIndexLevelEnabled: boolean;
+    activeConsumerFailoverConsistentHashing: boolean;
+    isDelayedDeliveryDeliverAtTimeStrict: boolean;
+    managedLedgerCursorPositionFlushSeconds: number;
+    subscriptionKeySharedUseClassicPersistentImplementation: boolean;
+}
+interface EntrySettings {
+    brokerEntryMetadataInterceptors: readonly string[];
+    exposingBrokerEntryMetadataToClientEnabled: boolean;
+}
 declare const SPLIT_ALGORITHM_NAMES: readonly ["range_equally_divide", "topic_count_equally_divide", "specified_positions_divide", "flow_or_qps_equally_divide"];
 type SplitAlgorithmName = (typeof SPLIT_ALGORITHM_NAMES)[number];
 declare const MODULAR = "org.apache.pulsar.broker.loadbalance.impl.ModularLoadManagerImpl";
 declare const EXTENSIBLE = "org.apache.pulsar.broker.loadbalance.extensions.ExtensibleLoadManagerImpl";
+declare const SIMPLE = "org.apache.pulsar.broker.loadbalance.impl.SimpleLoadManagerImpl";
 declare const NONE = "org.apache.pulsar.broker.loadbalance.NoopLoadManager";
 interface LoadSettings {
     loadBalancerEnabled: boolean;
-    loadManagerClassName: typeof MODULAR | typeof EXTENSIBLE | typeof NONE;
+    loadManagerClassName: typeof MODULAR | typeof EXTENSIBLE | typeof SIMPLE | typeof NONE;
     loadBalancerSheddingEnabled: boolean;
     loadBalancerSheddingIntervalMinutes: number;
     loadBalancerSheddingGracePeriodMinutes: number;
@@ -576,9 +591,15 @@ interface MetricSettings {
     exposeConsumerLevelMetricsInPrometheus: boolean;
     exposeProducerLevelMetricsInPrometheus: boolean;
     exposeManagedLedgerMetricsInPrometheus: boolean;
+    exposeManagedCursorMetricsInPrometheus: boolean;
+    exposeCustomTopicMetricLabelsEnabled: boolean;
+    allowedTopicPropertyKeysForMetrics: readonly string[];
+    aggregatePublisherStatsByProducerName: boolean;
     splitTopicAndPartitionLabelInPrometheus: boolean;
     replicationMetricsEnabled: boolean;
 }
+declare const PULSAR_VERSIONS: readonly ["2.10", "3.0", "3.2", "4.0", "4.2", "5.0", "none"];
+type PulsarVersion = (typeof PULSAR_VERSIONS)[number];
 interface ReplicationSettings {
     replicationStartAt: "earliest" | "latest";
     replicationProducerQueueSize: number;
@@ -626,7 +647,8 @@ interface WebSocketSettings {
     webSocketSessionIdleTimeoutMillis: number;
     webSocketPingDurationSeconds: number;
 }
-interface BrokerSettings extends AccessSettings, ListenerSettings, PolicySettings, LimitSettings, LoadSettings, MetricSettings, OffloadSettings, ReplicationSettings, ScalableSettings, TransactionSettings, WebSocketSettings {
+interface BrokerSettings extends AccessSettings, EntrySettings, DeliverySettings, ListenerSettings, PolicySettings, LimitSettings, LoadSettings, MetricSettings, OffloadSettings, ReplicationSettings, ScalableSettings, TransactionSettings, WebSocketSettings {
+    pulsarVersion: PulsarVersion;
     maxMessageSize: number;
     keepAliveIntervalSeconds: number;
     maxPendingPublishRequestsPerConnection: number;
@@ -656,9 +678,17 @@ interface BrokerSettings extends AccessSettings, ListenerSettings, PolicySetting
     subscriptionPatternMaxLength: number;
     maxProducersAndConsumersPerConnection: number;
     brokerMaxConnections: number;
+    brokerMaxConnectionsPerIp: number;
+    clientLibraryVersionCheckEnabled: boolean;
     schemaCompatibilityStrategy: Exclude<SchemaCompatibilityStrategy, "UNDEFINED">;
     isSchemaValidationEnforced: boolean;
     schemaJsonAllowLegacyJacksonFormat: boolean;
+    isAllowAutoUpdateSchemaEnabled: boolean;
+    strictlyVerifySubscriptionName: boolean;
+    topicLevelPoliciesEnabled: boolean;
+    allowAclChangesOnNonExistentTopics: boolean;
+    subscriptionBacklogScanMaxEntries: number;
+    subscriptionBacklogScanMaxTimeMs: number;
     authenticationRefreshCheckSeconds: number;
     forceDeleteNamespaceAllowed: boolean;
     forceDeleteTenantAllowed: boolean;
@@ -789,6 +819,7 @@ interface AnySettings {
     readonly [name: string]: any;
 }
 interface ClusterOptions {
+    pulsarVersion?: PulsarVersion | `${Exclude<PulsarVersion, "none">}.${number}` | undefined;
     clusterName?: string | undefined;
     brokers?: number | undefined;
     bookies?: number | undefined;
@@ -890,5 +921,5 @@ interface Cluster extends AsyncDisposable {
     close(): Promise<void>;
     [Symbol.asyncDispose](): Promise<void>;
 }
-export { MetadataError as M, NetworkError as N, ServerError as S, StorageError as V, settingNames as Z, ClusterSnapshot as o };
-export type { Disk as $, AuthenticatingPeer as A, BrokerUrls as B, ClusterOptions as C, DecommissionOptions as D, RestartOptions as E, FailSendOptions as F, SeedMessage as G, HeldCommands as H, SeedNamespace as I, SeedOptions as J, SeedRecord as K, SeedSchema as L, OrphansFound as O, SeedTenant as P, SeedTopic as Q, RecoveryProgress as R, ServerErrorName as T, ServerTlsOptions as U, StorageErrorCode as W, UnderReplicatedLedger as X, UnstartedBookie as Y, NodeId as _, Cluster as a, Messenger as a0, ServerRuntime as a1, Clock as a2, Random as a3, Authentication as b, AuthenticationOutcome as c, Authenticator as d, BackupReport as e, BookieFaults as f, BookieInfo as g, Broker as h, BrokerFaults as i, BrokerInfo as j, BrokerSettings as k, ClusterFaults as l, ClusterRecovery as m, ClusterSettings as n, CommandFault as p, CommandFaults as q, CommandFilter as r, CommandName as s, HttpContext as t, HttpHandler as u, MetadataErrorCode as v, MetadataFaults as w, MetadataStore as x, NetworkErrorCode as y, Nodes as z };
+export { MetadataError as M, NetworkError as N, ServerError as S, StorageError as W, settingNames as _, ClusterSnapshot as o };
+export type { NodeId as $, AuthenticatingPeer as A, BrokerUrls as B, ClusterOptions as C, DecommissionOptions as D, RestartOptions as E, FailSendOptions as F, SeedMessage as G, HeldCommands as H, SeedNamespace as I, SeedOptions as J, SeedRecord as K, SeedSchema as L, OrphansFound as O, PulsarVersion as P, SeedTenant as Q, RecoveryProgress as R, SeedTopic as T, ServerErrorName as U, ServerTlsOptions as V, StorageErrorCode as X, UnderReplicatedLedger as Y, UnstartedBookie as Z, Cluster as a, Disk as a0, Messenger as a1, ServerRuntime as a2, Clock as a3, Random as a4, Authentication as b, AuthenticationOutcome as c, Authenticator as d, BackupReport as e, BookieFaults as f, BookieInfo as g, Broker as h, BrokerFaults as i, BrokerInfo as j, BrokerSettings as k, ClusterFaults as l, ClusterRecovery as m, ClusterSettings as n, CommandFault as p, CommandFaults as q, CommandFilter as r, CommandName as s, HttpContext as t, HttpHandler as u, MetadataErrorCode as v, MetadataFaults as w, MetadataStore as x, NetworkErrorCode as y, Nodes as z };

@@ -408,7 +408,7 @@ describe("a configuration file", () => {
   it.each([
     "advertisedListeners=pulsar://127.0.0.1:6650",
     "loadManagerClassName=org.apache.pulsar.broker.loadbalance.impl.SimpleLoadManagerImpl",
-    "managedLedgerOffloadDriver=azureblob",
+    "managedLedgerOffloadDriver=aliyun-oss",
     "schemaCompatibilityStrategy=UNDEFINED",
   ])("can have a value without an effect: %s", async (line) => {
     const { cluster, warnings } = await byConfig(line);

@@ -44,7 +44,7 @@ const UNUSED_VALUES: Readonly<Record<string, RegExp>> = {
   // A list with a Java class of the user's own.
   brokerEntryMetadataInterceptors: /(^|,)\s*(?!org\.apache\.pulsar\.common\.intercept\.)\w+\.\w/,
   loadManagerClassName: /^(?!.*\.(ModularLoadManagerImpl|ExtensibleLoadManagerImpl|NoopLoadManager)$)\w+(\.\w+)+$/,
-  managedLedgerOffloadDriver: /^(google-cloud-storage|azureblob|aliyun-oss)$/i,
+  managedLedgerOffloadDriver: /^aliyun-oss$/i,
   schemaCompatibilityStrategy: /^UNDEFINED$/,
 };
 
