@@ -219,8 +219,9 @@ export interface Subscription {
   topicTerminated(): void;
   /**
    * Disconnects all consumers, then moves the cursor. Delivery continues with the first entry at or after `position`.
+   * @param pauseMs How long the seek lasts after the cursor has moved. Consumers cannot return earlier. Default: 0.
    */
-  seek(position: Position): Promise<void>;
+  seek(position: Position, pauseMs?: number): Promise<void>;
   /** Sends CLOSE_CONSUMER to all consumers, so that they reconnect: to `next`, if known. */
   disconnectConsumers(next?: Destination): void;
   /** Stops all deliveries for good. The consumers stay connected until `disconnectConsumers`, also after `close`. */

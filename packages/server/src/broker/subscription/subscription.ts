@@ -1,4 +1,5 @@
 import { CommandSubscribeSubType, ServerError } from "@pulsewire/protocol";
+import { pause } from "@pulsewire/runtime";
 import {
   type Entry,
   type EntrySource,
@@ -243,7 +244,7 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
     );
   }
 
-  async seek(position: Position): Promise<void> {
+  async seek(position: Position, pauseMs = 0): Promise<void> {
     if (this.#state !== "open") {
       throw new BrokerError(ServerError.ServiceNotReady, `Subscription ${this.name} is ${this.#state}`);
     }
@@ -254,6 +255,7 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
       const isDeleted = compacted.record !== undefined && position.ledgerId < firstPosition.ledgerId;
       storeCompactedProgress(this.cursor, isDeleted ? positionBefore(position) : undefined);
       await this.cursor.reset(position);
+      if (pauseMs > 0) await pause(this.context.clock, pauseMs);
       // Fail if the subscription closed in the meantime, because the new position may be lost.
       this.#throwUnlessSeeking();
       this.#dispatcher?.reset();

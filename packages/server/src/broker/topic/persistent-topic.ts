@@ -306,13 +306,13 @@ export class PersistentTopic implements Topic, FeatureHost {
     return [...this.subscriptions.values(), ...ofFeatures];
   }
 
-  async seek(name: string, target: SeekTarget): Promise<void> {
+  async seek(name: string, target: SeekTarget, pauseMs = 0): Promise<void> {
     return this.#whileOpen(async () => {
       const subscription = this.#subscriptions.get(name);
       const position = await positionOfTarget(this.ledger, target);
       // Compacted entries can be older than the first entry of the log.
       const isEarliest = target.kind === "id" && target.messageId.ledgerId < 0 && this.ledger.compacted.record;
-      await subscription.seek(isEarliest ? EARLIEST_POSITION : position);
+      await subscription.seek(isEarliest ? EARLIEST_POSITION : position, pauseMs);
       if (target.kind === "id" && target.messageId.ackSet !== undefined && target.messageId.ackSet.length > 0) {
         const { ackSet, batchSize } = target.messageId;
         subscription.cursor.acknowledge(position, ackSet, batchSize);

@@ -81,8 +81,8 @@ export interface Topic extends ProducerTopic {
   unsubscribe(subscription: string, consumer: BrokerConsumer | undefined, force: boolean): Promise<void>;
   /** Removes a consumer that the client closed, or whose connection closed. */
   removeConsumer(subscription: string, consumer: BrokerConsumer): void;
-  /** Disconnects the consumers, then moves the cursor. */
-  seek(subscription: string, target: SeekTarget): Promise<void>;
+  /** Disconnects the consumers, then moves the cursor. Ends `pauseMs` later, by default at once. */
+  seek(subscription: string, target: SeekTarget, pauseMs?: number): Promise<void>;
   lastMessageId(subscription: string): Promise<LastMessageId>;
   subscriptionStats(subscription: string): SubscriptionStats | undefined;
 

@@ -6,9 +6,18 @@ import type { SeekTarget } from "../../topic/topic.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
 import { openConsumer } from "./open-consumer.ts";
 
+/**
+ * Time between CLOSE_CONSUMER and the answer for Java clients, in ms. A Java consumer of several topics discards old
+ * messages only until the answer arrives, but handles them in other threads: MESSAGE -> SUCCESS -> the application's
+ * queue is cleared -> the message is added to it. Pulsar's slower seek usually hides this. The client waits 100 ms before
+ * it subscribes again, so the pause delays no message.
+ */
+const JAVA_PAUSE_MS = 50;
+
 export async function handleSeek(connection: BrokerConnection, body: CommandSeek): Promise<void> {
   const { topic, subscription } = openConsumer(connection, body.consumerId);
-  await topic.seek(subscription, targetOf(body));
+  const isJava = connection.session.clientVersion.startsWith("Pulsar-Java");
+  await topic.seek(subscription, targetOf(body), isJava ? JAVA_PAUSE_MS : 0);
   connection.answerSuccess(body.requestId);
 }
 
