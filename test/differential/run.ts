@@ -47,7 +47,13 @@ const jobs = wholeArgument("--jobs", values.jobs, USAGE, 1);
 const version = values.version === undefined ? undefined : chosenArgument("--version", values.version, VERSIONS, USAGE);
 const { keepsBatchIndexes, drainsKeys } = limitsOf(version, false);
 const hasTransactions = version === undefined || values.transactions;
-const rules: Rules = { version, repeatsBatches: version !== undefined, keepsBatchIndexes, drainsKeys, hasTransactions };
+const rules: Rules = {
+  version,
+  repeatsBatches: version !== undefined && version !== "5.0.1",
+  keepsBatchIndexes,
+  drainsKeys,
+  hasTransactions,
+};
 
 /** Distinguishes the topics of this run on a broker that is used again. */
 const run = Date.now().toString(36);

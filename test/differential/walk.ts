@@ -84,7 +84,9 @@ export function fitted(walk: Walk, { hasTransactions, keepsBatchIndexes, drainsK
   // With transactions on, Pulsar remembers some acknowledgements within batches although batch indexes are off.
   const hasBatches = keepsBatchIndexes || !hasTransactions;
   // In a classic Key_Shared subscription, who gets what depends on how full the queues are when a consumer joins.
-  const needsRoom = !drainsKeys && walk.type === "Key_Shared" && walk.consumersMax > 1;
+  // In the same versions, a Shared subscription can stop for good if the chunks of a message exceed a queue.
+  const isFragile = walk.type === "Key_Shared" || (walk.type === "Shared" && walk.packings.includes("chunks"));
+  const needsRoom = !drainsKeys && isFragile && walk.consumersMax > 1;
   return {
     ...walk,
     transactional: walk.transactional && hasTransactions,

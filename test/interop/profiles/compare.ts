@@ -13,12 +13,15 @@ import { startVersion } from "../versions/start-version.ts";
 import { factsOf } from "./facts.ts";
 import { OBSERVATIONS, Subject } from "./observations.ts";
 
-/** The settings whose default stays ours with a profile. docs/guides/pulsar-versions.md gives the reasons. */
+/** The settings whose default stays ours with a profile. */
 const OWN_DEFAULTS = new Set([
+  // These protect the machine.
   "brokerMaxConnections",
   "maxActiveTransactionsPerCoordinator",
   "maxMessagePublishBufferSizeInMB",
   "managedLedgerCacheSizeMB",
+  // These have the same effect with another value.
+  "brokerDeleteInactiveTopicsMaxInactiveDurationSeconds",
   "loadBalancerEnabled",
   "loadBalancerOverrideBrokerNicSpeedGbps",
   "internalListenerName",

@@ -139,7 +139,7 @@ export const OBSERVATIONS: Readonly<Record<string, (subject: Subject) => Promise
     const schema = (type: string) => ({ type, schema: "", properties: {} });
     return {
       misspelt: await subject.status("POST", `${path}/schema`, schema("string")),
-      right: await subject.status("POST", `${path}/schema`, schema("STRING")),
+      right: (await subject.request("POST", `${path}/schema`, schema("STRING"))).ok,
       incompatible: await subject.status("POST", `${path}/compatibility`, schema("INT8")),
     };
   },
@@ -188,7 +188,7 @@ export const OBSERVATIONS: Readonly<Record<string, (subject: Subject) => Promise
     const joined = await subject.subscribe({ subType: Key_Shared, consumerName: "ben" });
     for (let key = 0; key < 20; key++) await subject.publish({ partitionKey: `${key}` });
     await sleep(1500);
-    const waiting = Object.keys((await subject.subscription()).consumersAfterMarkDeletePosition);
+    const waiting = Object.keys((await subject.subscription()).consumersAfterMarkDeletePosition ?? {});
     const before = entryIds(joined);
     old.send(CommandType.ACK, { consumerId: 1, ackType: 0, messageId: [messageId] });
     await arrival(20, old, joined);

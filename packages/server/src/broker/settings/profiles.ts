@@ -99,6 +99,7 @@ const V5_0: Profile = {
     managedLedgerMaxUnackedRangesToPersist: 200_000,
     scalableTopicAutoScaleEnabled: true,
   },
+  forgetsBatchAcks: false,
 };
 
 const V4_2: Profile = {
