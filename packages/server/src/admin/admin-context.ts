@@ -3,6 +3,7 @@ import type { Clock, Codec } from "@pulsewire/runtime";
 import type { BookieRackGroups, LedgerMetadata } from "../bookkeeper/index.ts";
 import type { BrokerUrls } from "../broker/addresses/broker-urls.ts";
 import type { TransactionCoordinator } from "../broker/features/transactions/coordinator.ts";
+import type { EffectivePolicies } from "../broker/policies/effective-policies.ts";
 import type { DynamicSettings } from "../broker/resources/dynamic-settings.ts";
 import type { Resources } from "../broker/resources/resources.ts";
 import type { BrokerScalableTopics } from "../broker/scalable/broker-scalable-topics.ts";
@@ -28,6 +29,7 @@ export interface AdminTopic extends Topic, VisibleLog {
   /** When the topic was loaded, in ms since 1970. */
   readonly loadedMs: number;
   readonly features: FeatureLookup;
+  readonly policies: EffectivePolicies;
   /** Creates a durable subscription. Rejects with a `BrokerError` if the subscription exists. */
   createSubscription(
     name: string,

@@ -23,8 +23,12 @@ export async function changeNamespace(call: AdminCall, change: (policies: Polici
 }
 
 /** Rejects with status 404 if the namespace does not exist. */
-export async function requireNamespace(context: AdminContext, namespace: string): Promise<void> {
-  if (!(await context.resources.namespaces.exists(namespace))) throw new AdminError(404, "Namespace does not exist");
+export async function requireNamespace(
+  context: AdminContext,
+  namespace: string,
+  reason = "Namespace does not exist",
+): Promise<void> {
+  if (!(await context.resources.namespaces.exists(namespace))) throw new AdminError(404, reason);
 }
 
 /** Rejects with status 412 unless the namespace has a bundle with this range. */

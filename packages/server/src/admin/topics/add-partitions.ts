@@ -1,6 +1,7 @@
 import { TopicName } from "@pulsewire/protocol";
 import { BrokerError } from "../../broker/broker-error.ts";
 import { isSystemTopic } from "../../broker/policies/system-topics.ts";
+import { isReplicated, ownProperties, withReplication } from "../../broker/subscription/replicated-state.ts";
 import { requireRoomForTopics } from "../../broker/topic/topic-count.ts";
 import { inTurns } from "../../broker/turns/time-slices.ts";
 import type { AdminContext } from "../admin-context.ts";
@@ -63,15 +64,14 @@ async function copySubscriptions(
   added: { from: number; below: number },
 ): Promise<void> {
   const first = await context.topic(TopicName.parse(name.partition(0)), true);
-  const names = [...(first?.subscriptions ?? [])].flatMap(([subscription, s]) =>
-    s.cursor.durable ? [subscription] : [],
-  );
+  const durable = [...(first?.subscriptions.values() ?? [])].filter(({ cursor }) => cursor.durable);
   const indexes = Array.from({ length: added.below - added.from }, (_, i) => added.from + i);
   await inTurns(context.clock, indexes, async (index) => {
     const topic = await context.topic(TopicName.parse(name.partition(index)), true);
-    for (const subscription of names) {
-      if (topic?.subscriptions.has(subscription) === false)
-        await topic.createSubscription(subscription, "earliest", {});
+    for (const { name: subscription, cursor } of durable) {
+      if (topic === undefined || topic.subscriptions.has(subscription)) continue;
+      const properties = withReplication(ownProperties(cursor), isReplicated(cursor));
+      await topic.createSubscription(subscription, "earliest", properties);
     }
   });
 }

@@ -62,23 +62,27 @@ export async function resetToMessage(call: AdminCall): Promise<void> {
 
 /** Acknowledges the messages that were published before a time, given in seconds before now. */
 export function expireByAge(call: AdminCall): Promise<void> {
-  const before = call.context.clock.now() - call.integerParam("seconds") * 1000;
-  return eachSubscription(call, (subscription, topic) => expireBefore(topic, subscription, before));
+  return expireEach(call, (topic) => [existingSubscription(topic, call.subscription)]);
 }
 
-async function expireBefore(topic: AdminTopic, subscription: Subscription, before: number): Promise<void> {
-  if (subscription.cursor.backlogEntries === 0) throw new AdminError(409, cannotExpire(topic, subscription));
-  await subscription.expireBefore(before);
+export function expireAllByAge(call: AdminCall): Promise<void> {
+  // The backlog of the compaction is the only copy of the messages that are not compacted yet.
+  return expireEach(call, (topic) =>
+    [...topic.subscriptions.values()].filter(({ name }) => name !== COMPACTION_CURSOR),
+  );
 }
 
-export async function expireAllByAge(call: AdminCall): Promise<void> {
+/** Rejects with status 409 if a subscription has no backlog, but only after the messages of all others have expired. */
+async function expireEach(call: AdminCall, subscriptionsOf: (topic: AdminTopic) => Subscription[]): Promise<void> {
   const before = call.context.clock.now() - call.integerParam("seconds") * 1000;
+  let refusal: string | undefined;
   await eachPartition(call.context, call.topic, async (topic) => {
-    for (const subscription of topic.subscriptions.values()) {
-      // Its backlog is the only copy of the messages that are not compacted yet.
-      if (subscription.name !== COMPACTION_CURSOR) await expireBefore(topic, subscription, before);
+    for (const subscription of subscriptionsOf(topic)) {
+      if (subscription.cursor.backlogEntries > 0) await subscription.expireBefore(before);
+      else refusal ??= cannotExpire(topic, subscription);
     }
   });
+  if (refusal !== undefined) throw new AdminError(409, refusal);
 }
 
 /** Acknowledges all messages up to and including the one in the body. */

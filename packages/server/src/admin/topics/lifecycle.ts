@@ -14,7 +14,7 @@ import { checkShadowSource } from "./shadow-topics.ts";
 export async function createTopic(call: AdminCall): Promise<void> {
   const { context, topic } = call;
   const properties = await call.json();
-  await requireNamespace(context, topic.namespace);
+  await requireNamespace(context, topic.namespace, "Namespace not found");
   if (await topicExists(context, topic)) throw new AdminError(409, "This topic already exists");
   const given = properties === undefined || properties === null ? {} : textMap(properties, "properties");
   await checkShadowSource(call, given, 0);

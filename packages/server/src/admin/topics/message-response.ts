@@ -1,6 +1,7 @@
 import {
   CompressionType,
   encodeEncryptionKeys,
+  joinLengthPrefixed,
   type MessageMetadata,
   ProtobufWriter,
   parseEntry,
@@ -8,6 +9,7 @@ import {
 import { type CompressionName, toBase64 } from "@pulsewire/runtime";
 import type { VisibleLog } from "../../broker/topic/topic-feature.ts";
 import { comparePositions, type Entry } from "../../managed-ledger/index.ts";
+import type { AdminCall } from "../admin-call.ts";
 import type { AdminContext } from "../admin-context.ts";
 import { AdminError } from "../admin-error.ts";
 
@@ -47,19 +49,28 @@ const HEADERS: Readonly<Record<string, keyof MessageMetadata>> = {
   "txnid-most-bits": "txnidMostBits",
 };
 
-/** Returns a stored entry as Pulsar's REST API does: the payload as the body, and the metadata as headers. */
-export async function messageResponse(context: AdminContext, visible: VisibleLog, entry: Entry): Promise<Response> {
+/** The fields that can be as long as an application wants. The id of a chunked message contains the producer's name. */
+const UNBOUNDED: ReadonlySet<keyof MessageMetadata> = new Set(["producerName", "partitionKey", "orderingKey", "uuid"]);
+
+/**
+ * Returns a stored entry as Pulsar's REST API does: the payload as the body, and the metadata as headers. Headers are
+ * limited in size and characters, so with `textsInBody` the key, properties and producer name precede the payload.
+ */
+export async function messageResponse(call: AdminCall, visible: VisibleLog, entry: Entry): Promise<Response> {
+  const inBody = call.flag("textsInBody");
   const { metadata, payload, brokerEntryMetadata } = parseEntry(entry.data);
   const isEncrypted = metadata.encryptionKeys.length > 0;
+  const properties = Object.fromEntries(metadata.properties.map(({ key, value }) => [key, value]));
   const headers = new Headers({
-    "content-type": "application/octet-stream",
+    "content-type": inBody ? "application/vnd.pulsewire.message" : "application/octet-stream",
     "X-Pulsar-Message-ID": `${entry.ledgerId}:${entry.entryId}`,
-    "X-Pulsar-PROPERTY": asciiJson(Object.fromEntries(metadata.properties.map(({ key, value }) => [key, value]))),
+    ...(inBody ? {} : { "X-Pulsar-PROPERTY": asciiJson(properties) }),
     "X-Pulsar-Is-Encrypted": String(isEncrypted),
   });
   for (const [name, field] of Object.entries(HEADERS)) {
     const value = metadata[field];
-    if (value !== undefined) headers.set(`X-Pulsar-${name}`, headerValue(name, value));
+    if (value !== undefined && !(inBody && UNBOUNDED.has(field)))
+      headers.set(`X-Pulsar-${name}`, headerValue(name, value));
   }
   const { brokerTimestamp, index } = brokerEntryMetadata ?? {};
   if (brokerTimestamp !== undefined) headers.set("X-Pulsar-Broker-Entry-METADATA-timestamp", timeText(brokerTimestamp));
@@ -79,7 +90,10 @@ export async function messageResponse(context: AdminContext, visible: VisibleLog
   if (metadata.compression !== undefined) headers.set("X-Pulsar-compression", compressionName(metadata.compression));
   if (metadata.numMessagesInBatch !== undefined) headers.set("X-Pulsar-batch-size", String(payload.length));
   // Return an encrypted payload unchanged. Only clients that can decrypt it can decompress it.
-  const body = isEncrypted ? payload : await uncompressed(context, metadata, payload);
+  const data = isEncrypted ? payload : await uncompressed(call.context, metadata, payload);
+  const texts = (): string =>
+    JSON.stringify({ key: metadata.partitionKey, producerName: metadata.producerName, properties });
+  const body = inBody ? joinLengthPrefixed([new TextEncoder().encode(texts()), data]) : data;
   return new Response(body as Uint8Array<ArrayBuffer>, { headers });
 }
 
@@ -96,7 +110,7 @@ function timeText(ms: number): string {
 
 /** Escapes text for a header, which is limited to Latin-1. */
 function headerText(text: string): string {
-  if (/^[\x20-\x7e]*$/.test(text)) return text;
+  if (/^[\x20-\x7e\xa0-\xff]*$/.test(text)) return text;
   // Replace incomplete surrogate pairs, which cannot be escaped.
   return encodeURIComponent(new TextDecoder().decode(new TextEncoder().encode(text)));
 }

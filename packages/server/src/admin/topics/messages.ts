@@ -1,6 +1,8 @@
+import { whyForbiddenSubscription } from "../../broker/resources/subscription-name.ts";
 import { TimeSlices } from "../../broker/turns/time-slices.ts";
-import { EARLIEST_POSITION } from "../../managed-ledger/index.ts";
+import { EARLIEST_POSITION, type ManagedCursor } from "../../managed-ledger/index.ts";
 import type { AdminCall } from "../admin-call.ts";
+import type { AdminTopic } from "../admin-context.ts";
 import { AdminError } from "../admin-error.ts";
 import { existingSubscription, singleTopic } from "../targets/existing-topic.ts";
 import { messageIdJson } from "./message-id.ts";
@@ -9,8 +11,8 @@ import { messageResponse } from "./message-response.ts";
 /** Returns the n-th unacknowledged entry of a subscription. */
 export async function peekMessage(call: AdminCall): Promise<Response> {
   const topic = await singleTopic(call, "Peek messages on a partitioned topic is not allowed");
-  const { cursor } = existingSubscription(topic, call.subscription);
   const nth = call.integerParam("position");
+  const cursor = await cursorToPeekAt(call, topic);
   if (nth < 1 || nth > cursor.backlogEntries) throw new AdminError(404, "Message not found");
   const slices = new TimeSlices(call.context.clock);
   let position = cursor.markDeleted;
@@ -20,7 +22,26 @@ export async function peekMessage(call: AdminCall): Promise<Response> {
   }
   const entry = await topic.ledger.readEntry(position);
   if (entry === undefined) throw new AdminError(404, "Message not found");
-  return messageResponse(call.context, topic, entry);
+  return messageResponse(call, topic, entry);
+}
+
+/** Returns the cursor of the subscription in the path. Like Pulsar, creates a missing subscription. */
+async function cursorToPeekAt(call: AdminCall, topic: AdminTopic): Promise<ManagedCursor> {
+  const name = call.subscription;
+  const cursor = topic.subscriptions.get(name)?.cursor;
+  if (cursor !== undefined) return cursor;
+  if (!topic.policies.autoSubscriptionCreation) {
+    throw new AdminError(412, `Subscription ${name} does not exist and cannot be auto-created`);
+  }
+  const forbidden = whyForbiddenSubscription(name, call.context.settings);
+  if (forbidden !== undefined) throw new AdminError(400, forbidden);
+  try {
+    await topic.createSubscription(name, "earliest");
+  } catch (error) {
+    // Another request may have created it in the meantime.
+    if (!topic.subscriptions.has(name)) throw error;
+  }
+  return existingSubscription(topic, name).cursor;
 }
 
 export async function getMessage(call: AdminCall): Promise<Response> {
@@ -28,7 +49,7 @@ export async function getMessage(call: AdminCall): Promise<Response> {
   const position = { ledgerId: call.integerParam("ledgerId"), entryId: call.integerParam("entryId") };
   const entry = await topic.ledger.readEntry(position);
   if (entry === undefined) throw new AdminError(404, "Message id not found");
-  return messageResponse(call.context, topic, entry);
+  return messageResponse(call, topic, entry);
 }
 
 /** Returns the n-th entry of a topic, counted from its beginning or its end. */
@@ -48,7 +69,7 @@ export async function examineMessage(call: AdminCall): Promise<Response> {
   const first = ledger.previousPosition(ledger.firstPosition);
   const entry = place < 1 ? undefined : await ledger.readEntry(ledger.positionAfter(first, place));
   if (entry === undefined) throw new AdminError(404, "Message not found");
-  return messageResponse(call.context, topic, entry);
+  return messageResponse(call, topic, entry);
 }
 
 export async function getLastMessageId(call: AdminCall): Promise<unknown> {

@@ -1,4 +1,5 @@
 import { CommandSubscribeSubType, ProducerAccessMode } from "@pulsewire/protocol";
+import type { MetricSettings } from "../../broker/settings/metric-settings.ts";
 import {
   type ConsumerStats,
   type DrainingHashes,
@@ -39,6 +40,7 @@ function drainingJson(consumers: readonly DrainingHashes[]): Json {
 export interface StatsSources {
   stats: TopicStats;
   rates: Pick<RateSampler, "ratesOf">;
+  settings: Pick<MetricSettings, "aggregatePublisherStatsByProducerName">;
   /** The id of the broker that serves the topic. */
   ownerBroker: string;
   /** The maximum backlog in bytes and seconds. -1 means no limit. */
@@ -56,7 +58,7 @@ const nameOf = (values: Record<string, number>, value: number | undefined): stri
 
 const isoTime = (ms: number): string => new Date(ms).toISOString();
 
-function publisherJson(topic: string, p: ProducerStats, { rates }: StatsSources): Json {
+function publisherJson(topic: string, p: ProducerStats, { rates, settings }: StatsSources): Json {
   const { msgRateIn, msgThroughputIn } = rates.ratesOf(partOf(topic, "producer", p.producerName));
   return {
     accessMode: nameOf(ProducerAccessMode, p.accessMode),
@@ -65,7 +67,7 @@ function publisherJson(topic: string, p: ProducerStats, { rates }: StatsSources)
     averageMsgSize: p.msgInCounter === 0 ? 0 : p.bytesInCounter / p.msgInCounter,
     chunkedMessageRate: 0,
     producerId: p.producerId,
-    supportsPartialProducer: false,
+    supportsPartialProducer: settings.aggregatePublisherStatsByProducerName && p.supportsPartialProducer,
     producerName: p.producerName,
     // Java writes addresses without a host name in this way.
     address: `/${p.address}`,

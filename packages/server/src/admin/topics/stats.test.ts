@@ -51,6 +51,24 @@ describe("the statistics of a topic", () => {
     });
   });
 
+  it("show that the messages of all other subscriptions expire if one has no backlog", async () => {
+    await start();
+    await subscribe("t", { subscription: "empty" });
+    await subscribe("t");
+    await f.publish("t", { payload: "a" });
+    await f.ask("POST", "~/t/subscription/empty/skip_all");
+    expect(await f.status("POST", "~/t/all_subscription/expireMessages/0")).toBe(409);
+    expect(await f.ask("GET", "~/t/stats")).toMatchObject({ subscriptions: { s: { msgBacklog: 0 } } });
+  });
+
+  it("show that a new partition gets the properties of the subscriptions", async () => {
+    await start();
+    await f.ask("PUT", "~/p/partitions", 1);
+    await subscribe("p-partition-0", { subscriptionProperties: [{ key: "k", value: "v" }] });
+    await f.ask("POST", "~/p/partitions", 2);
+    expect(await f.ask("GET", "~/p-partition-1/subscription/s/properties")).toEqual({ k: "v" });
+  });
+
   it("show a client of all partitions once", async () => {
     await start();
     await f.ask("PUT", "~/p/partitions", 3);

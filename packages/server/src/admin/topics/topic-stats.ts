@@ -30,6 +30,7 @@ export async function topicStats(
   return topicStatsJson({
     stats: topic.stats(),
     rates,
+    settings,
     ownerBroker: owner.brokerId,
     quota: { limitSize: backlogQuotas.destination_storage.limitSize, limitTime: backlogQuotas.message_age.limitTime },
     lastPublishedMs: stored === undefined ? 0 : await lastPublishTime(stored, context.clock),

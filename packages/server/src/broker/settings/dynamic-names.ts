@@ -1,5 +1,6 @@
 import { flag, type SettingSpec, share } from "../../setting-table.ts";
 import type { BrokerSettings } from "./broker-settings.ts";
+import { METRIC_SETTINGS } from "./metric-settings.ts";
 import { POLICY_SETTINGS } from "./policy-settings.ts";
 
 /**
@@ -7,7 +8,7 @@ import { POLICY_SETTINGS } from "./policy-settings.ts";
  * `Broker.settingsChanged`.
  */
 export const DYNAMIC_SETTINGS: readonly (keyof BrokerSettings)[] = [
-  ...(Object.keys(POLICY_SETTINGS) as (keyof BrokerSettings)[]),
+  ...(Object.keys({ ...POLICY_SETTINGS, ...METRIC_SETTINGS }) as (keyof BrokerSettings)[]),
   "allowAutoSubscriptionCreation",
   "allowAutoTopicCreation",
   "allowAutoTopicCreationType",

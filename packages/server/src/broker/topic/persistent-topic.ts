@@ -356,6 +356,7 @@ export class PersistentTopic implements Topic, FeatureHost {
       backlog: undefined,
       publishRateLimitedTimes: this.#rules.rates.publishRateLimitedTimes,
       entries: this.#publisher.entries,
+      entriesRead: this.ledger.entriesRead,
       compaction: undefined,
       transactions: undefined,
       topicEpoch: this.#producers.topicEpoch,
@@ -370,7 +371,9 @@ export class PersistentTopic implements Topic, FeatureHost {
   async policiesChanged(): Promise<void> {
     const policies = await this.#policyReader.read();
     if (policies === undefined) return;
+    const isNewTtl = policies.messageTtlSeconds !== this.#policies.messageTtlSeconds;
     this.#policies = policies;
+    if (isNewTtl) this.housekeeping.expireMessages();
     this.ledger.configure(ledgerOptionsOf(this.#context.settings, this.#policies));
     if (this.#policies.encryptionRequired) this.#producers.disconnectUnencrypted();
     this.#rules.configure(this.#policies);
