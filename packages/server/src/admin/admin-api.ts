@@ -8,7 +8,7 @@ import type { Method, Operation } from "./operation.ts";
 import { OperationRouter } from "./operation-router.ts";
 import { FORMER_OPERATIONS, OPERATIONS } from "./operation-table.ts";
 import type { RequestBindings } from "./request-bindings.ts";
-import { limitedBody } from "./request-body.ts";
+import { BODY_BYTES_MAX, limitedBody } from "./request-body.ts";
 
 /** Answers a request of a client with these roles. */
 export type RequestHandler = (request: Request, client: RequestBindings["Bindings"]) => Response | Promise<Response>;
@@ -21,12 +21,15 @@ const METHODS: readonly Method[] = ["GET", "PUT", "POST", "DELETE"];
  */
 export function createAdminApi(server: AdminServer): RequestHandler {
   const app = new Hono<RequestBindings>({ router: new OperationRouter() });
-  const limit = limitedBody();
   const { settings } = server.context;
+  const usualLimit = limitedBody();
+  // Leave room for the escapes of JSON.
+  const limitOfMessages = limitedBody(Math.max(BODY_BYTES_MAX, 2 * settings.maxMessageSize));
   const profile = profileOf(settings);
   const isOwn = settings.pulsarVersion === "none";
   const operations = isOwn ? [...OPERATIONS, ...FORMER_OPERATIONS] : OPERATIONS.filter((one) => hasRoute(profile, one));
   for (const operation of operations) {
+    const limit = operation.path.startsWith("/topics/") ? limitOfMessages : usualLimit;
     app.on(operation.method, operation.path, limit, (c) => perform(operation, new AdminCall(c, server)));
   }
   app.onError((error, c) => {

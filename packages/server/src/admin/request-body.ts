@@ -3,7 +3,7 @@ import { bodyLimit } from "hono/body-limit";
 import { AdminError, PlainAdminError } from "./admin-error.ts";
 
 /** Default maximum size of a request body, in bytes. */
-const BODY_BYTES_MAX = 1024 * 1024;
+export const BODY_BYTES_MAX: number = 1024 * 1024;
 
 /**
  * Rejects bodies that are larger than `bytesMax` with status 413, and stops reading them. Does not check requests without
