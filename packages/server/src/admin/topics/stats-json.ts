@@ -92,7 +92,6 @@ function consumerJson(
   return {
     ...deliveryRates(rates.ratesOf(consumerKey(topic, subscription.name, c))),
     ...drainingJson([draining]),
-    ...(c.drainingHashes === undefined ? {} : { drainingHashes: draining.hashes }),
     chunkedMessageRate: 0,
     avgMessagesPerEntry: c.messagesPerEntry,
     ...c.times,
@@ -109,15 +108,22 @@ function consumerJson(
     connectedSince: isoTime(c.connectedSinceMs),
     clientVersion: c.clientVersion,
     metadata: c.metadata,
-    ...keyHashRangesJson(c, subscription),
+    ...keySharingJson(c, draining, subscription),
   };
 }
 
-/** Classic Key_Shared subscriptions write each range as a string. */
-function keyHashRangesJson({ keyHashRanges }: ConsumerStats, { keySharing }: SubscriptionStats): Json {
+/** Classic Key_Shared subscriptions write each range as a string, and have no draining hashes. */
+function keySharingJson(
+  { keyHashRanges, joinedAt }: ConsumerStats,
+  { hashes }: DrainingHashes,
+  { keySharing }: SubscriptionStats,
+): Json {
   if (keyHashRanges === undefined) return {};
-  if (keySharing?.waiting === undefined) return { keyHashRangeArrays: keyHashRanges };
-  return { keyHashRanges: keyHashRanges.map(([start, end]) => `[${start}, ${end}]`) };
+  if (keySharing?.waiting === undefined) return { keyHashRangeArrays: keyHashRanges, drainingHashes: hashes };
+  return {
+    keyHashRanges: keyHashRanges.map(([start, end]) => `[${start}, ${end}]`),
+    readPositionWhenJoining: joinedAt && formatPosition(joinedAt),
+  };
 }
 
 function subscriptionJson(topic: string, s: SubscriptionStats, sources: StatsSources): Json {

@@ -30,6 +30,17 @@ describe("the statistics of a topic", () => {
     });
   });
 
+  it("show where the consumer of a classic Key_Shared subscription joined", async () => {
+    await start({ subscriptionKeySharedUseClassicPersistentImplementation: true });
+    await subscribe("t", { subType: 3 });
+    const stats = await f.ask("GET", "~/t/stats");
+    expect(stats).toHaveProperty(
+      "subscriptions.s.consumers.0.readPositionWhenJoining",
+      expect.stringMatching(/^\d+:0$/),
+    );
+    expect(stats).not.toHaveProperty("subscriptions.s.consumers.0.drainingHashes");
+  });
+
   it("say whether a cursor has a ledger", async () => {
     await start();
     await subscribe("t");
@@ -59,6 +70,15 @@ describe("the statistics of a topic", () => {
     await f.ask("POST", "~/t/subscription/empty/skip_all");
     expect(await f.status("POST", "~/t/all_subscription/expireMessages/0")).toBe(409);
     expect(await f.ask("GET", "~/t/stats")).toMatchObject({ subscriptions: { s: { msgBacklog: 0 } } });
+  });
+
+  it("show that messages expire as soon as a TTL is set", async () => {
+    await start();
+    await subscribe("t");
+    await f.publish("t", { payload: "a" });
+    await f.runtime.clock.advance(2000);
+    await f.ask("POST", "~/t/messageTTL?messageTTL=1");
+    await expect.poll(() => f.ask("GET", "~/t/stats")).toMatchObject({ subscriptions: { s: { totalMsgExpired: 1 } } });
   });
 
   it("show that a new partition gets the properties of the subscriptions", async () => {

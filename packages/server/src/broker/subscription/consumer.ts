@@ -46,6 +46,7 @@ export class DispatchedConsumer implements AttachedConsumer {
   readonly pendingAcks: PositionMap<PendingAck> = new PositionMap();
   readonly #dispatcher: Dispatcher;
   readonly #connectedSinceMs: number;
+  readonly #joinedAt: Position;
   #permits = 0;
   #permitsWhileBlocked = 0;
   #unackedMessages = 0;
@@ -67,6 +68,7 @@ export class DispatchedConsumer implements AttachedConsumer {
     this.#dispatcher = dispatcher;
     this.#epoch = options.consumerEpoch;
     this.#connectedSinceMs = subscription.context.clock.now();
+    this.#joinedAt = subscription.cursor.readPosition;
   }
 
   /** Whether messages are acknowledged individually. Only then are pending entries tracked. */
@@ -288,6 +290,7 @@ export class DispatchedConsumer implements AttachedConsumer {
       messagesPerEntry: this.#entriesOut === 0 ? 0 : Math.round(this.#messagesOut / this.#entriesOut),
       messageAckCounter: this.#messagesAcked,
       connectedSinceMs: this.#connectedSinceMs,
+      joinedAt: this.#joinedAt,
       address: options.session.remoteAddress,
       clientVersion: options.session.clientVersion,
       role: options.session.role,

@@ -106,6 +106,8 @@ export interface ConsumerStats {
   address: string;
   clientVersion: string;
   role: string | undefined;
+  /** The read position of the subscription when the consumer joined. Missing for a non-persistent topic. */
+  joinedAt?: Position;
   metadata: Readonly<Record<string, string>>;
   /** The hash ranges of a Key_Shared consumer, sorted. */
   keyHashRanges: readonly HashRange[] | undefined;
