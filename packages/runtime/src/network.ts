@@ -33,6 +33,11 @@ export interface ServerTlsOptions {
   ca?: string | Uint8Array;
   /** Whether to reject clients without a valid certificate. Default: false. */
   requireClientCertificate?: boolean;
+  /**
+   * Whether every client certificate is valid, also one that the client has signed itself. Any client can then choose
+   * its role, so use this only in tests. Default: false.
+   */
+  trustAnyClientCertificate?: boolean;
 }
 
 /** The address of a TCP port. */

@@ -8,7 +8,7 @@ import {
 import { createServer as createHttpsServer } from "node:https";
 import { type AddressInfo, createServer as createTcpServer, type Server, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import { createServer as createTlsServer, type TlsOptions } from "node:tls";
+import { createServer as createTlsServer, type TLSSocket, type TlsOptions } from "node:tls";
 import { pemText } from "../kit/pem-text.ts";
 import { type Channel, type Listener, type ListenOptions, NetworkError, type ServerTlsOptions } from "../network.ts";
 import { checkCertificates, checkIdentity } from "./check-pem.ts";
@@ -23,12 +23,24 @@ export function tlsServerOptions(tls: ServerTlsOptions): TlsOptions {
     cert,
     key,
     ...(ca === undefined ? {} : { ca, requestCert: true }),
-    rejectUnauthorized: tls.requireClientCertificate === true,
+    ...(tls.trustAnyClientCertificate === true
+      ? { requestCert: true, rejectUnauthorized: false }
+      : { rejectUnauthorized: tls.requireClientCertificate === true }),
   };
+}
+
+/** Applies `trustAnyClientCertificate`, for which Node.js has no option. */
+function applyTrust(server: Server, { tls }: ListenOptions): void {
+  if (tls?.trustAnyClientCertificate !== true) return;
+  server.prependListener("secureConnection", (socket: TLSSocket) => {
+    socket.authorized = socket.getPeerCertificate()?.raw !== undefined;
+    if (!socket.authorized && tls.requireClientCertificate === true) socket.destroy();
+  });
 }
 
 /** Opens the port of a server. Resolves when the port is open. */
 export function open(server: Server, options: ListenOptions): Promise<Listener> {
+  applyTrust(server, options);
   const sockets = new Set<Socket>();
   server.on("connection", (socket: Socket) => {
     // The event repeats for each request that asked for another protocol.

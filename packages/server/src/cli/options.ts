@@ -8,17 +8,11 @@ import type { RegionsOptions } from "../regions/region-options.ts";
 import { VERSION } from "../version.ts";
 import { CliParser } from "./cli-parser.ts";
 import { commandsHelp } from "./commands/index.ts";
-import { readCertificates, readIdentity } from "./pem-files.ts";
 import { printable } from "./printable.ts";
 import { collected, joined } from "./repeated-option.ts";
 import type { GivenSetting } from "./settings/given-settings.ts";
-import {
-  OPTION_SETTINGS,
-  type OptionSetting,
-  PLAIN_PORTS,
-  readSettings,
-  type SortedSettings,
-} from "./settings/read-settings.ts";
+import { OPTION_SETTINGS, PLAIN_PORTS, readSettings, type SortedSettings } from "./settings/read-settings.ts";
+import { tlsOptions, tlsWarnings } from "./tls-options.ts";
 import { UsageError } from "./usage-error.ts";
 
 /** The parsed command line. */
@@ -149,46 +143,6 @@ function command(): Command {
     .allowExcessArguments(false);
 }
 
-type TlsOptions = Pick<ClusterOptions, "tls" | "tlsPort" | "httpsPort">;
-
-function tlsOptions({ options }: SortedSettings, parsed: Parsed): TlsOptions {
-  const { tlsCertificateFilePath: cert, tlsKeyFilePath: key, tlsTrustCertsFilePath: ca } = options;
-  const tlsPort = parsed.tlsPort ?? portSetting(options, "brokerServicePortTls");
-  const httpsPort = parsed.httpsPort ?? portSetting(options, "webServicePortTls");
-  const requireClientCertificate = flag(options, "tlsRequireTrustedClientCertOnConnect");
-  if (cert === undefined && key === undefined) {
-    const asked = [
-      ["--tls-port", tlsPort !== undefined],
-      ["--https-port", httpsPort !== undefined],
-      ["tlsEnabled", flag(options, "tlsEnabled")],
-      ["tlsRequireTrustedClientCertOnConnect", requireClientCertificate],
-    ].find(([, isRequested]) => isRequested)?.[0];
-    if (asked === undefined) return {};
-    throw new UsageError(`${asked} needs --set tlsCertificateFilePath=FILE and --set tlsKeyFilePath=FILE`);
-  }
-  if (!cert || !key) throw new UsageError("tlsCertificateFilePath and tlsKeyFilePath must be set together");
-  if (requireClientCertificate && !ca) {
-    throw new UsageError("tlsRequireTrustedClientCertOnConnect needs --set tlsTrustCertsFilePath=FILE");
-  }
-  return {
-    tls: {
-      ...readIdentity(["tlsCertificateFilePath", cert], ["tlsKeyFilePath", key]),
-      ...(ca ? { ca: readCertificates(["tlsTrustCertsFilePath", ca]), requireClientCertificate } : {}),
-    },
-    tlsPort: tlsPort ?? 6651,
-    httpsPort: httpsPort ?? 8443,
-  };
-}
-
-/** Parses a security setting that is true or false. Accepts upper and lower case, as Pulsar does. */
-function flag(options: SortedSettings["options"], name: OptionSetting): boolean {
-  const text = options[name]?.toLowerCase() ?? "false";
-  if (text !== "true" && text !== "false") {
-    throw new UsageError(`${name} must be true or false, not ${JSON.stringify(options[name])}`);
-  }
-  return text === "true";
-}
-
 function portSetting(options: SortedSettings["options"], name: keyof SortedSettings["options"]): number | undefined {
   const text = options[name];
   if (text === undefined) return undefined;
@@ -261,6 +215,10 @@ export async function parseCommandLine(
   const sorted = await readSettings({ file: fileSettings ?? parsed.config, env, set: parsed.set, host: parsed.host });
   const { settings, warnings } = sorted;
   const { brokers, bookies = bookiesFor(settings), zones = 1, memory, controlPort, pulsarVersion } = parsed;
+  const ports = {
+    tlsPort: parsed.tlsPort ?? portSetting(sorted.options, "brokerServicePortTls"),
+    httpsPort: parsed.httpsPort ?? portSetting(sorted.options, "webServicePortTls"),
+  };
   const dataDir = parsed.dataDir?.at(-1);
   const data = dataDir === undefined ? {} : { dataDir };
   return {
@@ -274,7 +232,7 @@ export async function parseCommandLine(
       ...(memory === undefined ? {} : { memoryLimitBytes: memory * 1024 * 1024 }),
       ...(controlPort === undefined ? {} : { controlPort }),
       ...(pulsarVersion === undefined ? {} : { pulsarVersion }),
-      ...tlsOptions(sorted, parsed),
+      ...(await tlsOptions(sorted, ports)),
     },
     regions: regionsOf(parsed),
     consoleControl: parsed.consoleControl ?? dataDir === undefined,
@@ -284,6 +242,7 @@ export async function parseCommandLine(
       ...replacedValues("--data-dir", parsed.dataDir),
       ...replacedValues("--clusters", parsed.clusters),
       ...warnings,
+      ...tlsWarnings(sorted),
     ],
   };
 }

@@ -11,6 +11,11 @@ const SIZE_MAX_MB = 4;
  * cause.
  */
 export function readUserFile(option: string, path: string): string {
+  return decodeText(readUserBytes(option, path));
+}
+
+/** Reads a small binary file. Throws as `readUserFile` does. */
+export function readUserBytes(option: string, path: string): Buffer {
   // Read up to the limit, because pipes and devices have no size.
   const bytes = Buffer.allocUnsafe(SIZE_MAX_MB * 2 ** 20 + 1);
   let length = 0;
@@ -26,5 +31,5 @@ export function readUserFile(option: string, path: string): string {
     if (file !== undefined) closeSync(file);
   }
   if (length === bytes.length) throw new UsageError(printable(`${option}: ${path} is larger than ${SIZE_MAX_MB} MB`));
-  return decodeText(bytes.subarray(0, length));
+  return bytes.subarray(0, length);
 }

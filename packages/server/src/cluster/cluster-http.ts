@@ -49,8 +49,8 @@ export interface ClusterHttpOptions {
   control: () => HttpHandler | undefined;
 }
 
-function rolesOf({ role, originalRole }: HttpContext): ClientRoles {
-  return { role, originalRole };
+function rolesOf({ role, originalRole, roles }: HttpContext): ClientRoles {
+  return { role, originalRole, roles };
 }
 
 /** Answers the HTTP requests of a cluster. */

@@ -174,7 +174,7 @@ describe("a cluster", () => {
     [{ settings: { authorizationEnabled: true } }, /^authorizationEnabled needs authenticationEnabled$/],
     [
       { settings: { authenticationEnabled: true, authenticationProviders: `${AUTH}.AuthenticationProviderTls` } },
-      /^AuthenticationProviderTls needs the authorities .*\(tls\.ca\)$/,
+      /^AuthenticationProviderTls needs TLS, with the authorities .*\(tls\.ca\)$/,
     ],
     [{ settings: { maxMessageSize: "big" } }, /^settings\.maxMessageSize must be an integer from 1 /],
     [{ settings: { allowAutoTopicCreation: "yes" } }, /must be true or false, not "yes"$/],

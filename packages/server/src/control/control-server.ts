@@ -69,21 +69,27 @@ export class ControlServer implements ClusterControl {
       },
     });
     url = `http://${options.advertisedAddress}:${listener.port}`;
-    return new ControlServer(url, listener, resources, async (request, { role, originalRole, remoteAddress }) => {
-      const refusal = onlyConsole(request.headers);
-      if (refusal !== undefined) return refusal;
-      const { pathname, search, origin } = new URL(request.url);
-      const answer = api(new Request(`${origin}${pathname.replace(/^\/control/, "")}${search}`, request), {
-        role,
-        originalRole,
-        isLocal: isLocalAddress(remoteAddress) && !isForwarded(request.headers),
-        isAnonymous: role === options.settings.anonymousUserRole,
-      });
-      // Labs have clusters of their own, so they never close this port.
-      const isAwaited = pathname === "/control/wait" || pathname.startsWith("/control/labs/");
-      if (request.method === "GET" || isAwaited) return answer;
-      return Promise.race([answer, unfinished(time)]);
-    });
+    return new ControlServer(
+      url,
+      listener,
+      resources,
+      async (request, { role, originalRole, roles, remoteAddress }) => {
+        const refusal = onlyConsole(request.headers);
+        if (refusal !== undefined) return refusal;
+        const { pathname, search, origin } = new URL(request.url);
+        const answer = api(new Request(`${origin}${pathname.replace(/^\/control/, "")}${search}`, request), {
+          role,
+          originalRole,
+          roles,
+          isLocal: isLocalAddress(remoteAddress) && !isForwarded(request.headers),
+          isAnonymous: role === options.settings.anonymousUserRole,
+        });
+        // Labs have clusters of their own, so they never close this port.
+        const isAwaited = pathname === "/control/wait" || pathname.startsWith("/control/labs/");
+        if (request.method === "GET" || isAwaited) return answer;
+        return Promise.race([answer, unfinished(time)]);
+      },
+    );
   }
 
   /** Closes the port and disposes of the resources. */

@@ -1,5 +1,5 @@
 import { fromBase64 } from "@pulsewire/runtime";
-import type { AuthenticatingPeer, Authenticator } from "../broker/auth/authenticator.ts";
+import type { AuthenticatingPeer, Authentication, Authenticator } from "../broker/auth/authenticator.ts";
 import type { ClientRoles } from "../broker/auth/authorizer.ts";
 import { clientRoles } from "../broker/auth/original-role.ts";
 import type { Broker } from "../broker/broker.ts";
@@ -11,7 +11,7 @@ export interface Credentials {
 }
 
 /** The role of an authenticated client, or the reason why the request is rejected. */
-export type RequestAuthentication = { role: string } | { refusal: string };
+export type RequestAuthentication = Pick<Authentication, "role" | "roles"> | { refusal: string };
 
 /**
  * Authenticates a request by the headers that Pulsar's clients send: `Authorization` and `X-Pulsar-Auth-Method-Name`.
@@ -30,8 +30,8 @@ export async function authenticateRequest(
     if ("challenge" in outcome) {
       return { refusal: `Authentication with ${method} needs several steps, which HTTP does not support` };
     }
-    const { role, expiresAtMs = Number.POSITIVE_INFINITY } = outcome;
-    return expiresAtMs > now ? { role } : { refusal: "The credentials have expired" };
+    const { role, roles, expiresAtMs = Number.POSITIVE_INFINITY } = outcome;
+    return expiresAtMs > now ? { role, roles } : { refusal: "The credentials have expired" };
   } catch (error) {
     return { refusal: error instanceof Error ? error.message : String(error) };
   }
@@ -50,7 +50,8 @@ export async function authenticatedClient(
   const client = await authenticateRequest(authenticator, headers, peer, clock.now());
   if ("refusal" in client) return unauthorized(client.refusal);
   try {
-    return clientRoles(settings, client.role, headers.get("x-original-principal") ?? undefined);
+    const named = clientRoles(settings, client.role, headers.get("x-original-principal") ?? undefined);
+    return client.roles === undefined ? named : { ...named, roles: client.roles };
   } catch (error) {
     return unauthorized((error as Error).message);
   }

@@ -24,3 +24,17 @@ it.each<[string, AuthenticationOutcome]>([
   await clock.advance(100_000);
   expect(events).toEqual([]);
 });
+
+it("rejects refreshed credentials that list other roles", async () => {
+  const lists = [["a", "b"], ["b", "a"], ["a"]];
+  const authenticator = { authenticate: async () => ({ role: "app", roles: lists.shift() }) };
+  const round = new AuthenticationRound(
+    { channel: {} } as AuthenticatedConnection,
+    authenticator,
+    new ManualClock(),
+    1000,
+  );
+  const judge = (): Promise<unknown> => round.judge({ method: "token", data: new Uint8Array(0) });
+  expect([await judge(), await judge()]).toEqual(["app", "app"]);
+  await expect(judge()).rejects.toThrow("different role");
+});

@@ -38,7 +38,7 @@ export class AuthenticationRound {
   #method = "none";
   #expiry: Timer | undefined;
   #unanswered: Timer | undefined;
-  #role: string | undefined;
+  #accepted: Authentication | undefined;
   #originalExpiry: Timer | undefined;
   #stopped = false;
 
@@ -53,6 +53,11 @@ export class AuthenticationRound {
     this.#authenticator = authenticator;
     this.#clock = clock;
     this.#answerTimeoutMs = answerTimeoutMs;
+  }
+
+  /** The roles whose permissions the client has, if its credentials list them. */
+  get roles(): readonly string[] | undefined {
+    return this.#accepted?.roles;
   }
 
   /**
@@ -71,9 +76,9 @@ export class AuthenticationRound {
       this.#challenge((outcome as { challenge: Uint8Array }).challenge);
       return undefined;
     }
-    if (this.#role !== undefined && this.#role !== accepted.role)
+    if (this.#accepted !== undefined && !haveSameRoles(this.#accepted, accepted))
       throw new Error("the refreshed credentials belong to a different role");
-    this.#role = accepted.role;
+    this.#accepted = accepted;
     this.#unanswered?.cancel();
     this.#expiry?.cancel();
     if (accepted.expiresAtMs !== undefined) this.#awaitExpiry(accepted.expiresAtMs);
@@ -123,6 +128,11 @@ export class AuthenticationRound {
       this.#connection.fail("the client did not answer an authentication challenge in time"),
     );
   }
+}
+
+function haveSameRoles(a: Authentication, b: Authentication): boolean {
+  const rolesOf = ({ role, roles = [role] }: Authentication): string => JSON.stringify([...roles].sort());
+  return a.role === b.role && rolesOf(a) === rolesOf(b);
 }
 
 function acceptedOf(outcome: AuthenticationOutcome): Authentication | undefined {

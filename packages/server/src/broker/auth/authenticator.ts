@@ -4,6 +4,8 @@ import type { Transport } from "@pulsewire/runtime";
 export interface Authentication {
   /** The role of the client. */
   role: string;
+  /** The roles whose permissions the client has. Any of them is enough. Default: `role`. */
+  roles?: readonly string[] | undefined;
   /**
    * When the credentials expire, in ms since 1970. The broker then requests new credentials from the client. Default:
    * never.

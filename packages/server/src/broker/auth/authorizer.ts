@@ -70,6 +70,10 @@ export interface ClientRoles {
   readonly role: string | undefined;
   /** The role of the client behind a proxy. `role` is then the proxy's. Both need the permission. */
   readonly originalRole?: string | undefined;
+  /** The roles whose permissions apply instead of those of `role`. Any of them is enough. */
+  readonly roles?: readonly string[] | undefined;
+  /** The same for `originalRole`. */
+  readonly originalRoles?: readonly string[] | undefined;
 }
 
 /** Decides which operations a client can perform. Applies to the binary protocol, WebSocket and the admin REST API. */
@@ -86,14 +90,39 @@ export const ALLOW_ALL: Authorizer = { authorize: () => true };
 /** Returns whether a client can perform an action. Behind a proxy, the proxy needs the permission too. */
 export function isAllowed(
   authorizer: Authorizer,
-  { role, originalRole }: ClientRoles,
+  { role, originalRole, roles, originalRoles }: ClientRoles,
   action: Action,
   resource: Resource,
 ): boolean | Promise<boolean> {
-  const verdict = authorizer.authorize(role, action, resource);
+  const verdict =
+    roles === undefined
+      ? authorizer.authorize(role, action, resource)
+      : isAnyAllowed(authorizer, roles, action, resource);
   if (originalRole === undefined || verdict === false) return verdict;
-  const original = authorizer.authorize(originalRole, action, resource);
+  const original =
+    originalRoles === undefined
+      ? authorizer.authorize(originalRole, action, resource)
+      : isAnyAllowed(authorizer, originalRoles, action, resource);
   return verdict === true ? original : Promise.all([verdict, original]).then((both) => both.every(Boolean));
+}
+
+async function isAnyAllowed(
+  authorizer: Authorizer,
+  roles: readonly string[],
+  action: Action,
+  resource: Resource,
+): Promise<boolean> {
+  const errors: unknown[] = [];
+  for (const role of roles) {
+    try {
+      if (await authorizer.authorize(role, action, resource)) return true;
+    } catch (error) {
+      // An authorizer can throw its reason for one role, and still allow the next.
+      errors.push(error);
+    }
+  }
+  if (errors.length > 0) throw errors[0];
+  return false;
 }
 
 /**

@@ -122,7 +122,17 @@ describe("basic authentication", () => {
     }
   });
 
-  it("rejects other hashes than those of htpasswd -m", async () => {
+  it("accepts the hashes of crypt", async () => {
+    // Created with the C library's crypt.
+    const basicAuthConf = `data:,${encodeURIComponent("old:xyqKJ.9q7t1rI")}`;
+    const auth = await authenticator({ authenticationProviders: `${PROVIDERS}Basic`, basicAuthConf });
+    expect([await roleOf(auth, "basic", "old:sécret"), await roleOf(auth, "basic", "old:secret")]).toEqual([
+      "old",
+      undefined,
+    ]);
+  });
+
+  it("rejects other hashes than those of htpasswd -m and -d", async () => {
     const basicAuthConf = `data:,${encodeURIComponent(`${users}new:$2y$05$abc`)}`;
     const starting = authenticator({ authenticationProviders: `${PROVIDERS}Basic`, basicAuthConf });
     await expect(starting).rejects.toThrow(/the hash in line 3 is not supported; create it with "htpasswd -m"/);

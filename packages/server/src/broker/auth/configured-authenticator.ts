@@ -79,7 +79,12 @@ class ConfiguredAuthenticator implements Authenticator {
       throw new Error(method === "none" ? "no credentials" : `the method ${JSON.stringify(method)} is not accepted`);
     } catch (error) {
       this.#onRejected(`Rejected the client ${peer.remoteAddress}: ${(error as Error).message}`);
-      throw new BrokerError(ServerError.AuthenticationError, "Failed to authenticate");
+      const hasCredentials = method === "tls" ? peer.peerCertificate !== undefined : method !== "none";
+      const isMissing = peer.transport === "http" && !hasCredentials;
+      throw new BrokerError(
+        ServerError.AuthenticationError,
+        isMissing ? "Authentication required" : "Failed to authenticate",
+      );
     }
   }
 }

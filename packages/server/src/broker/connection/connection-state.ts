@@ -1,14 +1,11 @@
 import type { CommandConnect, FeatureFlags } from "@pulsewire/protocol";
+import type { ClientRoles } from "../auth/authorizer.ts";
 
-/** What a client reported in CONNECT. */
-export interface ClientInfo {
+/** What a client reported in CONNECT, and its roles. */
+export interface ClientInfo extends ClientRoles {
   protocolVersion: number;
   clientVersion: string;
   features: FeatureFlags;
-  /** The authenticated role. Undefined without authentication. */
-  role: string | undefined;
-  /** The role of the client if `role` is a proxy's. */
-  originalRole?: string | undefined;
 }
 
 /**

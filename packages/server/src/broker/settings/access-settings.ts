@@ -1,5 +1,9 @@
 import { count, flag, list, type SettingTable, text } from "../../setting-table.ts";
 
+const AUTHORIZATION = "org.apache.pulsar.broker.authorization";
+const ONE_ROLE: string = `${AUTHORIZATION}.PulsarAuthorizationProvider`;
+export const SEVERAL_ROLES: string = `${AUTHORIZATION}.MultiRolesTokenAuthorizationProvider`;
+
 /** Settings that control who can use a cluster, with Pulsar's names. */
 export interface AccessSettings {
   /** Requires clients to authenticate. Default: false. */
@@ -21,7 +25,7 @@ export interface AccessSettings {
   tokenPublicKey: string;
   /** The algorithm of `tokenPublicKey`, such as `RS256` or `ES256`. Default: `RS256`. */
   tokenPublicAlg: string;
-  /** The claim of a token that contains the role. Default: `sub`. */
+  /** The claim of a token that contains the role. Default: none, which means `sub`. */
   tokenAuthClaim: string;
   /** The claim of a token that contains its audience. Default: none, so tokens for any audience are valid. */
   tokenAudienceClaim: string;
@@ -35,6 +39,11 @@ export interface AccessSettings {
   authenticateMetricsEndpoint: boolean;
   /** Checks the permissions of clients. Default: false. */
   authorizationEnabled: boolean;
+  /**
+   * With `MultiRolesTokenAuthorizationProvider`, a token has the permissions of all roles in its claim `tokenAuthClaim`,
+   * or in `roles` without that setting. Default: `PulsarAuthorizationProvider`, for one role.
+   */
+  authorizationProvider: string;
   /** Roles that can do everything. Default: none. */
   superUserRoles: readonly string[];
   /**
@@ -54,13 +63,14 @@ export const ACCESS_SETTINGS: SettingTable<AccessSettings> = {
   tokenSecretKey: [text, ""],
   tokenPublicKey: [text, ""],
   tokenPublicAlg: [text, "RS256"],
-  tokenAuthClaim: [text, "sub"],
+  tokenAuthClaim: [text, ""],
   tokenAudienceClaim: [text, ""],
   tokenAudience: [text, ""],
   tokenAllowedClockSkewSeconds: [count, 0],
   basicAuthConf: [text, ""],
   authenticateMetricsEndpoint: [flag, false],
   authorizationEnabled: [flag, false],
+  authorizationProvider: [{ kind: "choice", of: [ONE_ROLE, SEVERAL_ROLES] }, ONE_ROLE],
   superUserRoles: [list, []],
   proxyRoles: [list, []],
   authenticateOriginalAuthData: [flag, false],

@@ -10,7 +10,6 @@ import { UsageError } from "../usage-error.ts";
 const UNSUPPORTED: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries<readonly string[]>({
     athenzDomainNames: [],
-    authorizationProvider: ["org.apache.pulsar.broker.authorization.PulsarAuthorizationProvider"],
     bookieAuthProviderFactoryClass: ["null"],
     bookkeeperClientAuthenticationPlugin: [],
     bookkeeperTLSClientAuthentication: [],
@@ -24,7 +23,6 @@ const UNSUPPORTED: ReadonlyMap<string, readonly string[]> = new Map(
     strictAuthMethod: [],
     tlsCiphers: [],
     tlsClientAuthentication: [],
-    tlsEnabledWithKeyStore: [],
     tlsFactoryClassName: [],
     tlsProtocols: [],
     tokenSettingPrefix: [],
@@ -45,6 +43,7 @@ export const SECURITY_NAMES: ReadonlySet<string> = new Set([
   "encryptionRequireOnProducer",
   "tlsCertificateFilePath",
   "tlsEnabled",
+  "tlsEnabledWithKeyStore",
   "tlsKeyFilePath",
   "tlsRequireTrustedClientCertOnConnect",
   "tlsTrustCertsFilePath",

@@ -48,7 +48,7 @@ const OWN_FLAGS: readonly string[] = [
 ];
 
 const BOOKIES_MAX = 256;
-const KEY_SETTING = /^(tls\w+FilePath|token(Secret|Public)Key|basicAuthConf)$/;
+const KEY_SETTING = /^(tls\w+FilePath|tls(Key|Trust)Store|token(Secret|Public)Key|basicAuthConf)$/;
 
 interface Flags {
   config?: string[];

@@ -14,8 +14,10 @@ export async function authenticatorOf(
     if (settings.authorizationEnabled) throw new TypeError("authorizationEnabled needs authenticationEnabled");
     return undefined;
   }
-  if (settings.authenticationProviders.some((name) => name.endsWith("Tls")) && tls?.ca === undefined) {
-    throw new TypeError("AuthenticationProviderTls needs the authorities that sign client certificates (tls.ca)");
+  if (settings.authenticationProviders.some((name) => name.endsWith("Tls")) && tls === undefined) {
+    throw new TypeError(
+      "AuthenticationProviderTls needs TLS, with the authorities that sign client certificates (tls.ca)",
+    );
   }
   const { configuredAuthenticator } = await import("../../broker/auth/configured-authenticator.ts");
   return configuredAuthenticator(settings, { now: () => clock.now(), readFile }, onClientRejected);

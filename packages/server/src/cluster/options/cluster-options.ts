@@ -17,6 +17,8 @@ export interface HttpContext {
   readonly role: string | undefined;
   /** The role of the client if `role` is a proxy's. Undefined without a proxy. */
   readonly originalRole?: string | undefined;
+  /** The roles whose permissions apply instead of those of `role`, if the credentials list several. */
+  readonly roles?: readonly string[] | undefined;
 }
 
 /** Answers HTTP requests. */

@@ -7,6 +7,10 @@ import { type KeySource, readKeySource } from "./key-source.ts";
 /** Maximum size of a user name with its password, in bytes. Hashing a long password would block all other clients. */
 const CREDENTIALS_BYTES_MAX = 1024;
 
+const MD5_HASH = /^\$apr1\$[^$]+\$[^$]+$/;
+/** The hash of `htpasswd -d`: two characters of salt, and the result of DES for the first 8 bytes of the password. */
+const CRYPT_HASH = /^[./\dA-Za-z]{13}$/;
+
 /** Matches no password. */
 const NO_HASH = "$apr1$aaaaaaaa$";
 
@@ -29,7 +33,7 @@ export async function createBasicProvider(
       const colon = credentials.indexOf(":");
       const hash = hashes.get(credentials.slice(0, colon));
       // Hash the password of an unknown user too. The time would otherwise reveal which users exist.
-      const isRight = matches(credentials.slice(colon + 1), hash ?? NO_HASH);
+      const isRight = await matches(credentials.slice(colon + 1), hash ?? NO_HASH);
       if (colon < 0 || hash === undefined || !isRight) throw new Error("unknown user or wrong password");
       return { role: credentials.slice(0, colon) };
     },
@@ -49,7 +53,7 @@ function parseUsers({ name, bytes }: KeySource): ReadonlyMap<string, string> {
       const hint = index === 0 && name === "basicAuthConf" ? ". If the value is a path, the file does not exist" : "";
       throw new TypeError(`${name}: line ${index + 1} is not "user:hash"${hint}`);
     }
-    if (!/^\$apr1\$[^$]+\$[^$]+$/.test(hash)) {
+    if (!MD5_HASH.test(hash) && !CRYPT_HASH.test(hash)) {
       throw new TypeError(`${name}: the hash in line ${index + 1} is not supported; create it with "htpasswd -m"`);
     }
     hashes.set(user, hash);
@@ -58,10 +62,20 @@ function parseUsers({ name, bytes }: KeySource): ReadonlyMap<string, string> {
 }
 
 /** Compares the hash of a password in a time that does not depend on the password. */
-function matches(password: string, hash: string): boolean {
-  // The library hashes one byte for each character, and Pulsar hashes UTF-8.
-  const [a, b] = [apacheMd5(String.fromCharCode(...new TextEncoder().encode(password)), hash), hash];
+async function matches(password: string, hash: string): Promise<boolean> {
+  const [a, b] = [await hashLike(hash, new TextEncoder().encode(password)), hash];
   let difference = a.length ^ b.length;
   for (let i = 0; i < b.length; i++) difference |= a.charCodeAt(i) ^ b.charCodeAt(i);
   return difference === 0;
+}
+
+/** Hashes a password in UTF-8, as Pulsar does, with the method and the salt of another hash. */
+async function hashLike(hash: string, password: Uint8Array): Promise<string> {
+  // The library hashes one byte for each character.
+  if (!CRYPT_HASH.test(hash)) return apacheMd5(String.fromCharCode(...password), hash);
+  try {
+    return (await import("unix-crypt-td-js")).default([...password], hash.slice(0, 2));
+  } catch (cause) {
+    throw new Error("the password cannot be hashed with crypt", { cause });
+  }
 }

@@ -1,6 +1,6 @@
 import { decodeText, pemText, toBase64 } from "@pulsewire/runtime";
 import { type CryptoKey, errors, importSPKI, type JWTPayload, jwtVerify } from "jose";
-import type { AccessSettings } from "../../settings/access-settings.ts";
+import { type AccessSettings, SEVERAL_ROLES } from "../../settings/access-settings.ts";
 import type { Authentication } from "../authenticator.ts";
 import type { AuthenticationProvider, ProviderRuntime } from "./authentication-provider.ts";
 import { type KeySource, readKeySource } from "./key-source.ts";
@@ -73,11 +73,20 @@ async function verified(
 }
 
 function authenticationOf(payload: JWTPayload, settings: AccessSettings): Authentication {
-  const claim = payload[settings.tokenAuthClaim];
-  const role = Array.isArray(claim) ? claim[0] : claim;
-  if (typeof role !== "string" || role === "") throw new Error(`the token has no role in "${settings.tokenAuthClaim}"`);
-  if (payload.exp === undefined) return { role };
-  return { role, expiresAtMs: (payload.exp + settings.tokenAllowedClockSkewSeconds) * 1000 };
+  const name = settings.tokenAuthClaim || "sub";
+  const [role] = [payload[name]].flat();
+  if (typeof role !== "string" || role === "") throw new Error(`the token has no role in "${name}"`);
+  return {
+    role,
+    ...(settings.authorizationProvider === SEVERAL_ROLES ? { roles: rolesOf(payload, role, settings) } : {}),
+    ...(payload.exp === undefined ? {} : { expiresAtMs: (payload.exp + settings.tokenAllowedClockSkewSeconds) * 1000 }),
+  };
+}
+
+/** As in Pulsar, a role that the claim does not list counts only if it is a super user. */
+function rolesOf(payload: JWTPayload, role: string, { tokenAuthClaim, superUserRoles }: AccessSettings): string[] {
+  const listed = [payload[tokenAuthClaim || "roles"]].flat().filter((one) => typeof one === "string");
+  return [...new Set(superUserRoles.includes(role) ? [role, ...listed] : listed)];
 }
 
 function checkAudience(found: unknown, claim: string, wanted: string): void {

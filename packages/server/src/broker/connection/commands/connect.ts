@@ -39,7 +39,8 @@ export async function judge(connection: BrokerConnection, verdict: Promise<strin
     const role = await verdict;
     const { state } = connection;
     if (role === undefined || state.kind !== "connecting") return;
-    completeHandshake(connection, state.connect, await rolesOf(connection, state.connect, role));
+    const client = await rolesOf(connection, state.connect, role);
+    completeHandshake(connection, state.connect, { ...client, roles: connection.authentication?.roles });
   } catch (error) {
     refuse(connection, error);
   }
@@ -63,7 +64,7 @@ async function rolesOf(connection: BrokerConnection, body: CommandConnect, role:
   }
   if (typeof outcome === "string") return clientRoles(settings, role, outcome);
   if (outcome.expiresAtMs !== undefined) connection.authentication?.endAt(outcome.expiresAtMs);
-  return clientRoles(settings, role, outcome.role);
+  return { ...clientRoles(settings, role, outcome.role), originalRoles: outcome.roles };
 }
 
 function route(connection: BrokerConnection, address: string): boolean {

@@ -1,0 +1,108 @@
+import type { ServerTlsOptions } from "@pulsewire/runtime";
+import type { ClusterOptions } from "../cluster/options/cluster-options.ts";
+import type { KeyStoreFile } from "./key-stores.ts";
+import { readCertificates, readIdentity } from "./pem-files.ts";
+import type { OptionSetting, SortedSettings } from "./settings/read-settings.ts";
+import { UsageError } from "./usage-error.ts";
+
+type Options = SortedSettings["options"];
+type Certificates = Pick<ServerTlsOptions, "cert" | "key" | "ca">;
+
+/** The ports of TLS that the user has chosen. */
+interface Ports {
+  readonly tlsPort: number | undefined;
+  readonly httpsPort: number | undefined;
+}
+
+/** Reads the certificates that the settings name. Rejects with a `UsageError` or a `TypeError`. */
+export async function tlsOptions(
+  { options }: SortedSettings,
+  { tlsPort, httpsPort }: Ports,
+): Promise<Pick<ClusterOptions, "tls" | "tlsPort" | "httpsPort">> {
+  const requireClientCertificate = flag(options, "tlsRequireTrustedClientCertOnConnect");
+  const trustAnyClientCertificate = flag(options, "tlsAllowInsecureConnection");
+  const certificates = flag(options, "tlsEnabledWithKeyStore") ? await fromKeyStores(options) : fromPemFiles(options);
+  if (certificates === undefined) {
+    const asked = [
+      ["--tls-port", tlsPort !== undefined],
+      ["--https-port", httpsPort !== undefined],
+      ["tlsEnabled", flag(options, "tlsEnabled")],
+      ["tlsRequireTrustedClientCertOnConnect", requireClientCertificate],
+    ].find(([, isRequested]) => isRequested)?.[0];
+    if (asked === undefined) return {};
+    if (options.tlsKeyStore !== undefined) throw new UsageError("tlsKeyStore needs --set tlsEnabledWithKeyStore=true");
+    throw new UsageError(`${asked} needs --set tlsCertificateFilePath=FILE and --set tlsKeyFilePath=FILE`);
+  }
+  const asksClients = certificates.ca !== undefined || trustAnyClientCertificate;
+  if (requireClientCertificate && !asksClients) {
+    throw new UsageError(`tlsRequireTrustedClientCertOnConnect needs --set ${trustSetting(options)}=FILE`);
+  }
+  return {
+    tls: {
+      ...certificates,
+      ...(asksClients ? { requireClientCertificate } : {}),
+      ...(trustAnyClientCertificate ? { trustAnyClientCertificate } : {}),
+    },
+    tlsPort: tlsPort ?? 6651,
+    httpsPort: httpsPort ?? 8443,
+  };
+}
+
+/** Returns the warnings about valid settings of TLS that probably do not do what the user wants. */
+export function tlsWarnings({ options, settings }: SortedSettings): string[] {
+  const hasStores = flag(options, "tlsEnabledWithKeyStore");
+  const others: OptionSetting[] = hasStores
+    ? ["tlsCertificateFilePath", "tlsKeyFilePath", "tlsTrustCertsFilePath"]
+    : ["tlsKeyStore", "tlsTrustStore"];
+  const warnings = others
+    .filter((name) => options[name] !== undefined)
+    .map((name) => `${name} has no effect, because tlsEnabledWithKeyStore is ${hasStores}.`);
+  const takesRoles =
+    /true/i.test(settings.authenticationEnabled ?? "") && /Tls\b/.test(settings.authenticationProviders ?? "");
+  if (flag(options, "tlsAllowInsecureConnection")) {
+    const consequence = takesRoles ? ", so any client can choose its role" : "";
+    warnings.push(`With tlsAllowInsecureConnection, the server trusts all certificates of clients${consequence}.`);
+  } else if (takesRoles && options[trustSetting(options)] === undefined) {
+    warnings.push(`AuthenticationProviderTls rejects all clients, because ${trustSetting(options)} is not set.`);
+  }
+  return warnings;
+}
+
+function trustSetting(options: Options): OptionSetting {
+  return flag(options, "tlsEnabledWithKeyStore") ? "tlsTrustStore" : "tlsTrustCertsFilePath";
+}
+
+function fromPemFiles(options: Options): Certificates | undefined {
+  const { tlsCertificateFilePath: cert, tlsKeyFilePath: key, tlsTrustCertsFilePath: ca } = options;
+  if (cert === undefined && key === undefined) return undefined;
+  if (!cert || !key) throw new UsageError("tlsCertificateFilePath and tlsKeyFilePath must be set together");
+  return {
+    ...readIdentity(["tlsCertificateFilePath", cert], ["tlsKeyFilePath", key]),
+    ...(ca ? { ca: readCertificates(["tlsTrustCertsFilePath", ca]) } : {}),
+  };
+}
+
+async function fromKeyStores(options: Options): Promise<Certificates> {
+  const { tlsKeyStore: keys, tlsTrustStore: trusted } = options;
+  if (keys === undefined) throw new UsageError("tlsEnabledWithKeyStore needs --set tlsKeyStore=FILE");
+  const { readStoredCertificates, readStoredIdentity } = await import("./key-stores.ts");
+  const file = (setting: KeyStoreFile["setting"], path: string): KeyStoreFile => ({
+    setting,
+    path,
+    type: options[`${setting}Type`],
+    password: options[`${setting}Password`],
+  });
+  return {
+    ...(await readStoredIdentity(file("tlsKeyStore", keys))),
+    ...(trusted ? { ca: await readStoredCertificates(file("tlsTrustStore", trusted)) } : {}),
+  };
+}
+
+/** Parses a security setting that is true or false. Accepts upper and lower case, as Pulsar does. */
+function flag(options: Options, name: OptionSetting): boolean {
+  const text = options[name]?.toLowerCase() ?? "false";
+  if (text !== "true" && text !== "false") {
+    throw new UsageError(`${name} must be true or false, not ${JSON.stringify(options[name])}`);
+  }
+  return text === "true";
+}
