@@ -33,6 +33,7 @@ interface ServerTlsOptions {
     key: string | Uint8Array;
     ca?: string | Uint8Array | undefined;
     requireClientCertificate?: boolean | undefined;
+    trustAnyClientCertificate?: boolean | undefined;
 }
 interface TcpAddress {
     transport: "tcp";

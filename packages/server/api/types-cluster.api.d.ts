@@ -177,6 +177,7 @@ interface ServerTlsOptions {
     key: string | Uint8Array;
     ca?: string | Uint8Array | undefined;
     requireClientCertificate?: boolean | undefined;
+    trustAnyClientCertificate?: boolean | undefined;
 }
 interface TcpAddress {
     transport: "tcp";
@@ -426,6 +427,7 @@ interface BrokerUrls {
 }
 interface Authentication {
     role: string;
+    roles?: readonly string[] | undefined;
     expiresAtMs?: number | undefined;
 }
 type AuthenticationOutcome = string | Authentication | {
@@ -530,6 +532,7 @@ interface AccessSettings {
     basicAuthConf: string;
     authenticateMetricsEndpoint: boolean;
     authorizationEnabled: boolean;
+    authorizationProvider: string;
     superUserRoles: readonly string[];
     proxyRoles: readonly string[];
     authenticateOriginalAuthData: boolean;
@@ -808,6 +811,7 @@ interface HttpContext {
     readonly remoteAddress: string;
     readonly role: string | undefined;
     readonly originalRole?: string | undefined;
+    readonly roles?: readonly string[] | undefined;
 }
 type HttpHandler = (request: Request, context: HttpContext) => Promise<Response>;
 interface AllSettings extends BrokerSettings, BookieSettings, BookKeeperClientSettings, AutoRecoverySettings {
