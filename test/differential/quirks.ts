@@ -37,7 +37,7 @@ export const QUIRKS: readonly Quirk[] = [
   },
   {
     name: "a Shared subscription that moves back does not redeliver messages of a batch that were acknowledged one by one",
-    differsWith: (rules) => rules.keepsBatchIndexes,
+    differsWith: (rules) => rules.hasTransactions,
     isMetBy: (step, model) => isMove(step) && !model.singleActive && model.hasPartlyAcknowledgedEntry,
     reproduction: {
       walk: { type: "Shared" },

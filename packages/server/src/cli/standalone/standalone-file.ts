@@ -1,4 +1,5 @@
 import { BROKER_SETTINGS } from "../../broker/settings/broker-settings.ts";
+import { PULSAR_VERSIONS, profileOf } from "../../broker/settings/profiles.ts";
 import { STORAGE_SETTINGS } from "../../cluster/options/storage-settings.ts";
 import { UNUSED_SETTINGS } from "../settings/pulsar-settings.ts";
 import { OPTION_SETTINGS } from "../settings/read-settings.ts";
@@ -16,6 +17,7 @@ const STANDALONE: Readonly<Record<string, string>> = {
   managedLedgerDefaultAckQuorum: "1",
   loadBalancerEnabled: "false",
   journalSyncData: "false",
+  webSocketServiceEnabled: "true",
   ...PULSAR_DEFAULTS,
 };
 
@@ -25,9 +27,12 @@ const STANDALONE: Readonly<Record<string, string>> = {
  */
 export function standaloneFile(): string {
   const tables = { ...BROKER_SETTINGS, ...STORAGE_SETTINGS };
+  // A value in the file would replace the default of the chosen version.
+  const ofVersions = PULSAR_VERSIONS.flatMap((pulsarVersion) => Object.keys(profileOf({ pulsarVersion }).settings));
   const withEffect = new Map<string, unknown>([
     ...OPTION_SETTINGS.map((name) => [name, ""] as const),
     ...Object.entries<readonly [unknown, unknown]>(tables).map(([name, [, byDefault]]) => [name, byDefault] as const),
+    ...["pulsarVersion", ...ofVersions].map((name) => [name, ""] as const),
     ...Object.entries(STANDALONE),
   ]);
   const others = [...new Set([...SECURITY_NAMES, ...UNUSED_SETTINGS.keys()])].filter((name) => !withEffect.has(name));

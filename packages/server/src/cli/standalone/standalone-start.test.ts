@@ -31,6 +31,16 @@ it("starts from the image's file without a warning, and with Pulsar's defaults",
   });
 });
 
+it("takes the defaults of a chosen version despite the image's file", async () => {
+  const { settings } = await started(standaloneFile(), ["--pulsar-version", "3.2"]);
+  expect(settings).toMatchObject({
+    pulsarVersion: "3.2",
+    acknowledgmentAtBatchIndexLevelEnabled: false,
+    webSocketServiceEnabled: true,
+  });
+  await expect(started("", ["--pulsar-version", "3.1"])).rejects.toThrow("must be one of 2.10, 3.0, 3.2, 4.0");
+});
+
 it("stays private outside a container", async () => {
   const options = await started(standaloneFile());
   expect(options).toMatchObject({ host: "127.0.0.1", allowedHosts: [], warnings: [] });

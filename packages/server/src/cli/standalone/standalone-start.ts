@@ -43,6 +43,7 @@ const OWN_FLAGS: readonly string[] = [
   "--tls-port",
   "--https-port",
   "--host",
+  "--pulsar-version",
   "--seed",
   "--set",
 ];
