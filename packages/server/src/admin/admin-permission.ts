@@ -32,7 +32,8 @@ export async function requirePermission(permission: Permission, call: AdminCall)
     await requireAccess(call.server.authorizer, call.c.env, access.action, access.resource);
   } catch (error) {
     const { settings, resources } = call.context;
-    const tenant = access.resource.type === "cluster" ? undefined : call.c.req.param("tenant");
+    const { type } = access.resource;
+    const tenant = type === "topic" || type === "namespace" ? call.c.req.param("tenant") : undefined;
     if (!settings.authorizationEnabled || tenant === undefined || (await resources.tenants.get(tenant))) throw error;
     throw new AdminError(404, "Tenant does not exist", { cause: error });
   }

@@ -12,6 +12,7 @@ export type LedgerClient = Pick<
   | "closeLedger"
   | "deleteLedger"
   | "readerOf"
+  | "countWritableBookies"
 >;
 
 /** Numbers of operations on ledgers that have started but not ended. */
@@ -61,6 +62,10 @@ export class CountingLedgerClient implements LedgerClient {
 
   deleteLedger(ledgerId: number): Promise<void> {
     return this.#count("deleted", this.#client.deleteLedger(ledgerId));
+  }
+
+  countWritableBookies(): Promise<number> {
+    return this.#client.countWritableBookies();
   }
 
   readerOf(writer: LedgerWriter): ReturnType<LedgerClient["readerOf"]> {

@@ -210,8 +210,15 @@ export class LogManagedLedger extends ReadableLedger implements ManagedLedger {
     return this.#entries.read(ledgerId, first, last);
   }
 
-  onLedgerConsumed(): void {
-    this.#trimSoon();
+  onLedgerConsumed(cursor: "left" | "at-end"): void {
+    if (cursor === "left") this.#trimSoon();
+    // Ignore a failure here. The periodic trim deletes the ledger.
+    else this.#trimIfBookiesAreFull().catch(() => undefined);
+  }
+
+  /** Like Pulsar, keeps the ledger that a cursor is in until the periodic trim, unless its space is needed. */
+  async #trimIfBookiesAreFull(): Promise<void> {
+    if ((await this.dataLedgers.countWritableBookies()) < this.settings.ensembleSize) this.#trimSoon();
   }
 
   onCursorFenced(error: ManagedLedgerError): void {

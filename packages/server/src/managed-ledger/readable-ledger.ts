@@ -89,7 +89,7 @@ export abstract class ReadableLedger implements CursorHost {
   abstract get lastConfirmed(): Position;
   abstract cached(ledgerId: number, entryId: number): Entry | undefined;
   abstract readEntries(ledgerId: number, first: number, last: number): Promise<Entry[]>;
-  abstract onLedgerConsumed(): void;
+  abstract onLedgerConsumed(cursor: "left" | "at-end"): void;
   abstract onCursorFenced(error: ManagedLedgerError): void;
 
   get firstPosition(): Position {

@@ -94,6 +94,11 @@ export class BookKeeperClient {
     return new LedgerWriter({ pool: this.#pool, store: this.#store, ledger });
   }
 
+  /** Returns the number of bookies that accept entries. */
+  async countWritableBookies(): Promise<number> {
+    return (await this.#pool.available()).length;
+  }
+
   async #newEnsemble({ ensembleSize, writeQuorum, evenIfReadOnly }: CreateLedgerOptions): Promise<NodeId[]> {
     try {
       return await this.#pool.newEnsemble(ensembleSize, writeQuorum);

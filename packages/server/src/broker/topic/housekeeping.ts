@@ -56,7 +56,8 @@ export class TopicHousekeeping {
     // If the storage is full and everything is consumed, close the current ledger early. Only closed ledgers can be
     // deleted.
     const closesEarly = context.storageFull() !== undefined && this.#isConsumed;
-    (closesEarly ? topic.ledger.rollover() : topic.ledger.trim()).catch(retriedLater);
+    if (closesEarly) topic.ledger.rollover().catch(retriedLater);
+    topic.ledger.trim().catch(retriedLater);
   }
 
   /**

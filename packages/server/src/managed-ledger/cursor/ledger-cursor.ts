@@ -20,8 +20,8 @@ export interface CursorHost {
   readonly cursorSettings: Pick<ManagedLedgerSettings, "maxRangesToPersist" | "batchAcks"> & PersistPacing;
   cached(ledgerId: number, entryId: number): Entry | undefined;
   readEntries(ledgerId: number, first: number, last: number): Promise<Entry[]>;
-  /** Called when the mark-delete position has moved past the end of a ledger. */
-  onLedgerConsumed(): void;
+  /** Called when a durable cursor has left a ledger, or is at the last entry of a closed one. */
+  onLedgerConsumed(cursor: "left" | "at-end"): void;
   onCursorClosed(cursor: LedgerCursor): void;
   /** Called when another broker has taken over the cursor, and therefore the managed ledger. */
   onCursorFenced(error: ManagedLedgerError): void;
@@ -286,14 +286,21 @@ export class LedgerCursor implements ManagedCursor {
     return { markDeleted, acked, partial, properties: this.#properties, lastActiveMs: this.#lastActiveMs };
   }
 
+  #reportConsumed(before: Position, mark: Position): void {
+    const { list } = this.#host;
+    if (before.ledgerId !== mark.ledgerId) this.#host.onLedgerConsumed("left");
+    else if (mark.ledgerId !== list.last?.ledgerId && mark.entryId + 1 === list.get(mark.ledgerId)?.entries) {
+      this.#host.onLedgerConsumed("at-end");
+    }
+  }
+
   #afterAcknowledge(before: Position): void {
     const mark = this.markDeleted;
     this.#lastActiveMs = this.#host.clock.now();
     if (before !== mark) {
       this.markDeletedMs = this.#lastActiveMs;
       this.#skipAcknowledged();
-      // As in Pulsar, a ledger is deleted at once only if a durable cursor has left it, not just reached its end.
-      if (this.durable && before.ledgerId !== mark.ledgerId) this.#host.onLedgerConsumed();
+      if (this.durable) this.#reportConsumed(before, mark);
     }
     this.#persister?.changed();
     this.#acknowledgedListener?.();
