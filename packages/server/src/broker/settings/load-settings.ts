@@ -15,8 +15,9 @@ export type SplitAlgorithmName = (typeof SPLIT_ALGORITHM_NAMES)[number];
 const MODULAR = "org.apache.pulsar.broker.loadbalance.impl.ModularLoadManagerImpl";
 /** The class name of the extensible load manager. */
 export const EXTENSIBLE = "org.apache.pulsar.broker.loadbalance.extensions.ExtensibleLoadManagerImpl";
-/** The class name of the load manager that never moves bundles. */
+/** The class name of the simple load manager. */
 const SIMPLE = "org.apache.pulsar.broker.loadbalance.impl.SimpleLoadManagerImpl";
+/** The class name of the load manager that never moves bundles. */
 const NONE = "org.apache.pulsar.broker.loadbalance.NoopLoadManager";
 
 /** Settings of the load manager, with Pulsar's names. */

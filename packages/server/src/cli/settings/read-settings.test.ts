@@ -407,7 +407,7 @@ describe("a configuration file", () => {
 
   it.each([
     "advertisedListeners=pulsar://127.0.0.1:6650",
-    "loadManagerClassName=org.apache.pulsar.broker.loadbalance.impl.SimpleLoadManagerImpl",
+    "loadManagerClassName=com.example.OwnLoadManager",
     "managedLedgerOffloadDriver=aliyun-oss",
     "schemaCompatibilityStrategy=UNDEFINED",
   ])("can have a value without an effect: %s", async (line) => {

@@ -51,7 +51,7 @@ const UNUSED_VALUES: Readonly<Record<string, RegExp>> = {
   advertisedListeners: /^[a-z+]+:\/\/[^,]*(,\s*[a-z+]+:\/\/[^,]*)*$/i,
   // A list with a Java class of the user's own.
   brokerEntryMetadataInterceptors: /(^|,)\s*(?!org\.apache\.pulsar\.common\.intercept\.)\w+\.\w/,
-  loadManagerClassName: /^(?!.*\.(ModularLoadManagerImpl|ExtensibleLoadManagerImpl|NoopLoadManager)$)\w+(\.\w+)+$/,
+  loadManagerClassName: /^(?!.*\.((Modular|Extensible|Simple)LoadManagerImpl|NoopLoadManager)$)\w+(\.\w+)+$/,
   managedLedgerOffloadDriver: /^aliyun-oss$/i,
   schemaCompatibilityStrategy: /^UNDEFINED$/,
 };

@@ -64,8 +64,9 @@ export class GcsBucket implements Bucket {
     const url = `${this.#url("/upload")}?uploadType=resumable&name=${encodeURIComponent(name)}`;
     const data = { name, metadata, contentType: "application/octet-stream" };
     const { headers } = await this.#transfer({ method: "POST", url, data, signal });
-    if (headers.location === undefined) throw new Error("the storage has not started an upload");
-    return new ResumableUpload(headers.location, (transfer) => this.#transfer(transfer));
+    const session = headers.get("location");
+    if (session === null) throw new Error("the storage has not started an upload");
+    return new ResumableUpload(session, (transfer) => this.#transfer(transfer));
   }
 
   async read(name: string, offset: number, length: number, attempt: Attempt): Promise<Uint8Array> {
@@ -121,7 +122,8 @@ export class GcsBucket implements Bucket {
     // The library's own errors would contain the request, with its token and its bytes.
     const response = await this.#client.http.request({ ...transfer, responseType, validateStatus: () => true });
     const { status, headers, data } = response;
-    if (status < 300 || status === 308) return { status, headers, data };
+    // The headers are a plain object in some versions of the library.
+    if (status < 300 || status === 308) return { status, headers: new Headers(headers), data };
     let text = "";
     if (typeof data === "string") text = data;
     else for await (const chunk of data as AsyncIterable<Uint8Array>) text += new TextDecoder().decode(chunk);

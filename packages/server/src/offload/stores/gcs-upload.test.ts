@@ -10,8 +10,8 @@ function answering(...stored: (number | "all")[]): { upload: ResumableUpload; se
   const sent: string[] = [];
   const upload = new ResumableUpload("session", async ({ headers, body }) => {
     const count = stored[sent.push(`${headers?.["content-range"]} with ${body?.length}`) - 1];
-    if (count === "all") return { status: 200, headers: {}, data: "" };
-    return { status: 308, headers: count ? { range: `bytes=0-${count - 1}` } : {}, data: "" };
+    if (count === "all") return { status: 200, headers: new Headers(), data: "" };
+    return { status: 308, headers: new Headers(count ? { range: `bytes=0-${count - 1}` } : {}), data: "" };
   });
   return { upload, sent };
 }

@@ -14,7 +14,7 @@ export interface Transfer {
 /** A response with the status 2xx or 308. */
 export interface Transferred {
   readonly status: number;
-  readonly headers: Readonly<Record<string, string | undefined>>;
+  readonly headers: Headers;
   readonly data: unknown;
 }
 
@@ -63,6 +63,6 @@ export class ResumableUpload implements Upload {
     const headers = { "content-range": `bytes ${range}`, "content-type": "application/octet-stream" };
     const response = await this.#send({ method: "PUT", url: this.#url, headers, body, signal });
     if (response.status !== 308) return "all";
-    return Number(/-(\d+)$/.exec(response.headers.range ?? "")?.[1] ?? -1) + 1;
+    return Number(/-(\d+)$/.exec(response.headers.get("range") ?? "")?.[1] ?? -1) + 1;
   }
 }
