@@ -17,6 +17,8 @@ import { type ReadFile, readServiceAccountKey } from "./service-account-key.ts";
 
 type Sdk = typeof import("@google-cloud/storage");
 
+const ANONYMOUS = "anonymous";
+
 interface Client {
   readonly storage: Storage;
   /** Sends requests with the credentials of `storage`. */
@@ -147,15 +149,19 @@ async function clientFor(sdk: Sdk, { endpoint, credentials }: BucketTarget, read
   // As in the SDK, another endpoint does not receive the credentials of the machine.
   const hasCredentials = isGoogle || keyFile !== undefined;
   const storage = new sdk.Storage({
+    // No request needs the project, but version 9 would ask the machine's metadata service for it.
+    projectId: "unused",
     retryOptions: { autoRetry: false },
     timeout: SILENCE_MAX_MS,
     useAuthWithCustomEndpoint: hasCredentials,
+    // With an API key, the library looks for no other credentials.
+    ...(hasCredentials ? {} : { clientOptions: { apiKey: ANONYMOUS } }),
     ...(endpoint === undefined ? {} : { apiEndpoint: endpoint }),
     ...(keyFile === undefined ? {} : { credentials: await readServiceAccountKey(keyFile, readFile) }),
   });
+  // Version 9 has moved the client.
+  const { authClient } = (storage as { storageTransport?: Pick<Storage, "authClient"> }).storageTransport ?? storage;
   // For another endpoint, sign a token with the key instead of asking Google for one.
-  storage.authClient.useJWTAccessWithScope = !isGoogle;
-  // With an API key, the library looks for no other credentials.
-  const isAnonymous = storage.customEndpoint && !hasCredentials;
-  return { storage, http: isAnonymous ? storage.authClient.fromAPIKey("anonymous") : storage.authClient };
+  authClient.useJWTAccessWithScope = !isGoogle;
+  return { storage, http: hasCredentials ? authClient : authClient.fromAPIKey(ANONYMOUS) };
 }
