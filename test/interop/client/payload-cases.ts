@@ -167,12 +167,13 @@ export const PAYLOADS: readonly Case[] = [
   },
   {
     name: "chunks: with deduplication",
-    async run({ client, topic, namespace, limits }) {
+    async run({ client, topic, namespace, limits, isApache }) {
       const t = topic("chunkdedup", await namespace("dedup"));
       const consumer = await client.subscribe({ topic: t, subscription: "s" });
       const options = { topic: t, producerName: "d", chunkingEnabled: true, chunkMaxMessageSize: 10 * KIB };
       const producer = await client.createProducer(options);
-      if (limits.isPulsar2) {
+      // The profile of Pulsar 2.10 does not imitate this loss.
+      if (limits.isPulsar2 && isApache) {
         await rejects(producer.send(noise(35 * KIB, 1)), ["Unsupported"], "four chunks");
         await rejects(producer.send(noise(15 * KIB, 1)), ["Unsupported"], "two chunks");
         await producer.send("small");
