@@ -1,8 +1,11 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { type Message, MessageId, PulsarClient } from "@pulsewire/client";
 import { type Cluster, startCluster } from "@pulsewire/server";
+import { startClusters } from "@pulsewire/server/regions";
+import { startTestCluster } from "@pulsewire/server/testing";
 import { expect, onTestFinished, test, vi } from "vitest";
 
 const STAMPED = {
@@ -77,4 +80,37 @@ test("the admin API finds an entry by the index of a message, and shows the meta
   await admin(cluster, "truncate", "DELETE");
   await send(cluster, ["e"]);
   expect(await Promise.all([3, 4].map(find))).toEqual([-1, 0]);
+});
+
+test("a replicated message gets the next index of its new cluster", async () => {
+  await using clusters = await startClusters({
+    regions: ["east", "west"],
+    replicatedNamespaces: ["public/default"],
+    settings: STAMPED,
+  });
+  const [east, west] = [clusters.cluster("east"), clusters.cluster("west")];
+  await using client = new PulsarClient({ serviceUrl: west.serviceUrl });
+  await (await client.createProducer({ topic })).send({ data: "w", disableReplication: true });
+  await send(east, ["a", "b"]);
+  await expect.poll(async () => indexed(await readAll(west)), { timeout: 10_000 }).toEqual(["w0", "a1", "b2"]);
+  expect(indexed(await readAll(east))).toEqual(["a0", "b1"]);
+});
+
+test("indexes survive offloading and a snapshot", async () => {
+  const folder = await mkdtemp(join(tmpdir(), "offload-"));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const settings = {
+    ...STAMPED,
+    managedLedgerOffloadDriver: "filesystem",
+    fileSystemURI: pathToFileURL(folder).href,
+    managedLedgerOffloadDeletionLagMs: 0,
+  };
+  await using t = await startTestCluster({ settings });
+  await t.cluster.seed([{ topic, subscriptions: ["s"], messages: [{ value: "a" }, { value: "b" }] }]);
+  await t.admin.topics.unload(topic);
+  await t.admin.topics.offload(topic, await (await t.client.createProducer({ topic })).send("c"));
+  await expect.poll(async () => (await t.admin.topics.offloadStatus(topic)).status).toBe("SUCCESS");
+  await using copy = await startTestCluster({ settings, from: await t.snapshot() });
+  await send(copy.cluster, ["d"]);
+  expect(indexed(await readAll(copy.cluster))).toEqual(["a0", "b1", "c2", "d3"]);
 });
