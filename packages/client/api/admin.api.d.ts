@@ -381,11 +381,7 @@ interface ScalableTopicStats {
     readonly msgRateOut: number;
     readonly storageSize: number;
     readonly backlogSize: number;
-    readonly subscriptions: Readonly<Record<string, {
-        readonly type: "STREAM" | "QUEUE";
-        readonly msgBacklog: number;
-        readonly unackedMessages: number;
-    }>>;
+    readonly subscriptions: Readonly<Record<string, Pick<SubscriptionStats, "msgBacklog" | "unackedMessages">>>;
 }
 type TopicDomainName = "persistent" | "non-persistent";
 interface LongRunningStatus {

@@ -48,7 +48,11 @@ export async function authenticatedClient(
 ): Promise<ClientRoles | Response> {
   if (authenticator === undefined) return { role: undefined };
   const client = await authenticateRequest(authenticator, headers, peer, clock.now());
-  if ("refusal" in client) return unauthorized(client.refusal);
+  if ("refusal" in client) {
+    const hasCredentials = headers.has("authorization") || peer.peerCertificate !== undefined;
+    // Programs look for Pulsar's words.
+    return unauthorized(hasCredentials ? client.refusal : `Authentication required: ${client.refusal}`);
+  }
   try {
     const named = clientRoles(settings, client.role, headers.get("x-original-principal") ?? undefined);
     return client.roles === undefined ? named : { ...named, roles: client.roles };

@@ -176,8 +176,6 @@ export interface ScalableTopicStats {
   readonly storageSize: number;
   /** Bytes that are not acknowledged. */
   readonly backlogSize: number;
-  /** The subscriptions by their names, each with its unacknowledged entries and its delivered messages among them. */
-  readonly subscriptions: Readonly<
-    Record<string, { readonly type: "STREAM" | "QUEUE"; readonly msgBacklog: number; readonly unackedMessages: number }>
-  >;
+  /** The subscriptions by their names. */
+  readonly subscriptions: Readonly<Record<string, Pick<SubscriptionStats, "msgBacklog" | "unackedMessages">>>;
 }
