@@ -2,9 +2,8 @@ import { type CryptoKeyReader, type Logger, PulsarClient } from "@pulsewire/clie
 import type { PulsarAdmin } from "@pulsewire/client/admin";
 import { Side } from "./side.ts";
 import type { Step } from "./step.ts";
-import type { Rules } from "./subscription-model.ts";
 import { consumerPermits, differences, ENTRY_COUNTS, visibleStats } from "./visible-stats.ts";
-import { PLAIN_WALK, type Walk } from "./walk.ts";
+import { PLAIN_WALK, type Rules, type Walk } from "./walk.ts";
 
 /** How long a message may take to arrive, in ms, before it counts as missing. */
 const ARRIVAL_MS = 8_000;

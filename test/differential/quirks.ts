@@ -1,6 +1,6 @@
 import type { Step } from "./step.ts";
-import type { Rules, SubscriptionModel } from "./subscription-model.ts";
-import { CONSUMERS, type Walk } from "./walk.ts";
+import type { SubscriptionModel } from "./subscription-model.ts";
+import { CONSUMERS, type Rules, type Walk } from "./walk.ts";
 
 /** A case in which Pulsar breaks its own rules and our server does not. Walks avoid it. */
 export interface Quirk {
@@ -87,6 +87,21 @@ export const QUIRKS: readonly Quirk[] = [
     differsWith: ({ version = "" }) => /^[23]\./.test(version),
     isMetBy: (step, model) => step.do === "skip all over REST" && !model.singleActive && model.heldLabels.length > 0,
     reproduction: { walk: { type: "Shared" }, steps: [BATCH, OPEN, { do: "skip all over REST" }] },
+  },
+  {
+    name: "an unload acknowledges again what a transaction had acknowledged before the subscription moved back",
+    differsWith: ({ version = "", hasTransactions }) => hasTransactions && /^[23]\./.test(version),
+    isMetBy: (step, model) => step.do === "unload" && model.hasTransactionalAcks && model.hasMoved,
+    reproduction: {
+      walk: { type: "Shared" },
+      steps: [
+        { do: "produce", packing: "single", messages: [message(0), message(1)] },
+        OPEN,
+        { ...PARTLY_IN_TRANSACTION, labels: [1] },
+        { do: "seek", to: "earliest", copied: false },
+        { do: "unload" },
+      ],
+    },
   },
 ];
 

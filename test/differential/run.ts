@@ -12,8 +12,7 @@ import { playQuirk, playSeed, type WalkResult } from "./play-walk.ts";
 import { QUIRKS } from "./quirks.ts";
 import { shrink } from "./shrink.ts";
 import type { Step } from "./step.ts";
-import type { Rules } from "./subscription-model.ts";
-import { describeWalk } from "./walk.ts";
+import { describeWalk, type Rules } from "./walk.ts";
 
 const USAGE = `npm run test:differential -- [options]
 
@@ -112,7 +111,8 @@ function report(verdict: "ok  " | "once" | "FAIL", { walk, steps, problems }: Wa
 
 /** Returns whether the walks of this run could contain these steps. */
 function canPlay(steps: readonly Step[]): boolean {
-  return hasTransactions ? keepsBatchIndexes : steps.every((step) => step.do !== "transaction");
+  if (!hasTransactions) return steps.every((step) => step.do !== "transaction");
+  return keepsBatchIndexes || steps.every((step) => step.do !== "produce" || step.packing !== "batch");
 }
 
 /** Counts what was played, and prints what differs. */

@@ -10,8 +10,8 @@ import {
 } from "@pulsewire/client";
 import type { PulsarAdmin } from "@pulsewire/client/admin";
 import type { Outgoing, Step, Target } from "./step.ts";
-import { type Rules, type Stored, SubscriptionModel } from "./subscription-model.ts";
-import type { Packing, Walk } from "./walk.ts";
+import { type Stored, SubscriptionModel } from "./subscription-model.ts";
+import type { Packing, Rules, Walk } from "./walk.ts";
 
 export const SUBSCRIPTION = "walkers";
 /** Redelivery after a negative acknowledgement, in ms: soon, so that walks are quick. */

@@ -1,5 +1,6 @@
 import type { MessageId, SubscriptionType } from "@pulsewire/client";
 import type { Target } from "./step.ts";
+import type { Rules } from "./walk.ts";
 
 /** A message that the broker confirmed, and its place in the topic. */
 export interface Stored {
@@ -13,19 +14,6 @@ export interface Delivery {
   readonly label: number;
   readonly consumer: string;
   readonly redeliveryCount: number;
-}
-
-/** How the servers of a run deliver. */
-export interface Rules {
-  /** The version whose profile our server has, if any. */
-  readonly version: string | undefined;
-  /** Whether an acknowledged message can arrive again because other messages of its batch were not acknowledged. */
-  readonly repeatsBatches: boolean;
-  /** Whether that only happens after an unload. */
-  readonly keepsBatchIndexes: boolean;
-  /** Whether a Key_Shared consumer that joins waits for its own keys only, instead of all earlier messages. */
-  readonly drainsKeys: boolean;
-  readonly hasTransactions: boolean;
 }
 
 const entryOf = ({ id }: Stored): string => `${id.ledgerId}:${id.entryId}`;
@@ -44,6 +32,7 @@ export class SubscriptionModel {
   readonly #acknowledged = new Set<number>();
   /** Whether a transaction has acknowledged messages. */
   hasTransactionalAcks = false;
+  hasMoved = false;
   /** Messages an application has and did not acknowledge, with the consumer that got them. */
   readonly #held = new Map<number, string>();
   /** Key_Shared: messages that were held when a consumer came or left. */
@@ -253,6 +242,7 @@ export class SubscriptionModel {
   /** The subscription continues at a message. Acknowledgements from there on are forgotten. */
   moveTo(target: Target): void {
     const start = this.#placeOf(target);
+    this.hasMoved = true;
     this.disconnectAll();
     this.#acknowledged.clear();
     for (const { label } of this.log.slice(0, start)) this.#acknowledged.add(label);

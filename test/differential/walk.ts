@@ -1,6 +1,5 @@
 import type { SubscriptionType } from "@pulsewire/client";
 import type { Random } from "@pulsewire/runtime";
-import type { Rules } from "./subscription-model.ts";
 
 /** How a producer packs messages into entries. */
 export type Packing = "single" | "batch" | "key batch" | "chunks" | "encrypted batch" | "compressed batch";
@@ -26,6 +25,19 @@ export interface Walk {
   readonly transactional: boolean;
   /** All consumers connect before the first step, so that they compete for most messages. */
   readonly startsWithConsumers: boolean;
+}
+
+/** How the servers of a run deliver. */
+export interface Rules {
+  /** The version whose profile our server has, if any. */
+  readonly version: string | undefined;
+  /** Whether an acknowledged message can arrive again because other messages of its batch were not acknowledged. */
+  readonly repeatsBatches: boolean;
+  /** Whether that only happens after an unload. */
+  readonly keepsBatchIndexes: boolean;
+  /** Whether a Key_Shared consumer that joins waits for its own keys only, instead of all earlier messages. */
+  readonly drainsKeys: boolean;
+  readonly hasTransactions: boolean;
 }
 
 /** One consumer with the client's defaults, and one kind of producer. */
