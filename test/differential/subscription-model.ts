@@ -230,6 +230,7 @@ export class SubscriptionModel {
 
   close(consumer: string): void {
     this.consumers.splice(this.consumers.indexOf(consumer), 1);
+    if (this.rules.version === "2.10.2" && !this.singleActive) this.redeliver(this.heldBy(consumer));
     for (const label of this.heldBy(consumer)) this.#held.delete(label);
     if (this.consumers.length === 0) this.disconnectAll();
     this.#keysMayMove();

@@ -92,7 +92,7 @@ export function planWalk(seed: number, random: Random): Walk {
 }
 
 /** Returns a walk without what the servers lack, and without what timing decides under their rules. */
-export function fitted(walk: Walk, { hasTransactions, keepsBatchIndexes, drainsKeys }: Rules): Walk {
+export function fitted(walk: Walk, { version, hasTransactions, keepsBatchIndexes, drainsKeys }: Rules): Walk {
   // With transactions on, Pulsar remembers some acknowledgements within batches although batch indexes are off.
   const hasBatches = keepsBatchIndexes || !hasTransactions;
   // In a classic Key_Shared subscription, who gets what depends on how full the queues are when a consumer joins.
@@ -102,6 +102,8 @@ export function fitted(walk: Walk, { hasTransactions, keepsBatchIndexes, drainsK
   return {
     ...walk,
     transactional: walk.transactional && hasTransactions,
+    // This version takes the later chunks of a message for duplicates.
+    deduplication: walk.deduplication && !(version === "2.10.2" && walk.packings.includes("chunks")),
     packings: hasBatches ? walk.packings : ["single", ...walk.packings.filter((packing) => packing === "chunks")],
     receiverQueueSize: needsRoom ? PLAIN_WALK.receiverQueueSize : walk.receiverQueueSize,
   };

@@ -160,6 +160,15 @@ export const OBSERVATIONS: Readonly<Record<string, (subject: Subject) => Promise
   "a partly acknowledged batch": (subject) => partlyAcknowledged(subject, false),
   "a partly acknowledged batch after an unload": (subject) => partlyAcknowledged(subject, true),
 
+  async "the redelivery count after a consumer has left"(subject) {
+    const leaving = await subject.subscribe({ subType: Shared });
+    await subject.publish();
+    await arrival(1, leaving);
+    const staying = await subject.subscribe({ subType: Shared });
+    leaving.close();
+    return (await staying.next(CommandType.MESSAGE)).redeliveryCount ?? 0;
+  },
+
   async "the active consumer of a Failover subscription"(subject) {
     const active: string[] = [];
     for (const consumerName of ["e", "d", "c", "b", "a"]) {

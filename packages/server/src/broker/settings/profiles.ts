@@ -34,6 +34,8 @@ export interface Profile {
   readonly fencesProducers: boolean;
   /** Whether the oldest Failover consumer of a topic without partitions is active, whatever its name and priority. */
   readonly failsOverInJoiningOrder: boolean;
+  /** Whether the messages of a Shared or Key_Shared consumer that leaves count as redelivered. */
+  readonly countsLeaving: boolean;
   /** Whether a classic Key_Shared subscription sends all messages without a key to one consumer. */
   readonly groupsKeylessMessages: boolean;
   readonly ringPoints: RingPoints;
@@ -66,6 +68,7 @@ const OWN: Profile = {
   failsOnWrongSchemas: false,
   fencesProducers: true,
   failsOverInJoiningOrder: false,
+  countsLeaving: false,
   groupsKeylessMessages: false,
   ringPoints: "name, number of the name and point",
 };
@@ -217,6 +220,7 @@ const V2_10: Profile = {
   ],
   fencesProducers: false,
   failsOverInJoiningOrder: true,
+  countsLeaving: true,
   ringPoints: "name and point",
 };
 

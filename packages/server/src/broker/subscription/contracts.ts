@@ -270,6 +270,8 @@ export interface SubscriptionContext {
   failoverDelayMs: number;
   /** Default: `partitions in turn`. */
   failoverRule?: FailoverRule;
+  /** Whether the messages of a consumer that leaves count as redelivered. Default: false. */
+  countsLeaving?: boolean;
   /** Set if Key_Shared subscriptions have their classic form. */
   classicKeys?: ClassicKeys | undefined;
   /** Milliseconds that a delayed message can arrive before its time. Default: 0. */

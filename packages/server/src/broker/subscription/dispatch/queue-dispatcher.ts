@@ -81,7 +81,7 @@ export abstract class QueueDispatcher implements Dispatcher {
   removeConsumer(consumer: AttachedConsumer): void {
     this.leave(consumer);
     this.#consumers = this.#consumers.filter((c) => c !== consumer);
-    this.#requeue(consumer, false);
+    this.#requeue(consumer, this.subscription.context.countsLeaving === true);
     if (this.#consumers.length === 0) this.#startOver();
     else this.pump();
   }

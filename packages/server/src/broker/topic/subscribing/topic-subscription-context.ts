@@ -99,6 +99,10 @@ export class TopicSubscriptionContext implements SubscriptionContext {
     return profileOf(this.#settings).failsOverInJoiningOrder ? "oldest unless partitioned" : "partitions in turn";
   }
 
+  get countsLeaving(): boolean {
+    return profileOf(this.#settings).countsLeaving;
+  }
+
   get classicKeys(): ClassicKeys | undefined {
     const isClassic = this.#settings.subscriptionKeySharedUseClassicPersistentImplementation;
     return isClassic ? profileOf(this.#settings) : undefined;
