@@ -31,7 +31,7 @@ const PARTLY_IN_TRANSACTION: Extract<Step, { do: "transaction" }> = {
 export const QUIRKS: readonly Quirk[] = [
   {
     name: "an unload forgets which messages of a batch were acknowledged, unless all of them were",
-    differsWith: (rules) => !rules.repeatsBatches,
+    differsWith: ({ version }) => version === undefined,
     isMetBy: (step, model) => step.do === "unload" && model.hasPartlyAcknowledgedEntry,
     reproduction: { walk: { type: "Shared" }, steps: [BATCH, OPEN, PARTLY, { do: "unload" }] },
   },
@@ -65,7 +65,7 @@ export const QUIRKS: readonly Quirk[] = [
   },
   {
     name: "a cumulative acknowledgement inside a batch forgets those of later messages of the batch",
-    differsWith: (rules) => rules.keepsBatchIndexes,
+    differsWith: ({ version = "4.2" }) => version.startsWith("4.2"),
     isMetBy: (step, model) => step.do === "acknowledge cumulatively" && model.hasAcknowledgedBehind(step.label),
     reproduction: {
       walk: { type: "Exclusive" },
@@ -84,13 +84,13 @@ export const QUIRKS: readonly Quirk[] = [
   },
   {
     name: "messages that a consumer holds when the backlog is skipped still count as unacknowledged",
-    differsWith: ({ version = "" }) => /^[23]\./.test(version),
+    differsWith: ({ version = "4.2" }) => version < "4.2",
     isMetBy: (step, model) => step.do === "skip all over REST" && !model.singleActive && model.heldLabels.length > 0,
     reproduction: { walk: { type: "Shared" }, steps: [BATCH, OPEN, { do: "skip all over REST" }] },
   },
   {
     name: "an unload acknowledges again what a transaction had acknowledged before the subscription moved back",
-    differsWith: ({ version = "", hasTransactions }) => hasTransactions && /^[23]\./.test(version),
+    differsWith: ({ hasTransactions }) => hasTransactions,
     isMetBy: (step, model) => step.do === "unload" && model.hasTransactionalAcks && model.hasMoved,
     reproduction: {
       walk: { type: "Shared" },

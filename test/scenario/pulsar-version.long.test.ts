@@ -149,6 +149,23 @@ it.each([
   expect([before, await texts(t, await t.client.subscribe(RECEIPTS))]).toEqual(wanted);
 });
 
+it.each(["4.2", "3.2"] as const)(
+  "%s remembers what a transaction has acknowledged in a batch",
+  async (pulsarVersion) => {
+    await using t = await start({ pulsarVersion, settings: { transactionCoordinatorEnabled: true } });
+    const first = await t.client.subscribe(RECEIPTS);
+    const producer = await t.client.createProducer({ topic: "t" });
+    await Promise.all(["a", "b", "c"].map((text) => producer.send(text)));
+    const transaction = await t.client.newTransaction();
+    await first.acknowledge(await first.receive(), { transaction });
+    await transaction.commit();
+    await first.acknowledge(await first.receive());
+    await first.close();
+    await t.admin.topics.unload("t");
+    expect(await texts(t, await t.client.subscribe(RECEIPTS))).toEqual(["b", "c"]);
+  },
+);
+
 describe("a classic Key_Shared subscription", () => {
   const keyShared = (consumerName: string) => ({ ...RECEIPTS, type: "Key_Shared", consumerName }) as const;
 

@@ -208,8 +208,11 @@ export interface ManagedCursor extends EntrySource {
    * entry are acknowledged.
    */
   acknowledgeCumulative(position: Position, ackSet?: AckSet): void;
-  /** Acknowledges one entry. If an ack set is given, acknowledges only the messages of the batch whose bits are 0. */
-  acknowledge(position: Position, ackSet?: AckSet, batchSize?: number): AcknowledgeOutcome;
+  /**
+   * Acknowledges one entry. If an ack set is given, acknowledges only the messages of the batch whose bits are 0.
+   * @param isKept Whether such an acknowledgement is stored whatever `batchAcks` says, as that of a transaction is.
+   */
+  acknowledge(position: Position, ackSet?: AckSet, batchSize?: number, isKept?: boolean): AcknowledgeOutcome;
   isAcknowledged(position: Position): boolean;
   /**
    * Returns the first unacknowledged position at or after a position, or the position after the last entry. Skips ranges

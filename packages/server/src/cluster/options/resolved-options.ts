@@ -107,8 +107,8 @@ export interface ResolvedOptions {
 
 /** The names of all public options. */
 export const CLUSTER_OPTION_NAMES: readonly (keyof ClusterOptions)[] = [
-  "pulsarVersion",
   "clusterName",
+  "pulsarVersion",
   "brokers",
   "bookies",
   "zones",

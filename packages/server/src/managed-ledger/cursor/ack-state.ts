@@ -16,6 +16,8 @@ export class AckState {
   readonly #list: LedgerList;
   readonly #acked = new AckedEntries();
   readonly #partial = new PartialAcks();
+  /** Those of the partial acknowledgements that are stored although `batchAcks` says otherwise. */
+  readonly #kept = new PartialAcks();
   readonly #batchAcks: ManagedLedgerSettings["batchAcks"];
   #markDeleted: Position;
 
@@ -59,16 +61,18 @@ export class AckState {
     return this.#partial.get(position);
   }
 
-  acknowledge(position: Position, ackSet?: AckSet, batchSize?: number): AcknowledgeOutcome {
+  acknowledge(position: Position, ackSet?: AckSet, batchSize?: number, isKept = false): AcknowledgeOutcome {
     const { ledgerId, entryId } = position;
     if (this.has(ledgerId, entryId) || !this.#list.has(position)) return NOTHING;
     let messages = this.#partial.left(position) ?? batchSize ?? 1;
     if (ackSet !== undefined && ackSet.length > 0) {
-      if (this.#batchAcks === "ignored") return NOTHING;
+      if (this.#batchAcks === "ignored" && !isKept) return NOTHING;
+      if (this.#batchAcks !== "stored" && isKept) this.#kept.acknowledge(position, ackSet, batchSize);
       const outcome = this.#partial.acknowledge(position, ackSet, batchSize);
       if (outcome.left > 0) return { completed: false, messages: outcome.messages };
       messages = outcome.messages;
     } else this.#partial.delete(position);
+    this.#kept.delete(position);
     this.#complete(ledgerId, entryId);
     return { completed: true, messages };
   }
@@ -93,6 +97,7 @@ export class AckState {
     this.#markDeleted = markDeleted;
     this.#acked.clear();
     this.#partial.clear();
+    this.#kept.clear();
   }
 
   /** Moves `markDeleted` forward if its ledger has been deleted. */
@@ -104,7 +109,7 @@ export class AckState {
 
   record(runsMax: number): Pick<CursorRecord, "markDeleted" | "acked" | "partial"> {
     const acked = this.#acked.runs(runsMax);
-    const partial = this.#batchAcks === "stored" ? this.#partial.records(runsMax) : [];
+    const partial = (this.#batchAcks === "stored" ? this.#partial : this.#kept).records(runsMax);
     return { markDeleted: this.#markDeleted, acked, partial };
   }
 
@@ -113,6 +118,7 @@ export class AckState {
       for (let i = 0; i < runs.length; i += 2) this.#acked.addRun(ledgerId, runs[i] as number, runs[i + 1] as number);
     }
     for (const record of partial) this.#partial.restore(record);
+    if (this.#batchAcks !== "stored") for (const record of partial) this.#kept.restore(record);
     this.#acked.dropUpTo(this.#markDeleted);
     this.#partial.dropUpTo(this.#markDeleted);
     this.#absorb();
@@ -134,6 +140,7 @@ export class AckState {
     this.#markDeleted = position;
     this.#acked.dropUpTo(position);
     this.#partial.dropUpTo(position);
+    this.#kept.dropUpTo(position);
     this.#absorb();
   }
 

@@ -170,10 +170,10 @@ export class LedgerCursor implements ManagedCursor {
     this.#afterAcknowledge(before);
   }
 
-  acknowledge(position: Position, ackSet?: AckSet, batchSize?: number): AcknowledgeOutcome {
+  acknowledge(position: Position, ackSet?: AckSet, batchSize?: number, isKept?: boolean): AcknowledgeOutcome {
     const before = this.markDeleted;
     const size = batchSize ?? (ackSet && this.#host.cached(position.ledgerId, position.entryId)?.messageCount);
-    const outcome = this.#acks.acknowledge(position, ackSet, size);
+    const outcome = this.#acks.acknowledge(position, ackSet, size, isKept);
     if (outcome.messages > 0) this.#afterAcknowledge(before);
     return outcome;
   }
