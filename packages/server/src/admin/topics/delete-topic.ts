@@ -51,16 +51,27 @@ export async function deletePartitionedTopic(context: AdminContext, name: TopicN
     const hint = "Instead of calling delete-partitioned-topic please call delete.";
     throw new AdminError(409, `${name} is a non-partitioned topic. ${hint}`);
   }
+  // Without the mark, a client that is disconnected from one partition creates it again while the others are deleted.
+  if (force) await partitionedTopics.markDeleted(name, true);
+  try {
+    await deletePartitions(context, name, force);
+  } catch (error) {
+    if (force) await partitionedTopics.markDeleted(name, false);
+    throw error;
+  }
+  await partitionedTopics.delete(name);
+  await context.resources.forgetTopic(name);
+}
+
+async function deletePartitions(context: AdminContext, name: TopicName, force: boolean): Promise<void> {
   // Find the partitions in the list of stored topics. A topic with too many partitions cannot be loaded, but it can be
   // deleted.
   const stored = name.persistent
-    ? (await topics.list(name.namespace)).map((topic) => TopicName.parse(topic))
+    ? (await context.resources.topics.list(name.namespace)).map((topic) => TopicName.parse(topic))
     : context.nonPersistentTopics(name.namespace).map((topic) => topic.name);
   const partitions = stored.filter((t) => t.partitionIndex >= 0 && t.partitionedTopicName === name.toString());
   await inTurns(context.clock, partitions, async (partition) => {
     const topic = name.persistent ? await context.topic(partition, false) : context.nonPersistentTopic(partition);
     if (topic !== undefined) await deleteLoaded(context, topic, force);
   });
-  await partitionedTopics.delete(name);
-  await context.resources.forgetTopic(name);
 }

@@ -7,6 +7,8 @@ import { ResourceError } from "./resource-error.ts";
 interface PartitionedTopicMetadata {
   partitions: number;
   properties?: Readonly<Record<string, string>>;
+  /** Set while the partitions are being deleted. */
+  deleted?: true | undefined;
 }
 
 /** Default for the maximum number of partitions. Each partition uses about 35 KB of the broker's memory. */
@@ -93,6 +95,18 @@ export class PartitionedTopics {
 
   async setProperties(topic: TopicName, properties: Readonly<Record<string, string>>): Promise<void> {
     await this.#json.update(paths.partitionedTopic(topic), (before) => ({ ...before, properties }));
+  }
+
+  /** Marks a topic as being deleted, or removes the mark. Brokers do not create the partitions of a marked topic. */
+  async markDeleted(topic: TopicName, isDeleted: boolean): Promise<void> {
+    await this.#json.update(paths.partitionedTopic(topic), (before) => ({
+      ...before,
+      deleted: isDeleted || undefined,
+    }));
+  }
+
+  async isMarkedDeleted(topic: TopicName): Promise<boolean> {
+    return (await this.#json.get(paths.partitionedTopic(topic)))?.deleted === true;
   }
 
   delete(topic: TopicName): Promise<void> {

@@ -265,6 +265,11 @@ export class Topics {
       if (creation === "always" || (await scalableTopics.hasActive(name))) return;
       throw notFound(`Topic not found ${name}`);
     }
+    // Read the mark before the number of partitions, because the end of a deletion removes both.
+    if (name.partitionIndex >= 0 && (await partitionedTopics.isMarkedDeleted(name.whole))) {
+      const message = `Topic ${name.whole} is being deleted. If the deletion was interrupted, repeat it`;
+      throw creation === "never" ? notFound(message) : new BrokerError(ServerError.ServiceNotReady, message);
+    }
     const [partitions, scalable] = await Promise.all([
       partitionedTopics.partitions(name.whole),
       // A client of Pulsar 4 must not publish to another topic than those of Pulsar 5.
