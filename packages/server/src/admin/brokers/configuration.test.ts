@@ -19,6 +19,16 @@ it("applies a new maximum of partitions, also to automatically created topics", 
   expect(await f.ask("GET", "~/new/partitions?checkAllowAutoCreation=true")).toMatchObject({ partitions: 2 });
 });
 
+it("creates no topic if the cluster starts with more default partitions than the maximum", async () => {
+  await using other = await startAdminFixture({
+    allowAutoTopicCreationType: "partitioned",
+    defaultNumPartitions: 3,
+    maxNumPartitionsPerPartitionedTopic: 2,
+  });
+  const creation = other.ask("GET", "~/new/partitions?checkAllowAutoCreation=true");
+  await expect(creation).rejects.toThrow("less than or equal to 2");
+});
+
 it("applies a new limit of lookups", async () => {
   await change("maxConcurrentLookupRequest", 0);
   await expect(f.cluster.brokers[0]?.lookupLimit.run(async () => 1)).rejects.toThrow("Try again later");

@@ -68,6 +68,12 @@ export class DynamicSettings {
   }
 
   #copy(name: string, from: BrokerSettings): void {
-    if (name in from) Object.assign(this.#options.settings, { [name]: from[name as keyof BrokerSettings] });
+    const { settings } = this.#options;
+    if (name in from) Object.assign(settings, { [name]: from[name as keyof BrokerSettings] });
+    // Like Pulsar, lower the default to the maximum when one of them changes.
+    const max = settings.maxNumPartitionsPerPartitionedTopic;
+    if (max > 0 && (name === "defaultNumPartitions" || name === "maxNumPartitionsPerPartitionedTopic")) {
+      settings.defaultNumPartitions = Math.min(settings.defaultNumPartitions, max);
+    }
   }
 }

@@ -25,8 +25,7 @@ export async function autoCreatedPartitions(context: AutoCreationContext, topic:
     throw new BrokerError(ServerError.TopicNotFound, `Topic ${topic} not found: its topic has ${existing} partitions`);
   }
   const { autoTopicCreation, maxTopicsPerNamespace } = await context.policiesOf(topic);
-  const { allowAutoTopicCreation, topicType } = autoTopicCreation;
-  const defaultNumPartitions = Math.min(autoTopicCreation.defaultNumPartitions, partitionedTopics.max);
+  const { allowAutoTopicCreation, topicType, defaultNumPartitions } = autoTopicCreation;
   if (!allowAutoTopicCreation || topicType === "non-partitioned") return 0;
   // A regular topic must not be created beside a scalable one.
   if ((await scalableTopics.get(topic)) !== undefined) return 0;
