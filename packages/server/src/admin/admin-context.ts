@@ -115,6 +115,8 @@ export interface AdminContext {
    * undefined if the policies forbid the creation of topics.
    */
   partitionsByPolicy(name: TopicName): Promise<number | undefined>;
+  /** Returns whether the policies let a client create the topic if it is missing. */
+  allowsAutoCreation(name: TopicName): Promise<boolean>;
   /** Increases the number of partitions of a topic in the clusters that it is replicated to. */
   addRemotePartitions(name: TopicName, partitions: number): Promise<void>;
   /** Disconnects all clients and deletes a topic. Rejects if clients are connected, unless `force` is set. */

@@ -184,10 +184,13 @@ export class ClusterAdmin implements AdminContext {
     if ((await autoCreatedPartitions(owner, name)) === 0) await owner.topics.load(name, "by-policy");
   }
 
+  async allowsAutoCreation(name: TopicName): Promise<boolean> {
+    return (await (await this.ownerOf(name)).policiesOf(name)).autoTopicCreation.allowAutoTopicCreation;
+  }
+
   async partitionsByPolicy(name: TopicName): Promise<number | undefined> {
-    const owner = await this.ownerOf(name);
-    const { autoTopicCreation } = await owner.policiesOf(name);
-    return autoTopicCreation.allowAutoTopicCreation ? autoCreatedPartitions(owner, name) : undefined;
+    if (!(await this.allowsAutoCreation(name))) return undefined;
+    return autoCreatedPartitions(await this.ownerOf(name), name);
   }
 
   async addRemotePartitions(name: TopicName, partitions: number): Promise<void> {
