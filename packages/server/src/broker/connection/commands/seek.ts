@@ -2,6 +2,7 @@
 // SUCCESS. Clients subscribe again automatically. Errors: MetadataError if the consumer does not exist.
 import { type CommandSeek, ServerError } from "@pulsewire/protocol";
 import { BrokerError } from "../../broker-error.ts";
+import { LATEST_FROM } from "../../topic/subscribing/topic-positions.ts";
 import type { SeekTarget } from "../../topic/topic.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
 import { openConsumer } from "./open-consumer.ts";
@@ -14,11 +15,22 @@ import { openConsumer } from "./open-consumer.ts";
  */
 const JAVA_PAUSE_MS = 50;
 
+/**
+ * The pause in a seek to a message. Such a consumer seeks one partition after another, and each seek discards the messages
+ * of all partitions. The last seek must therefore end before the first partition subscribes again.
+ */
+const JAVA_MESSAGE_PAUSE_MS = 10;
+
 export async function handleSeek(connection: BrokerConnection, body: CommandSeek): Promise<void> {
   const { topic, subscription } = openConsumer(connection, body.consumerId);
   const isJava = connection.session.clientVersion.startsWith("Pulsar-Java");
-  await topic.seek(subscription, targetOf(body), isJava ? JAVA_PAUSE_MS : 0);
+  await topic.seek(subscription, targetOf(body), isJava ? javaPauseMsOf(body) : 0);
   connection.answerSuccess(body.requestId);
+}
+
+function javaPauseMsOf({ messageId }: CommandSeek): number {
+  const isMessage = messageId !== undefined && messageId.ledgerId >= 0 && messageId.ledgerId < LATEST_FROM;
+  return isMessage ? JAVA_MESSAGE_PAUSE_MS : JAVA_PAUSE_MS;
 }
 
 function targetOf({ messageId, messagePublishTime }: CommandSeek): SeekTarget {
