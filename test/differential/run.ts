@@ -58,7 +58,11 @@ const rules: Rules = {
 const run = Date.now().toString(36);
 const NAMESPACES = [`public/walks-${run}`, `public/walks-dedup-${run}`] as const;
 
-const SETTINGS = { activeConsumerFailoverDelayTimeMillis: 0, transactionCoordinatorEnabled: hasTransactions } as const;
+const SETTINGS = {
+  activeConsumerFailoverDelayTimeMillis: 0,
+  systemTopicEnabled: true,
+  transactionCoordinatorEnabled: hasTransactions,
+} as const;
 
 interface Address {
   serviceUrl: string;

@@ -120,7 +120,10 @@ export class StepChooser {
 
   #administer(model: SubscriptionModel): Step | undefined {
     // All consumers reconnect in random order, which decides who gets the messages of keys that then move.
-    if (this.#walk.type === "Key_Shared" && model.consumers.length > 1) return undefined;
+    // In Pulsar 2.10, it also decides which Failover consumer is active.
+    const { type } = this.#walk;
+    const isByOrder = type === "Key_Shared" || (type === "Failover" && model.rules.version === "2.10.2");
+    if (isByOrder && model.consumers.length > 1) return undefined;
     const which = this.#random.integer(4);
     if (which === 0) return { do: "skip all over REST" };
     if (which === 1) return { do: "reset over REST", to: this.#target(model) };

@@ -1,5 +1,5 @@
 import { type Consumer, PulsarClient } from "@pulsewire/client";
-import { startCluster } from "@pulsewire/server";
+import { ClusterSnapshot, startCluster } from "@pulsewire/server";
 import { startClusters } from "@pulsewire/server/regions";
 import { startTestCluster, type TestCluster, type TestClusterOptions } from "@pulsewire/server/testing";
 import { afterEach, describe, expect, it, vi } from "vitest";
@@ -60,6 +60,26 @@ describe("the option", () => {
     });
     await (await t.client.newTransaction()).commit();
     expect(t.cluster.brokers[0]?.settings).toMatchObject({ managedLedgerDefaultWriteQuorum: 1 });
+  });
+
+  it("suggests the version before an unknown one", async () => {
+    await expect(start({ pulsarVersion: "2.11" as never })).rejects.toThrow("the closest earlier one is 2.10");
+    await expect(start({ pulsarVersion: "3.3.6" as never })).rejects.toThrow("the closest earlier one is 3.2");
+  });
+
+  it("is inherited from a snapshot", async () => {
+    await using t = await start({ pulsarVersion: "3.2" });
+    const from = ClusterSnapshot.fromBytes((await t.snapshot()).toBytes());
+    await using clone = await start({ from });
+    await using other = await start({ from, pulsarVersion: "4.0" });
+    expect([await clone.admin.brokers.version(), await other.admin.brokers.version()]).toEqual(["3.2.3", "4.0.8"]);
+  });
+
+  it("needs system topics for transactions in 2.10", async () => {
+    const settings = { transactionCoordinatorEnabled: true };
+    await expect(start({ pulsarVersion: "2.10", settings })).rejects.toThrow("systemTopicEnabled=true in Pulsar 2.10");
+    await using t = await start({ pulsarVersion: "2.10", settings: { ...settings, systemTopicEnabled: true } });
+    await (await t.client.newTransaction()).commit();
   });
 
   it("names the version when a route is missing", async () => {

@@ -79,7 +79,10 @@ export function compareProfile(version: Version): void {
 /** Declares the cases of our client on a profile. They expect the same limits as on the real broker of its version. */
 export function testClientOnProfile(version: Version, sample?: readonly string[]): void {
   describe("our client's cases", () => {
-    const settings = ["--set", "transactionCoordinatorEnabled=true", "--set", "topicLevelPoliciesEnabled=true"];
+    const settings = ["transactionCoordinator", "topicLevelPolicies", "systemTopic"].flatMap((name) => [
+      "--set",
+      `${name}Enabled=true`,
+    ]);
     const server = forSuite(() => startOurServer(["--pulsar-version", version, ...settings]));
     testClient(() => ({ ...server(), version }), sample);
   });

@@ -98,7 +98,7 @@ function report(error: unknown): void {
 }
 
 function greeting(cluster: RunningCluster): string {
-  const { host, dataDir } = cluster.options;
+  const { host, dataDir, settings } = cluster.options;
   const { brokers, bookies, unstartedBookies, serviceUrl, serviceUrlTls, webSocketUrl, adminUrl, controlUrl } = cluster;
   const missing = unstartedBookies.length === 0 ? "" : ` (${unstartedBookies.length} not started)`;
   const count = (n: number, what: string): string => `${n} ${what}${n === 1 ? "" : "s"}`;
@@ -111,6 +111,7 @@ function greeting(cluster: RunningCluster): string {
     `  Admin      ${adminUrl}/admin/v2`,
     `  Metrics    ${adminUrl}/metrics/`,
     ...(controlUrl === undefined ? [] : [`  Control    ${controlUrl}`]),
+    ...(settings.pulsarVersion === "none" ? [] : [`It behaves as Pulsar ${settings.pulsarVersion}.`]),
     ...(EVERY_ADDRESS.has(host) ? [`Listening on all addresses (${host}), so other machines can connect.`] : []),
     "Press Ctrl-C to stop.",
   ].join("\n");

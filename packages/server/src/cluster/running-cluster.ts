@@ -170,7 +170,7 @@ export class RunningCluster implements Cluster {
 
   snapshot(): Promise<ClusterSnapshot> {
     const { clusterName, clock } = this.admin;
-    return takeSnapshot({ ...this.#parts, clusterName, clock });
+    return takeSnapshot({ pulsarVersion: this.options.settings.pulsarVersion, ...this.#parts, clusterName, clock });
   }
 
   restore(from?: ClusterSnapshot): Promise<void> {

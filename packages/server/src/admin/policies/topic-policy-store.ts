@@ -35,8 +35,10 @@ export async function effectiveTopicPolicies(call: AdminCall): Promise<Effective
 
 async function topicWithPolicies(call: AdminCall): Promise<AdminCall["topic"]> {
   const { topic } = call;
-  if (!call.context.settings.topicLevelPoliciesEnabled) {
-    throw new AdminError(405, "Topic level policies is disabled. Set topicLevelPoliciesEnabled to true");
+  const { topicLevelPoliciesEnabled, systemTopicEnabled } = call.context.settings;
+  if (!topicLevelPoliciesEnabled || !systemTopicEnabled) {
+    const remedy = "Set topicLevelPoliciesEnabled and systemTopicEnabled to true";
+    throw new AdminError(405, `Topic level policies is disabled. ${remedy}`);
   }
   if (topic.partitionIndex >= 0) throw new AdminError(412, "Not allowed to set/get topic policy for a partition");
   if (!(await topicExists(call.context, topic))) throw new AdminError(404, `Topic ${topic} not found`);

@@ -135,6 +135,8 @@ export interface BrokerSettings
   strictlyVerifySubscriptionName: boolean;
   /** Allows reading and changing the policies of individual topics. Stored policies always apply. Default: true. */
   topicLevelPoliciesEnabled: boolean;
+  /** If false, topics have no policies of their own, and Pulsar 2.10 has no transactions. Default: true. */
+  systemTopicEnabled: boolean;
   /** Allows reading and changing the permissions of topics that do not exist. Default: false. */
   allowAclChangesOnNonExistentTopics: boolean;
   /** Maximum number of entries that one analysis of a subscription's backlog reads. Default: 10,000. */
@@ -240,6 +242,7 @@ export const BROKER_SETTINGS: SettingTable<BrokerSettings> = {
   isAllowAutoUpdateSchemaEnabled: [flag, true],
   strictlyVerifySubscriptionName: [flag, false],
   topicLevelPoliciesEnabled: [flag, true],
+  systemTopicEnabled: [flag, true],
   allowAclChangesOnNonExistentTopics: [flag, false],
   subscriptionBacklogScanMaxEntries: [positive, 10_000],
   subscriptionBacklogScanMaxTimeMs: [positive, 120_000],

@@ -30,6 +30,8 @@ export interface Profile {
   readonly forgetsBatchAcks: boolean;
   /** Whether the REST API answers a misspelt or incompatible schema with status 500. */
   readonly failsOnWrongSchemas: boolean;
+  /** Whether transactions only work with `systemTopicEnabled`. */
+  readonly transactionsNeedSystemTopics: boolean;
   /** Whether the access mode `ExclusiveWithFencing` exists. Otherwise it means `Shared`. */
   readonly fencesProducers: boolean;
   /** Whether the oldest Failover consumer of a topic without partitions is active, whatever its name and priority. */
@@ -66,6 +68,7 @@ const OWN: Profile = {
   storesAcksLate: false,
   forgetsBatchAcks: false,
   failsOnWrongSchemas: false,
+  transactionsNeedSystemTopics: false,
   fencesProducers: true,
   failsOverInJoiningOrder: false,
   countsLeaving: false,
@@ -188,6 +191,7 @@ const V2_10: Profile = {
     // The brokers of this version leave patterns to their clients.
     subscriptionPatternMaxLength: 0,
     supportedNamespaceBundleSplitAlgorithms: "range_equally_divide,topic_count_equally_divide",
+    systemTopicEnabled: false,
     topicLevelPoliciesEnabled: false,
   },
   protocolVersion: 19,
@@ -218,6 +222,7 @@ const V2_10: Profile = {
     "/admin/v3/transactions/positionStatsInPendingAck",
     "/admin/v3/transactions/transactionCoordinator/replicas",
   ],
+  transactionsNeedSystemTopics: true,
   fencesProducers: false,
   failsOverInJoiningOrder: true,
   countsLeaving: true,

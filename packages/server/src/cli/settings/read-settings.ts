@@ -97,7 +97,11 @@ export async function readSettings(sources: SettingSources & { host: string | un
     } else if (spec === undefined) {
       if (!checkProtection(name, value, place)) others.push(setting);
     } else if (place !== undefined && UNUSED_VALUES[name]?.test(value)) others.push(setting);
-    else if (value !== "") sorted.settings[name] = place === undefined ? value : fitted(setting, spec, sorted.warnings);
+    else if (value !== "") {
+      // The cluster reads a version itself, and also accepts a release.
+      const isAsGiven = place === undefined || name === "pulsarVersion";
+      sorted.settings[name] = isAsGiven ? value : fitted(setting, spec, sorted.warnings);
+    }
   }
   if (others.length === 0) return sorted;
   const { warningsAbout } = await import("./ignored-settings.ts");

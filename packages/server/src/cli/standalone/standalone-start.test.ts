@@ -38,6 +38,7 @@ it("takes the defaults of a chosen version despite the image's file", async () =
     acknowledgmentAtBatchIndexLevelEnabled: false,
     webSocketServiceEnabled: true,
   });
+  expect((await started("pulsarVersion=4.0.3")).settings.pulsarVersion).toBe("4.0");
   await expect(started("", ["--pulsar-version", "3.1"])).rejects.toThrow("must be one of 2.10, 3.0, 3.2, 4.0");
 });
 

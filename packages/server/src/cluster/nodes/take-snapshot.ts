@@ -11,6 +11,7 @@ import type { BookieNode } from "./storage-nodes.ts";
 /** The parts of a cluster that a snapshot needs. */
 interface SnapshotSource {
   clusterName: string;
+  pulsarVersion: string;
   clock: Clock;
   brokers: readonly { broker: Broker }[];
   bookies: readonly BookieNode[];
@@ -24,7 +25,7 @@ interface SnapshotSource {
  * durable disks, so a new cluster recovers from it without losing a confirmed message.
  */
 export async function takeSnapshot(source: SnapshotSource): Promise<ClusterSnapshot> {
-  const { clusterName, clock, brokers, bookies, metadata } = source;
+  const { clusterName, pulsarVersion, clock, brokers, bookies, metadata } = source;
   const storages = bookies.map(({ id, bookie: { storage } }) => {
     if (storage instanceof MemoryLedgerStorage) return [id, storage] as const;
     throw new SnapshotError(
@@ -38,7 +39,7 @@ export async function takeSnapshot(source: SnapshotSource): Promise<ClusterSnaps
   const images = storages.map(async ([id, storage]) => [id, await storage.image()] as const);
   const image = metadata.image();
   const [stored] = await Promise.all([Promise.all(images), source.offloadedObjects.copyTo(image, takenAtMs)]);
-  return new ClusterSnapshot({ clusterName, takenAtMs, metadata: image, bookies: new Map(stored) });
+  return new ClusterSnapshot({ clusterName, pulsarVersion, takenAtMs, metadata: image, bookies: new Map(stored) });
 }
 
 async function storeAcknowledgements({ topics }: Broker): Promise<void> {

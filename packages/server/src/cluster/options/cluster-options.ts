@@ -46,7 +46,7 @@ export interface ClusterOptions {
   /**
    * Behaves as this version of Pulsar does with its default settings, and no kinder. For example, transactions are then
    * off, and delayed messages can arrive early. `settings` take precedence. A release such as `3.2.4` stands for `3.2`.
-   * Default: the environment variable `PULSEWIRE_PULSAR_VERSION`, or else `none`.
+   * Default: the environment variable `PULSEWIRE_PULSAR_VERSION`, else the version of `from`, else `none`.
    */
   pulsarVersion?: PulsarVersion | `${Exclude<PulsarVersion, "none">}.${number}`;
   /** The name of the cluster. Default: `standalone`. */

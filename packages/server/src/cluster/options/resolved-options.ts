@@ -22,7 +22,7 @@ import type { SnapshotContent } from "../snapshot/snapshot-content.ts";
 import { SnapshotError } from "../snapshot/snapshot-error.ts";
 import type { ClusterOptions, HttpHandler } from "./cluster-options.ts";
 import type { ControlledLab } from "./controlled-lab.ts";
-import { chosenPulsarVersion } from "./pulsar-version.ts";
+import { checkVersionSettings, chosenPulsarVersion } from "./pulsar-version.ts";
 import { parseStorageSettings, type StorageSettings, storageSettingNames } from "./storage-settings.ts";
 
 /** The storage of a bookie. Returned by the option `storageFor`. */
@@ -165,10 +165,11 @@ export function resolveOptions(options: InternalClusterOptions): ResolvedOptions
   if (from !== undefined) checkMatch(from, { ...options, bookies, clusterName });
   const { ofBroker, ofStorage } = splitSettings(options.settings);
   const brokers = integer("brokers", options.brokers, 1, 1, 64);
-  const pulsarVersion = chosenPulsarVersion(options.pulsarVersion, ofBroker.pulsarVersion);
+  const pulsarVersion = chosenPulsarVersion(options.pulsarVersion, ofBroker.pulsarVersion, from?.pulsarVersion);
   const defaults = profileOf({ pulsarVersion }).settings;
   // As in Pulsar's standalone mode, a single broker has no load manager.
   const parsed = parseSettings({ loadBalancerEnabled: brokers > 1, ...defaults, ...ofBroker, pulsarVersion });
+  checkVersionSettings(parsed);
   if (options.offloadStoreFor === undefined) checkOffload(parsed);
   const listeners = parseListeners(parsed);
   const secure = listeners.bound.find(({ field }) => field.endsWith("Tls"));

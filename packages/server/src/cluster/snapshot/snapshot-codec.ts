@@ -32,6 +32,7 @@ type LedgerIndex = Omit<LedgerImage, "entries"> & { id: number; entries: readonl
 
 interface Index {
   clusterName: string;
+  pulsarVersion?: string | undefined;
   takenAtMs: number;
   nextSessionId: number;
   sequences: readonly (readonly [key: string, next: number])[];
@@ -47,7 +48,7 @@ interface Index {
 
 /** Encodes the content of a snapshot. */
 export function encodeSnapshot(content: SnapshotContent, version: number): Uint8Array {
-  const { metadata, bookies, clusterName, takenAtMs } = content;
+  const { metadata, bookies, clusterName, pulsarVersion, takenAtMs } = content;
   const positions = new Map<LedgerEntry, number>();
   const positionOf = (entry: LedgerEntry): number => {
     const position = positions.get(entry) ?? positions.size;
@@ -57,6 +58,7 @@ export function encodeSnapshot(content: SnapshotContent, version: number): Uint8
   const stored = [...metadata.tree.entries()];
   const index: Index = {
     clusterName,
+    pulsarVersion,
     takenAtMs,
     nextSessionId: metadata.nextSessionId,
     sequences: [...metadata.sequences],
@@ -114,8 +116,8 @@ export function decodeSnapshot(bytes: Uint8Array, version: number): SnapshotCont
   const index = JSON.parse(new TextDecoder().decode(bytes.subarray(HEAD_BYTES, end))) as Index;
   const { metadata, endOffset } = decodeMetadata(index, bytes, end);
   const entries = decodeEntries(bytes.subarray(endOffset));
-  const { clusterName, takenAtMs } = index;
-  return { clusterName, takenAtMs, metadata, bookies: decodeBookies(index, entries) };
+  const { clusterName, pulsarVersion, takenAtMs } = index;
+  return { clusterName, pulsarVersion, takenAtMs, metadata, bookies: decodeBookies(index, entries) };
 }
 
 function decodeMetadata(
