@@ -121,6 +121,7 @@ export class CoreClient implements AsyncDisposable {
       turn: new Turn(clock),
       nextId: () => nextId++,
     };
+    runtime.observeClient?.(this);
   }
 
   get pendingBytes(): number {

@@ -28,6 +28,10 @@ export interface ClientRuntime {
    * processing a message. Calling the result ends the observation. Only test clusters have this method.
    */
   observeWork?(isBusy: () => boolean): () => void;
+  /** Called with each new client, so that it can be closed after a run of `explore`. Other runtimes do not have this method. */
+  observeClient?(client: { close(options: { drain: boolean; timeoutMs: number }): Promise<void> }): void;
+  /** Returns whether a message begins a new batch although the open one has room. Only `explore` has this function. */
+  readonly splitsBatch?: (topic: string, payload: Uint8Array) => boolean;
   /**
    * Waits for code that is loaded on demand. Simulations and test clusters stop their time meanwhile, because loading
    * takes real time. Other runtimes do not have this method.

@@ -1,3 +1,5 @@
+import { escapeControls } from "../escape-controls.ts";
+
 const LENGTH_MAX = 1000;
 
 /**
@@ -6,12 +8,4 @@ const LENGTH_MAX = 1000;
  */
 export function printable(text: string): string {
   return escapeControls(text.length > LENGTH_MAX ? `${text.slice(0, LENGTH_MAX)}…` : text);
-}
-
-/** Replaces line breaks and characters that control the terminal with their escapes in JSON. */
-export function escapeControls(text: string): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: These are the characters to replace.
-  return text.replace(/[\0-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]/g, (character) => {
-    return `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
-  });
 }

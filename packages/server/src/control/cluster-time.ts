@@ -29,17 +29,17 @@ export class ClusterTime implements Disposable {
   readonly isVirtual: boolean;
   /** The platform's clock, whose time always passes. */
   readonly baseClock: Clock;
-  readonly #stillness: Stillness;
+  readonly stillness: Stillness;
 
   constructor(platform: ServerRuntime, { isVirtual, traffic, startMs = 0 }: ClusterTimeOptions) {
-    this.#stillness = new Stillness(platform.clock, traffic);
+    this.stillness = new Stillness(platform.clock, traffic);
     const aheadMs = isVirtual ? Math.max(0, startMs - platform.clock.now()) : 0;
     this.clock = new MovableClock(
       platform.clock,
-      (limitMs) => this.#stillness.reached(limitMs, patiently(limitMs)),
+      (limitMs) => this.stillness.reached(limitMs, patiently(limitMs)),
       aheadMs,
     );
-    this.runtime = this.#stillness.observed({ ...platform, clock: this.clock });
+    this.runtime = this.stillness.observed({ ...platform, clock: this.clock });
     this.isVirtual = isVirtual;
     this.baseClock = platform.clock;
   }
@@ -53,7 +53,7 @@ export class ClusterTime implements Disposable {
     const isDue = (): boolean => !isVirtual && clock.dueWithin(COLLECTING_MS) !== undefined;
     const options = { isDue, silenceMs: COLLECTING_MS + 10, includesHandlers: true };
     for (let movedMs = 0; movedMs < COLLECTING_MS * COLLECTING_STEPS; ) {
-      const pending = await this.#stillness.reached(timeoutMs, options);
+      const pending = await this.stillness.reached(timeoutMs, options);
       if (pending.length > 0) return pending;
       const dueMs = clock.dueWithin(COLLECTING_MS);
       if (dueMs === undefined || !isVirtual) break;
@@ -63,7 +63,12 @@ export class ClusterTime implements Disposable {
     return [];
   }
 
+  /** The time as a test reads and moves it. */
+  get ofTest(): Pick<MovableClock, "now" | "advance"> {
+    return this.clock;
+  }
+
   [Symbol.dispose](): void {
-    this.#stillness[Symbol.dispose]();
+    this.stillness[Symbol.dispose]();
   }
 }

@@ -59,6 +59,16 @@ export class Stillness implements Disposable {
     this.#traffic = traffic;
   }
 
+  /** Number of consumers whose messages the application's code is processing. */
+  get busyHandlers(): number {
+    return [...this.#handlers].filter((isBusy) => isBusy()).length;
+  }
+
+  /** Whether a payload is being coded in another thread, or a client is loading code. */
+  get isComputing(): boolean {
+    return this.#coding + this.#loading > 0;
+  }
+
   /** Returns a runtime for a cluster and its clients, whose work is observed. */
   observed(runtime: ServerRuntime): ServerRuntime {
     const observeWork = (isBusy: () => boolean): (() => void) => {
@@ -110,7 +120,7 @@ export class Stillness implements Disposable {
   }
 
   #pending({ isDue, silenceMs = 10, includesHandlers = false }: StillnessOptions): readonly string[] {
-    const busy = includesHandlers ? [...this.#handlers].filter((isBusy) => isBusy()).length : 0;
+    const busy = includesHandlers ? this.busyHandlers : 0;
     if (busy > 0) return [`the application is processing messages of ${busy} consumers`];
     if (this.#coding > 0)
       return [`${this.#coding} payloads are being compressed, decompressed, encrypted or decrypted`];

@@ -1,9 +1,9 @@
 import type { ServerRuntime } from "@pulsewire/runtime";
-import { createNodeRuntime, drainMicrotasks, observeTraffic } from "@pulsewire/runtime/node";
+import { createNodeRuntime, drainMicrotasks, environmentVariable, observeTraffic } from "@pulsewire/runtime/node";
 
 /** Returns the runtime for tests. The build for web pages replaces this module. */
 export function platformRuntime(): ServerRuntime {
   return createNodeRuntime();
 }
 
-export { drainMicrotasks, observeTraffic };
+export { drainMicrotasks, environmentVariable, observeTraffic };

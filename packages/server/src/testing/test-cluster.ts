@@ -83,7 +83,7 @@ export class TestCluster implements AsyncDisposable {
     this.cluster = parts.cluster;
     this.runtime = parts.time.runtime;
     const { clock, isVirtual } = parts.time;
-    this.time = isVirtual ? clock : { now: () => clock.now(), ...REAL_TIME };
+    this.time = isVirtual ? parts.time.ofTest : { now: () => clock.now(), ...REAL_TIME };
   }
 
   /** URL of the binary protocol, `pulsar://host:port`. */
@@ -233,16 +233,7 @@ export async function startTestClusterOn(
   options: TestClusterOptions,
   observeTraffic?: () => Traffic,
 ): Promise<TestCluster> {
-  // The type omits `runtime`, which an object with the options of a cluster can still have as `undefined`.
-  const hidden = [
-    "metadataFor",
-    "storageFor",
-    ...((options as ClusterOptions).runtime === undefined ? ["runtime"] : []),
-  ];
-  checkNames("startTestCluster", options, ["clock", "network", ...CLUSTER_OPTION_NAMES], hidden);
-  const { clock: kind = "real", network = "ports", ...clusterOptions } = options;
-  oneOf("clock", kind, ["real", "virtual"]);
-  oneOf("network", network, ["ports", "memory"]);
+  const { clock, network, cluster } = checkedTestOptions(options);
   const own: ServerRuntime = {
     ...platform,
     messenger: createMemoryMessenger(),
@@ -251,10 +242,37 @@ export async function startTestClusterOn(
   const traffic = network === "memory" ? undefined : observeTraffic?.();
   // Continue at the time of the snapshot if that cluster was ahead of the system. Its messages would otherwise come from
   // the future.
-  const startMs = clusterOptions.from?.takenAtMs;
-  const time = new ClusterTime(own, { isVirtual: kind === "virtual", traffic, startMs });
+  const startMs = cluster.from?.takenAtMs;
+  const time = new ClusterTime(own, { isVirtual: clock === "virtual", traffic, startMs });
+  return openTestCluster(platform, time, cluster, network);
+}
+
+/** Checks the options of a test cluster, and separates those of the cluster itself. Throws a `TypeError`. */
+export function checkedTestOptions(
+  options: TestClusterOptions,
+): Required<Pick<TestClusterOptions, "clock" | "network">> & { cluster: ClusterOptions } {
+  // The type omits `runtime`, which an object with the options of a cluster can still have as `undefined`.
+  const hidden = [
+    "metadataFor",
+    "storageFor",
+    ...((options as ClusterOptions | null)?.runtime === undefined ? ["runtime"] : []),
+  ];
+  checkNames("startTestCluster", options, ["clock", "network", ...CLUSTER_OPTION_NAMES], hidden);
+  const { clock = "real", network = "ports", ...cluster } = options;
+  oneOf("clock", clock, ["real", "virtual"]);
+  oneOf("network", network, ["ports", "memory"]);
+  return { clock, network, cluster };
+}
+
+/** Starts a test cluster with the given time, which it then owns. */
+export async function openTestCluster(
+  platform: ServerRuntime,
+  time: ClusterTime,
+  options: ClusterOptions,
+  network: TestClusterOptions["network"],
+): Promise<TestCluster> {
   try {
-    const cluster = await startRunningCluster({ ...clusterOptions, runtime: time.runtime });
+    const cluster = await startRunningCluster({ ...options, runtime: time.runtime });
     await openControl(cluster, time, platform.network);
     // Keep the process alive while a test waits for the cluster. Without open ports, nothing else does.
     const alive = platform.clock.setTicker(60_000, () => undefined, { keepAlive: true });

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from "@pulsewire/runtime";
+import type { ClientRuntime, Clock, Timer } from "@pulsewire/runtime";
 import type { MessageId } from "../../messages/message-id.ts";
 import { batchable, type ProducerMessage, type VersionedMessage } from "../../messages/producer-message.ts";
 import type { Transaction } from "../../transactions/transaction.ts";
@@ -13,6 +13,7 @@ import type { SequenceIds } from "./sequence-ids.ts";
 
 export interface BatcherParts {
   readonly clock: Clock;
+  readonly runtime: Pick<ClientRuntime, "splitsBatch">;
   readonly options: ResolvedProducerOptions;
   readonly topic: string;
   readonly partition: number;
@@ -51,7 +52,7 @@ export class Batcher {
 
   /** Adds a message to a batch, or sends it alone. Resolves with its id once the broker has stored it. */
   add(message: ProducerMessage, payload: Uint8Array): Promise<MessageId> {
-    const { options, wire, sequenceIds, clock } = this.#parts;
+    const { options, wire, sequenceIds, clock, runtime, topic } = this.#parts;
     if (!options.batchingEnabled || !batchable(message)) {
       this.flush();
       return this.#sendAlone(message, payload);
@@ -60,7 +61,7 @@ export class Batcher {
     // Start a new batch if the transaction or schema version changes. All messages of a batch share both.
     const { transaction, schemaVersion } = message as VersionedMessage;
     const apart = transaction !== this.#transaction || schemaVersion !== this.#schemaVersion;
-    if (apart && batches.count > 0) this.flush();
+    if (batches.count > 0 && (apart || runtime.splitsBatch?.(topic, payload))) this.flush();
     this.#transaction = transaction;
     this.#schemaVersion = schemaVersion;
     const batchingMaxBytes = Math.min(options.batchingMaxBytes, wire.maxMessageSize);

@@ -1,7 +1,7 @@
 import { PulsarError } from "@pulsewire/client";
 import { AdminError } from "@pulsewire/client/admin";
 import { NetworkError, nearestName, type ServerRuntime } from "@pulsewire/runtime";
-import { escapeControls } from "../printable.ts";
+import { escapeControls } from "../../escape-controls.ts";
 import { UsageError } from "../usage-error.ts";
 import { connect, GLOBAL_OPTIONS } from "./connection.ts";
 import { type Cursor, optionAmong, parseLeadingOptions, parseRest, quotable } from "./grammar.ts";

@@ -1,5 +1,6 @@
 import { isJsonArray, type Json, jsonText } from "@pulsewire/avro";
-import { escapeControls, printable } from "../../printable.ts";
+import { escapeControls } from "../../../escape-controls.ts";
+import { printable } from "../../printable.ts";
 import { AVRO_NOTATION, rootNameOf, sorted, type Version } from "../definition.ts";
 import { indented, jsonIn, member } from "../json.ts";
 import type { SchemaOptions } from "../schema-options.ts";

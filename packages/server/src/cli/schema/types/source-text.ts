@@ -1,5 +1,5 @@
 /** Writes texts and values as TypeScript, so that nothing in a schema can end a string or a comment. */
-import { escapeControls } from "../../printable.ts";
+import { escapeControls } from "../../../escape-controls.ts";
 
 export const WIDTH = 120;
 

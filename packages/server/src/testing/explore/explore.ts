@@ -1,0 +1,129 @@
+import { environmentVariable } from "../platform.ts";
+import type { Behaviour } from "./behaviours.ts";
+import { planOf } from "./decisions.ts";
+import { type ExploreOptions, type ResolvedExploreOptions, resolveExploreOptions } from "./options.ts";
+import { disturbedFailure, type ExploreSummary, undisturbedFailure, withText } from "./report.ts";
+import { type ExploredTest, HangError, Run, type RunResult } from "./run.ts";
+import { Search } from "./search.ts";
+
+/**
+ * Runs a test many times, each on a fresh cluster, under what Pulsar is allowed to do: deliver twice, late, in another
+ * order or to another consumer. Resolves with a summary if all runs pass.
+ *
+ * Rejects with:
+ * - an `ExploreError` that names the fewest events that make the test fail, and whose `cause` is the test's own error,
+ * - a `TypeError` for an invalid option, and for a replay whose events no longer occur.
+ *
+ * @example
+ * await explore(async (t) => {
+ *   const billing = await startBilling(t.client);
+ *   const orders = await t.client.createProducer({ topic: "orders" });
+ *   await orders.send("order-1");
+ *   await t.settle();
+ *   expect(billing.invoices).toHaveLength(1);
+ * });
+ */
+export async function explore(test: ExploredTest, options: ExploreOptions = {}): Promise<ExploreSummary> {
+  if (typeof test !== "function") throw new TypeError(`the test must be a function, not ${typeof test}`);
+  const resolved = resolveExploreOptions(options, environmentVariable("PULSEWIRE_REPLAY"));
+  const explorer = new Explorer(test, resolved);
+  return resolved.replay === undefined ? explorer.search() : explorer.replay(planOf(resolved.replay));
+}
+
+class Explorer {
+  readonly #test: ExploredTest;
+  readonly #options: ResolvedExploreOptions;
+  readonly #occurred: Partial<Record<Behaviour, number>> = {};
+  #baseline: RunResult | undefined;
+  #runs = 0;
+  #inconclusive = 0;
+
+  constructor(test: ExploredTest, options: ResolvedExploreOptions) {
+    this.#test = test;
+    this.#options = options;
+  }
+
+  async search(): Promise<ExploreSummary> {
+    const { runs, behaviours } = this.#options;
+    const baseline = await this.#undisturbed();
+    const search = new Search(this.#options, baseline, runs > 1 ? await this.#undisturbed() : baseline);
+    const { isDeterministic } = search;
+    while (this.#runs < runs) {
+      const plan = search.next(this.#runs + 1);
+      if (plan === undefined) break;
+      const result = await this.#counted(plan);
+      if (result.verdict === "failed") {
+        if (result.occurrences.length === 0) throw undisturbedFailure(result, this.#runs);
+        const shrunk = await this.#shrink(plan, result);
+        throw disturbedFailure({ ...shrunk, when: `in run ${this.#runs} of ${runs}`, isDeterministic });
+      }
+      search.learn(plan, result);
+    }
+    const withoutChance = [...behaviours].filter((name) => !search.possible.has(name));
+    return this.#summary({ withoutChance, untried: search.untried, isDeterministic });
+  }
+
+  async replay(plan: readonly string[]): Promise<ExploreSummary> {
+    await this.#undisturbed();
+    const result = await this.#counted(plan);
+    const replay = plan.join("-");
+    if (result.verdict === "failed") {
+      if (result.occurrences.length === 0) throw undisturbedFailure(result, this.#runs);
+      throw disturbedFailure({ result, replay, when: "in the replay", repeats: true, isDeterministic: true });
+    }
+    if (result.occurrences.length < plan.length) {
+      const reasons = "It belongs to another test, or its messages or names have changed";
+      throw new TypeError(`The events of the replay ${replay} did not occur. ${reasons}. Run the test without it`);
+    }
+    return this.#summary({ withoutChance: [], untried: 0, isDeterministic: true });
+  }
+
+  async #undisturbed(): Promise<RunResult> {
+    const result = await this.#counted([]);
+    if (result.verdict !== "passed") throw undisturbedFailure(result, this.#runs);
+    this.#baseline ??= result;
+    return result;
+  }
+
+  async #counted(plan: readonly string[]): Promise<RunResult> {
+    const result = await this.#run(plan);
+    this.#runs++;
+    if (result.verdict === "inconclusive") this.#inconclusive++;
+    for (const name of new Set(result.occurrences.map(({ point }) => point.behaviour))) {
+      this.#occurred[name] = (this.#occurred[name] ?? 0) + 1;
+    }
+    return result;
+  }
+
+  #run(plan: readonly string[]): Promise<RunResult> {
+    return new Run(this.#options, plan, this.#baseline).perform(this.#test);
+  }
+
+  /** Leaves out each event without which the test still fails, and checks that the failure repeats. */
+  async #shrink(
+    planned: readonly string[],
+    failed: RunResult,
+  ): Promise<{ result: RunResult; replay: string; repeats: boolean }> {
+    const occurredIn = (ids: readonly string[], { occurrences }: RunResult): readonly string[] =>
+      ids.filter((id) => occurrences.some(({ point }) => point.id === id || point.orderId === id));
+    let [plan, result] = [occurredIn(planned, failed), failed];
+    for (let at = 0; at < plan.length && plan.length > 1; ) {
+      const shorter = plan.filter((_, i) => i !== at);
+      const tried = await this.#run(shorter);
+      if (tried.verdict !== "failed" || tried.occurrences.length === 0) at++;
+      else [plan, result, at] = [occurredIn(shorter, tried), tried, 0];
+    }
+    // Do not make the user wait for the same hang again.
+    const repeats = result.error instanceof HangError || (await this.#run(plan)).verdict === "failed";
+    if (repeats && !(result.error instanceof HangError)) {
+      // A test that now fails anyway has kept state from an earlier run, and the events are innocent.
+      const undisturbed = await this.#run([]);
+      if (undisturbed.verdict !== "passed") throw undisturbedFailure(undisturbed, this.#runs);
+    }
+    return { result, replay: plan.join("-"), repeats };
+  }
+
+  #summary(found: Pick<ExploreSummary, "withoutChance" | "untried" | "isDeterministic">): ExploreSummary {
+    return withText({ runs: this.#runs, occurred: this.#occurred, inconclusive: this.#inconclusive, ...found });
+  }
+}

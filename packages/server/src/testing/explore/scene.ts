@@ -1,0 +1,85 @@
+import type { Clock } from "@pulsewire/runtime";
+import type { Decisions } from "./decisions.ts";
+import type { Subject } from "./subject.ts";
+
+/** The longest time that a client may need to attach again, in ms. */
+const RETURN_MS = 5000;
+
+export interface SceneOptions {
+  readonly decisions: Decisions;
+  /** The clock of the cluster and its clients. */
+  readonly clock: Clock;
+  /** Announces that something will happen within `ms`. Calling the result says that it has. */
+  expect(ms: number): () => void;
+  /** Called for each command that is part of the application's work. */
+  onTraffic(): void;
+  /** Calls back once the application's handlers have ended, or have had a fair chance to. */
+  afterHandlers(callback: () => void): void;
+  /** Moves a topic to another broker, or loads it again. */
+  unload(topic: string): Promise<void>;
+  /** Returns the time that a new active Failover consumer waits for its first message, in ms. */
+  failoverDelayMs(): number;
+}
+
+/** What the connections of one run share. */
+export class Scene {
+  readonly decisions: Decisions;
+  readonly options: SceneOptions;
+  /** The topics on which transactions acknowledge. */
+  readonly transactionalTopics = new Set<string>();
+  /** The first message that each transaction has acknowledged or sent. */
+  readonly transactions = new Map<string, Subject>();
+  /** The number of consumers of each subscription. */
+  readonly #consumers = new Map<string, number>();
+  /** The producers and consumers that are about to attach again. */
+  readonly #away = new Map<string, () => void>();
+  #moves = 0;
+
+  constructor(options: SceneOptions) {
+    this.options = options;
+    this.decisions = options.decisions;
+  }
+
+  get isMoving(): boolean {
+    return this.#moves > 0;
+  }
+
+  /** Calls back after some time, which `settle` waits for. */
+  after(ms: number, callback: () => void): void {
+    const happened = this.options.expect(ms + 1);
+    this.options.clock.setTimer(ms, () => {
+      happened();
+      callback();
+    });
+  }
+
+  /** Changes the number of consumers of a subscription, and returns it. */
+  countConsumers(topic: string, subscription: string, change = 0): number {
+    const key = `${topic} ${subscription}`;
+    const count = (this.#consumers.get(key) ?? 0) + change;
+    this.#consumers.set(key, count);
+    return count;
+  }
+
+  /** Called when a producer or consumer has been disconnected. It can return on another connection. */
+  left(who: string, awayMs = 0): void {
+    this.returned(who);
+    this.#away.set(who, this.options.expect(awayMs + RETURN_MS));
+  }
+
+  returned(who: string): void {
+    this.#away.get(who)?.();
+    this.#away.delete(who);
+  }
+
+  move(topic: string): void {
+    const happened = this.options.expect(RETURN_MS);
+    const end = (): void => {
+      this.#moves--;
+      happened();
+    };
+    this.#moves++;
+    // The unload only fails if the test has deleted the topic or stopped its broker.
+    this.options.unload(topic).then(end, end);
+  }
+}
