@@ -1,0 +1,25 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { explore } from "@pulsewire/server/testing";
+import { startStock, subtractEach, subtractOnce } from "./stock.js";
+
+const sellsFiveApples = (bookkeeping) => async (t) => {
+  const stock = new Map([["apple", 10]]);
+  await startStock(t.client, bookkeeping(stock));
+  const sales = await t.client.createProducer({ topic: "sales" });
+  await sales.send(JSON.stringify({ id: 1, item: "apple", count: 2 }));
+  await sales.send(JSON.stringify({ id: 2, item: "apple", count: 3 }));
+  await t.settle();
+  assert.equal(stock.get("apple"), 5);
+};
+
+test("explore finds that a sale can be subtracted twice", async () => {
+  await assert.rejects(explore(sellsFiveApples(subtractEach)), (error) => {
+    console.log(error.message);
+    return error.behaviours[0] === "lost-acknowledgement";
+  });
+});
+
+test("the stock is right whatever Pulsar does", async () => {
+  console.log(String(await explore(sellsFiveApples(subtractOnce))));
+});
