@@ -58,6 +58,8 @@ module.exports = {
     "bookkeeper",
     "metadata",
   ],
+  "packages/server/src/testing": ["explore"],
+  "packages/server/src/testing/explore": ["wire"],
   "packages/server/src/cli": ["commands", "schema", "admin move standalone", "settings"],
   "packages/server/src/cli/schema": ["cluster types", "files"],
   "packages/server/src/cluster": [

@@ -41,6 +41,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
     text: "Test cluster",
     items: pages("guides", [
       ["Testing your application", "testing"],
+      ["Finding delivery bugs", "explore"],
       ["Your version of Pulsar", "your-version"],
       ["Testing from other languages", "testing-other-languages"],
       ["Pulsar in CI", "ci"],

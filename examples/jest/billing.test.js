@@ -1,4 +1,4 @@
-const { useTestCluster } = require("@pulsewire/server/testing");
+const { explore, useTestCluster } = require("@pulsewire/server/testing");
 const { startBilling } = require("./billing.js");
 
 // One cluster for all tests of this file.
@@ -46,3 +46,19 @@ test("an invoice is sent while jest's fake timers are active", async () => {
     jest.useRealTimers();
   }
 });
+
+test("each order gets an invoice, whatever Pulsar does", async () => {
+  const summary = await explore(
+    async (t) => {
+      await startBilling({ serviceUrl: t.serviceUrl, orders: "orders", invoices: "invoices" });
+      const customer = await t.client.createProducer({ topic: "orders" });
+      await customer.send(JSON.stringify({ amount: 42, price: 2 }));
+      await t.settle();
+      expect(new Set((await t.messages("invoices")).map((invoice) => invoice.text()))).toEqual(
+        new Set(['{"total":84}']),
+      );
+    },
+    { runs: 20 },
+  );
+  expect(summary.occurred["lost-acknowledgement"]).toBeGreaterThan(0);
+}, 60_000);

@@ -16,6 +16,7 @@ export interface Bundles {
   offload: string;
   growth: string;
   avro: string;
+  explore: string;
   remove(): Promise<void>;
 }
 
@@ -39,9 +40,10 @@ export async function makeBundles(): Promise<Bundles> {
   const { outfile: offload } = await make("test/bench/programs/offload.ts");
   const { outfile: growth } = await make("test/bench/programs/growth.ts");
   const { outfile: avro } = await make("test/bench/programs/avro.ts");
+  const { outfile: explore } = await make("test/bench/programs/explore.ts");
   const remove = (): Promise<void> => rm(folder, { recursive: true });
   return {
     ...{ cli, cliBytes, client, startCluster, cloneCluster, simulatedSeconds, transactions, compaction, replication },
-    ...{ offload, growth, avro, remove },
+    ...{ offload, growth, avro, explore, remove },
   };
 }

@@ -15,6 +15,7 @@ import { clientAlone } from "./suites/client-alone.ts";
 import { clients } from "./suites/clients.ts";
 import { webConsole } from "./suites/console.ts";
 import { durableLog } from "./suites/durable-log.ts";
+import { exploring } from "./suites/explore.ts";
 import { gateway } from "./suites/gateway.ts";
 import { growth } from "./suites/growth.ts";
 import { journal } from "./suites/journal.ts";
@@ -36,6 +37,7 @@ const suites: readonly Suite[] = [
   durableLog,
   brokerLoss,
   simulation,
+  exploring,
   clientAlone,
   avro,
   clients,

@@ -184,11 +184,15 @@ export const APPLICATIONS: readonly Application[] = [
       const [shared, totals] = [new Map<string, Set<string>>(), new Map<string, number>()];
       for (const consumerName of ["ada", "ben"]) {
         const items = isRight ? shared : new Map<string, Set<string>>();
-        await handle(t.client, { topic: "carts", subscription: "totals", type: "Key_Shared", consumerName }, (message) => {
-          const cart = (items.get(message.key as string) ?? new Set<string>()).add(message.text());
-          items.set(message.key as string, cart);
-          totals.set(message.key as string, cart.size);
-        });
+        await handle(
+          t.client,
+          { topic: "carts", subscription: "totals", type: "Key_Shared", consumerName },
+          (message) => {
+            const cart = (items.get(message.key as string) ?? new Set<string>()).add(message.text());
+            items.set(message.key as string, cart);
+            totals.set(message.key as string, cart.size);
+          },
+        );
       }
       const producer = await t.client.createProducer({ topic: "carts", batchingEnabled: false });
       for (const data of ["apple", "pear", "plum"]) await producer.send({ key: "cart-1", data });
@@ -202,9 +206,13 @@ export const APPLICATIONS: readonly Application[] = [
     async test(t, isRight) {
       let version = 0;
       for (const consumerName of ["ada", "ben"]) {
-        await handle(t.client, { topic: "profiles", subscription: "index", type: "Shared", consumerName }, (message) => {
-          version = isRight ? Math.max(version, Number(message.text())) : Number(message.text());
-        });
+        await handle(
+          t.client,
+          { topic: "profiles", subscription: "index", type: "Shared", consumerName },
+          (message) => {
+            version = isRight ? Math.max(version, Number(message.text())) : Number(message.text());
+          },
+        );
       }
       await sendEach(t, "profiles", "1", "2", "3", "4");
       await t.settle();

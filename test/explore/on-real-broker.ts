@@ -54,7 +54,8 @@ function disturbed({ serviceUrl, adminUrl }: ServerAddress, behaviour: Behaviour
   const runtime = {
     ...platform,
     network: { ...platform.network, connect },
-    splitsBatch: (topic: string, payload: Uint8Array) => decisions.occurs("batch-split", { topic, label: labelOf(payload) }, () => ""),
+    splitsBatch: (topic: string, payload: Uint8Array) =>
+      decisions.occurs("batch-split", { topic, label: labelOf(payload) }, () => ""),
   };
   const client = new PulsarClient({ serviceUrl, runtime });
   const topic = `explored-${behaviour}-${Date.now()}`;
@@ -75,17 +76,20 @@ function disturbed({ serviceUrl, adminUrl }: ServerAddress, behaviour: Behaviour
 const WAIT_MS = 30_000;
 
 export function testBehaviours(server: () => ServerAddress): void {
-  it.concurrent.each(["lost-acknowledgement", "reconnection", "topic-move"] as const)("%s: a message arrives again", async (behaviour) => {
-    await using d = disturbed(server(), behaviour);
-    const ids: string[] = [];
-    const messageListener = (message: Message, consumer) => {
-      ids.push(`${message.messageId}`);
-      if (behaviour === "lost-acknowledgement") void consumer.acknowledge(message);
-    };
-    await d.subscribe({ messageListener });
-    const id = `${await d.send("a", { batchingEnabled: false })}`;
-    await expect.poll(() => ids, { timeout: WAIT_MS }).toEqual([id, id]);
-  });
+  it.concurrent.each(["lost-acknowledgement", "reconnection", "topic-move"] as const)(
+    "%s: a message arrives again",
+    async (behaviour) => {
+      await using d = disturbed(server(), behaviour);
+      const ids: string[] = [];
+      const messageListener = (message: Message, consumer) => {
+        ids.push(`${message.messageId}`);
+        if (behaviour === "lost-acknowledgement") void consumer.acknowledge(message);
+      };
+      await d.subscribe({ messageListener });
+      const id = `${await d.send("a", { batchingEnabled: false })}`;
+      await expect.poll(() => ids, { timeout: WAIT_MS }).toEqual([id, id]);
+    },
+  );
 
   it.concurrent("lost-receipt: a message is stored twice", async () => {
     await using d = disturbed(server(), "lost-receipt");
@@ -96,40 +100,48 @@ export function testBehaviours(server: () => ServerAddress): void {
     expect(`${first.messageId}`).not.toBe(`${second.messageId}`);
   });
 
-  it.concurrent.each(["slow-delivery", "slow-send"] as const)("%s: a later message of another topic overtakes", async (behaviour) => {
-    await using d = disturbed(server(), behaviour);
-    const consumer = await d.client.subscribe({ topics: [d.topic, `${d.topic}-other`], subscription: "s" });
-    const sent = d.send("earlier");
-    await d.occurred();
-    await d.send("later", { topic: `${d.topic}-other` });
-    expect((await consumer.receive(WAIT_MS)).text()).toBe("later");
-    d.resume();
-    expect((await consumer.receive(WAIT_MS)).text()).toBe("earlier");
-    await sent;
-  });
+  it.concurrent.each(["slow-delivery", "slow-send"] as const)(
+    "%s: a later message of another topic overtakes",
+    async (behaviour) => {
+      await using d = disturbed(server(), behaviour);
+      const consumer = await d.client.subscribe({ topics: [d.topic, `${d.topic}-other`], subscription: "s" });
+      const sent = d.send("earlier");
+      await d.occurred();
+      await d.send("later", { topic: `${d.topic}-other` });
+      expect((await consumer.receive(WAIT_MS)).text()).toBe("later");
+      d.resume();
+      expect((await consumer.receive(WAIT_MS)).text()).toBe("earlier");
+      await sent;
+    },
+  );
 
   it.concurrent("slow-receipt: a message arrives before its send resolves", async () => {
     await using d = disturbed(server(), "slow-receipt");
     const consumer = await d.subscribe();
     const sent = d.send("a");
-    expect(await Promise.race([sent.then(() => "receipt"), consumer.receive(WAIT_MS).then(() => "message")])).toBe("message");
+    expect(await Promise.race([sent.then(() => "receipt"), consumer.receive(WAIT_MS).then(() => "message")])).toBe(
+      "message",
+    );
     await d.occurred();
     d.resume();
     await sent;
   });
 
-  it.concurrent.each(["Failover", "Key_Shared", "Shared"])("takeover: another consumer of a %s subscription gets a message", async (type) => {
-    await using d = disturbed(server(), "takeover");
-    const topic = `${d.topic}-${type}`;
-    const received: string[] = [];
-    for (const consumerName of ["ada", "ben"]) {
-      await d.subscribe({ topic, type, consumerName, messageListener: () => void received.push(consumerName) });
-    }
-    await d.send("a", { topic });
-    await expect.poll(() => received.length, { timeout: WAIT_MS }).toBeGreaterThan(0);
-    // The first delivery, which the tap has dropped, went to the consumer that had to leave.
-    expect(d.parts.scene.decisions.occurrences).toHaveLength(1);
-  });
+  it.concurrent.each(["Failover", "Key_Shared", "Shared"])(
+    "takeover: another consumer of a %s subscription gets a message",
+    async (type) => {
+      await using d = disturbed(server(), "takeover");
+      const topic = `${d.topic}-${type}`;
+      const received: string[] = [];
+      for (const consumerName of ["ada", "ben"]) {
+        await d.subscribe({ topic, type, consumerName, messageListener: () => void received.push(consumerName) });
+      }
+      await d.send("a", { topic });
+      await expect.poll(() => received.length, { timeout: WAIT_MS }).toBeGreaterThan(0);
+      // The first delivery, which the tap has dropped, went to the consumer that had to leave.
+      expect(d.parts.scene.decisions.occurrences).toHaveLength(1);
+    },
+  );
 
   it.concurrent("batch-split: messages that are sent together are in two entries", async () => {
     await using d = disturbed(server(), "batch-split");

@@ -43,7 +43,10 @@ async function checkRight({ test, options }: Application): Promise<void> {
 
 let [passed, failed] = [0, 0];
 for (const application of APPLICATIONS.filter(({ name }) => name.includes(values.only))) {
-  for (const [form, check] of [["wrong", checkWrong], ["right", checkRight]] as const) {
+  for (const [form, check] of [
+    ["wrong", checkWrong],
+    ["right", checkRight],
+  ] as const) {
     const startMs = performance.now();
     try {
       await check(application);

@@ -1,5 +1,6 @@
 // Uses our client, our gateway and our server together with a real broker of Pulsar 4.2.4.
 import { describe } from "vitest";
+import { testBehaviours } from "../explore/on-real-broker.ts";
 import { forSuite } from "../suite.ts";
 import { testClient, WEB_SOCKET_SAMPLE } from "./client/cases.ts";
 import { testExchange } from "./exchange/cases.ts";
@@ -14,6 +15,7 @@ const broker = forSuite(() => startRealBroker());
 
 describe("client", () => testClient(broker));
 describe("exchange", () => testExchange(broker));
+describe("the behaviours of explore", () => testBehaviours(broker));
 describe("protobuf", () => testProtobuf(broker));
 describe("registry", () => testRegistry(broker));
 // Before the replication, which registers other clusters.

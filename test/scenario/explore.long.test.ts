@@ -227,7 +227,8 @@ it("closes the clients that a run leaves open", async () => {
   const clients: PulsarClient[] = [];
   await explore((t) => clients.push(new PulsarClient({ serviceUrl: t.serviceUrl })));
   expect(clients).toHaveLength(2);
-  for (const client of clients) await expect(client.subscribe(SUBSCRIPTION)).rejects.toMatchObject({ code: "AlreadyClosed" });
+  for (const client of clients)
+    await expect(client.subscribe(SUBSCRIPTION)).rejects.toMatchObject({ code: "AlreadyClosed" });
 });
 
 it.each([

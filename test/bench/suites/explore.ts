@@ -14,7 +14,10 @@ async function run({ bundles, quick, progress }: Context): Promise<Findings> {
   const figures = [
     figure("the first 100 runs of a test with ten messages", firstMs, "ms"),
     figure("100 later runs", laterMs, "ms"),
-    { ...figure(`memory after ${runs} more runs, against that after 500`, lateBytes / earlyBytes, "×"), target: GROWTH },
+    {
+      ...figure(`memory after ${runs} more runs, against that after 500`, lateBytes / earlyBytes, "×"),
+      target: GROWTH,
+    },
   ];
   const missing = realMissing();
   if (missing !== undefined) return { figures, notes: [missing] };
@@ -22,7 +25,10 @@ async function run({ bundles, quick, progress }: Context): Promise<Findings> {
   const real = await startReal();
   await real.stop();
   const share = figure("the first 100 runs, of one start of Apache Pulsar", (100 * firstMs) / real.readyMs, "%");
-  return { figures: [...figures, figure("start of Apache Pulsar", real.readyMs, "ms"), { ...share, target: SHARE_OF_START }], notes: [] };
+  return {
+    figures: [...figures, figure("start of Apache Pulsar", real.readyMs, "ms"), { ...share, target: SHARE_OF_START }],
+    notes: [],
+  };
 }
 
 export const exploring: Suite = { name: "explore", title: "Exploring a test", run };

@@ -37,6 +37,8 @@ export function patiently(limitMs: number): StillnessOptions {
 
 /** Observes a cluster and its clients, to find out when they have nothing left to do. */
 export class Stillness implements Disposable {
+  /** Whether the functions in RxJS operators count as handlers. */
+  awaitsOperators = false;
   readonly #clock: Clock;
   readonly #traffic: Traffic | undefined;
   /** The ports that the cluster listens on. */
@@ -44,7 +46,7 @@ export class Stillness implements Disposable {
   /** The local ports of connections that observed clients have opened. */
   readonly #clientPorts = new Set<number>();
   /** For each consumer, whether the application's code is processing a message. */
-  readonly #handlers = new Set<() => boolean>();
+  readonly #handlers = new Set<(withOperators: boolean) => boolean>();
   /** Number of payloads that are being compressed, encrypted or decoded again. */
   #coding = 0;
   /** Number of modules that clients are loading on demand. */
@@ -61,7 +63,7 @@ export class Stillness implements Disposable {
 
   /** Number of consumers whose messages the application's code is processing. */
   get busyHandlers(): number {
-    return [...this.#handlers].filter((isBusy) => isBusy()).length;
+    return [...this.#handlers].filter((isBusy) => isBusy(this.awaitsOperators)).length;
   }
 
   /** Whether a payload is being coded in another thread, or a client is loading code. */
@@ -71,7 +73,7 @@ export class Stillness implements Disposable {
 
   /** Returns a runtime for a cluster and its clients, whose work is observed. */
   observed(runtime: ServerRuntime): ServerRuntime {
-    const observeWork = (isBusy: () => boolean): (() => void) => {
+    const observeWork = (isBusy: (withOperators: boolean) => boolean): (() => void) => {
       this.#handlers.add(isBusy);
       return () => this.#handlers.delete(isBusy);
     };

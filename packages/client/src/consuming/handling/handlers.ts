@@ -37,7 +37,10 @@ export class Handlers {
     const { context, options } = parts;
     this.#parts = parts;
     this.#endObservation = context.runtime.observeWork?.(
-      () => this.running > 0 || this.#busyLoops > 0 || context.turn.isOver,
+      (withOperators) =>
+        this.running + this.#busyLoops > 0 ||
+        context.turn.isOver ||
+        (withOperators && [...this.#operators].some((workers) => workers.running().length > 0)),
     );
     if (options.messageListener !== undefined) this.#use(this.#listen(options.messageListener));
   }

@@ -118,7 +118,17 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     const encoder = new EntryEncoder({ topic, codec, options, wire, queue });
     this.#encoder = encoder;
     const sequenceIds = this.#sequenceIds;
-    const batcher = new Batcher({ clock, runtime: context.runtime, options, topic, partition, bucketSplits, wire, sequenceIds, encoder });
+    const batcher = new Batcher({
+      clock,
+      runtime: context.runtime,
+      options,
+      topic,
+      partition,
+      bucketSplits,
+      wire,
+      sequenceIds,
+      encoder,
+    });
     this.#batcher = batcher;
     const { maxPendingMessages, blockIfQueueFull } = options;
     const { memoryLimit } = context;

@@ -52,7 +52,10 @@ export interface ApplicationParts {
 }
 
 /** Starts an application, and starts it again after each crash. */
-export function launch<T>(parts: ApplicationParts, start: (instance: Instance) => T | Promise<T>): Promise<Launched<T>> {
+export function launch<T>(
+  parts: ApplicationParts,
+  start: (instance: Instance) => T | Promise<T>,
+): Promise<Launched<T>> {
   if (typeof start !== "function") throw new TypeError(`launch needs a function that starts the application`);
   return new Promise((resolve, reject) => {
     const launched: { current?: T } = {};
@@ -103,8 +106,12 @@ class ApplicationProcess {
     return {
       ...runtime,
       clock: gatedRuntime(runtime, gate, new FaultLinks()).clock,
-      network: { ...runtime.network, connect, fetch: (...args) => (gate.dead ? never() : runtime.network.fetch(...args)) },
-      observeWork: (isBusy) => runtime.observeWork?.(() => !gate.dead && isBusy()) ?? (() => undefined),
+      network: {
+        ...runtime.network,
+        connect,
+        fetch: (...args) => (gate.dead ? never() : runtime.network.fetch(...args)),
+      },
+      observeWork: (isBusy) => runtime.observeWork?.((all) => !gate.dead && isBusy(all)) ?? (() => undefined),
       observeClient: (client) =>
         runtime.observeClient?.({ close: (options) => (gate.dead ? Promise.resolve() : client.close(options)) }),
     };

@@ -22,8 +22,7 @@ interface Traits {
   readonly remedy: string;
 }
 
-const AT_LEAST_ONCE =
-  "Pulsar delivers at least once. Make the handler idempotent, or acknowledge in a transaction.";
+const AT_LEAST_ONCE = "Pulsar delivers at least once. Make the handler idempotent, or acknowledge in a transaction.";
 const NO_ORDER =
   "Pulsar keeps no order between topics, partitions, producers or the consumers of a subscription. " +
   "Give related messages one topic and one key, or let the handler accept any order.";
@@ -63,7 +62,8 @@ export const BEHAVIOURS: Readonly<Record<Behaviour, Traits>> = {
   timeout: {
     letter: "o",
     isOptional: true,
-    remedy: "A call that times out may have taken effect. Make it safe to repeat, and do not undo it as if it had failed.",
+    remedy:
+      "A call that times out may have taken effect. Make it safe to repeat, and do not undo it as if it had failed.",
   },
   abort: {
     letter: "x",

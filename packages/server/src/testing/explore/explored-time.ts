@@ -26,6 +26,7 @@ export class ExploredTime extends ClusterTime {
   constructor(platform: ServerRuntime, options: ExploredTimeOptions) {
     super(platform, { isVirtual: true, traffic: options.traffic, startMs: options.startMs });
     this.#options = options;
+    this.stillness.awaitsOperators = true;
   }
 
   get isAdvancing(): boolean {

@@ -52,7 +52,8 @@ export function resolveExploreOptions(options: ExploreOptions, replayVariable?: 
     throw new TypeError(`replay must be the string from a report, not ${String(replay)}`);
   }
   const fixed = ["dataDir", "controlPort"].find((name) => Object(cluster)[name] !== undefined);
-  if (fixed !== undefined) throw new TypeError(`cluster.${fixed} cannot be set, because each run needs a fresh cluster`);
+  if (fixed !== undefined)
+    throw new TypeError(`cluster.${fixed} cannot be set, because each run needs a fresh cluster`);
   const [include, exclude] = [behavioursIn("include", options.include), behavioursIn("exclude", options.exclude)];
   const wanted = BEHAVIOUR_NAMES.filter((name) => !BEHAVIOURS[name].isOptional || include.includes(name));
   return {

@@ -4,6 +4,8 @@ import { BEHAVIOURS, type Behaviour } from "./behaviours.ts";
 import type { RunResult } from "./run.ts";
 
 const CAUSE_LENGTH_MAX = 400;
+/** Assertion libraries colour their messages. */
+const COLOURS = /\p{Cc}\[[\d;]*m/gu;
 
 /** What `explore` has tried. `String(summary)` gives it as text. */
 export interface ExploreSummary {
@@ -95,8 +97,7 @@ export function disturbedFailure({ result, replay, when, repeats, isDeterministi
 
 function causeOf({ error }: RunResult): string {
   const { message = error } = Object(error) as { message?: unknown };
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: Assertion libraries colour their messages.
-  const text = String(message).replaceAll(/\x1b\[[\d;]*m/g, "").replaceAll(/\s+/g, " ").trim();
+  const text = String(message).replaceAll(COLOURS, "").replaceAll(/\s+/g, " ").trim();
   return `The test's error: ${escapeControls(text.length > CAUSE_LENGTH_MAX ? `${text.slice(0, CAUSE_LENGTH_MAX)}…` : text)}`;
 }
 

@@ -1,5 +1,5 @@
-import { type ClientRuntime, createSeededRandom, deferred, type ServerRuntime } from "@pulsewire/runtime";
 import { TopicName } from "@pulsewire/protocol";
+import { type ClientRuntime, createSeededRandom, deferred, type ServerRuntime } from "@pulsewire/runtime";
 import type { RunningCluster } from "../../cluster/running-cluster.ts";
 import { observeTraffic, platformRuntime } from "../platform.ts";
 import { checkedTestOptions, openTestCluster, type TestCluster } from "../test-cluster.ts";
@@ -232,7 +232,10 @@ export class Run {
     const endMs = real.monotonicMs() + HANDLERS_MS;
     const isBusy = (): boolean =>
       !this.#time.isAdvancing && this.#time.stillness.busyHandlers > 0 && real.monotonicMs() < endMs;
-    if (!isBusy()) return callback();
+    if (!isBusy()) {
+      callback();
+      return;
+    }
     const wait = async (): Promise<void> => {
       while (isBusy()) await new Promise<void>((resolve) => real.setTimer(1, resolve, { keepAlive: true }));
       callback();

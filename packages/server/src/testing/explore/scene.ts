@@ -26,9 +26,9 @@ export class Scene {
   readonly decisions: Decisions;
   readonly options: SceneOptions;
   /** The topics on which transactions acknowledge. */
-  readonly transactionalTopics = new Set<string>();
+  readonly transactionalTopics: Set<string> = new Set();
   /** The first message that each transaction has acknowledged or sent. */
-  readonly transactions = new Map<string, Subject>();
+  readonly transactions: Map<string, Subject> = new Map();
   /** The number of consumers of each subscription. */
   readonly #consumers = new Map<string, number>();
   /** The producers and consumers that are about to attach again. */

@@ -15,7 +15,7 @@ export class Search {
   /** Whether two undisturbed runs had the same names and messages. */
   readonly isDeterministic: boolean;
   /** The behaviours that the test gives a chance. */
-  readonly possible = new Set<Behaviour>();
+  readonly possible: Set<Behaviour> = new Set();
   readonly #options: ResolvedExploreOptions;
   readonly #random: Random;
   readonly #baseline: RunResult;
@@ -79,7 +79,8 @@ export class Search {
   /** A transaction cannot acknowledge while its consumer is disconnected, so that only happens if calls may fail. */
   #isAllowed({ behaviour, subject }: Point): boolean {
     const { behaviours } = this.#options;
-    const failsCalls = BEHAVIOURS[behaviour].disconnectsConsumers && this.#baseline.transactionalTopics.has(subject.topic);
+    const failsCalls =
+      BEHAVIOURS[behaviour].disconnectsConsumers && this.#baseline.transactionalTopics.has(subject.topic);
     return behaviours.has(behaviour) && (!failsCalls || behaviours.has("abort"));
   }
 

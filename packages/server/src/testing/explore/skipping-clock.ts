@@ -123,7 +123,6 @@ export class SkippingClock implements Clock {
     timer.cancel();
   }
 
-
   /** Stops time for good. */
   stop(): void {
     this.#isStopped = true;

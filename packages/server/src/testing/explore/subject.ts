@@ -34,6 +34,16 @@ export function topicText(topic: string): string {
   return name === topic ? short : `${short} (partition ${partitionIndexOf(topic)})`;
 }
 
+export function nameOf({ label, topic }: Subject): string {
+  return `${label.text} on ${topicText(topic)}`;
+}
+
+/** Returns the sentence that says how many later entries have shared the fate of a message. */
+export function followersText(count: number): string {
+  if (count === 0) return "";
+  return count === 1 ? " So was the next one." : ` So were the next ${count}.`;
+}
+
 export function labelOf(payload: Uint8Array, key?: string, others = 0): Label {
   const start = new TextDecoder().decode(payload.subarray(0, 8 * SHOWN_MAX));
   const withKey = key === undefined ? "" : ` with the key ${quoted(key)}`;

@@ -60,6 +60,9 @@ export class Lane {
   }
 }
 
-export function transactionKey(body: { txnidMostBits?: number | undefined; txnidLeastBits?: number | undefined }): string {
+export function transactionKey(body: {
+  txnidMostBits?: number | undefined;
+  txnidLeastBits?: number | undefined;
+}): string {
   return `${body.txnidMostBits ?? 0}:${body.txnidLeastBits}`;
 }

@@ -49,7 +49,9 @@ export class Tap implements Ends {
   /** Starts to pass commands on. Calls back once either side has closed. */
   open(onClosed: () => void): void {
     const read = (from: Channel, to: Channel, onFrame: (frame: Frame) => void): void => {
-      const sink = { onFrame: (command: Command, entry: Uint8Array | undefined) => this.#see({ command, entry }, onFrame) };
+      const sink = {
+        onFrame: (command: Command, entry: Uint8Array | undefined) => this.#see({ command, entry }, onFrame),
+      };
       const decoder = createFrameDecoder(sink, { frameSizeBytesMax: FRAME_BYTES_MAX });
       from.setSink({
         onData: (chunk) => {
@@ -91,9 +93,18 @@ export class Tap implements Ends {
 
   #fromClient(frame: Frame): void {
     const { command } = frame;
-    if (command.type === CommandType.PRODUCER) return this.#openProducer(frame, command);
-    if (command.type === CommandType.SUBSCRIBE) return this.#openConsumer(frame, command);
-    if (command.type === CommandType.END_TXN) return this.#endTransaction(frame, command.body);
+    if (command.type === CommandType.PRODUCER) {
+      this.#openProducer(frame, command);
+      return;
+    }
+    if (command.type === CommandType.SUBSCRIBE) {
+      this.#openConsumer(frame, command);
+      return;
+    }
+    if (command.type === CommandType.END_TXN) {
+      this.#endTransaction(frame, command.body);
+      return;
+    }
     const owner = this.#ownerOf(command);
     if (command.type === CommandType.CLOSE_PRODUCER && owner instanceof TappedProducer) {
       this.#await(command, (answer) => {
@@ -110,7 +121,10 @@ export class Tap implements Ends {
     if (requestId === OWN_REQUEST) return;
     const onAnswer = this.#onAnswer.get(`${requestId}`);
     this.#onAnswer.delete(`${requestId}`);
-    if (onAnswer !== undefined) return onAnswer(frame);
+    if (onAnswer !== undefined) {
+      onAnswer(frame);
+      return;
+    }
     const owner = this.#ownerOf(frame.command);
     if (owner === undefined) this.toClient(frame);
     else owner.fromBroker(frame);
@@ -141,7 +155,10 @@ export class Tap implements Ends {
 
   #openConsumer(frame: Frame, command: Extract<Command, { type: typeof CommandType.SUBSCRIBE }>): void {
     const topic = persistentName(command.body.topic);
-    if (topic === undefined) return this.toBroker(frame);
+    if (topic === undefined) {
+      this.toBroker(frame);
+      return;
+    }
     const { consumerId } = command.body;
     const earlier = this.#consumers.get(consumerId);
     const subscribe = (): void => {
@@ -166,16 +183,23 @@ export class Tap implements Ends {
     const { decisions, transactions } = this.#scene;
     const subject = transactions.get(transactionKey(body));
     transactions.delete(transactionKey(body));
-    if (subject === undefined || body.txnAction === TxnAction.ABORT) return this.toBroker(frame);
+    if (subject === undefined || body.txnAction === TxnAction.ABORT) {
+      this.toBroker(frame);
+      return;
+    }
     const name = `The transaction with ${subject.label.text} on ${topicText(subject.topic)}`;
     if (decisions.occurs("abort", subject, () => `${name} was aborted just before its commit, as if it had expired.`)) {
       const failure = { error: ServerError.InvalidTxnStatus, message: "The transaction has been aborted" };
       this.#await(frame.command, ({ command }) =>
         this.toClient({ command: { ...command, body: { ...command.body, ...failure } } } as Frame),
       );
-      return this.toBroker({ command: { ...frame.command, body: { ...body, txnAction: TxnAction.ABORT } } } as Frame);
+      this.toBroker({ command: { ...frame.command, body: { ...body, txnAction: TxnAction.ABORT } } } as Frame);
+      return;
     }
-    if (this.sharesClock && decisions.occurs("timeout", subject, () => `${name} was committed, but the call timed out.`)) {
+    if (
+      this.sharesClock &&
+      decisions.occurs("timeout", subject, () => `${name} was committed, but the call timed out.`)
+    ) {
       this.#await(frame.command, (answer) => this.#scene.after(TIMEOUT_MS, () => this.toClient(answer)));
     }
     this.toBroker(frame);

@@ -7,11 +7,13 @@ import {
 } from "@pulsewire/protocol";
 import type { Scene } from "../scene.ts";
 import { COLLECTING_MS } from "../skipping-clock.ts";
-import { labelOfEntry, quoted, type Subject, topicText } from "../subject.ts";
+import { followersText, labelOfEntry, nameOf, quoted, type Subject, topicText } from "../subject.ts";
 import { type Ends, type Frame, Lane, NO_REQUEST, OWN_REQUEST, SLOW_MS, TIMEOUT_MS, transactionKey } from "./frame.ts";
 
 /** How long a consumer stays away after another one could have taken over, in ms. */
 const AWAY_MS = 300;
+
+const OTHERS = " Other consumers may have got them meanwhile.";
 
 const entryKey = ({ ledgerId, entryId }: MessageIdData): string => `${ledgerId}:${entryId}`;
 
@@ -52,7 +54,10 @@ export class TappedConsumer {
 
   fromClient(frame: Frame): void {
     const { command } = frame;
-    if (command.type === CommandType.ACK) return this.#acknowledge(frame, command.body as CommandAck);
+    if (command.type === CommandType.ACK) {
+      this.#acknowledge(frame, command.body as CommandAck);
+      return;
+    }
     if (command.type !== CommandType.FLOW) this.#deliveries.release();
     if (command.type === CommandType.CLOSE_CONSUMER || command.type === CommandType.UNSUBSCRIBE) {
       this.#scene.returned(this.who);
@@ -63,7 +68,10 @@ export class TappedConsumer {
 
   fromBroker(frame: Frame): void {
     const { command } = frame;
-    if (command.type === CommandType.ACK_RESPONSE) return this.#confirm(frame, command.body);
+    if (command.type === CommandType.ACK_RESPONSE) {
+      this.#confirm(frame, command.body);
+      return;
+    }
     if (this.#state === "detached") return;
     if (command.type === CommandType.CLOSE_CONSUMER) {
       this.#scene.left(this.who);
@@ -83,7 +91,10 @@ export class TappedConsumer {
     if (this.#state === "detached") return;
     const { command, entry } = frame;
     const label = command.type === CommandType.MESSAGE && entry !== undefined ? labelOfEntry(entry) : undefined;
-    if (command.type !== CommandType.MESSAGE || label === undefined) return this.#ends.toClient(frame);
+    if (command.type !== CommandType.MESSAGE || label === undefined) {
+      this.#ends.toClient(frame);
+      return;
+    }
     const scene = this.#scene;
     const { topic, subscription } = this.#body;
     const subject = { topic, subscription, label };
@@ -93,8 +104,10 @@ export class TappedConsumer {
       this.#afterDelivery(subject);
     };
     const [name, receiver] = [nameOf(subject), quoted(subscription)];
-    const late = (): string => `${name} reached ${receiver} late, after messages for other topics, partitions or consumers.`;
-    const away = (): string => `A consumer of ${receiver} was disconnected before it got ${name}, and another one took over.`;
+    const late = (): string =>
+      `${name} reached ${receiver} late, after messages for other topics, partitions or consumers.`;
+    const away = (): string =>
+      `A consumer of ${receiver} was disconnected before it got ${name}, and another one took over.`;
     if (scene.decisions.occurs("slow-delivery", subject, late)) {
       const release = this.#deliveries.hold(pass);
       scene.after(SLOW_MS, () => scene.options.afterHandlers(release));
@@ -129,11 +142,19 @@ export class TappedConsumer {
     if (isInTransaction) {
       transactionalTopics.add(this.#body.topic);
       if (subject !== undefined) transactions.set(transactionKey(body), subject);
-    } else if (this.#state === "detached") return this.#pretend(body);
-    else if (this.#state === "attached" && this.#body.durable !== false) {
-      const at = subjects.findIndex((one, i) => one && decisions.occurs("lost-acknowledgement", one, () => lost(one, i)));
-      const lost = (one: Subject, i: number): string => lostText(one, ids.length - i - 1);
-      if (at >= 0) return this.#lose(body, ids.slice(0, at));
+    } else if (this.#state === "detached") {
+      this.#pretend(body);
+      return;
+    } else if (this.#state === "attached" && this.#body.durable !== false) {
+      const hasOthers = this.#count(0) > 1;
+      const at = subjects.findIndex(
+        (one, i) => one && decisions.occurs("lost-acknowledgement", one, () => lost(one, i)),
+      );
+      const lost = (one: Subject, i: number): string => lostText(one, ids.length - i - 1) + (hasOthers ? OTHERS : "");
+      if (at >= 0) {
+        this.#lose(body, ids.slice(0, at));
+        return;
+      }
     }
     if (body.requestId !== undefined) this.#requests.set(`${body.requestId}`, { subject, isInTransaction });
     this.#ends.toBroker(frame);
@@ -143,7 +164,9 @@ export class TappedConsumer {
   #lose(body: CommandAck, kept: readonly MessageIdData[]): void {
     const { consumerId, ackType } = body;
     if (kept.length > 0) {
-      this.#ends.toBroker({ command: { type: CommandType.ACK, body: { consumerId, ackType, messageId: kept } } } as Frame);
+      this.#ends.toBroker({
+        command: { type: CommandType.ACK, body: { consumerId, ackType, messageId: kept } },
+      });
     }
     this.#pretend(body);
     this.#detach();
@@ -152,15 +175,21 @@ export class TappedConsumer {
   /** Confirms an acknowledgement that is lost. Pulsar also confirms one before it has stored it. */
   #pretend({ consumerId, requestId }: Pick<CommandAck, "consumerId" | "requestId">): void {
     if (requestId === undefined) return;
-    this.#ends.toClient({ command: { type: CommandType.ACK_RESPONSE, body: { consumerId, requestId } } } as Frame);
+    this.#ends.toClient({ command: { type: CommandType.ACK_RESPONSE, body: { consumerId, requestId } } });
   }
 
   #confirm(frame: Frame, answer: Pick<CommandAck, "consumerId" | "requestId"> & { error?: unknown }): void {
     const { subject, isInTransaction } = this.#requests.get(`${answer.requestId}`) ?? {};
     this.#requests.delete(`${answer.requestId}`);
     const pass = (): void => this.#ends.toClient(frame);
-    if (answer.error !== undefined) return this.#scene.isMoving && !isInTransaction ? this.#pretend(answer) : pass();
-    if (subject === undefined || !this.#ends.sharesClock) return pass();
+    if (answer.error !== undefined) {
+      this.#scene.isMoving && !isInTransaction ? this.#pretend(answer) : pass();
+      return;
+    }
+    if (subject === undefined || !this.#ends.sharesClock) {
+      pass();
+      return;
+    }
     const describe = (): string =>
       `${nameOf(subject)} was acknowledged for ${quoted(this.#body.subscription)}, but the call timed out.`;
     if (this.#scene.decisions.occurs("timeout", subject, describe)) this.#scene.after(TIMEOUT_MS, pass);
@@ -169,24 +198,27 @@ export class TappedConsumer {
 
   /** Has the effect of a lost connection, but on this consumer alone. */
   #detach(awayMs = 0): void {
-    if (this.#state !== "attached") return this.#deliveries.release();
+    if (this.#state !== "attached") {
+      this.#deliveries.release();
+      return;
+    }
     const { consumerId } = this.#body;
     this.closed();
     this.#state = "detached";
     this.#deliveries.drop();
     this.awayUntilMs = this.#scene.options.clock.monotonicMs() + awayMs;
     this.#scene.left(this.who, awayMs);
-    this.#ends.toBroker({ command: { type: CommandType.CLOSE_CONSUMER, body: { consumerId, requestId: OWN_REQUEST } } } as Frame);
-    this.#ends.toClient({ command: { type: CommandType.CLOSE_CONSUMER, body: { consumerId, requestId: NO_REQUEST } } } as Frame);
+    this.#ends.toBroker({
+      command: { type: CommandType.CLOSE_CONSUMER, body: { consumerId, requestId: OWN_REQUEST } },
+    });
+    this.#ends.toClient({
+      command: { type: CommandType.CLOSE_CONSUMER, body: { consumerId, requestId: NO_REQUEST } },
+    });
   }
 }
 
-function nameOf({ label, topic }: Subject): string {
-  return `${label.text} on ${topicText(topic)}`;
-}
-
 function lostText(subject: Subject, followers: number): string {
-  const others = followers === 0 ? "" : ` So ${followers === 1 ? "was the next one" : `were the next ${followers}`}.`;
+  const others = followersText(followers);
   const receiver = quoted(subject.subscription ?? "");
   return `${nameOf(subject)} was delivered to ${receiver} again, because its acknowledgement was lost with the connection.${others}`;
 }

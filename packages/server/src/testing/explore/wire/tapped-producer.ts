@@ -1,6 +1,6 @@
 import { type CommandProducer, CommandType, ProducerAccessMode } from "@pulsewire/protocol";
 import type { Scene } from "../scene.ts";
-import { labelOfEntry, type Subject, topicText } from "../subject.ts";
+import { followersText, labelOfEntry, nameOf, type Subject } from "../subject.ts";
 import { type Ends, type Frame, Lane, NO_REQUEST, OWN_REQUEST, SLOW_MS, TIMEOUT_MS, transactionKey } from "./frame.ts";
 
 /** Disturbs the commands of one producer, from its PRODUCER to its disconnection. */
@@ -46,12 +46,16 @@ export class TappedProducer {
     const { command, entry } = frame;
     const label = command.type === CommandType.SEND && entry !== undefined ? labelOfEntry(entry) : undefined;
     const pass = (): void => this.#ends.toBroker(frame);
-    if (command.type !== CommandType.SEND || label === undefined) return pass();
+    if (command.type !== CommandType.SEND || label === undefined) {
+      pass();
+      return;
+    }
     const subject = { topic: this.#body.topic, label };
     const { transactions, decisions } = this.#scene;
     this.#pending.set(`${command.body.sequenceId}`, subject);
     const transaction = transactionKey(command.body);
-    if (command.body.txnidLeastBits !== undefined && !transactions.has(transaction)) transactions.set(transaction, subject);
+    if (command.body.txnidLeastBits !== undefined && !transactions.has(transaction))
+      transactions.set(transaction, subject);
     const describe = (): string => `${nameOf(subject)} reached the broker late, after the messages of other producers.`;
     if (decisions.occurs("slow-send", subject, describe)) this.#scene.after(SLOW_MS, this.#sends.hold(pass));
     else pass();
@@ -63,21 +67,29 @@ export class TappedProducer {
     const pass = (): void => this.#ends.toClient(frame);
     const key = command.type === CommandType.SEND_RECEIPT ? `${command.body.sequenceId}` : "";
     const subject = this.#pending.get(key);
-    if (subject === undefined) return pass();
+    if (subject === undefined) {
+      pass();
+      return;
+    }
     this.#pending.delete(key);
     const { decisions } = this.#scene;
     const name = nameOf(subject);
     // An exclusive producer that leaves can lose its topic for good.
     const canLeave = (this.#body.producerAccessMode ?? ProducerAccessMode.Shared) === ProducerAccessMode.Shared;
     const lost = (): string => {
-      const others = followers === 0 ? "" : ` So ${followers === 1 ? "was the next one" : `were the next ${followers}`}.`;
+      const others = followersText(followers);
       return `${name} was stored and then sent again, because its receipt was lost with the connection.${others}`;
     };
     const followers = this.#pending.size;
     if (canLeave && decisions.occurs("lost-receipt", subject, lost)) this.#detach();
-    else if (decisions.occurs("slow-receipt", subject, () => `${name} was delivered before its producer got the receipt.`))
+    else if (
+      decisions.occurs("slow-receipt", subject, () => `${name} was delivered before its producer got the receipt.`)
+    )
       this.#scene.after(SLOW_MS, this.#receipts.hold(pass));
-    else if (this.#ends.sharesClock && decisions.occurs("timeout", subject, () => `${name} was stored, but its send timed out.`))
+    else if (
+      this.#ends.sharesClock &&
+      decisions.occurs("timeout", subject, () => `${name} was stored, but its send timed out.`)
+    )
       this.#scene.after(TIMEOUT_MS, this.#receipts.hold(pass));
     else pass();
   }
@@ -88,11 +100,11 @@ export class TappedProducer {
     this.#isDetached = true;
     this.#sends.drop();
     this.#scene.left(this.who);
-    this.#ends.toBroker({ command: { type: CommandType.CLOSE_PRODUCER, body: { producerId, requestId: OWN_REQUEST } } } as Frame);
-    this.#ends.toClient({ command: { type: CommandType.CLOSE_PRODUCER, body: { producerId, requestId: NO_REQUEST } } } as Frame);
+    this.#ends.toBroker({
+      command: { type: CommandType.CLOSE_PRODUCER, body: { producerId, requestId: OWN_REQUEST } },
+    });
+    this.#ends.toClient({
+      command: { type: CommandType.CLOSE_PRODUCER, body: { producerId, requestId: NO_REQUEST } },
+    });
   }
-}
-
-function nameOf({ label, topic }: Subject): string {
-  return `${label.text} on ${topicText(topic)}`;
 }
