@@ -5,7 +5,7 @@ import type { SeekTarget } from "../topic.ts";
 import type { MessagePosition, VisibleLog } from "../topic-feature.ts";
 
 /** Ledger or entry ids from this value on stand for `MessageId.latest`, which uses Java's largest long. */
-export const LATEST_FROM = 2 ** 62;
+export const LATEST_FROM: number = 2 ** 62;
 
 /** Returns the position of a message id. Replaces `earliest` and `latest` with the topic's current positions. */
 export function positionOfId(ledger: ManagedLedger, id: MessageIdData): Position {
