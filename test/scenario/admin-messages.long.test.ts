@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from "node:crypto";
 import { startTestCluster, type TestCluster } from "@pulsewire/server/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 
@@ -41,6 +42,43 @@ it("publishes keys, properties and producer names unchanged over REST", async ()
     ]);
   }
 });
+
+it.each([false, true])("marks an encrypted entry (batching: %s)", async (batchingEnabled) => {
+  const topic = `encrypted-${batchingEnabled}`;
+  const { publicKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
+  const key = () => ({ key: Buffer.from(publicKey.export({ type: "spki", format: "pem" })) });
+  const encryption = { encryptionKeys: ["k"], cryptoKeyReader: { getPublicKey: key, getPrivateKey: key } };
+  await using producer = await t.client.createProducer({ topic, batchingEnabled, ...encryption });
+  await Promise.all([producer.send("a"), producer.send("b")]);
+  expect(await t.admin.subscriptions.peek(topic, "s")).toMatchObject([{ isEncrypted: true }]);
+});
+
+it.each(["NONE", "LZ4", "ZLIB"] as const)("marks a chunk (compression: %s)", async (compressionType) => {
+  const topic = `chunks-${compressionType}`;
+  const chunking = { batchingEnabled: false, chunkingEnabled: true, chunkMaxMessageSize: 1000 };
+  await using producer = await t.client.createProducer({ topic, compressionType, ...chunking });
+  const { entryId } = await producer.send(Array.from({ length: 3000 }, (_, i) => i * i).join());
+  const chunk = { index: 1, count: entryId + 1, isCompressed: compressionType !== "NONE" };
+  const [message] = await t.admin.subscriptions.peek(topic, "s", 2);
+  expect([message?.chunk, message?.data.length, message?.isEncrypted]).toEqual([chunk, 1000, undefined]);
+});
+
+it.each([false, true])(
+  "returns the id that the producer of a partition got (batching: %s)",
+  async (batchingEnabled) => {
+    await t.admin.request("PUT", `/admin/v2/persistent/public/default/ids-${batchingEnabled}/partitions`, { body: 2 });
+    const topic = `ids-${batchingEnabled}-partition-1`;
+    await using producer = await t.client.createProducer({ topic, batchingEnabled });
+    const [id] = await Promise.all([producer.send("a"), producer.send("b")]);
+    const { subscriptions } = t.admin;
+    const entries = [
+      await subscriptions.peek(topic, "s"),
+      await subscriptions.examine(topic, "earliest"),
+      await subscriptions.messagesAt(topic, id.ledgerId, id.entryId),
+    ];
+    expect(entries.map(([first]) => first?.messageId.equals(id))).toEqual([true, true, true]);
+  },
+);
 
 it("sends a key in Latin-1 as Pulsar's header", async () => {
   await (await t.client.createProducer({ topic: "latin", batchingEnabled: false })).send({ data: "x", key: "é" });

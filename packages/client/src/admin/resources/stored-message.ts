@@ -20,6 +20,17 @@ export interface StoredMessage {
   readonly producerName: string | undefined;
   /** Whether the message was sent without a value. */
   readonly hasNullValue: boolean;
+  /** Set if `data` is encrypted. An encrypted batch is one message, because its parts cannot be told apart. */
+  readonly isEncrypted?: true;
+  /** Set if `data` is only one chunk of a large message. */
+  readonly chunk?: {
+    /** The position among the chunks, from 0. */
+    readonly index: number;
+    /** The number of chunks of the message. */
+    readonly count: number;
+    /** Whether the message was compressed before it was cut. `data` is then a part of the compressed bytes. */
+    readonly isCompressed: boolean;
+  };
 }
 
 const PROPERTY = "x-pulsar-property-";
@@ -34,7 +45,7 @@ type Texts = Pick<StoredMessage, "key" | "producerName" | "properties">;
  * Returns the messages in a response that contains an entry. The payload is in the body, and the metadata is in the
  * headers. Brokers also store markers among the entries, for example of transactions. These contain no messages.
  */
-export async function storedMessages(response: Response): Promise<StoredMessage[]> {
+export async function storedMessages(response: Response, partition: number): Promise<StoredMessage[]> {
   const { headers } = response;
   if (headers.has("x-pulsar-marker-type")) {
     await response.body?.cancel();
@@ -47,18 +58,29 @@ export async function storedMessages(response: Response): Promise<StoredMessage[
     producerName,
   };
   const count = headers.get("x-pulsar-num-batch-message");
-  if (count !== null) return batched(payload, Number(count), { ledgerId, entryId }, entry);
+  const place = { ledgerId, entryId, partition };
+  const isEncrypted = headers.has("x-pulsar-base64-encryption-keys");
+  const chunk = chunkFrom(headers);
+  if (count !== null && !isEncrypted && !chunk) return batched(payload, Number(count), place, entry);
   return [
     {
       ...entry,
-      messageId: MessageId.of({ ledgerId, entryId }),
+      messageId: MessageId.of(place),
       data: payload,
       properties,
       key,
       eventTime: timeFrom(headers.get("x-pulsar-event-time")),
       hasNullValue: headers.get("x-pulsar-null-value") === "true",
+      ...(isEncrypted && { isEncrypted }),
+      ...(chunk && { chunk }),
     },
   ];
+}
+
+function chunkFrom(headers: Headers): StoredMessage["chunk"] {
+  const count = Number(headers.get("x-pulsar-num-chunks-from-msg"));
+  const isCompressed = (headers.get("x-pulsar-compression") ?? "NONE") !== "NONE";
+  return count > 1 ? { index: Number(headers.get("x-pulsar-chunk-id")), count, isCompressed } : undefined;
 }
 
 async function contentOf(response: Response): Promise<[Texts, Uint8Array]> {
@@ -80,7 +102,7 @@ async function contentOf(response: Response): Promise<[Texts, Uint8Array]> {
 function batched(
   payload: Uint8Array,
   batchSize: number,
-  place: { ledgerId: number; entryId: number },
+  place: { ledgerId: number; entryId: number; partition: number },
   entry: Pick<StoredMessage, "publishTime" | "producerName">,
 ): StoredMessage[] {
   try {

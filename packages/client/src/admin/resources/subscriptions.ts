@@ -1,3 +1,4 @@
+import { partitionIndexOf } from "@pulsewire/protocol";
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { MessageId } from "../../messages/message-id.ts";
 import { wholeNumber } from "../../options/check-options.ts";
@@ -107,7 +108,7 @@ export class Subscriptions {
    */
   async peek(topic: string, subscription: string, nth: number = 1, options?: RequestOptions): Promise<StoredMessage[]> {
     const path = `${pathOf(topic, subscription)}/position/${wholeNumber("nth", nth, 1, 1)}`;
-    return this.#messages(path, options);
+    return this.#messages(topic, path, options);
   }
 
   /** Resolves with the messages of one entry. */
@@ -118,7 +119,7 @@ export class Subscriptions {
     options?: RequestOptions,
   ): Promise<StoredMessage[]> {
     const place = `${wholeNumber("ledgerId", ledgerId, 0)}/entry/${wholeNumber("entryId", entryId, 0)}`;
-    return this.#messages(`/admin/v2/${topicPath(topic)}/ledger/${place}`, options);
+    return this.#messages(topic, `/admin/v2/${topicPath(topic)}/ledger/${place}`, options);
   }
 
   /** Resolves with the messages of the `nth` entry, counted from 1, from the start or the end of the topic. */
@@ -130,12 +131,13 @@ export class Subscriptions {
   ): Promise<StoredMessage[]> {
     const query = { initialPosition: from, messagePosition: wholeNumber("nth", nth, 1, 1) };
     const path = `/admin/v2/${topicPath(topic)}/examinemessage`;
-    return this.#messages(path, { ...options, query });
+    return this.#messages(topic, path, { ...options, query });
   }
 
-  async #messages(path: string, request: AdminRequest | undefined): Promise<StoredMessage[]> {
+  async #messages(topic: string, path: string, request: AdminRequest | undefined): Promise<StoredMessage[]> {
     return storedMessages(
       await this.#http.send("GET", path, { ...request, query: { ...request?.query, ...TEXTS_IN_BODY } }),
+      partitionIndexOf(topic),
     );
   }
 }

@@ -89,8 +89,15 @@ export async function messageResponse(call: AdminCall, visible: VisibleLog, entr
   }
   if (metadata.compression !== undefined) headers.set("X-Pulsar-compression", compressionName(metadata.compression));
   if (metadata.numMessagesInBatch !== undefined) headers.set("X-Pulsar-batch-size", String(payload.length));
-  // Return an encrypted payload unchanged. Only clients that can decrypt it can decompress it.
-  const data = isEncrypted ? payload : await uncompressed(call.context, metadata, payload);
+  const { numChunksFromMsg, chunkId = 0 } = metadata;
+  if (numChunksFromMsg !== undefined) {
+    // Pulsar's admin client shows these headers as properties.
+    headers.set("X-Pulsar-PROPERTY-TOTAL-CHUNKS", String(numChunksFromMsg));
+    headers.set("X-Pulsar-PROPERTY-CHUNK-ID", String(chunkId));
+  }
+  // Only a decrypted payload with all its chunks can be decompressed, so return any other unchanged.
+  const data =
+    isEncrypted || (numChunksFromMsg ?? 1) > 1 ? payload : await uncompressed(call.context, metadata, payload);
   const texts = (): string =>
     JSON.stringify({ key: metadata.partitionKey, producerName: metadata.producerName, properties });
   const body = inBody ? joinLengthPrefixed([new TextEncoder().encode(texts()), data]) : data;
