@@ -42,6 +42,15 @@ export function bucketTargetOf(target: OffloadTarget): BucketTarget {
   return { ...target, bucket };
 }
 
+/** Throws `InvalidConfiguration` if the bucket or the endpoint of a new policy can never work. */
+export function checkNewBucket(target: OffloadTarget): void {
+  const { driver, bucket } = bucketTargetOf(target);
+  // Only the name of an access point can have a slash.
+  if (!bucket.includes("/") || bucket.startsWith("arn:")) return;
+  const needed = `the name of a bucket without a scheme or a folder, not ${JSON.stringify(bucket)}`;
+  throw new OffloadError("InvalidConfiguration", `the driver ${driver} needs ${needed}`);
+}
+
 /** Throws `InvalidConfiguration` if a setting is missing or wrong. Does not connect to the storage. */
 export function checkTarget(target: OffloadTarget): void {
   checkIsLocal(target);

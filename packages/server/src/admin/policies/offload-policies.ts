@@ -1,11 +1,14 @@
-import { inherited, namespaceOffloadPolicies } from "../../broker/policies/offload-policies.ts";
+import { inherited, namespaceOffloadPolicies, offloadTargetOf } from "../../broker/policies/offload-policies.ts";
 import type { Policies } from "../../broker/policies/policies.ts";
 import {
   OFFLOAD_DRIVERS,
   type OffloadPolicies,
+  type OffloadSettings,
   READ_PRIORITY_POLICIES,
 } from "../../broker/settings/offload-settings.ts";
-import { serviceOf } from "../../offload/offload-target.ts";
+import { checkNewBucket } from "../../offload/check-target.ts";
+import type { OffloadError } from "../../offload/offload-error.ts";
+import { type OffloadTarget, serviceOf } from "../../offload/offload-target.ts";
 import type { AdminCall } from "../admin-call.ts";
 import { AdminError } from "../admin-error.ts";
 import { requireAccess } from "../admin-permission.ts";
@@ -100,7 +103,16 @@ export function offloadPoliciesOf(body: unknown): OffloadPolicies {
     throw new AdminError(412, "The bucket must be specified for namespace offload.");
   }
   checkSupported(driver, policies);
+  if (service !== "filesystem") checkBucket(policies);
   return policies;
+}
+
+function checkBucket(policies: OffloadPolicies): void {
+  try {
+    checkNewBucket(offloadTargetOf({} as OffloadSettings, policies) as OffloadTarget);
+  } catch (cause) {
+    throw new AdminError(412, `The offload policy is not valid: ${(cause as OffloadError).detail}`, { cause });
+  }
 }
 
 /** Fields that make the server write to a folder, read a key, or send requests with its own credentials to an address. */

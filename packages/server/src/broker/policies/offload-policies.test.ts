@@ -29,3 +29,16 @@ it("a policy for the same cloud inherits the endpoint and the key", () => {
     credentials: { accessKeyId: "id", secretAccessKey: "secret" },
   });
 });
+
+it.each([
+  [GOOGLE, "google"],
+  [{ managedLedgerOffloadDriver: "S3", s3ManagedLedgerOffloadBucket: "own" }, "own"],
+])("a topic keeps its bucket in a namespace of another cloud: %o", (offloadPolicies, bucket) => {
+  const offload_policies = {
+    managedLedgerOffloadDriver: "azureblob",
+    managedLedgerOffloadBucket: "container",
+    managedLedgerOffloadRegion: "westeurope",
+  };
+  const target = offloadTargetOf(settings, mergedOffloadPolicies({ offload_policies }, { offloadPolicies }));
+  expect([target?.bucket, target?.region]).toEqual([bucket, undefined]);
+});

@@ -74,13 +74,18 @@ export function offloadCredentialsOf(driver: string, ...sources: Fields[]): Offl
 
 /**
  * Returns what a policy with the given driver inherits from the settings or from its namespace. It does not inherit
- * the endpoint of another cloud service, which would receive the credentials of this one.
+ * the bucket and region of another cloud service, or its endpoint, which would receive the credentials of this one.
  */
 export function inherited<T extends Fields>(fields: T, driver: string | undefined): T {
   const other = fields.managedLedgerOffloadDriver;
   const drivers = [driver, other].filter((name): name is string => !!name && name !== "filesystem");
   if (new Set(drivers.map(serviceOf)).size < 2) return fields;
-  const { managedLedgerOffloadServiceEndpoint: _foreign, ...others } = fields;
+  const {
+    managedLedgerOffloadBucket: _bucket,
+    managedLedgerOffloadRegion: _region,
+    managedLedgerOffloadServiceEndpoint: _endpoint,
+    ...others
+  } = fields;
   return others as T;
 }
 
