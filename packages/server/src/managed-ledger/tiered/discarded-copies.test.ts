@@ -2,6 +2,7 @@ import { createSeededRandom, ManualClock } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import { createMemoryMetadata } from "../../metadata/index.ts";
 import type { LedgerOffloader } from "../../offload/ledger-offloader.ts";
+import { OffloadError } from "../../offload/offload-error.ts";
 import { Offloaders } from "../../offload/offloaders.ts";
 import { DiscardedCopies } from "./discarded-copies.ts";
 
@@ -48,4 +49,19 @@ it("deletes an object of an incomplete copy that arrives after the first deletio
   await clock.advance(5 * 60_000);
   expect([...objects]).toEqual([]);
   expect(await metadata.children("/tiered-storage/discarded")).toEqual([]);
+});
+
+it.each([false, true])("reports a missing bucket only for a complete copy (complete: %s)", async (complete) => {
+  const clock = new ManualClock();
+  const metadata = createMemoryMetadata({ clock }).session();
+  const offloader = { delete: () => Promise.reject(new OffloadError("BucketNotFound", "typo")) };
+  const open = async (): Promise<LedgerOffloader> => offloader as unknown as LedgerOffloader;
+  const offloaders = new Offloaders({ random: createSeededRandom(1), open, concurrentMax: 1 });
+  const errors: unknown[] = [];
+  using discarded = new DiscardedCopies({ clock, metadata, offloaders, onError: (error) => errors.push(error) });
+  await discarded.add(COPY, { complete });
+  await discarded.deleteObjects();
+  await clock.advance(5 * 60_000);
+  expect(errors.length > 0).toBe(complete);
+  expect(await metadata.children("/tiered-storage/discarded")).toEqual(complete ? ["a-b"] : []);
 });

@@ -18,6 +18,11 @@ export interface DiscardedCopy extends OffloadedCopy {
   target: OffloadTarget;
 }
 
+interface StoredCopy extends DiscardedCopy {
+  /** Set if the copy was never finished, so its bucket may never have existed. */
+  isIncomplete?: true;
+}
+
 export interface DiscardedCopiesOptions {
   clock: Clock;
   metadata: MetadataStore;
@@ -63,9 +68,10 @@ export class DiscardedCopies implements Disposable {
   async add(copy: DiscardedCopy, { complete }: Pick<OffloadRecord, "complete">): Promise<void> {
     const { metadata, clock } = this.#options;
     const key = `${KEY}/${copy.uuid}`;
+    const value = encodeJson(complete ? copy : ({ ...copy, isIncomplete: true } satisfies StoredCopy));
     try {
-      await metadata.put(key, encodeJson(copy));
-      if (!complete) await metadata.put(`${key}@${Math.ceil(clock.now() + LATE_WRITES_MS)}`, encodeJson(copy));
+      await metadata.put(key, value);
+      if (!complete) await metadata.put(`${key}@${Math.ceil(clock.now() + LATE_WRITES_MS)}`, value);
     } catch (error) {
       throw fromMetadataError(error, key);
     }
@@ -140,11 +146,16 @@ export class DiscardedCopies implements Disposable {
     const { metadata, offloaders } = this.#options;
     const found = await metadata.get(key);
     if (found === undefined) return;
-    const copy = decodeJson<DiscardedCopy>(found.value);
+    const copy = decodeJson<StoredCopy>(found.value);
     // Keep the copy if its topic still lists it, because the broker stopped before it changed the list. The copy is
     // checked again when a broker starts.
     if (await this.#isListed(copy)) return;
-    await (await offloaders.open(copy.target, copy.target)).delete(copy);
+    try {
+      await (await offloaders.open(copy.target, copy.target)).delete(copy);
+    } catch (error) {
+      // The bucket of a complete copy has existed, so the broker may be looking in the wrong account.
+      if (!(copy.isIncomplete && error instanceof OffloadError && error.code === "BucketNotFound")) throw error;
+    }
     try {
       await metadata.delete(key, found.stat.version);
     } catch (error) {
