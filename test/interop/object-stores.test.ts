@@ -55,6 +55,14 @@ async function isStored(store: ObjectStore, name: string, bytes: Buffer): Promis
   return bytes.equals(await store.read(name, 0, bytes.length + 1));
 }
 
+/** Returns options with which a store repeats a request at once, and never reaches its time limit. */
+function withoutDelays(): Partial<BucketStoreOptions> {
+  const { clock } = createNodeRuntime();
+  const never = new ManualClock();
+  const setTimer: typeof clock.setTimer = (delayMs, run) => (delayMs < 30_000 ? clock : never).setTimer(0, run);
+  return { clock: Object.assign(new ManualClock(), { setTimer }) };
+}
+
 const carriesPart = ({ headers }: IncomingMessage): boolean => Number(headers["content-length"]) > MIB;
 
 describe.each(SERVERS)("objects in %s", (name) => {
@@ -212,6 +220,54 @@ describe.each(SERVERS)("objects in %s", (name) => {
     expect(await metadata).toEqual(METADATA);
   });
 
+  it("are requested again without the time limit if the connection closes during a response", async () => {
+    const bytes = bytesOf(1000);
+    await store.put("a", pieces(bytes), {});
+    const impatient = await open({}, withoutDelays());
+    const cutReads = proxy().failNext(1, "cutBody");
+    expect([await isStored(impatient, "a", bytes), cutReads()]).toEqual([true, 1]);
+    const cutLists = proxy().failNext(1, "cutBody");
+    expect([await namesIn(impatient), cutLists()]).toEqual([["a"], 1]);
+  });
+
+  it.each([
+    ["text/html", "<h1>no route</h1>"],
+    ["text/html", "<html><hr>no route</html>"],
+    ["text/plain", "404 page not found"],
+    ["application/json", '{"message":"no route"}'],
+    ["text/plain", ""],
+  ])("are not missing because a gateway answers 404 with %s %j", async (type, body) => {
+    await store.put("a", pieces(bytesOf(1)), {});
+    const impatient = await open({}, withoutDelays());
+    const answer = { status: 404, headers: { "content-type": type }, body };
+    proxy().faultOf = () => answer;
+    // This is how an emulator of Google Cloud Storage reports a missing bucket.
+    const isBare = body === "" && settings().managedLedgerOffloadDriver === "google-cloud-storage";
+    const error = { code: isBare ? "BucketNotFound" : "StorageUnavailable" };
+    await expect(impatient.delete("a")).rejects.toMatchObject(error);
+    await expect(impatient.read("a", 0, 1)).rejects.toMatchObject(error);
+    await expect(impatient.metadataOf("a")).rejects.toMatchObject(error);
+    proxy().failNext(1, answer);
+    await impatient.delete("a");
+    expect(await namesIn(store)).toEqual([]);
+  });
+
+  it.each(["<h1>hi</h1>", "<html><body><p>hi</p></body></html>"])("are not listed from the page %s", async (body) => {
+    proxy().faultOf = () => ({ status: 200, headers: { "content-type": "text/html" }, body });
+    await expect(namesIn(await open({}, withoutDelays()))).rejects.toThrow(/^StorageUnavailable.*Check the endpoint/);
+  });
+
+  it("leave no connection open if the storage is closed during a silent request", async () => {
+    const requests: IncomingMessage[] = [];
+    proxy().failNext(3, "silence", (request) => requests.push(request) > 0);
+    const closing = await open();
+    const results = Promise.allSettled([closing.delete("a"), closing.metadataOf("a"), namesIn(closing)]);
+    await expect.poll(() => requests.length, PATIENT).toBe(3);
+    closing.close();
+    await results;
+    await expect.poll(() => requests.map(({ socket }) => socket.destroyed), PATIENT).toEqual([true, true, true]);
+  });
+
   it("are not accessible with expired credentials", async () => {
     proxy().faultOf = () => errors().expired;
     const denied = { code: "AccessDenied", retryable: false, message: expect.stringMatching(/: has expired$/) };
@@ -245,6 +301,7 @@ describe.each(SERVERS)("objects in %s", (name) => {
     await expect(namesIn(missing)).rejects.toMatchObject({ code: "BucketNotFound" });
     // This emulator creates the bucket.
     if (name === "fakestorage") return;
+    await expect(missing.delete("a")).rejects.toMatchObject({ code: "BucketNotFound" });
     await expect(missing.put("a", pieces(bytesOf(1)), {})).rejects.toMatchObject({ code: "BucketNotFound" });
   });
 

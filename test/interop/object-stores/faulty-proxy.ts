@@ -8,8 +8,11 @@ export interface Answer {
   readonly body?: string;
 }
 
-/** `cut` closes the connection without passing the request on, and `silence` never answers. */
-export type Fault = Answer | "cut" | "silence";
+/**
+ * `cut` closes the connection without passing the request on, `cutBody` closes it after the first byte of the response's
+ * body, and `silence` never answers.
+ */
+export type Fault = Answer | "cut" | "cutBody" | "silence";
 
 /** Passes requests to a storage on loopback, and lets a test answer some of them itself. */
 export class FaultyProxy implements AsyncDisposable {
@@ -56,19 +59,19 @@ export class FaultyProxy implements AsyncDisposable {
     const fault = this.faultOf(incoming);
     if (fault === "cut") incoming.socket.destroy();
     else if (fault === "silence") incoming.resume();
-    else if (fault === undefined) this.#passOn(incoming, response);
+    else if (fault === undefined || fault === "cutBody") this.#passOn(incoming, response, fault === "cutBody");
     else incoming.resume().once("end", () => response.writeHead(fault.status, fault.headers).end(fault.body));
   }
 
-  #passOn(incoming: IncomingMessage, response: ServerResponse): void {
+  #passOn(incoming: IncomingMessage, response: ServerResponse, cutsBody: boolean): void {
     const { method, url: path, headers } = incoming;
     const outgoing = request({ host: "127.0.0.1", port: this.#storage.port, method, path, headers, agent: false });
     outgoing.once("response", (answer) => {
       // An upload to Google continues at this address.
       const location = answer.headers.location?.replace(/^http:\/\/[^/]+/, this.#origin);
-      answer.pipe(
-        response.writeHead(answer.statusCode as number, { ...answer.headers, ...(location && { location }) }),
-      );
+      response.writeHead(answer.statusCode as number, { ...answer.headers, ...(location && { location }) });
+      if (!cutsBody) answer.pipe(response);
+      else answer.once("data", (chunk: Buffer) => response.write(chunk.subarray(0, 1), () => incoming.socket.end()));
     });
     incoming.pipe(outgoing.on("error", () => response.destroy()));
   }

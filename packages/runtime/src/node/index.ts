@@ -94,3 +94,5 @@ function captureContext(): (run: () => void) => void {
   const resource = new AsyncResource("Pulsewire");
   return (run) => resource.runInAsyncScope(run);
 }
+
+export { watchingAgent } from "./watching-agent.ts";

@@ -179,3 +179,13 @@ describe("a ledger in object storage", () => {
     expect(store.objects.size).toBe(0);
   });
 });
+
+it("skips an object that is deleted while the objects are listed", async () => {
+  const { store, offloader } = setUp();
+  await offloader.write(closedLedger(payloadsOf(1)), COPY);
+  const metadataOf = store.metadataOf.bind(store);
+  store.metadataOf = (name) => store.delete(DATA).then(() => metadataOf(name));
+  const names: string[] = [];
+  for await (const { name } of offloader.list()) names.push(name);
+  expect(names).toEqual([`${DATA}-index`]);
+});

@@ -6,6 +6,7 @@ import { type BlockStart, decodeIndex, encodeIndex, indexLength } from "./ledger
 import type { LedgerOffloader, LedgerSize, OffloadedCopy, OffloadedObject, OpenOptions } from "./ledger-offloader.ts";
 import type { ClosedLedger } from "./ledger-source.ts";
 import type { ObjectMetadata, ObjectStore } from "./object-store.ts";
+import { unlessDeleted } from "./offload-error.ts";
 import { ReadBuffers } from "./read-buffers.ts";
 
 /** Length of the first read of an index. Nearly all indexes are shorter. */
@@ -72,7 +73,8 @@ export class BlockOffloader implements LedgerOffloader {
     for await (const object of store.list("")) {
       const [, uuid, ledgerId] = NAME.exec(object.name) ?? [];
       if (uuid === undefined) continue;
-      const metadata = await store.metadataOf(object.name);
+      const metadata = await store.metadataOf(object.name).catch(unlessDeleted);
+      if (metadata === undefined) continue;
       yield { ...object, uuid, ledgerId: Number(ledgerId), uri: store.uriOf(object.name), metadata };
     }
   }

@@ -30,3 +30,8 @@ export class OffloadError extends Error {
     return this.code === "StorageUnavailable";
   }
 }
+
+/** Handles the failure of a request for a listed object. Throws the error unless the object has been deleted since. */
+export function unlessDeleted(error: unknown): undefined {
+  if (!(error instanceof OffloadError && error.code === "ObjectNotFound")) throw error;
+}

@@ -4,6 +4,7 @@ import {
   RangeDownloader,
   readBytesUpTo,
   sha256,
+  watchingAgent,
 } from "@pulsewire/runtime/node";
 import { bucketTargetOf } from "../../offload/check-target.ts";
 import type { ObjectStore } from "../../offload/object-store.ts";
@@ -24,7 +25,7 @@ export async function openBucket(
 
 function bucketOf(target: BucketTarget): Promise<Bucket> {
   const service = serviceOf(target.driver);
-  if (service === "google") return GcsBucket.open(target, readBytesUpTo);
+  if (service === "google") return GcsBucket.open(target, { readFile: readBytesUpTo, watchingAgent });
   if (service === "azure") return AzureBucket.open(target, environmentVariable);
   return S3Bucket.open(target, { downloader: new RangeDownloader(), sha256 });
 }

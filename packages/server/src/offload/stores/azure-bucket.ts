@@ -8,6 +8,7 @@ import {
   type Bucket,
   bytesOf,
   type Failure,
+  FOREIGN_RESPONSE,
   type Page,
   type PageRequest,
   type Upload,
@@ -86,15 +87,19 @@ export class AzureBucket implements Bucket {
   async list({ prefix, objectsMax, token }: PageRequest, { signal }: Attempt): Promise<Page> {
     const blobs = this.#container.listBlobsFlat({ prefix, abortSignal: signal });
     const pages = blobs.byPage({ maxPageSize: objectsMax, ...(token ? { continuationToken: token } : {}) });
-    for await (const { segment, continuationToken } of pages) {
-      const objects = segment.blobItems.map(({ name, properties }) => ({
-        name,
-        sizeBytes: properties.contentLength ?? 0,
-        modifiedMs: properties.lastModified.getTime(),
-      }));
-      return { objects, next: continuationToken };
-    }
-    return { objects: [], next: undefined };
+    const page = await pages.next().catch((cause: Error) => {
+      // The SDK does not check that the response is a list.
+      const isForeign = cause instanceof TypeError || (cause as RestError).statusCode === 200;
+      throw isForeign ? new Error(FOREIGN_RESPONSE, { cause }) : cause;
+    });
+    if (page.done) return { objects: [], next: undefined };
+    const { segment, continuationToken } = page.value;
+    const objects = segment.blobItems.map(({ name, properties }) => ({
+      name,
+      sizeBytes: properties.contentLength ?? 0,
+      modifiedMs: properties.lastModified.getTime(),
+    }));
+    return { objects, next: continuationToken };
   }
 
   async metadataOf(name: string, { signal }: Attempt): Promise<ObjectMetadata> {

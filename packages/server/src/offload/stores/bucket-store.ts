@@ -2,7 +2,7 @@ import { Backoff, type Clock, pause, type Random, type Timer } from "@pulsewire/
 import type { ObjectMetadata, ObjectStore, StoredObject } from "../object-store.ts";
 import { OffloadError } from "../offload-error.ts";
 import type { Attempt, Bucket, Page, Part, Upload } from "./bucket.ts";
-import { codeOf, type Subject } from "./failure-codes.ts";
+import { codeOf, isDoubtful, type Subject } from "./failure-codes.ts";
 
 /** Size of an uploaded part. S3 requires at least 5 MiB, and Google a multiple of 256 KiB. */
 const PART_BYTES = 8 * 1024 * 1024;
@@ -147,13 +147,30 @@ export class BucketStore implements ObjectStore {
       try {
         return await this.#attempt(send, signal);
       } catch (cause) {
-        const failure = this.#bucket.failureOf(cause as Error);
-        const error = new OffloadError(codeOf(failure, subject), `${this.uriOf(name)}: ${failure.message}`, { cause });
+        const error = await this.#errorOf(name, subject, cause as Error);
         if (attempts === ATTEMPTS_MAX || this.#isClosed || signal?.aborted) throw error;
         if (error.retryable) await pause(clock, backoff.nextMs());
         else if (error.code !== "AccessDenied" || attempts > 1 || !(await this.#hasRenewedCredentials())) throw error;
       }
     }
+  }
+
+  /** Explains a failed request. Confirms a doubtful 404 of an object with a list, and rejects if that fails. */
+  async #errorOf(name: string, subject: Subject, cause: Error): Promise<OffloadError> {
+    const failure = this.#bucket.failureOf(cause);
+    let code = codeOf(failure, subject);
+    let { message } = failure;
+    if (isDoubtful(failure)) {
+      if (code === "ObjectNotFound" && (await this.#isListed(name))) code = "StorageUnavailable";
+      if (code === "StorageUnavailable")
+        message = `status ${failure.status}, but not from the storage. Check the endpoint`;
+    }
+    return new OffloadError(code, `${this.uriOf(name)}: ${message}`, { cause });
+  }
+
+  async #isListed(name: string): Promise<boolean> {
+    for await (const object of this.list(name)) if (object.name === name) return true;
+    return false;
   }
 
   async #hasRenewedCredentials(): Promise<boolean> {

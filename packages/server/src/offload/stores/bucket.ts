@@ -45,7 +45,12 @@ export interface Failure {
   /** The service's name for the error, such as `NoSuchKey`. */
   readonly name: string | undefined;
   readonly message: string;
+  /** Whether a 404 without a name can mean a missing bucket. */
+  readonly isBare?: boolean;
 }
+
+/** The message for a response with a successful status and a foreign body, such as the page of a gateway. */
+export const FOREIGN_RESPONSE = "the response does not come from the storage. Check the endpoint";
 
 /**
  * The requests of one cloud service. Each method makes one attempt, and rejects with the error of the SDK.

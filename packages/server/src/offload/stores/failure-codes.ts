@@ -35,11 +35,26 @@ const BY_NAME: ReadonlyMap<string | undefined, OffloadErrorCode> = new Map([
   ["InvalidBlockList", "StorageUnavailable"],
 ]);
 
+/** The names with which the services report a missing object or upload. */
+const MISSING_NAMES: ReadonlySet<string | undefined> = new Set([
+  "NoSuchKey",
+  "NoSuchUpload",
+  "notFound",
+  "BlobNotFound",
+]);
+
+/** Whether a failure says that something is missing, but not in the words of the service. A gateway may have sent it. */
+export function isDoubtful({ name, status }: Failure): boolean {
+  return (status === 404 || status === 410) && !MISSING_NAMES.has(name) && !BY_NAME.has(name);
+}
+
 /** Decides whether a failure is temporary, or which setting causes it. */
-export function codeOf({ name, status }: Failure, subject: Subject): OffloadErrorCode {
+export function codeOf(failure: Failure, subject: Subject): OffloadErrorCode {
+  const { name, status, isBare } = failure;
   const named = BY_NAME.get(name);
   if (named !== undefined) return named;
   if (status === 401 || status === 403) return "AccessDenied";
+  if (subject === "bucket" && isDoubtful(failure) && !isBare) return "StorageUnavailable";
   if (status === 404 || status === 410) return MISSING[subject];
   const isRejected = status !== undefined && status >= 300 && status < 500 && status !== 408 && status !== 429;
   return isRejected || status === 501 ? "InvalidConfiguration" : "StorageUnavailable";

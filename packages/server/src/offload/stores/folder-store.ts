@@ -1,6 +1,6 @@
 import type { Clock, Disk, DiskFile } from "@pulsewire/runtime";
 import type { ObjectMetadata, ObjectStore, StoredObject } from "../object-store.ts";
-import { OffloadError, type OffloadErrorCode } from "../offload-error.ts";
+import { OffloadError, type OffloadErrorCode, unlessDeleted } from "../offload-error.ts";
 import { joinedPieces } from "../pieces.ts";
 
 const WRITE_BYTES = 1024 * 1024;
@@ -93,8 +93,9 @@ export class FolderStore implements ObjectStore {
     for (const name of names) {
       // Files without metadata belong to other programs.
       if (!name.startsWith(prefix) || !existing.has(`${name}${ABOUT}`)) continue;
-      const sizeBytes = await this.#with(name, async (file) => file.sizeBytes);
-      yield { name, sizeBytes, modifiedMs: (await this.#about(name)).modifiedMs };
+      const sizeBytes = await this.#with(name, async (file) => file.sizeBytes).catch(unlessDeleted);
+      const about = await this.#about(name).catch(unlessDeleted);
+      if (sizeBytes !== undefined && about !== undefined) yield { name, sizeBytes, modifiedMs: about.modifiedMs };
     }
   }
 

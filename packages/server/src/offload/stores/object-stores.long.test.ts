@@ -56,6 +56,16 @@ describe.each(STORES)("objects in %s", (_, open) => {
     await expect(store.metadataOf("a-1")).rejects.toMatchObject({ code: "ObjectNotFound" });
     store.close();
   });
+
+  it("can be deleted while they are listed", async () => {
+    const store = await open();
+    for (const name of ["a", "b", "c"]) await store.put(name, pieces(1), {});
+    const names: string[] = [];
+    for await (const { name } of store.list("")) if (names.push(name) === 1) await store.delete("b");
+    // A bucket has sent its page before the deletion.
+    expect(names.filter((name) => name !== "b")).toEqual(["a", "c"]);
+    store.close();
+  });
 });
 
 describe("the folder store", () => {

@@ -6,6 +6,7 @@ import {
   type Bucket,
   bytesOf,
   type Failure,
+  FOREIGN_RESPONSE,
   type Page,
   type PageRequest,
   type Upload,
@@ -151,7 +152,10 @@ export class S3Bucket implements Bucket {
       MaxKeys: objectsMax,
       ContinuationToken: token,
     });
-    const { Contents = [], IsTruncated, NextContinuationToken } = await this.#client.send(list, abortable(attempt));
+    const { $metadata: _, ...page } = await this.#client.send(list, abortable(attempt));
+    // Even an empty list has fields, such as the name of the bucket.
+    if (Object.values(page).every((value) => value === undefined)) throw new Error(FOREIGN_RESPONSE);
+    const { Contents = [], IsTruncated, NextContinuationToken } = page;
     const objects = Contents.map(({ Key = "", Size = 0, LastModified }) => ({
       name: Key,
       sizeBytes: Size,

@@ -92,7 +92,7 @@ export class S3Server implements AsyncDisposable {
       .filter(([key]) => key.startsWith(prefix))
       .map(([key, { bytes }]) => `<Contents><Key>${key}</Key><Size>${bytes.length}</Size></Contents>`);
     const token = this.isMinimal ? "<NextContinuationToken></NextContinuationToken>" : "";
-    return xml(response, `<ListBucketResult>${contents.join("")}${token}</ListBucketResult>`);
+    return xml(response, `<ListBucketResult><Name>cold</Name>${contents.join("")}${token}</ListBucketResult>`);
   }
 
   #upload(
