@@ -186,6 +186,19 @@ it.each(["4.2", "3.2"] as const)(
   },
 );
 
+it("3.2 delivers only a transaction's own messages of a batch again after its abort", async () => {
+  await using t = await start({ pulsarVersion: "3.2", settings: { transactionCoordinatorEnabled: true } });
+  const consumer = await t.client.subscribe({ ...RECEIPTS, type: "Shared" });
+  const producer = await t.client.createProducer({ topic: "t" });
+  await Promise.all(["a", "b"].map((text) => producer.send(text)));
+  const transaction = await t.client.newTransaction();
+  await consumer.acknowledge(await consumer.receive(), { transaction });
+  await consumer.acknowledge(await consumer.receive());
+  await transaction.abort();
+  await consumer.close();
+  expect(await texts(t, await t.client.subscribe({ ...RECEIPTS, type: "Shared" }))).toEqual(["a"]);
+});
+
 describe("a classic Key_Shared subscription", () => {
   const keyShared = (consumerName: string) => ({ ...RECEIPTS, type: "Key_Shared", consumerName }) as const;
 

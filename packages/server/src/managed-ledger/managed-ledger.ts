@@ -210,9 +210,9 @@ export interface ManagedCursor extends EntrySource {
   acknowledgeCumulative(position: Position, ackSet?: AckSet): void;
   /**
    * Acknowledges one entry. If an ack set is given, acknowledges only the messages of the batch whose bits are 0.
-   * @param isKept Whether such an acknowledgement is stored whatever `batchAcks` says, as that of a transaction is.
+   * @param kept How long such an acknowledgement is remembered at least, whatever `batchAcks` says.
    */
-  acknowledge(position: Position, ackSet?: AckSet, batchSize?: number, isKept?: boolean): AcknowledgeOutcome;
+  acknowledge(position: Position, ackSet?: AckSet, batchSize?: number, kept?: BatchAcks): AcknowledgeOutcome;
   isAcknowledged(position: Position): boolean;
   /**
    * Returns the first unacknowledged position at or after a position, or the position after the last entry. Skips ranges
@@ -317,8 +317,8 @@ export interface ManagedLedgerOptions {
    * (`managedLedgerCursorPositionFlushSeconds`). Default: 0, until the interval has passed.
    */
   cursorFlushMs?: number;
-  /** How long a cursor remembers the acknowledged messages of a partly acknowledged batch. Default: `stored`. */
-  batchAcks?: "stored" | "until closed" | "ignored";
+  /** Default: `stored`. */
+  batchAcks?: BatchAcks;
   /**
    * Number of entries at which a cursor gets a new ledger (`managedLedgerCursorMaxEntriesPerLedger`). Default: 50,000.
    */
@@ -341,3 +341,6 @@ export interface EntryStamps {
   /** Whether entries get the number of their last message, counted from 0. */
   readonly index: boolean;
 }
+
+/** How long a cursor remembers the acknowledged messages of a partly acknowledged batch. */
+export type BatchAcks = "stored" | "until closed" | "ignored";

@@ -175,14 +175,18 @@ export class DispatchedConsumer implements AttachedConsumer {
   #acknowledgeOne(position: Position, ackSet: AckRequest["ackSet"]): void {
     const owner = this.#holderOf(position);
     const pending = owner.pendingAcks.get(position);
-    const outcome = this.subscription.cursor.acknowledge(position, ackSet, pending?.batchSize);
+    const { cursor, context } = this.subscription;
+    // If a transaction holds other messages of the batch, its abort must not bring these back.
+    const isHeld =
+      ackSet !== undefined && this.individual && context.transactions?.unheld(position, undefined) !== undefined;
+    const outcome = cursor.acknowledge(position, ackSet, pending?.batchSize, isHeld ? "until closed" : undefined);
     this.subscription.entries.acknowledged?.(position, ackSet, false);
     this.#messagesAcked += outcome.messages;
     if (pending === undefined) {
       if (outcome.completed) this.#dispatcher.acknowledged(position, NO_HASH, 0, true);
       return;
     }
-    const done = outcome.completed || this.subscription.cursor.isAcknowledged(position);
+    const done = outcome.completed || cursor.isAcknowledged(position);
     const messages = done ? pending.messages : Math.min(outcome.messages, pending.messages);
     owner.settle(position, pending, messages, done);
   }

@@ -289,7 +289,7 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
 
   async commit({ individual, cumulative }: TransactionAcks): Promise<void> {
     for (const { position, ackSet, batchSize } of individual) {
-      const { completed } = this.cursor.acknowledge(position, ackSet, batchSize, true);
+      const { completed } = this.cursor.acknowledge(position, ackSet, batchSize, "stored");
       this.entries.acknowledged?.(position, ackSet, false);
       if (completed) this.#dispatcher?.acknowledged(position, NO_HASH, 0, true);
     }

@@ -1,6 +1,5 @@
 import type { LedgerList } from "../ledger-list.ts";
-import type { ManagedLedgerSettings } from "../ledger-settings.ts";
-import type { AcknowledgeOutcome, AckSet, PositionRange } from "../managed-ledger.ts";
+import type { AcknowledgeOutcome, AckSet, BatchAcks, PositionRange } from "../managed-ledger.ts";
 import { comparePositions, type Position } from "../position.ts";
 import { AckedEntries } from "./acked-entries.ts";
 import type { CursorRecord } from "./cursor-record.ts";
@@ -18,10 +17,10 @@ export class AckState {
   readonly #partial = new PartialAcks();
   /** Those of the partial acknowledgements that are stored although `batchAcks` says otherwise. */
   readonly #kept = new PartialAcks();
-  readonly #batchAcks: ManagedLedgerSettings["batchAcks"];
+  readonly #batchAcks: BatchAcks;
   #markDeleted: Position;
 
-  constructor(list: LedgerList, markDeleted: Position, batchAcks: ManagedLedgerSettings["batchAcks"]) {
+  constructor(list: LedgerList, markDeleted: Position, batchAcks: BatchAcks) {
     this.#batchAcks = batchAcks;
     this.#list = list;
     this.#markDeleted = markDeleted;
@@ -61,13 +60,18 @@ export class AckState {
     return this.#partial.get(position);
   }
 
-  acknowledge(position: Position, ackSet?: AckSet, batchSize?: number, isKept = false): AcknowledgeOutcome {
+  acknowledge(
+    position: Position,
+    ackSet?: AckSet,
+    batchSize?: number,
+    kept: BatchAcks = "ignored",
+  ): AcknowledgeOutcome {
     const { ledgerId, entryId } = position;
     if (this.has(ledgerId, entryId) || !this.#list.has(position)) return NOTHING;
     let messages = this.#partial.left(position) ?? batchSize ?? 1;
     if (ackSet !== undefined && ackSet.length > 0) {
-      if (this.#batchAcks === "ignored" && !isKept) return NOTHING;
-      if (this.#batchAcks !== "stored" && isKept) this.#kept.acknowledge(position, ackSet, batchSize);
+      if (this.#batchAcks === "ignored" && kept === "ignored") return NOTHING;
+      if (this.#batchAcks !== "stored" && kept === "stored") this.#kept.acknowledge(position, ackSet, batchSize);
       const outcome = this.#partial.acknowledge(position, ackSet, batchSize);
       if (outcome.left > 0) return { completed: false, messages: outcome.messages };
       messages = outcome.messages;

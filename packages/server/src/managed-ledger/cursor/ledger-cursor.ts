@@ -1,7 +1,14 @@
 import type { Clock } from "@pulsewire/runtime";
 import type { LedgerList } from "../ledger-list.ts";
 import type { ManagedLedgerSettings } from "../ledger-settings.ts";
-import type { AcknowledgeOutcome, AckSet, ManagedCursor, ManagedLedger, PositionRange } from "../managed-ledger.ts";
+import type {
+  AcknowledgeOutcome,
+  AckSet,
+  BatchAcks,
+  ManagedCursor,
+  ManagedLedger,
+  PositionRange,
+} from "../managed-ledger.ts";
 import { ManagedLedgerError } from "../managed-ledger-error.ts";
 import { comparePositions, type Entry, type Position } from "../position.ts";
 import { AckState } from "./ack-state.ts";
@@ -170,10 +177,10 @@ export class LedgerCursor implements ManagedCursor {
     this.#afterAcknowledge(before);
   }
 
-  acknowledge(position: Position, ackSet?: AckSet, batchSize?: number, isKept?: boolean): AcknowledgeOutcome {
+  acknowledge(position: Position, ackSet?: AckSet, batchSize?: number, kept?: BatchAcks): AcknowledgeOutcome {
     const before = this.markDeleted;
     const size = batchSize ?? (ackSet && this.#host.cached(position.ledgerId, position.entryId)?.messageCount);
-    const outcome = this.#acks.acknowledge(position, ackSet, size, isKept);
+    const outcome = this.#acks.acknowledge(position, ackSet, size, kept);
     if (outcome.messages > 0) this.#afterAcknowledge(before);
     return outcome;
   }
