@@ -270,6 +270,12 @@ interface StoredMessage {
     readonly publishTime: number;
     readonly producerName: string | undefined;
     readonly hasNullValue: boolean;
+    readonly isEncrypted?: true | undefined;
+    readonly chunk?: {
+        readonly index: number;
+        readonly count: number;
+        readonly isCompressed: boolean;
+    } | undefined;
 }
 type SubscriptionPosition = "earliest" | "latest" | MessageId;
 interface DeleteSubscriptionOptions extends RequestOptions {
