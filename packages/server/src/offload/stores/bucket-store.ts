@@ -160,7 +160,7 @@ export class BucketStore implements ObjectStore {
     const failure = this.#bucket.failureOf(cause);
     let code = codeOf(failure, subject);
     let { message } = failure;
-    if (isDoubtful(failure)) {
+    if (subject !== "upload" && isDoubtful(failure)) {
       if (code === "ObjectNotFound" && (await this.#isListed(name))) code = "StorageUnavailable";
       if (code === "StorageUnavailable")
         message = `status ${failure.status}, but not from the storage. Check the endpoint`;
