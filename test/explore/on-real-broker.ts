@@ -26,12 +26,13 @@ class FirstChance extends Decisions {
 function disturbed({ serviceUrl, adminUrl }: ServerAddress, behaviour: Behaviour) {
   const platform = createNodeRuntime();
   const decisions = new FirstChance(behaviour);
-  /** What is slow continues when the test says so, because a real broker takes its own time. */
+  /** What is slow or away only continues when the test says so, because a real broker takes its own time. */
   const slow: (() => void)[] = [];
   const clock = {
     ...platform.clock,
     setTimer(ms: number, callback: () => void) {
-      if (!behaviour.startsWith("slow")) return platform.clock.setTimer(ms, callback);
+      const isAway = behaviour === "takeover" && ms > 200;
+      if (!behaviour.startsWith("slow") && !isAway) return platform.clock.setTimer(ms, callback);
       slow.push(callback);
       return { cancel: () => undefined };
     },
@@ -138,7 +139,7 @@ export function testBehaviours(server: () => ServerAddress): void {
       }
       await d.send("a", { topic });
       await expect.poll(() => received.length, { timeout: WAIT_MS }).toBeGreaterThan(0);
-      // The first delivery, which the tap has dropped, went to the consumer that had to leave.
+      // The consumer that the broker chose first is still away.
       expect(d.parts.scene.decisions.occurrences).toHaveLength(1);
     },
   );
@@ -172,7 +173,11 @@ export function testBehaviours(server: () => ServerAddress): void {
     const handled: string[] = [];
     const { topic } = d;
     const app = await launch(d.parts, async ({ client, durable }) => {
-      const messageListener = (message: Message) => void durable(handled).push(message.text());
+      const messageListener = async (message: Message, consumer) => {
+        handled.push(message.text());
+        await durable({ save: async () => undefined }).save();
+        await consumer.acknowledge(message);
+      };
       await client.subscribe({ topic, subscription: "s", type: "Shared", messageListener });
       return client;
     });

@@ -31,7 +31,10 @@ export class SkippingClock implements Clock {
   readonly #timers = new Set<Entry>();
   readonly #expected = new Set<{ readonly untilMs: number }>();
   #nowMs = 0;
-  #trafficMs = Number.NEGATIVE_INFINITY;
+  /** The time by which clients have sent what they have collected since the last traffic. */
+  #collectedMs = 0;
+  /** The time that has been skipped since the last traffic. */
+  #skippedMs = COLLECTING_MS;
   #soon = 0;
   #waits = 0;
   #hasWorked = false;
@@ -69,6 +72,9 @@ export class SkippingClock implements Clock {
   setTimer(delayMs: number, callback: () => void): Timer {
     const entry = { dueMs: this.#nowMs + Math.max(0, delayMs), callback };
     this.#timers.add(entry);
+    // A handler that has waited for a database starts to collect later than the traffic suggests.
+    const isCollecting = delayMs < COLLECTING_MS && this.#skippedMs < COLLECTING_MS;
+    if (isCollecting) this.#collectedMs = Math.max(this.#collectedMs, entry.dueMs);
     if (entry.dueMs <= this.#skipsUntilMs) this.#wake?.();
     return { cancel: () => void this.#timers.delete(entry) };
   }
@@ -93,7 +99,8 @@ export class SkippingClock implements Clock {
 
   /** Allows skipping the time for which clients collect what they send next. */
   noteTraffic(): void {
-    this.#trafficMs = this.#nowMs;
+    this.#collectedMs = this.#nowMs + COLLECTING_MS;
+    this.#skippedMs = 0;
     this.#hasWorked = true;
     this.#activeRealMs = this.#options.real.monotonicMs();
     this.#wake?.();
@@ -138,7 +145,7 @@ export class SkippingClock implements Clock {
   }
 
   get #skipsUntilMs(): number {
-    return Math.max(this.#nowMs, this.#trafficMs + COLLECTING_MS, this.#expectedUntilMs);
+    return Math.max(this.#nowMs, this.#collectedMs, this.#expectedUntilMs);
   }
 
   async #drive(): Promise<void> {
@@ -159,6 +166,7 @@ export class SkippingClock implements Clock {
     const next = this.#next();
     if (next === undefined || next.dueMs > latestMs) return false;
     this.#timers.delete(next);
+    this.#skippedMs += Math.max(0, next.dueMs - this.#nowMs);
     this.#nowMs = Math.max(this.#nowMs, next.dueMs);
     next.callback();
     return true;
