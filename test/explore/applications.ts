@@ -167,8 +167,12 @@ export const APPLICATIONS: readonly Application[] = [
     causes: [...REORDERS, ...REPEATS, "lost-receipt"],
     async test(t, isRight) {
       await t.admin.topics.createPartitioned("prices", 3);
+      const seen = new Set<string>();
       let price = 0;
       await handle(t.client, { topic: "prices", subscription: "shop" }, (message) => {
+        // An earlier price can arrive again although the acknowledgement of a later one is stored.
+        if (seen.has(message.text())) return;
+        seen.add(message.text());
         price = Number(message.text());
       });
       const producer = await t.client.createProducer({ topic: "prices", batchingEnabled: false });

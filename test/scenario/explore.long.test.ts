@@ -142,6 +142,11 @@ describe("the report", () => {
     expect(failure.message).toMatch(/^The test is simply red/);
   });
 
+  it("points to a retry that an undisturbed test has not waited for", async () => {
+    const failing: Start = (t) => runOn(t.client, () => Promise.reject(new Error("later")));
+    expect((await failureOf(explore(billing(failing, true)))).message).toContain('Messages of "billing" were not');
+  });
+
   it.each([1, 2])("blames no event for state that a test keeps for %i runs", async (passes) => {
     let runs = 0;
     const test = (t: TestCluster) => billing(plain, true)(t).then(() => expect(++runs).toBeLessThanOrEqual(passes));

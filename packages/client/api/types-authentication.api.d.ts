@@ -129,7 +129,14 @@ interface ClientRuntime {
     readonly codec: Codec;
     readTextFile?(path: string): Promise<string>;
     captureContext?(): (run: () => void) => void;
-    observeWork?(isBusy: () => boolean): () => void;
+    observeWork?(isBusy: (withOperators: boolean) => boolean): () => void;
+    observeClient?(client: {
+        close(options: {
+            drain: boolean;
+            timeoutMs: number;
+        }): Promise<void>;
+    }): void;
+    readonly splitsBatch?: ((topic: string, payload: Uint8Array) => boolean) | undefined;
     load?<T>(loading: Promise<T>): Promise<T>;
 }
 interface ClientCertificate {

@@ -29,7 +29,15 @@ export interface ClientRuntime {
    */
   observeWork?(isBusy: (withOperators: boolean) => boolean): () => void;
   /** Called with each new client, so that it can be closed after a run of `explore`. Other runtimes do not have this method. */
-  observeClient?(client: { close(options: { drain: boolean; timeoutMs: number }): Promise<void> }): void;
+  observeClient?(client: {
+    /** Closes the client. */
+    close(options: {
+      /** Whether handlers can finish first. */
+      drain: boolean;
+      /** How long they can take, in ms. */
+      timeoutMs: number;
+    }): Promise<void>;
+  }): void;
   /** Returns whether a message begins a new batch although the open one has room. Only `explore` has this function. */
   readonly splitsBatch?: (topic: string, payload: Uint8Array) => boolean;
   /**

@@ -1,6 +1,6 @@
 import { HttpHandler, WebSocketHandler } from 'msw';
-import { a as TestCluster } from './types-start-test-cluster.d.js';
-export { T as TestClusterOptions, s as startTestCluster } from './types-start-test-cluster.d.js';
+import { b as TestCluster } from './types-start-test-cluster.d.js';
+export { a as TestClusterOptions, s as startTestCluster } from './types-start-test-cluster.d.js';
 import { PulsarClientOptions } from '@pulsewire/client';
 import '@pulsewire/client/admin';
 import './types-cluster.d.js';

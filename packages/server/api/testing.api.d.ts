@@ -1,8 +1,46 @@
-import { T as TestClusterOptions, a as TestCluster } from './types-start-test-cluster.d.js';
-export { M as MessagesOptions, S as SettleOptions, b as TestClientOptions, c as TopicMessage, V as VirtualTime, s as startTestCluster } from './types-start-test-cluster.d.js';
-import { PulsarClientOptions, PulsarClient } from '@pulsewire/client';
+import { PulsarClient, PulsarClientOptions } from '@pulsewire/client';
+import { T as TestClientOptions, a as TestClusterOptions, b as TestCluster } from './types-start-test-cluster.d.js';
+export { M as MessagesOptions, S as SettleOptions, c as TopicMessage, V as VirtualTime, s as startTestCluster } from './types-start-test-cluster.d.js';
 import { $ as NodeId, a0 as Disk, a1 as Messenger, a2 as ServerRuntime, a3 as Clock, a4 as Random, C as ClusterOptions, a as Cluster } from './types-cluster.d.js';
 import '@pulsewire/client/admin';
+type Behaviour = "lost-acknowledgement" | "lost-receipt" | "slow-delivery" | "takeover" | "reconnection" | "slow-send" | "slow-receipt" | "batch-split" | "topic-move" | "timeout" | "abort" | "crash";
+interface Instance {
+    readonly client: PulsarClient;
+    readonly clientOptions: TestClientOptions;
+    durable<T extends object>(target: T, name?: string): T;
+}
+interface Launched<T> {
+    readonly current: T;
+}
+interface ExploreOptions {
+    runs?: number | undefined;
+    seed?: number | undefined;
+    include?: readonly Behaviour[] | undefined;
+    exclude?: readonly Behaviour[] | undefined;
+    ignore?: readonly string[] | undefined;
+    replay?: string | undefined;
+    timeoutMs?: number | undefined;
+    cluster?: Omit<TestClusterOptions, "clock" | "dataDir" | "controlPort"> | undefined;
+}
+interface Exploration {
+    launch<T>(start: (instance: Instance) => T | Promise<T>): Promise<Launched<T>>;
+}
+type ExploredTest = (t: TestCluster, exploration: Exploration) => unknown;
+interface ExploreSummary {
+    readonly runs: number;
+    readonly occurred: Readonly<Partial<Record<Behaviour, number>>>;
+    readonly withoutChance: readonly Behaviour[];
+    readonly untried: number;
+    readonly inconclusive: number;
+    readonly isDeterministic: boolean;
+}
+declare class ExploreError extends Error {
+    readonly name = "ExploreError";
+    readonly events: readonly string[];
+    readonly behaviours: readonly Behaviour[];
+    readonly replay: string | undefined;
+}
+declare function explore(test: ExploredTest, options?: ExploreOptions): Promise<ExploreSummary>;
 interface TestHooks {
     before?: Hook | undefined;
     after?: Hook | undefined;
@@ -162,5 +200,5 @@ interface SimulatedRun<T> {
     readonly simulatedMs: number;
 }
 declare function simulate<T>(seed: number, test: (world: SimulatedWorld) => Promise<T>, options?: SimulateOptions): Promise<SimulatedRun<T>>;
-export { TestCluster, TestClusterOptions, simulate, useTestCluster };
-export type { ConnectionControl, CrashOptions, DiskControl, DiskLosses, LinkControl, MessengerControl, NodeRuntime, RandomFaults, RunTrace, SimulateOptions, SimulatedNodes, SimulatedRun, SimulatedWorld, SimulationControl, TestHooks };
+export { ExploreError, TestClientOptions, TestCluster, TestClusterOptions, explore, simulate, useTestCluster };
+export type { Behaviour, ConnectionControl, CrashOptions, DiskControl, DiskLosses, Exploration, ExploreOptions, ExploreSummary, ExploredTest, Instance, Launched, LinkControl, MessengerControl, NodeRuntime, RandomFaults, RunTrace, SimulateOptions, SimulatedNodes, SimulatedRun, SimulatedWorld, SimulationControl, TestHooks };

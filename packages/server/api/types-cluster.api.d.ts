@@ -285,7 +285,14 @@ interface ClientRuntime {
     readonly codec: Codec;
     readTextFile?(path: string): Promise<string>;
     captureContext?(): (run: () => void) => void;
-    observeWork?(isBusy: () => boolean): () => void;
+    observeWork?(isBusy: (withOperators: boolean) => boolean): () => void;
+    observeClient?(client: {
+        close(options: {
+            drain: boolean;
+            timeoutMs: number;
+        }): Promise<void>;
+    }): void;
+    readonly splitsBatch?: ((topic: string, payload: Uint8Array) => boolean) | undefined;
     load?<T>(loading: Promise<T>): Promise<T>;
 }
 interface ServerRuntime extends ClientRuntime {
@@ -689,6 +696,7 @@ interface BrokerSettings extends AccessSettings, EntrySettings, DeliverySettings
     isAllowAutoUpdateSchemaEnabled: boolean;
     strictlyVerifySubscriptionName: boolean;
     topicLevelPoliciesEnabled: boolean;
+    systemTopicEnabled: boolean;
     allowAclChangesOnNonExistentTopics: boolean;
     subscriptionBacklogScanMaxEntries: number;
     subscriptionBacklogScanMaxTimeMs: number;

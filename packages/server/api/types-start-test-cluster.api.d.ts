@@ -1,6 +1,6 @@
 import { Schema, MessageId, PulsarClientOptions, PulsarClient } from '@pulsewire/client';
 import { PulsarAdmin } from '@pulsewire/client/admin';
-import { a as Cluster, o as ClusterSnapshot, C as ClusterOptions } from './types-cluster.d.js';
+import { C as ClusterOptions, a as Cluster, o as ClusterSnapshot } from './types-cluster.d.js';
 interface TopicMessage<T = Uint8Array> {
     readonly value: T;
     readonly key: string | undefined;
@@ -53,5 +53,5 @@ declare class TestCluster implements AsyncDisposable {
     [Symbol.asyncDispose](): Promise<void>;
 }
 declare function startTestCluster(options?: TestClusterOptions): Promise<TestCluster>;
-export { TestCluster as a, startTestCluster as s };
-export type { MessagesOptions as M, SettleOptions as S, TestClusterOptions as T, VirtualTime as V, TestClientOptions as b, TopicMessage as c };
+export { TestCluster as b, startTestCluster as s };
+export type { MessagesOptions as M, SettleOptions as S, TestClientOptions as T, VirtualTime as V, TestClusterOptions as a, TopicMessage as c };

@@ -1,5 +1,5 @@
 import { TestAPI } from 'vitest';
-import { T as TestClusterOptions, a as TestCluster } from './types-start-test-cluster.d.js';
+import { a as TestClusterOptions, b as TestCluster } from './types-start-test-cluster.d.js';
 export { s as startTestCluster } from './types-start-test-cluster.d.js';
 import '@pulsewire/client';
 import '@pulsewire/client/admin';

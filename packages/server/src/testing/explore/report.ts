@@ -2,6 +2,7 @@ import { escapeControls } from "../../escape-controls.ts";
 import { environmentVariable } from "../platform.ts";
 import { BEHAVIOURS, type Behaviour } from "./behaviours.ts";
 import type { RunResult } from "./run.ts";
+import { quoted } from "./subject.ts";
 
 const CAUSE_LENGTH_MAX = 400;
 /** Assertion libraries colour their messages. */
@@ -66,7 +67,10 @@ export function undisturbedFailure(result: RunResult, run: number): ExploreError
       ? "The test is simply red: it fails in the first run, without any disturbance."
       : "The test passed once and then failed, without any disturbance. It keeps state between runs, or it is not " +
         "deterministic. Create all that the test changes inside the function that explore calls.";
-  return new ExploreError(`${text}\n${causeOf(result)}`, result);
+  const waiting = [...(result.backlogs.at(-1) ?? [])].map(quoted).join(", ");
+  const hint =
+    waiting && `\nMessages of ${waiting} were not acknowledged yet. If they wait for a retry, call t.time.advance.`;
+  return new ExploreError(`${text}\n${causeOf(result)}${hint}`, result);
 }
 
 export interface Failure {

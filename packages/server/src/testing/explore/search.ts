@@ -89,7 +89,9 @@ export class Search {
     const groups = new Map<string, string[]>();
     for (const behaviour of BEHAVIOUR_NAMES) {
       for (const point of points.filter((one) => one.behaviour === behaviour)) {
-        const key = `${behaviour} ${point.subject.topic} ${point.subject.subscription}`;
+        // Each event of a behaviour that the user has asked for is a group of its own, so it comes in the first turn.
+        const own = BEHAVIOURS[behaviour].isOptional ? point.orderId : "";
+        const key = `${behaviour} ${point.subject.topic} ${point.subject.subscription} ${own}`;
         if (!groups.has(key)) groups.set(key, []);
         groups.get(key)?.push(this.idOf(point));
       }
