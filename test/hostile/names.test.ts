@@ -51,7 +51,7 @@ describe("names of built-in object properties", () => {
     const answer = await admin("/persistent/public/default/parted/partitioned-stats");
     const { subscriptions } = (await answer.json()) as { subscriptions: Record<string, { consumers: [] }> };
     expect(keysOf(subscriptions)).toEqual([...NAMES].sort());
-    for (const [, { consumers }] of Object.entries(subscriptions)) expect(consumers).toHaveLength(2);
+    for (const [, { consumers }] of Object.entries(subscriptions)) expect(consumers).toHaveLength(1);
   });
 
   it("work for bookies without a rack", async () => {
