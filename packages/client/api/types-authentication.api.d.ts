@@ -129,7 +129,7 @@ interface ClientRuntime {
     readonly codec: Codec;
     readTextFile?(path: string): Promise<string>;
     captureContext?(): (run: () => void) => void;
-    observeWork?(isBusy: (withOperators: boolean) => boolean): () => void;
+    observeWork?(isBusy: (withOperators?: boolean) => boolean): () => void;
     observeClient?(client: {
         close(options: {
             drain: boolean;

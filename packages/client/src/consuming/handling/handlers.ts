@@ -37,7 +37,7 @@ export class Handlers {
     const { context, options } = parts;
     this.#parts = parts;
     this.#endObservation = context.runtime.observeWork?.(
-      (withOperators) =>
+      (withOperators = false) =>
         this.running + this.#busyLoops > 0 ||
         context.turn.isOver ||
         (withOperators && [...this.#operators].some((workers) => workers.running().length > 0)),
