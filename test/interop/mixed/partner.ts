@@ -43,9 +43,11 @@ export function startPartner({ serviceUrl, topic, keys, streams, receipts }: Par
   // Failures are reported when the promises are awaited.
   for (const { promise } of [ready, sent]) promise.catch(() => undefined);
   const rejected = new Set<string>();
+  const logged: string[] = [];
   const fail = (reason: string): void => {
-    ready.reject(new Error(reason));
-    sent.reject(new Error(reason));
+    const error = new Error([reason, ...logged.slice(-40)].join("\n"));
+    ready.reject(error);
+    sent.reject(error);
   };
   child.once("error", (error) => fail(String(error)));
   child.once("close", (code) => fail(`the official client ended with ${code}`));
@@ -59,6 +61,7 @@ export function startPartner({ serviceUrl, topic, keys, streams, receipts }: Par
   });
   let disconnections = 0;
   createInterface({ input: child.stderr }).on("line", (line) => {
+    logged.push(line);
     if (line.includes(" Disconnected ")) disconnections++;
   });
   return {
