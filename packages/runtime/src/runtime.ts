@@ -25,7 +25,8 @@ export interface ClientRuntime {
   captureContext?(): (run: () => void) => void;
   /**
    * Observes the application's code. The client passes a function for each consumer, which returns whether the code is
-   * processing a message, on request also in an RxJS operator. Calling the result ends the observation. Only test clusters have this method.
+   * processing a message. With `withOperators`, work in RxJS operators counts too. Calling the result ends the
+   * observation. Only test clusters have this method.
    */
   observeWork?(isBusy: (withOperators?: boolean) => boolean): () => void;
   /** Called with each new client, so that it can be closed after a run of `explore`. Other runtimes do not have this method. */
