@@ -140,7 +140,7 @@ module.exports = {
     {
       name: "console-is-a-client",
       severity: "error",
-      from: { path: "^packages/console/src" },
+      from: { path: "^packages/(console|workbench)/src", pathNot: tests },
       to: { path: "^(protocol/|packages/(server|runtime|simulator)/)" },
     },
     { name: "no-unresolvable", severity: "error", from: {}, to: { couldNotResolve: true } },

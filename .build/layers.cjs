@@ -30,6 +30,8 @@ module.exports = {
   "packages/client/src/consuming/partition": [".", "intake", "chunks position", "acknowledging", "wire", "entries"],
   "packages/client/src/producing": [".", "partition", "options"],
 
+  "packages/workbench/src": ["filter letters", "messages subscriptions", "topics", "."],
+
   "packages/console/src": [
     ".",
     "app",

@@ -24,6 +24,7 @@ const SOURCES = [
   join(root, "packages/client/src"),
   join(root, "packages/explain/src"),
   join(root, "packages/runtime/src"),
+  join(root, "packages/workbench/src"),
   join(root, "protocol/src"),
 ];
 

@@ -7,7 +7,7 @@ import {
   type LedgerSize,
   type Position,
   positionAt,
-} from "../cluster/topics/positions.ts";
+} from "@pulsewire/workbench/topics/positions";
 
 /** What a cell of the map shows: the state of its entries, and the consumer that holds one of them. */
 export interface Cell {

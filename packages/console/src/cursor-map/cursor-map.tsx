@@ -1,9 +1,16 @@
 import type { InternalStats } from "@pulsewire/client/admin";
+import {
+  cursorOf,
+  keyOf,
+  ledgerSizes,
+  openRuns,
+  parsePosition,
+  positionIn,
+} from "@pulsewire/workbench/topics/positions";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
 import { controlRequest, useControl } from "../cluster/access/control.ts";
 import { useAnswer } from "../cluster/access/use-answer.ts";
-import { cursorOf, keyOf, ledgerSizes, openRuns, parsePosition, positionIn } from "../cluster/topics/positions.ts";
-import type { TopicRef } from "../cluster/topics/topic-name.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
 import { usePartition } from "../topics/partition-choice.tsx";
 import { count, countOf, entryCount } from "../ui/format.ts";

@@ -1,6 +1,3 @@
-import { type ReactNode, useMemo, useState } from "react";
-import { useCluster } from "../cluster/access/cluster-context.tsx";
-import { useAnswer } from "../cluster/access/use-answer.ts";
 import {
   dismissLetters,
   findOpenLetters,
@@ -9,9 +6,12 @@ import {
   returnAll,
   returnLetters,
   sourceOf,
-} from "../cluster/messages/letters.ts";
-import { type SeenMessage, textOf } from "../cluster/messages/seen-message.ts";
-import { shortName, type TopicRef } from "../cluster/topics/topic-name.ts";
+} from "@pulsewire/workbench/letters/letters";
+import { type SeenMessage, textOf } from "@pulsewire/workbench/messages/seen-message";
+import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { type ReactNode, useMemo, useState } from "react";
+import { useCluster } from "../cluster/access/cluster-context.tsx";
+import { useAnswer } from "../cluster/access/use-answer.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
 import { ActionButton } from "../ui/action-button.tsx";
 import { type Column, DataTable } from "../ui/data-table.tsx";

@@ -1,4 +1,4 @@
-import { isLetterTopic } from "../cluster/topics/topic-name.ts";
+import { isLetterTopic } from "@pulsewire/workbench/topics/topic-name";
 import { onDemand, type TopicPanel } from "../views/page.ts";
 
 export const deadLettersPanel: TopicPanel = {

@@ -1,9 +1,9 @@
 import { isHarmless } from "@pulsewire/explain";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
 import { useControl } from "../cluster/access/control.ts";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { explainSubscription } from "../cluster/subscriptions/explain-subscription.ts";
-import type { TopicRef } from "../cluster/topics/topic-name.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
 
 /** Time between two explanations, in ms. */

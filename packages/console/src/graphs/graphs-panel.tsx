@@ -1,6 +1,6 @@
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
 import { ratesOf } from "../cluster/topics/history.ts";
-import type { TopicRef } from "../cluster/topics/topic-name.ts";
 import { type TopicSample, useTopic } from "../cluster/topics/use-topic.ts";
 import { useWriteLatency } from "../cluster/topics/write-latency.ts";
 import { Loaded } from "../ui/loaded.tsx";

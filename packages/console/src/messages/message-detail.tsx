@@ -1,10 +1,10 @@
+import { originOf } from "@pulsewire/workbench/letters/find-letter";
+import { readMessage } from "@pulsewire/workbench/messages/read-message";
+import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
+import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { useAnswer } from "../cluster/access/use-answer.ts";
-import { originOf } from "../cluster/messages/find-letter.ts";
-import { readMessage } from "../cluster/messages/message-feed.ts";
-import type { SeenMessage } from "../cluster/messages/seen-message.ts";
-import { parseTopic, type TopicRef } from "../cluster/topics/topic-name.ts";
 import { CopyButton } from "../ui/copy-button.tsx";
 import { time } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";

@@ -1,11 +1,11 @@
 import type { InternalStats } from "@pulsewire/client/admin";
+import { findLetter } from "@pulsewire/workbench/letters/find-letter";
+import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
+import { CONSOLE_SUBSCRIPTION } from "@pulsewire/workbench/topics/own-subscriptions";
+import { type EntryState, entryStates } from "@pulsewire/workbench/topics/positions";
+import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
 import { useAnswer } from "../cluster/access/use-answer.ts";
-import { findLetter } from "../cluster/messages/find-letter.ts";
-import type { SeenMessage } from "../cluster/messages/seen-message.ts";
-import { type EntryState, entryStates } from "../cluster/topics/positions.ts";
-import { parseTopic, type TopicRef } from "../cluster/topics/topic-name.ts";
-import { CONSOLE_SUBSCRIPTION } from "../cluster/topics/use-topic.ts";
 import { useTopicsOf } from "../cluster/topics/use-topics.ts";
 import { time } from "../ui/format.ts";
 import { topicView, ViewLink } from "../views/view-state.tsx";

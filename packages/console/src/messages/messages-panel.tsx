@@ -1,16 +1,16 @@
+import { type Filter, parseFilter } from "@pulsewire/workbench/filter/filter";
+import { FilterError } from "@pulsewire/workbench/filter/tokens";
+import { toJsonLines } from "@pulsewire/workbench/messages/json-lines";
+import { hasId, type SeenMessage, textOf } from "@pulsewire/workbench/messages/seen-message";
+import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useId, useMemo, useState } from "react";
 import { problemOf } from "../cluster/access/problem.ts";
-import { toJsonLines } from "../cluster/messages/json-lines.ts";
 import type { FeedState } from "../cluster/messages/message-feed.ts";
-import { hasId, type SeenMessage, textOf } from "../cluster/messages/seen-message.ts";
-import { shortName, type TopicRef } from "../cluster/topics/topic-name.ts";
 import { type Column, DataTable } from "../ui/data-table.tsx";
 import { download } from "../ui/download.ts";
 import { bytes, count, time } from "../ui/format.ts";
 import { Loading, Notice } from "../ui/notice.tsx";
 import { topicView, useViewState, ViewLink } from "../views/view-state.tsx";
-import { type Filter, parseFilter } from "./filter/filter.ts";
-import { FilterError } from "./filter/tokens.ts";
 import { MessageDetail } from "./message-detail.tsx";
 import { useFeed, useSettled } from "./use-feed.ts";
 

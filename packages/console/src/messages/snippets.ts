@@ -1,5 +1,5 @@
-import { hex, type SeenMessage } from "../cluster/messages/seen-message.ts";
-import { shortName, type TopicRef } from "../cluster/topics/topic-name.ts";
+import { hex, type SeenMessage } from "@pulsewire/workbench/messages/seen-message";
+import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 
 const quoted = (text: string): string => JSON.stringify(text);
 

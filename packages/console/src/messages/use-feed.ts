@@ -1,8 +1,8 @@
+import type { Filter } from "@pulsewire/workbench/filter/filter";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { useEffect, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { EMPTY_FEED, type FeedState, MessageFeed } from "../cluster/messages/message-feed.ts";
-import type { TopicRef } from "../cluster/topics/topic-name.ts";
-import type { Filter } from "./filter/filter.ts";
 
 export interface FeedQuery {
   readonly topic: TopicRef;

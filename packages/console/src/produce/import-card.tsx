@@ -1,9 +1,9 @@
 import type { StoredSchema } from "@pulsewire/client/admin";
+import { fromJsonLines } from "@pulsewire/workbench/messages/json-lines";
+import { type OutgoingMessage, sendAll } from "@pulsewire/workbench/messages/outgoing";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useId, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
-import { fromJsonLines } from "../cluster/messages/json-lines.ts";
-import { type OutgoingMessage, sendAll } from "../cluster/messages/outgoing.ts";
-import type { TopicRef } from "../cluster/topics/topic-name.ts";
 import { ActionButton } from "../ui/action-button.tsx";
 import { countOf } from "../ui/format.ts";
 

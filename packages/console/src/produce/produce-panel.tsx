@@ -1,9 +1,5 @@
 import { type AvroType, indentedJson, type Json, parseJson } from "@pulsewire/avro";
 import type { StoredSchema } from "@pulsewire/client/admin";
-import { type ReactNode, useId, useMemo, useState } from "react";
-import { useCluster } from "../cluster/access/cluster-context.tsx";
-import { useAnswer } from "../cluster/access/use-answer.ts";
-import { readMessage } from "../cluster/messages/message-feed.ts";
 import {
   copyOf,
   definitionOf,
@@ -11,9 +7,13 @@ import {
   encodeText,
   type OutgoingMessage,
   sendAll,
-} from "../cluster/messages/outgoing.ts";
-import type { SeenMessage } from "../cluster/messages/seen-message.ts";
-import type { TopicRef } from "../cluster/topics/topic-name.ts";
+} from "@pulsewire/workbench/messages/outgoing";
+import { readMessage } from "@pulsewire/workbench/messages/read-message";
+import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { type ReactNode, useId, useMemo, useState } from "react";
+import { useCluster } from "../cluster/access/cluster-context.tsx";
+import { useAnswer } from "../cluster/access/use-answer.ts";
 import { useSchemas } from "../cluster/topics/use-schema.ts";
 import { ActionButton } from "../ui/action-button.tsx";
 import { JsonEditor } from "../ui/json-editor.tsx";

@@ -1,8 +1,8 @@
 import { indentedJson, parseJson } from "@pulsewire/avro";
 import type { StoredSchema } from "@pulsewire/client/admin";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
-import type { TopicRef } from "../cluster/topics/topic-name.ts";
 import { useSchemas } from "../cluster/topics/use-schema.ts";
 import { ActionButton } from "../ui/action-button.tsx";
 import { time } from "../ui/format.ts";

@@ -1,8 +1,8 @@
+import { comparePositions, parsePosition } from "@pulsewire/workbench/topics/positions";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
 import { useControl } from "../cluster/access/control.ts";
 import { type Fragment, type StoredLedger, type TopicStorage, useStorage } from "../cluster/topics/ledgers.ts";
-import { comparePositions, parsePosition } from "../cluster/topics/positions.ts";
-import type { TopicRef } from "../cluster/topics/topic-name.ts";
 import { usePartition } from "../topics/partition-choice.tsx";
 import { bytes, count, countOf } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";

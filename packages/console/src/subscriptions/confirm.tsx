@@ -1,9 +1,9 @@
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
 import type { Cluster } from "../cluster/access/cluster.ts";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { problemOf } from "../cluster/access/problem.ts";
 import type { Answer } from "../cluster/access/use-answer.ts";
-import type { TopicRef } from "../cluster/topics/topic-name.ts";
 import { ActionButton } from "../ui/action-button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 

@@ -1,8 +1,8 @@
+import { keyOf, parsePosition } from "@pulsewire/workbench/topics/positions";
+import { partitionIndex } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useId, useState } from "react";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { planSkip, type SkipPlan, type SkippedEntry, skip } from "../cluster/subscriptions/skip-plan.ts";
-import { keyOf, parsePosition } from "../cluster/topics/positions.ts";
-import { partitionIndex } from "../cluster/topics/topic-name.ts";
 import { usePartition } from "../topics/partition-choice.tsx";
 import { countOf, ENTRY_HELP, entryCount, time } from "../ui/format.ts";
 import { topicView, ViewLink } from "../views/view-state.tsx";

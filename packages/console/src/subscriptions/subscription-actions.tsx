@@ -1,6 +1,6 @@
+import { type Backlog, clearBacklog, countBacklog } from "@pulsewire/workbench/subscriptions/backlog";
 import { type ReactNode, useId, useState } from "react";
 import { type Answer, useAnswer } from "../cluster/access/use-answer.ts";
-import { type Backlog, clearBacklog, countBacklog } from "../cluster/subscriptions/backlog.ts";
 import { type SeekEffect, type SeekTarget, seek, seekEffect } from "../cluster/subscriptions/seek-effect.ts";
 import { countOf, ENTRY_HELP, entryCount } from "../ui/format.ts";
 import { Confirm, type DialogProps, previewOf } from "./confirm.tsx";

@@ -1,7 +1,7 @@
 import type { ConsumerStats, PublisherStats, SubscriptionStats } from "@pulsewire/client/admin";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, Suspense } from "react";
 import { currentRate } from "../cluster/topics/history.ts";
-import type { TopicRef } from "../cluster/topics/topic-name.ts";
 import { consumerKey, type TopicSample, useTopic } from "../cluster/topics/use-topic.ts";
 import { type Column, DataTable } from "../ui/data-table.tsx";
 import { count, countOf, duration, ENTRY_HELP, entryCount, rate } from "../ui/format.ts";

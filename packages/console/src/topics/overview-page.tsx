@@ -1,7 +1,7 @@
+import { isSystemTopic, type ListedTopic } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useDeferredValue } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { currentRate } from "../cluster/topics/history.ts";
-import { isSystemTopic, type ListedTopic } from "../cluster/topics/topic-name.ts";
 import { backlogOf, type TopicState, useTopic } from "../cluster/topics/use-topic.ts";
 import { useNamespaces, useTopicsOf } from "../cluster/topics/use-topics.ts";
 import { type Column, DataTable } from "../ui/data-table.tsx";

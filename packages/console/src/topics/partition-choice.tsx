@@ -1,5 +1,5 @@
+import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
-import { parseTopic, type TopicRef } from "../cluster/topics/topic-name.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
 import { useViewState } from "../views/view-state.tsx";
 

@@ -1,7 +1,7 @@
+import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { useParams } from "@tanstack/react-router";
 import { type ReactNode, Suspense } from "react";
 import { currentRate, ratesOf } from "../cluster/topics/history.ts";
-import { parseTopic, type TopicRef } from "../cluster/topics/topic-name.ts";
 import { backlogOf, type TopicState, useTopic } from "../cluster/topics/use-topic.ts";
 import { bytes, count, countOf, ENTRY_HELP, rate } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";

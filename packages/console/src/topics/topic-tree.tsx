@@ -1,6 +1,6 @@
+import { type ListedTopic, parseTopic } from "@pulsewire/workbench/topics/topic-name";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { type KeyboardEvent, type ReactNode, useDeferredValue, useEffect, useRef, useState } from "react";
-import { type ListedTopic, parseTopic } from "../cluster/topics/topic-name.ts";
 import { backlogOf, useTopic } from "../cluster/topics/use-topic.ts";
 import { useNamespaces, useTopicsOf } from "../cluster/topics/use-topics.ts";
 import { count, shortCount } from "../ui/format.ts";

@@ -1,5 +1,5 @@
+import { listTopics } from "@pulsewire/workbench/topics/topic-name";
 import { expect, test } from "vitest";
-import { listTopics } from "../cluster/topics/topic-name.ts";
 import type { NamespaceTopics } from "../cluster/topics/use-topics.ts";
 import { type TreeOptions, type TreeRow, treeRows } from "./tree-rows.ts";
 

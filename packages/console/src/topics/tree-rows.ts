@@ -1,4 +1,4 @@
-import { isSystemTopic, type ListedTopic } from "../cluster/topics/topic-name.ts";
+import { isSystemTopic, type ListedTopic } from "@pulsewire/workbench/topics/topic-name";
 import type { NamespaceTopics } from "../cluster/topics/use-topics.ts";
 
 /** A line of the tree. */

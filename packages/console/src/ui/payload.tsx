@@ -1,5 +1,5 @@
+import { type Content, jsonOf } from "@pulsewire/workbench/messages/seen-message";
 import { type ReactNode, useState } from "react";
-import { type Content, jsonOf } from "../cluster/messages/seen-message.ts";
 import { bytes } from "./format.ts";
 
 /** Number of characters or bytes that are shown at first. */

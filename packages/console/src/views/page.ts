@@ -1,3 +1,4 @@
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import {
   type ComponentType,
   createContext,
@@ -6,7 +7,6 @@ import {
   lazy,
   useContext,
 } from "react";
-import type { TopicRef } from "../cluster/topics/topic-name.ts";
 
 /** A component, which can be loaded on demand. */
 type Content<P = object> = FunctionComponent<P> | LazyExoticComponent<ComponentType<P>>;

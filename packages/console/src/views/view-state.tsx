@@ -1,6 +1,6 @@
+import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { Link, useNavigate, useSearch } from "@tanstack/react-router";
 import type { ReactNode } from "react";
-import { shortName, type TopicRef } from "../cluster/topics/topic-name.ts";
 
 /** The state of a view, as the URL contains it. */
 export type ViewState = Readonly<Record<string, string | undefined>>;

@@ -1,9 +1,9 @@
 import type { MessageId, Reader, SchemaFormat } from "@pulsewire/client";
+import { type SeenMessage, seenMessage, type Written, withWriter } from "@pulsewire/workbench/messages/seen-message";
+import { CONSOLE_SUBSCRIPTION } from "@pulsewire/workbench/topics/own-subscriptions";
+import { entriesOf, ledgerSizes, positionAt } from "@pulsewire/workbench/topics/positions";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
-import { entriesOf, ledgerSizes, positionAt } from "../topics/positions.ts";
-import { type TopicRef, wholeName } from "../topics/topic-name.ts";
-import { CONSOLE_SUBSCRIPTION } from "../topics/use-topic.ts";
-import { hasId, type SeenMessage, seenMessage, type Written, withWriter } from "./seen-message.ts";
 
 /** Number of messages that a page keeps, and their total size in bytes. */
 const MESSAGES_MAX = 2000;
@@ -101,7 +101,7 @@ export class MessageFeed {
     // A role without this permission still sees JSON, texts and bytes.
     const versions = await admin.schemas.list(this.#options.topic.name).catch(() => []);
     const texts = versions.map(({ type, data }) => `${type} ${data}`).join();
-    const { avroFormat } = await import("./avro-format.ts");
+    const { avroFormat } = await import("@pulsewire/workbench/messages/avro-format");
     if (!texts.includes("PROTOBUF")) return [avroFormat];
     const { protobufFormat } = await import("@pulsewire/client/protobuf");
     return [avroFormat, protobufFormat()];
@@ -181,28 +181,4 @@ export function newest(messages: readonly SeenMessage[]): SeenMessage[] {
     kept++;
   }
   return sorted.slice(0, kept);
-}
-
-/** Reads a single message. Resolves with `undefined` if it is not stored any more. */
-export async function readMessage(cluster: Cluster, topic: TopicRef, id: string): Promise<SeenMessage | undefined> {
-  const [ledgerId = -1, entryId = -1, partition = -1] = id.split(":").map(Number);
-  const { autoConsumeSchema, MessageId } = await import("@pulsewire/client");
-  const { protobufFormat } = await import("@pulsewire/client/protobuf");
-  const { avroFormat } = await import("./avro-format.ts");
-  const client = await cluster.client();
-  await using reader = await client.createReader({
-    topic: partition < 0 ? topic.name : `${wholeName(topic.name)}-partition-${partition}`,
-    startMessageId: MessageId.of({ ledgerId, entryId }),
-    startMessageIdInclusive: true,
-    schema: withWriter(autoConsumeSchema(avroFormat, protobufFormat())),
-    subscriptionRolePrefix: CONSOLE_SUBSCRIPTION,
-    cryptoFailureAction: "CONSUME",
-    receiverQueueSize: 10,
-  });
-  while (await reader.hasMessageAvailable()) {
-    const message = seenMessage(await reader.readNext({ timeoutMs: 10_000 }));
-    if (hasId(message, id)) return message;
-    if (message.ledgerId > ledgerId || message.entryId > entryId) return undefined;
-  }
-  return undefined;
 }

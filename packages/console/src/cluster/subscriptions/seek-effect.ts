@@ -1,5 +1,4 @@
 import type { InternalStats } from "@pulsewire/client/admin";
-import type { Cluster } from "../access/cluster.ts";
 import {
   cursorOf,
   entriesIn,
@@ -9,8 +8,9 @@ import {
   ledgerSizes,
   openRuns,
   parsePosition,
-} from "../topics/positions.ts";
-import { partitionNames, type TopicRef } from "../topics/topic-name.ts";
+} from "@pulsewire/workbench/topics/positions";
+import { partitionNames, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import type { Cluster } from "../access/cluster.ts";
 
 /** Where to move a subscription: to an end of the topic, or to a time in ms since 1970. */
 export type SeekTarget = "earliest" | "latest" | number;

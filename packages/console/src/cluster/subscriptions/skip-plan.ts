@@ -1,8 +1,15 @@
+import { dropUpTo, openEntries } from "@pulsewire/workbench/subscriptions/backlog";
+import { CONSOLE_SUBSCRIPTION } from "@pulsewire/workbench/topics/own-subscriptions";
+import {
+  comparePositions,
+  entriesIn,
+  entriesUpTo,
+  keyOf,
+  type Position,
+  positionIn,
+} from "@pulsewire/workbench/topics/positions";
+import { adminPath, partitionIndex } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
-import { comparePositions, entriesIn, entriesUpTo, keyOf, type Position, positionIn } from "../topics/positions.ts";
-import { adminPath, partitionIndex } from "../topics/topic-name.ts";
-import { CONSOLE_SUBSCRIPTION } from "../topics/use-topic.ts";
-import { dropUpTo, openEntries } from "./backlog.ts";
 
 /** Number of entries that a preview reads and lists. */
 const LISTED_MAX = 100;

@@ -1,7 +1,7 @@
 import type { InternalStats } from "@pulsewire/client/admin";
+import { ledgerSizes } from "@pulsewire/workbench/topics/positions";
+import { adminPath, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
-import { ledgerSizes } from "./positions.ts";
-import { adminPath, type TopicRef } from "./topic-name.ts";
 
 /** Entries that are stored on the same bookies. */
 export interface Fragment {

@@ -1,8 +1,9 @@
 import type { TopicStats } from "@pulsewire/client/admin";
+import { CONSOLE_SUBSCRIPTION, RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
 import { type Sample, withSample } from "./history.ts";
-import type { TopicRef } from "./topic-name.ts";
 
 /** The state of a topic, and what the page has seen of it. */
 export interface TopicState {
@@ -16,11 +17,6 @@ export interface TopicState {
 export interface TopicSample extends Sample {
   readonly deliveredTo: Readonly<Record<string, number>>;
 }
-
-/** The first part of the names of the console's own subscriptions. */
-export const CONSOLE_SUBSCRIPTION = "pulsewire-console";
-/** The subscription of a dead-letter topic that remembers which letters were returned. */
-export const RETURNED = "pulsewire-console-returned";
 
 /** Returns the backlog of the subscription that is furthest behind. */
 export function backlogOf({ subscriptions }: TopicStats): number {

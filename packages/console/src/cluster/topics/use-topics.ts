@@ -1,8 +1,8 @@
+import { type ListedTopic, listTopics } from "@pulsewire/workbench/topics/topic-name";
 import { type UseQueryResult, useQueries } from "@tanstack/react-query";
 import type { Cluster } from "../access/cluster.ts";
 import { useCluster } from "../access/cluster-context.tsx";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
-import { type ListedTopic, listTopics } from "./topic-name.ts";
 
 /** Number of tenants whose namespaces are requested at the same time. */
 const TENANTS_AT_ONCE = 20;

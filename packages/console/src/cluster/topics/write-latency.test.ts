@@ -1,5 +1,5 @@
+import { parseTopic } from "@pulsewire/workbench/topics/topic-name";
 import { expect, test } from "vitest";
-import { parseTopic } from "./topic-name.ts";
 import { writeLatencyIn } from "./write-latency.ts";
 
 const metrics = [

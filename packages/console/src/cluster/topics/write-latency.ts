@@ -1,7 +1,7 @@
+import { type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
 import { withSample } from "./history.ts";
-import { type TopicRef, wholeName } from "./topic-name.ts";
 
 /** The average time to store an entry, as the cluster reports it for its last statistics period. */
 export interface LatencySample {

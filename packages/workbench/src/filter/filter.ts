@@ -1,4 +1,4 @@
-import { jsonOf, type SeenMessage, textOf } from "../../cluster/messages/seen-message.ts";
+import { jsonOf, type SeenMessage, textOf } from "../messages/seen-message.ts";
 import { FIELD_NAMES, type Field, fieldOf, isTime } from "./fields.ts";
 import { FilterError, type Token, tokensOf } from "./tokens.ts";
 

@@ -1,4 +1,7 @@
-import type { Cluster } from "../access/cluster.ts";
+import type { Cluster } from "../cluster.ts";
+import { copyOf, type OutgoingMessage, sendAll } from "../messages/outgoing.ts";
+import { type SeenMessage, seenMessage, withWriter } from "../messages/seen-message.ts";
+import { CONSOLE_SUBSCRIPTION, RETURNED } from "../topics/own-subscriptions.ts";
 import {
   type CursorPlace,
   comparePositions,
@@ -10,11 +13,8 @@ import {
   positionIn,
 } from "../topics/positions.ts";
 import { parseTopic, partitionNames, type TopicRef } from "../topics/topic-name.ts";
-import { CONSOLE_SUBSCRIPTION, RETURNED } from "../topics/use-topic.ts";
 import { originOf } from "./find-letter.ts";
 import { LetterSchemas } from "./letter-schemas.ts";
-import { copyOf, type OutgoingMessage, sendAll } from "./outgoing.ts";
-import { type SeenMessage, seenMessage, withWriter } from "./seen-message.ts";
 
 /** Properties that describe why a message is a dead letter. The returned message does not have them. */
 const LETTER_PROPERTIES =
@@ -103,7 +103,7 @@ export async function findOpenLetters(
 async function* lettersIn(cluster: Cluster, { name, first, last, cursor }: Stretch): AsyncGenerator<SeenMessage> {
   const { autoConsumeSchema, MessageId } = await import("@pulsewire/client");
   const { protobufFormat } = await import("@pulsewire/client/protobuf");
-  const { avroFormat } = await import("./avro-format.ts");
+  const { avroFormat } = await import("../messages/avro-format.ts");
   const client = await cluster.client();
   await using reader = await client.createReader({
     topic: name,

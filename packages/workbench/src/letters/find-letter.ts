@@ -1,6 +1,6 @@
-import type { Cluster } from "../access/cluster.ts";
-import { CONSOLE_SUBSCRIPTION } from "../topics/use-topic.ts";
-import { type SeenMessage, seenMessage, withWriter } from "./seen-message.ts";
+import type { Cluster } from "../cluster.ts";
+import { type SeenMessage, seenMessage, withWriter } from "../messages/seen-message.ts";
+import { CONSOLE_SUBSCRIPTION } from "../topics/own-subscriptions.ts";
 
 /** Number of dead letters to search for the copy of a message. */
 const SEARCHED_MAX = 5000;

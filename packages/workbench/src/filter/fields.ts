@@ -1,4 +1,4 @@
-import { type SeenMessage, textOf } from "../../cluster/messages/seen-message.ts";
+import { type SeenMessage, textOf } from "../messages/seen-message.ts";
 
 /** Returns a value of a message, or undefined if the message does not have it. */
 export type Field = (message: SeenMessage) => unknown;

@@ -1,11 +1,11 @@
 import type { StoredSchema } from "@pulsewire/client/admin";
-import type { Cluster } from "../access/cluster.ts";
+import type { Cluster } from "../cluster.ts";
+import type { OutgoingMessage } from "../messages/outgoing.ts";
+import { readMessage } from "../messages/read-message.ts";
+import type { SeenMessage } from "../messages/seen-message.ts";
+import { schemasOf } from "../topics/schemas.ts";
 import type { TopicRef } from "../topics/topic-name.ts";
-import { schemasOf } from "../topics/use-schema.ts";
 import { originOf } from "./find-letter.ts";
-import { readMessage } from "./message-feed.ts";
-import type { OutgoingMessage } from "./outgoing.ts";
-import type { SeenMessage } from "./seen-message.ts";
 
 /** Types whose bytes mean something else with another version of the schema. */
 const POSITIONAL: readonly string[] = ["AVRO", "KEY_VALUE"];

@@ -1,4 +1,4 @@
-import type { Cluster } from "../access/cluster.ts";
+import type { Cluster } from "../cluster.ts";
 import {
   cursorOf,
   entriesIn,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { guessed, type SeenMessage } from "../../cluster/messages/seen-message.ts";
+import { guessed, type SeenMessage } from "../messages/seen-message.ts";
 import { parseFilter } from "./filter.ts";
 
 const NOW = Date.parse("2026-12-20T12:00:00Z");

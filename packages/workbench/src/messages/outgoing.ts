@@ -1,9 +1,9 @@
 import { type AvroType, encodeAvro, indentedJson, parseAvro, parseJson } from "@pulsewire/avro";
 import type { SchemaInfo } from "@pulsewire/client";
 import type { StoredSchema } from "@pulsewire/client/admin";
-import type { Cluster } from "../access/cluster.ts";
+import type { Cluster } from "../cluster.ts";
+import { CONSOLE_SUBSCRIPTION } from "../topics/own-subscriptions.ts";
 import type { TopicRef } from "../topics/topic-name.ts";
-import { CONSOLE_SUBSCRIPTION } from "../topics/use-topic.ts";
 import { jsonOf, type SeenMessage, textOf } from "./seen-message.ts";
 
 /** A message that the console sends. */
