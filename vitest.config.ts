@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import {
   configDefaults,
   defineConfig,
@@ -9,6 +10,13 @@ import type { Reporter } from "vitest/node";
 
 // Node loads packages that are not bundled. The conditions "module" and "import" would select files that it cannot load.
 const conditions = ["source", "node"];
+
+// Commands in tests must not reach the developer's own clusters, so they get no contexts and no connection variables.
+for (const name of Object.keys(process.env)) {
+  if (/^(PULSAR_CLIENT_CONF|PULSEWIRE_(CONTEXT|URL|ADMIN_URL|TOKEN.*|AUTH_.*|TLS_.*))$/.test(name))
+    delete process.env[name];
+}
+process.env.PULSEWIRE_CONFIG_DIR = join(import.meta.dirname, "node_modules", ".cache", "no-contexts");
 
 /** `npm test` leaves out long tests and most saved seeds. `npm run test:long` runs them. */
 const LONG = ["test/hostile/**", "test/simulation/storage/**", "**/*.long.test.ts"];

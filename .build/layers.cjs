@@ -62,7 +62,7 @@ module.exports = {
   ],
   "packages/server/src/testing": ["explore"],
   "packages/server/src/testing/explore": ["wire"],
-  "packages/server/src/cli": ["commands", "schema", "admin move standalone", "settings"],
+  "packages/server/src/cli": ["commands", "schema", "admin move standalone", "target terminal", "settings"],
   "packages/server/src/cli/schema": ["cluster types", "files"],
   "packages/server/src/cluster": [
     ".",
