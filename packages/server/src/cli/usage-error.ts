@@ -1,2 +1,1 @@
-/** Thrown for an invalid use of the command line. The message explains the correct use. */
-export class UsageError extends Error {}
+export { UsageError } from "@pulsewire/workbench/usage-error";

@@ -1,5 +1,5 @@
+import { avroTypeOf, type Definition, isJsonSchema, partsOf } from "@pulsewire/workbench/schemas/definition";
 import { UsageError } from "../../usage-error.ts";
-import { avroTypeOf, type Definition, isJsonSchema, partsOf } from "../definition.ts";
 import { avroBreaks } from "./avro-breaks.ts";
 import { type Break, broken, joined } from "./field-pairs.ts";
 import { protobufBreaks } from "./protobuf-breaks.ts";

@@ -1,7 +1,7 @@
+import { AVRO_NOTATION, about, partsOf, unfitDefault } from "@pulsewire/workbench/schemas/definition";
 import { topicOf } from "../../admin/row.ts";
 import { printable } from "../../printable.ts";
 import { UsageError } from "../../usage-error.ts";
-import { AVRO_NOTATION, about, partsOf, unfitDefault } from "../definition.ts";
 import { SchemaFiles } from "../files/schema-files.ts";
 import type { SchemaOptions } from "../schema-options.ts";
 import type { Registry } from "./registry.ts";

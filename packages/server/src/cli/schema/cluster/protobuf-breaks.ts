@@ -1,4 +1,4 @@
-import { type Definition, rootNameOf } from "../definition.ts";
+import { type Definition, rootNameOf } from "@pulsewire/workbench/schemas/definition";
 import { loadProtobuf } from "../files/load-protobuf.ts";
 import type { ProtoEnum, ProtoField, ProtoMessage } from "../files/proto-model.ts";
 import { type Break, broken, eachPair, joined } from "./field-pairs.ts";

@@ -1,6 +1,7 @@
 import { PulsarError } from "@pulsewire/client";
 import { AdminError, type StoredSchema } from "@pulsewire/client/admin";
 import { NetworkError, type ServerRuntime } from "@pulsewire/runtime";
+import type { Definition, Version } from "@pulsewire/workbench/schemas/definition";
 import { foreignAnswer, namesIn, objectIn, parsed } from "../../admin/answer.ts";
 import { connect, TOKEN_PLUGIN } from "../../admin/connection.ts";
 import { Resource } from "../../admin/resource.ts";
@@ -8,7 +9,6 @@ import { namespacePath, topicOf, topicPath } from "../../admin/row.ts";
 import { readToken } from "../../admin-request.ts";
 import { printable } from "../../printable.ts";
 import { UsageError } from "../../usage-error.ts";
-import type { Definition, Version } from "../definition.ts";
 import type { ConnectionOptions } from "../schema-options.ts";
 
 const REQUEST_SECONDS = 30;

@@ -1,4 +1,6 @@
 /** Applies the rules of the server's registry, which are Pulsar's, to what a cluster's REST API does not tell. */
+
+import { AVRO_NOTATION, type Definition, isJsonSchema, type Version } from "@pulsewire/workbench/schemas/definition";
 import { SchemaRefusal, sameVersion } from "../../../broker/schemas/schema-admission.ts";
 import {
   consumerIncompatibilities,
@@ -12,7 +14,6 @@ import {
   SCHEMA_COMPATIBILITY_STRATEGIES,
   type SchemaCompatibilityStrategy,
 } from "../../../broker/settings/policy-settings.ts";
-import { AVRO_NOTATION, type Definition, isJsonSchema, type Version } from "../definition.ts";
 
 /** A schema, and the versions of the topic that it is meant for. */
 export interface Proposal {

@@ -1,8 +1,8 @@
 import { isJsonArray, type Json, jsonText } from "@pulsewire/avro";
+import { AVRO_NOTATION, rootNameOf, sorted, type Version } from "@pulsewire/workbench/schemas/definition";
+import { indented, jsonIn, member } from "@pulsewire/workbench/schemas/json";
 import { escapeControls } from "../../../escape-controls.ts";
 import { printable } from "../../printable.ts";
-import { AVRO_NOTATION, rootNameOf, sorted, type Version } from "../definition.ts";
-import { indented, jsonIn, member } from "../json.ts";
 import type { SchemaOptions } from "../schema-options.ts";
 import type { Registry } from "./registry.ts";
 

@@ -1,7 +1,7 @@
 import { isJsonArray } from "@pulsewire/avro";
+import type { Definition } from "@pulsewire/workbench/schemas/definition";
+import { jsonIn, member, textMember } from "@pulsewire/workbench/schemas/json";
 import { UsageError } from "../../usage-error.ts";
-import type { Definition } from "../definition.ts";
-import { jsonIn, member, textMember } from "../json.ts";
 
 const NAME = /^[A-Za-z_]\w*$/;
 const SCALAR = /^(double|float|[us]?int(32|64)|s?fixed(32|64)|bool|string|bytes)$/;

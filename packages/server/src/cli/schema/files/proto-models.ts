@@ -1,7 +1,7 @@
+import { jsonIn, textMember } from "@pulsewire/workbench/schemas/json";
 import protobuf, { type Field, type Root, type Type } from "protobufjs";
 import descriptor from "protobufjs/ext/descriptor/index.js";
 import { UsageError } from "../../usage-error.ts";
-import { jsonIn, textMember } from "../json.ts";
 import { reported } from "./proto-file.ts";
 import type { ProtoEnum, ProtoField, ProtoMessage } from "./proto-model.ts";
 

@@ -1,8 +1,8 @@
 /** Everything that needs the optional package protobufjs. `loadProtobuf` loads this module. */
 import { protobufNativeSchema, protobufSchema } from "@pulsewire/client/protobuf";
+import { type Definition, rootNameOf, shortName } from "@pulsewire/workbench/schemas/definition";
 import protobuf, { type Field, type Type } from "protobufjs";
 import { UsageError } from "../../usage-error.ts";
-import { type Definition, rootNameOf, shortName } from "../definition.ts";
 import { protoOfParsingInfo } from "./parsing-info.ts";
 import { messagesIn, type ProtoFile, readProtoFile, reported } from "./proto-file.ts";
 

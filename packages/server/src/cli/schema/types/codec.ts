@@ -1,6 +1,6 @@
 import { isNamed, jsonText, parseJson } from "@pulsewire/avro";
+import { avroTypeOf, type Definition, isJsonSchema, partsOf } from "@pulsewire/workbench/schemas/definition";
 import { UsageError } from "../../usage-error.ts";
-import { avroTypeOf, type Definition, isJsonSchema, partsOf } from "../definition.ts";
 import { loadProtobuf } from "../files/load-protobuf.ts";
 import type { ProtoModels } from "../files/proto-models.ts";
 import type { FileSchema } from "../files/schema-files.ts";

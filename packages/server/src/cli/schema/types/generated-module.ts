@@ -1,4 +1,4 @@
-import { type Definition, sorted } from "../definition.ts";
+import { type Definition, sorted } from "@pulsewire/workbench/schemas/definition";
 import { type Codec, PRIMITIVES } from "./codec.ts";
 import { declarationCode, type NameOf, typeCode } from "./declarations.ts";
 import { MARK } from "./generated-file.ts";

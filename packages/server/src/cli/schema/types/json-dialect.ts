@@ -1,6 +1,6 @@
 // What `jsonSchema` returns where the JSON of Java's or Python's client departs from its definition.
 import { type AvroType, namedTypes } from "@pulsewire/avro";
-import type { Definition } from "../definition.ts";
+import type { Definition } from "@pulsewire/workbench/schemas/definition";
 import type { TsType } from "./declarations.ts";
 
 export type JsonDialect = "java" | "python" | "plain";

@@ -1,8 +1,8 @@
 import { basename, dirname, resolve } from "node:path";
 import { TopicName } from "@pulsewire/protocol";
+import { about, type Definition, shortName, unfitDefault } from "@pulsewire/workbench/schemas/definition";
 import { printable } from "../../printable.ts";
 import { UsageError } from "../../usage-error.ts";
-import { about, type Definition, shortName, unfitDefault } from "../definition.ts";
 import { isFileName, SchemaFiles } from "../files/schema-files.ts";
 import type { SchemaOptions } from "../schema-options.ts";
 import { codecOf, isOnlyType } from "./codec.ts";

@@ -1,10 +1,9 @@
-import { readdirSync, statSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
 import { isJsonArray, isJsonObject, type Json, type JsonObject, jsonText, sameJson } from "@pulsewire/avro";
-import { UsageError } from "../../usage-error.ts";
-import { shortName } from "../definition.ts";
-import { member, textMember } from "../json.ts";
-import { readJsonFile } from "./json-file.ts";
+import { UsageError } from "../usage-error.ts";
+import { shortName } from "./definition.ts";
+import type { FileSource } from "./file-source.ts";
+import { member, textMember } from "./json.ts";
+import { parseJsonFile } from "./json-file.ts";
 
 const BUILT_IN = /^(null|boolean|int|long|float|double|bytes|string)$/;
 /** Maximum number of types that contain each other. Pulsar allows only 333 levels of records. */
@@ -25,19 +24,12 @@ interface Named {
  * projects keep each type in a file of its own.
  */
 export class AvscFiles {
-  readonly #given: readonly string[];
-  readonly #include: readonly string[];
-  readonly #typesByPath = new Map<string, Map<string, Named>>();
-  readonly #pathsByFolder = new Map<string, string[]>();
+  readonly #files: FileSource;
+  readonly #typesByFile = new Map<string, Map<string, Named>>();
   #unreadable: string | undefined;
 
-  /**
-   * @param given The files on the command line, which are searched first.
-   * @param include The folders to search after the folder of a file.
-   */
-  constructor(given: readonly string[], include: readonly string[]) {
-    this.#given = given;
-    this.#include = include;
+  constructor(files: FileSource) {
+    this.#files = files;
   }
 
   /**
@@ -79,7 +71,7 @@ export class AvscFiles {
           if (defined.has(reference)) return type;
           const advice =
             this.#unreadable === undefined
-              ? "Check the name, or add the folder of its file with --include"
+              ? `Check the name, or ${this.#files.advice.include}`
               : `It could be in ${this.#unreadable}`;
           throw new UsageError(`${path}: the type ${names[0]} is not defined. ${advice}`);
         }
@@ -102,11 +94,7 @@ export class AvscFiles {
 
   /** Returns the type with one of the names, from the first group of files that has it. */
   #find(names: readonly string[], path: string): Named | undefined {
-    const groups = [
-      () => [path],
-      () => this.#given,
-      ...[dirname(path), ...this.#include].map((folder) => () => this.#pathsIn(folder)),
-    ];
+    const groups = [() => [path], ...this.#files.neighbours(path)];
     for (const name of names) {
       for (const group of groups) {
         const [first, ...others] = group().flatMap((file) => this.#typesIn(file).get(name) ?? []);
@@ -119,18 +107,10 @@ export class AvscFiles {
     return undefined;
   }
 
-  #pathsIn(folder: string): string[] {
-    let paths = this.#pathsByFolder.get(folder);
-    if (paths === undefined) {
-      const names = readdirSync(folder).filter((name) => /\.avsc$/i.test(name));
-      paths = names.sort().map((name) => join(folder, name));
-      this.#pathsByFolder.set(folder, paths);
-    }
-    return paths;
-  }
-
   #typesIn(path: string): Map<string, Named> {
-    const known = this.#typesByPath.get(resolve(path));
+    const file = this.#files.identify(path);
+    if (file === undefined) return new Map();
+    const known = this.#typesByFile.get(file);
     if (known !== undefined) return known;
     const types = new Map<string, Named>();
     const collect = (json: Json, namespace: string): Json => {
@@ -139,13 +119,13 @@ export class AvscFiles {
       return withInnerTypes(json, namespace, collect);
     };
     try {
-      if (statSync(path, { throwIfNoEntry: false })?.isFile()) collect(readJsonFile(path), "");
+      collect(parseJsonFile(path, this.#files.read(path)), "");
     } catch (error) {
       // A broken file in the same folder only matters if a type is missing.
       if (!(error instanceof UsageError)) throw error;
       this.#unreadable ??= error.message;
     }
-    this.#typesByPath.set(resolve(path), types);
+    this.#typesByFile.set(file, types);
     return types;
   }
 }

@@ -1,14 +1,12 @@
 import { isJsonObject, type Json, LimitError, parseJson } from "@pulsewire/avro";
-import { UsageError } from "../../usage-error.ts";
-import { readUserFile } from "../../user-file.ts";
-import { type Definition, propertiesIn } from "../definition.ts";
-import { asText, member, textMember } from "../json.ts";
+import { UsageError } from "../usage-error.ts";
+import { type Definition, propertiesIn } from "./definition.ts";
+import { asText, member, textMember } from "./json.ts";
 
 const COMMENT = /\s*(?:\/\/.*|\/\*[\s\S]*?\*\/)/gy;
 
-/** Reads a file with JSON. Throws a `UsageError` with the path and the line. */
-export function readJsonFile(path: string): Json {
-  const text = readUserFile("schema", path);
+/** Parses the text of a file with JSON. Throws a `UsageError` with the path and the line. */
+export function parseJsonFile(path: string, text: string): Json {
   try {
     return parseJson(text);
   } catch (error) {
