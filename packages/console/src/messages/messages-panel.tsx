@@ -1,11 +1,12 @@
 import { type Filter, parseFilter } from "@pulsewire/workbench/filter/filter";
 import { FilterError } from "@pulsewire/workbench/filter/tokens";
-import { toJsonLines } from "@pulsewire/workbench/messages/json-lines";
+import { toJsonLines } from "@pulsewire/workbench/messages/line-writer";
 import { hasId, type SeenMessage, textOf } from "@pulsewire/workbench/messages/seen-message";
-import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useId, useMemo, useState } from "react";
 import { problemOf } from "../cluster/access/problem.ts";
 import type { FeedState } from "../cluster/messages/message-feed.ts";
+import { ActionButton } from "../ui/action-button.tsx";
 import { type Column, DataTable } from "../ui/data-table.tsx";
 import { download } from "../ui/download.ts";
 import { bytes, count, time } from "../ui/format.ts";
@@ -35,13 +36,12 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
           <button type="button" onClick={() => setPaused(!isPaused)}>
             {isPaused ? "Continue" : "Pause"}
           </button>
-          <button
-            type="button"
-            disabled={state.messages.length === 0}
-            onClick={() => download(`${topic.localName}.jsonl`, toJsonLines(shortName(topic), state.messages))}
+          <ActionButton
+            isDisabled={state.messages.length === 0}
+            action={async () => download(`${topic.localName}.jsonl`, await toJsonLines([...state.messages].reverse()))}
           >
             Export
-          </button>
+          </ActionButton>
         </FilterBar>
         <Messages topic={topic} state={state} selected={selected} isFiltered={filterText.trim() !== ""} />
         {!state.isWhole && state.read > 0 && (

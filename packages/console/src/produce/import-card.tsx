@@ -1,6 +1,5 @@
 import type { StoredSchema } from "@pulsewire/client/admin";
-import { fromJsonLines } from "@pulsewire/workbench/messages/json-lines";
-import { type OutgoingMessage, sendAll } from "@pulsewire/workbench/messages/outgoing";
+import { fromJsonLines, importLines, type NumberedLine } from "@pulsewire/workbench/messages/import-lines";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useId, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
@@ -8,9 +7,13 @@ import { ActionButton } from "../ui/action-button.tsx";
 import { countOf } from "../ui/format.ts";
 
 type Import =
-  | { readonly state: "read"; readonly messages: readonly OutgoingMessage[] }
-  | { readonly state: "sent"; readonly count: number }
+  | { readonly state: "read"; readonly messages: readonly NumberedLine[] }
+  | { readonly state: "sent"; readonly count: number; readonly notices: readonly string[] }
   | { readonly state: "wrong"; readonly reason: string };
+
+function isBare({ line }: NumberedLine): boolean {
+  return line.data !== undefined && line.schema === undefined;
+}
 
 /** Sends the messages in a file, such as one that the console has exported. */
 export function ImportCard({ topic, schema }: { topic: TopicRef; schema: StoredSchema | undefined }): ReactNode {
@@ -20,7 +23,7 @@ export function ImportCard({ topic, schema }: { topic: TopicRef; schema: StoredS
   const read = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return setCurrent(undefined);
     try {
-      setCurrent({ state: "read", messages: fromJsonLines(await file.text()) });
+      setCurrent({ state: "read", messages: fromJsonLines(new Uint8Array(await file.arrayBuffer())) });
     } catch (error) {
       setCurrent({ state: "wrong", reason: (error as Error).message });
     }
@@ -43,19 +46,22 @@ export function ImportCard({ topic, schema }: { topic: TopicRef; schema: StoredS
         {current?.state === "read" && (
           <ActionButton
             action={async () => {
-              const ids = await sendAll(cluster, topic, current.messages);
-              setCurrent({ state: "sent", count: ids.length });
+              const notices = await importLines(cluster, topic, current.messages);
+              setCurrent({ state: "sent", count: current.messages.length, notices });
             }}
           >
             Send {countOf(current.messages.length, "message")}
           </ActionButton>
         )}
-        {current?.state === "read" && schema !== undefined && schema.version > 0 && (
+        {current?.state === "read" && schema !== undefined && schema.version > 0 && current.messages.some(isBare) && (
           <span className="warn">
-            The values are sent as version {schema.version} of the schema. Import only values of this version.
+            Payloads without a schema are sent as version {schema.version}. Import only payloads of this version.
           </span>
         )}
         {current?.state === "sent" && <span role="status">{countOf(current.count, "message")} sent</span>}
+        {current?.state === "sent" && current.notices.length > 0 && (
+          <span className="warn">{current.notices.join(" ")}</span>
+        )}
         {current?.state === "wrong" && <span className="bad">{current.reason}</span>}
       </div>
     </section>

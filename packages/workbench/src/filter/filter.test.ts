@@ -102,3 +102,24 @@ test("treats deeply nested JSON as text", () => {
   const deep = message(`${"[".repeat(20_000)}${"]".repeat(20_000)}`);
   expect(deep.content.kind).toBe("text");
 });
+
+test("finds a message by each form of its id", () => {
+  const batched = message("", { id: "7:7:-1:25", ledgerId: 7, entryId: 7, batchIndex: 25 });
+  const partitioned = message("", { id: "7:7:25:3", ledgerId: 7, entryId: 7, partition: 25, batchIndex: 3 });
+  const found = (filter: string): boolean[] => [matches(filter, batched), matches(filter, partitioned)];
+  expect(found("id = 7:7:25")).toEqual([true, true]);
+  expect(found("id = 7:7:-1:25")).toEqual([true, false]);
+  expect(found("id = 7:7:3")).toEqual([false, false]);
+  expect(found("id = 7:7")).toEqual([true, true]);
+  expect(found("id < 7:10")).toEqual([true, true]);
+  expect(() => parseFilter("id = 7")).toThrow("7 is not the id of a message");
+});
+
+test("compares all digits of 64-bit numbers", () => {
+  const plain = message('{"id":9007199254740993}');
+  const typed = message("", { content: { kind: "value", value: { id: 9007199254740993n } } });
+  for (const of of [plain, typed]) {
+    const filters = ["= 9007199254740993", "= 9007199254740992", "> 9007199254740992", "> 5"];
+    expect(filters.map((filter) => matches(`value.id ${filter}`, of))).toEqual([true, false, true, true]);
+  }
+});

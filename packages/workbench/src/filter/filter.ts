@@ -1,5 +1,7 @@
 import { jsonOf, type SeenMessage, textOf } from "../messages/seen-message.ts";
+import { compareToId, parseId } from "../messages/written-id.ts";
 import { FIELD_NAMES, type Field, fieldOf, isTime } from "./fields.ts";
+import { parseTime } from "./times.ts";
 import { FilterError, type Token, tokensOf } from "./tokens.ts";
 
 /** Returns whether a message matches a filter. */
@@ -93,6 +95,7 @@ class Parser {
     if (field === undefined) {
       throw new FilterError(`${name.text} is not a field. The fields are ${FIELD_NAMES.join(", ")}`, name.at);
     }
+    if (/^id$/i.test(name.text) && operator.text !== "~") return comparingId(operator.text, value);
     if (/^size$/i.test(name.text)) return compare(field, operator.text, String(bytesOf(value)), false);
     if (!isTime(name.text)) return compare(field, operator.text, value.text, value.kind === "quoted");
     return compare(field, operator.text, String(this.#time(value)), false);
@@ -100,10 +103,8 @@ class Parser {
 
   /** Parses a duration before now, or a date. */
   #time({ text, at }: Token): number {
-    const [, amount, unit = ""] = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)$/.exec(text) ?? [];
-    if (amount !== undefined) return this.#nowMs - Number(amount) * (UNITS_MS[unit] as number);
-    const ms = /^\d{13}$/.test(text) ? Number(text) : Date.parse(text);
-    if (!Number.isNaN(ms)) return ms;
+    const ms = parseTime(text, this.#nowMs);
+    if (ms !== undefined) return ms;
     throw new FilterError(`${text} is not a time. Write a duration before now, such as 10m, or 2026-12-20T12:00`, at);
   }
 
@@ -132,8 +133,6 @@ function bytesOf({ text, at }: Token): number {
   return Number(amount) * (unit === "" ? 1 : unit.toLowerCase() === "kb" ? 1000 : 1_000_000);
 }
 
-const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-
 function isWord({ kind, text }: Token, word: string): boolean {
   return kind === "word" && text.toLowerCase() === word;
 }
@@ -145,11 +144,21 @@ function containing(word: string): Filter {
   return (message) => has(message.key) || has(textOf(message)) || Object.values(message.properties).some(has);
 }
 
+/** Compares the positions of messages with an id. */
+function comparingId(operator: string, { text, at }: Token): Filter {
+  const [single, partitioned] = [parseId(text, false), parseId(text, true)];
+  if (single === undefined || partitioned === undefined) {
+    throw new FilterError(`${text} is not the id of a message. Write it as 7:7:-1:25, or as 7:7 for a whole entry`, at);
+  }
+  return compare((message) => compareToId(message, message.partition < 0 ? single : partitioned), operator, "0", false);
+}
+
 function compare(field: Field, operator: string, wanted: string, isText: boolean): Filter {
   const number = isText || wanted.trim() === "" ? Number.NaN : Number(wanted);
   const lower = wanted.toLowerCase();
   const order = (value: unknown): number => {
     const text = plainText(value);
+    if (!isText && isLong(text) && isLong(wanted)) return Number(BigInt(text) - BigInt(wanted));
     const numeric = text.trim() === "" ? Number.NaN : Number(text);
     if (!Number.isNaN(number) && !Number.isNaN(numeric)) return numeric - number;
     return text < wanted ? -1 : text > wanted ? 1 : 0;
@@ -171,9 +180,15 @@ function compare(field: Field, operator: string, wanted: string, isText: boolean
 function same(value: unknown, wanted: string, isText: boolean): boolean {
   if (!isText && wanted === "null") return value === null || value === undefined;
   if (value === undefined) return false;
+  if (typeof value === "bigint" && isLong(wanted)) return value === BigInt(wanted);
   if (typeof value === "number" || typeof value === "bigint")
     return wanted.trim() !== "" && Number(wanted) === Number(value);
   return plainText(value) === wanted;
+}
+
+/** Returns whether a text is an integer that may have more digits than a number. */
+function isLong(text: string): boolean {
+  return /^-?\d{16,40}$/.test(text);
 }
 
 /** Returns a value as text. Objects become JSON, because their own conversion can fail. */

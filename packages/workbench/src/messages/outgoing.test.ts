@@ -3,9 +3,8 @@ import { avroSchema } from "@pulsewire/client/avro";
 import { expect, test } from "vitest";
 import { entriesUpTo } from "../topics/positions.ts";
 import { avroFormat } from "./avro-format.ts";
-import { fromJsonLines, toJsonLines } from "./json-lines.ts";
 import { editableText, encodeText } from "./outgoing.ts";
-import { guessed, jsonOf, type SeenMessage } from "./seen-message.ts";
+import { guessed, jsonOf } from "./seen-message.ts";
 
 const DEFINITION = {
   type: "record",
@@ -51,25 +50,8 @@ test("encodes texts as the schema of the topic requires", async () => {
   await expect(encodeText(schemaOf("INT32"), "many")).rejects.toThrow("not a number");
   expect(await encodeText(schemaOf("BOOLEAN"), "true")).toEqual(Uint8Array.of(1));
   await expect(encodeText(schemaOf("BOOLEAN"), "yes")).rejects.toThrow("neither true nor false");
-  await expect(encodeText(schemaOf("JSON"), "{")).rejects.toThrow(SyntaxError);
+  await expect(encodeText(schemaOf("JSON"), "{")).rejects.toThrow(/JSON/);
   await expect(encodeText(schemaOf("KEY_VALUE"), "{}")).rejects.toThrow("only resend");
-});
-
-test("exports messages as JSON lines, and imports them again", () => {
-  const seen = (data: Uint8Array, fields: object): SeenMessage =>
-    ({ data, content: guessed(data), properties: {}, eventTime: 0, ...fields }) as SeenMessage;
-  const messages = [
-    seen(Uint8Array.of(255, 0), { key: "k" }),
-    seen(new TextEncoder().encode("hello"), { properties: { a: "b" }, eventTime: 7 }),
-    seen(new Uint8Array(), { content: { kind: "nothing" } }),
-  ];
-  expect(fromJsonLines(toJsonLines("orders", messages))).toEqual([
-    { data: null, properties: {} },
-    { data: new TextEncoder().encode("hello"), properties: { a: "b" }, eventTime: 7 },
-    { data: Uint8Array.of(255, 0), key: "k", properties: {} },
-  ]);
-  expect(fromJsonLines('{"value":{"a":1}}\n\n')[0]?.data).toEqual(new TextEncoder().encode('{"a":1}'));
-  expect(() => fromJsonLines('{"value":1}\n{"key":"k"}')).toThrow("Line 2: A message needs a value");
 });
 
 test("counts the entries up to a position across ledgers", () => {

@@ -1,12 +1,15 @@
-import { type AvroType, encodeAvro, indentedJson, parseAvro, parseJson } from "@pulsewire/avro";
-import type { SchemaInfo } from "@pulsewire/client";
+import { type AvroType, indentedJson, parseAvro, parseJson } from "@pulsewire/avro";
+import type { ProducerMessage, SchemaInfo } from "@pulsewire/client";
 import type { StoredSchema } from "@pulsewire/client/admin";
 import type { Cluster } from "../cluster.ts";
 import { CONSOLE_SUBSCRIPTION } from "../topics/own-subscriptions.ts";
 import type { TopicRef } from "../topics/topic-name.ts";
+import { schemaInfoOf } from "./line-schema.ts";
+import { loadProtobuf, protobufFormat } from "./protobuf-format.ts";
 import { jsonOf, type SeenMessage, textOf } from "./seen-message.ts";
+import { loadCodec } from "./value-codec.ts";
 
-/** A message that the console sends. */
+/** A message to send. */
 export interface OutgoingMessage {
   /** The encoded value, or `null` for a message without a value. */
   readonly data: Uint8Array | null;
@@ -14,9 +17,10 @@ export interface OutgoingMessage {
   readonly schema?: SchemaInfo | null | undefined;
   readonly key?: string | Uint8Array | undefined;
   readonly orderingKey?: Uint8Array | undefined;
-  readonly properties?: Readonly<Record<string, string>>;
-  readonly eventTime?: number;
-  readonly deliverAfterMs?: number;
+  readonly properties?: Readonly<Record<string, string>> | undefined;
+  readonly eventTime?: number | undefined;
+  readonly deliverAfterMs?: number | undefined;
+  readonly deliverAt?: number | undefined;
 }
 
 /** Sends messages in order. Resolves with their ids. Rejects if the topic does not accept the schema of one. */
@@ -42,31 +46,39 @@ async function sendWith(
   messages: readonly OutgoingMessage[],
 ): Promise<string[]> {
   const { autoProduceSchema, bytesSchema } = await import("@pulsewire/client");
-  const { protobufFormat } = await import("@pulsewire/client/protobuf");
   const { avroFormat } = await import("./avro-format.ts");
   const client = await cluster.client();
   await using producer = await client.createProducer({
     topic: topic.name,
     schema:
       info === undefined
-        ? autoProduceSchema(avroFormat, protobufFormat())
+        ? autoProduceSchema(avroFormat, protobufFormat(await loadProtobuf()))
         : { ...bytesSchema(), info: info ?? undefined },
     properties: { application: CONSOLE_SUBSCRIPTION },
     blockIfQueueFull: true,
     // A batch with several keys would go to a single Key_Shared consumer.
     batchingEnabled: false,
+    chunkingEnabled: topic.isPersistent,
   });
-  const sending = messages.map(({ data, key, orderingKey, properties = {}, eventTime, deliverAfterMs }) =>
-    producer.send({
-      ...(data === null ? { data } : { value: data }),
-      properties,
-      ...(key === undefined ? {} : { key }),
-      ...(orderingKey === undefined ? {} : { orderingKey }),
-      ...(eventTime === undefined || eventTime === 0 ? {} : { eventTime }),
-      ...(deliverAfterMs === undefined || deliverAfterMs === 0 ? {} : { deliverAfterMs }),
-    }),
-  );
+  const sending = messages.map((message) => {
+    const { data, ...rest } = producerMessageOf(message);
+    // The schema checks a value, but not a payload.
+    return producer.send(data === null ? { ...rest, data } : { ...rest, value: data as Uint8Array });
+  });
   return (await Promise.all(sending)).map(String);
+}
+
+/** Returns a message as the client takes it, without its schema. */
+export function producerMessageOf(message: OutgoingMessage): ProducerMessage {
+  const { data, key, orderingKey, properties, eventTime, deliverAfterMs, deliverAt } = message;
+  const result: ProducerMessage = { data };
+  if (key !== undefined) result.key = key;
+  if (orderingKey !== undefined) result.orderingKey = orderingKey;
+  if (properties !== undefined) result.properties = properties;
+  if (eventTime !== undefined && eventTime !== 0) result.eventTime = eventTime;
+  if (deliverAfterMs !== undefined && deliverAfterMs !== 0) result.deliverAfterMs = deliverAfterMs;
+  else if (deliverAt !== undefined) result.deliverAt = deliverAt;
+  return result;
 }
 
 /**
@@ -113,34 +125,11 @@ export function definitionOf(schema: StoredSchema | null): AvroType | undefined 
   }
 }
 
-/** Types whose values are numbers of a fixed size. */
-const NUMBERS = ["INT8", "INT16", "INT32", "INT64", "FLOAT", "DOUBLE"];
-
 /** Encodes a written value as the topic's schema requires. Rejects with an error if it does not fit. */
 export async function encodeText(schema: StoredSchema | null, text: string): Promise<Uint8Array> {
-  const type = schema?.type ?? "NONE";
-  if (type === "NONE" || type === "BYTES" || type === "STRING") return new TextEncoder().encode(text);
-  if (type === "JSON") {
-    JSON.parse(text);
-    return new TextEncoder().encode(text);
+  // The admin API describes this type in another form than messages do.
+  if (schema?.type === "KEY_VALUE") {
+    throw new TypeError("The console cannot create values of the type KEY_VALUE here, only resend or import them");
   }
-  if (schema?.type === "AVRO") return encodeAvro(parseAvro(schema.data, { lenient: true }), parseJson(text));
-  const client = await import("@pulsewire/client");
-  if (type === "BOOLEAN") {
-    if (!/^\s*(true|false)\s*$/.test(text)) throw new TypeError(`${text} is neither true nor false`);
-    return client.booleanSchema().encode(text.trim() === "true") as Uint8Array;
-  }
-  if (!NUMBERS.includes(type))
-    throw new TypeError(`The console cannot create values of the type ${type}, only resend them`);
-  const value = Number(text);
-  if (text.trim() === "" || Number.isNaN(value)) throw new TypeError(`${text} is not a number`);
-  const schemas = {
-    INT8: client.int8Schema,
-    INT16: client.int16Schema,
-    INT32: client.int32Schema,
-    FLOAT: client.floatSchema,
-    DOUBLE: client.doubleSchema,
-  };
-  if (type === "INT64") return client.int64Schema().encode(BigInt(text.trim())) as Uint8Array;
-  return schemas[type as keyof typeof schemas]().encode(value) as Uint8Array;
+  return (await loadCodec(schema === null ? undefined : schemaInfoOf(schema))).fromText(text).data as Uint8Array;
 }

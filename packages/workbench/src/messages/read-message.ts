@@ -1,20 +1,20 @@
 import type { Cluster } from "../cluster.ts";
 import { CONSOLE_SUBSCRIPTION } from "../topics/own-subscriptions.ts";
 import { type TopicRef, wholeName } from "../topics/topic-name.ts";
+import { loadProtobuf, protobufFormat } from "./protobuf-format.ts";
 import { hasId, type SeenMessage, seenMessage, withWriter } from "./seen-message.ts";
 
 /** Reads a single message. Resolves with `undefined` if it is not stored any more. */
 export async function readMessage(cluster: Cluster, topic: TopicRef, id: string): Promise<SeenMessage | undefined> {
   const [ledgerId = -1, entryId = -1, partition = -1] = id.split(":").map(Number);
   const { autoConsumeSchema, MessageId } = await import("@pulsewire/client");
-  const { protobufFormat } = await import("@pulsewire/client/protobuf");
   const { avroFormat } = await import("./avro-format.ts");
   const client = await cluster.client();
   await using reader = await client.createReader({
     topic: partition < 0 ? topic.name : `${wholeName(topic.name)}-partition-${partition}`,
     startMessageId: MessageId.of({ ledgerId, entryId }),
     startMessageIdInclusive: true,
-    schema: withWriter(autoConsumeSchema(avroFormat, protobufFormat())),
+    schema: withWriter(autoConsumeSchema(avroFormat, protobufFormat(await loadProtobuf()))),
     subscriptionRolePrefix: CONSOLE_SUBSCRIPTION,
     cryptoFailureAction: "CONSUME",
     receiverQueueSize: 10,

@@ -1,5 +1,7 @@
 import { jsonForm } from "@pulsewire/avro";
 import type { GenericRecord, Message, Schema, SchemaInfo } from "@pulsewire/client";
+import { fromBase64, textIn } from "./bytes.ts";
+import { parseExactly } from "./json-source.ts";
 
 /** What a message contains, as far as it could be decoded. */
 export type Content =
@@ -11,7 +13,7 @@ export type Content =
   | { readonly kind: "nothing" }
   | { readonly kind: "encrypted" };
 
-/** A message that the console has read. */
+/** A message that has been read. */
 export interface SeenMessage {
   /** The id as clients write it, such as `15:204:-1` or `15:204:-1:3`. */
   readonly id: string;
@@ -49,8 +51,6 @@ const PARSED_BYTES_MAX = 1024 * 1024;
 /** Values that are nested more often are shown as text. Reading them would exhaust the stack. */
 const DEPTH_MAX = 100;
 
-const utf8 = new TextDecoder("utf-8", { fatal: true });
-
 /** A value that is not decoded yet, with the schema that it was written with. */
 export interface Written {
   readonly writer: SchemaInfo | undefined;
@@ -72,31 +72,95 @@ export function withWriter(auto: Schema<never, GenericRecord>): Schema<never, Wr
 
 /** Copies what the console shows of a message, so that the rest of its batch can be released. */
 export function seenMessage(message: Message<Written>): SeenMessage {
-  const { messageId, schemaVersion, properties, key } = message;
-  const { ledgerId, entryId, partition, batchIndex, batchSize } = messageId;
-  const data = message.data.slice();
+  const view = new MessageView(message, PARSED_BYTES_MAX);
+  const { id, topic, ledgerId, entryId, partition, batchIndex, batchSize, key, sentKey, publishTime, eventTime } = view;
+  const { producerName, sequenceId, schemaVersion, schema, replicatedFrom, content, problem } = view;
   return {
-    id: messageId.toString(),
-    topic: message.topic,
-    ledgerId,
-    entryId,
-    partition,
-    batchIndex,
-    batchSize,
-    key,
-    sentKey: message.hasBase64EncodedKey ? message.keyBytes?.slice() : key,
-    orderingKey: message.orderingKey?.slice(),
-    properties: { ...properties },
-    publishTime: message.publishTime,
-    eventTime: message.eventTime,
-    producerName: message.producerName,
-    sequenceId: message.sequenceId,
-    schemaVersion: versionOf(schemaVersion),
-    schema: writerOf(message),
-    replicatedFrom: message.replicatedFrom,
-    data,
-    ...contentOf(message, data),
+    ...{ id, topic, ledgerId, entryId, partition, batchIndex, batchSize, key, publishTime, eventTime },
+    ...{ producerName, sequenceId, schemaVersion, schema, replicatedFrom, content, problem },
+    sentKey: sentKey?.slice(),
+    orderingKey: view.orderingKey?.slice(),
+    properties: { ...view.properties },
+    data: view.data.slice(),
   };
+}
+
+/** A message whose value is decoded on first use. It keeps the whole batch in memory. */
+export class MessageView implements SeenMessage {
+  readonly topic: string;
+  readonly ledgerId: number;
+  readonly entryId: number;
+  readonly partition: number;
+  readonly batchIndex: number;
+  readonly batchSize: number;
+  readonly key: string | undefined;
+  readonly orderingKey: Uint8Array | undefined;
+  readonly properties: Readonly<Record<string, string>>;
+  readonly publishTime: number;
+  readonly eventTime: number;
+  readonly producerName: string;
+  readonly sequenceId: number;
+  readonly schemaVersion: number | undefined;
+  readonly schema: SchemaInfo | undefined;
+  readonly replicatedFrom: string | undefined;
+  readonly data: Uint8Array;
+  readonly #message: Message<Written>;
+  readonly #parsedBytesMax: number;
+  #decoded: Pick<SeenMessage, "content" | "problem"> | undefined;
+
+  constructor(message: Message<Written>, parsedBytesMax: number = Number.POSITIVE_INFINITY) {
+    const { messageId } = message;
+    this.topic = message.topic;
+    this.ledgerId = messageId.ledgerId;
+    this.entryId = messageId.entryId;
+    this.partition = messageId.partition;
+    this.batchIndex = messageId.batchIndex;
+    this.batchSize = messageId.batchSize;
+    this.key = message.key;
+    this.orderingKey = message.orderingKey;
+    this.properties = message.properties;
+    this.publishTime = message.publishTime;
+    this.eventTime = message.eventTime;
+    this.producerName = message.producerName;
+    this.sequenceId = message.sequenceId;
+    this.schemaVersion = versionOf(message.schemaVersion);
+    this.schema = this.schemaVersion === undefined ? undefined : writerOf(message);
+    this.replicatedFrom = message.replicatedFrom;
+    this.data = message.data;
+    this.#message = message;
+    this.#parsedBytesMax = parsedBytesMax;
+  }
+
+  get id(): string {
+    return this.#message.messageId.toString();
+  }
+
+  get sentKey(): string | Uint8Array | undefined {
+    const { key } = this;
+    return key !== undefined && this.#message.hasBase64EncodedKey ? (fromBase64(key) ?? key) : key;
+  }
+
+  get content(): Content {
+    this.#decoded ??= contentOf(this.#message, this.#parsedBytesMax);
+    return this.#decoded.content;
+  }
+
+  get problem(): string | undefined {
+    this.#decoded ??= contentOf(this.#message, this.#parsedBytesMax);
+    return this.#decoded.problem;
+  }
+
+  /** Returns why a message has no readable payload, or undefined if it has one. Does not decode the value of a view. */
+  static gapOf(message: SeenMessage): "encrypted" | "nothing" | undefined {
+    if (#message in message) return gapOf(message.#message);
+    const { kind } = message.content;
+    return kind === "encrypted" || kind === "nothing" ? kind : undefined;
+  }
+}
+
+function gapOf(message: Message<Written>): "encrypted" | "nothing" | undefined {
+  if (message.encryptionContext?.isEncrypted === true) return "encrypted";
+  return message.hasNullValue ? "nothing" : undefined;
 }
 
 function writerOf(message: Message<Written>): SchemaInfo | undefined {
@@ -113,37 +177,32 @@ function versionOf(bytes: Uint8Array | undefined): number | undefined {
   return Number(new DataView(bytes.buffer, bytes.byteOffset, 8).getBigInt64(0));
 }
 
-function contentOf(message: Message<Written>, data: Uint8Array): Pick<SeenMessage, "content" | "problem"> {
-  if (message.encryptionContext?.isEncrypted === true) return { content: { kind: "encrypted" }, problem: undefined };
-  if (message.hasNullValue) return { content: { kind: "nothing" }, problem: undefined };
-  if (data.length > PARSED_BYTES_MAX) return { content: guessed(data), problem: undefined };
+function contentOf(message: Message<Written>, parsedBytesMax: number): Pick<SeenMessage, "content" | "problem"> {
+  const { data } = message;
+  const gap = gapOf(message);
+  if (gap !== undefined) return { content: { kind: gap }, problem: undefined };
+  const guess = (): Content => guessed(data, parsedBytesMax);
+  if (data.length > parsedBytesMax) return { content: guess(), problem: undefined };
   try {
     const { schemaType, nativeValue } = message.value.decode();
-    if (schemaType === "BYTES" || schemaType === "NONE") return { content: guessed(data), problem: undefined };
+    if (schemaType === "BYTES" || schemaType === "NONE") return { content: guess(), problem: undefined };
     if (typeof nativeValue === "string") return { content: { kind: "text", text: nativeValue }, problem: undefined };
     if (isNested(nativeValue, DEPTH_MAX)) throw new TypeError(`The value is nested more than ${DEPTH_MAX} times`);
     return { content: { kind: "value", value: nativeValue }, problem: undefined };
   } catch (error) {
     // The cluster has no schema for some messages, such as dead letters.
-    if (versionOf(message.schemaVersion) === undefined) return { content: guessed(data), problem: undefined };
-    return { content: guessed(data), problem: error instanceof Error ? error.message : String(error) };
+    if (versionOf(message.schemaVersion) === undefined) return { content: guess(), problem: undefined };
+    return { content: guess(), problem: error instanceof Error ? error.message : String(error) };
   }
 }
 
 /** Returns the content of a payload without a schema: JSON, text or bytes. */
-export function guessed(data: Uint8Array): Content {
-  let text: string;
+export function guessed(data: Uint8Array, parsedBytesMax: number = PARSED_BYTES_MAX): Content {
+  const text = textIn(data)?.replace(/^\ufeff/, "");
+  if (text === undefined) return { kind: "bytes" };
+  if (data.length > parsedBytesMax || !/^\s*[[{]/.test(text)) return { kind: "text", text };
   try {
-    text = utf8.decode(data);
-  } catch {
-    // Not UTF-8, so it is not a text.
-    return { kind: "bytes" };
-  }
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: Texts do not contain these characters.
-  if (/[\0-\x08\x0e-\x1f]/.test(text.slice(0, 1000))) return { kind: "bytes" };
-  if (data.length > PARSED_BYTES_MAX || !/^\s*[[{]/.test(text)) return { kind: "text", text };
-  try {
-    const value: unknown = JSON.parse(text);
+    const value = parseExactly(text);
     return isNested(value, DEPTH_MAX) ? { kind: "text", text } : { kind: "value", value };
   } catch {
     return { kind: "text", text };

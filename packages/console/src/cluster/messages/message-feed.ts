@@ -103,8 +103,8 @@ export class MessageFeed {
     const texts = versions.map(({ type, data }) => `${type} ${data}`).join();
     const { avroFormat } = await import("@pulsewire/workbench/messages/avro-format");
     if (!texts.includes("PROTOBUF")) return [avroFormat];
-    const { protobufFormat } = await import("@pulsewire/client/protobuf");
-    return [avroFormat, protobufFormat()];
+    const { loadProtobuf, protobufFormat } = await import("@pulsewire/workbench/messages/protobuf-format");
+    return [avroFormat, protobufFormat(await loadProtobuf())];
   }
 
   async #follow(partition: string, formats: readonly SchemaFormat[], last: { id?: MessageId }): Promise<void> {

@@ -63,13 +63,14 @@ async function strategyOf(
   return effectivePolicies(settings, namespace, await resources.topicPolicies.get(topic)).schemaCompatibility;
 }
 
-/** Adds a schema to a topic, and returns its version. */
+/** Adds a schema to a topic, and returns its version. By default, the topic's policies decide what is compatible. */
 export async function addSchema(
   context: AdminContext,
   topic: TopicName,
   body: Record<string, unknown>,
+  strategy?: SchemaCompatibilityStrategy,
 ): Promise<number> {
-  return context.resources.schemas.add(topic, schemaOf(body, context), await strategyOf(context, topic));
+  return context.resources.schemas.add(topic, schemaOf(body, context), strategy ?? (await strategyOf(context, topic)));
 }
 
 function found(schema: SchemaVersion | undefined): SchemaVersion {

@@ -1,5 +1,6 @@
 import { decodeExactText } from "@pulsewire/runtime";
 import { FAILSAFE_SCHEMA, type LoadOptions, load, Type, types, YAMLException } from "js-yaml";
+import { ExportedLines, isExportedLine } from "./exported-lines.ts";
 import { SeedError } from "./seed-error.ts";
 import { hasWrittenNumber, isNumberText, readNumber, WrittenNumber } from "./written-number.ts";
 
@@ -92,6 +93,7 @@ export function parseSeed(
 function parseLines(text: string, source: string, checkHeap: CheckHeap): ParsedSeed {
   const records: unknown[] = [];
   const lines: number[] = [];
+  const exported = new ExportedLines();
   let line = 0;
   for (const [, content = ""] of text.matchAll(/([^\r\n]*)(?:\r\n?|\n|$)/g)) {
     if (++line % CHECK_INTERVAL === 0) checkHeap(0);
@@ -104,10 +106,18 @@ function parseLines(text: string, source: string, checkHeap: CheckHeap): ParsedS
         cause,
       });
     }
+    lines.push(line);
+    if (isExportedLine(record)) {
+      try {
+        records.push(exported.recordOf(content, record as object));
+      } catch (cause) {
+        throw new SeedError("Invalid", `${source}, line ${line}: ${(cause as Error).message}`, { cause });
+      }
+      continue;
+    }
     // Parse the line again, because `JSON.parse` rounds numbers and drops repeated keys.
     const exact = parseYaml(content, "jsonl", `${source}, line ${line}`);
     records.push(hasWrittenNumber(exact) ? exact : record);
-    lines.push(line);
   }
   return { records, placeOf: (index) => `${source}, line ${lines[index]}` };
 }

@@ -10,10 +10,11 @@ import { newPolicies } from "../../broker/resources/resources.ts";
 import { encodeSchemaVersion, type SchemaVersion } from "../../broker/schemas/schema-info.ts";
 import { topicMessages } from "../../stored-messages/topic-messages.ts";
 import { checkMessage, checkRecord, FIELDS_OF_CLUSTER } from "./check-record.ts";
+import { type ExportedRecord, OWN_SCHEMA } from "./exported-lines.ts";
 import { payloadOf } from "./payload.ts";
 import type { ParsedSeed } from "./read-seed.ts";
 import { SeedError, type SeedErrorCode } from "./seed-error.ts";
-import type { SeedMessage, SeedNamespace, SeedRecord, SeedTenant, SeedTopic } from "./seed-record.ts";
+import type { SeedMessage, SeedNamespace, SeedRecord, SeedSchema, SeedTenant, SeedTopic } from "./seed-record.ts";
 import { TopicWriter } from "./topic-writer.ts";
 import { exactJson } from "./written-number.ts";
 
@@ -43,6 +44,7 @@ export class Seeder {
   readonly #states = new Map<string, TopicState>();
   /** For each topic, the latest version of the schema that the records so far have given it. */
   readonly #schemaVersions = new Map<string, number>();
+  readonly #ownSchemas = new Map<SeedSchema, { topic: string; versions: readonly SchemaVersion[] }>();
   readonly #writers = new Map<string, Promise<TopicWriter>>();
   /** Number of messages without a key, which go to the partitions in turn. */
   #spread = 0;
@@ -121,7 +123,7 @@ export class Seeder {
     await resources.namespaces.update(namespace, (before) => ({ ...before, ...own }));
   }
 
-  async #topic(record: SeedTopic): Promise<void> {
+  async #topic(record: ExportedRecord): Promise<void> {
     const name = TopicName.parse(record.topic);
     if (!name.persistent) throw new TypeError(`${name} is not persistent, so it cannot store messages`);
     const { schema, subscriptions = [], messages = [] } = record;
@@ -134,6 +136,7 @@ export class Seeder {
     await this.#create(name, record.partitions);
     // Create the partitions that an interruption has left out.
     if (state === "resumed" && record.partitions !== undefined) await eachPartition(this.#admin, name, () => undefined);
+    if (record[OWN_SCHEMA] === true) return this.#write(name, messages, await this.#ownSchema(name, schema));
     if (schema !== undefined) {
       const definition = typeof schema.schema === "string" ? schema.schema : exactJson(schema.schema);
       const version = await addSchema(this.#admin, name, { ...schema, schema: definition });
@@ -145,6 +148,17 @@ export class Seeder {
       });
     }
     if (messages.length > 0) await this.#write(name, messages);
+  }
+
+  /** Adds the schema of exported messages, which their topic has accepted before. Returns it as the only version. */
+  async #ownSchema(name: TopicName, schema: SeedSchema | undefined): Promise<readonly SchemaVersion[]> {
+    if (schema === undefined) return [];
+    const known = this.#ownSchemas.get(schema);
+    if (known?.topic === name.toString()) return known.versions;
+    const added = await addSchema(this.#admin, name, { ...schema }, "ALWAYS_COMPATIBLE");
+    const versions = (await this.#admin.resources.schemas.versions(name)).filter(({ version }) => version === added);
+    this.#ownSchemas.set(schema, { topic: name.toString(), versions });
+    return versions;
   }
 
   /** Decides what happens to a topic if existing topics are skipped. Marks a new one before it is created. */
@@ -188,12 +202,13 @@ export class Seeder {
     }
   }
 
-  async #write(name: TopicName, messages: readonly SeedMessage[]): Promise<void> {
+  async #write(name: TopicName, messages: readonly SeedMessage[], own?: readonly SchemaVersion[]): Promise<void> {
     const partitions = await partitionsOf(this.#admin, name);
     const isResumed = this.#states.get(name.toString()) === "resumed";
     // A resumed topic can already have the schemas of later records.
     const versionMax = isResumed ? (this.#schemaVersions.get(name.toString()) ?? -1) : Number.POSITIVE_INFINITY;
-    const schemas = (await this.#admin.resources.schemas.versions(name)).filter(({ version }) => version <= versionMax);
+    const schemas =
+      own ?? (await this.#admin.resources.schemas.versions(name)).filter(({ version }) => version <= versionMax);
     for (const message of messages) {
       this.#message = message;
       const partition = partitions[this.#partitionOf(message, partitions.length)];

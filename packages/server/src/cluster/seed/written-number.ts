@@ -52,9 +52,18 @@ export class WrittenNumber {
   }
 }
 
+/** An object or an array that is stored with all its spaces and digits. */
+export class WrittenJson {
+  readonly json: string;
+
+  constructor(json: string) {
+    this.json = json;
+  }
+}
+
 /** Returns a value as JSON, with the digits of each `WrittenNumber`. */
 export function exactJson(value: unknown): string {
-  if (value instanceof WrittenNumber) return value.json;
+  if (value instanceof WrittenNumber || value instanceof WrittenJson) return value.json;
   // Serialize first, because this rejects a circular value with a clear error.
   const json = JSON.stringify(value);
   if (!hasWrittenNumber(value)) return json;

@@ -1,0 +1,88 @@
+import { decodeAvro, parseAvro } from "@pulsewire/avro";
+import { toBase64 } from "@pulsewire/runtime";
+import { fromUtf8 } from "@pulsewire/workbench/messages/bytes";
+import { isUnedited, type MessageLine, parseLine, valueSource } from "@pulsewire/workbench/messages/line-parser";
+import { type LineSchema, UNKNOWN_TYPE } from "@pulsewire/workbench/messages/line-schema";
+import { jsonOf } from "@pulsewire/workbench/messages/seen-message";
+import type { SeedMessage, SeedSchema, SeedTopic } from "./seed-record.ts";
+import { readNumber, WrittenJson } from "./written-number.ts";
+
+/** Marks a record whose messages have exactly its schema, or none, instead of the latest one of the topic. */
+export const OWN_SCHEMA: unique symbol = Symbol("own schema");
+
+export interface ExportedRecord extends SeedTopic {
+  readonly [OWN_SCHEMA]?: boolean;
+}
+
+/** The schema of some lines. */
+interface Known {
+  readonly schema: SeedSchema;
+  /** Returns the value of a payload as JSON. Undefined if the server cannot decode this type. */
+  readonly decode: ((data: Uint8Array) => string) | undefined;
+}
+
+/** Returns whether a line of a seed is a single message, as the console and `pulsewire tail --json` write it. */
+export function isExportedLine(record: unknown): boolean {
+  if (typeof record !== "object" || record === null || "messages" in record) return false;
+  return "topic" in record && ("value" in record || "base64" in record);
+}
+
+/** Converts the exported lines of one file to records. */
+export class ExportedLines {
+  readonly #schemas = new Map<string, Known>();
+  /** The topics that have got a schema from a line. */
+  readonly #typedTopics = new Set<string | undefined>();
+
+  /** Throws a `TypeError` if the line is invalid. */
+  recordOf(text: string, { publishTime }: { readonly publishTime?: number }): ExportedRecord {
+    const [line] = parseLine(text) as [MessageLine];
+    const { topic, key, orderingKey, properties, eventTime, deliverAfterMs, deliverAt } = line;
+    const known = line.schema && this.#schemaOf(line.schema);
+    if (known !== undefined) this.#typedTopics.add(topic);
+    const isTyped = this.#typedTopics.has(topic);
+    const message = {
+      ...payloadOf(line, known),
+      ...(typeof key === "object" ? { keyBase64: toBase64(key) } : { key }),
+      ...{ orderingKey: orderingKey && toBase64(orderingKey), properties, eventTime, publishTime },
+      ...{ deliverAfterMs, deliverAt },
+    };
+    return { topic, schema: known?.schema, messages: [message], [OWN_SCHEMA]: isTyped } as ExportedRecord;
+  }
+
+  #schemaOf({ type, hash, definition, properties = {} }: LineSchema): Known {
+    const name = hash ?? JSON.stringify([type, definition]);
+    let known = this.#schemas.get(name);
+    if (known !== undefined) return known;
+    if (type === UNKNOWN_TYPE)
+      throw new TypeError("The schema of the message was not available. Delete its member schema");
+    if (hash !== undefined && definition === undefined) {
+      throw new TypeError(`No earlier line has the definition of the ${type} schema ${hash}`);
+    }
+    const schema =
+      typeof definition === "object"
+        ? `{"key":${definition.key || '""'},"value":${definition.value || '""'}}`
+        : definition;
+    const avro = type === "AVRO" ? parseAvro(schema ?? "", { lenient: true }) : undefined;
+    known = {
+      schema: { type, schema: schema ?? "", properties },
+      decode: avro && ((data) => jsonOf(decodeAvro(avro, data))),
+    };
+    this.#schemas.set(name, known);
+    return known;
+  }
+}
+
+function payloadOf(line: MessageLine, known: Known | undefined): SeedMessage {
+  const { data, json, string } = line;
+  const value = valueSource(line);
+  const type = known?.schema.type ?? "STRING";
+  const isText = type === "STRING" || type === "JSON";
+  if (data !== undefined) {
+    const decoded = isText ? fromUtf8(data) : known?.decode?.(data);
+    const isSame = value === undefined || decoded === undefined || decoded === string || isUnedited(value, decoded);
+    if (isSame) return { base64: toBase64(data) };
+    throw new TypeError("The value is not the one in base64. Delete one of them, or use pulsewire send");
+  }
+  if (isText && json !== undefined && /^[[{]/.test(json)) return { value: new WrittenJson(json) };
+  return { value: string ?? (/^-?\d/.test(json as string) ? readNumber(json as string) : JSON.parse(json as string)) };
+}

@@ -1,0 +1,15 @@
+const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+
+/** Parses a duration such as `10m` or `1.5h`, and returns it in ms. Returns undefined for other texts. */
+export function parseDuration(text: string): number | undefined {
+  const [, amount, unit = ""] = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)$/.exec(text) ?? [];
+  return amount === undefined ? undefined : Math.round(Number(amount) * (UNITS_MS[unit] as number));
+}
+
+/** Parses a duration before now, a date, or ms since 1970. Returns undefined for other texts. */
+export function parseTime(text: string, nowMs: number): number | undefined {
+  const durationMs = parseDuration(text);
+  if (durationMs !== undefined) return nowMs - durationMs;
+  const ms = /^\d{13}$/.test(text) ? Number(text) : Date.parse(text);
+  return Number.isNaN(ms) ? undefined : ms;
+}

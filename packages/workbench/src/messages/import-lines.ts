@@ -1,0 +1,52 @@
+import type { Cluster } from "../cluster.ts";
+import type { TopicRef } from "../topics/topic-name.ts";
+import { LineEncoder } from "./line-encoder.ts";
+import { type MessageLine, parseLine } from "./line-parser.ts";
+import { isBlank, requireText, TextLines } from "./text-lines.ts";
+import { TopicSender } from "./topic-sender.ts";
+
+/** A message of a file, with the number of its line. */
+export interface NumberedLine {
+  readonly number: number;
+  readonly line: MessageLine;
+}
+
+/** Parses a file with JSON lines. Throws a `TypeError` that names the line if one is invalid. */
+export function fromJsonLines(file: Uint8Array): NumberedLine[] {
+  const lines = new TextLines();
+  return [...lines.push(file), ...lines.end()].flatMap((text, index) => {
+    try {
+      return isBlank(text) ? [] : parseLine(requireText(text)).map((line) => ({ number: index + 1, line }));
+    } catch (error) {
+      throw new TypeError(`Line ${index + 1}: ${(error as Error).message}`);
+    }
+  });
+}
+
+/**
+ * Sends the messages of a file in order, and resolves with notices about their schemas. Rejects with an error that names
+ * the line. Sends nothing if a value does not fit.
+ */
+export async function importLines(
+  cluster: Cluster,
+  topic: TopicRef,
+  lines: readonly NumberedLine[],
+): Promise<string[]> {
+  const notices: string[] = [];
+  await using sender = await TopicSender.open(cluster, topic.name);
+  const encoder = await LineEncoder.open(cluster, sender, (notice) => notices.push(notice));
+  const failed = (number: number, cause: unknown): Error =>
+    new Error(`Line ${number}: ${(cause as Error).message}. Sent messages: ${sender.confirmed}`, { cause });
+  const messages = [];
+  for (const { number, line } of lines) {
+    try {
+      messages.push({ number, message: await encoder.encode(line) });
+    } catch (error) {
+      throw failed(number, error);
+    }
+  }
+  for (const { number, message } of messages) if (sender.failure === undefined) await sender.send(message, number);
+  await sender.settled();
+  if (sender.failure !== undefined) throw failed(sender.failure.number, sender.failure.error);
+  return notices;
+}

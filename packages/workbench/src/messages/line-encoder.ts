@@ -1,0 +1,199 @@
+import type { SchemaInfo } from "@pulsewire/client";
+import type { Cluster } from "../cluster.ts";
+import { schemasOf } from "../topics/schemas.ts";
+import { parseTopic } from "../topics/topic-name.ts";
+import { fromUtf8, toUtf8 } from "./bytes.ts";
+import { isUnedited, type MessageLine, valueSource } from "./line-parser.ts";
+import { describedSchema, type LineSchema, schemaHash, schemaInfoOf, UNKNOWN_TYPE } from "./line-schema.ts";
+import type { OutgoingMessage } from "./outgoing.ts";
+import type { TextLine } from "./text-lines.ts";
+import type { TopicSender } from "./topic-sender.ts";
+import { type Encoded, loadCodec, type ValueCodec } from "./value-codec.ts";
+
+/** How the lines with one schema get into the topic. */
+interface Route {
+  /** The codec of the line's schema. Undefined if the definition is unknown. */
+  readonly source: ValueCodec | undefined;
+  /** The schema that the messages are sent with, if it is the one of the lines. Their payloads then stay the same. */
+  readonly kept: SchemaInfo | undefined;
+  /** Why the schema of the lines is not kept. */
+  readonly reason?: string;
+}
+
+/**
+ * Encodes lines and texts for the topic of a sender. A payload keeps its bytes if the topic has or accepts its schema.
+ * Otherwise its value is encoded in the topic's schema, because the same bytes could mean something else there. The
+ * methods throw an error if a value does not fit.
+ */
+export class LineEncoder {
+  readonly #cluster: Cluster;
+  readonly #sender: TopicSender;
+  readonly #target: ValueCodec;
+  readonly #plain: Route;
+  readonly #notify: (notice: string) => void;
+  /** The routes by the hash, or else the type and definition, of a schema. */
+  readonly #routes = new Map<string, Route>();
+
+  /** @param notify Called with a sentence if the topic gets a new schema, or if payloads change. */
+  static async open(cluster: Cluster, sender: TopicSender, notify: (notice: string) => void): Promise<LineEncoder> {
+    const plain = { source: await loadCodec(undefined), kept: undefined };
+    return new LineEncoder(cluster, sender, await loadCodec(sender.schema), plain, notify);
+  }
+
+  private constructor(
+    cluster: Cluster,
+    sender: TopicSender,
+    target: ValueCodec,
+    plain: Route,
+    notify: (notice: string) => void,
+  ) {
+    this.#cluster = cluster;
+    this.#sender = sender;
+    this.#target = target;
+    this.#plain = plain;
+    this.#notify = notify;
+  }
+
+  /** Encodes what a user has typed. Bytes that are not text are the payload, and must fit the topic's schema. */
+  encodeText(text: TextLine): Encoded {
+    try {
+      return typeof text === "string" ? this.#target.fromText(text) : this.#checked(text, undefined);
+    } catch (error) {
+      throw this.#misfit(error, this.#sender.schema);
+    }
+  }
+
+  /** Returns the message of a line. The result is a promise for the first line with a schema. */
+  encode(line: MessageLine): OutgoingMessage | Promise<OutgoingMessage> {
+    const { schema } = line;
+    if (schema === undefined) return this.#messageOf(line, this.#plain);
+    const name = schema.hash ?? (schema.definition === undefined ? schema.type : JSON.stringify(schema));
+    const known = this.#routes.get(name);
+    const isNowDefined = known?.source === undefined && schema.definition !== undefined;
+    if (known !== undefined && !isNowDefined) return this.#messageOf(line, known);
+    return this.#routeOf(schema, line.topic).then((route) => {
+      this.#routes.set(name, route);
+      const message = this.#messageOf(line, route);
+      if (route.reason !== undefined)
+        this.#notify(`${route.reason}, so these messages are sent with ${this.#targetName}.`);
+      return message;
+    });
+  }
+
+  get #targetName(): string {
+    const { schema } = this.#sender;
+    return schema === undefined ? "no schema" : `the topic's ${schema.type} schema`;
+  }
+
+  async #routeOf(described: LineSchema, origin: string | undefined): Promise<Route> {
+    const { schema: latest, topic } = this.#sender;
+    const { type, hash } = described;
+    const info = describedSchema(described) ?? (await this.#find(hash, origin));
+    if (info === undefined) {
+      const reason =
+        type === UNKNOWN_TYPE
+          ? "The schema of the original message was not available"
+          : `The line with the definition of the ${type} schema ${hash} is missing`;
+      return { source: undefined, kept: undefined, reason };
+    }
+    if (latest !== undefined && schemaHash(info) === schemaHash(latest)) return { source: this.#target, kept: latest };
+    const source = await loadCodec(info);
+    const { before, after, refusal } = await this.#sender.register(info);
+    if (refusal !== undefined) {
+      return { source, kept: undefined, reason: `The topic does not accept the ${type} schema of the lines` };
+    }
+    if ((before && schemaHash(before)) !== (after && schemaHash(after))) {
+      this.#notify(`Registered the ${type} schema of the lines as the latest schema of ${topic}.`);
+    }
+    return { source, kept: info };
+  }
+
+  /** Looks for a definition in the target and the origin of a line, because a filter can drop the line that has it. */
+  async #find(hash: string | undefined, origin: string | undefined): Promise<SchemaInfo | undefined> {
+    const { schema: latest, topic } = this.#sender;
+    if (hash === undefined) return undefined;
+    if (latest !== undefined && schemaHash(latest) === hash) return latest;
+    for (const ref of [topic, origin].flatMap((name) => (name === undefined ? [] : (parseTopic(name) ?? [])))) {
+      // The admin API is optional here, and the origin can be in another cluster.
+      const versions = await schemasOf(this.#cluster, ref).catch(() => []);
+      const found = versions.map(schemaInfoOf).find((info) => schemaHash(info) === hash);
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  }
+
+  #messageOf(line: MessageLine, route: Route): OutgoingMessage {
+    const { orderingKey, properties, eventTime, deliverAfterMs, deliverAt } = line;
+    const { data, key = line.key } = this.#payloadOf(line, route);
+    return { data, schema: route.kept, key, orderingKey, properties, eventTime, deliverAfterMs, deliverAt };
+  }
+
+  #payloadOf(line: MessageLine, route: Route): Encoded {
+    const { data, key, schema } = line;
+    const { source, kept } = route;
+    const hasSchema = kept !== undefined || this.#sender.schema !== undefined;
+    if (data === undefined) {
+      if (line.json === "null") return { data: null };
+      if (line.string !== undefined && schema === undefined && !hasSchema) return { data: toUtf8(line.string) };
+      return this.#fromValue(valueSource(line) as string, line, route);
+    }
+    const value = valueSource(line);
+    const keyBytes = typeof key === "string" ? toUtf8(key) : key;
+    const decoded = kept !== undefined && value === undefined ? undefined : decodedBy(source, data, keyBytes);
+    if (value !== undefined && (decoded === undefined || !isUnedited(value, decoded)))
+      return this.#fromValue(value, line, route);
+    if (kept !== undefined || !hasSchema) return { data };
+    try {
+      if (schema === undefined && value === undefined) return this.#checked(data, keyBytes);
+      if (decoded === undefined)
+        throw new TypeError("Its payload cannot be decoded, and could mean something else there");
+      const isSameText = source?.isText === true && this.#target.isText;
+      return isSameText ? this.#target.fromText(fromUtf8(data) as string) : this.#target.fromJson(decoded);
+    } catch (error) {
+      throw this.#misfit(error, this.#sender.schema, route.reason);
+    }
+  }
+
+  #fromValue(value: string, { schema }: MessageLine, { source, kept, reason }: Route): Encoded {
+    if (value === "null") return { data: null };
+    if (kept === undefined && this.#sender.schema === undefined && schema !== undefined) {
+      // Without any schema, the payload is still the one that consumers of the original expect.
+      if (source !== undefined) return source.fromJson(value);
+      if (schema.type === "JSON") return { data: toUtf8(value) };
+      if (schema.type !== UNKNOWN_TYPE)
+        throw new TypeError(`${reason}. Keep that line, or upload the schema to the topic`);
+    }
+    try {
+      return ((kept === undefined ? undefined : source) ?? this.#target).fromJson(value);
+    } catch (error) {
+      throw this.#misfit(error, kept ?? this.#sender.schema, reason);
+    }
+  }
+
+  /** Returns a payload that claims to have the topic's schema. Throws if it cannot have it. */
+  #checked(data: Uint8Array, key: Uint8Array | undefined): Encoded {
+    const type = this.#sender.schema?.type;
+    // The older schemas of Protobuf do not describe the bytes.
+    if (type === undefined || type === "PROTOBUF") return { data };
+    const json = this.#target.toJson(data, key);
+    if (type === "JSON") this.#target.fromJson(json);
+    return { data };
+  }
+
+  #misfit(cause: unknown, schema: SchemaInfo | undefined, reason?: string): unknown {
+    if (schema === undefined) return cause;
+    const start = reason === undefined ? "The" : `${reason}, and the`;
+    const which = schema === this.#sender.schema ? "the topic's" : "its";
+    return new TypeError(`${start} value does not fit ${which} ${schema.type} schema: ${(cause as Error).message}`, {
+      cause,
+    });
+  }
+}
+
+function decodedBy(codec: ValueCodec | undefined, data: Uint8Array, key: Uint8Array | undefined): string | undefined {
+  try {
+    return codec?.toJson(data, key);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,150 @@
+import { shortened } from "@pulsewire/avro";
+import { fromBase64 } from "./bytes.ts";
+import { compact, compareJson, itemsOf, memberOf } from "./json-source.ts";
+import type { LineSchema } from "./line-schema.ts";
+
+/** A message as a line describes it. It has a value, a payload, or both. */
+export interface MessageLine {
+  /** The source of the member `value`. Undefined if it is missing or a string. */
+  readonly json?: string | undefined;
+  /** The member `value` if it is a string. */
+  readonly string?: string | undefined;
+  /** The member `base64`. */
+  readonly data?: Uint8Array | undefined;
+  readonly schema?: LineSchema | undefined;
+  /** The topic that the message is from. */
+  readonly topic?: string | undefined;
+  readonly key?: string | Uint8Array | undefined;
+  readonly orderingKey?: Uint8Array | undefined;
+  readonly properties?: Readonly<Record<string, string>> | undefined;
+  readonly eventTime?: number | undefined;
+  readonly deliverAfterMs?: number | undefined;
+  readonly deliverAt?: number | undefined;
+}
+
+type Members = Readonly<Record<string, unknown>>;
+
+/** The members that are sent, and those that only describe the original message. */
+const MEMBERS: ReadonlySet<string> = new Set([
+  ...["value", "base64", "schema", "key", "keyBase64", "orderingKey", "properties"],
+  ...["eventTime", "deliverAfterMs", "deliverAt"],
+  ...["topic", "partition", "id", "publishTime", "producer", "error", "encrypted"],
+]);
+
+/**
+ * Returns the messages of a line: one, or those of a topic's record in a seed. Throws a `TypeError` if it is invalid.
+ * @param onUnknown Called with the name of each member that has no meaning.
+ */
+export function parseLine(line: string, onUnknown?: (name: string) => void): MessageLine[] {
+  let parsed: unknown;
+  try {
+    parsed = JSON.parse(line);
+  } catch (error) {
+    const hint = /^\s*[[{]\s*$/.test(line) ? ". Each message must be on one line, as jq -c writes it" : "";
+    throw new TypeError(`This is not valid JSON: ${(error as Error).message}${hint}`);
+  }
+  const messages = (parsed as Members | null)?.messages;
+  if (!Array.isArray(messages)) return [messageOf(parsed, line, onUnknown)];
+  // A seed stores JSON without its spaces.
+  const sources = itemsOf(compact(memberOf(line, "messages") as string));
+  return messages.map((message, i) => messageOf(message, sources[i] as string, onUnknown));
+}
+
+function messageOf(parsed: unknown, source: string, onUnknown?: (name: string) => void): MessageLine {
+  if (!isObject(parsed)) throw new TypeError('A message must be an object, such as {"key":"a","value":"hello"}');
+  const { value, key, topic } = parsed;
+  if (parsed.encrypted === true) throw new TypeError("The message is encrypted, so no consumer could read a copy");
+  const data = bytesOf(parsed.base64, "base64");
+  if (value === undefined && data === undefined) {
+    throw new TypeError('A message needs a value or base64, as in {"key":"a","value":{"quantity":1}}');
+  }
+  if (onUnknown !== undefined) for (const name in parsed) if (!MEMBERS.has(name)) onUnknown(name);
+  const keyBytes = bytesOf(parsed.keyBase64, "keyBase64");
+  if (isGiven(key) && keyBytes !== undefined) throw new TypeError("A message has either key or keyBase64");
+  return {
+    json: typeof value === "string" || value === undefined ? undefined : memberOf(source, "value"),
+    string: typeof value === "string" ? value : undefined,
+    data,
+    schema: schemaOf(parsed.schema),
+    topic: typeof topic === "string" ? topic : undefined,
+    key: isGiven(key) ? textOf(parsed, source, "key", "key") : keyBytes,
+    orderingKey: bytesOf(parsed.orderingKey, "orderingKey"),
+    properties: propertiesOf(parsed.properties, source),
+    eventTime: msOf(parsed.eventTime, "eventTime"),
+    deliverAfterMs: msOf(parsed.deliverAfterMs, "deliverAfterMs"),
+    deliverAt: msOf(parsed.deliverAt, "deliverAt"),
+  };
+}
+
+/** Returns the source of a line's value, or undefined if it has none. */
+export function valueSource({ json, string }: MessageLine): string | undefined {
+  return string === undefined ? json : JSON.stringify(string);
+}
+
+/**
+ * Returns whether the value of a line is still the one that its payload has. Throws a `TypeError` if it differs only as
+ * it would after a program has rounded its numbers, because then either may be the one that is meant.
+ */
+export function isUnedited(value: string, decoded: string): boolean {
+  const result = compareJson(value, decoded);
+  if (result !== "rounded") return result === "same";
+  throw new TypeError(
+    "The value differs from base64 only in the last digits of a number, which jq may have rounded. " +
+      "Delete value to send the original, or base64 to send the value",
+  );
+}
+
+/** jq writes `null` for a member that is missing. */
+function isGiven(value: unknown): boolean {
+  return value !== undefined && value !== null;
+}
+
+function isObject(value: unknown): value is Members {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+function wrong(name: string, expected: string, value: unknown): TypeError {
+  return new TypeError(`${name} must be ${expected}, not ${shortened(JSON.stringify(value))}`);
+}
+
+/** Returns a member as text. A number keeps its spelling. */
+function textOf(object: Members, source: string, name: string, label: string): string {
+  const value = object[name];
+  if (typeof value === "object" && value !== null) throw wrong(label, "a text", value);
+  return typeof value === "string" ? value : (memberOf(source, name) as string);
+}
+
+function bytesOf(value: unknown, name: string): Uint8Array | undefined {
+  if (!isGiven(value)) return undefined;
+  const bytes = typeof value === "string" ? fromBase64(value) : undefined;
+  if (bytes === undefined) throw wrong(name, "bytes in base64", value);
+  return bytes;
+}
+
+function msOf(value: unknown, name: string): number | undefined {
+  if (!isGiven(value)) return undefined;
+  if (!Number.isSafeInteger(value) || (value as number) < 0) throw wrong(name, "a whole number of ms", value);
+  return value as number;
+}
+
+function propertiesOf(value: unknown, line: string): Readonly<Record<string, string>> | undefined {
+  if (!isGiven(value)) return undefined;
+  if (!isObject(value)) throw wrong("properties", "an object", value);
+  if (Object.values(value).every((text) => typeof text === "string")) return value as Record<string, string>;
+  const source = memberOf(line, "properties") as string;
+  return Object.fromEntries(
+    Object.keys(value).map((name) => [name, textOf(value, source, name, `properties.${name}`)]),
+  );
+}
+
+function schemaOf(value: unknown): LineSchema | undefined {
+  if (!isGiven(value)) return undefined;
+  const isTexts = (part: unknown): part is Members =>
+    isObject(part) && Object.values(part).every((text) => typeof text === "string");
+  const { type, hash = "", definition = "", properties = {} } = isObject(value) ? value : ({} as Members);
+  const isDefinition =
+    typeof definition === "string" || (isTexts(definition) && "key" in definition && "value" in definition);
+  if (typeof type === "string" && typeof hash === "string" && isDefinition && isTexts(properties))
+    return value as LineSchema;
+  throw wrong("schema", 'an object such as {"type":"AVRO","definition":"…"}', value);
+}

@@ -1,0 +1,132 @@
+import type { SchemaInfo } from "@pulsewire/client";
+import { wholeName } from "../topics/topic-name.ts";
+import { toBase64, toUtf8 } from "./bytes.ts";
+import { compact } from "./json-source.ts";
+import { describeSchema, UNKNOWN_TYPE } from "./line-schema.ts";
+import { MessageView, type SeenMessage } from "./seen-message.ts";
+import { type CodecLibraries, codecOf, loadCodecLibraries, type ValueCodec } from "./value-codec.ts";
+
+/** Characters that end a line, control a terminal, or are invisible. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: These are the characters to escape.
+const UNSAFE = /[\0-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069\ufeff]/;
+const ALL_UNSAFE = new RegExp(UNSAFE, "g");
+
+/** Escapes what `JSON.stringify` leaves in strings. The source must have no line breaks or tabs between its tokens. */
+function safe(source: string): string {
+  if (!UNSAFE.test(source)) return source;
+  return source.replace(ALL_UNSAFE, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);
+}
+
+interface KnownSchema {
+  readonly codec: ValueCodec;
+  /** The member `schema` of the next line, with its comma. */
+  member: string;
+  readonly later: string;
+}
+
+/** Writes messages as JSON lines, from which `LineSender` sends the same payloads. */
+export class LineWriter {
+  readonly #libraries: CodecLibraries;
+  readonly #schemas = new Map<SchemaInfo | undefined, KnownSchema>();
+  /** The start of the lines of each partition. */
+  readonly #heads = new Map<string, string>();
+  #producer = { name: "", member: ',"producer":""' };
+
+  /** Resolves with a writer for messages with these schemas. Default: with any schema. */
+  static async open(schemas?: readonly (SchemaInfo | undefined)[]): Promise<LineWriter> {
+    return new LineWriter(await loadCodecLibraries(schemas));
+  }
+
+  constructor(libraries: CodecLibraries) {
+    this.#libraries = libraries;
+  }
+
+  /** Returns the line of a message, without a line break. */
+  lineOf(message: SeenMessage): string {
+    const { id, partition, publishTime, eventTime, producerName, sentKey, orderingKey, properties } = message;
+    const schema = this.#schemaOf(message);
+    let line = `${this.#headOf(message.topic, partition)}${id}","publishTime":${publishTime}`;
+    if (eventTime !== 0) line += `,"eventTime":${eventTime}`;
+    if (producerName !== this.#producer.name) {
+      this.#producer = { name: producerName, member: `,"producer":${safe(JSON.stringify(producerName))}` };
+    }
+    line += this.#producer.member;
+    if (typeof sentKey === "string") line += `,"key":${safe(JSON.stringify(sentKey))}`;
+    else if (sentKey !== undefined) line += `,"keyBase64":"${toBase64(sentKey)}"`;
+    if (orderingKey !== undefined) line += `,"orderingKey":"${toBase64(orderingKey)}"`;
+    for (const _ in properties) {
+      line += `,"properties":${safe(JSON.stringify(properties))}`;
+      break;
+    }
+    const gap = MessageView.gapOf(message);
+    if (gap === "encrypted") return `${line},"encrypted":true,"base64":"${toBase64(message.data)}"}`;
+    line += gap === "nothing" ? ',"value":null' : payloadMembers(message, schema.codec);
+    const { member } = schema;
+    schema.member = schema.later;
+    const isUnknown = gap === undefined && message.schema === undefined && message.schemaVersion !== undefined;
+    return `${line}${isUnknown ? `,"schema":{"type":"${UNKNOWN_TYPE}","version":${message.schemaVersion}}` : member}}`;
+  }
+
+  #headOf(topic: string, partition: number): string {
+    let head = this.#heads.get(topic);
+    if (head === undefined) {
+      const name = safe(JSON.stringify(partition < 0 ? topic : wholeName(topic)));
+      head = `{"topic":${name}${partition < 0 ? "" : `,"partition":${partition}`},"id":"`;
+      this.#heads.set(topic, head);
+    }
+    return head;
+  }
+
+  #schemaOf({ schema: info, schemaVersion }: SeenMessage): KnownSchema {
+    let known = this.#schemas.get(info);
+    if (known === undefined) {
+      const isNone = info === undefined || info.type === "NONE" || info.type === "BYTES";
+      const [member = "", later = ""] = (isNone ? [] : Object.values(describeSchema(info, schemaVersion))).map(
+        (schema) => `,"schema":${safe(JSON.stringify(schema))}`,
+      );
+      known = { codec: codecOf(info, this.#libraries), member, later };
+      this.#schemas.set(info, known);
+    }
+    return known;
+  }
+}
+
+/** Returns `value` if the payload can be decoded, and `base64` unless `value` has exactly its bytes. */
+function payloadMembers({ data, sentKey, schema }: SeenMessage, codec: ValueCodec): string {
+  let source: string;
+  try {
+    source = codec.toJson(
+      data,
+      typeof sentKey === "string" && !codec.isText ? toUtf8(sentKey) : (sentKey as Uint8Array),
+    );
+  } catch (error) {
+    const problem = schema === undefined ? "" : `,"error":${safe(JSON.stringify((error as Error).message))}`;
+    return `,"base64":"${toBase64(data)}"${problem}`;
+  }
+  // Without a schema or with STRING, a string stands for its text, so escapes change nothing.
+  if (codec.isText && schema?.type !== "JSON" && source[0] === '"') return `,"value":${safe(source)}`;
+  if (
+    codec.isText &&
+    source !== "null" &&
+    !UNSAFE.test(source) &&
+    source.trim() === source &&
+    fits(source, schema, codec)
+  )
+    return `,"value":${source}`;
+  return `,"value":${safe(codec.isText || UNSAFE.test(source) ? compact(source) : source)},"base64":"${toBase64(data)}"`;
+}
+
+/** Returns whether a sender would accept a value. Brokers store JSON without checking it against its schema. */
+function fits(source: string, schema: SchemaInfo | undefined, codec: ValueCodec): boolean {
+  try {
+    return schema?.type !== "JSON" || codec.fromJson(source) !== undefined;
+  } catch {
+    return false;
+  }
+}
+
+/** Resolves with the lines of messages, in their order. */
+export async function toJsonLines(messages: readonly SeenMessage[]): Promise<string> {
+  const writer = await LineWriter.open(messages.map(({ schema }) => schema));
+  return messages.map((message) => `${writer.lineOf(message)}\n`).join("");
+}
