@@ -1,13 +1,7 @@
-import {
-  dismissLetters,
-  findOpenLetters,
-  isFromHere,
-  type OpenLetters,
-  returnAll,
-  returnLetters,
-  sourceOf,
-} from "@pulsewire/workbench/letters/letters";
-import { type SeenMessage, textOf } from "@pulsewire/workbench/messages/seen-message";
+import { isFromHere, type Letter, sourceOf } from "@pulsewire/workbench/letters/letter";
+import { findOpenLetters, isReturnable, type OpenLetters } from "@pulsewire/workbench/letters/open-letters";
+import { type Returning, returnLetters } from "@pulsewire/workbench/letters/return-letters";
+import { textOf } from "@pulsewire/workbench/messages/seen-message";
 import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useMemo, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
@@ -63,12 +57,15 @@ interface LettersCardProps {
 
 function LettersCard({ topic, open, isBusy, act }: LettersCardProps): ReactNode {
   const cluster = useCluster();
-  const { total, returnable, oldest } = open;
+  const { total, returnable, oldest, stretches } = open;
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const wanted = oldest.filter(({ id }) => chosen.has(id));
   const toggle = (id: string): void => {
     setChosen((before) => new Set(before.has(id) ? [...before].filter((other) => other !== id) : [...before, id]));
   };
+  const isChosen = ({ id }: Letter): boolean => chosen.has(id);
+  const run = (choice: Pick<Returning, "isWanted" | "dismisses">): Promise<void> =>
+    act(() => returnLetters(cluster, { stretches, addressing: sourceOf, ...choice }));
   const isIdle = isBusy || wanted.length === 0;
   return (
     <section className="card" aria-label="Dead letters">
@@ -79,15 +76,15 @@ function LettersCard({ topic, open, isBusy, act }: LettersCardProps): ReactNode 
           its topic again, so all subscriptions of that topic receive it.
         </span>
         <span className="space" />
-        <ActionButton action={() => act(() => dismissLetters(cluster, topic, wanted))} isDisabled={isIdle}>
+        <ActionButton action={() => run({ isWanted: isChosen, dismisses: true })} isDisabled={isIdle}>
           Dismiss selected
         </ActionButton>
-        <ActionButton action={() => act(() => returnLetters(cluster, topic, wanted))} isDisabled={isIdle}>
+        <ActionButton action={() => run({ isWanted: isChosen })} isDisabled={isIdle}>
           Return selected{wanted.length > 0 && ` (${count(wanted.length)})`}
         </ActionButton>
         <ActionButton
           isMain
-          action={() => act(() => returnAll(cluster, topic, open))}
+          action={() => run({ isWanted: (letter) => isReturnable(letter, topic) })}
           isDisabled={isBusy || returnable === 0}
         >
           Return all {count(returnable)}
@@ -100,14 +97,14 @@ function LettersCard({ topic, open, isBusy, act }: LettersCardProps): ReactNode 
 
 interface LettersProps {
   topic: TopicRef;
-  letters: readonly SeenMessage[];
+  letters: readonly Letter[];
   chosen: ReadonlySet<string>;
   toggle: (id: string) => void;
 }
 
 function Letters({ topic, letters, chosen, toggle }: LettersProps): ReactNode {
   const columns = useMemo(
-    (): Column<SeenMessage>[] => [
+    (): Column<Letter>[] => [
       {
         title: "Failed",
         cell: ({ id, publishTime }) => (
@@ -125,8 +122,8 @@ function Letters({ topic, letters, chosen, toggle }: LettersProps): ReactNode {
       {
         title: "From",
         cell: (letter) => {
-          const source = sourceOf(letter);
-          if (source === undefined || isFromHere(letter, topic)) return source?.localName;
+          const { source } = letter;
+          if (isFromHere(letter, topic)) return source.localName;
           return (
             <span className="warn" title="Select this message to return it to another namespace">
               {shortName(source)}

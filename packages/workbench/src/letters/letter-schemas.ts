@@ -4,8 +4,10 @@ import type { OutgoingMessage } from "../messages/outgoing.ts";
 import { readMessage } from "../messages/read-message.ts";
 import type { SeenMessage } from "../messages/seen-message.ts";
 import { schemasOf } from "../topics/schemas.ts";
-import type { TopicRef } from "../topics/topic-name.ts";
+import { partitionIndex } from "../topics/topic-name.ts";
+import { UsageError } from "../usage-error.ts";
 import { originOf } from "./find-letter.ts";
+import type { Letter } from "./letter.ts";
 
 /** Types whose bytes mean something else with another version of the schema. */
 const POSITIONAL: readonly string[] = ["AVRO", "KEY_VALUE"];
@@ -22,22 +24,33 @@ export class LetterSchemas {
   }
 
   /** Resolves with the schema to return a letter with. Rejects if any choice could change its value. */
-  async of(letter: SeenMessage, source: TopicRef): Promise<OutgoingMessage["schema"]> {
+  async of(letter: Letter): Promise<OutgoingMessage["schema"]> {
+    const { source } = letter;
     const loading = this.#versions.get(source.name) ?? schemasOf(this.#cluster, source);
     this.#versions.set(source.name, loading);
     const versions = await loading;
     if (versions.length < 2 || !versions.some(({ type }) => POSITIONAL.includes(type))) return undefined;
-    // All messages of a batch have the same schema, so the id of the entry is enough.
-    const entry = (originOf(letter) ?? "").split(":").slice(0, 3).join(":");
-    const original = await readMessage(this.#cluster, source, entry);
+    const original = await this.#originalOf(letter);
     if (original === undefined || (original.schemaVersion !== undefined && original.schema === undefined)) {
-      throw new TypeError(
-        `Message ${letter.id} has no schema, and its original is deleted. The console cannot tell with which of the ` +
+      throw new UsageError(
+        `Message ${letter.id} has no schema, and its original is deleted. It is unknown with which of the ` +
           `${versions.length} versions of the schema of ${source.localName} it was written. Send it with a client.`,
       );
     }
     const key = `${source.name} ${original.schemaVersion}`;
     if (!this.#schemas.has(key)) this.#schemas.set(key, original.schema ?? null);
     return this.#schemas.get(key);
+  }
+
+  /** Reads the first message of the original's entry, because all messages of a batch have the same schema. */
+  async #originalOf(letter: Letter): Promise<SeenMessage | undefined> {
+    const { source } = letter;
+    // C++'s client writes an id as (1,2,-1,-1), and Go's has the partition 0 for a topic without partitions.
+    const [ledgerId, entryId, named = "-1"] = originOf(letter)?.match(/-?\d+/g) ?? [];
+    if (entryId === undefined) return undefined;
+    const partitions = await this.#cluster.admin.topics.partitions(source.name);
+    const partition = partitions === 0 ? partitionIndex(source.name) : Number(named);
+    if (partitions > 0 && (partition < 0 || partition >= partitions)) return undefined;
+    return readMessage(this.#cluster, source, `${ledgerId}:${entryId}:${partition}`);
   }
 }

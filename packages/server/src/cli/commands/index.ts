@@ -5,6 +5,7 @@ import { admin } from "./admin.ts";
 import { applyConfig } from "./apply-config.ts";
 import { backup } from "./backup.ts";
 import { capacity } from "./capacity.ts";
+import { deadLetters } from "./dead-letters.ts";
 import { decommission } from "./decommission.ts";
 import { explain } from "./explain.ts";
 import { gateway } from "./gateway.ts";
@@ -18,7 +19,7 @@ import { token, tokens } from "./token.ts";
 
 const COMMANDS: Readonly<Record<string, CliCommand>> = {
   ...{ admin, schema, health, explain, lab, capacity, gateway, move, backup, restore, decommission, token },
-  ...{ tokens, standalone, "apply-config": applyConfig },
+  ...{ tokens, standalone, "apply-config": applyConfig, "dead-letters": deadLetters },
 };
 
 /** Returns the command that the first argument names, or `undefined` if it is an option. Throws a `UsageError`. */

@@ -1,0 +1,39 @@
+import type { SeenMessage } from "../messages/seen-message.ts";
+import { parseTopic, type TopicRef, wholeName } from "../topics/topic-name.ts";
+
+/** The subscription whose consumers have failed. */
+export interface Origin {
+  /** A topic, or one of its partitions. */
+  readonly topic: TopicRef;
+  readonly subscription: string;
+}
+
+/** Returns whether a topic has one of the names that clients give to the dead-letter topic of a subscription. */
+export function isLetterTopicOf({ name }: TopicRef, origin: Origin): boolean {
+  const suffix = `-${origin.subscription}-DLQ`;
+  // Java's and C++'s clients have one for each partition, unless retries are enabled.
+  const isOwn = name.endsWith(suffix) && wholeName(name.slice(0, -suffix.length)) === wholeName(origin.topic.name);
+  return isOwn || name === sharedNameOf(origin);
+}
+
+/** Before Pulsar 2.8, all topics of a namespace shared this one. Java's and Go's clients still use it if it exists. */
+function sharedNameOf({ topic, subscription }: Origin): string {
+  return `persistent://${topic.namespace}/${subscription}-DLQ`;
+}
+
+/**
+ * Returns where a message of a dead-letter topic returns to, or `undefined` if it belongs to another topic or
+ * subscription. Whatever the message says, the result is the origin's topic or one of its partitions.
+ */
+export function sourceWithin(origin: Origin, message: SeenMessage): TopicRef | undefined {
+  const { topic, subscription } = origin;
+  const { REAL_TOPIC: named = "", REAL_SUBSCRIPTION: failed = subscription } = message.properties;
+  if (failed !== subscription) return undefined;
+  const whole = wholeName(topic.name);
+  // Older clients do not name the topic in a letter.
+  if (named === "") return wholeName(message.topic) === sharedNameOf(origin) ? undefined : topic;
+  const source = parseTopic(named);
+  if (source === undefined) return undefined;
+  if (wholeName(source.name) === `${whole}-${subscription}-RETRY`) return topic;
+  return source.name === topic.name || wholeName(source.name) === topic.name ? source : undefined;
+}

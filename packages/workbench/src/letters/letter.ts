@@ -1,0 +1,29 @@
+import type { MessageId } from "@pulsewire/client";
+import type { SeenMessage } from "../messages/seen-message.ts";
+import { parseTopic, type TopicRef } from "../topics/topic-name.ts";
+import { originOf } from "./find-letter.ts";
+
+/** A message in a dead-letter topic. */
+export interface Letter extends SeenMessage {
+  /** The id with the positions of all chunks. */
+  readonly messageId: MessageId;
+  /** The topic or partition that the letter returns to. */
+  readonly source: TopicRef;
+}
+
+/** Returns the topic that a message returns to, or `undefined` to leave the message out. */
+export type Addressing = (message: SeenMessage) => TopicRef | undefined;
+
+/** Returns the topic that a letter came from, or undefined if it does not say so. */
+export function sourceOf(letter: SeenMessage): TopicRef | undefined {
+  const { REAL_TOPIC: name = "" } = letter.properties;
+  return name === "" || originOf(letter) === undefined ? undefined : parseTopic(name);
+}
+
+/**
+ * Returns whether a letter came from the namespace of its dead-letter topic. Any producer can write another topic into a
+ * letter, which the console would then send with the rights of its user.
+ */
+export function isFromHere({ source }: Letter, { namespace }: TopicRef): boolean {
+  return source.namespace === namespace;
+}

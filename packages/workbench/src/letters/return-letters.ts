@@ -1,0 +1,118 @@
+import type { Cluster } from "../cluster.ts";
+import { copyOf, type OutgoingMessage, sendAll } from "../messages/outgoing.ts";
+import type { TopicRef } from "../topics/topic-name.ts";
+import { UsageError } from "../usage-error.ts";
+import type { Addressing, Letter } from "./letter.ts";
+import { LetterSchemas } from "./letter-schemas.ts";
+import { ReturnedLetters } from "./returned-letters.ts";
+import { lettersIn, type Stretch, stretchesOf } from "./stretches.ts";
+
+/** Properties that describe why a message is a dead letter. The returned message does not have them. */
+const LETTER_PROPERTIES =
+  /^(REAL_TOPIC|REAL_SUBSCRIPTION|RETRY_TOPIC|ORIGIN_MESSAGE_ID|ORIGIN_MESSAGE_IDY_TIME|RECONSUMETIMES|DELAY_TIME|EXCEPTION)$/;
+
+/** Number and total size of the letters that are sent before they are acknowledged. */
+const GROUP_MAX = 500;
+const GROUP_BYTES_MAX = 8 * 1024 * 1024;
+
+/** Which letters to return, and how. */
+export interface Returning {
+  /** Where the letters were counted. Letters that have arrived or were returned since are left out. */
+  readonly stretches: readonly Stretch[];
+  readonly addressing: Addressing;
+  readonly isWanted: (letter: Letter) => boolean;
+  /** Whether to acknowledge the letters without sending them. Default false. */
+  readonly dismisses?: boolean;
+  /** Stops before the next letter is sent. The letters that are already sent are still acknowledged. */
+  readonly signal?: AbortSignal;
+  /** Called with the number of letters that have just been acknowledged. */
+  readonly onReturned?: (letters: number) => void;
+}
+
+/**
+ * Sends letters to the topics that they came from, oldest first, and acknowledges each after its copy is confirmed.
+ * Rejects if a letter cannot be sent. No letter is lost then, but some that are still open can already have a copy.
+ */
+export async function returnLetters(cluster: Cluster, returning: Returning): Promise<void> {
+  const { stretches, addressing, isWanted, dismisses = false, signal, onReturned } = returning;
+  const copies = new Copies(cluster);
+  for (const { name, last } of stretches) {
+    if (signal?.aborted) return;
+    await using returned = await ReturnedLetters.open(cluster, name);
+    const [now] = await stretchesOf(cluster, [name]);
+    if (now === undefined) continue;
+    for await (const group of groupsOf(lettersIn(cluster, { ...now, last }, addressing), isWanted, signal)) {
+      const ids = group.map(({ messageId }) => messageId);
+      returned.requireRoom(ids);
+      if (!dismisses) await copies.send(group);
+      await returned.add(ids);
+      onReturned?.(group.length);
+    }
+  }
+}
+
+async function* groupsOf(
+  letters: AsyncIterable<Letter>,
+  isWanted: Returning["isWanted"],
+  signal: AbortSignal | undefined,
+): AsyncGenerator<Letter[]> {
+  let [group, bytes] = [[] as Letter[], 0];
+  for await (const letter of letters) {
+    // A group ends between batches, because only a whole batch can be acknowledged.
+    if ((group.length >= GROUP_MAX || bytes >= GROUP_BYTES_MAX) && letter.batchIndex <= 0) {
+      yield group;
+      [group, bytes] = [[], 0];
+    }
+    if (signal?.aborted) return;
+    if (!isWanted(letter)) continue;
+    group.push(letter);
+    bytes += letter.data.length;
+  }
+  if (group.length > 0) yield group;
+}
+
+/** Sends letters as they were before they became dead letters. */
+class Copies {
+  readonly #cluster: Cluster;
+  readonly #schemas: LetterSchemas;
+  readonly #subscribed = new Set<string>();
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    this.#schemas = new LetterSchemas(cluster);
+  }
+
+  async send(letters: readonly Letter[]): Promise<void> {
+    const bySource = new Map<string, { source: TopicRef; originals: OutgoingMessage[] }>();
+    for (const letter of letters) {
+      const { source } = letter;
+      await this.#requireSubscription(source);
+      const group = bySource.get(source.name) ?? { source, originals: [] };
+      bySource.set(source.name, group);
+      group.originals.push(await this.#originalOf(letter));
+    }
+    for (const { source, originals } of bySource.values()) await sendAll(this.#cluster, source, originals);
+  }
+
+  /** A topic without subscriptions would confirm a copy and drop it. */
+  async #requireSubscription({ name }: TopicRef): Promise<void> {
+    if (this.#subscribed.has(name)) return;
+    const names = await this.#cluster.admin.subscriptions.list(name).catch((error: { status?: number }) => {
+      // A role can be allowed to send to a topic, but not to inspect it.
+      if (error.status === 401 || error.status === 403) return undefined;
+      if (error.status === 404) return [];
+      throw error;
+    });
+    if (names?.length === 0) {
+      throw new UsageError(`${name} has no subscription, so returned letters would be lost. Create one first`);
+    }
+    this.#subscribed.add(name);
+  }
+
+  async #originalOf(letter: Letter): Promise<OutgoingMessage> {
+    const copy = copyOf(letter);
+    const own = Object.entries(letter.properties).filter(([name]) => !LETTER_PROPERTIES.test(name));
+    const schema = copy.schema === null ? await this.#schemas.of(letter) : copy.schema;
+    return { ...copy, schema, properties: Object.fromEntries(own) };
+  }
+}

@@ -1,0 +1,246 @@
+// Checks `pulsewire dead-letters` on a cluster, by what consumers receive afterwards.
+import { randomUUID } from "node:crypto";
+import { type Message, type ProducerOptions, PulsarClient } from "@pulsewire/client";
+import { PulsarAdmin } from "@pulsewire/client/admin";
+import { avroSchema } from "@pulsewire/client/avro";
+import { expect, it, vi } from "vitest";
+import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
+
+interface Address {
+  readonly serviceUrl: string;
+  readonly adminUrl: string;
+}
+
+/** A namespace of its own, whose topic `jobs` has the subscription `s`. */
+class Scene {
+  readonly namespace = `letters-${randomUUID().slice(0, 8)}/n`;
+  readonly topic = this.named("jobs");
+  readonly client: PulsarClient;
+  readonly admin: PulsarAdmin;
+  readonly #address: Address;
+
+  constructor(address: Address) {
+    this.#address = address;
+    this.client = new PulsarClient({ serviceUrl: address.serviceUrl });
+    this.admin = new PulsarAdmin({ serviceUrl: address.adminUrl });
+  }
+
+  named(name: string): string {
+    return `persistent://${this.namespace}/${name}`;
+  }
+
+  async create(partitions: number): Promise<void> {
+    const { admin, namespace, topic } = this;
+    await admin.tenants.create(namespace.slice(0, -2), { allowedClusters: await admin.clusters.list() });
+    await admin.namespaces.create(namespace);
+    if (partitions > 0) await admin.topics.createPartitioned(topic, partitions);
+    await admin.subscriptions.create(topic, "s");
+  }
+
+  runFor(topic: string, subscription: string, ...flags: string[]): Promise<[code: number, output: string]> {
+    const { serviceUrl, adminUrl } = this.#address;
+    return runCli("dead-letters", topic, subscription, "--url", serviceUrl, "--admin-url", adminUrl, ...flags);
+  }
+
+  run(...flags: string[]): Promise<[code: number, output: string]> {
+    return this.runFor(this.topic, "s", ...flags);
+  }
+
+  async listed(...flags: string[]): Promise<{ id: string; value: unknown }[]> {
+    const [code, output] = await this.run("--json", ...flags);
+    expect(code, output).toBe(0);
+    return output.split("\n").flatMap((line) => (line.startsWith("{") ? JSON.parse(line) : []));
+  }
+
+  async values(...flags: string[]): Promise<unknown[]> {
+    return (await this.listed(...flags)).map(({ value }) => value);
+  }
+
+  /** Writes letters as a client does, in batches. */
+  async bury(name: string, texts: readonly string[], own: object = {}, options: Partial<ProducerOptions> = {}) {
+    const properties = { REAL_TOPIC: this.topic, ORIGIN_MESSAGE_ID: "1:1:-1", ...own };
+    await this.admin.subscriptions.create(this.named(name), `kept-${randomUUID()}`);
+    await using producer = await this.client.createProducer({
+      ...{ topic: this.named(name), blockIfQueueFull: true, batchingMaxMessages: 7 },
+      ...options,
+    });
+    await Promise.all(texts.map((data) => producer.send({ data, key: "k", properties })));
+  }
+
+  /** Returns what the subscription delivers, up to a message that this method sends. */
+  async received(topic = this.topic): Promise<Message[]> {
+    await using producer = await this.client.createProducer({ topic });
+    await producer.send("end");
+    await using consumer = await this.client.subscribe({ topic, subscription: "s" });
+    const messages: Message[] = [];
+    for (;;) {
+      const message = await consumer.receive(30_000);
+      await consumer.acknowledge(message);
+      if (message.text() === "end") return messages;
+      messages.push(message);
+    }
+  }
+
+  async texts(topic?: string): Promise<string[]> {
+    return (await this.received(topic)).map((message) => message.text());
+  }
+}
+
+const numbered = (length: number): string[] => Array.from({ length }, (_, i) => `job ${i}`);
+
+export function testDeadLetters(address: () => Address): void {
+  const test = (name: string, check: (scene: Scene) => Promise<void>, partitions = 0): void =>
+    it(name, async () => {
+      const scene = new Scene(address());
+      await using _ = scene.client;
+      await scene.create(partitions);
+      await check(scene);
+    });
+
+  test("lists without changing anything, and keeps control characters out of the terminal", async (scene) => {
+    const { admin, namespace } = scene;
+    expect((await scene.run())[1]).toContain("jobs-s-DLQ does not exist");
+    expect(await scene.runFor(scene.named("jbos"), "s")).toEqual([1, expect.stringContaining("/jobs?")]);
+    expect(await scene.runFor(scene.topic, "other")).toEqual([1, expect.stringContaining("no subscription other")]);
+    expect((await scene.run("--dead-letter-topic", scene.named("none")))[0]).toBe(1);
+    expect((await admin.topics.list(namespace)).filter((name) => !name.includes("__"))).toEqual([scene.topic]);
+    await scene.bury("jobs-s-DLQ", ["\u009b2J\nred", ...numbered(101)]);
+    const [code, output] = await scene.run();
+    expect([code, output.includes("\u009b"), output.includes("job 98"), output.includes("job 99")]).toEqual([
+      0,
+      false,
+      true,
+      false,
+    ]);
+    expect(output).toContain("102 dead letters");
+    expect(await scene.values("--filter", 'text = "job 7"')).toEqual(["job 7"]);
+    expect(await scene.run("--filter", "key =")).toEqual([1, expect.stringMatching(/^--filter: /)]);
+    expect(await scene.run("--redrive")).toEqual([1, expect.stringMatching(/All subscriptions .* Add --yes/)]);
+    const subscriptions = await admin.subscriptions.list(scene.named("jobs-s-DLQ"));
+    expect(subscriptions.filter((name) => name.endsWith("-returned"))).toEqual([]);
+    expect(await scene.texts()).toEqual([]);
+  });
+
+  test("returns single letters of a batch once, and then the others in order", async (scene) => {
+    const all = numbered(1200);
+    await scene.bury("jobs-s-DLQ", all);
+    const [, second, third] = await scene.listed("--count", "3");
+    expect((await scene.run("--redrive", "--yes", "--id", `${second?.id}`))[0]).toBe(0);
+    expect(await scene.run("--redrive", "--yes", "--id", `${second?.id}`)).toEqual([
+      1,
+      expect.stringContaining("no open letter"),
+    ]);
+    expect((await scene.run("--dismiss", "--yes", "--id", `${third?.id}`))[0]).toBe(0);
+    expect((await scene.run("--redrive", "--yes", "--count", "2"))[1]).toContain("Sent back 2 of 2");
+    expect((await scene.run("--redrive", "--yes", "--json"))[1]).toContain('{"returned":1196,"left":0}');
+    expect(await scene.texts()).toEqual(["job 1", "job 0", ...all.slice(3)]);
+    const { subscriptions } = await scene.admin.topics.stats(scene.named("jobs-s-DLQ"));
+    expect(subscriptions["pulsewire-console-returned"]?.msgBacklog).toBe(0);
+    expect(await scene.values()).toEqual([]);
+  });
+
+  test("finds the topics of all clients, and leaves the letters of others", async (scene) => {
+    const [first, second] = [`${scene.topic}-partition-0`, `${scene.topic}-partition-1`];
+    await scene.admin.topics.createPartitioned(scene.named("jobs-s-DLQ"), 2);
+    await scene.bury("jobs-s-DLQ", ["whole"], { REAL_TOPIC: first, RETRY_TOPIC: "r", region: "eu" });
+    await scene.bury("jobs-partition-1-s-DLQ", ["part"], { REAL_TOPIC: second, ORIGIN_MESSAGE_ID: "(1,1,1,-1)" });
+    await scene.bury("s-DLQ", ["old"], { REAL_TOPIC: second });
+    await scene.bury("s-DLQ", ["other topic"], { REAL_TOPIC: scene.named("mail") });
+    await scene.bury("s-DLQ", ["other subscription"], { REAL_SUBSCRIPTION: "t" });
+    await scene.bury("failed", ["unnamed"], { REAL_TOPIC: "" });
+    expect(await scene.values()).toEqual(["part", "whole", "old"]);
+    expect(await scene.values("--dead-letter-topic", scene.named("failed"))).toEqual(["unnamed"]);
+    expect(await scene.run("--redrive", "--yes")).toEqual([0, expect.stringContaining("Left out 2 messages")]);
+    expect((await scene.received(first)).map(({ key, properties }) => [key, properties])).toEqual([
+      ["k", { region: "eu" }],
+    ]);
+    expect(await scene.texts(second)).toEqual(["part", "old"]);
+  }, 2);
+
+  test("keeps the version of the schema, also if the letter has lost it", async (scene) => {
+    const { client, admin, topic } = scene;
+    const record = (...names: string[]): object => ({
+      type: "record",
+      name: "P",
+      fields: names.map((name) => ({ name, type: "int" })),
+    });
+    const value = { fee: 2, amount: 500 };
+    const schema = avroSchema<object>(record("fee", "amount") as never);
+    await admin.subscriptions.create(topic, "keeper");
+    await admin.subscriptions.create(scene.named("jobs-s-DLQ"), "watcher");
+    const { ledgerId, entryId } = await (await client.createProducer({ topic, schema })).send({
+      value,
+      orderingKey: "o",
+    });
+    const deadLetterPolicy = { maxRedeliverCount: 1 };
+    const failing = await client.subscribe({
+      topic,
+      subscription: "s",
+      type: "Shared",
+      schema,
+      deadLetterPolicy,
+      negativeAckRedeliveryDelayMs: 1,
+      ackReceiptEnabled: true,
+    });
+    const original = await failing.receive();
+    const data = original.data.slice();
+    failing.negativeAcknowledge(original);
+    failing.negativeAcknowledge(await failing.receive());
+    await (await client.subscribe({ topic: scene.named("jobs-s-DLQ"), subscription: "watcher" })).receive();
+    await failing.close();
+    await admin.subscriptions.resetCursor(topic, "s", "latest");
+    // Go's client has the partition 0 in the ids of a topic without partitions.
+    const properties = { REAL_TOPIC: topic, ORIGIN_MESSAGE_ID: `${ledgerId}:${entryId}:0` };
+    await admin.subscriptions.create(scene.named("s-DLQ"), "watcher");
+    await (await client.createProducer({ topic: scene.named("s-DLQ") })).send({ data, properties, orderingKey: "o" });
+    await admin.schemas.post(topic, { type: "AVRO", schema: JSON.stringify(record("amount", "fee")) });
+    expect(await scene.run("--redrive", "--yes")).toEqual([0, expect.stringContaining("Sent back 2 of 2")]);
+    const consumer = await client.subscribe({
+      topic,
+      subscription: "s",
+      schema: avroSchema<object>(record("amount", "fee") as never),
+    });
+    for (const _ of ["typed", "untyped"]) {
+      const message = await consumer.receive(30_000);
+      expect([{ ...message.value }, new TextDecoder().decode(message.orderingKey)]).toEqual([value, "o"]);
+    }
+  });
+
+  test("acknowledges all chunks of a large letter", async (scene) => {
+    const large = "x".repeat(6 * 2 ** 20);
+    await scene.bury("jobs-s-DLQ", [large], {}, { batchingEnabled: false, chunkingEnabled: true });
+    expect((await scene.run("--redrive", "--yes"))[0]).toBe(0);
+    expect((await scene.texts()).map(({ length }) => length)).toEqual([large.length]);
+    const { subscriptions } = await scene.admin.topics.stats(scene.named("jobs-s-DLQ"));
+    expect(subscriptions["pulsewire-console-returned"]?.msgBacklog).toBe(0);
+  });
+
+  test("keeps the letters if their copies fail, or another command is returning them", async (scene) => {
+    await scene.bury("jobs-s-DLQ", numbered(3));
+    const subscription = "pulsewire-console-returned";
+    const other = await scene.client.subscribe({
+      topic: scene.named("jobs-s-DLQ"),
+      subscription,
+      initialPosition: "Earliest",
+    });
+    expect(await scene.run("--redrive", "--yes")).toEqual([1, expect.stringContaining("Another console or command")]);
+    await other.close();
+    await scene.admin.topics.terminate(scene.topic);
+    expect(await scene.run("--redrive", "--yes")).toEqual([1, expect.stringContaining("Sent back 0 of 3")]);
+    expect(await scene.values()).toEqual(numbered(3));
+  });
+
+  test("neither loses nor repeats a letter if it is interrupted", async (scene) => {
+    const all = numbered(2000);
+    await scene.bury("jobs-s-DLQ", all);
+    const on = vi.spyOn(process, "on");
+    const watcher = await scene.client.subscribe({ topic: scene.topic, subscription: "watcher" });
+    const running = scene.run("--redrive", "--yes");
+    await watcher.receive(30_000);
+    on.mock.calls.findLast(([event]) => event === "SIGINT")?.[1]();
+    on.mockRestore();
+    expect(await running).toEqual([130, expect.stringContaining("Interrupted")]);
+    expect((await scene.run("--redrive", "--yes"))[0]).toBe(0);
+    expect(await scene.texts()).toEqual(all);
+  });
+}
