@@ -141,7 +141,8 @@ module.exports = {
       name: "console-is-a-client",
       severity: "error",
       from: { path: "^packages/(console|workbench)/src", pathNot: tests },
-      to: { path: "^(protocol/|packages/(server|runtime|simulator)/)" },
+      // Files are decoded as the command line decodes them.
+      to: { path: "^(protocol/|packages/(server|runtime|simulator)/)", pathNot: "/kit/decode-text\\.ts$" },
     },
     { name: "no-unresolvable", severity: "error", from: {}, to: { couldNotResolve: true } },
     {

@@ -30,18 +30,18 @@ module.exports = {
   "packages/client/src/consuming/partition": [".", "intake", "chunks position", "acknowledging", "wire", "entries"],
   "packages/client/src/producing": [".", "partition", "options"],
 
-  "packages/workbench/src": ["filter letters", "messages subscriptions", "topics", "."],
+  "packages/workbench/src": ["filter letters", "messages schemas subscriptions", "topics", "."],
 
   "packages/console/src": [
     ".",
     "app",
-    "brokers capacity cursor-map dead-letters explain faults graphs labs messages produce scalable schemas storage " +
-      "subscriptions time",
+    "brokers capacity cursor-map dead-letters explain faults graphs labs messages produce scalable schemas settings " +
+      "storage subscriptions time",
     "topics",
     "views ui",
     "cluster",
   ],
-  "packages/console/src/cluster": ["messages subscriptions", "topics", "access"],
+  "packages/console/src/cluster": ["changes", "messages subscriptions", "topics", "access"],
 
   "packages/server/src": [
     "cli",
@@ -62,7 +62,13 @@ module.exports = {
   ],
   "packages/server/src/testing": ["explore"],
   "packages/server/src/testing/explore": ["wire"],
-  "packages/server/src/cli": ["commands", "schema", "admin move standalone", "target terminal", "settings"],
+  "packages/server/src/cli": [
+    "commands",
+    "schema",
+    "admin dead-letters move standalone",
+    "target terminal",
+    "settings",
+  ],
   "packages/server/src/cli/schema": ["cluster types", "files"],
   "packages/server/src/cluster": [
     ".",

@@ -10,6 +10,7 @@ import { messagesPanel } from "../messages/index.ts";
 import { producePanel } from "../produce/index.ts";
 import { scalablePage } from "../scalable/index.ts";
 import { schemaPanel } from "../schemas/index.ts";
+import { namespacePage, settingsPanel, tenantsPage } from "../settings/index.ts";
 import { storagePanel } from "../storage/index.ts";
 import { subscriptionsPanel } from "../subscriptions/index.ts";
 import { clusterTime } from "../time/index.ts";
@@ -18,7 +19,17 @@ import type { Features } from "../views/page.ts";
 
 /** What the console consists of. A feature needs one line here for each page, panel or section that it adds. */
 export const FEATURES: Features = {
-  pages: [overviewPage, topicPage, scalablePage, brokersPage, faultsPage, labsPage, capacityPage],
+  pages: [
+    overviewPage,
+    topicPage,
+    tenantsPage,
+    namespacePage,
+    scalablePage,
+    brokersPage,
+    faultsPage,
+    labsPage,
+    capacityPage,
+  ],
   topicPanels: [
     messagesPanel,
     deadLettersPanel,
@@ -27,6 +38,7 @@ export const FEATURES: Features = {
     storagePanel,
     schemaPanel,
     graphsPanel,
+    settingsPanel,
   ],
   subscriptionSections: [explanation, cursorMap],
   widgets: [clusterTime],

@@ -2,12 +2,15 @@ import type { InternalStats } from "@pulsewire/client/admin";
 import { findLetter } from "@pulsewire/workbench/letters/find-letter";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import { CONSOLE_SUBSCRIPTION } from "@pulsewire/workbench/topics/own-subscriptions";
-import { type EntryState, entryStates } from "@pulsewire/workbench/topics/positions";
+import { type EntryState, entryStates, keyOf } from "@pulsewire/workbench/topics/positions";
 import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
+import { useControl } from "../cluster/access/control.ts";
 import { useAnswer } from "../cluster/access/use-answer.ts";
+import { describeEntry } from "../cluster/subscriptions/skip-plan.ts";
+import { useTopic } from "../cluster/topics/use-topic.ts";
 import { useTopicsOf } from "../cluster/topics/use-topics.ts";
-import { time } from "../ui/format.ts";
+import { count, time } from "../ui/format.ts";
 import { topicView, ViewLink } from "../views/view-state.tsx";
 
 /** What has happened to a message: who sent it, where it is stored, and what each subscription has done with it. */
@@ -17,6 +20,14 @@ export function MessageLife({ topic, message }: { topic: TopicRef; message: Seen
     ({ admin }, signal) => admin.topics.internalStats(message.topic, { signal }),
     { everyMs: 1000, enabled: topic.isPersistent },
   );
+  const dueMs = useAnswer(
+    ["entry", message.topic, keyOf(message)],
+    (cluster) => describeEntry(cluster, message.topic, message),
+    { enabled: topic.isPersistent },
+  ).data?.dueMs;
+  const nowMs = useControl().data?.now ?? Date.now();
+  const isDue = dueMs === undefined || dueMs <= nowMs;
+  const types = useTopic(topic).data?.stats.subscriptions;
   return (
     <>
       <h3>Life of this message</h3>
@@ -27,6 +38,7 @@ export function MessageLife({ topic, message }: { topic: TopicRef; message: Seen
         {data !== undefined && (
           <>
             <li>{storedText(data, message)}</li>
+            {dueMs !== undefined && <li>delayed until {time(dueMs).slice(0, 19)}</li>}
             {Object.entries(data.cursors)
               .filter(([name]) => !name.startsWith(CONSOLE_SUBSCRIPTION))
               .map(([name, cursor]) => (
@@ -36,6 +48,7 @@ export function MessageLife({ topic, message }: { topic: TopicRef; message: Seen
                   message={message}
                   subscription={name}
                   state={entryStates(cursor)(message)}
+                  isHeldBack={!isDue && /Shared$/.test(types?.[name]?.type ?? "")}
                 />
               ))}
           </>
@@ -57,18 +70,28 @@ const TEXTS: Readonly<Record<EntryState, string>> = {
   waiting: "not delivered yet",
 };
 
+/** A cursor only says whether it has read an entry, and whether all of it is acknowledged. */
+function stateText({ message: { batchSize }, state, isHeldBack }: StepProps): string {
+  if (isHeldBack && state !== "acknowledged") return "not delivered, because it is not due yet";
+  if (state !== "delivered" || batchSize < 2) return TEXTS[state];
+  return `its batch of ${count(batchSize)} messages is delivered, and at least one of them is not acknowledged. The cluster does not say which.`;
+}
+
 interface StepProps {
   topic: TopicRef;
   message: SeenMessage;
   subscription: string;
   state: EntryState;
+  /** Whether the subscription waits for the time of a delayed message. Only shared ones do. */
+  isHeldBack: boolean;
 }
 
-function Step({ topic, message, subscription, state }: StepProps): ReactNode {
+function Step(props: StepProps): ReactNode {
+  const { topic, message, subscription, state, isHeldBack } = props;
   const letter = useLetter(topic, message, subscription, state === "acknowledged");
   return (
-    <li className={state === "delivered" ? "now" : state === "acknowledged" ? "done" : ""}>
-      <b>{subscription}</b>: {letter === undefined ? TEXTS[state] : letter}
+    <li className={state === "delivered" && !isHeldBack ? "now" : state === "acknowledged" ? "done" : ""}>
+      <b>{subscription}</b>: {letter === undefined ? stateText(props) : letter}
     </li>
   );
 }

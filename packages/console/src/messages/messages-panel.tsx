@@ -11,9 +11,10 @@ import { type Column, DataTable } from "../ui/data-table.tsx";
 import { download } from "../ui/download.ts";
 import { bytes, count, time } from "../ui/format.ts";
 import { Loading, Notice } from "../ui/notice.tsx";
+import { useSettled } from "../ui/use-settled.ts";
 import { topicView, useViewState, ViewLink } from "../views/view-state.tsx";
 import { MessageDetail } from "./message-detail.tsx";
-import { useFeed, useSettled } from "./use-feed.ts";
+import { useFeed } from "./use-feed.ts";
 
 /** Number of stored entries to read at first, without and with a filter. */
 const BACK = 200;
@@ -44,6 +45,12 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
           </ActionButton>
         </FilterBar>
         <Messages topic={topic} state={state} selected={selected} isFiltered={filterText.trim() !== ""} />
+        {state.matched > state.messages.length && (
+          <p className="foot soft">
+            The list and its export have the newest {count(state.messages.length)} of {count(state.matched)} messages.
+            Use a filter, or <code>pulsewire tail</code> for all of them.
+          </p>
+        )}
         {!state.isWhole && state.read > 0 && (
           <p className="row foot">
             <button type="button" onClick={() => setBack(String(entriesBack * 10))}>

@@ -24,13 +24,3 @@ export function useFeed({ topic, matches, entriesBack, isPaused }: FeedQuery): F
   }, [cluster, name, matches, entriesBack, isPaused]);
   return state;
 }
-
-/** Returns a value once it has not changed for some time. */
-export function useSettled<T>(value: T, delayMs: number): T {
-  const [settled, setSettled] = useState(value);
-  useEffect(() => {
-    const timer = setTimeout(() => setSettled(value), delayMs);
-    return () => clearTimeout(timer);
-  }, [value, delayMs]);
-  return settled;
-}

@@ -3,14 +3,19 @@ import type { StoredSchema } from "@pulsewire/client/admin";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
+import { uploadCommand } from "../cluster/changes/schema-upload.ts";
 import { useSchemas } from "../cluster/topics/use-schema.ts";
 import { ActionButton } from "../ui/action-button.tsx";
+import { Command } from "../ui/confirm.tsx";
+import { DialogButton } from "../ui/dialog-button.tsx";
+import { download } from "../ui/download.ts";
 import { time } from "../ui/format.ts";
 import { JsonEditor } from "../ui/json-editor.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useViewState } from "../views/view-state.tsx";
 import { diffLines } from "./line-diff.ts";
+import { UploadDialog } from "./upload-dialog.tsx";
 
 /** The versions of a topic's schema with their differences, and a trial of the next one. */
 export function SchemaPanel({ topic }: { topic: TopicRef }): ReactNode {
@@ -25,6 +30,11 @@ export function SchemaPanel({ topic }: { topic: TopicRef }): ReactNode {
           ) : (
             <Versions versions={versions} />
           )}
+          <div className="actions">
+            <DialogButton dialog={(close) => <UploadDialog topic={topic} onClose={close} />}>
+              Upload a file…
+            </DialogButton>
+          </div>
           <Trial key={versions.length} topic={topic} latest={versions.at(-1)} />
         </>
       )}
@@ -86,6 +96,8 @@ function Versions({ versions }: { versions: readonly StoredSchema[] }): ReactNod
 
 const TYPES = ["JSON", "AVRO", "STRING", "INT32", "INT64", "DOUBLE", "BOOLEAN", "BYTES"];
 
+const FILE = "schema.json";
+
 const EXAMPLE = { type: "record", name: "Order", fields: [{ name: "id", type: "string" }] };
 
 /** Tries whether the cluster accepts a schema as the next version, and registers it. */
@@ -127,8 +139,12 @@ function Trial({ topic, latest }: { topic: TopicRef; latest: StoredSchema | unde
             Check compatibility
           </ActionButton>
           <ActionButton action={register}>Register</ActionButton>
+          <ActionButton action={async () => download(FILE, JSON.stringify(payload(), null, 2))}>
+            Save as {FILE}
+          </ActionButton>
           <span role="status">{result}</span>
         </div>
+        <Command args={uploadCommand(topic, { main: FILE })} />
       </div>
     </section>
   );

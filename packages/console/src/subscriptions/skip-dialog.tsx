@@ -4,9 +4,10 @@ import { type ReactNode, useId, useState } from "react";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { planSkip, type SkipPlan, type SkippedEntry, skip } from "../cluster/subscriptions/skip-plan.ts";
 import { usePartition } from "../topics/partition-choice.tsx";
+import { Confirm, previewOf } from "../ui/confirm.tsx";
 import { countOf, ENTRY_HELP, entryCount, time } from "../ui/format.ts";
 import { topicView, ViewLink } from "../views/view-state.tsx";
-import { Confirm, type DialogProps, previewOf } from "./confirm.tsx";
+import type { DialogProps } from "./dialog-props.ts";
 
 /** Lists entries of the backlog of one partition, and drops exactly these. */
 export function SkipDialog({ topic, subscription, type, onClose }: DialogProps): ReactNode {

@@ -1,9 +1,11 @@
 import { type Backlog, clearBacklog, countBacklog } from "@pulsewire/workbench/subscriptions/backlog";
 import { type ReactNode, useId, useState } from "react";
 import { type Answer, useAnswer } from "../cluster/access/use-answer.ts";
+import { deleteSubscription } from "../cluster/changes/resources.ts";
 import { type SeekEffect, type SeekTarget, seek, seekEffect } from "../cluster/subscriptions/seek-effect.ts";
+import { Confirm, previewOf } from "../ui/confirm.tsx";
 import { countOf, ENTRY_HELP, entryCount } from "../ui/format.ts";
-import { Confirm, type DialogProps, previewOf } from "./confirm.tsx";
+import type { DialogProps } from "./dialog-props.ts";
 import { SkipDialog } from "./skip-dialog.tsx";
 
 type ActionsProps = Omit<DialogProps, "onClose"> & { hasBacklog: boolean };
@@ -163,7 +165,7 @@ function DeleteDialog(props: DialogProps): ReactNode {
           : previewOf(answer, lost)
       }
       verb="Delete the subscription"
-      run={isReady ? ({ admin }) => admin.subscriptions.delete(topic.name, subscription) : undefined}
+      {...(isReady && deleteSubscription(topic, subscription))}
       onClose={onClose}
     />
   );

@@ -4,10 +4,12 @@ import { type ReactNode, Suspense } from "react";
 import { currentRate } from "../cluster/topics/history.ts";
 import { consumerKey, type TopicSample, useTopic } from "../cluster/topics/use-topic.ts";
 import { type Column, DataTable } from "../ui/data-table.tsx";
+import { DialogButton } from "../ui/dialog-button.tsx";
 import { count, countOf, duration, ENTRY_HELP, entryCount, rate } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useFeatures } from "../views/page.ts";
+import { NewSubscriptionDialog } from "./new-subscription-dialog.tsx";
 import { SubscriptionActions } from "./subscription-actions.tsx";
 
 /** The subscriptions of a topic with their consumers, and the producers. */
@@ -31,6 +33,17 @@ export function SubscriptionsPanel({ topic }: { topic: TopicRef }): ReactNode {
               partitions={partitions}
             />
           ))}
+          {topic.isPersistent && (
+            <div className="actions">
+              <DialogButton
+                dialog={(close) => (
+                  <NewSubscriptionDialog topic={topic} taken={Object.keys(stats.subscriptions)} onClose={close} />
+                )}
+              >
+                New subscription…
+              </DialogButton>
+            </div>
+          )}
           <Producers producers={stats.publishers} />
         </>
       )}

@@ -3,6 +3,7 @@ import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { controlRequest, useControl } from "../cluster/access/control.ts";
 import { ActionButton } from "../ui/action-button.tsx";
 import { time } from "../ui/format.ts";
+import { JumpButton } from "./jump-button.tsx";
 
 const STEPS = [
   ["+1 s", 1000],
@@ -29,9 +30,13 @@ export function ClusterTime(): ReactNode {
       <div>
         <ActionButton action={() => change({ paused: !data.paused })}>{data.paused ? "Run" : "Pause"}</ActionButton>
         {STEPS.map(([title, advanceMs]) => (
-          <ActionButton key={title} action={() => change({ advanceMs })}>
-            {title}
-          </ActionButton>
+          <JumpButton
+            key={title}
+            title={title}
+            nowMs={data.now}
+            advanceMs={advanceMs}
+            jump={() => change({ advanceMs })}
+          />
         ))}
       </div>
     </section>

@@ -9,7 +9,8 @@ import { bytes, count, countOf, rate } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useTitle } from "../ui/use-title.ts";
-import { topicView, useViewState, ViewLink } from "../views/view-state.tsx";
+import { namespaceView, topicView, useViewState, ViewLink } from "../views/view-state.tsx";
+import { NewTopicButton } from "./new-topic-button.tsx";
 
 /** All topics of the cluster with their rates. */
 export function OverviewPage(): ReactNode {
@@ -49,6 +50,12 @@ function Overview({ namespaces }: { namespaces: readonly string[] }): ReactNode 
           value={search}
           onChange={(event) => setSearch(event.target.value)}
         />
+        {namespace !== "" && (
+          <ViewLink view={namespaceView(namespace)} className="button">
+            Namespace settings
+          </ViewLink>
+        )}
+        <NewTopicButton like={{ namespace }}>New topic…</NewTopicButton>
       </header>
       {isComplete && listed.length === 0 ? (
         <NoTopics />
@@ -74,7 +81,7 @@ function NoTopics(): ReactNode {
   ].join("\n");
   return (
     <Notice title="There are no topics yet">
-      <p>Send a message, and its topic appears here:</p>
+      <p>Create one, or send a message, and its topic appears here:</p>
       <pre>{example}</pre>
     </Notice>
   );

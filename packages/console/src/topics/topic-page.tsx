@@ -10,7 +10,8 @@ import { Sparkline } from "../ui/sparkline.tsx";
 import { useTitle } from "../ui/use-title.ts";
 import { useFeatures } from "../views/page.ts";
 import { useMarked } from "../views/settings.ts";
-import { topicView, useViewState, ViewLink } from "../views/view-state.tsx";
+import { namespaceView, topicView, useViewState, ViewLink } from "../views/view-state.tsx";
+import { NewTopicButton } from "./new-topic-button.tsx";
 
 /** A topic with its rates, and one of its panels. */
 export function TopicPage(): ReactNode {
@@ -28,10 +29,16 @@ export function TopicPage(): ReactNode {
 function Topic({ topic }: { topic: TopicRef }): ReactNode {
   useTitle(topic.localName);
   const answer = useTopic(topic);
+  const { panel } = useParams({ strict: false }) as { panel?: string };
+  const creation = (
+    <NewTopicButton like={topic} panel={panel}>
+      Create this topic…
+    </NewTopicButton>
+  );
   return (
     <>
       <TopicHeader topic={topic} partitions={answer.data?.partitions ?? 0} />
-      <Loaded answer={answer} what={`The topic ${topic.localName}`}>
+      <Loaded answer={answer} what={`The topic ${topic.localName}`} remedy={creation}>
         {(state) => (
           <>
             <Figures state={state} />
@@ -59,7 +66,9 @@ function TopicHeader({ topic, partitions }: { topic: TopicRef; partitions: numbe
       >
         {isFavourite ? "★" : "☆"}
       </button>
-      <span className="pill">{topic.namespace}</span>
+      <ViewLink view={namespaceView(topic.namespace)} className="pill" title="Settings of the namespace">
+        {topic.namespace}
+      </ViewLink>
       {partitions > 0 && <span className="pill">{countOf(partitions, "partition")}</span>}
       {!topic.isPersistent && <span className="pill">not stored</span>}
       <span className="space" />

@@ -13,6 +13,7 @@ export function Dialog({ title, onClose, children }: DialogProps): ReactNode {
   useEffect(() => {
     const { current } = dialog;
     current?.showModal();
+    current?.querySelector<HTMLElement>("[data-first]")?.focus();
     return () => current?.close();
   }, []);
   return (

@@ -8,13 +8,15 @@ interface LoadedProps<T> {
   answer: Answer<T>;
   /** What is loaded, such as `The topic orders`. */
   what: string;
+  /** What to offer if it does not exist. */
+  remedy?: ReactNode;
   children: (data: T) => ReactNode;
 }
 
 /**
  * Shows an answer of the cluster, or why there is none. If the cluster stops responding, keeps showing the last answer.
  */
-export function Loaded<T>({ answer: { data, error }, what, children }: LoadedProps<T>): ReactNode {
+export function Loaded<T>({ answer: { data, error }, what, remedy, children }: LoadedProps<T>): ReactNode {
   const problem = error === null ? undefined : problemOf(error);
   if (data !== undefined && (problem === undefined || problem.kind === "gone")) return children(data);
   switch (problem?.kind) {
@@ -33,6 +35,7 @@ export function Loaded<T>({ answer: { data, error }, what, children }: LoadedPro
       return (
         <Notice title={`${what} does not exist`}>
           <p>It may have been deleted. This page shows it as soon as it exists.</p>
+          {remedy}
         </Notice>
       );
     case "gone":

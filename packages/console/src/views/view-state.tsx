@@ -51,6 +51,11 @@ export function topicView(topic: TopicRef, panel = "subscriptions", state: ViewS
   return { path: `/topic/${panel}`, state: { topic: shortName(topic), ...state } };
 }
 
+/** Returns the view of a namespace's settings. */
+export function namespaceView(namespace: string): View {
+  return { path: "/namespace", state: { namespace } };
+}
+
 interface ViewLinkProps {
   view: View;
   children: ReactNode;

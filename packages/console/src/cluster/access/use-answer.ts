@@ -37,3 +37,12 @@ export function useAnswer<T>(
     },
   });
 }
+
+/** The answers that a change of the cluster can outdate. */
+const CHANGING = ["tenants", "namespaces", "topics", "topic", "schemas", "policies"];
+
+/** Returns the function that asks for the shown answers again, after the page has changed the cluster. */
+export function useRefresh(): () => void {
+  const cache = useQueryClient();
+  return () => void cache.invalidateQueries({ predicate: ({ queryKey }) => CHANGING.includes(String(queryKey[0])) });
+}

@@ -32,6 +32,8 @@ export interface FeedState {
   readonly messages: readonly SeenMessage[];
   /** The number of messages that have been read. */
   readonly read: number;
+  /** The number of those that match the filter. A page keeps only the newest. */
+  readonly matched: number;
   /** Whether the stored messages have begun to arrive, or there are none. */
   readonly isOpen: boolean;
   /** Whether the feed began with the first message of the topic. */
@@ -40,7 +42,14 @@ export interface FeedState {
   readonly error: unknown;
 }
 
-export const EMPTY_FEED: FeedState = { messages: [], read: 0, isOpen: false, isWhole: false, error: undefined };
+export const EMPTY_FEED: FeedState = {
+  messages: [],
+  read: 0,
+  matched: 0,
+  isOpen: false,
+  isWhole: false,
+  error: undefined,
+};
 
 /**
  * Reads a topic with temporary subscriptions, which consume nothing: first the latest stored messages, then new ones as they
@@ -54,6 +63,7 @@ export class MessageFeed {
   #state: FeedState = { ...EMPTY_FEED, isWhole: true };
   #arrived: SeenMessage[] = [];
   #read = 0;
+  #matched = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(cluster: Cluster, options: FeedOptions) {
@@ -149,7 +159,10 @@ export class MessageFeed {
 
   #add(message: SeenMessage): void {
     this.#read++;
-    if (this.#options.matches(message)) this.#arrived.push(message);
+    if (this.#options.matches(message)) {
+      this.#matched++;
+      this.#arrived.push(message);
+    }
     if (this.#arrived.length > MESSAGES_MAX * 2) this.#arrived = newest(this.#arrived);
     this.#timer ??= setTimeout(() => this.#change({ isOpen: true }), COLLECTING_MS);
   }
@@ -161,7 +174,7 @@ export class MessageFeed {
     const messages =
       this.#arrived.length === 0 ? this.#state.messages : newest([...this.#arrived, ...this.#state.messages]);
     this.#arrived = [];
-    this.#state = { ...this.#state, messages, read: this.#read, ...part };
+    this.#state = { ...this.#state, messages, read: this.#read, matched: this.#matched, ...part };
     this.#options.onChange(this.#state);
   }
 }

@@ -4,7 +4,6 @@ import {
   entriesIn,
   entriesOf,
   entriesUpTo,
-  type LedgerSize,
   ledgerSizes,
   openRuns,
   parsePosition,
@@ -39,7 +38,7 @@ export async function seekEffect(
       const sizes = ledgerSizes(stats);
       const cursor = cursorOf(stats.cursors, subscription);
       if (cursor === undefined) return { again: 0, skipped: 0, kept: 0 };
-      const before = await targetOf(admin, name, stats, sizes, target);
+      const before = await entriesBefore(admin, name, stats, target);
       const runs = openRuns(sizes, cursor);
       const skipped = entriesIn(runs, before);
       const kept = entriesIn(runs) - skipped;
@@ -64,14 +63,14 @@ export async function seek(
 }
 
 /** Resolves with the number of entries before the target. */
-async function targetOf(
+export async function entriesBefore(
   admin: Cluster["admin"],
   name: string,
   stats: InternalStats,
-  sizes: readonly LedgerSize[],
   target: SeekTarget,
 ): Promise<number> {
   if (target === "earliest") return 0;
+  const sizes = ledgerSizes(stats);
   const all = entriesOf(sizes);
   if (target === "latest" || all === 0) return all;
   const first = await admin.topics.messageIdByTime(name, target);

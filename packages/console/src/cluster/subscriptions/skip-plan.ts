@@ -59,11 +59,16 @@ export async function planSkip(cluster: Cluster, request: SkipRequest): Promise<
   const entries = Math.min(request.entries, entriesIn(runs) - older);
   if (older > 0 && entries > LISTED_MAX) throw new TypeError(`Skip at most ${LISTED_MAX} entries if older ones stay`);
   const positions = Array.from({ length: Math.min(entries, LISTED_MAX) }, (_, nth) => at(nth) as Position);
-  const listed = await Promise.all(positions.map((position) => describe(cluster, name, position)));
+  const listed = await Promise.all(positions.map((position) => describeEntry(cluster, name, position)));
   return { name, subscription, entries, listed, last: at(entries - 1), keepsOlder: older > 0 };
 }
 
-async function describe({ origin, headers: asked }: Cluster, name: string, position: Position): Promise<SkippedEntry> {
+/** Reads what the cluster says about an entry, without its payload. */
+export async function describeEntry(
+  { origin, headers: asked }: Cluster,
+  name: string,
+  position: Position,
+): Promise<SkippedEntry> {
   const path = `${adminPath(name)}/ledger/${position.ledgerId}/entry/${position.entryId}`;
   const { ok, headers, body } = await fetch(`${origin}${path}`, { headers: asked });
   await body?.cancel();

@@ -1,4 +1,4 @@
-import type { TopicStats } from "@pulsewire/client/admin";
+import type { PartitionedTopicStats, TopicStats } from "@pulsewire/client/admin";
 import { CONSOLE_SUBSCRIPTION, RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
@@ -63,9 +63,17 @@ export function useTopic(topic: TopicRef, everyMs = 1000): Answer<TopicState> {
   return useAnswer<TopicState>(
     ["topic", topic.name],
     async (cluster, signal, before) => {
-      const partitions = before?.partitions ?? (await cluster.admin.topics.partitions(topic.name, { signal }));
-      const stats = await statsOf(cluster, topic, partitions > 0, signal);
-      return { stats, partitions, history: withSample(before?.history ?? [], sampleOf(stats)) };
+      const read = async (known: number): Promise<TopicState> => {
+        const stats = await statsOf(cluster, topic, known > 0, signal);
+        // Partitions can have been added since.
+        const partitions = (stats as Partial<PartitionedTopicStats>).metadata?.partitions ?? known;
+        return { stats, partitions, history: withSample(before?.history ?? [], sampleOf(stats)) };
+      };
+      const lookUp = async (): Promise<TopicState> =>
+        read(await cluster.admin.topics.partitions(topic.name, { signal }));
+      if (before === undefined) return lookUp();
+      // The topic can have been deleted and created again, with or without partitions.
+      return read(before.partitions).catch((error) => (error.status === 404 ? lookUp() : Promise.reject(error)));
     },
     { everyMs },
   );

@@ -10,11 +10,12 @@ const TENANTS_AT_ONCE = 20;
 /** Number of topics above which a list is requested less often, because it is large. */
 const LARGE = 2000;
 
-async function namespacesOf({ admin }: Cluster, signal: AbortSignal): Promise<string[]> {
-  const tenants = await admin.tenants.list({ signal });
+export async function namespacesOf({ admin }: Cluster, signal?: AbortSignal): Promise<string[]> {
+  const options = signal && { signal };
+  const tenants = await admin.tenants.list(options);
   const found: string[] = [];
   for (let i = 0; i < tenants.length; i += TENANTS_AT_ONCE) {
-    const lists = tenants.slice(i, i + TENANTS_AT_ONCE).map((tenant) => admin.namespaces.list(tenant, { signal }));
+    const lists = tenants.slice(i, i + TENANTS_AT_ONCE).map((tenant) => admin.namespaces.list(tenant, options));
     found.push(...(await Promise.all(lists)).flat());
   }
   return found.sort();
@@ -25,8 +26,8 @@ export function useNamespaces(): Answer<string[]> {
   return useAnswer(["namespaces"], namespacesOf, { everyMs: 10_000 });
 }
 
-async function topicsOf({ admin }: Cluster, namespace: string, signal: AbortSignal): Promise<ListedTopic[]> {
-  const options = { signal };
+export async function topicsOf({ admin }: Cluster, namespace: string, signal?: AbortSignal): Promise<ListedTopic[]> {
+  const options = signal && { signal };
   const [stored, partitioned, passing, passingPartitioned] = await Promise.all([
     admin.topics.list(namespace, "persistent", options),
     admin.topics.listPartitioned(namespace, "persistent", options),

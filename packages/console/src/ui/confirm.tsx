@@ -1,39 +1,36 @@
-import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
 import type { Cluster } from "../cluster/access/cluster.ts";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { problemOf } from "../cluster/access/problem.ts";
-import type { Answer } from "../cluster/access/use-answer.ts";
-import { ActionButton } from "../ui/action-button.tsx";
-import { Dialog } from "../ui/dialog.tsx";
-
-/** The subscription that a dialog changes. */
-export interface DialogProps {
-  topic: TopicRef;
-  partitions: number;
-  subscription: string;
-  /** The type of the subscription, such as `Shared`. */
-  type: string;
-  hasConsumers: boolean;
-  onClose: () => void;
-}
+import { type Answer, useRefresh } from "../cluster/access/use-answer.ts";
+import { commandLine } from "../cluster/changes/change.ts";
+import { ActionButton } from "./action-button.tsx";
+import { CopyButton } from "./copy-button.tsx";
+import { Dialog } from "./dialog.tsx";
 
 interface ConfirmProps {
   title: string;
   effect: ReactNode;
   verb: string;
   /** Undefined until the effect is known, which disables the button. */
-  run: ((cluster: Cluster) => Promise<void>) | undefined;
+  run?: ((cluster: Cluster) => Promise<void>) | undefined;
+  /** The arguments of the command that does the same. */
+  command?: readonly string[] | undefined;
+  /** Called after the action has succeeded. */
+  onDone?: () => void;
   onClose: () => void;
   children?: ReactNode;
 }
 
 /** Says what an action does, and runs it once the user confirms it. */
-export function Confirm({ title, effect, verb, run, onClose, children }: ConfirmProps): ReactNode {
+export function Confirm({ title, effect, verb, run, command, onDone, onClose, children }: ConfirmProps): ReactNode {
   const cluster = useCluster();
+  const refresh = useRefresh();
   const act = async (): Promise<void> => {
     await run?.(cluster);
     onClose();
+    onDone?.();
+    refresh();
   };
   return (
     <Dialog title={title} onClose={onClose}>
@@ -41,6 +38,7 @@ export function Confirm({ title, effect, verb, run, onClose, children }: Confirm
       <p className="effect" aria-live="polite">
         {effect}
       </p>
+      {command !== undefined && <Command args={command} />}
       <div className="row end">
         <button type="button" onClick={onClose}>
           Cancel
@@ -50,6 +48,19 @@ export function Confirm({ title, effect, verb, run, onClose, children }: Confirm
         </ActionButton>
       </div>
     </Dialog>
+  );
+}
+
+/** The command that does the same as a form. */
+export function Command({ args }: { args: readonly string[] }): ReactNode {
+  const { origin, headers } = useCluster();
+  const line = commandLine(args, origin);
+  return (
+    <div className="command">
+      <span className="soft">In a terminal{"authorization" in headers && ", with your token in PULSEWIRE_TOKEN"}</span>
+      <CopyButton text={() => line}>Copy command</CopyButton>
+      <pre>{line}</pre>
+    </div>
   );
 }
 

@@ -1,0 +1,34 @@
+import type { Cluster } from "../access/cluster.ts";
+
+/** A change of the cluster, and the command that does the same. */
+export interface Change {
+  /** The arguments of `pulsewire`, without the address of the cluster. */
+  readonly command: readonly string[];
+  run(cluster: Cluster): Promise<void>;
+}
+
+/** Returns the arguments of `pulsewire admin`. The name comes last, where it cannot be taken for an option. */
+export function adminCommand(group: string, action: string, name: string, ...options: readonly string[]): string[] {
+  return ["admin", group, action, ...options, ...(name.startsWith("-") ? ["--"] : []), name];
+}
+
+/** Returns a command line for the cluster at an address. It contains no credentials. */
+export function commandLine([name = "", ...rest]: readonly string[], adminUrl: string): string {
+  const address = ["--admin-url", adminUrl];
+  const args = name === "admin" ? [...address, ...rest] : [...rest, ...address];
+  return ["pulsewire", name, ...args].map(quoted).join(" ");
+}
+
+/** Characters that a terminal would act on when they are pasted, or that a reader cannot see. */
+const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u;
+
+/** Returns a text as one word of bash and zsh. */
+function quoted(text: string): string {
+  if (/^[\w./:-][\w./:=,-]*$/.test(text)) return text;
+  if (!INVISIBLE.test(text)) return `'${text.replaceAll("'", "'\\''")}'`;
+  const escaped = Array.from(new TextEncoder().encode(text), (byte) => {
+    const character = String.fromCharCode(byte);
+    return /[\w ./:=-]/.test(character) ? character : `\\${byte.toString(8).padStart(3, "0")}`;
+  });
+  return `$'${escaped.join("")}'`;
+}

@@ -1,0 +1,115 @@
+/** Measures what topics contain, for the previews of changes that can lose it. */
+import type { InternalStats, TopicStats } from "@pulsewire/client/admin";
+import { CONSOLE_SUBSCRIPTION, RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
+import { entriesIn, entriesOf, ledgerSizes, openRuns, type Run } from "@pulsewire/workbench/topics/positions";
+import { isSystemTopic, partitionNames, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
+import type { Cluster } from "../access/cluster.ts";
+import { entriesBefore } from "../subscriptions/seek-effect.ts";
+import { topicsOf } from "../topics/use-topics.ts";
+
+/** Maximum number of topics and partitions that a preview examines. Each makes a broker load the topic. */
+export const EXAMINED_MAX = 200;
+const AT_ONCE = 10;
+
+/** A topic without partitions, or one partition. */
+export interface Part {
+  readonly name: string;
+  readonly stats: TopicStats;
+  /** Undefined for a topic that stores nothing. */
+  readonly stored: InternalStats | undefined;
+}
+
+/** Resolves with the topics of namespaces, apart from the cluster's own. */
+export async function usersTopics(cluster: Cluster, namespaces: readonly string[]): Promise<TopicRef[]> {
+  const lists = await inTurns(namespaces, (namespace) => topicsOf(cluster, namespace));
+  return lists.flat().filter((topic) => !isSystemTopic(topic));
+}
+
+/** Resolves with the parts of topics, or with `undefined` if there are too many to examine. */
+export async function partsOf({ admin }: Cluster, topics: readonly TopicRef[]): Promise<Part[] | undefined> {
+  if (topics.length > EXAMINED_MAX) return undefined;
+  const named = await inTurns(topics, async (topic) => {
+    const partitions = await admin.topics.partitions(topic.name).catch(unlessMissing);
+    return partitions === undefined ? [] : partitionNames(topic, partitions);
+  });
+  if (named.flat().length > EXAMINED_MAX) return undefined;
+  const partOf = async (name: string): Promise<Part> => ({
+    name,
+    stats: await admin.topics.stats(name),
+    stored: name.startsWith("persistent:") ? await admin.topics.internalStats(name) : undefined,
+  });
+  const parts = await inTurns(named.flat(), (name) => partOf(name).catch(unlessMissing));
+  return parts.filter((part) => part !== undefined);
+}
+
+/** Brokers delete unused topics and partitions at any time. */
+function unlessMissing(error: { status?: number }): undefined {
+  if (error.status !== 404) throw error;
+}
+
+/** Maps items, with a limited number of requests at the same time. */
+export async function inTurns<T, R>(items: readonly T[], map: (item: T) => Promise<R>): Promise<R[]> {
+  const results: R[] = [];
+  for (let i = 0; i < items.length; i += AT_ONCE) {
+    results.push(...(await Promise.all(items.slice(i, i + AT_ONCE).map(map))));
+  }
+  return results;
+}
+
+export const sumOf = <T>(items: readonly T[], of: (item: T) => number): number =>
+  items.reduce((sum, item) => sum + of(item), 0);
+
+export const storedEntries = ({ stored }: Part): number => (stored ? entriesOf(ledgerSizes(stored)) : 0);
+
+/** Returns the unacknowledged entries of each durable subscription. */
+export function backlogsOf({ stats, stored }: Part): Run[][] {
+  if (stored === undefined) return [];
+  return Object.entries(stored.cursors)
+    .filter(([name]) => Object.hasOwn(stats.subscriptions, name) && stats.subscriptions[name]?.isDurable !== false)
+    .filter(([name]) => name !== "__compaction")
+    .map(([, cursor]) => openRuns(ledgerSizes(stored), cursor));
+}
+
+/** Resolves with the number of stored entries that were published before a time. */
+export async function entriesOlder({ admin }: Cluster, { name, stored }: Part, timeMs: number): Promise<number> {
+  return stored === undefined || timeMs <= 0 ? 0 : entriesBefore(admin, name, stored, timeMs);
+}
+
+/** Resolves with the unacknowledged entries from before a time. An entry counts once for each subscription. */
+export async function backlogOlder(cluster: Cluster, parts: readonly Part[], timeMs: number): Promise<number> {
+  const counts = await inTurns(parts, async (part) => {
+    const backlogs = backlogsOf(part).filter((runs) => runs.length > 0);
+    const older = backlogs.length === 0 ? 0 : await entriesOlder(cluster, part, timeMs);
+    return sumOf(backlogs, (runs) => entriesIn(runs, older));
+  });
+  return sumOf(counts, (count) => count);
+}
+
+/** What is lost with topics. */
+export interface Contents {
+  readonly entries: number;
+  readonly bytes: number;
+  readonly subscriptions: number;
+  /** The unacknowledged entries. An entry counts once for each subscription. */
+  readonly backlog: number;
+  /** Whether producers, consumers or readers are connected. */
+  readonly hasClients: boolean;
+}
+
+export function contentsOf(parts: readonly Part[]): Contents {
+  const subscriptions = parts.flatMap(({ name, stats }) =>
+    Object.keys(stats.subscriptions)
+      .filter((own) => own === RETURNED || !own.startsWith(CONSOLE_SUBSCRIPTION))
+      .map((own) => JSON.stringify([wholeName(name), own])),
+  );
+  return {
+    entries: sumOf(parts, storedEntries),
+    bytes: sumOf(parts, ({ stats }) => stats.storageSize),
+    subscriptions: new Set(subscriptions).size,
+    backlog: sumOf(parts.flatMap(backlogsOf), (runs) => entriesIn(runs)),
+    hasClients: parts.some(
+      ({ stats }) =>
+        stats.publishers.length > 0 || Object.values(stats.subscriptions).some(({ consumers }) => consumers.length > 0),
+    ),
+  };
+}

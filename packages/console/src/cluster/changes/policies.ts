@@ -1,0 +1,213 @@
+/** Reads and changes the policies that the console edits, at each level that can set them. */
+import type { BacklogQuota, RetentionPolicies } from "@pulsewire/client/admin";
+import { adminPath, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import type { Cluster } from "../access/cluster.ts";
+import { adminCommand, type Change } from "./change.ts";
+
+export interface PolicyValues {
+  readonly retention: RetentionPolicies;
+  /** In seconds. 0 means that messages do not expire. */
+  readonly ttl: number;
+  readonly deduplication: boolean;
+  readonly sizeQuota: BacklogQuota;
+  readonly ageQuota: BacklogQuota;
+}
+
+export type PolicyName = keyof PolicyValues;
+
+/** The values that one level sets. */
+export type LevelValues = { readonly [P in PolicyName]?: PolicyValues[P] | undefined };
+
+/** The first level that sets a policy wins. `global` is a topic's policy that is replicated to all its clusters. */
+export const LEVELS = ["topic", "global", "namespace", "broker"] as const;
+export type Level = (typeof LEVELS)[number];
+
+/** A namespace, or one of its topics. */
+export interface Scope {
+  readonly namespace: string;
+  readonly topic?: TopicRef | undefined;
+}
+
+export interface PolicyLevels extends Readonly<Record<Level, LevelValues>> {
+  /** Whether the cluster has turned off the policies of topics. */
+  readonly lacksTopicPolicies: boolean;
+}
+
+/** The value that applies. Undefined if it is the broker's, which only super users can read. */
+export interface Applied<P extends PolicyName> {
+  readonly level: Level;
+  readonly value: PolicyValues[P] | undefined;
+}
+
+export const ownLevel = ({ topic }: Scope): Level => (topic === undefined ? "namespace" : "topic");
+
+/** Returns the value that applies, or the one that would apply `without` a level. */
+export function appliedPolicy<P extends PolicyName>(levels: PolicyLevels, policy: P, without?: Level): Applied<P> {
+  const level = LEVELS.find((own) => own !== without && levels[own][policy] !== undefined) ?? "broker";
+  return { level, value: levels[level][policy] as PolicyValues[P] | undefined };
+}
+
+/** Resolves with the settings of a broker, or with none if the role may not read them. */
+export async function brokerSettings({ admin }: Cluster): Promise<Readonly<Record<string, string | undefined>>> {
+  return admin.request<Record<string, string>>("GET", "/admin/v2/brokers/configuration/runtime").catch((error) => {
+    if (![401, 403, 404].includes(error.status)) throw error;
+    return {};
+  });
+}
+
+export async function readPolicies(cluster: Cluster, { namespace, topic }: Scope): Promise<PolicyLevels> {
+  const [ofNamespace, settings, ofTopic] = await Promise.all([
+    namespaceValues(cluster, namespace),
+    brokerSettings(cluster),
+    topic && topicLevels(cluster, topic),
+  ]);
+  return {
+    ...{ topic: {}, global: {}, ...ofTopic },
+    namespace: ofNamespace,
+    broker: brokerValues(settings),
+    lacksTopicPolicies: topic !== undefined && ofTopic === undefined,
+  };
+}
+
+/** Resolves with `undefined` if the cluster has turned off the policies of topics. */
+export async function topicLevels(
+  cluster: Cluster,
+  topic: TopicRef,
+  policies: readonly PolicyName[] = Object.keys(ROUTES) as PolicyName[],
+): Promise<Pick<PolicyLevels, "topic" | "global"> | undefined> {
+  const valuesOf = async (isGlobal: boolean): Promise<LevelValues> =>
+    Object.fromEntries(
+      await Promise.all(policies.map(async (name) => [name, await topicValue(cluster, topic, name, isGlobal)])),
+    );
+  try {
+    const [own, global] = await Promise.all([valuesOf(false), valuesOf(true)]);
+    return { topic: own, global };
+  } catch (error) {
+    if ((error as { status?: number }).status === 405) return undefined;
+    throw error;
+  }
+}
+
+type Quotas = Readonly<Record<string, BacklogQuota | undefined>>;
+
+async function topicValue({ admin }: Cluster, { name }: TopicRef, policy: PolicyName, isGlobal: boolean) {
+  const { ofTopic, quotaType } = ROUTES[policy];
+  const path = `${adminPath(name)}/${quotaType === undefined ? ofTopic : "backlogQuotaMap"}`;
+  const answer = await admin.request("GET", path, { query: { isGlobal } });
+  return (quotaType === undefined ? answer : (answer as Quotas | undefined)?.[quotaType]) ?? undefined;
+}
+
+async function namespaceValues({ admin }: Cluster, namespace: string): Promise<LevelValues> {
+  const policies = await admin.namespaces.get(namespace);
+  const quotas = (policies.backlog_quota_map ?? {}) as Quotas;
+  return {
+    retention: policies.retention_policies ?? undefined,
+    ttl: (policies.message_ttl_in_seconds ?? undefined) as number | undefined,
+    deduplication: (policies.deduplicationEnabled ?? undefined) as boolean | undefined,
+    sizeQuota: quotas.destination_storage,
+    ageQuota: quotas.message_age,
+  };
+}
+
+function brokerValues(settings: Readonly<Record<string, string | undefined>>): LevelValues {
+  if (Object.keys(settings).length === 0) return {};
+  const number = (name: string, otherwise: number): number => Number(settings[name] ?? otherwise);
+  const gigabytes = number("backlogQuotaDefaultLimitGB", -1);
+  const quota = {
+    limitSize: gigabytes > 0 ? Math.trunc(gigabytes * 2 ** 30) : number("backlogQuotaDefaultLimitBytes", -1),
+    limitTime: number("backlogQuotaDefaultLimitSecond", -1),
+    policy: (settings.backlogQuotaDefaultRetentionPolicy ?? "producer_request_hold") as BacklogQuota["policy"],
+  };
+  return {
+    retention: {
+      retentionTimeInMinutes: number("defaultRetentionTimeInMinutes", 0),
+      retentionSizeInMB: number("defaultRetentionSizeInMB", 0),
+    },
+    ttl: number("ttlDurationDefaultInSeconds", 0),
+    deduplication: String(settings.brokerDeduplicationEnabled) === "true",
+    sizeQuota: quota,
+    ageQuota: quota,
+  };
+}
+
+interface Route<T> {
+  /** The name in the subcommands `set-…` and `remove-…`. */
+  readonly command: string;
+  readonly ofNamespace: string;
+  readonly ofTopic: string;
+  readonly quotaType?: string;
+  optionsOf(value: T, isTopic: boolean): string[];
+}
+
+const QUOTA = { command: "backlog-quota", ofNamespace: "backlogQuota", ofTopic: "backlogQuota" };
+const withUnit = (value: number, unit: string): string => (value > 0 ? `${value}${unit}` : `${value}`);
+
+const ROUTES: { readonly [P in PolicyName]: Route<PolicyValues[P]> } = {
+  retention: {
+    ...{ command: "retention", ofNamespace: "retention", ofTopic: "retention" },
+    optionsOf: ({ retentionTimeInMinutes: minutes, retentionSizeInMB: megabytes }) => [
+      `--time=${withUnit(minutes, "m")}`,
+      `--size=${withUnit(megabytes, "M")}`,
+    ],
+  },
+  ttl: {
+    ...{ command: "message-ttl", ofNamespace: "messageTTL", ofTopic: "messageTTL" },
+    optionsOf: (seconds, isTopic) => [`${isTopic ? "--ttl" : "--messageTTL"}=${withUnit(seconds, "s")}`],
+  },
+  deduplication: {
+    ...{ command: "deduplication", ofNamespace: "deduplication", ofTopic: "deduplicationEnabled" },
+    optionsOf: (isOn) => [isOn ? "--enable" : "--disable"],
+  },
+  sizeQuota: {
+    ...QUOTA,
+    quotaType: "destination_storage",
+    optionsOf: ({ limitSize, policy }) => [`--limit=${limitSize}`, `--policy=${policy}`],
+  },
+  ageQuota: {
+    ...QUOTA,
+    quotaType: "message_age",
+    optionsOf: ({ limitTime, policy }) => [`--limitTime=${withUnit(limitTime, "s")}`, `--policy=${policy}`],
+  },
+};
+
+/** Returns the change that sets the own value of a namespace or topic. The value `undefined` removes it. */
+export function changePolicy<P extends PolicyName>(
+  scope: Scope,
+  policy: P,
+  value: PolicyValues[P] | undefined,
+): Change {
+  const { namespace, topic } = scope;
+  const { command, ofNamespace, ofTopic, quotaType, optionsOf } = ROUTES[policy];
+  const path = topic ? `${adminPath(topic.name)}/${ofTopic}` : `/admin/v2/namespaces/${namespace}/${ofNamespace}`;
+  const query = { backlogQuotaType: quotaType };
+  const given = topic && policy === "ttl" ? { query: { messageTTL: value as number } } : { query, body: value };
+  return {
+    command: adminCommand(
+      topic ? "topicPolicies" : "namespaces",
+      `${value === undefined ? "remove" : "set"}-${command}`,
+      topic?.name ?? namespace,
+      ...(quotaType === undefined ? [] : [`--type=${quotaType}`]),
+      ...(value === undefined ? [] : optionsOf(value, topic !== undefined)),
+    ),
+    async run(cluster) {
+      if (value === undefined) await cluster.admin.request("DELETE", path, { query });
+      else await cluster.admin.request("POST", path, given);
+      if (topic !== undefined) await arrival(cluster, topic, policy, value);
+    },
+  };
+}
+
+const ARRIVAL_CHECKS = 50;
+const ARRIVAL_PAUSE_MS = 200;
+
+/** Waits until the broker reports a topic's new policy, which reaches it through a system topic. */
+async function arrival(cluster: Cluster, topic: TopicRef, policy: PolicyName, value: unknown): Promise<void> {
+  for (let check = 0; check < ARRIVAL_CHECKS; check++) {
+    const now = await topicValue(cluster, topic, policy, false);
+    const isRecord = typeof value === "object" && typeof now === "object";
+    if (isRecord ? Object.entries(value as object).every(([key, own]) => Reflect.get(now, key) === own) : now === value)
+      return;
+    await new Promise((resolve) => setTimeout(resolve, ARRIVAL_PAUSE_MS));
+  }
+  throw new Error("The cluster has accepted the change, but does not report it yet. Look again in a moment.");
+}

@@ -1,0 +1,51 @@
+import {
+  appliedPolicy,
+  type LevelValues,
+  ownLevel,
+  type PolicyLevels,
+  type PolicyName,
+  type PolicyValues,
+  type Scope,
+} from "./policies.ts";
+
+const INT_MAX = 2 ** 31 - 1;
+const isLimit = (value: number, least: number, most: number): boolean =>
+  Number.isInteger(value) && value >= least && value <= most;
+
+const NOT_WHOLE = "Enter a whole number that is not negative.";
+
+/** Returns why Pulsar would reject a value, or misread it. */
+export function mistakeInPolicy<P extends PolicyName>(
+  scope: Scope,
+  levels: PolicyLevels,
+  policy: P,
+  value: PolicyValues[P],
+): string | undefined {
+  const { retention, ttl, sizeQuota, ageQuota }: LevelValues = { [policy]: value };
+  const times = [retention?.retentionTimeInMinutes, ttl, ageQuota?.limitTime].filter((own) => own !== undefined);
+  const sizes = [retention && retention.retentionSizeInMB * 2 ** 20, sizeQuota?.limitSize];
+  if ([...times, ...sizes].some(Number.isNaN)) return NOT_WHOLE;
+  if (times.some((time) => !isLimit(time, -1, INT_MAX))) return "The time is too long. Choose “unlimited”.";
+  if (sizes.some((size = 0) => !Number.isSafeInteger(size))) return "The size is too large. Choose “unlimited”.";
+  if (retention && (retention.retentionTimeInMinutes === 0) !== (retention.retentionSizeInMB === 0)) {
+    return "Only one limit is 0. Set both to 0 to keep nothing, or choose “unlimited” to ignore one.";
+  }
+  return conflictOf(scope, { ...levels, [ownLevel(scope)]: { ...levels[ownLevel(scope)], [policy]: value } }, policy);
+}
+
+/** Pulsar requires a quota to be below the retention. It does not compare the age quota of a namespace. */
+function conflictOf({ topic }: Scope, levels: PolicyLevels, changed: PolicyName): string | undefined {
+  const set = <P extends PolicyName>(policy: P): PolicyValues[P] | undefined => {
+    const { level, value } = appliedPolicy(levels, policy, "global");
+    return level === "broker" ? undefined : value;
+  };
+  const isAffected = (quota: PolicyName): boolean => changed === quota || changed === "retention";
+  const { retentionSizeInMB: megabytes = 0, retentionTimeInMinutes: minutes = 0 } = set("retention") ?? {};
+  if (isAffected("sizeQuota") && megabytes > 0 && (set("sizeQuota")?.limitSize ?? -1) >= megabytes * 2 ** 20) {
+    return "Pulsar requires the size of the retention to be larger than the quota for the backlog's size.";
+  }
+  if (topic && isAffected("ageQuota") && minutes > 0 && (set("ageQuota")?.limitTime ?? -1) >= minutes * 60) {
+    return "Pulsar requires the time of the retention to be longer than the quota for the backlog's age.";
+  }
+  return undefined;
+}

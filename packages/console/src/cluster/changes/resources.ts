@@ -1,0 +1,104 @@
+/** Creates and deletes tenants, namespaces, topics and subscriptions. */
+import { CONSOLE_SUBSCRIPTION } from "@pulsewire/workbench/topics/own-subscriptions";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { adminCommand, type Change } from "./change.ts";
+
+/** Returns what is wrong with the name of a new tenant or namespace. */
+export function mistakeInName(name: string, taken: readonly string[]): string | undefined {
+  if (name === "") return "Enter a name.";
+  if (!/^[-=:.\w]+$/.test(name) || /^\.\.?$/.test(name)) return "A name consists of letters, digits and - = : . _";
+  return taken.includes(name) ? `${name} already exists.` : undefined;
+}
+
+/** Returns what is wrong with the last part of a new topic's name. */
+export function mistakeInTopic(name: string, partitions: number, taken: readonly string[]): string | undefined {
+  if (name === "") return "Enter a name.";
+  if (name.includes("/") || /^\.\.?$/.test(name)) return "The name of a topic cannot be . or .., or contain a slash.";
+  if (name.startsWith("__")) return "Names that start with __ belong to the cluster's own topics.";
+  if (/-partition-\d+$/.test(name) || (partitions > 0 && name.includes("-partition-"))) {
+    return "Only partitions have -partition- in their names.";
+  }
+  return taken.includes(name) ? `${name} already exists.` : undefined;
+}
+
+/** Guards against a typing error: a broker creates all partitions at once, and none can be removed. */
+const PARTITIONS_MAX = 10_000;
+
+export function mistakeInPartitions(partitions: number, least: number): string | undefined {
+  if (Number.isInteger(partitions) && partitions >= least && partitions <= PARTITIONS_MAX) return undefined;
+  return `Enter a number of partitions from ${least} to 10,000.`;
+}
+
+export function mistakeInSubscription(name: string, taken: readonly string[]): string | undefined {
+  if (name === "") return "Enter a name.";
+  if (name.startsWith(CONSOLE_SUBSCRIPTION)) return `Names that start with ${CONSOLE_SUBSCRIPTION} are reserved.`;
+  return taken.includes(name) ? `${name} already exists.` : undefined;
+}
+
+const forced = (force: boolean): string[] => (force ? ["--force"] : []);
+
+export function createTenant(name: string, adminRoles: readonly string[], allowedClusters: readonly string[]): Change {
+  const roles = adminRoles.length === 0 ? [] : [`--admin-roles=${adminRoles.join(",")}`];
+  return {
+    command: adminCommand("tenants", "create", name, ...roles, `--allowed-clusters=${allowedClusters.join(",")}`),
+    run: ({ admin }) => admin.tenants.create(name, { adminRoles, allowedClusters }),
+  };
+}
+
+export function deleteTenant(name: string, force: boolean): Change {
+  return {
+    command: adminCommand("tenants", "delete", name, ...forced(force)),
+    run: ({ admin }) => admin.tenants.delete(name, { force }),
+  };
+}
+
+export function createNamespace(name: string): Change {
+  return { command: adminCommand("namespaces", "create", name), run: ({ admin }) => admin.namespaces.create(name) };
+}
+
+export function deleteNamespace(name: string, force: boolean): Change {
+  return {
+    command: adminCommand("namespaces", "delete", name, ...forced(force)),
+    run: ({ admin }) => admin.namespaces.delete(name, { force }),
+  };
+}
+
+/** @param partitions 0 for a topic without partitions. */
+export function createTopic({ name }: TopicRef, partitions: number): Change {
+  if (partitions === 0) {
+    return { command: adminCommand("topics", "create", name), run: ({ admin }) => admin.topics.create(name) };
+  }
+  return {
+    command: adminCommand("topics", "create-partitioned-topic", name, `--partitions=${partitions}`),
+    run: ({ admin }) => admin.topics.createPartitioned(name, partitions),
+  };
+}
+
+export function growTopic({ name }: TopicRef, partitions: number): Change {
+  return {
+    command: adminCommand("topics", "update-partitioned-topic", name, `--partitions=${partitions}`),
+    run: ({ admin }) => admin.topics.updatePartitions(name, partitions),
+  };
+}
+
+export function deleteTopic({ name }: TopicRef, partitions: number, force: boolean): Change {
+  return {
+    command: adminCommand("topics", partitions === 0 ? "delete" : "delete-partitioned-topic", name, ...forced(force)),
+    run: ({ admin }) => admin.topics[partitions === 0 ? "delete" : "deletePartitioned"](name, { force }),
+  };
+}
+
+export function createSubscription({ name }: TopicRef, subscription: string, start: "earliest" | "latest"): Change {
+  const options = [`--subscription=${subscription}`, `--messageId=${start}`];
+  return {
+    command: adminCommand("topics", "create-subscription", name, ...options),
+    run: ({ admin }) => admin.subscriptions.create(name, subscription, start),
+  };
+}
+
+export function deleteSubscription({ name }: TopicRef, subscription: string): Change {
+  return {
+    command: adminCommand("topics", "unsubscribe", name, `--subscription=${subscription}`),
+    run: ({ admin }) => admin.subscriptions.delete(name, subscription),
+  };
+}

@@ -1,0 +1,81 @@
+/** Reads a schema from the files that a user has chosen, as `pulsewire schema upload` reads them from a disk. */
+import { decodeText } from "@pulsewire/runtime/decode-text";
+import { type Definition, partsOf, unfitDefault } from "@pulsewire/workbench/schemas/definition";
+import { type JsonSchemaOptions, JsonSchemas } from "@pulsewire/workbench/schemas/json-schemas";
+import { schemasOf } from "@pulsewire/workbench/topics/schemas";
+import { adminPath, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
+import { UsageError } from "@pulsewire/workbench/usage-error";
+import type { Cluster } from "../access/cluster.ts";
+
+/** The limit of the command line. */
+const SIZE_MAX_MB = 4;
+
+export interface SchemaChoice extends JsonSchemaOptions {
+  /** The name of the file with the schema. The other files can define the types that it uses. */
+  readonly main: string;
+}
+
+/** Resolves with the schema in a file. Rejects with a `UsageError`. */
+export async function schemaIn(
+  files: readonly File[],
+  choice: SchemaChoice,
+  latest: Definition | undefined,
+): Promise<Definition> {
+  const texts = new Map<string, string>();
+  for (const file of files) {
+    if (file.size > SIZE_MAX_MB * 2 ** 20) throw new UsageError(`${file.name} is larger than ${SIZE_MAX_MB} MB`);
+    texts.set(file.name, decodeText(new Uint8Array(await file.arrayBuffer())));
+  }
+  const source = {
+    read: (name: string) => texts.get(name) ?? "",
+    identify: (name: string) => name,
+    neighbours: () => [() => [...texts.keys()].filter((name) => /\.avsc$/i.test(name))],
+    advice: { type: "Type", root: "Enter one as the record", include: "choose its .avsc file too" },
+  };
+  return new JsonSchemas(source, choice).one(choice.main, latest);
+}
+
+/** What the cluster does with a schema. */
+export type UploadPlan = { readonly definition: Definition } & (
+  | { readonly outcome: "first" | "next" }
+  | { readonly outcome: "known"; readonly version: number }
+  | { readonly outcome: "incompatible" }
+);
+
+/** Resolves with what an upload would do. Rejects with a `UsageError` for a file that has no usable schema. */
+export async function planUpload(
+  cluster: Cluster,
+  topic: TopicRef,
+  files: readonly File[],
+  choice: SchemaChoice,
+): Promise<UploadPlan> {
+  const last = (await schemasOf(cluster, topic)).at(-1);
+  const definition = await schemaIn(files, choice, last && { ...last, schema: last.data });
+  const version = last && (await versionOf(cluster, topic, definition));
+  if (version !== undefined) return { definition, outcome: "known", version };
+  // Pulsar accepts any default in the first schema of a topic, and rejects every producer afterwards.
+  const parts = definition.type === "KEY_VALUE" ? Object.values(partsOf(definition)) : [definition];
+  const unfit = parts.map(unfitDefault).find(Boolean);
+  if (unfit !== undefined) throw new UsageError(`${choice.main}: ${unfit}`);
+  if (last === undefined) return { definition, outcome: "first" };
+  const isCompatible = await cluster.admin.schemas.isCompatible(wholeName(topic.name), definition);
+  return { definition, outcome: isCompatible ? "next" : "incompatible" };
+}
+
+async function versionOf({ admin }: Cluster, { name }: TopicRef, body: Definition): Promise<number | undefined> {
+  const path = `${adminPath(wholeName(name)).replace(/^\/admin\/v2\/[^/]+/, "/admin/v2/schemas")}/version`;
+  const answer = await admin.request<{ version: number }>("POST", path, { body }).catch((error) => {
+    // The cluster fails for an invalid definition. The test of its compatibility reports that with a better reason.
+    if (![404, 422, 500].includes(error.status)) throw error;
+  });
+  return answer === undefined || answer.version < 0 ? undefined : answer.version;
+}
+
+/** Returns the arguments of the command that uploads a file from the working directory. */
+export function uploadCommand({ name }: TopicRef, { main, type, root }: SchemaChoice): string[] {
+  const options = [
+    ...(type === undefined ? [] : [`--type=${type}`]),
+    ...(root === undefined ? [] : [`--root=${root}`]),
+  ];
+  return ["schema", "upload", wholeName(name), `./${main}`, ...options];
+}

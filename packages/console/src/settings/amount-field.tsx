@@ -1,0 +1,71 @@
+import { type ReactNode, useId, useState } from "react";
+import { wholeNumberIn } from "../ui/fields.tsx";
+
+/** Names of units with their sizes, smallest first. */
+export type Units = readonly (readonly [name: string, size: number])[];
+
+export const SECONDS: Units = [
+  ["seconds", 1],
+  ["minutes", 60],
+  ["hours", 3600],
+  ["days", 86_400],
+];
+export const MINUTES: Units = SECONDS.slice(1).map(([name, size]) => [name, size / 60]);
+
+/** Pulsar's sizes are powers of 1,024, although it calls them MB and GB. */
+export const BYTES: Units = ["bytes", "KiB", "MiB", "GiB", "TiB"].map((name, power) => [name, 1024 ** power]);
+export const MEBIBYTES: Units = BYTES.slice(2).map(([name, size]) => [name, size / 2 ** 20]);
+
+/** Returns the largest unit in which an amount is a whole number. */
+export function unitOf(amount: number, units: Units): Units[number] {
+  return units.findLast(([, size]) => amount > 0 && amount % size === 0) ?? (units[0] as Units[number]);
+}
+
+interface AmountFieldProps {
+  label: string;
+  units: Units;
+  /** The first amount, in the smallest unit. A negative one means no limit. */
+  initial: number;
+  /** Called with -1 for no limit, and with `NaN` for a text that is not a whole number. */
+  onChange: (amount: number) => void;
+}
+
+/** A time or a size with its unit, or no limit. */
+export function AmountField({ label, units, initial, onChange }: AmountFieldProps): ReactNode {
+  const id = useId();
+  const [, firstSize] = unitOf(initial, units);
+  const [{ text, size }, setState] = useState(
+    initial < 0 ? { text: "", size: -1 } : { text: `${initial / firstSize}`, size: firstSize },
+  );
+  const change = (next: { text: string; size: number }): void => {
+    setState(next);
+    onChange(next.size < 0 ? -1 : wholeNumberIn(next.text) * next.size);
+  };
+  return (
+    <div className="field">
+      <label htmlFor={id}>{label}</label>
+      <div className="amount">
+        <input
+          id={id}
+          inputMode="numeric"
+          autoComplete="off"
+          disabled={size < 0}
+          value={size < 0 ? "" : text}
+          onChange={({ target }) => change({ text: target.value, size })}
+        />
+        <select
+          aria-label={`${label}: unit`}
+          value={size}
+          onChange={({ target }) => change({ text, size: Number(target.value) })}
+        >
+          {units.map(([name, own]) => (
+            <option key={name} value={own}>
+              {name}
+            </option>
+          ))}
+          <option value={-1}>unlimited</option>
+        </select>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,84 @@
+import { parseTopic, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
+import { type ReactNode, useState } from "react";
+import { growTopic, mistakeInPartitions } from "../cluster/changes/resources.ts";
+import { useTopic } from "../cluster/topics/use-topic.ts";
+import { Confirm } from "../ui/confirm.tsx";
+import { DialogButton } from "../ui/dialog-button.tsx";
+import { TextField, wholeNumberIn } from "../ui/fields.tsx";
+import { count, countOf } from "../ui/format.ts";
+import { Notice } from "../ui/notice.tsx";
+import { topicView, ViewLink } from "../views/view-state.tsx";
+import { DeleteTopicDialog } from "./delete-dialogs.tsx";
+import { PoliciesCard } from "./policies-card.tsx";
+
+/** The policies and partitions of a topic, and its deletion. */
+export function SettingsPanel({ topic }: { topic: TopicRef }): ReactNode {
+  const partitions = useTopic(topic).data?.partitions ?? 0;
+  const whole = parseTopic(wholeName(topic.name)) ?? topic;
+  if (whole.name !== topic.name) {
+    return (
+      <Notice title="A partition has the settings of its topic">
+        <ViewLink view={topicView(whole, "settings")}>Show the settings of {whole.localName}</ViewLink>
+      </Notice>
+    );
+  }
+  const props = { topic, partitions };
+  return (
+    <>
+      {topic.isPersistent && <PoliciesCard scope={{ namespace: topic.namespace, topic }} />}
+      <section className="card" aria-label="Topic">
+        <header>
+          <h2>Topic</h2>
+          <span className="space" />
+          <DialogButton dialog={(close) => <DeleteTopicDialog {...props} onClose={close} />}>
+            Delete topic…
+          </DialogButton>
+        </header>
+        <ul className="rows settings">
+          <li>
+            <b>Partitions</b>
+            <span>
+              {partitions === 0
+                ? "None. Only a topic that was created with partitions can get more."
+                : count(partitions)}
+            </span>
+            {partitions > 0 && (
+              <div className="row">
+                <DialogButton dialog={(close) => <GrowDialog {...props} onClose={close} />}>
+                  Add partitions…
+                </DialogButton>
+              </div>
+            )}
+          </li>
+        </ul>
+      </section>
+    </>
+  );
+}
+
+interface GrowProps {
+  topic: TopicRef;
+  partitions: number;
+  onClose: () => void;
+}
+
+function GrowDialog({ topic, partitions, onClose }: GrowProps): ReactNode {
+  const [text, setText] = useState(`${partitions + 1}`);
+  const total = wholeNumberIn(text);
+  const mistake = mistakeInPartitions(total, partitions + 1);
+  const added = countOf(total - partitions, "partition");
+  return (
+    <Confirm
+      title={`Add partitions to ${topic.localName}`}
+      effect={
+        mistake ??
+        `Adds ${added} with the topic's subscriptions. Partitions cannot be removed. Stored messages stay where they are, but most keys move to another partition, so a key's new messages can overtake its backlog.`
+      }
+      verb={mistake === undefined ? `Add ${added}` : "Add"}
+      {...(mistake === undefined && growTopic(topic, total))}
+      onClose={onClose}
+    >
+      <TextField label="Partitions in all" isNumber isFirst value={text} onChange={setText} />
+    </Confirm>
+  );
+}

@@ -1,0 +1,12 @@
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
+
+/** The subscription that a dialog changes. */
+export interface DialogProps {
+  topic: TopicRef;
+  partitions: number;
+  subscription: string;
+  /** The type of the subscription, such as `Shared`. */
+  type: string;
+  hasConsumers: boolean;
+  onClose: () => void;
+}
