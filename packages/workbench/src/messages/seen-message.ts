@@ -79,9 +79,9 @@ export function seenMessage(message: Message<Written>): SeenMessage {
     ...{ id, topic, ledgerId, entryId, partition, batchIndex, batchSize, key, publishTime, eventTime },
     ...{ producerName, sequenceId, schemaVersion, schema, replicatedFrom, content, problem },
     sentKey: sentKey?.slice(),
-    orderingKey: view.orderingKey?.slice(),
+    orderingKey: view.orderingKey && new Uint8Array(view.orderingKey),
     properties: { ...view.properties },
-    data: view.data.slice(),
+    data: new Uint8Array(view.data),
   };
 }
 
@@ -219,8 +219,11 @@ function isNested(value: unknown, depth: number): boolean {
 
 /** Returns a value as JSON. Bytes are hexadecimal. Large numbers, `NaN` and infinities are strings. */
 export function jsonOf(value: unknown, indent?: number): string {
-  const shown = (_: string, part: unknown): unknown =>
-    part instanceof Map ? Object.fromEntries(part) : jsonForm(part);
+  function shown(this: Record<string, unknown>, name: string, part: unknown): unknown {
+    // Node's `Buffer` has already converted itself to an object with an array.
+    if (this[name] instanceof Uint8Array) return jsonForm(this[name]);
+    return part instanceof Map ? Object.fromEntries(part) : jsonForm(part);
+  }
   return JSON.stringify(value, shown, indent) ?? String(value);
 }
 

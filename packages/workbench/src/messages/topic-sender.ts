@@ -25,6 +25,8 @@ export class TopicSender implements AsyncDisposable {
   confirmed = 0;
   lastId: MessageId | undefined;
   failure: SendFailure | undefined;
+  /** Called when `failure` is set. */
+  onFailure: (() => void) | undefined;
   readonly #client: PulsarClient;
   readonly #batching: Producer;
   #chunking: Producer | undefined;
@@ -76,6 +78,7 @@ export class TopicSender implements AsyncDisposable {
       },
       (error: unknown) => {
         if (this.failure === undefined || number < this.failure.number) this.failure = { number, error };
+        this.onFailure?.();
         this.#settle(bytes);
       },
     );

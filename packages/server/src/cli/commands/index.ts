@@ -14,10 +14,13 @@ import { lab } from "./lab.ts";
 import { move } from "./move.ts";
 import { restore } from "./restore.ts";
 import { schema } from "./schema.ts";
+import { send } from "./send.ts";
 import { standalone } from "./standalone.ts";
+import { tail } from "./tail.ts";
 import { token, tokens } from "./token.ts";
 
 const COMMANDS: Readonly<Record<string, CliCommand>> = {
+  ...{ send, tail },
   ...{ admin, schema, health, explain, lab, capacity, gateway, move, backup, restore, decommission, token },
   ...{ tokens, standalone, "apply-config": applyConfig, "dead-letters": deadLetters },
 };

@@ -78,8 +78,9 @@ function payloadOf(line: MessageLine, known: Known | undefined): SeedMessage {
   const type = known?.schema.type ?? "STRING";
   const isText = type === "STRING" || type === "JSON";
   if (data !== undefined) {
+    if (value === undefined) return { base64: toBase64(data) };
     const decoded = isText ? fromUtf8(data) : known?.decode?.(data);
-    const isSame = value === undefined || decoded === undefined || decoded === string || isUnedited(value, decoded);
+    const isSame = decoded === undefined || decoded === string || isUnedited(value, decoded);
     if (isSame) return { base64: toBase64(data) };
     throw new TypeError("The value is not the one in base64. Delete one of them, or use pulsewire send");
   }

@@ -1,0 +1,96 @@
+import { type Clock, deferred, type Timer } from "@pulsewire/runtime";
+import type { PartitionStart } from "./last-messages.ts";
+import type { MessageOutput } from "./message-output.ts";
+import {
+  EARLIEST,
+  LATEST,
+  PartitionReader,
+  queueSizeFor,
+  type Reading,
+  type TailedMessage,
+} from "./partition-reader.ts";
+
+/** Time between two checks for added partitions, in ms. */
+const PARTITIONS_MS = 10_000;
+
+export async function openReaders(reading: Reading, starts: readonly PartitionStart[]): Promise<PartitionReader[]> {
+  return Promise.all(
+    starts.map(({ topic, start, queueSize }) => PartitionReader.open(reading, topic, start, queueSize)),
+  );
+}
+
+interface Head {
+  readonly reader: PartitionReader;
+  message: TailedMessage;
+}
+
+/** Writes the stored messages of all partitions, merged by their publish times. */
+export async function writeStored(readers: readonly PartitionReader[], output: MessageOutput): Promise<void> {
+  const firsts = await Promise.all(readers.map(async (reader) => ({ reader, message: await reader.nextStored() })));
+  const heads = firsts.filter((head): head is Head => head.message !== undefined);
+  heads.sort((a, b) => a.message.publishTime - b.message.publishTime);
+  for (let head = heads[0]; head !== undefined && !output.isEnded; head = heads[0]) {
+    const writing = output.add(head.message);
+    if (writing !== undefined) await writing;
+    const message = await head.reader.nextStored();
+    if (message === undefined) {
+      heads.shift();
+      continue;
+    }
+    head.message = message;
+    let at = 0;
+    for (; at + 1 < heads.length && (heads[at + 1] as Head).message.publishTime < message.publishTime; at++) {
+      heads[at] = heads[at + 1] as Head;
+    }
+    heads[at] = head;
+  }
+}
+
+export interface Following {
+  readonly reading: Reading;
+  readonly clock: Clock;
+  /** The partitions of each topic that have readers. */
+  readonly topics: ReadonlyMap<string, readonly string[]>;
+}
+
+/** Writes new messages as they arrive, also those of added partitions. Resolves when the output has ended. */
+export async function writeNew(
+  readers: readonly PartitionReader[],
+  output: MessageOutput,
+  { reading, clock, topics }: Following,
+): Promise<void> {
+  const failed = deferred<never>();
+  const follow = async (reader: PartitionReader): Promise<void> => {
+    while (!output.isEnded) {
+      const writing = output.add(await reader.next());
+      if (writing !== undefined) await writing;
+    }
+  };
+  const known = new Set([...topics.values()].flat());
+  const check = async (): Promise<void> => {
+    for (const [name, partitions] of topics) {
+      if (partitions[0] === name) continue;
+      // The readers report a lasting failure, and the next check makes up for a short one.
+      for (const topic of await reading.client.getPartitionsForTopic(name).catch(() => [])) {
+        if (known.has(topic) || output.isEnded) continue;
+        known.add(topic);
+        const start = topic.startsWith("non-persistent:") ? LATEST : EARLIEST;
+        PartitionReader.open(reading, topic, start, queueSizeFor(undefined, known.size))
+          .then(follow)
+          .catch(failed.reject);
+      }
+    }
+  };
+  const schedule = (): Timer =>
+    clock.setTimer(PARTITIONS_MS, () => {
+      timer = schedule();
+      check().catch(failed.reject);
+    });
+  let timer = schedule();
+  for (const reader of readers) follow(reader).catch(failed.reject);
+  try {
+    await Promise.race([output.ended, failed.promise]);
+  } finally {
+    timer.cancel();
+  }
+}
