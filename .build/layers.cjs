@@ -65,7 +65,7 @@ module.exports = {
   "packages/server/src/cli": [
     "commands",
     "schema",
-    "admin dead-letters move standalone",
+    "admin completion dead-letters move standalone topics",
     "target terminal",
     "settings",
   ],

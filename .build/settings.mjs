@@ -1,4 +1,5 @@
-// Writes the tables of docs/reference/settings.md. Defaults and valid values come from the server's setting tables, and
+// Writes the tables of docs/reference/settings.md, and the descriptions that `pulsewire settings` prints.
+// Defaults and valid values come from the server's setting tables, and
 // descriptions from the docstrings of their types.
 //   npm run settings              updates the page
 //   npm run settings -- --check   fails if it is out of date
@@ -29,6 +30,7 @@ const SECTIONS = {
   BookieSettings: "Bookies on disk",
 };
 const PAGE = join(root, "docs", "reference", "settings.md");
+const DESCRIPTIONS = join(folderOf("server"), "src", "cli", "settings", "descriptions.json");
 const MARKER = "<!-- npm run settings writes the rest of this page. -->\n";
 const INT_MAX = 2 ** 31 - 1;
 /** A default that depends on the cluster. It replaces the value of the table. */
@@ -85,10 +87,13 @@ function descriptionOf(member) {
     .replaceAll("|", "\\|");
 }
 
+const descriptions = {};
+
 function rowOf(member, table) {
   const name = member.name.getText();
   const [spec, byDefault] = table[name];
   const description = descriptionOf(member);
+  descriptions[name] = description.replaceAll("\\|", "|");
   const shown = CONDITIONAL_DEFAULT.exec(description)?.[1] ?? shownDefault(byDefault);
   return `| \`${name}\` | ${shown} | ${shownValues(spec)} | ${description.replace(CONDITIONAL_DEFAULT, "")} |`;
 }
@@ -98,10 +103,15 @@ const sections = Object.entries(SECTIONS).map(([type, heading]) => {
   if (!tables.has(type)) throw new Error(`The server has no SettingTable<${type}>. Update .build/settings.mjs`);
   return `\n## ${heading}\n\n| setting | default | values | description |\n|---|---|---|---|\n${tables.get(type).join("\n")}\n`;
 });
-const current = readFileSync(PAGE, "utf8");
-const written = current.split(MARKER)[0] + MARKER + sections.join("");
-if (!process.argv.includes("--check")) writeFileSync(PAGE, written);
-else if (written !== current) {
-  console.error("docs/reference/settings.md differs from the settings in the code. Run: npm run settings");
-  process.exitCode = 1;
+const sorted = Object.fromEntries(Object.entries(descriptions).sort(([a], [b]) => (a < b ? -1 : 1)));
+const files = [
+  [PAGE, readFileSync(PAGE, "utf8").split(MARKER)[0] + MARKER + sections.join("")],
+  [DESCRIPTIONS, `${JSON.stringify(sorted, undefined, 2)}\n`],
+];
+for (const [path, text] of files) {
+  if (!process.argv.includes("--check")) writeFileSync(path, text);
+  else if (text !== readFileSync(path, "utf8")) {
+    console.error(`${path} differs from the settings in the code. Run: npm run settings`);
+    process.exitCode = 1;
+  }
 }

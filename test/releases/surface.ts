@@ -35,7 +35,13 @@ async function exportsOf(checkout: Checkout): Promise<string[]> {
 
 /** Returns what the help of a command and of its own commands lists. */
 async function commandLineOf(checkout: Checkout, command: readonly string[]): Promise<string[]> {
-  const help = await helpOf(checkout, command);
+  let help = await helpOf(checkout, command);
+  // Later releases have the server's options, its settings and some commands in other places.
+  const more = /^More: (.*\n(?: .*\n)*)/m.exec(help)?.[1]?.match(/[\w-]+/g) ?? [];
+  if (more.length > 0) {
+    const all: { name: string }[] = JSON.parse(await outputOf(checkout, ["settings", "--json"]));
+    help += `${await helpOf(checkout, ["serve"])}\nSettings: ${all.map(({ name }) => name).join(", ")}`;
+  }
   const name = ["pulsewire", ...command].join(" ");
   const flags = [...help.matchAll(/^ {2}(-\w)?(?:, )?(--[\w-]+)/gm)].flatMap(([, ...names]) => names);
   const settings = /^Settings: (.*)/m.exec(help)?.[1]?.split(", ") ?? [];
@@ -45,26 +51,33 @@ async function commandLineOf(checkout: Checkout, command: readonly string[]): Pr
     ...settings.map((setting) => `setting ${setting}`),
   ];
   const commands = /^Commands:(.*\n(?: {2}.*\n)*)/m.exec(help)?.[1] ?? "";
-  for (const [, own = ""] of commands.matchAll(/^ {1,2}([a-z][\w-]*)/gm)) {
+  for (const own of [...(commands.match(/(?<=^ {1,2})[a-z][\w-]*/gm) ?? []), ...more]) {
     if (own !== "help") lines.push(...(await commandLineOf(checkout, [...command, own])));
   }
   return lines;
 }
 
-async function helpOf(checkout: Checkout, command: readonly string[]): Promise<string> {
+function helpOf(checkout: Checkout, command: readonly string[]): Promise<string> {
+  return outputOf(checkout, [...command, "--help"]);
+}
+
+async function outputOf(checkout: Checkout, args: string[]): Promise<string> {
   const { main } = await checkout.import<{ main(args: string[]): Promise<number> }>("packages/server/src/cli/main.ts");
   const { write } = process.stdout;
-  let help = "";
+  const { log } = console;
+  let output = "";
   process.stdout.write = (text) => {
-    help += String(text);
+    output += String(text);
     return true;
   };
+  console.log = (text) => process.stdout.write(`${text}\n`);
   try {
-    await main([...command, "--help"]);
+    await main(args);
   } finally {
     process.stdout.write = write;
+    console.log = log;
   }
-  return help;
+  return output;
 }
 
 /** Returns the supported routes of the admin REST API. The first release has no table, but adds them to a router. */

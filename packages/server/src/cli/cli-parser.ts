@@ -25,8 +25,17 @@ export class CliParser extends Command {
   }
 }
 
+/** Returns the end of a help text. */
+export function examples(...commands: readonly string[]): string {
+  return `\nExamples:\n${commands.map((command) => `  ${command}`).join("\n")}`;
+}
+
 function inOneLine(error: string): string {
-  const line = error.trim().replace(/\n\((.*)\)$/, ". $1");
+  // The value of a misspelt option can be a secret.
+  const line = error
+    .trim()
+    .replace(/(unknown option '[^=]*=).*'/s, "$1***'")
+    .replace(/\n\((.*)\)$/, ". $1");
   const lacksAdvice = /unknown option|too many arguments/.test(line) && !line.includes("Did you mean");
   return `${printable(line)}${lacksAdvice ? `${line.endsWith(".") ? "" : "."} --help lists the options` : ""}`;
 }

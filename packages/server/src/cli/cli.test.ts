@@ -5,41 +5,23 @@ import { CALCULATIONS } from "@pulsewire/capacity";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { storageErrorOf } from "../cluster/data-folder/path-errors.ts";
 import { runCli } from "./cli-fixture.ts";
+import { COMMANDS } from "./commands/index.ts";
 import { failedToStart } from "./failed.ts";
 import { parseCommandLine } from "./options.ts";
 import { UsageError } from "./usage-error.ts";
 
 describe("the help text", () => {
-  it("describes every command, and so does the command itself", async () => {
+  it("names every command, and fits one screen", async () => {
     const [code, help] = await runCli("--help");
     expect(code).toBe(0);
-    const commands = [...(/Commands:\n([\s\S]*?)\n\n/.exec(help)?.[1] ?? "").matchAll(/^ {2}([\w-]+)/gm)].map(
-      ([, name]) => name,
-    );
-    const all = [
-      "admin",
-      "schema",
-      "health",
-      "explain",
-      "lab",
-      "capacity",
-      "gateway",
-      "move",
-      "backup",
-      "restore",
-      "decommission",
-      "token",
-      "tokens",
-      "standalone",
-      "apply-config",
-    ];
-    expect(commands).toEqual(all);
-    for (const command of commands as string[]) {
-      expect(await runCli(command, "--help")).toEqual([
-        0,
-        expect.stringContaining(`Usage: pulsewire ${command} [options]`),
-      ]);
-    }
+    expect(help.split(/[\s,]+/)).toEqual(expect.arrayContaining(Object.keys(COMMANDS)));
+    expect(help.split("\n").length).toBeLessThan(24);
+    expect(help.split("\n").filter((line) => line.length > 80)).toEqual([]);
+    expect(await runCli("help")).toEqual([0, help]);
+  });
+
+  it("of serve has the options of the server", async () => {
+    expect(await runCli("serve", "--help")).toEqual([0, expect.stringContaining("\n  --http-port <port>")]);
   });
 
   it("is mentioned if a command does not exist, unless a similar command does", async () => {
@@ -51,6 +33,7 @@ describe("the help text", () => {
 it.each([
   ["--prot", "error: unknown option '--prot'. Did you mean --port?"],
   ["--xyzzy", "error: unknown option '--xyzzy'. --help lists the options"],
+  ["--tokn=S3CR3T", "error: unknown option '--tokn=***'. --help lists the options"],
 ])("an unknown option gets one line with advice: %s", async (option, line) => {
   expect(await runCli(option)).toEqual([1, line]);
 });

@@ -1,4 +1,5 @@
 import type { ServerRuntime } from "@pulsewire/runtime";
+import type { Command } from "commander";
 import type { ClusterOptions } from "../cluster/options/cluster-options.ts";
 import type { RunningCluster } from "../cluster/running-cluster.ts";
 import type { GivenSetting } from "./settings/given-settings.ts";
@@ -27,13 +28,12 @@ export interface ServeInput {
 }
 
 /** Runs a cluster as `pulsewire` does. Returns the exit code. */
-export type Serve = (input: ServeInput, onReady: OnReady) => Promise<number>;
+export type Serve = (input: ServeInput, onReady?: OnReady) => Promise<number>;
 
 /** A command such as `pulsewire backup`. */
 export interface CliCommand {
-  /** How to call the command, for `pulsewire --help`. */
-  readonly usage: string;
-  readonly summary: string;
+  /** Returns the definition of the arguments and options, from which the shell's completion follows. */
+  parser(): Command | Promise<Command>;
   /**
    * Runs the command and returns the exit code. Throws a `CommanderError` for invalid usage, and after `--help` has
    * printed the help text.

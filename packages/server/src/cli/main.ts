@@ -1,118 +1,28 @@
 import { createNodeRuntime } from "@pulsewire/runtime/node";
-import { ReplicationError } from "../broker/features/replication/replication-error.ts";
-import { EVERY_ADDRESS } from "../cluster/options/resolved-options.ts";
-import type { RunningCluster } from "../cluster/running-cluster.ts";
-import { StorageError } from "../index.ts";
-import { ManagedLedgerError } from "../managed-ledger/index.ts";
-import { startWithControl } from "../start/start-cluster.ts";
-import { awaitSignal } from "./await-signal.ts";
-import { addressesOf } from "./cluster-addresses.ts";
-import type { OnReady, Serve, ServeInput } from "./command.ts";
-import { commandOf } from "./commands/index.ts";
-import { connectToCluster } from "./connect-to-cluster.ts";
-import { failed, failedToStart } from "./failed.ts";
-import { loadClient } from "./load-client.ts";
-import { awaitEndOfNpx } from "./npx.ts";
-import { type CliOptions, parseCommandLine } from "./options.ts";
-import { runRegions } from "./run-regions.ts";
+import type { OnReady, Serve } from "./command.ts";
+import { commandNamed, overview } from "./commands/index.ts";
 
 /**
  * Runs the command line and returns the exit code.
  * @param onReady Called when the cluster runs and its URLs have been printed.
  */
 export async function main(args: readonly string[], onReady?: OnReady): Promise<number> {
-  const serveCommand: Serve = (input, ofCommand) =>
-    serve(input, async (cluster) => {
-      await ofCommand(cluster);
+  const serve: Serve = async (input, ofCommand) => {
+    const { runServer } = await import("./run-server.ts");
+    return runServer(input, async (cluster) => {
+      await ofCommand?.(cluster);
       await onReady?.(cluster);
     });
+  };
+  const [name = "-", ...rest] = args[0] === "help" ? [...args.slice(1), "--help"] : args;
+  if (name === "--help" || name === "-h") {
+    process.stdout.write(overview());
+    return 0;
+  }
+  if (name.startsWith("-")) return serve({ args, env: process.env });
   try {
-    const command = commandOf(args);
-    if (command !== undefined) return await command.run(args.slice(1), createNodeRuntime(), serveCommand);
+    return await (await commandNamed(name)).run(rest, createNodeRuntime(), serve);
   } catch (error) {
-    return failed(error);
+    return (await import("./failed.ts")).failed(error);
   }
-  return serve({ args, env: process.env }, onReady);
-}
-
-/** Runs a cluster until the process receives a signal. Returns the exit code. */
-async function serve(input: ServeInput, onReady?: OnReady): Promise<number> {
-  const { args, env, fileSettings, bookiesFlag, beforeStart } = input;
-  let options: CliOptions | undefined;
-  let cluster: RunningCluster;
-  try {
-    options = await parseCommandLine(args, env, fileSettings);
-    for (const warning of options.warnings) console.error(warning);
-    if (options.regions !== undefined) return await runRegions(options, options.regions);
-    await beforeStart?.(options);
-    cluster = await startWithControl({
-      onError: report,
-      onRecovered: console.error,
-      onClientRejected: console.error,
-      connectToCluster,
-      consoleControl: options.consoleControl,
-      loadLabs: async () => (await loadClient("Labs", () => import("./controlled-labs.ts"))).controlledLabs(),
-      ...options.cluster,
-    });
-    await seed(cluster, options.seeds);
-  } catch (error) {
-    return failedToStart(error, options?.cluster, bookiesFlag);
-  }
-  const interruption = awaitSignal();
-  const npx = awaitEndOfNpx(createNodeRuntime().clock);
-  if (options.json) console.log(JSON.stringify(addressesOf(cluster)));
-  else console.log(greeting(cluster));
-  try {
-    await onReady?.(cluster);
-    const failure = await Promise.race([interruption.received, npx.ended, cluster.lost]);
-    if (failure !== undefined) {
-      console.error("The server stops, because the cluster cannot start again:");
-      return failed(failure);
-    }
-  } finally {
-    await cluster.close();
-    interruption.ignore();
-    npx.ignore();
-  }
-  return 0;
-}
-
-/** Creates the topics of seed files. Closes the cluster and rejects with a `SeedError` if this fails. */
-async function seed(cluster: RunningCluster, paths: readonly string[]): Promise<void> {
-  try {
-    // Skip existing topics, because a data directory contains them from the first start.
-    await cluster.seedAll(paths, { skipExisting: true });
-  } catch (error) {
-    await cluster.close();
-    throw error;
-  }
-}
-
-/**
- * Prints errors about unreadable data and about other clusters. Ignores other background errors, because the failed work
- * is retried.
- */
-function report(error: unknown): void {
-  const cannotBeRead = error instanceof ManagedLedgerError && error.code === "ReadFailed";
-  if (error instanceof StorageError || error instanceof ReplicationError || cannotBeRead) console.error(error.message);
-}
-
-function greeting(cluster: RunningCluster): string {
-  const { host, dataDir, settings } = cluster.options;
-  const { brokers, bookies, unstartedBookies, serviceUrl, serviceUrlTls, webSocketUrl, adminUrl, controlUrl } = cluster;
-  const missing = unstartedBookies.length === 0 ? "" : ` (${unstartedBookies.length} not started)`;
-  const count = (n: number, what: string): string => `${n} ${what}${n === 1 ? "" : "s"}`;
-  return [
-    `Pulsewire is running: ${count(brokers.length, "broker")}, ${count(bookies.length, "bookie")}${missing}, ${dataDir === undefined ? "in memory" : `in ${dataDir}`}.`,
-    `  Pulsar     ${serviceUrl}`,
-    ...(serviceUrlTls === undefined ? [] : [`  TLS        ${serviceUrlTls}`]),
-    `  WebSocket  ${webSocketUrl}`,
-    `  Console    ${adminUrl}/console/`,
-    `  Admin      ${adminUrl}/admin/v2`,
-    `  Metrics    ${adminUrl}/metrics/`,
-    ...(controlUrl === undefined ? [] : [`  Control    ${controlUrl}`]),
-    ...(settings.pulsarVersion === "none" ? [] : [`It behaves as Pulsar ${settings.pulsarVersion}.`]),
-    ...(EVERY_ADDRESS.has(host) ? [`Listening on all addresses (${host}), so other machines can connect.`] : []),
-    "Press Ctrl-C to stop.",
-  ].join("\n");
 }

@@ -3,15 +3,13 @@ import { type Command, InvalidArgumentError } from "commander";
 import { PULSAR_VERSIONS, type PulsarVersion } from "../broker/settings/profiles.ts";
 import type { ClusterOptions } from "../cluster/options/cluster-options.ts";
 import { parsePulsarVersion } from "../cluster/options/pulsar-version.ts";
-import { clusterSettingNames } from "../cluster/options/resolved-options.ts";
 import type { RegionsOptions } from "../regions/region-options.ts";
 import { VERSION } from "../version.ts";
-import { CliParser } from "./cli-parser.ts";
-import { commandsHelp } from "./commands/index.ts";
+import { CliParser, examples } from "./cli-parser.ts";
 import { printable } from "./printable.ts";
 import { collected, joined } from "./repeated-option.ts";
 import type { GivenSetting } from "./settings/given-settings.ts";
-import { OPTION_SETTINGS, PLAIN_PORTS, readSettings, type SortedSettings } from "./settings/read-settings.ts";
+import { PLAIN_PORTS, readSettings, type SortedSettings } from "./settings/read-settings.ts";
 import { tlsOptions, tlsWarnings } from "./tls-options.ts";
 import { UsageError } from "./usage-error.ts";
 
@@ -76,9 +74,9 @@ interface Parsed {
   json?: boolean;
 }
 
-function command(): Command {
-  return new CliParser("pulsewire")
-    .description("Runs an Apache Pulsar cluster in one process.")
+export function serveParser(): Command {
+  return new CliParser("pulsewire serve")
+    .description("Runs an Apache Pulsar cluster in one process. The word serve is optional.")
     .option("--port <port>", "port of the binary protocol, 0 for a free port (default: 6650)", port("--port"))
     .option(
       "--http-port <port>",
@@ -133,12 +131,16 @@ function command(): Command {
       "read settings from a file with key=value lines, such as Pulsar's broker.conf; can be repeated",
       collected,
     )
-    .option("--set <key=value>", "set a setting by its name in Pulsar; can be repeated", setting, {})
+    .option("--set <key=value>", "set one of `pulsewire settings` by its name in Pulsar; can be repeated", setting, {})
     .version(VERSION, "--version", "print the version")
     .option("--json", "print the cluster's addresses as one line of JSON once it is ready")
     .addHelpText(
       "after",
-      `\n${commandsHelp()}\n\nSettings: ${[...clusterSettingNames(), ...OPTION_SETTINGS].sort().join(", ")}`,
+      examples(
+        "pulsewire --data-dir ./data",
+        "pulsewire --port 0 --http-port 0 --json",
+        "pulsewire --brokers 3 --set allowAutoTopicCreation=false",
+      ),
     )
     .allowExcessArguments(false);
 }
@@ -209,7 +211,7 @@ export async function parseCommandLine(
   env: NodeJS.ProcessEnv = process.env,
   fileSettings?: readonly GivenSetting[],
 ): Promise<CliOptions> {
-  const parsed = command()
+  const parsed = serveParser()
     .parse([...args], { from: "user" })
     .opts<Parsed>();
   const sorted = await readSettings({ file: fileSettings ?? parsed.config, env, set: parsed.set, host: parsed.host });

@@ -1,3 +1,5 @@
+import { Command } from "commander";
+import { examples } from "../cli-parser.ts";
 import { GLOBAL_OPTIONS } from "./connection.ts";
 import type { Options } from "./option.ts";
 import type { Row } from "./row.ts";
@@ -7,12 +9,14 @@ export function adminHelp(): string[] {
   return [
     "Usage: pulsewire admin [options] <group> <subcommand> [arguments]",
     "",
-    "Administers any Pulsar cluster with the commands of pulsar-admin. The defaults of the options come from the",
-    "client.conf that the environment variable PULSAR_CLIENT_CONF names.",
+    "Administers any Pulsar cluster with the commands of pulsar-admin.",
+    "`pulsewire context --help` says where the defaults of the options come from.",
     ...optionsHelp(GLOBAL_OPTIONS),
     ...section("Groups", summaries(TABLE)),
-    "",
-    "Example: pulsewire admin topics create-partitioned-topic orders --partitions 4",
+    ...examples(
+      "pulsewire admin topics create-partitioned-topic orders --partitions 4",
+      "pulsewire admin --context prod namespaces get-retention acme/shop",
+    ).split("\n"),
   ];
 }
 
@@ -23,6 +27,25 @@ export function groupHelp(name: string, { rows }: Group): string[] {
 export function rowHelp(command: string, { summary, subject: { label }, options }: Row): string[] {
   const usage = `Usage: pulsewire admin ${command} [options]${label === undefined ? "" : ` <${label}>`}`;
   return [usage, `  ${summary}`, ...optionsHelp(options)];
+}
+
+/** Returns the groups, the subcommands and their long options for the shell's completion. It parses nothing. */
+export function adminParser(): Command {
+  const commandOf = (name: string, summary: string, options: Options = {}): Command => {
+    const command = new Command(name).description(summary).helpCommand(false);
+    for (const { names, label, help } of Object.values(options)) {
+      const long = names.split(" ").find((spelling) => spelling.startsWith("--"));
+      if (long !== undefined) command.option(label === undefined ? long : `${long} <value>`, help);
+    }
+    return command;
+  };
+  const admin = commandOf("admin", "", GLOBAL_OPTIONS);
+  for (const [name, { summary, rows }] of Object.entries(TABLE)) {
+    const group = commandOf(name, summary);
+    for (const [own, row] of Object.entries(rows)) group.addCommand(commandOf(own, row.summary, row.options));
+    admin.addCommand(group);
+  }
+  return admin;
 }
 
 function summaries(table: Readonly<Record<string, { summary: string }>>): [string, string][] {

@@ -51,11 +51,13 @@ it("reads client.conf, and lets options override it", async () => {
       "http://a:1/admin/v2/tenants\nBearer one",
     ]);
   }
-  const flags = ["--admin-url=http://b:2", "--auth-params", "token:two"];
-  expect(await admin([...flags, "tenants", "list"], { conf: text, answer: echo })).toEqual([
-    0,
-    "http://b:2/admin/v2/tenants\nBearer two",
-  ]);
+  const sent = async (...flags: string[]): Promise<unknown> => {
+    const answer = ({ url, headers }: Request): Response => Response.json([`${url} ${headers.get("authorization")}`]);
+    return (await admin([...flags, "tenants", "list"], { conf: text, answer }))[1];
+  };
+  expect(await sent("--auth-params", "token:two")).toBe("http://a:1/admin/v2/tenants Bearer two");
+  expect(await sent("--admin-url=http://b:2", "--token", "two")).toBe("http://b:2/admin/v2/tenants Bearer two");
+  expect(await sent("--admin-url=http://b:2")).toBe("http://b:2/admin/v2/tenants null");
 });
 
 it.each([
@@ -121,18 +123,22 @@ it.each<[string[], string, RegExp]>([
     "",
     /avro\.json must have a "type" such as/,
   ],
-  [["--admin-url", "pulsar://a:6650", "tenants", "list"], "", /^--admin-url or webServiceUrl must be a URL such as/],
-  [["tenants", "list"], "authPlugin=org.example.Kerberos", /^authPlugin org\.example\.Kerberos is not supported$/],
+  [["--admin-url", "pulsar://a:6650", "tenants", "list"], "", /^--admin-url must be a URL such as/],
+  [
+    ["tenants", "list"],
+    "authPlugin=org.example.Kerberos",
+    /^authPlugin in .*client.conf org\.example\.Kerberos is not supported$/,
+  ],
   [
     ["tenants", "list"],
     `authPlugin=${PLUGINS}.AuthenticationToken\nauthParams={token:secret}`,
-    /^authParams is not valid JSON$/,
+    /^authParams in .*client.conf is not valid JSON$/,
   ],
   [["tenants", "list"], "webServiceUrl=https://a\nuseKeyStoreTls=true", /^useKeyStoreTls is not supported/],
   [
     ["tenants", "list"],
     "webServiceUrl=https://a\ntlsTrustCertsFilePath=no.pem",
-    /^tlsTrustCertsFilePath: cannot read no\.pem/,
+    /^tlsTrustCertsFilePath in .*: cannot read no\.pem/,
   ],
   [["tenants", "list"], "PK\0\0\0\0 binary", /^PULSAR_CLIENT_CONF: .* is not a text file/],
 ])("rejects %j with the client.conf %j before it sends a request", async (args, conf, message) => {
@@ -143,7 +149,7 @@ it("reports in one line that no cluster answers", async () => {
   const listener = await NODE.network.listen({ host: "127.0.0.1", port: 0 }, () => undefined);
   await listener.close();
   const url = `http://127.0.0.1:${listener.port}`;
-  const refused = expect.stringMatching(/^cannot connect to http:\S+ connect ECONNREFUSED \S+$/);
+  const refused = expect.stringMatching(/^No cluster answers at http:\S+ connect ECONNREFUSED .* check --admin-url$/);
   expect(await admin(["--admin-url", url, "tenants", "list"])).toEqual([1, refused]);
   const page = (): Response => new Response("<html>");
   expect(await admin(["tenants", "list"], { answer: page })).toEqual([
@@ -164,9 +170,9 @@ it.each<[string[], string]>([
   [[...TOKEN, "file:eyJS3CR3T", "tenants", "list"], "expected a file's path"],
   [[...TOKEN, "token:", "S3CR3T", "tenants", "list"], "lacks the subcommand '***'"],
   [["--auth-params", "userId:u", "password:S3CR3T", "tenants", "list"], "lacks the subcommand '***'"],
-  [["--auth-plugin", "token:S3CR3T", "tenants", "list"], "authPlugin must be a class name"],
+  [["--auth-plugin", "token:S3CR3T", "tenants", "list"], "--auth-plugin must be a class name"],
   [["--auth-plugin", "--auth-params=S3CR3T", "tenants", "list"], "but found '--auth-params=***'"],
-  [["--token=S3CR3T", "tenants", "list"], "Unknown option: '--token=***'"],
+  [["--tokens=S3CR3T", "tenants", "list"], "Unknown option: '--tokens=***'"],
   [["--admin-url", "http://u:S3CR3T@a", "tenants", "list"], "must not contain credentials"],
   [["tenants", "list", "--auth-params", "S3CR3T"], "'--auth-params', '***'\nPut --auth-params before the group"],
   [["topics", "list", "a/b", "--admin-url=http://a"], "\nPut --admin-url before the group"],
@@ -180,7 +186,7 @@ it.each<[string[], string]>([
       "tenants",
       "list",
     ],
-    "cut.pem: certificate 1 is damaged or incomplete",
+    "cut.pem): certificate 1 is damaged or incomplete",
   ],
 ])("explains the mistake in %j, and prints no secret", async (args, message) => {
   const [code, output] = await admin(args, { answer: never });

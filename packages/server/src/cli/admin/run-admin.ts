@@ -2,8 +2,11 @@ import { PulsarError } from "@pulsewire/client";
 import { AdminError } from "@pulsewire/client/admin";
 import { NetworkError, nearestName, type ServerRuntime } from "@pulsewire/runtime";
 import { escapeControls } from "../../escape-controls.ts";
+import { explainFailure } from "../target/open-cluster.ts";
+import { line } from "../target/remedies.ts";
+import { resolveTarget } from "../target/target.ts";
 import { UsageError } from "../usage-error.ts";
-import { connect, GLOBAL_OPTIONS } from "./connection.ts";
+import { GLOBAL_OPTIONS, textClient } from "./connection.ts";
 import { type Cursor, optionAmong, parseLeadingOptions, parseRest, quotable } from "./grammar.ts";
 import { adminHelp, groupHelp, rowHelp } from "./help.ts";
 import type { Options } from "./option.ts";
@@ -39,7 +42,7 @@ async function execute(args: readonly string[], { runtime, env, err }: Surroundi
   const isHelp = (arg: string): boolean => arg === "-h" || arg === "--help";
   const wantsHelp = args.some(isHelp);
   const cursor: Cursor = { args: args.filter((arg) => !isHelp(arg)), index: 0 };
-  const globals = parseLeadingOptions(cursor, GLOBAL_OPTIONS);
+  const { timeoutSeconds, ...globals } = parseLeadingOptions(cursor, GLOBAL_OPTIONS);
   const groupName = cursor.args[cursor.index++];
   if (groupName === undefined) return withoutSubcommand(adminHelp(), wantsHelp);
   const group = lookUp(TABLE, cursor, "");
@@ -54,7 +57,20 @@ async function execute(args: readonly string[], { runtime, env, err }: Surroundi
   );
   const path = row.subject.pathOf(name);
   const context = { name, runtime, warn: (message: string): void => err(escapeControls(`Warning: ${message}`)) };
-  return row.run(new Resource(await connect(globals, env, context), path), values, context);
+  if (timeoutSeconds < 1) throw new UsageError("--request-timeout must be at least 1");
+  const target = await resolveTarget(globals, env, err);
+  try {
+    return await row.run(new Resource(textClient(target, runtime, timeoutSeconds), path), values, context);
+  } catch (error) {
+    // A rejection keeps the form that pulsar-admin gives it.
+    const isRejection = error instanceof AdminError;
+    if (error instanceof UsageError || (isRejection && error.code === "AdminRequestFailed")) throw error;
+    const explanation = explainFailure(target, error);
+    if (explanation === undefined) throw error;
+    throw isRejection
+      ? new ErrorWithHelp(explanation, ["", `Reason: ${line(target, error.reason)}`])
+      : new UsageError(explanation);
+  }
 }
 
 /** Returns advice if the arguments after the group contain an option of the connection. */

@@ -3,8 +3,7 @@ import { loadClient } from "../load-client.ts";
 
 /** Administers any Pulsar cluster with the commands of `pulsar-admin`. */
 export const admin: CliCommand = {
-  usage: "admin <group> <subcommand>",
-  summary: "administer any cluster with the commands of pulsar-admin",
+  parser: async () => (await loadClient("The command admin", () => import("../admin/help.ts"))).adminParser(),
   async run(args, runtime) {
     const { runAdmin } = await loadClient("The command admin", () => import("../admin/run-admin.ts"));
     return runAdmin(args, { runtime, env: process.env, out: console.log, err: console.error });

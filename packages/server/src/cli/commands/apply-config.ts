@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { decodeText } from "@pulsewire/runtime";
-import { CliParser } from "../cli-parser.ts";
+import type { Command } from "commander";
+import { CliParser, examples } from "../cli-parser.ts";
 import type { CliCommand } from "../command.ts";
 import { printable } from "../printable.ts";
 import { applyEnvironment } from "../standalone/apply-environment.ts";
@@ -14,18 +15,21 @@ const SECRET = /password|secret|credential|param(eter)?s$|^basicAuthConf$/i;
 
 /** Does the work of `bin/apply-config-from-env.py` in Pulsar's image. */
 export const applyConfig: CliCommand = {
-  usage: "apply-config <files>",
-  summary: "write variables of the environment into configuration files",
+  parser,
   async run(args) {
-    const command = new CliParser("pulsewire apply-config")
-      .description("Replaces each setting of the files for which the environment has a variable with the same name.")
-      .argument("<files...>", "the files to change")
-      .option("--prefix <prefix>", "variables with this prefix win, and also add settings", "PULSAR_PREFIX_")
-      .parse([...args], { from: "user" });
+    const command = parser().parse([...args], { from: "user" });
     for (const path of command.args) applyTo(path, command.opts<{ prefix: string }>().prefix);
     return 0;
   },
 };
+
+function parser(): Command {
+  return new CliParser("pulsewire apply-config")
+    .description("Replaces each setting of the files for which the environment has a variable with the same name.")
+    .argument("<files...>", "the files to change")
+    .option("--prefix <prefix>", "variables with this prefix win, and also add settings", "PULSAR_PREFIX_")
+    .addHelpText("after", examples("clusterName=east pulsewire apply-config conf/standalone.conf"));
+}
 
 function applyTo(path: string, prefix: string): void {
   try {

@@ -1,38 +1,47 @@
-import { resolve } from "node:path";
+import { join, resolve } from "node:path";
+import type { Command } from "commander";
 import type { BackupReport } from "../../cluster/data-folder/backup/backup-report.ts";
-import { type AdminOptions, adminCommand, clusterAnswerText } from "../admin-request.ts";
-import { type CliCommand, failure } from "../command.ts";
+import { copyProgress, sizeOf } from "../backup-progress.ts";
+import { CliParser, examples } from "../cli-parser.ts";
+import type { CliCommand } from "../command.ts";
+import { ClusterRequests } from "../target/requests.ts";
+import { resolveTarget } from "../target/target.ts";
+import { type TargetOptions, withTargetOptions } from "../target/target-options.ts";
+import { formatJson } from "../terminal/json.ts";
 
 /** Time limit for the request, in ms. The answer only arrives after all files have been copied. */
 const TIMEOUT_MS = 24 * 3_600_000;
 
+const DESCRIPTION = `Copies the data directory of a running cluster to an empty folder. The copy contains every message that was acknowledged to its producer before the backup began. The cluster writes the folder on its own machine.`;
+
 /** Backs up the data directory of a running cluster. */
 export const backup: CliCommand = {
-  usage: "backup <folder>",
-  summary: "copy the data directory of a running cluster to an empty folder",
+  parser,
   async run(args, runtime) {
-    const command = adminCommand(
-      "backup",
-      "Copies the data directory of a running cluster to an empty folder. The copy contains every message that was\n" +
-        "acknowledged to its producer before the backup began. The cluster writes the folder on its own machine.",
-    )
-      .argument("<folder>", "the folder to create")
-      .parse([...args], { from: "user" });
+    const command = parser().parse([...args], { from: "user" });
+    const options = command.opts<TargetOptions & { json?: true }>();
     const folder = resolve(command.args[0] as string);
-    const answer = await clusterAnswerText(runtime, command.opts<AdminOptions>(), {
+    const requests = new ClusterRequests(await resolveTarget(options, process.env), runtime);
+    using progress = copyProgress(runtime.clock, "Writing the backup", join(folder, "data"));
+    const answer = await requests.text({
       method: "PUT",
       path: "/api/v1/backup",
       body: { folder },
       timeoutMs: TIMEOUT_MS,
     });
-    if ("error" in answer) return failure(answer.error);
-    console.log(`${folder} contains ${sizeOf(JSON.parse(answer.text) as BackupReport)}`);
+    progress.clear();
+    const report = JSON.parse(answer) as BackupReport;
+    console.log(options.json ? formatJson({ folder, ...report }) : `${folder} contains ${sizeOf(report)}`);
     return 0;
   },
 };
 
-/** Returns a description such as "24 files with 3.1 MB". */
-export function sizeOf({ files, sizeBytes }: BackupReport): string {
-  const size = sizeBytes < 1_000_000 ? `${Math.ceil(sizeBytes / 1000)} KB` : `${(sizeBytes / 1_000_000).toFixed(1)} MB`;
-  return `${files} files with ${size}`;
+function parser(): Command {
+  return withTargetOptions(
+    new CliParser("pulsewire backup")
+      .description(DESCRIPTION)
+      .argument("<folder>", "the folder to create")
+      .option("--json", "print the folder and its size as JSON")
+      .addHelpText("after", examples("pulsewire backup /backups/monday")),
+  );
 }

@@ -1,6 +1,6 @@
 import { CALCULATIONS, type Calculation, CapacityError, formatResult } from "@pulsewire/capacity";
 import { type Command, InvalidArgumentError } from "commander";
-import { CliParser } from "../cli-parser.ts";
+import { CliParser, examples } from "../cli-parser.ts";
 import type { CliCommand } from "../command.ts";
 import { UsageError } from "../usage-error.ts";
 
@@ -10,20 +10,23 @@ Without a name, prints all calculations with the values of a worked example.`;
 
 /** Plans a cluster. Needs no running cluster. */
 export const capacity: CliCommand = {
-  usage: "capacity [name]",
-  summary: "plan a cluster: traffic, recovery times, quorums and costs",
+  parser,
   async run(args) {
-    const command = new CliParser("pulsewire capacity").description(DESCRIPTION);
-    command.option("--json", "print the results as JSON").action(({ json }: { json?: true }) => {
-      if (json === true) print(CALCULATIONS.map((calculation) => resultOf(calculation, {})));
-      else console.log(CALCULATIONS.map((calculation) => textOf(calculation, {})).join("\n\n"));
-    });
-    for (const calculation of CALCULATIONS) command.addCommand(commandOf(calculation));
     checkName(args[0]);
-    command.parse([...args], { from: "user" });
+    parser().parse([...args], { from: "user" });
     return 0;
   },
 };
+
+function parser(): Command {
+  const command = new CliParser("pulsewire capacity").description(DESCRIPTION);
+  command.option("--json", "print the results as JSON").action(({ json }: { json?: true }) => {
+    if (json === true) print(CALCULATIONS.map((calculation) => resultOf(calculation, {})));
+    else console.log(CALCULATIONS.map((calculation) => textOf(calculation, {})).join("\n\n"));
+  });
+  for (const calculation of CALCULATIONS) command.addCommand(commandOf(calculation));
+  return command.addHelpText("after", examples("pulsewire capacity", "pulsewire capacity quorums --json"));
+}
 
 /** Throws a `UsageError` if the first argument is neither an option nor a calculation. */
 function checkName(name: string | undefined): void {
@@ -38,7 +41,9 @@ function commandOf(calculation: Calculation): Command {
   for (const [name, input] of Object.entries(calculation.inputs)) {
     command.option(`--${optionOf(name)} <number>`, `${input.text} (default: ${input.default})`, numberOf);
   }
+  const values = Object.entries(calculation.inputs).map(([name, input]) => `--${optionOf(name)} ${input.default}`);
   return command
+    .addHelpText("after", examples(`pulsewire capacity ${calculation.name} ${values.slice(0, 2).join(" ")}`))
     .option("--json", "print the results as JSON")
     .action(({ json: own, ...given }: { json?: true } & Record<string, number>, { parent }: Command) => {
       const json = own ?? parent?.opts<{ json?: true }>().json;

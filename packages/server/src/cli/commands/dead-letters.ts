@@ -1,4 +1,4 @@
-import { InvalidArgumentError, Option } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { CliParser } from "../cli-parser.ts";
 import type { CliCommand } from "../command.ts";
 import type { DeadLetterOptions } from "../dead-letters/selection.ts";
@@ -19,24 +19,9 @@ Examples:
 
 /** Lists and returns dead letters. Works with every Pulsar cluster. */
 export const deadLetters: CliCommand = {
-  usage: "dead-letters <topic> <sub>",
-  summary: "list dead letters, and send them back",
+  parser,
   async run(args, runtime) {
-    const parser = new CliParser("pulsewire dead-letters")
-      .description(DESCRIPTION)
-      .argument("<topic>", "the topic that the messages were sent to, such as orders")
-      .argument("<subscription>", "the subscription whose consumers have failed")
-      .option("--filter <filter>", "only letters that match, such as 'value.amount > 10'")
-      .option("--id <id>", "only the letter with this id from the list; can be repeated", collected)
-      .option("--count <number>", "only the oldest letters (default: all, but a table shows 100)", countOf)
-      .option("--json", "print one JSON object for each letter, or for the result of a change")
-      .option("--redrive", "send the letters to the topic again, for all its subscriptions")
-      .addOption(new Option("--dismiss", "remove the letters from the list without sending them").conflicts("redrive"))
-      .option("-y, --yes", "do not ask first")
-      .option("--dead-letter-topic <topic>", "where the letters are (default: TOPIC-SUBSCRIPTION-DLQ)");
-    const command = withTargetOptions(parser)
-      .addHelpText("after", EXAMPLES)
-      .parse([...args], { from: "user" });
+    const command = parser().parse([...args], { from: "user" });
     const [topic = "", subscription = ""] = command.args;
     const { runDeadLetters } = await loadClient(
       "The command dead-letters",
@@ -45,6 +30,22 @@ export const deadLetters: CliCommand = {
     return runDeadLetters(topic, subscription, command.opts<DeadLetterOptions>(), runtime);
   },
 };
+
+function parser(): Command {
+  const command = new CliParser("pulsewire dead-letters")
+    .description(DESCRIPTION)
+    .argument("<topic>", "the topic that the messages were sent to, such as orders")
+    .argument("<subscription>", "the subscription whose consumers have failed")
+    .option("--filter <filter>", "only letters that match, such as 'value.amount > 10'")
+    .option("--id <id>", "only the letter with this id from the list; can be repeated", collected)
+    .option("--count <number>", "only the oldest letters (default: all, but a table shows 100)", countOf)
+    .option("--json", "print one JSON object for each letter, or for the result of a change")
+    .option("--redrive", "send the letters to the topic again, for all its subscriptions")
+    .addOption(new Option("--dismiss", "remove the letters from the list without sending them").conflicts("redrive"))
+    .option("-y, --yes", "do not ask first")
+    .option("--dead-letter-topic <topic>", "where the letters are (default: TOPIC-SUBSCRIPTION-DLQ)");
+  return withTargetOptions(command).addHelpText("after", EXAMPLES);
+}
 
 function countOf(given: string): number {
   if (/^[1-9]\d{0,14}$/.test(given)) return Number(given);

@@ -1,29 +1,39 @@
-import { type AdminOptions, adminCommand, clusterAnswerText } from "../admin-request.ts";
-import { type CliCommand, failure } from "../command.ts";
+import type { Command } from "commander";
+import { CliParser, examples } from "../cli-parser.ts";
+import type { CliCommand } from "../command.ts";
+import { ClusterRequests } from "../target/requests.ts";
+import { resolveTarget } from "../target/target.ts";
+import { type TargetOptions, withTargetOptions } from "../target/target-options.ts";
+import { Progress } from "../terminal/progress.ts";
 
 /** Time limit for the request, in ms. The answer only arrives after all entries of the bookie have been copied. */
 const TIMEOUT_MS = 24 * 3_600_000;
 
 /** Removes a bookie from a running cluster. */
 export const decommission: CliCommand = {
-  usage: "decommission <bookie>",
-  summary: "remove a bookie from a running cluster",
+  parser,
   async run(args, runtime) {
-    const command = adminCommand(
-      "decommission",
-      "Copies the entries of a bookie to other bookies, then removes it from a running cluster.",
-    )
-      .argument("<bookie>", "host:port of the bookie, as in the admin REST API")
-      .parse([...args], { from: "user" });
+    const command = parser().parse([...args], { from: "user" });
     const [bookie] = command.args as [string];
-    const answer = await clusterAnswerText(runtime, command.opts<AdminOptions>(), {
+    const requests = new ClusterRequests(await resolveTarget(command.opts<TargetOptions>(), process.env), runtime);
+    using progress = new Progress(runtime.clock, () => `Copying the entries of ${bookie} to other bookies`);
+    await requests.text({
       method: "PUT",
       path: "/api/v1/autorecovery/decommission",
       body: { bookie_src: bookie },
       timeoutMs: TIMEOUT_MS,
     });
-    if ("error" in answer) return failure(answer.error);
+    progress.clear();
     console.log(`${bookie} was removed`);
     return 0;
   },
 };
+
+function parser(): Command {
+  return withTargetOptions(
+    new CliParser("pulsewire decommission")
+      .description("Copies the entries of a bookie to other bookies, then removes it from a running cluster.")
+      .argument("<bookie>", "host:port of the bookie, as in the admin REST API")
+      .addHelpText("after", examples("pulsewire decommission 127.0.0.1:3182")),
+  );
+}

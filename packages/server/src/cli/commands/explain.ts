@@ -1,9 +1,15 @@
 import { ExplainError, type Explanation, explain as explainSubscription, isHarmless } from "@pulsewire/explain";
 import { TopicName } from "@pulsewire/protocol";
-import { NetworkError, pause } from "@pulsewire/runtime";
-import { type AdminOptions, adminCommand, adminUrlOf, noAnswer, requestCluster } from "../admin-request.ts";
+import { pause } from "@pulsewire/runtime";
+import type { Command } from "commander";
+import { CliParser, examples } from "../cli-parser.ts";
 import { type CliCommand, failure } from "../command.ts";
 import { printable } from "../printable.ts";
+import { ClusterRequests } from "../target/requests.ts";
+import { resolveTarget } from "../target/target.ts";
+import { type TargetOptions, withTargetOptions } from "../target/target-options.ts";
+import { checkedUrl, usualAdminUrl } from "../target/urls.ts";
+import { formatJson } from "../terminal/json.ts";
 import { UsageError } from "../usage-error.ts";
 
 const DESCRIPTION = `Explains why a subscription receives no messages: the reason, the consumer responsible, and what to do.
@@ -11,43 +17,60 @@ const DESCRIPTION = `Explains why a subscription receives no messages: the reaso
 Only reads statistics, so it can be used with every Pulsar cluster at any time.`;
 const REQUEST_MS = 10_000;
 
-interface Options extends AdminOptions {
+interface Options extends TargetOptions {
   cluster?: string;
   json?: true;
 }
 
 /** Explains why a subscription receives no messages. Works with every Pulsar cluster. */
 export const explain: CliCommand = {
-  usage: "explain <topic> <sub>",
-  summary: "explain why a subscription receives no messages",
+  parser,
   async run(args, runtime) {
-    const command = adminCommand("explain", DESCRIPTION)
-      .argument("<topic>", "name of the topic, such as orders or persistent://public/default/orders")
-      .argument("<subscription>", "name of the subscription")
-      .option("--cluster <url>", "URL of the cluster, such as pulsar://pulsar.example.com:6650")
-      .option("--json", "print the explanation as JSON")
-      .parse([...args], { from: "user" });
+    const command = parser().parse([...args], { from: "user" });
     const { cluster, json, ...given } = command.opts<Options>();
-    const isAdminUrlGiven = command.getOptionValueSource("adminUrl") === "cli";
-    const options = cluster === undefined || isAdminUrlGiven ? given : { ...given, adminUrl: adminUrlOf(cluster) };
+    const adminUrl =
+      given.adminUrl ?? (cluster === undefined ? undefined : usualAdminUrl(checkedUrl(cluster, "--cluster")));
+    const requests = new ClusterRequests(await resolveTarget({ ...given, adminUrl }, process.env), runtime);
     const [topic = "", subscription = ""] = command.args;
+    let denied: Response | undefined;
     try {
       const explanation = await explainSubscription({
-        ask: (path) => requestCluster(runtime, options, { method: "GET", path, timeoutMs: REQUEST_MS }),
+        async ask(path) {
+          const answer = await requests.send({ method: "GET", path, timeoutMs: REQUEST_MS });
+          denied = answer.status === 401 || answer.status === 403 ? answer.clone() : undefined;
+          return answer;
+        },
         topic: topicNameOf(topic),
         subscription,
         pause: (ms) => pause(runtime.clock, ms),
         now: () => runtime.clock.now(),
       });
-      console.log(json === true ? JSON.stringify(explanation, undefined, 2) : textOf(explanation));
+      console.log(json === true ? formatJson(explanation) : textOf(explanation));
       return 0;
     } catch (error) {
-      if (error instanceof NetworkError) return failure(noAnswer(options, error));
-      if (error instanceof ExplainError) return failure(error.message);
-      throw error;
+      if (!(error instanceof ExplainError)) throw error;
+      return failure(denied === undefined ? printable(error.message) : (await requests.rejection(denied)).message);
     }
   },
 };
+
+function parser(): Command {
+  return withTargetOptions(
+    new CliParser("pulsewire explain")
+      .description(DESCRIPTION)
+      .argument("<topic>", "name of the topic, such as orders or persistent://public/default/orders")
+      .argument("<subscription>", "name of the subscription")
+      .option("--cluster <url>", "as --url, but assumes the admin port 8080, or 8443 for TLS")
+      .option("--json", "print the explanation as JSON")
+      .addHelpText(
+        "after",
+        examples(
+          "pulsewire explain orders billing",
+          "pulsewire explain acme/shop/orders billing --context prod --json",
+        ),
+      ),
+  );
+}
 
 function topicNameOf(topic: string): string {
   try {

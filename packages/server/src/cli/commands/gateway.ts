@@ -1,25 +1,33 @@
-import { NetworkError, type ServerRuntime } from "@pulsewire/runtime";
-import { type Command, InvalidArgumentError } from "commander";
+import { type ClientTlsOptions, NetworkError, type ServerRuntime } from "@pulsewire/runtime";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { Gateway } from "../../gateway/gateway.ts";
 import { RejectionLog } from "../../gateway/rejection-log.ts";
 import { readConsoleFile } from "../../start/read-console-file.ts";
-import { adminUrlOf, checkAdminUrl } from "../admin-request.ts";
 import { awaitSignal } from "../await-signal.ts";
-import { CliParser } from "../cli-parser.ts";
+import { CliParser, examples } from "../cli-parser.ts";
 import type { CliCommand } from "../command.ts";
 import { readCertificates, readIdentity } from "../pem-files.ts";
 import { printable } from "../printable.ts";
 import { joined } from "../repeated-option.ts";
+import { resolveTarget } from "../target/target.ts";
+import { type TargetOptions, withTargetOptions } from "../target/target-options.ts";
+import { checkedUrl, endpointsOf, usualAdminUrl } from "../target/urls.ts";
 import { UsageError } from "../usage-error.ts";
 
 const DESCRIPTION = `Connects browsers and other clients to a Pulsar cluster that they cannot reach themselves, as Pulsar's proxy does.
 
 Serves the web console, forwards the admin REST API, and relays clients over TCP and WebSocket. Credentials pass through
-unchanged, so the cluster checks the rights of each client.`;
+unchanged, so the cluster checks the rights of each client. The default admin port is 8080, or 8443 for TLS.`;
 
-interface Options {
-  cluster: string;
-  adminUrl?: string;
+/** The cluster behind the gateway. */
+interface Backend {
+  readonly serviceUrl: string;
+  readonly adminUrl: string;
+  readonly clusterTls: ClientTlsOptions | undefined;
+}
+
+interface Options extends TargetOptions {
+  cluster?: string;
   allow?: string;
   host: string;
   port: number;
@@ -36,53 +44,66 @@ interface Options {
 
 /** Runs a gateway to a Pulsar cluster. */
 export const gateway: CliCommand = {
-  usage: "gateway --cluster <url>",
-  summary: "let browsers and the web console reach a Pulsar cluster",
+  parser,
   async run(args, runtime) {
-    const options = command()
-      .parse([...args], { from: "user" })
-      .opts<Options>();
+    const command = parser().parse([...args], { from: "user" });
+    const options = command.opts<Options>();
+    const backend =
+      (await backendOf(options)) ?? command.error("error: required option '--cluster <url>' not specified");
     const interruption = awaitSignal();
-    await using opened = await open(options, runtime);
+    await using opened = await open(options, backend, runtime);
     const { serviceUrl, webSocketUrl, adminUrl } = opened;
     if (options.json === true) console.log(JSON.stringify({ serviceUrl, webSocketUrl, adminUrl }));
     else {
-      console.log(`The gateway to ${options.cluster} is running.
+      console.log(`The gateway to ${backend.serviceUrl} is running.
   Console    ${adminUrl}/console/
   Pulsar     ${serviceUrl}
   WebSocket  ${webSocketUrl}
   Admin      ${adminUrl}/admin/v2
 Press Ctrl-C to stop.`);
     }
-    await warnUnlessReachable(options, runtime);
+    await warnUnlessReachable(backend, runtime);
     await interruption.received;
     interruption.ignore();
     return 0;
   },
 };
 
+/** Returns `undefined` if nothing names a cluster. Leaves out all credentials, which every client would get otherwise. */
+async function backendOf({ cluster, trustCerts, ...given }: Options): Promise<Backend | undefined> {
+  const url = cluster === undefined ? given.url : checkedUrl(cluster, "--cluster");
+  const ca = trustCerts === undefined ? {} : { ca: readCertificates(["--trust-certs", trustCerts]) };
+  const target = await resolveTarget({ ...given, url }, process.env);
+  if (target.isDefault) return undefined;
+  const serviceUrl = target.url.value;
+  const [adminUrl = ""] = endpointsOf(target.adminUrl?.value ?? usualAdminUrl(serviceUrl));
+  const { cert: _cert, key: _key, ...checks } = target.tlsFor(serviceUrl) ?? target.tlsFor(adminUrl) ?? {};
+  return { serviceUrl, adminUrl, clusterTls: { ...checks, ...ca } };
+}
+
 /** Prints a warning if the cluster does not answer. The gateway works as soon as it does. */
-async function warnUnlessReachable({ cluster, adminUrl }: Options, { network }: ServerRuntime): Promise<void> {
-  const url = adminUrl ?? adminUrlOf(cluster);
+async function warnUnlessReachable(
+  { adminUrl: url, clusterTls: tls = {} }: Backend,
+  { network }: ServerRuntime,
+): Promise<void> {
   try {
-    await network.fetch(new Request(new URL("/admin/v2/clusters", url)), { timeoutMs: 5000 });
+    await network.fetch(new Request(new URL("/admin/v2/clusters", url)), { timeoutMs: 5000, tls });
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
     console.error(`No cluster answers at ${url}. Check --cluster and --admin-url: ${printable(error.message)}`);
   }
 }
 
-function command(): Command {
-  return new CliParser("pulsewire gateway")
+function parser(): Command {
+  const command = new CliParser("pulsewire gateway")
     .description(DESCRIPTION)
-    .requiredOption("--cluster <url>", "URL of the cluster, such as pulsar://pulsar.example.com:6650")
-    .option("--admin-url <url>", "URL of its admin REST API (default: the same host with port 8080, or 8443 for TLS)")
+    .addOption(new Option("--cluster <url>", "the same as --url").conflicts("url"))
     .option(
       "--allow <brokers>",
       "further brokers that clients may connect to, such as broker-*.example.com:6650",
       joined,
     )
-    .option("--trust-certs <file>", "certificates that the cluster's certificates are checked with")
+    .option("--trust-certs <file>", "the same as --tls-trust-cert-path")
     .option("--host <address>", "address to listen on", "127.0.0.1")
     .option("--port <port>", "port for Pulsar clients", whole("--port", 65_535), 6650)
     .option(
@@ -105,28 +126,32 @@ function command(): Command {
       "the cluster's setting maxMessageSize, if it is above the default",
       whole("--max-message-size", 1024 ** 3),
     )
-    .option("--json", "print the addresses as one line of JSON");
+    .option("--json", "print the addresses as one line of JSON")
+    .addHelpText(
+      "after",
+      examples(
+        "pulsewire gateway --url pulsar://pulsar.example.com:6650",
+        "pulsewire gateway --context prod --port 0 --http-port 9000",
+      ),
+    );
+  return withTargetOptions(command, { credentials: false });
 }
 
-async function open(options: Options, runtime: ServerRuntime): Promise<Gateway> {
-  const { cluster, cert, key, trustCerts } = options;
+async function open(options: Options, backend: Backend, runtime: ServerRuntime): Promise<Gateway> {
+  const { cert, key } = options;
   if ((cert === undefined) !== (key === undefined)) throw new UsageError("--cert and --key must be used together");
-  if (options.adminUrl !== undefined) checkAdminUrl(options.adminUrl);
   const tls = cert && key ? readIdentity(["--cert", cert], ["--key", key]) : undefined;
-  const clusterTls = trustCerts === undefined ? undefined : { ca: readCertificates(["--trust-certs", trustCerts]) };
   const rejections = new RejectionLog(runtime.clock, (line) => console.error(printable(line)));
   try {
     return await Gateway.open({
       network: runtime.network,
       clock: runtime.clock,
-      serviceUrl: cluster,
-      adminUrl: options.adminUrl ?? adminUrlOf(cluster),
+      ...backend,
       allow: list(options.allow),
       host: options.host,
       port: options.port,
       httpPort: options.httpPort,
       tls,
-      clusterTls,
       allowedHosts: list(options.allowedHosts),
       allowedOrigins: list(options.allowedOrigins),
       connectionsMax: options.maxConnections,

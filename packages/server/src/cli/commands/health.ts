@@ -1,7 +1,12 @@
 import { pause } from "@pulsewire/runtime";
-import { InvalidArgumentError } from "commander";
-import { type AdminOptions, adminCommand, clusterAnswerText } from "../admin-request.ts";
+import { type Command, InvalidArgumentError } from "commander";
+import { CliParser, examples } from "../cli-parser.ts";
 import { type CliCommand, failure } from "../command.ts";
+import { ClusterRequests } from "../target/requests.ts";
+import { resolveTarget } from "../target/target.ts";
+import { type TargetOptions, withTargetOptions } from "../target/target-options.ts";
+import { formatJson } from "../terminal/json.ts";
+import { UsageError } from "../usage-error.ts";
 
 /** Time limit of each request, in ms. */
 const REQUEST_MS = 5_000;
@@ -10,34 +15,41 @@ const PAUSE_MS = 100;
 
 /** Checks whether a cluster can store messages, and can wait until it does. */
 export const health: CliCommand = {
-  usage: "health",
-  summary: "check whether a cluster is ready, or wait until it is",
+  parser,
   async run(args, runtime) {
     const { clock } = runtime;
-    const { wait, ...options } = adminCommand(
-      "health",
-      "Exits with 0 if a cluster is ready to store messages, or else with 1.",
-    )
-      .option("--wait <seconds>", "how long to wait until the cluster is ready", seconds, 0)
+    const { wait, json, ...options } = parser()
       .parse([...args], { from: "user" })
-      .opts<AdminOptions & { wait: number }>();
+      .opts<TargetOptions & { wait: number; json?: true }>();
+    const requests = new ClusterRequests(await resolveTarget(options, process.env), runtime);
     const endMs = clock.monotonicMs() + wait * 1000;
     for (;;) {
       const timeoutMs = Math.min(REQUEST_MS, Math.max(1000, endMs - clock.monotonicMs()));
-      const answer = await clusterAnswerText(runtime, options, {
-        method: "GET",
-        path: "/admin/v2/brokers/health",
-        timeoutMs,
-      });
-      if ("text" in answer) {
-        console.log("ok");
+      try {
+        await requests.text({ method: "GET", path: "/admin/v2/brokers/health", timeoutMs });
+        console.log(json ? formatJson({ ready: true }, 0) : "ok");
         return 0;
+      } catch (error) {
+        if (!(error instanceof UsageError)) throw error;
+        if (clock.monotonicMs() + PAUSE_MS > endMs) {
+          if (json) console.log(formatJson({ ready: false, reason: error.message }, 0));
+          return failure(error.message);
+        }
       }
-      if (clock.monotonicMs() + PAUSE_MS > endMs) return failure(answer.error);
       await pause(clock, PAUSE_MS);
     }
   },
 };
+
+function parser(): Command {
+  return withTargetOptions(
+    new CliParser("pulsewire health")
+      .description("Exits with 0 if a cluster is ready to store messages, or else with 1.")
+      .option("--wait <seconds>", "how long to wait until the cluster is ready", seconds, 0)
+      .option("--json", "print the result as JSON")
+      .addHelpText("after", examples("pulsewire health --wait 30", "pulsewire health --admin-url http://pulsar:8080")),
+  );
+}
 
 function seconds(text: string): number {
   const value = Number(text);

@@ -1,42 +1,79 @@
 import { nearestName } from "@pulsewire/runtime";
 import type { CliCommand } from "../command.ts";
 import { UsageError } from "../usage-error.ts";
-import { admin } from "./admin.ts";
-import { applyConfig } from "./apply-config.ts";
-import { backup } from "./backup.ts";
-import { capacity } from "./capacity.ts";
-import { deadLetters } from "./dead-letters.ts";
-import { decommission } from "./decommission.ts";
-import { explain } from "./explain.ts";
-import { gateway } from "./gateway.ts";
-import { health } from "./health.ts";
-import { lab } from "./lab.ts";
-import { move } from "./move.ts";
-import { restore } from "./restore.ts";
-import { schema } from "./schema.ts";
-import { send } from "./send.ts";
-import { standalone } from "./standalone.ts";
-import { tail } from "./tail.ts";
-import { token, tokens } from "./token.ts";
 
-const COMMANDS: Readonly<Record<string, CliCommand>> = {
-  ...{ send, tail },
-  ...{ admin, schema, health, explain, lab, capacity, gateway, move, backup, restore, decommission, token },
-  ...{ tokens, standalone, "apply-config": applyConfig, "dead-letters": deadLetters },
+interface Entry {
+  /** At most 64 characters, so that the help fits 80 columns. */
+  readonly summary: string;
+  /** Whether the help has room only for the name. */
+  readonly isRare?: true;
+  /** Each command loads its own code, so that neither the server's start nor another command pays for it. */
+  load(): Promise<CliCommand>;
+}
+
+function often(summary: string, load: Entry["load"]): Entry {
+  return { summary, load };
+}
+
+function rare(summary: string, load: Entry["load"]): Entry {
+  return { summary, load, isRare: true };
+}
+
+export const COMMANDS: Readonly<Record<string, Entry>> = {
+  serve: often("run a cluster; lists --port, --http-port, --data-dir and more", async () => {
+    return (await import("./serve.ts")).serve;
+  }),
+  settings: often("list or search the settings of the server", async () => (await import("./settings.ts")).settings),
+  topics: often("list, inspect, create and delete topics", async () => (await import("./topics.ts")).topics),
+  send: often("send messages to a topic", async () => (await import("./send.ts")).send),
+  tail: often("print the messages of topics", async () => (await import("./tail.ts")).tail),
+  "dead-letters": often("list dead letters, and send them back", async () => {
+    return (await import("./dead-letters.ts")).deadLetters;
+  }),
+  explain: often("explain why a subscription receives no messages", async () => (await import("./explain.ts")).explain),
+  schema: often("show, check and upload schemas, and generate types", async () => (await import("./schema.ts")).schema),
+  admin: often("run the commands of pulsar-admin", async () => (await import("./admin.ts")).admin),
+  context: often("store the URLs and credentials of clusters", async () => {
+    return (await import("./context.ts")).context;
+  }),
+  health: often("check whether a cluster is ready, or wait for it", async () => (await import("./health.ts")).health),
+  gateway: often("serve the web console for any cluster", async () => (await import("./gateway.ts")).gateway),
+  completion: often("print the completion for bash or zsh", async () => {
+    return (await import("./completion.ts")).completionOf(COMMANDS);
+  }),
+  move: rare("move topics and their clients to another cluster", async () => (await import("./move.ts")).move),
+  backup: rare("copy the data directory of a running cluster", async () => (await import("./backup.ts")).backup),
+  restore: rare("create a data directory from a backup", async () => (await import("./restore.ts")).restore),
+  decommission: rare("remove a bookie from a cluster", async () => (await import("./decommission.ts")).decommission),
+  token: rare("create keys and tokens, or validate a token", async () => (await import("./token.ts")).token),
+  tokens: rare("as token, but replaces existing key files", async () => (await import("./token.ts")).tokens),
+  lab: rare("show a failure of a cluster step by step", async () => (await import("./lab.ts")).lab),
+  capacity: rare("plan traffic, quorums and costs", async () => (await import("./capacity.ts")).capacity),
+  standalone: rare("run as `pulsar standalone` does", async () => (await import("./standalone.ts")).standalone),
+  "apply-config": rare("write variables into settings", async () => (await import("./apply-config.ts")).applyConfig),
 };
 
-/** Returns the command that the first argument names, or `undefined` if it is an option. Throws a `UsageError`. */
-export function commandOf([name]: readonly string[]): CliCommand | undefined {
-  if (name === undefined || name.startsWith("-")) return undefined;
-  if (Object.hasOwn(COMMANDS, name)) return COMMANDS[name];
+/** Loads a command. Rejects with a `UsageError` for an unknown name. */
+export async function commandNamed(name: string): Promise<CliCommand> {
+  if (Object.hasOwn(COMMANDS, name)) return (COMMANDS[name] as Entry).load();
   const nearest = nearestName(name, Object.keys(COMMANDS));
   const advice = nearest === undefined ? "`pulsewire --help` lists the commands" : `Did you mean ${nearest}?`;
   throw new UsageError(`Unknown command ${JSON.stringify(name)}. ${advice}`);
 }
 
-/** Describes all commands in `pulsewire --help`. */
-export function commandsHelp(): string {
-  const width = Math.max(...Object.values(COMMANDS).map(({ usage }) => usage.length));
-  const lines = Object.values(COMMANDS).map(({ usage, summary }) => `  ${usage.padEnd(width)}  ${summary}`);
-  return `Commands:\n${lines.join("\n")}\n\n\`pulsewire <command> --help\` describes a command.`;
+/** Returns the text of `pulsewire --help`, which fits 24 lines of 80 columns with the prompt. */
+export function overview(): string {
+  const entries = Object.entries(COMMANDS);
+  const lines = entries.flatMap(([name, { summary, isRare }]) => (isRare ? [] : `  ${name.padEnd(12)}  ${summary}`));
+  const others = `More: ${entries.flatMap(([name, { isRare }]) => (isRare ? name : [])).join(", ")}`;
+  return `Usage: pulsewire [options of serve]   Runs an Apache Pulsar cluster.
+       pulsewire <command> [options]  Works with any Pulsar cluster.
+
+Commands:
+${lines.join("\n")}
+${others.replace(/(.{1,79}) (?=\S)(?<=.{68})/, "$1\n      ")}
+
+Example: pulsewire topics create orders && pulsewire send orders hello
+\`pulsewire <command> --help\` shows options and examples.
+`;
 }

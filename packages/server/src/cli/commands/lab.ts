@@ -1,6 +1,7 @@
 import { nearestName } from "@pulsewire/runtime";
+import type { Command } from "commander";
 import type { Lab, LabReport } from "../../labs/index.ts";
-import { CliParser } from "../cli-parser.ts";
+import { CliParser, examples } from "../cli-parser.ts";
 import { type CliCommand, failure } from "../command.ts";
 import { loadClient } from "../load-client.ts";
 import { UsageError } from "../usage-error.ts";
@@ -18,15 +19,9 @@ interface Options {
 
 /** Runs a lab, or lists them. */
 export const lab: CliCommand = {
-  usage: "lab [name]",
-  summary: "show a failure of a cluster step by step",
+  parser,
   async run(args) {
-    const command = new CliParser("pulsewire lab")
-      .description(DESCRIPTION)
-      .argument("[name]", "name of the lab")
-      .option("--json", "print the result, with all samples of the metrics, as JSON")
-      .option("--graph <file>", "draw the metrics to an SVG file")
-      .parse([...args], { from: "user" });
+    const command = parser().parse([...args], { from: "user" });
     const { json, graph } = command.opts<Options>();
     const { describeStep, drawGraph, LABS } = await loadClient("The command lab", () => import("../../labs/index.ts"));
     const [name] = command.args;
@@ -45,6 +40,15 @@ export const lab: CliCommand = {
     return json === true ? Number(!report.passed) : conclude(report);
   },
 };
+
+function parser(): Command {
+  return new CliParser("pulsewire lab")
+    .description(DESCRIPTION)
+    .argument("[name]", "name of the lab")
+    .option("--json", "print the result, with all samples of the metrics, as JSON")
+    .option("--graph <file>", "draw the metrics to an SVG file")
+    .addHelpText("after", examples("pulsewire lab", "pulsewire lab zombie-broker --graph zombie.svg"));
+}
 
 function summaryOf({ name, title, summary }: Lab): Pick<Lab, "name" | "title" | "summary"> {
   return { name, title, summary };

@@ -158,7 +158,7 @@ describe("the move command", () => {
   it.each([
     [["--to", "http://localhost"], "--to must be a URL such as pulsar://"],
     [["--to", "pulsar://127.0.0.1:1", "--to-admin-url", "http://127.0.0.1:1"], "Cannot administer the cluster at"],
-    [["--to-token", "file:/no/such/file"], "--token: cannot read /no/such/file"],
+    [["--to-token", "file:/no/such/file"], "--to-token: cannot read /no/such/file"],
     [["--to-trust-certs", "/no/such/file"], "--to-trust-certs: cannot read /no/such/file"],
     [["--namespaces", "acme/missing"], "The namespace acme/missing does not exist"],
   ])("prints one line for %j", async (flags, message) => {

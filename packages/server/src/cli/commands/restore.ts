@@ -1,22 +1,31 @@
 import { resolve } from "node:path";
+import type { Command } from "commander";
 import { restoreBackup } from "../../cluster/data-folder/backup/restore-backup.ts";
-import { CliParser } from "../cli-parser.ts";
+import { copyProgress, sizeOf } from "../backup-progress.ts";
+import { CliParser, examples } from "../cli-parser.ts";
 import type { CliCommand } from "../command.ts";
-import { sizeOf } from "./backup.ts";
+import { formatJson } from "../terminal/json.ts";
 
 /** Creates a data directory from a backup. */
 export const restore: CliCommand = {
-  usage: "restore <backup> <data-dir>",
-  summary: "create a data directory from a backup",
+  parser,
   async run(args, { clock, random }) {
-    const command = new CliParser("pulsewire restore")
-      .description("Checks a backup and creates a data directory from it. The backup is not changed.")
-      .argument("<backup>", "the folder that `pulsewire backup` created")
-      .argument("<data-dir>", "the data directory to create, an empty or missing folder")
-      .parse([...args], { from: "user" });
+    const command = parser().parse([...args], { from: "user" });
     const [from, to] = command.args.map((path) => resolve(path)) as [string, string];
+    using progress = copyProgress(clock, "Restoring", to);
     const report = await restoreBackup({ from, to, clock, random });
-    console.log(`${to} contains ${sizeOf(report)}. Start the cluster with --data-dir ${command.args[1]}`);
+    progress.clear();
+    if (command.opts<{ json?: true }>().json) console.log(formatJson({ folder: to, ...report }));
+    else console.log(`${to} contains ${sizeOf(report)}. Start the cluster with --data-dir ${command.args[1]}`);
     return 0;
   },
 };
+
+function parser(): Command {
+  return new CliParser("pulsewire restore")
+    .description("Checks a backup and creates a data directory from it. The backup is not changed.")
+    .argument("<backup>", "the folder that `pulsewire backup` created")
+    .argument("<data-dir>", "the data directory to create, an empty or missing folder")
+    .option("--json", "print the folder and its size as JSON")
+    .addHelpText("after", examples("pulsewire restore /backups/monday ./data"));
+}

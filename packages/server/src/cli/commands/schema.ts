@@ -1,19 +1,26 @@
 import type { ServerRuntime } from "@pulsewire/runtime";
 import { type Command, CommanderError, InvalidArgumentError, Option } from "commander";
-import { CliParser } from "../cli-parser.ts";
+import { CliParser, examples } from "../cli-parser.ts";
 import type { CliCommand } from "../command.ts";
 import { collected } from "../repeated-option.ts";
 import type { SchemaOptions } from "../schema/schema-options.ts";
+import { withTargetOptions } from "../target/target-options.ts";
 
 const DESCRIPTION = "Reads, registers and checks the schemas of any Pulsar cluster, and writes their TypeScript types.";
 const TOPIC = "name of the topic, such as orders or persistent://public/default/orders";
 const FILE = "an .avsc or .proto file, or a JSON file from `pulsewire schema get` or for pulsar-admin";
 const EXISTING = "fail if the topic has no schema yet, as with a misspelt name";
+const EXAMPLES: Readonly<Record<string, string>> = {
+  get: "orders --definition > order.avsc",
+  list: "acme/shop",
+  upload: "orders order.avsc",
+  check: "orders order.avsc --require-existing",
+  types: "orders --out src/orders.ts",
+};
 
 /** Reads, registers and checks schemas, and generates types. Works with every Pulsar cluster. */
 export const schema: CliCommand = {
-  usage: "schema <action>",
-  summary: "show, check and upload schemas, and generate TypeScript types",
+  parser,
   async run(args, runtime) {
     // A check exits with 1 only for its verdict, so that a script can tell the verdict from a failure.
     const failureCode = args[0] === "check" || (args[0] === "types" && args.includes("--check")) ? 2 : 1;
@@ -27,13 +34,14 @@ export const schema: CliCommand = {
   },
 };
 
-async function parseAndRun(args: readonly string[], runtime: ServerRuntime, failureCode: number): Promise<number> {
+function parser(): Command {
   const program = new CliParser("pulsewire schema").description(DESCRIPTION);
   program
     .command("get")
     .description("print the schema of a topic, in a form that can be uploaded again")
     .argument("<topic>", TOPIC)
     .option("--version <number>", "version to print (default: the latest)", versionOf)
+    .option("--json", "print JSON, which is the default")
     .option("--definition", "print only the definition, such as the content of an .avsc file");
   program
     .command("list")
@@ -44,12 +52,14 @@ async function parseAndRun(args: readonly string[], runtime: ServerRuntime, fail
     .description("register a schema with a topic")
     .argument("<topic>", TOPIC)
     .argument("<file>", FILE)
-    .option("--require-existing", EXISTING);
+    .option("--require-existing", EXISTING)
+    .option("--json", "print the version as JSON");
   readingFiles(program.command("check"))
     .description("check whether a topic accepts a schema, and say which fields break which readers")
     .argument("<topic>", TOPIC)
     .argument("<file>", FILE)
     .option("--require-existing", EXISTING)
+    .option("--json", "print the verdict and the report as JSON")
     .addHelpText(
       "after",
       "\nExits with 0 if the schema is compatible, with 1 if it is not, and with 2 after a failure.",
@@ -62,10 +72,18 @@ async function parseAndRun(args: readonly string[], runtime: ServerRuntime, fail
     .option("--version <number>", "version of the only topic (default: the latest)", versionOf)
     .option("--proto <file>", "the .proto file with the messages of PROTOBUF topics; can be repeated", collected)
     .option("--client <package>", "where to import the client from (default: as in the nearest package.json)");
+  const example = (action: string): string => `pulsewire schema ${action} ${EXAMPLES[action]}`;
+  for (const command of program.commands) {
+    withTargetOptions(command).addHelpText("after", examples(example(command.name())));
+  }
+  return program.addHelpText("after", examples(...["upload", "get", "types"].map(example)));
+}
 
+async function parseAndRun(args: readonly string[], runtime: ServerRuntime, failureCode: number): Promise<number> {
+  const program = parser();
   let code = 0;
   for (const command of program.commands) {
-    connecting(command).action(async () => {
+    command.action(async () => {
       const { runSchema } = await import("../schema/run-schema.ts");
       code = (await runSchema(command.name(), command.args, command.opts<SchemaOptions>(), runtime)) ?? failureCode;
     });
@@ -85,21 +103,6 @@ function readingFiles(command: Command): Command {
     )
     .option("--root <name>", "the message or record to use, if a file has several")
     .option("-I, --include <folder>", "folder with the files that a file refers to; can be repeated", collected);
-}
-
-function connecting(command: Command): Command {
-  return command
-    .option("--admin-url <url>", "URL of the cluster's admin REST API (default: http://127.0.0.1:8080)")
-    .addOption(
-      new Option("--token <token>", "token to authenticate with, or file:PATH (default: no authentication)").conflicts([
-        "authPlugin",
-        "authParams",
-      ]),
-    )
-    .option("--auth-plugin <class>", "class name of a plugin for tokens, TLS, passwords or OAuth 2.0")
-    .option("--auth-params <parameters>", "parameters of the plugin")
-    .option("--tls-trust-cert-path <file>", "PEM file with the trusted certificates")
-    .option("--tls-allow-insecure", "accept any certificate");
 }
 
 function versionOf(given: string): number {

@@ -1,4 +1,4 @@
-import { Option } from "commander";
+import { type Command, Option } from "commander";
 import { CliParser } from "../cli-parser.ts";
 import type { CliCommand } from "../command.ts";
 import { loadClient } from "../load-client.ts";
@@ -20,25 +20,28 @@ Examples:
 
 /** Sends messages to a topic of any Pulsar cluster. */
 export const send: CliCommand = {
-  usage: "send <topic> [message...]",
-  summary: "send messages to a topic",
+  parser,
   async run(args, runtime) {
-    const command = new CliParser("pulsewire send")
-      .description(DESCRIPTION)
-      .argument("<topic>", "name of the topic, such as orders or shop/eu/orders")
-      .argument("[message...]", "the messages (default: the lines of standard input)")
-      .option("-f, --file <path>", "send the lines of this file")
-      .addOption(new Option("--whole", "send the whole file or input as one message").conflicts("json"))
-      .option("--json", "read JSON lines with value, key and properties, as `tail --json` writes them")
-      .option("-k, --key <key>", "key of the messages")
-      .option("-p, --property <name=value>", "property of the messages; can be repeated", collected)
-      .option("--delay <duration>", "deliver to Shared and Key_Shared subscriptions after a time such as 30s")
-      .option("-n, --count <n>", "send each message this many times")
-      .option("--rate <n>", "send at most this many messages per second")
-      .addHelpText("after", EXAMPLES);
-    withTargetOptions(command).parse([...args], { from: "user" });
+    const command = parser().parse([...args], { from: "user" });
     const [topic = "", ...messages] = command.args;
     const { runSend } = await loadClient("The command send", () => import("../messages/run-send.ts"));
     return runSend(topic, messages, command.opts<SendOptions>(), runtime);
   },
 };
+
+function parser(): Command {
+  const command = new CliParser("pulsewire send")
+    .description(DESCRIPTION)
+    .argument("<topic>", "name of the topic, such as orders or shop/eu/orders")
+    .argument("[message...]", "the messages (default: the lines of standard input)")
+    .option("-f, --file <path>", "send the lines of this file")
+    .addOption(new Option("--whole", "send the whole file or input as one message").conflicts("json"))
+    .option("--json", "read JSON lines with value, key and properties, as `tail --json` writes them")
+    .option("-k, --key <key>", "key of the messages")
+    .option("-p, --property <name=value>", "property of the messages; can be repeated", collected)
+    .option("--delay <duration>", "deliver to Shared and Key_Shared subscriptions after a time such as 30s")
+    .option("-n, --count <n>", "send each message this many times")
+    .option("--rate <n>", "send at most this many messages per second")
+    .addHelpText("after", EXAMPLES);
+  return withTargetOptions(command);
+}

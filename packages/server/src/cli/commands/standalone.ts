@@ -1,13 +1,12 @@
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { CliCommand, ParsedStart } from "../command.ts";
 import { writeAddressFile } from "../standalone/address-file.ts";
-import { standaloneStart } from "../standalone/standalone-start.ts";
+import { standaloneParser, standaloneStart } from "../standalone/standalone-start.ts";
 import { wipeData } from "../standalone/wipe-data.ts";
 
 /** Stands in for `bin/pulsar standalone`. */
 export const standalone: CliCommand = {
-  usage: "standalone",
-  summary: "run a cluster with the flags and the log lines of `pulsar standalone`",
+  parser: () => standaloneParser([]),
   async run(given, runtime, serve) {
     const { args, fileSettings, dataDir, wipesData, addressFile, hints, notes } = await standaloneStart(
       given,

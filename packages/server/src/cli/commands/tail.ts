@@ -1,4 +1,4 @@
-import { Option } from "commander";
+import { type Command, Option } from "commander";
 import { CliParser } from "../cli-parser.ts";
 import type { CliCommand } from "../command.ts";
 import { loadClient } from "../load-client.ts";
@@ -22,25 +22,28 @@ Examples:
 
 /** Prints the messages of topics of any Pulsar cluster. */
 export const tail: CliCommand = {
-  usage: "tail <topic...>",
-  summary: "print the messages of topics",
+  parser,
   async run(args, runtime) {
-    const types = ["Exclusive", "Shared", "Failover", "Key_Shared"];
-    const command = new CliParser("pulsewire tail")
-      .description(DESCRIPTION)
-      .argument("<topic...>", "names of the topics, such as orders or shop/eu/orders")
-      .option("--from <start>", "earliest, latest (default), a time such as 10m or 2026-12-20T12:00, or a message's id")
-      .addOption(new Option("--last <n>", "start with the last n stored messages").conflicts(["from", "subscription"]))
-      .option("-n, --count <n>", "end after n messages")
-      .option("--until-end", "end after the messages that are stored now; starts at earliest by default")
-      .option("--filter <filter>", "print only the messages that match")
-      .option("--json", "print a JSON object for each message, which `send --json` can send again")
-      .addOption(new Option("-v, --verbose", "print time, id, key and properties in a pipe too").conflicts("json"))
-      .option("-s, --subscription <name>", "consume from this subscription, and acknowledge what is printed")
-      .addOption(new Option("--subscription-type <type>", "its type (default: Exclusive)").choices(types))
-      .addHelpText("after", EXAMPLES);
-    withTargetOptions(command).parse([...args], { from: "user" });
+    const command = parser().parse([...args], { from: "user" });
     const { runTail } = await loadClient("The command tail", () => import("../messages/run-tail.ts"));
     return runTail(command.args, command.opts<TailOptions>(), runtime);
   },
 };
+
+function parser(): Command {
+  const types = ["Exclusive", "Shared", "Failover", "Key_Shared"];
+  const command = new CliParser("pulsewire tail")
+    .description(DESCRIPTION)
+    .argument("<topic...>", "names of the topics, such as orders or shop/eu/orders")
+    .option("--from <start>", "earliest, latest (default), a time such as 10m or 2026-12-20T12:00, or a message's id")
+    .addOption(new Option("--last <n>", "start with the last n stored messages").conflicts(["from", "subscription"]))
+    .option("-n, --count <n>", "end after n messages")
+    .option("--until-end", "end after the messages that are stored now; starts at earliest by default")
+    .option("--filter <filter>", "print only the messages that match")
+    .option("--json", "print a JSON object for each message, which `send --json` can send again")
+    .addOption(new Option("-v, --verbose", "print time, id, key and properties in a pipe too").conflicts("json"))
+    .option("-s, --subscription <name>", "consume from this subscription, and acknowledge what is printed")
+    .addOption(new Option("--subscription-type <type>", "its type (default: Exclusive)").choices(types))
+    .addHelpText("after", EXAMPLES);
+  return withTargetOptions(command);
+}

@@ -2,16 +2,18 @@ import { generateKeyPairSync, randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { decodeText, type ServerRuntime } from "@pulsewire/runtime";
+import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { readKeySource } from "../../broker/auth/providers/key-source.ts";
 import { createTokenProvider, pemOf, secretsIn } from "../../broker/auth/providers/token-provider.ts";
 import { ACCESS_SETTINGS, type AccessSettings } from "../../broker/settings/access-settings.ts";
 import { parseSettingsOf } from "../../setting-table.ts";
-import { CliParser } from "../cli-parser.ts";
+import { CliParser, examples } from "../cli-parser.ts";
 import { type CliCommand, failure } from "../command.ts";
 import { absoluteKeyPath } from "../key-path.ts";
 import { withLongFlags } from "../long-flags.ts";
 import { printable } from "../printable.ts";
+import { formatJson } from "../terminal/json.ts";
 import { UsageError } from "../usage-error.ts";
 import { readUserFile } from "../user-file.ts";
 import { type UserFile, writeUserFiles } from "../write-user-files.ts";
@@ -23,28 +25,52 @@ const SECRET_BYTES: Readonly<Record<string, number>> = { HS256: 32, HS384: 48, H
 
 /** Creates and checks keys and tokens. The options and files are those of Pulsar's `bin/pulsar tokens`. */
 export const token: CliCommand = {
-  usage: "token <action>",
-  summary: "create keys and tokens for authentication, or validate a token",
+  parser: () => parser("token", createNodeRuntime()),
   run: (args, runtime) => run("token", args, runtime),
 };
 
 /** Stands in for `bin/pulsar tokens`. A container's script creates its key again at each start. */
 export const tokens: CliCommand = {
-  usage: "tokens <action>",
-  summary: "the same as token, but replaces existing key files, as `pulsar tokens` does",
+  parser: () => parser("tokens", createNodeRuntime()),
   run: (args, runtime) => run("tokens", args, runtime),
 };
 
 async function run(name: "token" | "tokens", args: readonly string[], runtime: ServerRuntime): Promise<number> {
   let exitCode = 0;
+  const command = parser(name, runtime, (code) => {
+    exitCode = code;
+  });
+  const keyFlag = args[0] === "validate" ? "--public-key" : "--private-key";
+  await command.parseAsync(withLongFlags(args, { "-sk": "--secret-key", "-pk": keyFlag, "-hs": "--headers" }), {
+    from: "user",
+  });
+  return exitCode;
+}
+
+const EXAMPLES: Readonly<Record<string, string>> = {
+  "create-secret-key": "--output secret.key",
+  "create-key-pair": "--output-private-key private.key --output-public-key public.key",
+  create: "--secret-key secret.key --subject app --expiry-time 30d",
+  show: "--token-file app.token",
+  validate: "--secret-key secret.key --token-file app.token",
+};
+
+function parser(name: "token" | "tokens", runtime: ServerRuntime, setExitCode?: (code: number) => void): Command {
   const writeKeys = (...files: UserFile[]): void => writePrivate(files, name === "tokens");
   const command = new CliParser(`pulsewire ${name}`).description("Creates keys and tokens, and validates tokens.");
-  const add = (action: string, description: string): Command => command.command(action).description(description);
+  const example = (action: string): string => `pulsewire ${name} ${action} ${EXAMPLES[action]}`;
+  command.addHelpText("after", examples(...["create-secret-key", "create", "validate"].map(example)));
+  const add = (action: string, description: string): Command =>
+    command
+      .command(action)
+      .description(description)
+      .addHelpText("after", examples(example(action)));
   const addReading = (action: string, description: string): Command =>
     add(action, description)
       .argument("[token]", "the token (default: $TOKEN)")
       .option("-i, --stdin", "read the token from standard input")
-      .option("-f, --token-file <file>", "read the token from a file");
+      .option("-f, --token-file <file>", "read the token from a file")
+      .option("--json", "print the result as JSON");
   add("create-secret-key", "Creates a key that signs and validates tokens.")
     .option("-o, --output <file>", "the file to create (default: standard output)")
     .option("-b, --base64", "write the key in Base64")
@@ -76,20 +102,17 @@ async function run(name: "token" | "tokens", args: readonly string[], runtime: S
     .addOption(algorithmOption([...ALGORITHMS, ...Object.keys(SECRET_BYTES)]))
     .action(async (options: TokenOptions) => console.log(await createToken(options, runtime)));
   addReading("show", "Prints the header and the claims of a token, without validating it.").action(
-    (text: string | undefined, options: TokenSource) => console.log(contentOf(readToken(text, options))),
+    (text: string | undefined, options: TokenSource) => console.log(contentOf(readToken(text, options), options)),
   );
   addReading("validate", "Prints the role of a token, or why the token is invalid.")
     .option("--secret-key <key>", "also -sk; the secret key: a file, a data: URL or Base64")
     .option("--public-key <key>", "also -pk; the public key, in the same formats")
     .addOption(algorithmOption([...ALGORITHMS, ...Object.keys(SECRET_BYTES)]))
     .action(async (text: string | undefined, options: TokenOptions & TokenSource) => {
-      exitCode = await validate(readToken(text, options), options, runtime);
+      const code = await validate(readToken(text, options), options, runtime);
+      setExitCode?.(code);
     });
-  const keyFlag = args[0] === "validate" ? "--public-key" : "--private-key";
-  await command.parseAsync(withLongFlags(args, { "-sk": "--secret-key", "-pk": keyFlag, "-hs": "--headers" }), {
-    from: "user",
-  });
-  return exitCode;
+  return command;
 }
 
 interface SecretKeyOptions {
@@ -101,6 +124,7 @@ interface SecretKeyOptions {
 interface TokenSource {
   stdin?: boolean;
   tokenFile?: string;
+  json?: true;
 }
 
 interface TokenOptions {
@@ -131,11 +155,17 @@ function readToken(text: string | undefined, { stdin, tokenFile }: TokenSource):
   return found.trim();
 }
 
-function contentOf(text: string): string {
+function contentOf(text: string, { json }: TokenSource): string {
   const parts = text.split(".");
   if (parts.length !== 3) throw new UsageError("The text is not a token, which has three parts with dots between them");
   const decoded = parts.slice(0, 2).map((part) => Buffer.from(part, "base64url").toString());
-  return decoded.map((part) => part.replace(/.{1,500}/gs, printable)).join("\n---\n");
+  if (!json) return decoded.map((part) => part.replace(/.{1,500}/gs, printable)).join("\n---\n");
+  try {
+    const [header, claims] = decoded.map((part): unknown => JSON.parse(part));
+    return formatJson({ header, claims });
+  } catch {
+    throw new UsageError("The text is not a token, whose first two parts contain JSON");
+  }
 }
 
 function seconds(text: string): number {
@@ -192,7 +222,7 @@ async function createToken(options: TokenOptions, runtime: ServerRuntime): Promi
 }
 
 /** Validates a token as a broker with the same keys does. Returns the exit code. */
-async function validate(text: string, options: TokenOptions, runtime: ServerRuntime): Promise<number> {
+async function validate(text: string, options: TokenOptions & TokenSource, runtime: ServerRuntime): Promise<number> {
   const { secretKey = "", publicKey = "", signatureAlgorithm } = options;
   const settings = parseSettingsOf<AccessSettings>(ACCESS_SETTINGS, {
     tokenSecretKey: absoluteKeyPath(secretKey),
@@ -203,8 +233,10 @@ async function validate(text: string, options: TokenOptions, runtime: ServerRunt
   const peer = { transport: "tcp", remoteAddress: "", peerCertificate: undefined } as const;
   try {
     const { role, expiresAtMs } = await provider.authenticate(new TextEncoder().encode(text), peer);
-    const until = expiresAtMs === undefined ? "does not expire" : `expires at ${new Date(expiresAtMs).toISOString()}`;
-    console.log(`The token is valid for the role ${role} and ${until}.`);
+    const expiresAt = expiresAtMs === undefined ? null : new Date(expiresAtMs).toISOString();
+    const until = expiresAt === null ? "does not expire" : `expires at ${expiresAt}`;
+    const sentence = printable(`The token is valid for the role ${role} and ${until}.`);
+    console.log(options.json ? formatJson({ role, expiresAt }) : sentence);
     return 0;
   } catch (error) {
     return failure((error as Error).message);

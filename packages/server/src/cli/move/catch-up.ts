@@ -37,7 +37,6 @@ interface Lag {
 export async function whenCaughtUp<T>(sides: Sides, topics: readonly string[], work: () => Promise<T>): Promise<T> {
   const { clock } = sides;
   const lastEntries = new Map<string, string>();
-  let reported = "";
   let connectedMs = clock.monotonicMs();
   for (;;) {
     let text: string;
@@ -50,8 +49,7 @@ export async function whenCaughtUp<T>(sides: Sides, topics: readonly string[], w
       if (!(error instanceof PulsarError) || !error.retryable) throw error;
       text = `Trying again: ${error.message}`;
     }
-    if (text !== reported) console.log(text);
-    reported = text;
+    sides.report.wait(text);
     await pause(clock, PERIOD_MS);
   }
 }

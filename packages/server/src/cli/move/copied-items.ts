@@ -41,7 +41,7 @@ export class CopiedItems {
       const item = JSON.parse(text) as CopiedItem;
       if (this.#now.has(text) || !kinds.includes(item[0])) continue;
       if (item[0] === "topic" && !(await isUnusedCopy(this.#sides, item[1]))) {
-        console.log(`  keep ${describeItem(item)} in the target, where it is in use`);
+        changes.report.say(`  keep ${describeItem(item)} in the target, where it is in use`);
       } else {
         await changes.attempt(`remove ${describeItem(item)}, which was deleted in the source`, () =>
           ifExists(removeItem(target, this.#namespace, item)),

@@ -1,7 +1,7 @@
-import type { AdminOptions } from "../admin-request.ts";
+import type { TargetOptions } from "../target/target-options.ts";
 
 /** The options of `pulsewire move`. */
-export interface MoveOptions extends AdminOptions {
+export interface MoveOptions extends TargetOptions {
   to: string;
   toAdminUrl?: string;
   toToken?: string;
@@ -11,6 +11,7 @@ export interface MoveOptions extends AdminOptions {
   dryRun?: boolean;
   switch?: boolean;
   ignoreRejected?: boolean;
+  json?: boolean;
 }
 
 /** Returns the names of the namespaces to move. Empty for all. */

@@ -31,11 +31,7 @@ const entriesOf = async (topic: string): Promise<number> =>
 /** Starts to move the clients, and interrupts the command when it waits for a consumer. */
 async function interruptSwitch(): Promise<void> {
   const cli = spawnCli("move", ...addressesOf(source, target), "--switch");
-  for (;;) {
-    const line = await cli.line();
-    if (line === undefined) throw new Error(`The command has ended: ${cli.errors()}`);
-    if (line.startsWith("Waiting for 1 topics")) break;
-  }
+  await expect.poll(() => cli.errors()).toContain("Waiting for 1 topics");
   cli.child.kill("SIGKILL");
   await cli.exit;
 }

@@ -27,6 +27,7 @@ import { MoveError } from "./move-error.ts";
 import { type MoveOptions, namesIn } from "./move-options.ts";
 import { MOVE_NAME, propertiesOf } from "./move-state.ts";
 import { replicate } from "./replicate.ts";
+import { Report } from "./report.ts";
 import { connectSides, type Sides } from "./sides.ts";
 import { copySubscriptions } from "./subscriptions.ts";
 import { finish, switchClients } from "./switch-clients.ts";
@@ -34,15 +35,16 @@ import { finish, switchClients } from "./switch-clients.ts";
 /** Moves topics to another cluster, and their clients with `switch`. Returns the exit code. */
 export async function runMove(options: MoveOptions, runtime: ServerRuntime): Promise<number> {
   try {
-    return await move(options, runtime);
+    using report = new Report(options);
+    return await move(options, await connectSides(options, runtime, report), runtime);
   } catch (error) {
     if (error instanceof MoveError || error instanceof PulsarError) return failure(error.message);
     throw error;
   }
 }
 
-async function move(options: MoveOptions, runtime: ServerRuntime): Promise<number> {
-  const sides = await connectSides(options, runtime);
+async function move(options: MoveOptions, sides: Sides, runtime: ServerRuntime): Promise<number> {
+  const { report } = sides;
   const namespaces = await unmovedNamespaces(sides, namesIn(options));
   const [first] = namespaces;
   if (first === undefined) return done(sides);
@@ -51,23 +53,24 @@ async function move(options: MoveOptions, runtime: ServerRuntime): Promise<numbe
   if (conflicts.length > 0) {
     return failure(["Nothing was changed, because the topics cannot move:", ...conflicts].join("\n  "));
   }
-  const changes = new Changes(options.dryRun === true);
-  if (changes.isDryRun) console.log("These changes would be made:");
+  const changes = new Changes(options.dryRun === true, report);
+  if (changes.isDryRun) report.say("These changes would be made:");
   const copying = namespaces.filter(({ state }) => state?.stage !== "switching");
   await copy(sides, changes, copying);
-  if (changes.isDryRun) return 0;
+  if (changes.isDryRun) return report.end("planned");
   if (options.switch !== true) return ready(sides, changes, namespaces);
+  report.wait();
   if (changes.rejected.length > 0 && options.ignoreRejected !== true) return failure(advice(changes));
-  console.log("Moving the clients.");
+  report.say("Moving the clients.");
   await switchClients(sides, changes, namespaces);
   await finish(sides, changes, namespaces);
-  return done(sides);
+  return done(sides, changes.rejected);
 }
 
-async function unmovedNamespaces({ source }: Sides, wanted: readonly string[]): Promise<MovedNamespace[]> {
+async function unmovedNamespaces({ source, report }: Sides, wanted: readonly string[]): Promise<MovedNamespace[]> {
   const namespaces: MovedNamespace[] = [];
   for (const [name, state] of await readStates(source, wanted)) {
-    if (state?.stage === "moved") console.log(`The namespace ${name} has already moved.`);
+    if (state?.stage === "moved") report.say(`The namespace ${name} has already moved.`);
     else namespaces.push({ name, state, topics: await readTopics(source, name) });
   }
   return namespaces;
@@ -89,16 +92,17 @@ async function copy(sides: Sides, changes: Changes, namespaces: readonly MovedNa
   for (const items of copied.values()) await items.removeMissing(changes, ["subscription"]);
 }
 
-function ready({ targetUrl }: Sides, changes: Changes, namespaces: readonly MovedNamespace[]): number {
+function ready({ targetUrl, report }: Sides, changes: Changes, namespaces: readonly MovedNamespace[]): number {
+  report.wait();
   if (changes.rejected.length > 0) console.error(advice(changes));
   const moving = namespaces.flatMap(({ name, state }) => (state?.stage === "switching" ? [name] : []));
   if (moving.length > 0) {
-    console.log(`Some clients have already moved: ${moving.join(", ")}. To move the others, add --switch.`);
+    report.say(`Some clients have already moved: ${moving.join(", ")}. To move the others, add --switch.`);
   } else {
     const next = "To move the clients, run the same command with --switch";
-    console.log(`${targetUrl} has all messages, and new ones follow. ${next}.`);
+    report.say(`${targetUrl} has all messages, and new ones follow. ${next}.`);
   }
-  return 0;
+  return report.end("copying", changes.rejected);
 }
 
 function advice({ rejected }: Changes): string {
@@ -106,9 +110,9 @@ function advice({ rejected }: Changes): string {
   return `The target has rejected some policies:${list}\nChange them in the source, or move without them: --switch --ignore-rejected.`;
 }
 
-function done({ targetUrl }: Sides): number {
-  console.log(`All clients use ${targetUrl}. Change their URL when it is convenient, then stop the old server.`);
-  return 0;
+function done({ targetUrl, report }: Sides, rejected: readonly string[] = []): number {
+  report.say(`All clients use ${targetUrl}. Change their URL when it is convenient, then stop the old server.`);
+  return report.end("moved", rejected);
 }
 
 const PROBE = `${MOVE_NAME}-probe`;

@@ -1,12 +1,17 @@
-import { tokenAuthentication } from "@pulsewire/client";
-import { type AdminOptions, type ClusterData, PulsarAdmin } from "@pulsewire/client/admin";
+import { PulsarError } from "@pulsewire/client";
+import { type ClusterData, PulsarAdmin } from "@pulsewire/client/admin";
 import { RemoteSubscriptions } from "@pulsewire/client/replication";
 import type { Clock, ServerRuntime } from "@pulsewire/runtime";
-import { readToken } from "../admin-request.ts";
 import { readCertificates } from "../pem-files.ts";
+import { printable } from "../printable.ts";
+import { adminOptionsOf, explainFailure } from "../target/open-cluster.ts";
+import { flagOf, type SettingKey } from "../target/sources.ts";
+import { resolveTarget, targetOf } from "../target/target.ts";
+import { checkedAdminUrl, checkedUrl, shownUrl, usesTls, usualAdminUrl } from "../target/urls.ts";
 import { UsageError } from "../usage-error.ts";
 import { MoveError } from "./move-error.ts";
 import type { MoveOptions } from "./move-options.ts";
+import type { Report } from "./report.ts";
 
 /** The two clusters of a move. */
 export interface Sides {
@@ -25,21 +30,29 @@ export interface Sides {
   readonly targetUrl: string;
   readonly targetSubscriptions: RemoteSubscriptions;
   readonly clock: Clock;
+  readonly report: Report;
 }
 
 /** Connects to both clusters. Rejects with a `UsageError` or a `MoveError`. */
-export async function connectSides(options: MoveOptions, runtime: ServerRuntime): Promise<Sides> {
-  const { adminUrl, to: targetUrl } = options;
-  const { adminUrl: targetAdminUrl, usesTls } = addressOf(options);
-  const tls =
-    options.toTrustCerts === undefined
-      ? {}
-      : { tls: { ca: readCertificates(["--to-trust-certs", options.toTrustCerts]) } };
-  const targetOptions = { ...(await authenticated(targetAdminUrl, options.toToken, runtime)), ...tls };
-  const source = await connectSource(options, runtime);
+export async function connectSides(options: MoveOptions, runtime: ServerRuntime, report: Report): Promise<Sides> {
+  const { to: targetUrl, toToken, toTrustCerts } = options;
+  const targetAdminUrl = adminUrlOfTarget(options);
+  // The source's brokers need the certificates too, even if the admin URL has no TLS.
+  if (toTrustCerts !== undefined) readCertificates(["--to-trust-certs", toTrustCerts]);
+  const settings = { adminUrl: targetAdminUrl, token: toToken, tlsTrustCertPath: toTrustCerts };
+  const label = (key: SettingKey): string =>
+    key === "tlsTrustCertPath" ? "--to-trust-certs" : flagOf(key).replace("--", "--to-");
+  const targetOptions = adminOptionsOf(targetOf([{ name: "the flags", settings, label }]), runtime);
+  const origin = await resolveTarget(options, process.env);
+  const source = new PulsarAdmin(adminOptionsOf(origin, runtime));
   const target = new PulsarAdmin(targetOptions);
-  const sourceName = await nameOf(source, adminUrl, "--admin-url");
-  const targetName = await nameOf(target, targetAdminUrl, "--to-admin-url");
+  const sourceName = await nameOf(source, (error) => explainFailure(origin, error));
+  const targetName = await nameOf(target, ({ message, code }) => {
+    const advice = /^Auth/.test(code)
+      ? "Set --to-token to a token of a superuser"
+      : "If this is the wrong URL, set --to-admin-url";
+    return printable(`Cannot administer the cluster at ${targetAdminUrl}: ${message}. ${advice}`);
+  });
   return {
     source,
     target,
@@ -47,60 +60,40 @@ export async function connectSides(options: MoveOptions, runtime: ServerRuntime)
     targetName,
     // Two clusters can have the same name, for example `standalone`, but not within one of them.
     targetAlias: targetName === sourceName ? `${targetName}-new` : targetName,
-    targetData: clusterDataOf(options, targetAdminUrl, usesTls),
+    targetData: clusterDataOf(options, targetAdminUrl),
     targetUrl,
     targetSubscriptions: new RemoteSubscriptions(targetOptions, runtime),
     clock: runtime.clock,
+    report,
   };
 }
 
-/** Returns a client for the source. Rejects with a `UsageError` if the token cannot be read. */
-export async function connectSource(
-  { adminUrl, token }: Pick<MoveOptions, "adminUrl" | "token">,
-  runtime: ServerRuntime,
-): Promise<PulsarAdmin> {
-  return new PulsarAdmin(await authenticated(adminUrl, token, runtime));
-}
-
-async function authenticated(
-  serviceUrl: string,
-  token: string | undefined,
-  { readTextFile }: ServerRuntime,
-): Promise<AdminOptions> {
-  const authentication = token === undefined ? undefined : tokenAuthentication(await readToken(token, readTextFile));
-  return { serviceUrl, authenticateRedirects: true, ...(authentication === undefined ? {} : { authentication }) };
-}
-
 /** Returns the URL of the target's admin REST API. */
-function addressOf({ to, toAdminUrl }: MoveOptions): { adminUrl: string; usesTls: boolean } {
-  const [, tls, hosts] = /^pulsar(\+ssl)?:\/\/([^/]+)\/?$/.exec(to) ?? [];
-  if (hosts === undefined) {
-    throw new UsageError(`--to must be a URL such as pulsar://pulsar.example.com:6650, not ${to}`);
+function adminUrlOfTarget({ to, toAdminUrl }: MoveOptions): string {
+  const url = checkedUrl(to, "--to");
+  if (!url.startsWith("pulsar")) {
+    throw new UsageError(`--to must be a URL such as pulsar://pulsar.example.com:6650, not ${shownUrl(url)}`);
   }
-  const usesTls = tls !== undefined;
-  if (toAdminUrl !== undefined) return { adminUrl: toAdminUrl.replace(/\/$/, ""), usesTls };
-  const [scheme, port] = usesTls ? ["https", 8443] : ["http", 8080];
-  const addresses = hosts.split(",").map((host) => `${host.replace(/:\d+$/, "")}:${port}`);
-  return { adminUrl: `${scheme}://${addresses.join(",")}`, usesTls };
+  return toAdminUrl === undefined ? usualAdminUrl(url) : checkedAdminUrl(toAdminUrl, "--to-admin-url");
 }
 
-async function nameOf(admin: PulsarAdmin, url: string, option: string): Promise<string> {
+async function nameOf(admin: PulsarAdmin, explain: (error: PulsarError) => string | undefined): Promise<string> {
   try {
     const { clusterName } = await admin.brokers.runtimeConfiguration();
     if (clusterName) return clusterName;
+    throw new PulsarError("ProtocolViolation", "The cluster does not return its name");
   } catch (error) {
-    const detail = `Cannot administer the cluster at ${url}: ${(error as Error).message}`;
-    throw new MoveError("ClusterUnavailable", `${detail}. If this is the wrong URL, set ${option}`, { cause: error });
+    if (!(error instanceof PulsarError)) throw error;
+    throw new MoveError("ClusterUnavailable", explain(error) ?? error.message, { cause: error });
   }
-  throw new MoveError("ClusterUnavailable", `The cluster at ${url} does not return its name`);
 }
 
 /** Returns the data with which brokers connect to the target. */
-function clusterDataOf({ to, toToken, toTrustCerts }: MoveOptions, adminUrl: string, usesTls: boolean): ClusterData {
+function clusterDataOf({ to, toToken, toTrustCerts }: MoveOptions, adminUrl: string): ClusterData {
   const isFile = toToken?.startsWith("file:") === true;
   return {
     ...(adminUrl.startsWith("https") ? { serviceUrlTls: adminUrl } : { serviceUrl: adminUrl }),
-    ...(usesTls ? { brokerServiceUrlTls: to, brokerClientTlsEnabled: true } : { brokerServiceUrl: to }),
+    ...(usesTls(to) ? { brokerServiceUrlTls: to, brokerClientTlsEnabled: true } : { brokerServiceUrl: to }),
     ...(toTrustCerts === undefined ? {} : { brokerClientTrustCertsFilePath: toTrustCerts }),
     ...(toToken === undefined
       ? {}

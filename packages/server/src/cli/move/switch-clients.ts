@@ -24,7 +24,6 @@ export async function switchClients(
   const copied = namespaces.flatMap(({ state, topics }) => (state?.stage === "switching" ? [] : topics));
   await addSubscriptions(sides, storedTopics(copied));
   const known = new Set(copied.map(keyOf));
-  let reported = "";
   for (;;) {
     const { topics, hasNew } = await copyNewTopics(sides, changes, namespaces, known);
     const waiting = await clientsLeft(sides, topics);
@@ -32,9 +31,7 @@ export async function switchClients(
       await completeSubscriptions(sides, topics);
       return;
     }
-    const text = waiting.slice(0, 5).join("\n");
-    if (text !== reported) console.log(`Waiting for ${waiting.length} topics:\n${text}`);
-    reported = text;
+    sides.report.wait(`Waiting for ${waiting.length} topics:`, ...waiting.slice(0, 5));
     await pause(clock, PERIOD_MS);
   }
 }

@@ -1,12 +1,4 @@
-/** How to reach a cluster. The file `PULSAR_CLIENT_CONF` supplies what is absent. */
-export interface ConnectionOptions {
-  readonly adminUrl?: string;
-  readonly token?: string;
-  readonly authPlugin?: string;
-  readonly authParams?: string;
-  readonly tlsTrustCertPath?: string;
-  readonly tlsAllowInsecure?: true;
-}
+import type { TargetOptions } from "../target/target-options.ts";
 
 /** How to read a schema from a file. */
 export interface FileOptions {
@@ -16,7 +8,7 @@ export interface FileOptions {
 }
 
 /** The options of all actions of `pulsewire schema`. */
-export interface SchemaOptions extends ConnectionOptions, FileOptions {
+export interface SchemaOptions extends TargetOptions, FileOptions {
   readonly version?: number;
   readonly definition?: true;
   readonly json?: true;

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { CliParser } from "../cli-parser.ts";
+import { CliParser, examples } from "../cli-parser.ts";
 import { absoluteKeyPath } from "../key-path.ts";
 import { withLongFlags } from "../long-flags.ts";
 import { printable } from "../printable.ts";
@@ -81,7 +81,7 @@ export interface StandaloneStart {
   notes: string[];
 }
 
-function command(passedOn: string[]): Command {
+export function standaloneParser(passedOn: string[]): Command {
   const standalone = new CliParser("pulsewire standalone")
     .description("Runs a cluster with the flags, the configuration file and the log lines of `pulsar standalone`.")
     .option(
@@ -98,6 +98,10 @@ function command(passedOn: string[]): Command {
     .option("--in-container", "listen on bindAddress or all addresses, and accept all host names")
     .option("--address-file <file>", "keep the local URL of the admin REST API in this file while the server runs")
     .addHelpText("after", `\nAccepted without an effect: -nss, -fwc, ${UNUSED_FLAGS.join(", ")}`)
+    .addHelpText(
+      "after",
+      examples("pulsewire standalone -nfw -nss", "pulsewire standalone --config conf/standalone.conf --wipe-data"),
+    )
     .allowExcessArguments(false);
   for (const flag of [...UNUSED_FLAGS, "--no-broker", "--only-broker"])
     standalone.addOption(new Option(flag).hideHelp());
@@ -127,7 +131,7 @@ function bookiesFor(ensembleSize: string | undefined): number {
  */
 export async function standaloneStart(given: readonly string[], env: NodeJS.ProcessEnv): Promise<StandaloneStart> {
   const passedOn: string[] = [];
-  const flags = command(passedOn).parse(withLongFlags(given, LONG_FLAGS), { from: "user" }).opts<Flags>();
+  const flags = standaloneParser(passedOn).parse(withLongFlags(given, LONG_FLAGS), { from: "user" }).opts<Flags>();
   if (!flags.broker || flags.onlyBroker) {
     const flag = flags.broker ? "--only-broker" : "--no-broker";
     throw new UsageError(`${flag} is not supported, because brokers and bookies run in one process. Remove it`);

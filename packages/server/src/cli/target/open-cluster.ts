@@ -3,7 +3,6 @@ import { AdminError, type AdminOptions, PulsarAdmin } from "@pulsewire/client/ad
 import { type Network, NetworkError, type ServerRuntime } from "@pulsewire/runtime";
 import type { Cluster } from "@pulsewire/workbench/cluster";
 import { failure } from "../command.ts";
-import { printable } from "../printable.ts";
 import { UsageError } from "../usage-error.ts";
 import { authenticationOf, certificateAuthentication } from "./authentication.ts";
 import { line, noAnswer, notAuthenticated, notAuthorized, notPulsar, shortReason } from "./remedies.ts";
@@ -54,7 +53,6 @@ export async function openCluster(
   runtime: ServerRuntime,
 ): Promise<OpenCluster> {
   const target = await resolveTarget(options, env);
-  for (const warning of target.warnings) console.error(printable(`Warning: ${warning}`));
   const authentication = authenticationOf(target.credentials, runtime);
   let client: PulsarClient | undefined;
   let silence: string | undefined;

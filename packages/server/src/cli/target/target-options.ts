@@ -27,13 +27,24 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 const GROUP = "Connection (see `pulsewire context --help`):";
 
 /** Adds the options with which every command names a cluster. */
-export function withTargetOptions(command: Command): Command {
-  const stored = [
+export function withTargetOptions(
+  command: Command,
+  { credentials }: { credentials: boolean } = { credentials: true },
+): Command {
+  for (const option of targetOptions()) {
+    if (credentials || !/^(token|auth|tls-cert|tls-key)/.test(option.name()))
+      command.addOption(option.helpGroup(GROUP));
+  }
+  return command;
+}
+
+/** Returns the flags of the settings, and those that name a place with settings. */
+export function targetOptions(): Option[] {
+  return [
+    ...settingOptions(),
     new Option("--context <name>", "use this context instead of the current one").conflicts("clientConf"),
     new Option("--client-conf <file>", "use this client.conf of Pulsar's tools"),
   ];
-  for (const option of [...settingOptions(), ...stored]) command.addOption(option.helpGroup(GROUP));
-  return command;
 }
 
 /** Returns the flags of the settings. */

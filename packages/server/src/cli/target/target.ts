@@ -30,7 +30,6 @@ export interface Target {
   readonly credentials: Credentials | undefined;
   /** The place whose credentials are not used, because they belong to another cluster. */
   readonly withheld: string | undefined;
-  readonly warnings: readonly string[];
   /** Reads the TLS files for a URL. Returns `undefined` for a URL without TLS. Throws a `UsageError`. */
   tlsFor(url: string): ClientTlsOptions | undefined;
 }
@@ -41,7 +40,11 @@ export interface Target {
  * The first place that has a URL chooses the cluster. A later place with the URL of another cluster is skipped as a
  * whole, so that its credentials stay with its own cluster.
  */
-export async function resolveTarget(options: TargetOptions, env: Environment): Promise<Target> {
+export async function resolveTarget(
+  options: TargetOptions,
+  env: Environment,
+  warn: (line: string) => void = console.error,
+): Promise<Target> {
   const named = await namedByFlag(options, env);
   const stored = named === undefined ? await namedByEnvironment(env) : undefined;
   const all = [fromFlags(options), named, fromEnvironment(env), stored].filter((source) => source !== undefined);
@@ -52,11 +55,11 @@ export async function resolveTarget(options: TargetOptions, env: Environment): P
     throw new UsageError(printable(`The URL in the flags is not that of ${named.name}. Use only one of them`));
   }
   const withheld = all.find((source) => !isSame(source) && hasCredentials(source.settings))?.name;
-  return { ...targetOf(all.filter(isSame)), withheld };
+  return { ...targetOf(all.filter(isSame), warn), withheld };
 }
 
 /** Combines places that all describe the same cluster. The first that has a setting wins. Throws a `UsageError`. */
-export function targetOf(sources: readonly Source[]): Target {
+export function targetOf(sources: readonly Source[], warn: (line: string) => void = console.error): Target {
   const get = <K extends SettingKey>(key: K): Given<NonNullable<TargetSettings[K]>> | undefined => {
     const source = sources.find(({ settings }) => settings[key] !== undefined);
     return source && { value: source.settings[key] as NonNullable<TargetSettings[K]>, label: source.label(key) };
@@ -68,14 +71,15 @@ export function targetOf(sources: readonly Source[]): Target {
   const kind = (["token", "tokenFile"] as const).find((key) => first?.settings[key] !== undefined);
   const given = get(kind ?? "authPlugin");
   const parameters = get("authParams") ?? { value: "", label: "--auth-params" };
-  const isIgnored = kind === undefined && !given?.value && parameters.value !== "";
+  if (kind === undefined && !given?.value && parameters.value !== "") {
+    warn(printable(`Warning: ${parameters.label} has no effect without --auth-plugin. For a token, use --token`));
+  }
   return {
     url,
     adminUrl: givenAdminUrl ?? (implied === undefined ? undefined : { value: implied, label: "--admin-url" }),
     isDefault: givenUrl === undefined && givenAdminUrl === undefined,
     credentials: !given?.value ? undefined : kind ? { kind, given } : { kind: "plugin", given, parameters },
     withheld: undefined,
-    warnings: isIgnored ? [`${parameters.label} has no effect without --auth-plugin. For a token, use --token`] : [],
     tlsFor(address) {
       if (!usesTls(address)) return undefined;
       const [ca, cert, key] = [get("tlsTrustCertPath"), get("tlsCertPath"), get("tlsKeyPath")];

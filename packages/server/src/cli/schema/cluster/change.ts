@@ -1,6 +1,7 @@
 import { AVRO_NOTATION, about, partsOf, unfitDefault } from "@pulsewire/workbench/schemas/definition";
 import { topicOf } from "../../admin/row.ts";
 import { printable } from "../../printable.ts";
+import { formatJson } from "../../terminal/json.ts";
 import { UsageError } from "../../usage-error.ts";
 import { SchemaFiles } from "../files/schema-files.ts";
 import type { SchemaOptions } from "../schema-options.ts";
@@ -17,6 +18,10 @@ export async function checkSchema(
 ): Promise<0 | 1> {
   const change = await readChange(registry, name, path, options);
   const { topic, definition, versions } = change;
+  const conclude = (compatible: boolean, strategy: string | undefined, report: readonly string[]): 0 | 1 => {
+    console.log(options.json ? formatJson({ topic, compatible, strategy, report }) : report.map(printable).join("\n"));
+    return compatible ? 0 : 1;
+  };
   // The compatibility test passes on a blocked topic.
   const blocked = blockage(change);
   if (blocked !== undefined) throw blocked;
@@ -26,12 +31,10 @@ export async function checkSchema(
   if (known !== undefined) {
     const strategy = await registry.strategy(topic, definition);
     const objections = objectionsToConsumer(change, strategy);
-    console.log(reportOfKnown(change, known, strategy, objections).map(printable).join("\n"));
-    return objections.length === 0 ? 0 : 1;
+    return conclude(objections.length === 0, strategy, reportOfKnown(change, known, strategy, objections));
   }
   const verdict = await about(path, () => registry.test(topic, definition));
-  console.log((await reportOf(change, verdict)).map(printable).join("\n"));
-  return verdict.isCompatible ? 0 : 1;
+  return conclude(verdict.isCompatible, verdict.strategy, await reportOf(change, verdict));
 }
 
 /** Runs `pulsewire schema upload`. Returns the exit code. */
@@ -51,7 +54,8 @@ export async function uploadSchema(
     return 1;
   }
   const isKnown = change.versions.some(({ version }) => version === result);
-  console.log(printable(`${path} is ${isKnown ? "already" : "now"} version ${result} of ${change.topic}.`));
+  if (options.json) console.log(formatJson({ topic: change.topic, version: result, isNew: !isKnown }));
+  else console.log(printable(`${path} is ${isKnown ? "already" : "now"} version ${result} of ${change.topic}.`));
   return 0;
 }
 

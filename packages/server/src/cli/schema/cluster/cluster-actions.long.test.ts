@@ -142,10 +142,10 @@ describe("schema get, list and upload", () => {
       },
     });
     const check = (...more: string[]) => schemaAt(secured.adminUrl, "check", "orders", order("v0.avsc", ID), ...more);
-    expect(await check()).toEqual([2, expect.stringMatching(/status 401.*Set --token/)]);
+    expect(await check()).toEqual([2, expect.stringMatching(/^The cluster needs credentials. Add --token/)]);
     expect(await check("--token", `${token}x`)).toEqual([
       2,
-      expect.stringMatching(/status 401.*role has the permission$/),
+      expect.stringMatching(/^The cluster rejects the credentials: .* Check --token$/),
     ]);
     for (const given of [token, `file:${files.write("app.token", `${token}\r\n`)}`]) {
       expect(await check("--token", given)).toEqual([0, "v0.avsc would be the first schema of orders."]);

@@ -1,15 +1,15 @@
-import { PulsarError } from "@pulsewire/client";
 import { AdminError, type StoredSchema } from "@pulsewire/client/admin";
-import { NetworkError, type ServerRuntime } from "@pulsewire/runtime";
+import type { ServerRuntime } from "@pulsewire/runtime";
 import type { Definition, Version } from "@pulsewire/workbench/schemas/definition";
 import { foreignAnswer, namesIn, objectIn, parsed } from "../../admin/answer.ts";
-import { connect, TOKEN_PLUGIN } from "../../admin/connection.ts";
+import { textClient } from "../../admin/connection.ts";
 import { Resource } from "../../admin/resource.ts";
 import { namespacePath, topicOf, topicPath } from "../../admin/row.ts";
-import { readToken } from "../../admin-request.ts";
-import { printable } from "../../printable.ts";
+import { explainFailure } from "../../target/open-cluster.ts";
+import { line, shortReason } from "../../target/remedies.ts";
+import { resolveTarget, type Target } from "../../target/target.ts";
+import type { TargetOptions } from "../../target/target-options.ts";
 import { UsageError } from "../../usage-error.ts";
-import type { ConnectionOptions } from "../schema-options.ts";
 
 const REQUEST_SECONDS = 30;
 
@@ -40,10 +40,11 @@ class Rejection extends UsageError {
   /** Whether the cause is an incompatible schema. Pulsar answers a compatibility test with the status 500 then. */
   readonly isIncompatible: boolean;
 
-  constructor({ status, reason }: AdminError, credentialsAdvice: string) {
+  constructor(error: AdminError, target: Target) {
+    const { status, reason, code } = error;
     const short = shortReason(reason);
-    const advice = status === 401 ? `. ${credentialsAdvice}` : "";
-    super(`The cluster rejects the request with status ${status}: ${short}${advice}`);
+    const rejection = line(target, `The cluster rejects the request with status ${status}: ${short}`);
+    super(code === "AdminRequestFailed" ? rejection : explainFailure(target, error));
     this.status = status;
     this.reason = short;
     this.isIncompatible = status === 409 || (status === 500 && INCOMPATIBLE.test(reason));
@@ -51,45 +52,21 @@ class Rejection extends UsageError {
 }
 
 const INCOMPATIBLE = /IncompatibleSchemaException|Incompatible schema|schema compatibility check/;
-const ENTITIES: Readonly<Record<string, string>> = { quot: '"', lt: "<", gt: ">", amp: "&", apos: "'" };
 
-/** Returns the first line of a reason, without the frame of a stack trace or of a web page. */
-function shortReason(reason: string): string {
-  const message = /^Message: (.*)/m.exec(reason)?.[1] ?? reason.trim().replace(/^Error \d+ |\n.*/gs, "");
-  return message.replace(/&(quot|lt|gt|amp|apos);/g, (_, name: string) => ENTITIES[name] ?? "").trim();
-}
-
-/** Connects as `pulsewire admin` does. Rejects with a `UsageError`. */
-export async function connectRegistry(options: ConnectionOptions, runtime: ServerRuntime): Promise<Registry> {
-  const token = options.token === undefined ? undefined : await readToken(options.token, runtime.readTextFile);
-  const flags = {
-    webServiceUrl: options.adminUrl,
-    authPlugin: token === undefined ? options.authPlugin : TOKEN_PLUGIN,
-    authParams: token === undefined ? options.authParams : `token:${token.replace(/^token:/, "")}`,
-    tlsTrustCertsFilePath: options.tlsTrustCertPath,
-    tlsAllowInsecureConnection: options.tlsAllowInsecure,
-    tlsEnableHostnameVerification: undefined,
-    timeoutSeconds: REQUEST_SECONDS,
-  };
-  const warn = (message: string): void => console.error(printable(`Warning: ${message}`));
-  // Pulsar answers 401 for missing credentials, for wrong ones, and for a role without the permission.
-  const advice =
-    flags.authPlugin || process.env.PULSAR_CLIENT_CONF
-      ? "Check that the credentials are valid, and that their role has the permission"
-      : "Set --token, or --auth-plugin and --auth-params";
-  const admin = await reported(connect(flags, process.env, { runtime, warn }), advice);
-  return new Registry(new Resource(admin, "/admin/v2"), advice);
+/** Rejects with a `UsageError`. */
+export async function connectRegistry(options: TargetOptions, runtime: ServerRuntime): Promise<Registry> {
+  const target = await resolveTarget(options, process.env);
+  return new Registry(new Resource(textClient(target, runtime, REQUEST_SECONDS), "/admin/v2"), target);
 }
 
 /** The schemas of a cluster. All methods reject with a `UsageError`. */
 export class Registry {
   readonly #root: Resource;
-  readonly #credentialsAdvice: string;
+  readonly #target: Target;
 
-  /** @param credentialsAdvice What to do about the status 401. */
-  constructor(root: Resource, credentialsAdvice: string) {
+  constructor(root: Resource, target: Target) {
     this.#root = root;
-    this.#credentialsAdvice = credentialsAdvice;
+    this.#target = target;
   }
 
   /** Returns a version of a topic's schema, by default the latest. */
@@ -207,11 +184,11 @@ export class Registry {
   }
 
   #get(path: string, query?: Parameters<Resource["get"]>[0]): Promise<string> {
-    return reported(this.#root.at(path).get(query), this.#credentialsAdvice);
+    return reported(this.#root.at(path).get(query), this.#target);
   }
 
   #post(path: string, { type, schema, properties }: Definition): Promise<string> {
-    return reported(this.#root.at(path).send("POST", { type, schema, properties }), this.#credentialsAdvice);
+    return reported(this.#root.at(path).send("POST", { type, schema, properties }), this.#target);
   }
 }
 
@@ -236,13 +213,13 @@ function numberIn(answer: string): number {
 }
 
 /** Turns the errors of the client into a `UsageError`. */
-async function reported<T>(request: Promise<T>, credentialsAdvice: string): Promise<T> {
+async function reported<T>(request: Promise<T>, target: Target): Promise<T> {
   try {
     return await request;
   } catch (error) {
-    if (error instanceof AdminError) throw new Rejection(error, credentialsAdvice);
-    if (!(error instanceof PulsarError || error instanceof NetworkError)) throw error;
-    throw new UsageError(error.message.replace(`${error.code}: `, ""), { cause: error });
+    if (error instanceof AdminError) throw new Rejection(error, target);
+    const explanation = error instanceof UsageError ? undefined : explainFailure(target, error);
+    throw explanation === undefined ? error : new UsageError(explanation, { cause: error });
   }
 }
 

@@ -1,0 +1,116 @@
+import { AdminError, type PulsarAdmin, type TopicStats } from "@pulsewire/client/admin";
+import { ExplainError, type Explanation, explain } from "@pulsewire/explain";
+import { type Clock, pause } from "@pulsewire/runtime";
+import type { Cluster } from "@pulsewire/workbench/cluster";
+import { countBacklog } from "@pulsewire/workbench/subscriptions/backlog";
+import type { FoundTopic } from "../target/find-topic.ts";
+import type { RateMeter } from "./rate-meter.ts";
+import { bySubscription, readParts, sum, summaryOf, type TopicSummary } from "./topic-summary.ts";
+
+/** Number of subscriptions that are explained, those with the largest backlog first. */
+const EXPLAINED_MAX = 20;
+/** The broker reads a backlog to count its messages, so only small ones are counted. */
+const COUNTED = { entriesMax: 10_000, partitionsMax: 16 };
+
+type SubscriptionStats = TopicStats["subscriptions"][string];
+
+export interface ConsumerDetails {
+  readonly name: string;
+  readonly address: string;
+  readonly unacknowledgedMessages: number;
+  readonly permits: number;
+  /** Whether the broker holds messages back, because too many are unacknowledged. */
+  readonly isBlocked: boolean;
+}
+
+export interface SubscriptionDetails {
+  readonly name: string;
+  readonly type: string;
+  readonly backlogEntries: number;
+  /** An upper limit, which includes acknowledged messages of open batches. Absent if they were not counted. */
+  readonly backlogMessagesMax?: number | undefined;
+  readonly messagesOutPerSecond: number;
+  readonly consumers: readonly ConsumerDetails[];
+  /** Absent if it was not examined. */
+  readonly explanation?: Explanation | undefined;
+}
+
+export interface TopicDetails extends TopicSummary {
+  readonly subscriptions: readonly SubscriptionDetails[];
+}
+
+/** Reads the subscriptions of a topic, and finds out what blocks them. */
+export async function readDetails(
+  cluster: Cluster,
+  { topic, partitions }: FoundTopic,
+  meter: RateMeter,
+  clock: Clock,
+  countsMessages: boolean,
+): Promise<TopicDetails> {
+  const parts = await readParts(cluster.admin, topic.name, partitions > 0);
+  const summary = summaryOf(parts, meter);
+  const all = [...bySubscription(parts.parts)].map(([name, stats]) => ({
+    name,
+    type: stats.find(({ consumers }) => consumers.length > 0)?.type ?? stats[0]?.type ?? "None",
+    backlogEntries: sum(stats, "msgBacklog"),
+    messagesOutPerSecond: meter.rate([topic.name, "out", name], sum(stats, "msgOutCounter"), sum(stats, "msgRateOut")),
+    consumers: consumersOf(stats),
+  }));
+  all.sort((a, b) => b.backlogEntries - a.backlogEntries);
+  const ask = sharedRequests(cluster.admin);
+  const examined = all.map(async (subscription, rank): Promise<SubscriptionDetails> => {
+    const { name, backlogEntries } = subscription;
+    if (rank >= EXPLAINED_MAX) return subscription;
+    const time = { pause: (ms: number) => pause(clock, ms), now: () => clock.now() };
+    const explanation = await explain({ ask, topic: topic.name, subscription: name, ...time }).catch(unlessRejected);
+    if (backlogEntries === 0) return { ...subscription, backlogMessagesMax: 0, explanation };
+    const isCounted = countsMessages && backlogEntries <= COUNTED.entriesMax && partitions <= COUNTED.partitionsMax;
+    const backlog = isCounted ? await countBacklog(cluster, topic, partitions, name).catch(unlessRejected) : undefined;
+    return { ...subscription, backlogMessagesMax: backlog?.messagesMax, explanation };
+  });
+  return { ...summary, subscriptions: (await Promise.all(examined)).sort((a, b) => (a.name < b.name ? -1 : 1)) };
+}
+
+/** Ignores a subscription that has just been deleted, and a role that may read only the basic statistics. */
+function unlessRejected(error: unknown): undefined {
+  if (error instanceof ExplainError || error instanceof AdminError) return undefined;
+  throw error;
+}
+
+/** Lists a consumer of several partitions once. Its name is the same in all of them, and its address is not. */
+export function consumersOf(partitions: readonly SubscriptionStats[]): ConsumerDetails[] {
+  const all = new Map<string, ConsumerDetails>();
+  for (const { consumers } of partitions) {
+    const seen = new Map<string, number>();
+    for (const { consumerName: name = "", address = "", ...stats } of consumers) {
+      // Several consumers can have the same name.
+      const kind = JSON.stringify([name, address.replace(/:\d+$/, "")]);
+      seen.set(kind, (seen.get(kind) ?? 0) + 1);
+      const key = `${kind}${seen.get(kind)}`;
+      const earlier = all.get(key);
+      all.set(key, {
+        name,
+        address: earlier?.address ?? address.replace(/^\//, ""),
+        unacknowledgedMessages: (earlier?.unacknowledgedMessages ?? 0) + (stats.unackedMessages ?? 0),
+        permits: (earlier?.permits ?? 0) + (stats.availablePermits ?? 0),
+        isBlocked: earlier?.isBlocked === true || stats.blockedConsumerOnUnackedMsgs === true,
+      });
+    }
+  }
+  return [...all.values()];
+}
+
+/** Returns a function for GET requests. Equal requests at the same time share one answer. */
+function sharedRequests(admin: PulsarAdmin): (path: string) => Promise<Response> {
+  const open = new Map<string, Promise<unknown>>();
+  return async (path) => {
+    const answer = open.get(path) ?? admin.request("GET", path).finally(() => open.delete(path));
+    open.set(path, answer);
+    try {
+      return Response.json((await answer) ?? null);
+    } catch (error) {
+      if (!(error instanceof AdminError)) throw error;
+      return Response.json({ reason: error.reason }, { status: error.status });
+    }
+  };
+}

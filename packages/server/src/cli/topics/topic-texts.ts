@@ -1,0 +1,92 @@
+import { isHarmless } from "@pulsewire/explain";
+import { printable } from "../printable.ts";
+import { colorsFor } from "../terminal/colors.ts";
+import { type Column, formatTable } from "../terminal/table.ts";
+import { counted, formatBytes, formatCount, formatRate } from "../terminal/units.ts";
+import type { ConsumerDetails, SubscriptionDetails, TopicDetails } from "./topic-details.ts";
+import type { ListRow } from "./topic-list.ts";
+import type { TopicSummary } from "./topic-summary.ts";
+
+function figure(title: string, text: (summary: TopicSummary) => string): Column<ListRow> {
+  return { title, align: "right", text: (row) => ("error" in row ? "?" : text(row)) };
+}
+
+const TOPICS: readonly Column<ListRow>[] = [
+  { title: "TOPIC", text: ({ topic }) => topic.replace(/^persistent:\/\//, "") },
+  figure("PARTITIONS", ({ partitions }) => (partitions === 0 ? "-" : formatCount(partitions))),
+  figure("SUBS", ({ subscriptionCount }) => formatCount(subscriptionCount)),
+  figure("IN/S", ({ messagesInPerSecond }) => formatRate(messagesInPerSecond)),
+  figure("OUT/S", ({ messagesOutPerSecond }) => formatRate(messagesOutPerSecond)),
+  figure("BACKLOG", ({ backlogEntries }) => entries(backlogEntries)),
+  figure("SIZE", ({ sizeBytes }) => formatBytes(sizeBytes)),
+];
+
+const SUBSCRIPTIONS: readonly Column<SubscriptionDetails>[] = [
+  { title: "SUBSCRIPTION", text: ({ name }) => name },
+  { title: "TYPE", text: ({ type }) => (type === "None" ? "-" : type) },
+  { title: "OUT/S", align: "right", text: ({ messagesOutPerSecond }) => formatRate(messagesOutPerSecond) },
+  { title: "BACKLOG", align: "right", text: ({ backlogEntries }) => entries(backlogEntries) },
+  {
+    title: "MESSAGES",
+    align: "right",
+    text: ({ backlogMessagesMax: most }) =>
+      most === undefined ? "?" : most === 0 ? "0" : `up to ${formatCount(most)}`,
+  },
+  {
+    title: "STATE",
+    text: ({ explanation }) => explanation?.reason.replace(/\B[A-Z]/g, " $&").toLowerCase() ?? "not examined",
+    color: (row) => (row.explanation === undefined ? "dim" : isStuck(row) ? "red" : "green"),
+  },
+];
+
+const CONSUMERS: readonly Column<ConsumerDetails & { subscription: string }>[] = [
+  { title: "CONSUMER", text: ({ name }) => name },
+  { title: "SUBSCRIPTION", text: ({ subscription }) => subscription },
+  { title: "ADDRESS", text: ({ address }) => address },
+  { title: "UNACKED", align: "right", text: ({ unacknowledgedMessages }) => formatCount(unacknowledgedMessages) },
+  { title: "PERMITS", align: "right", text: ({ permits }) => formatCount(permits) },
+  {
+    title: "BLOCKED",
+    text: ({ isBlocked }) => (isBlocked ? "yes" : "no"),
+    color: (row) => (row.isBlocked ? "red" : undefined),
+  },
+];
+
+function entries(count: number): string {
+  return count === 0 ? "0" : counted(count, "entry", "entries");
+}
+
+function isStuck({ explanation, backlogEntries }: SubscriptionDetails): boolean {
+  return explanation !== undefined && !isHarmless(explanation.reason) && backlogEntries > 0;
+}
+
+export function listText(rows: readonly ListRow[]): string {
+  return rows.length === 0 ? "" : formatTable(TOPICS, rows);
+}
+
+export function detailsText(details: TopicDetails): string {
+  const { topic, partitions, producers, sizeBytes, subscriptions } = details;
+  const { bold } = colorsFor(process.stdout);
+  const facts = [
+    ...(partitions === 0 ? [] : [counted(partitions, "partition")]),
+    formatBytes(sizeBytes),
+    counted(producers, "producer"),
+    `${formatRate(details.messagesInPerSecond)} messages/s in`,
+    `${formatRate(details.messagesOutPerSecond)} out`,
+  ];
+  const consumers = subscriptions.flatMap(({ name, consumers }) =>
+    consumers.map((one) => ({ ...one, subscription: name })),
+  );
+  const reasons = subscriptions.filter(isStuck).map(({ name, explanation }) => {
+    const sentences = [explanation?.summary ?? "", explanation?.remedy ?? ""].filter(Boolean);
+    return `${bold(printable(name))}: ${sentences.map(printable).join("\n  ")}`;
+  });
+  return [
+    `${bold(printable(topic))}\n${facts.join(", ")}`,
+    subscriptions.length === 0
+      ? "No subscriptions. Without one, only a retention policy keeps messages."
+      : formatTable(SUBSCRIPTIONS, subscriptions),
+    ...reasons,
+    ...(consumers.length === 0 ? [] : [formatTable(CONSUMERS, consumers)]),
+  ].join("\n\n");
+}
