@@ -1,28 +1,30 @@
 import { createNodeRuntime } from "@pulsewire/runtime/node";
-import type { OnReady, Serve } from "./command.ts";
+import { CommanderError } from "commander";
+import { failure, type OnReady, type Serve } from "./command.ts";
 import { commandNamed, overview } from "./commands/index.ts";
+import { UsageError } from "./usage-error.ts";
 
 /**
  * Runs the command line and returns the exit code.
  * @param onReady Called when the cluster runs and its URLs have been printed.
  */
 export async function main(args: readonly string[], onReady?: OnReady): Promise<number> {
-  const serve: Serve = async (input, ofCommand) => {
-    const { runServer } = await import("./run-server.ts");
-    return runServer(input, async (cluster) => {
-      await ofCommand?.(cluster);
-      await onReady?.(cluster);
-    });
-  };
   const [name = "-", ...rest] = args[0] === "help" ? [...args.slice(1), "--help"] : args;
   if (name === "--help" || name === "-h") {
     process.stdout.write(overview());
     return 0;
   }
-  if (name.startsWith("-")) return serve({ args, env: process.env });
+  if (name.startsWith("-")) return (await import("./run-server.ts")).runServer({ args, env: process.env }, onReady);
+  const serve: Serve = async (input, ofCommand) =>
+    (await import("./commands/server-commands.ts")).runServer(input, async (cluster) => {
+      await ofCommand?.(cluster);
+      await onReady?.(cluster);
+    });
   try {
     return await (await commandNamed(name)).run(rest, createNodeRuntime(), serve);
   } catch (error) {
-    return (await import("./failed.ts")).failed(error);
+    if (error instanceof CommanderError) return error.exitCode;
+    if (error instanceof UsageError) return failure(error.message);
+    return (await import("./commands/server-commands.ts")).failed(error);
   }
 }

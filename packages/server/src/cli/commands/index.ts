@@ -7,7 +7,7 @@ interface Entry {
   readonly summary: string;
   /** Whether the help has room only for the name. */
   readonly isRare?: true;
-  /** Each command loads its own code, so that neither the server's start nor another command pays for it. */
+  /** Loads the command's code, so that the server's start does not pay for it. */
   load(): Promise<CliCommand>;
 }
 
@@ -21,9 +21,12 @@ function rare(summary: string, load: Entry["load"]): Entry {
 
 export const COMMANDS: Readonly<Record<string, Entry>> = {
   serve: often("run a cluster; lists --port, --http-port, --data-dir and more", async () => {
-    return (await import("./serve.ts")).serve;
+    return (await import("./server-commands.ts")).serve;
   }),
-  settings: often("list or search the settings of the server", async () => (await import("./settings.ts")).settings),
+  settings: often(
+    "list or search the settings of the server",
+    async () => (await import("./server-commands.ts")).settings,
+  ),
   topics: often("list, inspect, create and delete topics", async () => (await import("./topics.ts")).topics),
   send: often("send messages to a topic", async () => (await import("./send.ts")).send),
   tail: often("print the messages of topics", async () => (await import("./tail.ts")).tail),
@@ -37,20 +40,20 @@ export const COMMANDS: Readonly<Record<string, Entry>> = {
     return (await import("./context.ts")).context;
   }),
   health: often("check whether a cluster is ready, or wait for it", async () => (await import("./health.ts")).health),
-  gateway: often("serve the web console for any cluster", async () => (await import("./gateway.ts")).gateway),
+  gateway: often("serve the web console for any cluster", async () => (await import("./server-commands.ts")).gateway),
   completion: often("print the completion for bash or zsh", async () => {
     return (await import("./completion.ts")).completionOf(COMMANDS);
   }),
   move: rare("move topics and their clients to another cluster", async () => (await import("./move.ts")).move),
   backup: rare("copy the data directory of a running cluster", async () => (await import("./backup.ts")).backup),
-  restore: rare("create a data directory from a backup", async () => (await import("./restore.ts")).restore),
+  restore: rare("create a data directory from a backup", async () => (await import("./server-commands.ts")).restore),
   decommission: rare("remove a bookie from a cluster", async () => (await import("./decommission.ts")).decommission),
-  token: rare("create keys and tokens, or validate a token", async () => (await import("./token.ts")).token),
-  tokens: rare("as token, but replaces existing key files", async () => (await import("./token.ts")).tokens),
+  token: rare("create keys and tokens, or validate a token", async () => (await import("./server-commands.ts")).token),
+  tokens: rare("as token, but replaces existing key files", async () => (await import("./server-commands.ts")).tokens),
   lab: rare("show a failure of a cluster step by step", async () => (await import("./lab.ts")).lab),
   capacity: rare("plan traffic, quorums and costs", async () => (await import("./capacity.ts")).capacity),
-  standalone: rare("run as `pulsar standalone` does", async () => (await import("./standalone.ts")).standalone),
-  "apply-config": rare("write variables into settings", async () => (await import("./apply-config.ts")).applyConfig),
+  standalone: rare("run as `pulsar standalone` does", async () => (await import("./server-commands.ts")).standalone),
+  "apply-config": rare("write variables into settings", async () => (await import("./server-commands.ts")).applyConfig),
 };
 
 /** Loads a command. Rejects with a `UsageError` for an unknown name. */
