@@ -7,7 +7,7 @@ import { openPage } from "../open-page.ts";
 import { ConsolePage } from "./console-page.ts";
 
 /** Accepts any token as the name of a role. */
-const authenticator = {
+export const authenticator = {
   authenticate: async (_method: string, data: Uint8Array): Promise<string> => {
     const role = new TextDecoder().decode(data);
     if (role === "") throw new Error("no token");
@@ -34,7 +34,7 @@ export async function checkAccess(browser: Browser): Promise<void> {
   await view.shows("secret", "reads a topic with a token");
 }
 
-async function signIn(page: Page, token: string): Promise<void> {
+export async function signIn(page: Page, token: string): Promise<void> {
   await page.getByLabel("Token").fill(token);
   await page.getByRole("button", { name: "Sign in" }).click();
 }

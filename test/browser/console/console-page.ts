@@ -12,9 +12,9 @@ const PATIENCE_MS = 30_000;
 /** A page of the console in a browser. */
 export class ConsolePage {
   readonly page: Page;
-  readonly #cluster: Cluster;
+  readonly #cluster: Pick<Cluster, "adminUrl">;
 
-  constructor(page: Page, cluster: Cluster) {
+  constructor(page: Page, cluster: Pick<Cluster, "adminUrl">) {
     this.page = page;
     this.#cluster = cluster;
     page.setDefaultTimeout(PATIENCE_MS);

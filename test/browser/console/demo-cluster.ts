@@ -29,6 +29,9 @@ export async function startDemoCluster(): Promise<DemoCluster> {
   await admin.tenants.create("payments", { allowedClusters: ["standalone"] });
   await admin.namespaces.create("payments/eu");
   await admin.topics.createPartitioned("telemetry", 4);
+  await admin.namespaces.setPolicy("public/default", "messageTTL", 7 * 86_400);
+  const quota = { limitSize: 100, limitTime: -1, policy: "consumer_backlog_eviction" } as const;
+  await admin.topics.setBacklogQuota("telemetry", quota);
   const clicks = "/admin/v2/scalable/public/default/clicks";
   await admin.request("PUT", `${clicks}?numInitialSegments=2`, { body: {} });
   await admin.request("PUT", `${clicks}/subscriptions/reports`);

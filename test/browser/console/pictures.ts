@@ -26,7 +26,32 @@ const PAGES: Readonly<Record<string, string>> = {
   capacity: "capacity",
   graphs: "topic/graphs?topic=public/default/orders",
   missing: "topic/subscriptions?topic=public/default/none",
+  tenants: "tenants",
+  namespace: "namespace?namespace=payments/eu",
+  settings: "topic/settings?topic=public/default/telemetry",
 };
+
+/** The dialogs by the names of their pictures: the page, the button that opens it, and a name to type. */
+const DIALOGS: Readonly<Record<string, readonly [page: string, button: string, name?: string]>> = {
+  "new-tenant": ["tenants", "New tenant…", "shop"],
+  "new-namespace": ["tenants", "New namespace…", "us"],
+  "new-topic": ["overview", "New topic…", "returns"],
+  "new-subscription": ["subscriptions", "New subscription…", "it's new"],
+  "delete-tenant": ["tenants", "Delete…"],
+  "delete-namespace": ["namespace", "Delete namespace…"],
+  "delete-topic": ["settings", "Delete topic…"],
+  "delete-subscription": ["subscriptions", "Delete…"],
+  seek: ["subscriptions", "Seek…"],
+  skip: ["subscriptions", "Skip…"],
+  partitions: ["settings", "Add partitions…"],
+  retention: ["settings", "Edit Retention"],
+  ttl: ["settings", "Edit Time to live"],
+  deduplication: ["namespace", "Edit Deduplication"],
+  quota: ["settings", "Edit Backlog quota by size"],
+  removal: ["settings", "Remove Backlog quota by size"],
+  upload: ["schema", "Upload a file…"],
+};
+const VIEWS = [...Object.keys(PAGES).map((name) => [name, [name]] as const), ...Object.entries(DIALOGS)];
 
 mkdirSync(folder, { recursive: true });
 await using demo = await startDemoCluster();
@@ -38,11 +63,13 @@ try {
       const page = await context.newPage();
       page.on("pageerror", (error) => console.log(error.message));
       page.on("console", (message) => message.type() === "error" && console.log(message.text()));
-      for (const [name, path] of Object.entries(PAGES)) {
+      for (const [name, [shown, button, typed]] of VIEWS) {
         const picture = `${name}-${width}-${colorScheme}`;
         if (!new RegExp(pattern).test(picture)) continue;
-        await page.goto(`${demo.cluster.adminUrl}/console/${path}`);
-        await page.waitForTimeout(2500);
+        await page.goto(`${demo.cluster.adminUrl}/console/${PAGES[shown]}`);
+        if (button !== undefined) await page.getByRole("button", { name: button, exact: true }).first().click();
+        if (typed !== undefined) await page.getByLabel("Name", { exact: true }).fill(typed);
+        await page.waitForTimeout(button === undefined ? 2500 : 1000);
         if (name === "messages") {
           await page.locator(".whole-row").nth(3).click();
           await page.waitForTimeout(1000);
