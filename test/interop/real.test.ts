@@ -3,6 +3,7 @@ import { describe } from "vitest";
 import { testBehaviours } from "../explore/on-real-broker.ts";
 import { forSuite } from "../suite.ts";
 import { testClient, WEB_SOCKET_SAMPLE } from "./client/cases.ts";
+import { testDeadLetters } from "./dead-letters/cases.ts";
 import { testExchange } from "./exchange/cases.ts";
 import { testMoving } from "./moving/cases.ts";
 import { startGateway } from "./process.ts";
@@ -17,6 +18,7 @@ describe("client", () => testClient(broker));
 describe("exchange", () => testExchange(broker));
 describe("the behaviours of explore", () => testBehaviours(broker));
 describe("protobuf", () => testProtobuf(broker));
+describe("dead letters", () => testDeadLetters(broker));
 describe("registry", () => testRegistry(broker));
 // Before the replication, which registers other clusters.
 describe("gateway", () => {
