@@ -233,6 +233,12 @@ describe("each form does what its preview and its command say", () => {
     await twins.click("Upload a file…");
     await choose({ "order.proto": 'syntax = "proto3";' });
     await view.shows("Run this command in the folder of the file");
+    await choose({ "typo.json": '{"type":"JSON.","schema":"{}"}' });
+    await view.shows('Pulsar has no schema type "JSON."');
+    await choose({
+      "default.avsc": '{"type":"record","name":"A","fields":[{"name":"n","type":"long","default":"1"}]}',
+    });
+    await view.shows("default.avsc: invalid default");
     await choose({ "-my order.avsc": order() });
     await view.shows("the type Item is not defined. Check the name, or choose its .avsc file too");
     await choose({ "-my order.avsc": `\ufeff${order()}`, "item.avsc": Buffer.from(`\ufeff${item}`, "utf16le") });

@@ -18,6 +18,13 @@ export interface Version extends Definition {
   readonly timestamp: number;
 }
 
+/** All types of schemas that a cluster stores. */
+export const SCHEMA_TYPES: readonly string[] = [
+  ...["AVRO", "JSON", "PROTOBUF", "PROTOBUF_NATIVE", "KEY_VALUE", "STRING", "BYTES", "NONE", "BOOLEAN"],
+  ...["INT8", "INT16", "INT32", "INT64", "FLOAT", "DOUBLE"],
+  ...["DATE", "TIME", "TIMESTAMP", "INSTANT", "LOCAL_DATE", "LOCAL_TIME", "LOCAL_DATE_TIME"],
+];
+
 /** The types whose definition is written in Avro's notation. */
 export const AVRO_NOTATION: readonly string[] = ["AVRO", "JSON", "PROTOBUF"];
 

@@ -1,6 +1,13 @@
 /** Reads a schema from the files that a user has chosen, as `pulsewire schema upload` reads them from a disk. */
 import { decodeText } from "@pulsewire/runtime/decode-text";
-import { type Definition, partsOf, unfitDefault } from "@pulsewire/workbench/schemas/definition";
+import {
+  about,
+  avroTypeOf,
+  type Definition,
+  partsOf,
+  SCHEMA_TYPES,
+  unfitDefault,
+} from "@pulsewire/workbench/schemas/definition";
 import { type JsonSchemaOptions, JsonSchemas } from "@pulsewire/workbench/schemas/json-schemas";
 import { schemasOf } from "@pulsewire/workbench/topics/schemas";
 import { adminPath, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
@@ -16,7 +23,7 @@ export interface SchemaChoice extends JsonSchemaOptions {
 }
 
 /** Resolves with the schema in a file. Rejects with a `UsageError`. */
-export async function schemaIn(
+async function schemaIn(
   files: readonly File[],
   choice: SchemaChoice,
   latest: Definition | undefined,
@@ -32,7 +39,13 @@ export async function schemaIn(
     neighbours: () => [() => [...texts.keys()].filter((name) => /\.avsc$/i.test(name))],
     advice: { type: "Type", root: "Enter one as the record", include: "choose its .avsc file too" },
   };
-  return new JsonSchemas(source, choice).one(choice.main, latest);
+  const definition = await new JsonSchemas(source, choice).one(choice.main, latest);
+  // The preview of a first version does not ask the cluster, which would notice these.
+  if (!SCHEMA_TYPES.includes(definition.type)) {
+    throw new UsageError(`${choice.main}: Pulsar has no schema type ${JSON.stringify(definition.type)}`);
+  }
+  if (definition.type === "AVRO") await about(choice.main, () => avroTypeOf(definition.schema, {}));
+  return definition;
 }
 
 /** What the cluster does with a schema. */
