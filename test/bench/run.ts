@@ -26,6 +26,7 @@ import { durable, servers } from "./suites/servers.ts";
 import { simulation } from "./suites/simulation.ts";
 import { start } from "./suites/start.ts";
 import { storage } from "./suites/storage.ts";
+import { terminal } from "./suites/terminal.ts";
 import { transactions } from "./suites/transactions.ts";
 import { worstCases } from "./suites/worst-cases.ts";
 
@@ -49,6 +50,7 @@ const suites: readonly Suite[] = [
   offloadMemory,
   gateway,
   webConsole,
+  terminal,
   durable,
   worstCases,
   attacks,
