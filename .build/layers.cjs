@@ -65,7 +65,7 @@ module.exports = {
   "packages/server/src/cli": [
     "commands",
     "schema",
-    "admin completion dead-letters move standalone topics",
+    "admin completion dead-letters messages move standalone topics",
     "target terminal",
     "settings",
   ],
