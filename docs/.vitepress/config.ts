@@ -20,6 +20,7 @@ function pages(folder: string, entries: readonly (readonly [string, string])[]):
 
 const sidebar: DefaultTheme.SidebarItem[] = [
   { text: "Start in five minutes", link: "/start" },
+  { text: "The terminal", link: "/guides/terminal" },
   {
     text: "Client",
     items: pages("guides", [
