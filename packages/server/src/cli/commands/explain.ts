@@ -49,7 +49,9 @@ export const explain: CliCommand = {
       return 0;
     } catch (error) {
       if (!(error instanceof ExplainError)) throw error;
-      return failure(denied === undefined ? printable(error.message) : (await requests.rejection(denied)).message);
+      if (denied !== undefined) throw await requests.rejection(denied);
+      const lacksAdvice = error.status === 404 && !error.message.endsWith(".");
+      return failure(printable(`${error.message}${lacksAdvice ? ". `pulsewire topics` lists the topics" : ""}`));
     }
   },
 };

@@ -69,7 +69,7 @@ export async function missingTopic(
   const short = name.replace(/^persistent:\/\/(public\/default\/)?/, "");
   const advice =
     nearest === undefined || nearest === localName
-      ? `Create it with \`pulsewire topics create ${short}\`, or list the topics with \`pulsewire topics\``
+      ? `\`pulsewire topics\` lists the topics, and \`pulsewire topics create ${/^[\w.:/-]+$/.test(short) ? short : "NAME"}\` creates it`
       : `Did you mean ${short.slice(0, -localName.length)}${nearest}?`;
   return new MissingError("topic", `The topic ${name} does not exist. ${advice}`);
 }

@@ -1,3 +1,4 @@
+import { NetworkError } from "@pulsewire/runtime";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type RunningCluster, startRunningCluster } from "../../cluster/running-cluster.ts";
@@ -48,9 +49,16 @@ it("says that no cluster answers, without waiting for the time limit", async () 
   expect(forAdmin).toBe(`No cluster answers at ${options.adminUrl}: ${refused} --admin-url`);
 });
 
+it("names the broker's address if only the URL of the cluster is reachable", async () => {
+  const connect = (): Promise<never> => Promise.reject(new NetworkError("ConnectFailed", "cannot connect to broker"));
+  const network = { ...NODE.network, connect };
+  await using cluster = await openCluster({ adminUrl: server.adminUrl }, {}, { ...NODE, network });
+  expect(await send(cluster).catch(cluster.explain)).toMatch(/cannot connect to broker\. .* advertisedAddress/);
+});
+
 it.each([
   ["invoice", "The topic persistent://public/default/invoice does not exist. Did you mean invoices?"],
-  ["zzzzzzzzzzzz", "does not exist. Create it with `pulsewire topics create zzzzzzzzzzzz`"],
+  ["zzzzzzzzzzzz", "`pulsewire topics create zzzzzzzzzzzz` creates it"],
   ["public/defalt/a", "The namespace public/defalt does not exist. Did you mean public/default?"],
   ["pubic/default/a", "The tenant pubic does not exist. Did you mean public?"],
   ["a/b", '"a/b" is not the name of a topic'],

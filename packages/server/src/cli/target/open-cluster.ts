@@ -1,18 +1,17 @@
-import { type Logger, PulsarClient, PulsarError } from "@pulsewire/client";
+import { PulsarClient, PulsarError } from "@pulsewire/client";
 import { AdminError, type AdminOptions, PulsarAdmin } from "@pulsewire/client/admin";
 import { type Network, NetworkError, type ServerRuntime } from "@pulsewire/runtime";
 import type { Cluster } from "@pulsewire/workbench/cluster";
 import { failure } from "../command.ts";
 import { UsageError } from "../usage-error.ts";
 import { authenticationOf, certificateAuthentication } from "./authentication.ts";
+import { watchFirstConnection } from "./first-connection.ts";
 import { line, noAnswer, notAuthenticated, notAuthorized, notPulsar, shortReason } from "./remedies.ts";
 import { adminUrlOf, resolveTarget, type Target } from "./target.ts";
 import type { Environment, TargetOptions } from "./target-options.ts";
 
 /** Time limit of an admin request, and of opening a producer or a consumer, in ms. */
 const REQUEST_MS = 15_000;
-/** What the client logs when its first requests get no answer. It would go on until the time limit. */
-const NO_FIRST_ANSWER = /^no Pulsar cluster answers at \S+ \((.*)\);/s;
 
 /** The cluster that the options of a command name. */
 export interface OpenCluster extends Cluster, AsyncDisposable {
@@ -56,16 +55,10 @@ export async function openCluster(
   const authentication = authenticationOf(target.credentials, runtime);
   let client: PulsarClient | undefined;
   let silence: string | undefined;
-  const ignore = (): void => undefined;
-  const logger: Logger = {
-    ...{ debug: ignore, info: ignore, warn: ignore },
-    error(message) {
-      const cause = NO_FIRST_ANSWER.exec(message)?.[1];
-      if (cause === undefined) return console.error(line(target, message));
-      silence = noAnswer(target, target.url, cause);
-      // This rejects the calls that wait for the cluster.
-      client?.close().catch(console.error);
-    },
+  const giveUp = (explanation: string): void => {
+    silence ??= explanation;
+    // This rejects the calls that wait for the cluster.
+    client?.close().catch(console.error);
   };
   const connect = (): PulsarClient => {
     const tls = target.tlsFor(target.url.value);
@@ -74,7 +67,7 @@ export async function openCluster(
       serviceUrl: target.url.value,
       operationTimeoutMs: REQUEST_MS,
       authenticateRedirects: true,
-      ...{ runtime, logger },
+      ...watchFirstConnection(target, runtime, giveUp),
       ...(used === undefined ? {} : { authentication: used }),
       ...(tls === undefined ? {} : { tls }),
     });
@@ -106,7 +99,9 @@ export function adminOptionsOf(
   runtime: ServerRuntime,
   authentication: AdminOptions["authentication"] = authenticationOf(target.credentials, runtime),
 ): AdminOptions {
-  const serviceUrl = adminUrlOf(target).value;
+  const { value: serviceUrl, label } = adminUrlOf(target);
+  // Behind a proxy that routes by paths, the URL without its path can be that of another cluster.
+  if (/\/\/.*\//.test(serviceUrl)) throw new UsageError(`${label} must not have a path`);
   const tls = target.tlsFor(serviceUrl);
   return {
     serviceUrl,

@@ -11,7 +11,7 @@ export function checkedUrl(text: string, label: string): string {
   return checked(text, label, /^(pulsar(\+ssl)?|wss?|https?)$/, "pulsar://127.0.0.1:6650");
 }
 
-/** Returns the URL of an admin REST API without a path. Throws a `UsageError` that starts with the label. */
+/** Returns the URL of an admin REST API in its usual spelling. Throws a `UsageError` that starts with the label. */
 export function checkedAdminUrl(text: string, label: string): string {
   return checked(text, label, /^https?$/, "http://127.0.0.1:8080");
 }
@@ -22,7 +22,9 @@ function checked(text: string, label: string, schemes: RegExp, example: string):
   const scheme = given.toLowerCase();
   const isHost = (host: string): boolean => HOST.test(host) && Number(HOST.exec(host)?.[2] ?? 1) < 65_536;
   if (schemes.test(scheme) && hosts.split(",").every(isHost)) {
-    return `${scheme}://${hosts}${scheme.startsWith("ws") ? path : ""}`;
+    // The server prints its admin URL with /admin/v2.
+    const webPath = path.replace(/[?#].*/, "").replace(/^(\/admin(\/v2)?)?\/*$/, "");
+    return `${scheme}://${hosts}${scheme.startsWith("ws") ? path : scheme.startsWith("http") ? webPath : ""}`;
   }
   const quote = text.trim() === "" || looksSecret(text) ? "" : `, not ${shownUrl(text)}`;
   throw new UsageError(printable(`${label} must be a URL such as ${example}${quote}`));
@@ -67,6 +69,7 @@ export function impliedAdminUrl(url: string): string | undefined {
 /** Returns the admin URL on the same hosts: with the default port, unless the URL is one of a web service. */
 export function usualAdminUrl(url: string): string {
   const [, scheme = "", hosts = ""] = URL_PARTS.exec(url.trim()) ?? [];
+  if (scheme.startsWith("http")) return url;
   const [web, port] = usesTls(url) ? ["https", 8443] : ["http", 8080];
   if (PULSAR_PORTS[scheme] === undefined) return `${web}://${hosts}`;
   const addresses = hosts.split(",").map((host) => `${host.replace(/:\d+$/, "")}:${port}`);

@@ -50,9 +50,11 @@ export async function deleteTopic(cluster: OpenCluster, name: string, options: T
   const subscriptions = [...bySubscription(parts).values()];
   const consumers = subscriptions.flatMap(consumersOf).length;
   const producers = parts.reduce((most, { publishers }) => Math.max(most, publishers.length), 0);
-  const clients = `${counted(producers, "producer")} and ${counted(consumers, "consumer")}`;
+  const clients = [producers && counted(producers, "producer"), consumers && counted(consumers, "consumer")]
+    .filter(Boolean)
+    .join(" and ");
   const isUsed = producers + consumers > 0;
-  if (isUsed && !options.force) throw new UsageError(`${topic} has ${clients}. Stop them, or add --force`);
+  if (isUsed && !options.force) throw new UsageError(`${topic} has ${clients}. Stop its clients, or add --force`);
   const backlog = counted(sum(subscriptions.flat(), "msgBacklog"), "entry", "entries");
   const lost = [
     ...(partitions === 0 ? [] : [counted(partitions, "partition")]),

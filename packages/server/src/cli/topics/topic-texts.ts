@@ -39,11 +39,16 @@ const SUBSCRIPTIONS: readonly Column<SubscriptionDetails>[] = [
   },
 ];
 
-const CONSUMERS: readonly Column<ConsumerDetails & { subscription: string }>[] = [
+const CONSUMERS: readonly Column<ConsumerDetails & { subscription: string; type: string }>[] = [
   { title: "CONSUMER", text: ({ name }) => name },
   { title: "SUBSCRIPTION", text: ({ subscription }) => subscription },
   { title: "ADDRESS", text: ({ address }) => address },
-  { title: "UNACKED", align: "right", text: ({ unacknowledgedMessages }) => formatCount(unacknowledgedMessages) },
+  {
+    title: "UNACKED",
+    align: "right",
+    // Brokers count them only for these types.
+    text: ({ unacknowledgedMessages, type }) => (type.endsWith("Shared") ? formatCount(unacknowledgedMessages) : "-"),
+  },
   { title: "PERMITS", align: "right", text: ({ permits }) => formatCount(permits) },
   {
     title: "BLOCKED",
@@ -74,9 +79,11 @@ export function detailsText(details: TopicDetails): string {
     `${formatRate(details.messagesInPerSecond)} messages/s in`,
     `${formatRate(details.messagesOutPerSecond)} out`,
   ];
-  const consumers = subscriptions.flatMap(({ name, consumers }) =>
-    consumers.map((one) => ({ ...one, subscription: name })),
+  const consumers = subscriptions.flatMap(({ name, type, consumers }) =>
+    consumers.map((one) => ({ ...one, subscription: name, type })),
   );
+  const isCounted = subscriptions.some(({ backlogMessagesMax }) => backlogMessagesMax);
+  const columns = SUBSCRIPTIONS.filter(({ title }) => isCounted || title !== "MESSAGES");
   const reasons = subscriptions.filter(isStuck).map(({ name, explanation }) => {
     const sentences = [explanation?.summary ?? "", explanation?.remedy ?? ""].filter(Boolean);
     return `${bold(printable(name))}: ${sentences.map(printable).join("\n  ")}`;
@@ -85,7 +92,7 @@ export function detailsText(details: TopicDetails): string {
     `${bold(printable(topic))}\n${facts.join(", ")}`,
     subscriptions.length === 0
       ? "No subscriptions. Without one, only a retention policy keeps messages."
-      : formatTable(SUBSCRIPTIONS, subscriptions),
+      : formatTable(columns, subscriptions),
     ...reasons,
     ...(consumers.length === 0 ? [] : [formatTable(CONSUMERS, consumers)]),
   ].join("\n\n");
