@@ -4,6 +4,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { ProtocolClient, type TestRuntime } from "../connection/protocol-client-fixture.ts";
 import type { TopicPolicies } from "../policies/policies.ts";
 import { LimitsFixture, TOPIC } from "./limits-fixture.ts";
+import { SubscribeLimit } from "./subscribe-limit.ts";
 import { TokenBucket } from "./token-bucket.ts";
 
 const { SEND_RECEIPT } = CommandType;
@@ -231,6 +232,20 @@ describe("the subscribe rate", () => {
     expect(await subscribe(2)).not.toHaveProperty("error");
     await runtime.clock.advance(30_000);
     expect(await subscribe(1)).not.toHaveProperty("error");
+  });
+
+  it.each([0, 29_999, 59_999])("restores the allowance gradually, from a first request at %i ms", async (startMs) => {
+    const clock = new ManualClock();
+    const limit = new SubscribeLimit(clock);
+    const subscribe = () => limit.check({ subscribeThrottlingRatePerConsumer: 2, ratePeriodInSecond: 30 }, "a");
+    await clock.advance(startMs);
+    subscribe();
+    subscribe();
+    await clock.advance(14_999);
+    expect(subscribe).toThrow("Subscribe limited");
+    await clock.advance(1);
+    subscribe();
+    expect(subscribe).toThrow("Subscribe limited");
   });
 });
 
