@@ -190,7 +190,173 @@ describe("a replay", () => {
   });
 });
 
+async function send(t: TestCluster, topic: string, text: string) {
+  await (await t.client.createProducer({ topic })).send(text);
+}
+
+it("fails if a receive times out because the application is stuck", async () => {
+  const test = async (t: TestCluster) => {
+    const observer = await t.client.subscribe({ topic: "out", subscription: "observer" });
+    const consumer = await t.client.subscribe(SUBSCRIPTION);
+    const seen = new Set<string>();
+    void (async () => {
+      for await (const message of consumer) {
+        if (seen.has(message.text())) return;
+        seen.add(message.text());
+        await send(t, "out", message.text());
+        await consumer.acknowledge(message);
+      }
+    })().catch(() => undefined);
+    for (const order of ["a", "b"]) await send(t, "orders", order).then(() => t.settle());
+    for (const order of ["a", "b"]) expect((await observer.receive(200)).text()).toBe(order);
+  };
+  expect((await failureOf(explore(test, { ignore: ["out"] }))).cause).toMatchObject({ code: "Timeout" });
+});
+
+it("disconnects a plain subscription beside a transactional one", async () => {
+  const test = async (t: TestCluster) => {
+    const messageListener = async (message, consumer) => {
+      const transaction = await t.client.newTransaction();
+      await consumer.acknowledge(message, { transaction });
+      await transaction.commit();
+    };
+    await t.client.subscribe({ topic: "orders", subscription: "exact", messageListener });
+    await billing(plain, true)(t);
+  };
+  const { occurred, withoutChance } = await explore(test, { runs: 14 });
+  expect(occurred.reconnection).toBeGreaterThan(0);
+  expect(withoutChance).toContain("topic-move");
+});
+
+describe("durable", () => {
+  const CRASHES = { include: ["crash"], runs: 20 } as const;
+  const table = (rows: Set<string>, name: string) => ({
+    has: async (id: string) => rows.has(name + id),
+    add: async (id: string) => void rows.add(name + id),
+  });
+  const twoRows =
+    (open, handle) =>
+    async (t, { launch }) => {
+      const rows = new Set<string>();
+      const database = open(rows);
+      await launch(({ client, durable }) => runOn(client, (order) => handle(durable(database, "db"), order)));
+      await send(t, "orders", "a");
+      await t.settle();
+      expect(rows.size).toBe(2);
+    };
+  const markFirst = async (done, bills, id) => (await done.has(id)) || done.add(id).then(() => bills.add(id));
+
+  it.each([
+    [
+      'db.done.add("a")',
+      (rows) => ({ done: table(rows, "done"), bills: table(rows, "bills") }),
+      (db, id) => markFirst(db.done, db.bills, id),
+    ],
+    [
+      'db.table("done").add("a")',
+      (rows) => ({ table: (name) => table(rows, name) }),
+      (db, id) => markFirst(db.table("done"), db.table("bills"), id),
+    ],
+  ])("crashes after %s", async (call, open, handle) => {
+    const { events } = await failureOf(explore(twoRows(open, handle), CRASHES));
+    expect(events).toEqual([`The application crashed just after ${call}, and started again.`]);
+  });
+
+  const query = (rows: Set<string>, id: string, name = "") => ({
+    into: (other: string) => query(rows, id, other),
+    // biome-ignore lint/suspicious/noThenProperty: Query builders run when they are awaited.
+    then: (done: () => void) => done(void rows.add(name + id)),
+  });
+
+  it.each([
+    ["a frozen object", (rows) => Object.freeze(table(rows, "")), (db, id) => db.add(id).then(() => db.add("b"))],
+    [
+      "a query builder",
+      (rows) => ({ insert: (id) => query(rows, id) }),
+      async (db, id) => [await db.insert(id).into("done"), await db.insert(id).into("bills")],
+    ],
+  ])("passes a correct application with %s", async (_, open, handle) => {
+    expect((await explore(twoRows(open, handle), CRASHES)).occurred.crash).toBeGreaterThan(3);
+  });
+
+  it("lets the synchronous code of a crashed process end without an effect", async () => {
+    const test = async (t: TestCluster, { launch }) => {
+      const store = new Map<string, string[]>([["orders", []]]);
+      await launch(({ client, durable }) => {
+        const db = durable(store);
+        db.set("started", []);
+        const known = new Set(db.get("orders"));
+        return runOn(client, (order) => db.set("orders", [...known.add(order)]));
+      });
+      await send(t, "orders", "a");
+      await t.settle();
+      expect(store.get("orders")).toEqual(["a"]);
+    };
+    expect((await explore(test, CRASHES)).occurred.crash).toBeGreaterThan(3);
+  });
+});
+
 describe("no false alarm", () => {
+  it("comes from the open transaction of a crashed process", async () => {
+    const test = async (t: TestCluster, { launch }) => {
+      await t.admin.subscriptions.create("out", "kept", "earliest");
+      await launch(async ({ client }) => {
+        const producer = await client.createProducer({ topic: "out" });
+        const messageListener = async (message, consumer) => {
+          const transaction = await client.newTransaction();
+          try {
+            await producer.send({ data: message.data, transaction });
+            await consumer.acknowledge(message, { transaction });
+            await transaction.commit();
+          } catch {
+            await transaction.abort();
+          }
+        };
+        await client.subscribe({ ...SUBSCRIPTION, type: "Shared", messageListener });
+      });
+      await send(t, "orders", "a");
+      await t.settle();
+      expect(await t.messages("out")).toHaveLength(1);
+    };
+    const cluster = { settings: { brokerDeduplicationEnabled: true } };
+    expect((await explore(test, { include: ["crash"], runs: 20, cluster })).occurred.crash).toBeGreaterThan(3);
+  });
+
+  it("comes from one subscription name on several topics", async () => {
+    const test = async (t: TestCluster) => {
+      const [users, billed] = [new Set<string>(), new Set<string>()];
+      await runOn(t.client, () => undefined, { topic: "reminders", type: "Shared" });
+      await (await t.client.createProducer({ topic: "reminders" })).send({ data: "r", deliverAfterMs: 86_400_000 });
+      await runOn(t.client, (user) => users.add(user), { topic: "users" });
+      await runOn(t.client, (user) => (users.has(user) ? billed.add(user) : Promise.reject(new Error("too early"))));
+      for (const topic of ["users", "orders"]) await send(t, topic, "ada");
+      await t.settle();
+      expect([...billed]).toEqual(["ada"]);
+    };
+    expect((await explore(test, { runs: 25 })).occurred["slow-delivery"]).toBeGreaterThan(1);
+  });
+
+  it("comes from a consumer that unsubscribes", async () => {
+    const test = async (t: TestCluster) => {
+      const consumer = await t.client.subscribe(SUBSCRIPTION);
+      await send(t, "orders", "a");
+      await consumer.acknowledge(await consumer.receive());
+      await consumer.unsubscribe();
+      expect(await t.admin.subscriptions.list("orders")).toEqual([]);
+    };
+    expect((await explore(test, { runs: 15 })).occurred["lost-acknowledgement"]).toBeGreaterThan(0);
+  });
+
+  it("comes from moving the topic of an ignored subscription", async () => {
+    const test = async (t: TestCluster) => {
+      await t.client.subscribe({ topic: "orders", subscription: "observer" });
+      await billing(plain, true)(t);
+    };
+    const summary = await explore(test, { ignore: ["observer", "obsrever"], runs: 3 });
+    expect(summary.withoutChance).toContain("topic-move");
+    expect(String(summary)).toContain('The option ignore names no topic or subscription with "obsrever".');
+  });
+
   it("comes from a backoff that a disturbance has caused", async () => {
     const test = async (t: TestCluster) => {
       const [users, billed] = [new Set<string>(), new Set<string>()];
@@ -243,6 +409,7 @@ it.each([
   [{ ignore: "orders" }, "ignore must be an array of names"],
   [{ replay: "../x" }, "replay must be the string from a report"],
   [{ cluster: { dataDir: "data" } }, "each run needs a fresh cluster"],
+  [{ cluster: { clock: "real" } }, "cluster.clock cannot be real"],
   [{ cluster: { broker: 2 } }, "did you mean brokers?"],
   [{ cluster: { brokers: 0 } }, "brokers must be an integer"],
   [null, "explore expects an object"],

@@ -5,9 +5,9 @@ import { FaultLinks } from "../../cluster/faults/fault-links.ts";
 import { gatedRuntime } from "../../cluster/faults/gated-runtime.ts";
 import { NodeGate } from "../../cluster/faults/node-gate.ts";
 import type { TestClientOptions } from "../test-cluster.ts";
+import { callText, DurableViews, isPromise, type Stepping } from "./durable.ts";
 import type { Scene } from "./scene.ts";
 import { COLLECTING_MS } from "./skipping-clock.ts";
-import { quoted } from "./subject.ts";
 
 /** One process of the application, which `explore` can crash. */
 export interface Instance {
@@ -17,7 +17,7 @@ export interface Instance {
   readonly clientOptions: TestClientOptions;
   /**
    * Returns a view of something that outlives the process, such as a database. A crash can happen before and after each
-   * call of its methods, and the calls of a crashed process have no effect and never resolve.
+   * call of its methods and those of its parts. The calls of a crashed process have no effect and never resolve.
    * @param name Stands for the object in reports. Default: `store`.
    */
   durable<T extends object>(target: T, name?: string): T;
@@ -64,14 +64,21 @@ export function launch<T>(
         const started = parts.scene.options.expect(START_MS);
         void begin().catch(parts.onFailed).finally(started);
       });
-      launched.current = await start(process.instance);
-      resolve(launched as Launched<T>);
+      try {
+        const current = await start(process.instance);
+        if (process.isDead) return;
+        launched.current = current;
+        resolve(launched as Launched<T>);
+      } catch (error) {
+        // Synchronous code runs on after a crash, without real results.
+        if (!process.isDead) throw error;
+      }
     };
     begin().catch(reject);
   });
 }
 
-class ApplicationProcess {
+class ApplicationProcess implements Stepping {
   readonly instance: Instance;
   readonly #scene: Scene;
   readonly #gate = new NodeGate("application");
@@ -83,14 +90,22 @@ class ApplicationProcess {
     const clientOptions = { serviceUrl, runtime: this.#runtimeOn(runtime) };
     let client: PulsarClient | undefined;
     const create = (): PulsarClient => this.#withSteps(new PulsarClient(clientOptions));
+    const views = new DurableViews(this);
     this.instance = {
       get client() {
         client ??= create();
         return client;
       },
       clientOptions,
-      durable: (target, name = "store") => this.#durable(target, name),
+      durable: (target, name = "store") => {
+        if (Object(target) !== target) throw new TypeError(`durable needs an object, not ${String(target)}`);
+        return views.of(target, name);
+      },
     };
+  }
+
+  get isDead(): boolean {
+    return this.#gate.dead;
   }
 
   /** Returns a runtime whose timers and connections end silently with the process. */
@@ -124,7 +139,9 @@ class ApplicationProcess {
         const made = (await create(...args)) as object;
         for (const method of methods) {
           const call = (Reflect.get(made, method) as Method).bind(made);
-          Reflect.set(made, method, (...given: unknown[]) => this.#step(method, call, given));
+          Reflect.set(made, method, (...given: unknown[]) =>
+            this.step(callText(method, given[0]), () => call(...given)),
+          );
         }
         return made;
       });
@@ -132,23 +149,9 @@ class ApplicationProcess {
     return client;
   }
 
-  #durable<T extends object>(target: T, name: string): T {
-    if (Object(target) !== target) throw new TypeError(`durable needs an object, not ${String(target)}`);
-    return new Proxy(target, {
-      apply: (call, self, args) => this.#step(name, (...given) => Reflect.apply(call as Method, self, given), args),
-      get: (object, key) => {
-        const value: unknown = Reflect.get(object, key);
-        if (typeof value !== "function" || key === "constructor") return value;
-        const call = (value as Method).bind(object);
-        return typeof key === "symbol" ? call : (...args: unknown[]) => this.#step(`${name}.${key}`, call, args);
-      },
-    });
-  }
-
-  #step(name: string, call: Method, args: readonly unknown[]): unknown {
+  step(text: string, call: () => unknown): unknown {
     if (this.#gate.dead) return never();
     const { decisions } = this.#scene;
-    const text = `${quoted(name).slice(1, -1)}(${argumentText(args[0])})`;
     const subject = (when: string) => ({ topic: "", label: { fingerprint: murmur3Hash(when + text), text } });
     const describe = (when: string) => () => `The application crashed just ${when} ${text}, and started again.`;
     const before = decisions.pointOf("crash", subject("before"));
@@ -156,18 +159,18 @@ class ApplicationProcess {
       decisions.occurrences.push({ point: before, describe: describe("before") });
       return this.#crashAfterSending();
     }
-    const result = call(...args);
+    const result = call();
     const crashes = (): boolean => !this.#gate.dead && decisions.occurs("crash", subject("after"), describe("after"));
-    if (typeof (result as PromiseLike<unknown> | undefined)?.then !== "function") {
+    if (!isPromise(result)) {
       if (crashes()) this.#crash();
       return result;
     }
     // Only a caller that waits for the result can be stopped before the call.
     if (before !== undefined) decisions.points.push(before);
-    return (result as PromiseLike<unknown>).then(
+    return result.then(
       (value) => {
         if (!crashes()) return this.#gate.dead ? never() : value;
-        if (name.startsWith("acknowledge")) return this.#crashAfterSending();
+        if (text.startsWith("acknowledge")) return this.#crashAfterSending();
         this.#crash();
         return never();
       },
@@ -198,19 +201,4 @@ function silentWhenDead(channel: Channel, gate: NodeGate): Channel {
       onClose: (error) => gate.pass(() => sink.onClose(error)),
     });
   return channel;
-}
-
-/** Returns the start of a message or of another argument. */
-function argumentText(argument: unknown): string {
-  if (argument === undefined || typeof argument === "function") return "";
-  const { data, value } = Object(argument) as { data?: unknown; value?: unknown };
-  const content = data ?? value ?? argument;
-  if (ArrayBuffer.isView(content)) return quoted(new TextDecoder().decode((content as Uint8Array).subarray(0, 500)));
-  if (typeof content !== "object") return quoted(String(content));
-  try {
-    return quoted(JSON.stringify(content));
-  } catch {
-    // JSON has no cycles and no bigints.
-    return "…";
-  }
 }

@@ -37,14 +37,25 @@ export class Decisions {
   readonly points: Point[] = [];
   readonly occurrences: Occurrence[] = [];
   readonly #plan: ReadonlySet<string>;
-  readonly #ignored: ReadonlySet<string>;
+  /** The names in the option `ignore` that nothing has had so far. */
+  readonly unmatched: Set<string>;
+  /** The names in that option, by each way to write them. */
+  readonly #ignored: ReadonlyMap<string, string>;
+  /** The topics with an ignored subscription, which a move would disturb too. */
+  readonly #unmoved = new Set<string>();
   readonly #counts = new Map<string, number>();
   readonly #places = new Map<string, number>();
   #isOver = false;
 
   constructor(plan: readonly string[], ignored: readonly string[]) {
     this.#plan = new Set(plan);
-    this.#ignored = new Set(ignored.flatMap((name) => [name, ...fullName(name)]));
+    this.#ignored = new Map(ignored.flatMap((name) => [name, ...fullName(name)].map((form) => [form, name])));
+    this.unmatched = new Set(ignored);
+  }
+
+  /** Called for each consumer, before it gets a message. */
+  subscribed(topic: string, subscription: string): void {
+    if (this.#ignores(topic, subscription)) this.#unmoved.add(topic);
   }
 
   /** Notes a point. Returns whether the disturbance occurs there. */
@@ -61,7 +72,8 @@ export class Decisions {
   pointOf(behaviour: Behaviour, subject: Subject): Point | undefined {
     const { subscription = "", label } = subject;
     const topic = withoutPartition(subject.topic);
-    if (this.#isOver || [topic, subject.topic, subscription].some((name) => this.#ignored.has(name))) return undefined;
+    if (this.#isOver || this.#ignores(subject.topic, subscription)) return undefined;
+    if (behaviour === "topic-move" && this.#unmoved.has(subject.topic)) return undefined;
     const place = `${topic} ${subscription}`;
     if (!this.#places.has(place)) this.#places.set(place, this.#places.size);
     const { letter } = BEHAVIOURS[behaviour];
@@ -76,6 +88,12 @@ export class Decisions {
   /** Ends the disturbances, because the test has ended. */
   close(): void {
     this.#isOver = true;
+  }
+
+  #ignores(topic: string, subscription: string): boolean {
+    const names = [withoutPartition(topic), topic, subscription].flatMap((name) => this.#ignored.get(name) ?? []);
+    for (const name of names) this.unmatched.delete(name);
+    return names.length > 0;
   }
 
   /** Returns the id for the next time that a name comes up. */

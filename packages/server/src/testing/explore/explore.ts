@@ -124,6 +124,7 @@ class Explorer {
   }
 
   #summary(found: Pick<ExploreSummary, "withoutChance" | "untried" | "isDeterministic">): ExploreSummary {
-    return withText({ runs: this.#runs, occurred: this.#occurred, inconclusive: this.#inconclusive, ...found });
+    const summary = { runs: this.#runs, occurred: this.#occurred, inconclusive: this.#inconclusive, ...found };
+    return withText(summary, this.#baseline?.unmatched ?? []);
   }
 }

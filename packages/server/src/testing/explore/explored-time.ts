@@ -58,6 +58,13 @@ export class ExploredTime extends ClusterTime {
     return { now: () => this.clock.now(), advance };
   }
 
+  /** Lets the backoffs of a disturbed run pass, without waiting for handlers. */
+  async catchUp(): Promise<void> {
+    const endMs = this.clock.monotonicMs() + BACKOFFS_MS;
+    do await this.#recovered();
+    while (await this.passBackoff(endMs));
+  }
+
   /** Moves time to the next timer, if the run is behind and that timer is due by `endMs`. Resolves with whether it did. */
   async passBackoff(endMs: number = this.clock.monotonicMs() + BACKOFFS_MS): Promise<boolean> {
     if (!this.#options.isBehind()) return false;

@@ -54,6 +54,8 @@ export function resolveExploreOptions(options: ExploreOptions, replayVariable?: 
   const fixed = ["dataDir", "controlPort"].find((name) => Object(cluster)[name] !== undefined);
   if (fixed !== undefined)
     throw new TypeError(`cluster.${fixed} cannot be set, because each run needs a fresh cluster`);
+  if (Object(cluster).clock === "real")
+    throw new TypeError("cluster.clock cannot be real, because runs skip their waits");
   const [include, exclude] = [behavioursIn("include", options.include), behavioursIn("exclude", options.exclude)];
   const wanted = BEHAVIOUR_NAMES.filter((name) => !BEHAVIOURS[name].isOptional || include.includes(name));
   return {

@@ -44,17 +44,23 @@ export class ExploreError extends Error {
   }
 }
 
-export function withText(summary: ExploreSummary): ExploreSummary {
+export function withText(summary: ExploreSummary, unmatched: readonly string[]): ExploreSummary {
   const { runs, occurred, withoutChance, untried, inconclusive, isDeterministic } = summary;
   const counts = Object.entries(occurred).map(([name, count]) => `${name} ${count}`);
   const lines = [
     `No failure in ${runs} ${runs === 1 ? "run" : "runs"}. Runs with each behaviour: ${counts.join(", ") || "none"}.`,
     withoutChance.length > 0 && `The test gave no chance to: ${withoutChance.join(", ")}.`,
+    withoutChance.includes("crash") && "Only an application that is started with launch can crash.",
+    unmatchedText(unmatched),
     untried > 0 && `${untried} single events were not tried. Raise the option runs to try them.`,
     inconclusive > 0 && `In ${inconclusive} runs, the test itself gave up on a call that was delayed or aborted.`,
     !isDeterministic && VARYING,
   ];
   return Object.defineProperty(summary, "toString", { value: () => lines.filter(Boolean).join("\n") });
+}
+
+function unmatchedText(names: readonly string[]): string | false {
+  return names.length > 0 && `The option ignore names no topic or subscription with ${names.map(quoted).join(", ")}.`;
 }
 
 const VARYING =
@@ -67,7 +73,8 @@ export function undisturbedFailure(result: RunResult, run: number): ExploreError
       ? "The test is simply red: it fails in the first run, without any disturbance."
       : "The test passed once and then failed, without any disturbance. It keeps state between runs, or it is not " +
         "deterministic. Create all that the test changes inside the function that explore calls.";
-  const waiting = [...(result.backlogs.at(-1) ?? [])].map(quoted).join(", ");
+  const names = new Set(result.leftovers.at(-1)?.flatMap(({ subscription }) => subscription ?? []));
+  const waiting = [...names].map(quoted).join(", ");
   const hint =
     waiting && `\nMessages of ${waiting} were not acknowledged yet. If they wait for a retry, call t.time.advance.`;
   return new ExploreError(`${text}\n${causeOf(result)}${hint}`, result);
@@ -94,6 +101,7 @@ export function disturbedFailure({ result, replay, when, repeats, isDeterministi
     causeOf(result),
     !repeats && "The application is not deterministic: the test passed with the same events, and so may a replay.",
     repeats && !isDeterministic && VARYING,
+    unmatchedText(result.unmatched),
     `Replay: PULSEWIRE_REPLAY=${replay} ${testCommand()}`,
   ];
   return new ExploreError(lines.filter(Boolean).join("\n"), result, replay);

@@ -1,11 +1,13 @@
 import { TopicName } from "@pulsewire/protocol";
 import { type ClientRuntime, createSeededRandom, deferred, type ServerRuntime } from "@pulsewire/runtime";
+import type { AdminTopic } from "../../admin/admin-context.ts";
 import type { RunningCluster } from "../../cluster/running-cluster.ts";
 import { observeTraffic, platformRuntime } from "../platform.ts";
 import { checkedTestOptions, openTestCluster, type TestCluster } from "../test-cluster.ts";
 import { type Instance, type Launched, launch } from "./application.ts";
 import { behaviourOf, Decisions, type Occurrence, type Point } from "./decisions.ts";
 import { ExploredTime } from "./explored-time.ts";
+import { type Leftover, leftoversOf, unusualLeftovers } from "./leftovers.ts";
 import type { ResolvedExploreOptions } from "./options.ts";
 import { Scene } from "./scene.ts";
 import { SkippingClock } from "./skipping-clock.ts";
@@ -30,9 +32,12 @@ export interface RunResult {
   readonly error: unknown;
   readonly points: readonly Point[];
   readonly occurrences: readonly Occurrence[];
-  readonly transactionalTopics: ReadonlySet<string>;
-  /** The subscriptions that had a backlog after each call of `settle`, and at the end. */
-  readonly backlogs: readonly ReadonlySet<string>[];
+  /** The subscriptions on which transactions have acknowledged, by their topics. */
+  readonly transactional: ReadonlyMap<string, ReadonlySet<string>>;
+  /** What was left after each call of `settle`, and at the end. */
+  readonly leftovers: readonly (readonly Leftover[])[];
+  /** The names in the option `ignore` that nothing has had. */
+  readonly unmatched: readonly string[];
 }
 
 /** Thrown for a run that has reached its limit. */
@@ -63,7 +68,7 @@ export class Run {
   readonly #time: ExploredTime;
   readonly #scene: Scene;
   readonly #clients = new Set<ObservedClient>();
-  readonly #backlogs: ReadonlySet<string>[] = [];
+  readonly #leftovers: Leftover[][] = [];
   readonly #failure = deferred<never>();
   #cluster: RunningCluster | undefined;
 
@@ -98,8 +103,8 @@ export class Run {
       clock,
       traffic: hasPorts ? observeTraffic() : undefined,
       startMs: options.cluster.from?.takenAtMs,
-      isBehind: () => this.#isBehind(),
-      onSettled: () => void this.#backlogs.push(this.#backlogged()),
+      isBehind: () => this.#unusual().length > 0,
+      onSettled: () => void this.#leftovers.push(leftoversOf(this.#topics)),
     });
     this.#scene = new Scene({
       decisions,
@@ -143,13 +148,21 @@ export class Run {
     try {
       await Promise.race([this.#failure.promise, (async () => test(t, { launch: (start) => launch(parts, start) }))()]);
     } catch (error) {
-      outcome = { verdict: this.#isImpatient(error) ? "inconclusive" : "failed", error };
+      outcome = { verdict: "failed", error };
     }
-    stopWatching();
     scene.decisions.close();
-    const { points, occurrences } = scene.decisions;
-    const backlogs = [...this.#backlogs, this.#backlogged()];
-    return { ...outcome, points, occurrences, backlogs, transactionalTopics: scene.transactionalTopics };
+    const { points, occurrences, unmatched } = scene.decisions;
+    const leftovers = [...this.#leftovers, leftoversOf(this.#topics)];
+    if (await this.#isImpatient(outcome.error)) outcome = { ...outcome, verdict: "inconclusive" };
+    stopWatching();
+    return {
+      ...outcome,
+      points,
+      occurrences,
+      leftovers,
+      transactional: scene.transactional,
+      unmatched: [...unmatched],
+    };
   }
 
   async #close(t: TestCluster): Promise<void> {
@@ -183,16 +196,18 @@ export class Run {
       const state = backlog > 0 ? `has ${backlog} unacknowledged entries` : "waits for messages";
       return `${quoted(name)} on ${topicText(topic)} ${state}${consumers === 0 ? ", without a consumer" : ""}`;
     });
+    const hasCrashed = this.#scene.decisions.occurrences.some(({ point }) => point.behaviour === "crash");
     const states = [
       this.#time.settling > 0 ? "The test was waiting in t.settle()" : "The test was waiting for a promise",
       ...(busyHandlers > 0 ? [`the handlers of ${busyHandlers} consumers had not ended`] : []),
+      ...(hasCrashed ? ["calls into the crashed process never resolve"] : []),
       ...subscriptions,
     ];
     this.#failure.reject(new HangError(`${limit}. ${states.join("; ")}.`));
   }
 
   /** Returns whether the test ended with the error of a call that a disturbance had made fail, or was still delaying. */
-  #isImpatient(error: unknown): boolean {
+  async #isImpatient(error: unknown): Promise<boolean> {
     const behaviours = this.#scene.decisions.occurrences.map(({ point }) => point.behaviour);
     const codes: unknown[] = [];
     for (let at = error; Object(at) === at && codes.length < 10; at = (at as Error).cause) {
@@ -201,24 +216,30 @@ export class Run {
       codes.push(code ?? (/^Failed to .*: TimeOut/.test(String(message)) ? "Timeout" : undefined));
     }
     if (behaviours.includes("abort") && codes.includes("InvalidTxnStatus")) return true;
-    return behaviours.length > 0 && codes.includes("Timeout") && (this.#clock.isExpecting || this.#isBehind());
+    if (behaviours.length === 0 || !codes.includes("Timeout")) return false;
+    if (this.#clock.isExpecting) return true;
+    // An application that is stuck is behind too, but it does not catch up.
+    const before = this.#unusual();
+    if (before.length > 0) await Promise.race([this.#time.catchUp(), this.#failure.promise.catch(() => undefined)]);
+    const after = this.#unusual();
+    return before.some(
+      (one) => !after.some((left) => left.topic === one.topic && left.subscription === one.subscription),
+    );
   }
 
-  #isBehind(): boolean {
-    const backlogs = this.#baseline?.backlogs;
-    if (backlogs === undefined || this.#scene.decisions.occurrences.length === 0) return false;
-    const usual = backlogs[Math.min(this.#backlogs.length, backlogs.length - 1)];
-    return [...this.#backlogged()].some((name) => !usual?.has(name));
+  /** Returns what a disturbance has left, and the undisturbed run had finished by now. */
+  #unusual(): Leftover[] {
+    const usual = this.#baseline?.leftovers;
+    if (usual === undefined || this.#scene.decisions.occurrences.length === 0) return [];
+    return unusualLeftovers(this.#topics, usual[Math.min(this.#leftovers.length, usual.length - 1)] ?? []);
   }
 
-  /** Returns the names of the subscriptions whose consumers have something left to acknowledge. */
-  #backlogged(): ReadonlySet<string> {
-    const busy = [...this.#subscriptions()].filter(({ backlog, consumers }) => backlog > 0 && consumers > 0);
-    return new Set(busy.map(({ name }) => name));
+  get #topics(): readonly AdminTopic[] {
+    return [...(this.#cluster?.admin.loadedLedgers() ?? [])];
   }
 
   *#subscriptions(): Iterable<{ topic: string; name: string; backlog: number; consumers: number }> {
-    for (const topic of this.#cluster?.admin.loadedLedgers() ?? []) {
+    for (const topic of this.#topics) {
       for (const { name, cursor, consumers } of topic.subscriptions.values()) {
         if (!cursor.durable) continue;
         yield { topic: topic.name.toString(), name, backlog: cursor.backlogEntries, consumers: consumers.length };

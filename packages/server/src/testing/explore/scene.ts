@@ -25,8 +25,8 @@ export interface SceneOptions {
 export class Scene {
   readonly decisions: Decisions;
   readonly options: SceneOptions;
-  /** The topics on which transactions acknowledge. */
-  readonly transactionalTopics: Set<string> = new Set();
+  /** The subscriptions on which transactions acknowledge, by their topics. */
+  readonly transactional: Map<string, Set<string>> = new Map();
   /** The first message that each transaction has acknowledged or sent. */
   readonly transactions: Map<string, Subject> = new Map();
   /** The number of consumers of each subscription. */

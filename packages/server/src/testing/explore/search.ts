@@ -79,8 +79,9 @@ export class Search {
   /** A transaction cannot acknowledge while its consumer is disconnected, so that only happens if calls may fail. */
   #isAllowed({ behaviour, subject }: Point): boolean {
     const { behaviours } = this.#options;
-    const failsCalls =
-      BEHAVIOURS[behaviour].disconnectsConsumers && this.#baseline.transactionalTopics.has(subject.topic);
+    const transactional = this.#baseline.transactional.get(subject.topic);
+    const isAffected = behaviour === "topic-move" ? transactional : transactional?.has(subject.subscription ?? "");
+    const failsCalls = BEHAVIOURS[behaviour].disconnectsConsumers && isAffected;
     return behaviours.has(behaviour) && (!failsCalls || behaviours.has("abort"));
   }
 

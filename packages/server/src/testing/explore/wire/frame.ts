@@ -1,10 +1,10 @@
-import type { Command } from "@pulsewire/protocol";
+import type { Command, CommandSubscribe } from "@pulsewire/protocol";
 
 /** How long a slow step takes, in ms. Clients collect a batch within this time, and no usual timeout ends in it. */
 export const SLOW_MS: number = 50;
 /** A little more than the clients' default timeouts, in ms. */
 export const TIMEOUT_MS: number = 31_000;
-/** The request id of the commands that a tap sends itself. No client counts that far. */
+/** The first request id of the commands that a tap sends itself. No client counts that far. */
 export const OWN_REQUEST: number = 2 ** 52;
 /** The request id of a command that answers no request. */
 export const NO_REQUEST: number = -1;
@@ -18,6 +18,8 @@ export interface Frame {
 export interface Ends {
   toClient(frame: Frame): void;
   toBroker(frame: Frame): void;
+  /** Subscribes without the client, and calls back after the answer. */
+  subscribe(body: CommandSubscribe, onAnswer: () => void): void;
   /** Whether the client has the cluster's clock, so that its timeouts can be skipped to. */
   readonly sharesClock: boolean;
 }

@@ -1,6 +1,7 @@
 import {
   type Command,
   type CommandEndTxn,
+  type CommandSubscribe,
   CommandType,
   createFrameDecoder,
   encodeFrame,
@@ -79,6 +80,12 @@ export class Tap implements Ends {
 
   toBroker({ command, entry }: Frame): void {
     this.#write(this.#broker, command, entry);
+  }
+
+  subscribe(body: CommandSubscribe, onAnswer: () => void): void {
+    const command = { type: CommandType.SUBSCRIBE, body: { ...body, requestId: OWN_REQUEST + 1 + body.consumerId } };
+    this.#await(command, onAnswer);
+    this.toBroker({ command });
   }
 
   #write(channel: Channel, command: Command, entry: Uint8Array | undefined): void {

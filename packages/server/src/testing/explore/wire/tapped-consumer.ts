@@ -37,6 +37,7 @@ export class TappedConsumer {
     this.#ends = ends;
     this.#body = body;
     this.who = `consumer ${body.consumerId} ${body.topic}`;
+    scene.decisions.subscribed(body.topic, body.subscription);
   }
 
   /** Called when the broker has accepted the consumer. */
@@ -63,7 +64,10 @@ export class TappedConsumer {
       this.#scene.returned(this.who);
       this.closed();
     }
-    this.#ends.toBroker(frame);
+    if (command.type === CommandType.UNSUBSCRIBE && this.#state === "detached") {
+      // The client has not seen the disconnection yet, and only a connected consumer can delete its subscription.
+      this.#ends.subscribe(this.#body, () => this.#ends.toBroker(frame));
+    } else this.#ends.toBroker(frame);
   }
 
   fromBroker(frame: Frame): void {
@@ -133,14 +137,15 @@ export class TappedConsumer {
   }
 
   #acknowledge(frame: Frame, body: CommandAck): void {
-    const { decisions, transactions, transactionalTopics } = this.#scene;
+    const { decisions, transactions, transactional } = this.#scene;
     const ids = body.messageId ?? [];
     const subjects = ids.map((id) => this.#delivered.get(entryKey(id)));
     const subject = subjects.find((one) => one !== undefined);
     const isInTransaction = body.txnidLeastBits !== undefined;
     for (const id of ids) if (!id.ackSet?.length) this.#delivered.delete(entryKey(id));
     if (isInTransaction) {
-      transactionalTopics.add(this.#body.topic);
+      const { topic, subscription } = this.#body;
+      transactional.set(topic, (transactional.get(topic) ?? new Set<string>()).add(subscription));
       if (subject !== undefined) transactions.set(transactionKey(body), subject);
     } else if (this.#state === "detached") {
       this.#pretend(body);

@@ -1,0 +1,143 @@
+// Views of what outlives a process of the application, such as a database. Each call through a view is a step.
+import { quoted } from "./subject.ts";
+
+type Method = (...args: unknown[]) => unknown;
+
+/** The process that uses a view. */
+export interface Stepping {
+  readonly isDead: boolean;
+  /** Makes a call, before and after which the process can crash. */
+  step(text: string, call: () => unknown): unknown;
+}
+
+/** Number of calls after which a crashed process must be in a loop that only a real result would end. */
+const DEAD_CALLS_MAX = 10_000;
+
+/**
+ * What the calls of a crashed process return. Awaiting it never ends. Synchronous code cannot be stopped, so it can call,
+ * read and iterate this value without an error.
+ */
+const NOTHING: unknown = new Proxy(() => undefined, {
+  apply: () => NOTHING,
+  get: (_, key) => {
+    if (key === Symbol.iterator) return () => [].values();
+    return key === Symbol.toPrimitive ? () => "null" : key === "toJSON" ? undefined : NOTHING;
+  },
+});
+
+/** The views of one process. */
+export class DurableViews {
+  readonly #process: Stepping;
+  readonly #targets = new WeakMap<object, object>();
+  #deadCalls = 0;
+
+  constructor(process: Stepping) {
+    this.#process = process;
+  }
+
+  /** Returns a view that also covers the parts of the target, such as the tables of a database. */
+  of<T extends object>(given: T, name: string): T {
+    const target = this.#targetOf(given) as T;
+    // A proxy must return the properties of a frozen object unchanged, but not those of its copy.
+    const isCopied = typeof target === "object" && Object.isFrozen(target) && !Array.isArray(target);
+    const view = new Proxy(isCopied ? Object.assign(Object.create(Object.getPrototypeOf(target)), target) : target, {
+      apply: (_, self, args) => this.#call(name, (target as Method).bind(this.#targetOf(self)), args),
+      get: (proxied, key) => {
+        const { configurable = true, writable = true } = Reflect.getOwnPropertyDescriptor(proxied, key) ?? {};
+        return configurable || writable ? this.#member(target, key, name) : Reflect.get(target, key);
+      },
+      set: (_, key, value) => this.#process.isDead || Reflect.set(target, key, this.#targetOf(value)),
+      deleteProperty: (_, key) => this.#process.isDead || Reflect.deleteProperty(target, key),
+    });
+    this.#targets.set(view, target);
+    return view;
+  }
+
+  #member(target: object, key: string | symbol, name: string): unknown {
+    const value: unknown = Reflect.get(target, key);
+    if (typeof value !== "function" || key === "constructor") {
+      const isPart = typeof key === "string" && !Array.isArray(target) && hasMethods(value, 2);
+      return isPart ? this.of(value as object, `${name}.${key}`) : value;
+    }
+    const call = (value as Method).bind(target);
+    if (typeof key === "symbol") return call;
+    if (key !== "then") return (...args: unknown[]) => this.#call(`${name}.${key}`, call, args);
+    // A query that is built in several calls only runs when it is awaited.
+    return (...callbacks: Parameters<Promise<unknown>["then"]>) =>
+      (this.#step(name, () => Promise.resolve(target)) as Promise<unknown>).then(...callbacks);
+  }
+
+  #call(name: string, call: Method, args: readonly unknown[]): unknown {
+    const own = args.map((one) =>
+      this.#hasViews(one) ? one.map((item) => this.#targetOf(item)) : this.#targetOf(one),
+    );
+    const text = callText(name, own[0]);
+    return this.#step(text, () => {
+      const result = call(...own);
+      const viewed = (value: unknown): unknown => (isHandle(value) ? this.of(value, text) : value);
+      return isPromise(result) ? result.then(viewed) : viewed(result);
+    });
+  }
+
+  #step(text: string, call: () => unknown): unknown {
+    if (!this.#process.isDead) return this.#process.step(text, call);
+    if (++this.#deadCalls > DEAD_CALLS_MAX) throw new Error("The process has crashed");
+    return NOTHING;
+  }
+
+  #hasViews(value: unknown): value is readonly unknown[] {
+    return Array.isArray(value) && value.some((item) => this.#targets.has(item));
+  }
+
+  #targetOf(value: unknown): unknown {
+    return this.#targets.get(value as object) ?? value;
+  }
+}
+
+/** Also recognises the promises of another realm, such as those of Node's modules in Jest. */
+export function isPromise(value: unknown): value is Promise<unknown> {
+  return (value as object | undefined)?.constructor?.name === "Promise";
+}
+
+/** Returns whether a value is a collection or has methods, or contains such a value at most `depth` levels below. */
+function hasMethods(value: unknown, depth: number): boolean {
+  if (typeof value !== "object" || value === null) return typeof value === "function";
+  if (isPromise(value) || ArrayBuffer.isView(value) || value instanceof Date) return false;
+  if (!isPlain(value)) return true;
+  return depth > 0 && Object.values(value).some((part) => hasMethods(part, depth - 1));
+}
+
+/** Returns whether a result leads to more I/O, as a collection, a connection or a query does. Rows stay as they are. */
+function isHandle(value: unknown): value is object {
+  if (typeof value !== "object" || value === null || Array.isArray(value) || ArrayBuffer.isView(value)) return false;
+  if (typeof (value as PromiseLike<unknown>).then === "function") return true;
+  for (let at: object | null = value; at !== null; at = Object.getPrototypeOf(at)) {
+    const members = Object.values(Object.getOwnPropertyDescriptors(at));
+    if (members.some((member) => member.value?.[Symbol.toStringTag] === "AsyncFunction")) return true;
+  }
+  return false;
+}
+
+function isPlain(value: object): boolean {
+  const prototype: object | null = Object.getPrototypeOf(value);
+  return prototype === null || Object.getPrototypeOf(prototype) === null;
+}
+
+/** Describes a call with the start of its first argument, such as a message. */
+export function callText(name: string, argument: unknown): string {
+  return `${quoted(name).slice(1, -1)}(${argumentText(argument)})`;
+}
+
+function argumentText(argument: unknown): string {
+  if (argument === undefined || typeof argument === "function") return "";
+  const { data, value } = Object(argument) as { data?: unknown; value?: unknown };
+  const content = data ?? value ?? argument;
+  if (ArrayBuffer.isView(content)) return quoted(new TextDecoder().decode((content as Uint8Array).subarray(0, 500)));
+  if (typeof content !== "object") return quoted(String(content));
+  try {
+    return quoted(JSON.stringify(content));
+  } catch {
+    // JSON has no cycles and no bigints.
+    return "…";
+  }
+}
