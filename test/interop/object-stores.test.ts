@@ -257,6 +257,11 @@ describe.each(SERVERS)("objects in %s", (name) => {
     await expect(namesIn(await open({}, withoutDelays()))).rejects.toThrow(/^StorageUnavailable.*Check the endpoint/);
   });
 
+  it("are not taken for deleted because a gateway answers with a page", async () => {
+    proxy().faultOf = () => ({ status: 200, headers: { "content-type": "text/html" }, body: "<h1>hi</h1>" });
+    await expect((await open({}, withoutDelays())).delete("a")).rejects.toMatchObject({ code: "StorageUnavailable" });
+  });
+
   it("leave no connection open if the storage is closed during a silent request", async () => {
     const requests: IncomingMessage[] = [];
     proxy().failNext(3, "silence", (request) => requests.push(request) > 0);

@@ -139,7 +139,8 @@ export class S3Bucket implements Bucket {
   async deleteUploads(name: string, attempt: Attempt): Promise<void> {
     const { ListMultipartUploadsCommand, AbortMultipartUploadCommand } = this.#sdk;
     const list = new ListMultipartUploadsCommand({ Bucket: this.#bucket, Prefix: name });
-    const { Uploads = [] } = await this.#client.send(list, abortable(attempt));
+    // A gateway's page with status 200 passes for a deletion, but not for this list.
+    const { Uploads = [] } = ownList(await this.#client.send(list, abortable(attempt)));
     for (const { UploadId } of Uploads.filter(({ Key }) => Key === name)) {
       await this.#client.send(new AbortMultipartUploadCommand({ ...this.#object(name), UploadId }), abortable(attempt));
     }
@@ -152,9 +153,7 @@ export class S3Bucket implements Bucket {
       MaxKeys: objectsMax,
       ContinuationToken: token,
     });
-    const { $metadata: _, ...page } = await this.#client.send(list, abortable(attempt));
-    // Even an empty list has fields, such as the name of the bucket.
-    if (Object.values(page).every((value) => value === undefined)) throw new Error(FOREIGN_RESPONSE);
+    const page = ownList(await this.#client.send(list, abortable(attempt)));
     const { Contents = [], IsTruncated, NextContinuationToken } = page;
     const objects = Contents.map(({ Key = "", Size = 0, LastModified }) => ({
       name: Key,
@@ -193,6 +192,12 @@ export class S3Bucket implements Bucket {
   #object(name: string): { Bucket: string; Key: string } {
     return { Bucket: this.#bucket, Key: name };
   }
+}
+
+/** Throws if a response is not a list. Even an empty list has fields, such as the name of the bucket. */
+function ownList<T extends object>(response: T): T {
+  if (Object.entries(response).some(([name, value]) => name !== "$metadata" && value !== undefined)) return response;
+  throw new Error(FOREIGN_RESPONSE);
 }
 
 function abortable({ signal }: Attempt): { abortSignal: AbortSignal } {

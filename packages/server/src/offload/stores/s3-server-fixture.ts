@@ -108,7 +108,10 @@ export class S3Server implements AsyncDisposable {
       const uploads = [...this.uploads].map(
         ([UploadId, u]) => `<Upload><Key>${u.key}</Key><UploadId>${UploadId}</UploadId></Upload>`,
       );
-      return xml(response, `<ListMultipartUploadsResult>${uploads.join("")}</ListMultipartUploadsResult>`);
+      return xml(
+        response,
+        `<ListMultipartUploadsResult><Bucket>cold</Bucket>${uploads.join("")}</ListMultipartUploadsResult>`,
+      );
     }
     if (request.method === "POST" && upload === undefined) {
       this.uploads.set(id, { key, headers: metadataOf(request), parts: [] });
