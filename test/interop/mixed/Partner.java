@@ -58,6 +58,10 @@ public class Partner {
         thread.start();
     }
 
+    static CompletableFuture<MessageId> send(Producer<String> producer, int number, int keys) {
+        return producer.async().newMessage().key("k" + number % keys).value("official:" + number).send();
+    }
+
     public static void main(String[] args) {
         try {
             use(args);
@@ -85,16 +89,22 @@ public class Partner {
             consume("stream", () -> stream.receive(wait), stream::acknowledgeCumulative);
         }
         consume("reader", () -> reader.receive(wait), id -> { });
-        Producer<String> producer = client.newProducer(Schema.string()).topic(topic).create();
+        // The client can lose a batched send when a segment is sealed: the send finds its producer open -> the producer
+        // closes and fails its messages -> the send joins a batch that nothing ends. So only the first messages are batched.
+        List<CompletableFuture<MessageId>> sends = new ArrayList<>();
+        try (Producer<String> batching = client.newProducer(Schema.string()).topic(topic).create()) {
+            while (sends.size() < 500) sends.add(send(batching, sends.size(), keys));
+            for (var send : sends) send.get(30, TimeUnit.SECONDS);
+        }
+        Producer<String> producer = client.newProducer(Schema.string()).topic(topic)
+            .batchingPolicy(BatchingPolicy.ofDisabled()).create();
         print("ready");
 
         Thread input = new Thread(Partner::readInput);
         input.start();
-        List<CompletableFuture<MessageId>> sends = new ArrayList<>();
         while (!stopped) {
-            int i = sends.size();
-            sends.add(producer.async().newMessage().key("k" + i % keys).value("official:" + i).send());
-            if (i % 5 == 0) Thread.sleep(5);
+            sends.add(send(producer, sends.size(), keys));
+            if (sends.size() % 5 == 0) Thread.sleep(5);
         }
         for (int i = 0; i < sends.size(); i++) {
             try {
