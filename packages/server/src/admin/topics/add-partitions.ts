@@ -8,6 +8,9 @@ import type { AdminContext } from "../admin-context.ts";
 import { AdminError } from "../admin-error.ts";
 import { partitionsOf } from "../targets/existing-topic.ts";
 
+/** Number of partitions that are loaded at the same time. */
+const CREATED_AT_ONCE = 16;
+
 /** Rejects with status 412 if the namespace would have too many topics. System topics do not count. */
 export async function requireRoom(
   { resources, settings }: AdminContext,
@@ -79,5 +82,9 @@ async function copySubscriptions(
 /** Creates all partitions at once, so that they are listed before a client connects. */
 export async function createAll(context: AdminContext, name: TopicName): Promise<void> {
   if (!name.persistent) return;
-  await inTurns(context.clock, await partitionsOf(context, name), (partition) => context.topic(partition, true));
+  const partitions = await partitionsOf(context, name);
+  // A client that watches the namespace asks for the list after the first partition, and should find the others.
+  for (let first = 0; first < partitions.length; first += CREATED_AT_ONCE) {
+    await Promise.all(partitions.slice(first, first + CREATED_AT_ONCE).map((one) => context.topic(one, true)));
+  }
 }
