@@ -17,7 +17,8 @@ async function usedBytes(): Promise<number> {
 const startMs = performance.now();
 await search(100);
 const firstMs = performance.now() - startMs;
-await search(400);
+// The compiler keeps adding code during the first thousands of runs.
+await search(Number(process.argv[2]));
 const earlyBytes = await usedBytes();
 const warmMs = performance.now();
 const { runs } = await search(Number(process.argv[2]));

@@ -15,7 +15,7 @@ async function run({ bundles, quick, progress }: Context): Promise<Findings> {
     figure("the first 100 runs of a test with ten messages", firstMs, "ms"),
     figure("100 later runs", laterMs, "ms"),
     {
-      ...figure(`memory after ${runs} more runs, against that after 500`, lateBytes / earlyBytes, "×"),
+      ...figure(`memory after ${runs} more runs, against that before them`, lateBytes / earlyBytes, "×"),
       target: GROWTH,
     },
   ];
