@@ -106,7 +106,7 @@ async function use(folder: string, prefix: string, { program, exec, isPlugAndPla
       : await outputOf(process.execPath, ["program.mjs"], folder);
     if (output !== expected) throw new Error(output);
   }
-  const help = await outputOf(program, [...exec, "pulsewire", "--help"], folder);
+  const help = await outputOf(program, [...exec, "pulsewire", "serve", "--help"], folder);
   if (!help.includes("--http-port")) throw new Error(help);
 }
 

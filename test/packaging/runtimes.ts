@@ -76,7 +76,7 @@ export function testRuntimes(cluster: () => Cluster): void {
     outputOf(process.execPath, ["program.cjs", ...args("cjs")], project));
   it("Node: the server and its testing kit", () => outputOf(process.execPath, ["server.mjs"], project));
   it("the command line", async () => {
-    const help = await outputOf(process.execPath, ["node_modules/.bin/pulsewire", "--help"], project);
+    const help = await outputOf(process.execPath, ["node_modules/.bin/pulsewire", "serve", "--help"], project);
     if (!help.includes("--http-port")) throw new Error(help);
   });
   it("the web console", async () => {

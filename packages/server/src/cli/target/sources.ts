@@ -1,3 +1,4 @@
+import { printable } from "../printable.ts";
 import { type GivenSetting, givenSettings } from "../settings/given-settings.ts";
 import { UsageError } from "../usage-error.ts";
 import type { Environment, TargetSettings } from "./target-options.ts";
@@ -72,11 +73,15 @@ export async function fromClientConf(option: string, path: string): Promise<Sour
 /** Converts texts to settings. An empty text counts as absent. */
 function settingsOf(textOf: (key: SettingKey) => string | undefined, label: Source["label"]): TargetSettings {
   const entries = SETTING_KEYS.flatMap((key): [string, string | boolean][] => {
-    const text = textOf(key)?.trim();
+    // Secrets and paths can contain anything, so only the other values can have a comment after them.
+    const isPlain = SETTINGS[key].type === "boolean" || /url$/i.test(key);
+    const text = (isPlain ? textOf(key)?.replace(/\s+[#;].*/, "") : textOf(key))?.trim();
     if (!text) return [];
+    if (/^(["']).*\1$/.test(text))
+      throw new UsageError(printable(`${label(key)} has quotes around its value. Remove them`));
     if (SETTINGS[key].type === "string") return [[key, text]];
     if (/^(true|false|0|1)$/i.test(text)) return [[key, /true|1/i.test(text)]];
-    throw new UsageError(`${label(key)} must be true or false`);
+    throw new UsageError(printable(`${label(key)} must be true or false`));
   });
   return Object.fromEntries(entries);
 }

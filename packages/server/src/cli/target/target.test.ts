@@ -108,6 +108,17 @@ it.each([
   expect(() => contexts.read("broken")).not.toThrow("S3CR3T");
 });
 
+it("reads a client.conf with comments after its URLs, and names a value in quotes", async () => {
+  const clientConf = file(
+    "commented.conf",
+    "serviceUrl = http://a:1/  # Staging\r\ntlsAllowInsecureConnection=false ; No",
+  );
+  expect(await resolved({ clientConf })).toBe("http://a:1 http://a:1 -");
+  await expect(resolved({ clientConf: file("quoted.conf", 'authParams="token:a"') })).rejects.toThrow(
+    /^authParams in .* has quotes around its value/,
+  );
+});
+
 it("reads a token file as editors and Windows save it", () => {
   for (const content of ["a.b.c", "\ufeffa.b.c\r\n\r\n", Buffer.from("\ufeffa.b.c\r\n", "utf16le")]) {
     expect(readToken("tokenFile", { value: file("token", content), label: "--token-file" })).toBe("a.b.c");

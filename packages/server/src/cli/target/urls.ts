@@ -2,7 +2,7 @@ import { looksSecret } from "@pulsewire/runtime";
 import { printable } from "../printable.ts";
 import { UsageError } from "../usage-error.ts";
 
-const URL_PARTS = /^([a-z+]+):\/\/([^/?#]+)(.*)$/i;
+const URL_PARTS = /^([a-z+]+):\/\/([^/?#]+)(\S*)$/i;
 const HOST = /^(\[[\da-f:.]+\]|[^\s:[\]\\%<>^|]+)(?::(\d{1,5}))?$/i;
 const PULSAR_PORTS: Readonly<Record<string, string>> = { pulsar: "6650", "pulsar+ssl": "6651" };
 
