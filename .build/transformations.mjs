@@ -167,11 +167,11 @@ export function withOutsideModules(text, { entry, peers }) {
 
 /**
  * Loads some of Node's modules on first use. They take a quarter of the time to import the client, and many programs
- * never use TLS or encryption.
+ * never use TLS or encryption. The same goes for the libraries that serve HTTP, which most commands do not need.
  */
 export function withLazyModules(text) {
   const definition =
-    /^var (import_node_\w+) = ((?:__toESM\()?require\("node:(?:crypto|fs\/promises|https?|tls|zlib)"\).*);$/gm;
+    /^var (import_(?:node_\w+|ws\d*)) = ((?:__toESM\()?require\("(?:node:(?:crypto|fs\/promises|https?|tls|zlib)|@hono\/node-server|ws)"\).*);$/gm;
   const loads = new Map([...text.matchAll(definition)].map(([, name, load]) => [name, load]));
   if (loads.size === 0) return text;
   const uses = new RegExp(`(?<![\\w$])(?:${[...loads.keys()].join("|")})(?![\\w$])`, "g");

@@ -46,7 +46,10 @@ export class TopicReader implements Reader<unknown> {
   async #read(receive: Promise<ReceivedMessage>): Promise<Message<unknown>> {
     const message = await receive;
     // Acknowledge the message only to update the position in the broker's statistics. The reader does not depend on it.
-    this.#consumer.acknowledgeCumulative(message).catch(ignoreFailure);
+    // Within a batch, this would take time in proportion to the size of the batch for each message.
+    if (message.batchIndex + 1 >= message.batchSize || this.queuedMessages === 0) {
+      this.#consumer.acknowledgeCumulative(message).catch(ignoreFailure);
+    }
     return message;
   }
 

@@ -1,6 +1,6 @@
 import { escapeControls } from "../../escape-controls.ts";
 import { formatJson } from "../terminal/json.ts";
-import { StatusLine } from "../terminal/progress.ts";
+import { StatusLine } from "../terminal/status-line.ts";
 
 /** How a run ends. `copying` means that the target has all messages, and that the clients still use the source. */
 type Outcome = "planned" | "copying" | "moved" | "cancelled";

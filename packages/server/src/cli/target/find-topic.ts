@@ -1,5 +1,5 @@
 import { AdminError, type PulsarAdmin } from "@pulsewire/client/admin";
-import { TopicName } from "@pulsewire/protocol";
+import { TopicName } from "@pulsewire/protocol/topic-name";
 import { nearestName } from "@pulsewire/runtime";
 import type { Cluster } from "@pulsewire/workbench/cluster";
 import { parseTopic, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
