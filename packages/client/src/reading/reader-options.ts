@@ -138,15 +138,12 @@ export function resolveReaderOptions<T>(
     receiverQueueSize: wholeNumber("receiverQueueSize", o.receiverQueueSize, 1000),
     readCompacted: trueOrFalse("readCompacted", o.readCompacted, false),
   };
-  if (o.autoUpdatePartitionsIntervalMs !== undefined) {
-    given.autoUpdatePartitionsIntervalMs = o.autoUpdatePartitionsIntervalMs;
-  }
-  if (o.interceptors !== undefined) given.interceptors = o.interceptors;
   if (readerName !== undefined) given.consumerName = readerName;
-  if (o.onReachedEndOfTopic !== undefined) given.onReachedEndOfTopic = o.onReachedEndOfTopic;
   if (optionalFunction("readerListener", o.readerListener) !== undefined) given.messageListener = listener;
-  for (const name of PAYLOAD_OPTIONS) if (o[name] !== undefined) Object.assign(given, { [name]: o[name] });
-  const base = resolveConsumerOptions({ ...given, ...(o.schema === undefined ? {} : { schema: o.schema as never }) });
+  const shared = ["autoUpdatePartitionsIntervalMs", "interceptors", "onReachedEndOfTopic", "schema"] as const;
+  for (const name of [...PAYLOAD_OPTIONS, ...shared])
+    if (o[name] !== undefined) Object.assign(given, { [name]: o[name] });
+  const base = resolveConsumerOptions(given);
   const initialPosition = start.kind === "id" && !isEarliest(start.id) ? "Latest" : "Earliest";
   return {
     consumer: {

@@ -45,11 +45,16 @@ export function fromUtf8(data: Uint8Array): string | undefined {
   }
 }
 
-/** Returns the text of a payload without a schema, or undefined if it is binary. Logs can have bells and colours. */
+/** Returns whether a text lacks the characters that only binary data has. Logs can have bells and colours. */
+export function isPlainText(text: string): boolean {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: Texts do not contain these characters.
+  return !/[\0-\x06\x0e-\x1a\x1c-\x1f]/.test(text);
+}
+
+/** Returns the text of a payload without a schema, or undefined if it is binary. */
 export function textIn(data: Uint8Array): string | undefined {
   const text = fromUtf8(data);
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: Texts do not contain these characters.
-  return text === undefined || /[\0-\x06\x0e-\x1a\x1c-\x1f]/.test(text) ? undefined : text;
+  return text !== undefined && isPlainText(text) ? text : undefined;
 }
 
 export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {

@@ -31,28 +31,49 @@ const MEMBERS: ReadonlySet<string> = new Set([
   ...["topic", "partition", "id", "publishTime", "producer", "error", "encrypted"],
 ]);
 
+/** The start of a line as `LineWriter` writes it. */
+const HEAD =
+  /^\{"topic":"([\w:/.=-]*)",(?:"partition":\d{1,9},)?"id":"[\d:-]*","publishTime":\d+,"producer":"[\w.-]*",(?=")/;
+
 /**
  * Returns the messages of a line: one, or those of a topic's record in a seed. Throws a `TypeError` if it is invalid.
  * @param onUnknown Called with the name of each member that has no meaning.
  */
 export function parseLine(line: string, onUnknown?: (name: string) => void): MessageLine[] {
+  // Skip the members that only describe the original, because they are most of a small message's line.
+  const head = HEAD.exec(line);
+  const topic = head?.[1];
+  const source = head === null ? line : `{${line.slice(head[0].length)}`;
   let parsed: unknown;
   try {
-    parsed = JSON.parse(line);
-  } catch (error) {
+    parsed = JSON.parse(source);
+  } catch {
     const hint = /^\s*[[{]\s*$/.test(line) ? ". Each message must be on one line, as jq -c writes it" : "";
-    throw new TypeError(`This is not valid JSON: ${(error as Error).message}${hint}`);
+    throw new TypeError(`This is not valid JSON: ${syntaxErrorOf(line)}${hint}`);
   }
   const messages = (parsed as Members | null)?.messages;
-  if (!Array.isArray(messages)) return [messageOf(parsed, line, onUnknown)];
+  if (!Array.isArray(messages)) return [messageOf(parsed, source, topic, onUnknown)];
   // A seed stores JSON without its spaces.
   const sources = itemsOf(compact(memberOf(line, "messages") as string));
-  return messages.map((message, i) => messageOf(message, sources[i] as string, onUnknown));
+  return messages.map((message, i) => messageOf(message, sources[i] as string, topic, onUnknown));
 }
 
-function messageOf(parsed: unknown, source: string, onUnknown?: (name: string) => void): MessageLine {
+function syntaxErrorOf(line: string): string {
+  try {
+    return JSON.parse(line);
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+function messageOf(
+  parsed: unknown,
+  source: string,
+  origin: string | undefined,
+  onUnknown?: (name: string) => void,
+): MessageLine {
   if (!isObject(parsed)) throw new TypeError('A message must be an object, such as {"key":"a","value":"hello"}');
-  const { value, key, topic } = parsed;
+  const { value, key, topic = origin } = parsed;
   if (parsed.encrypted === true) throw new TypeError("The message is encrypted, so no consumer could read a copy");
   const data = bytesOf(parsed.base64, "base64");
   if (value === undefined && data === undefined) {

@@ -1,15 +1,18 @@
 import type { SchemaInfo } from "@pulsewire/client";
 import { wholeName } from "../topics/topic-name.ts";
-import { toBase64, toUtf8 } from "./bytes.ts";
+import { fromUtf8, isPlainText, toBase64, toUtf8 } from "./bytes.ts";
 import { compact } from "./json-source.ts";
 import { describeSchema, UNKNOWN_TYPE } from "./line-schema.ts";
 import { MessageView, type SeenMessage } from "./seen-message.ts";
-import { type CodecLibraries, codecOf, loadCodecLibraries, type ValueCodec } from "./value-codec.ts";
+import { type CodecLibraries, codecOf, loadCodecLibraries, textSource, type ValueCodec } from "./value-codec.ts";
 
 /** Characters that end a line, control a terminal, or are invisible. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: These are the characters to escape.
 const UNSAFE = /[\0-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069\ufeff]/;
 const ALL_UNSAFE = new RegExp(UNSAFE, "g");
+
+/** Matches a text that may be JSON, or that needs escapes. */
+const NEEDS_CARE = new RegExp(`${UNSAFE.source.slice(0, -1)}"\\\\[{]`);
 
 /** Escapes what `JSON.stringify` leaves in strings. The source must have no line breaks or tabs between its tokens. */
 function safe(source: string): string {
@@ -30,7 +33,8 @@ export class LineWriter {
   readonly #schemas = new Map<SchemaInfo | undefined, KnownSchema>();
   /** The start of the lines of each partition. */
   readonly #heads = new Map<string, string>();
-  #producer = { name: "", member: ',"producer":""' };
+  /** The members that the messages of a batch share. */
+  #origin = { publishTime: -1, producerName: "", members: "" };
 
   /** Resolves with a writer for messages with these schemas. Default: with any schema. */
   static async open(schemas?: readonly (SchemaInfo | undefined)[]): Promise<LineWriter> {
@@ -45,12 +49,14 @@ export class LineWriter {
   lineOf(message: SeenMessage): string {
     const { id, partition, publishTime, eventTime, producerName, sentKey, orderingKey, properties } = message;
     const schema = this.#schemaOf(message);
-    let line = `${this.#headOf(message.topic, partition)}${id}","publishTime":${publishTime}`;
-    if (eventTime !== 0) line += `,"eventTime":${eventTime}`;
-    if (producerName !== this.#producer.name) {
-      this.#producer = { name: producerName, member: `,"producer":${safe(JSON.stringify(producerName))}` };
+    let line = `${this.#headOf(message.topic, partition)}${id}`;
+    if (publishTime !== this.#origin.publishTime || producerName !== this.#origin.producerName) {
+      // Joining makes one string, whereas a template makes a tree that each line would have to walk.
+      const members = ['","publishTime":', publishTime, ',"producer":', safe(JSON.stringify(producerName))].join("");
+      this.#origin = { publishTime, producerName, members };
     }
-    line += this.#producer.member;
+    line += this.#origin.members;
+    if (eventTime !== 0) line += `,"eventTime":${eventTime}`;
     if (typeof sentKey === "string") line += `,"key":${safe(JSON.stringify(sentKey))}`;
     else if (sentKey !== undefined) line += `,"keyBase64":"${toBase64(sentKey)}"`;
     if (orderingKey !== undefined) line += `,"orderingKey":"${toBase64(orderingKey)}"`;
@@ -71,7 +77,7 @@ export class LineWriter {
     let head = this.#heads.get(topic);
     if (head === undefined) {
       const name = safe(JSON.stringify(partition < 0 ? topic : wholeName(topic)));
-      head = `{"topic":${name}${partition < 0 ? "" : `,"partition":${partition}`},"id":"`;
+      head = ['{"topic":', name, partition < 0 ? "" : `,"partition":${partition}`, ',"id":"'].join("");
       this.#heads.set(topic, head);
     }
     return head;
@@ -93,12 +99,14 @@ export class LineWriter {
 
 /** Returns `value` if the payload can be decoded, and `base64` unless `value` has exactly its bytes. */
 function payloadMembers({ data, sentKey, schema }: SeenMessage, codec: ValueCodec): string {
+  const text = schema === undefined || schema.type === "STRING" ? fromUtf8(data) : undefined;
+  if (text !== undefined && !NEEDS_CARE.test(text)) return `,"value":"${text}"`;
   let source: string;
   try {
-    source = codec.toJson(
-      data,
-      typeof sentKey === "string" && !codec.isText ? toUtf8(sentKey) : (sentKey as Uint8Array),
-    );
+    source =
+      text !== undefined && (schema !== undefined || isPlainText(text))
+        ? textSource(text)
+        : codec.toJson(data, typeof sentKey === "string" && !codec.isText ? toUtf8(sentKey) : (sentKey as Uint8Array));
   } catch (error) {
     const problem = schema === undefined ? "" : `,"error":${safe(JSON.stringify((error as Error).message))}`;
     return `,"base64":"${toBase64(data)}"${problem}`;

@@ -84,14 +84,18 @@ function typedCodec(info: SchemaInfo, libraries: CodecLibraries): ValueCodec {
   }
 }
 
-/** An object or an array is shown as it is, and any other text as a string. */
+/** Returns a text as JSON: an object or an array as it is, and any other text as a string. */
+export function textSource(text: string): string {
+  return /^\s*[[{]/.test(text) && /[\]}]$/.test(text.trimEnd()) && isJson(text) ? text : JSON.stringify(text);
+}
+
 function textCodec(read: (data: Uint8Array) => string | undefined): ValueCodec {
   return {
     isText: true,
     toJson(data) {
       const text = read(data);
       if (text === undefined) throw new TypeError("The payload is not text");
-      return /^\s*[[{]/.test(text) && /[\]}]$/.test(text.trimEnd()) && isJson(text) ? text : JSON.stringify(text);
+      return textSource(text);
     },
     fromJson: (source) => ({ data: toUtf8(source[0] === '"' ? JSON.parse(source) : source) }),
     fromText: (text) => ({ data: toUtf8(text) }),
