@@ -82,13 +82,23 @@ export function compact(source: string): string {
   return outsideStrings(source, (text) => text.replace(/\s+/g, ""));
 }
 
-/** Parses JSON. An integer that a number cannot hold becomes a string with all its digits. */
-export function parseExactly(source: string): unknown {
-  const value: unknown = JSON.parse(source);
-  if (!/\d{16}/.test(source)) return value;
+/** Puts each integer that a number cannot hold in quotation marks. */
+function withQuotedLongs(source: string): string {
+  if (!/\d{16}/.test(source)) return source;
   const quoted = (number: string): string =>
     /^-?\d+$/.test(number) && !Number.isSafeInteger(Number(number)) ? `"${number}"` : number;
-  return JSON.parse(outsideStrings(source, (text) => text.replace(/-?\d[\d.eE+-]*/g, quoted)));
+  return outsideStrings(source, (text) => text.replace(/-?\d[\d.eE+-]*/g, quoted));
+}
+
+export function hasLongInteger(source: string): boolean {
+  return withQuotedLongs(source) !== source;
+}
+
+/** Parses JSON. An integer that a number cannot hold becomes a string with all its digits. Throws for invalid JSON. */
+export function parseExactly(source: string): unknown {
+  const value: unknown = JSON.parse(source);
+  const quoted = withQuotedLongs(source);
+  return quoted === source ? value : JSON.parse(quoted);
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { SchemaInfo } from "@pulsewire/client";
 import { wholeName } from "../topics/topic-name.ts";
 import { fromUtf8, isPlainText, toBase64, toUtf8 } from "./bytes.ts";
-import { compact } from "./json-source.ts";
+import { compact, hasLongInteger } from "./json-source.ts";
 import { describeSchema, UNKNOWN_TYPE } from "./line-schema.ts";
 import { MessageView, type SeenMessage } from "./seen-message.ts";
 import { type CodecLibraries, codecOf, loadCodecLibraries, textSource, type ValueCodec } from "./value-codec.ts";
@@ -113,15 +113,13 @@ function payloadMembers({ data, sentKey, schema }: SeenMessage, codec: ValueCode
   }
   // Without a schema or with STRING, a string stands for its text, so escapes change nothing.
   if (codec.isText && schema?.type !== "JSON" && source[0] === '"') return `,"value":${safe(source)}`;
-  if (
-    codec.isText &&
-    source !== "null" &&
-    !UNSAFE.test(source) &&
-    source.trim() === source &&
-    fits(source, schema, codec)
-  )
-    return `,"value":${source}`;
+  if (codec.isText && standsAlone(source) && fits(source, schema, codec)) return `,"value":${source}`;
   return `,"value":${safe(codec.isText || UNSAFE.test(source) ? compact(source) : source)},"base64":"${toBase64(data)}"`;
+}
+
+/** Returns whether JSON can be its own payload in a line. Beside `base64`, a sender notices if jq has rounded a number. */
+function standsAlone(source: string): boolean {
+  return source !== "null" && !UNSAFE.test(source) && source.trim() === source && !hasLongInteger(source);
 }
 
 /** Returns whether a sender would accept a value. Brokers store JSON without checking it against its schema. */

@@ -90,6 +90,7 @@ it("copies payloads without a schema byte for byte, and shows text as text", asy
     "42",
     '"a"',
     "{",
+    "[ 1.0 ]",
     "a\r\nb\x1b[0m\u009b",
     '["\u202e"]',
   ];
@@ -102,12 +103,15 @@ it("copies payloads without a schema byte for byte, and shows text as text", asy
     texts[0],
     { id: 2 ** 53, a: 1.5 },
     { a: 1 },
-    ...texts.slice(3, -1),
+    ...texts.slice(3, 9),
+    [1],
+    texts[10],
     ["\u202e"],
     undefined,
     null,
   ]);
-  expect(lines[1]).toContain(`"value":${texts[1]}}`);
+  expect(lines[1]).toContain('"value":{"id":9007199254740993,"a":1.50},"base64"');
+  expect(lines[9]).toContain('"value":[ 1.0 ]}');
   expect(lines.join("")).not.toMatch(/[\p{Cc}\u202e\ufeff]/u);
   await expectCopies(topic, lines);
 });
