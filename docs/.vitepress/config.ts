@@ -100,6 +100,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
         ["Settings", "settings"],
         ["Schema registry", "schema-registry"],
         ["Seed files", "seed-files"],
+        ["JSON lines", "json-lines"],
         ["Admin command", "admin-command"],
         ["Admin REST API", "admin-rest"],
         ["Control API", "control-api"],

@@ -31,7 +31,7 @@ export function MessageDetail({ topic, id, message, onClose }: MessageDetailProp
   return (
     <section className="card detail" aria-label={`Message ${id}`}>
       <header>
-        <h2>Message {id.replace(/:-1(?=:|$)/, "")}</h2>
+        <h2>Message {id}</h2>
         <span className="space" />
         <button type="button" className="quiet" onClick={onClose} aria-label="Close the message">
           ✕
