@@ -151,7 +151,8 @@ module.exports = {
       from: { path: "^(protocol|packages)/", pathNot: [...tests, "/scripts/", "^packages/console/"] },
       // Peer dependencies are declared too, although they are installed only for the tests. The named libraries are bundled.
       to: {
-        pathNot: "node_modules/(long|jose|apache-md5|unix-crypt-td-js|node-forge|js-yaml|dot-properties)/",
+        pathNot:
+          "node_modules/(long|jose|apache-md5|unix-crypt-td-js|node-forge|js-yaml|dot-properties|console-table-printer|log-update|picocolors)/",
         dependencyTypes: ["npm-no-pkg", "npm-unknown", "npm-dev"],
         dependencyTypesNot: ["npm-peer", "npm-optional"],
       },

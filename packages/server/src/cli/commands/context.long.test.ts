@@ -13,6 +13,12 @@ let certificate: string;
 let config: string;
 let tokens: { admin: string; app: string };
 
+async function start(flags: readonly string[], settings: readonly string[]): Promise<RunningCluster> {
+  const ports = ["--port", "--http-port", "--tls-port", "--https-port"].flatMap((flag) => [flag, "0"]);
+  const args = [...ports, ...flags, ...settings.flatMap((one) => ["--set", one])];
+  return startRunningCluster((await parseCommandLine(args, {})).cluster);
+}
+
 beforeAll(async () => {
   await runCli("token", "create-secret-key", "--output", key);
   const tokenOf = async (role: string): Promise<string> => (await runCli("token", "create", "-sk", key, "-s", role))[1];
@@ -24,9 +30,7 @@ beforeAll(async () => {
     ...["authenticationProviders=org.apache.pulsar.broker.authentication.AuthenticationProviderToken"],
     ...[`tokenSecretKey=file://${key}`, "advertisedAddress=localhost"],
   ];
-  const ports = ["--port", "--http-port", "--tls-port", "--https-port"].flatMap((flag) => [flag, "0"]);
-  const flags = [...ports, "--brokers", "2", ...created.tlsFlags, ...settings.flatMap((one) => ["--set", one])];
-  cluster = await startRunningCluster((await parseCommandLine(flags, {})).cluster);
+  cluster = await start(["--brokers", "2", ...created.tlsFlags], settings);
 });
 afterAll(async () => {
   await cluster.close();
@@ -110,4 +114,20 @@ it("health reads a plugin from client.conf, and says which file a certificate ne
   expect(await runCli("health", "--client-conf", conf)).toEqual([1, expect.stringContaining("--tls-trust-cert-path")]);
   await context("add", "copy", "--client-conf", conf, "--tls-trust-cert-path", certificate);
   expect(await runCli("health", "--context", "copy")).toEqual([0, "ok"]);
+});
+
+it("authenticates with a certificate, for messages and for the admin API", async () => {
+  const own = mkdtempSync(join(folder, "tls-"));
+  const { certificate: pem, tlsFlags } = createCertificate(own);
+  const settings = [
+    ...["authenticationEnabled=true", "advertisedAddress=localhost", `tlsTrustCertsFilePath=${pem}`],
+    "authenticationProviders=org.apache.pulsar.broker.authentication.AuthenticationProviderTls",
+  ];
+  await using secured = await start(tlsFlags, settings);
+  const urls = ["--url", secured.serviceUrlTls as string, "--admin-url", secured.adminUrlTls as string];
+  const files = ["--tls-trust-cert-path", pem, "--tls-cert-path", pem, "--tls-key-path", join(own, "key.pem")];
+  for (const command of [["health"], ["topics", "create", "orders"], ["send", "orders", "hello"]]) {
+    expect(await runCli(...command, ...urls, ...files)).toEqual([0, expect.any(String)]);
+  }
+  expect(await runCli("topics", ...urls, ...files.slice(0, 4))).toEqual([1, expect.stringContaining("--tls-key-path")]);
 });

@@ -155,6 +155,15 @@ describe("the move command", () => {
     ]);
   });
 
+  it("ends with the planned changes as JSON", async () => {
+    await source.admin.namespaces.setPolicy("public/default", "messageTTL", 60);
+    const [code, output] = await move("--dry-run", "--json");
+    expect([code, JSON.parse(output.slice(output.lastIndexOf("\n{")))]).toEqual([
+      0,
+      { outcome: "planned", changes: expect.arrayContaining([expect.stringContaining("messageTTL")]), rejected: [] },
+    ]);
+  });
+
   it.each([
     [["--to", "http://localhost"], "--to must be a URL such as pulsar://"],
     [["--to", "pulsar://127.0.0.1:1", "--to-admin-url", "http://127.0.0.1:1"], "Cannot administer the cluster at"],

@@ -17,6 +17,13 @@ describe("the token command", () => {
     const [, text] = await runCli("token", "create", "--secret-key", key, "--subject", "app", "--expiry-time", "1y");
     const [code, output] = await runCli("token", "validate", "--secret-key", `file://${key}`, text);
     expect([code, output]).toEqual([0, expect.stringMatching(/^The token is valid for the role app and expires at 2/)]);
+    const json = async (...args: string[]): Promise<unknown> =>
+      JSON.parse((await runCli("token", ...args, text, "--json"))[1]);
+    expect(await json("validate", "--secret-key", key)).toEqual({
+      role: "app",
+      expiresAt: expect.stringMatching(/^2.*Z$/),
+    });
+    expect(await json("show")).toMatchObject({ header: { alg: "HS256" }, claims: { sub: "app" } });
     expect(await runCli("token", "validate", "--secret-key", key, `${text}x`)).toEqual([
       1,
       expect.stringContaining("invalid token"),

@@ -4,6 +4,7 @@ import { killAll, runCli, spawnCli } from "../cli-fixture.ts";
 import { Changes } from "./changes.ts";
 import { readStates, readTopics } from "./inventory.ts";
 import { addressesOf, range, type Side, send, startSide, take } from "./move-fixture.ts";
+import { Report } from "./report.ts";
 import { connectSides } from "./sides.ts";
 import { finish, switchClients } from "./switch-clients.ts";
 
@@ -81,7 +82,7 @@ describe("a repeated move", () => {
       string,
       string,
     ];
-    const sides = await connectSides({ adminUrl, to, toAdminUrl }, createNodeRuntime());
+    const sides = await connectSides({ adminUrl, to, toAdminUrl }, createNodeRuntime(), new Report({}));
     const state = (await readStates(sides.source)).get(NAMESPACE);
     const namespaces = [{ name: NAMESPACE, state, topics: await readTopics(sides.source, NAMESPACE) }];
     await source.admin.topics.createPartitioned("fresh", 2);
@@ -91,8 +92,8 @@ describe("a repeated move", () => {
     await source.admin.subscriptions.create("old", "idle", "latest");
     await send(source, "fresh", 1, 10);
 
-    await switchClients(sides, new Changes(false), namespaces);
-    await finish(sides, new Changes(false), namespaces);
+    await switchClients(sides, new Changes(false, sides.report), namespaces);
+    await finish(sides, new Changes(false, sides.report), namespaces);
     for (const topic of ["old", "fresh"]) {
       const consumer = await target.client.subscribe({ topic, subscription: "billing" });
       expect((await take(consumer, 10)).sort((a, b) => a - b)).toEqual(range(1, 10));

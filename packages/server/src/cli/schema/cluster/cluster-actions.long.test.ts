@@ -130,6 +130,13 @@ describe("schema get, list and upload", () => {
     expect(JSON.parse(output).schema.doc).toBe(text);
   });
 
+  it("prints the version and the verdict as JSON", async () => {
+    const json = async (action: string): Promise<unknown> =>
+      JSON.parse((await schema(action, "as-json", order("v0.avsc", ID), "--json"))[1]);
+    expect(await json("upload")).toEqual({ topic: "as-json", version: 0, isNew: true });
+    expect(await json("check")).toMatchObject({ compatible: true, strategy: "FULL", report: expect.any(Array) });
+  });
+
   it("authenticates with a token", async () => {
     const key = files.path("secret.key");
     await runCli("token", "create-secret-key", "--output", key);
