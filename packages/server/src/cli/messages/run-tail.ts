@@ -17,6 +17,7 @@ import type { TargetOptions } from "../target/target-options.ts";
 import { colorsFor } from "../terminal/colors.ts";
 import { UsageError } from "../usage-error.ts";
 import { watchPipe } from "./closed-pipe.ts";
+import { reportDisconnections } from "./connection-notices.ts";
 import { subscribe, writeBacklog, writeReceived } from "./consume-topics.ts";
 import { MessageOutput } from "./message-output.ts";
 import { detailedText, valueText } from "./message-text.ts";
@@ -84,6 +85,7 @@ export async function runTail(
     const reading = { client: await cluster.client(), schema };
     const acknowledging = new Set<Promise<void>>();
     using _pipe = stream.fd === undefined ? undefined : watchPipe(stream.fd, clock, () => output.close());
+    using _connection = reportDisconnections(reading.client, clock);
     const interruption = awaitSignal();
     void interruption.received.then(() => {
       isInterrupted = true;
