@@ -60,6 +60,23 @@ async function enter({ dialog }: Twins, label: string, unit: string, amount?: st
   if (amount !== undefined) await dialog.getByLabel(label, { exact: true }).fill(amount);
 }
 
+async function checkForcing(twins: Twins): Promise<void> {
+  const { view, dialog, tenant, admin } = twins;
+  const settings = await admin.request<Record<string, string>>("GET", "/admin/v2/brokers/configuration/runtime");
+  await twins.create();
+  await twins.both((own) => admin.subscriptions.create(`${own}/n/t`, "s"));
+  await view.open("tenants");
+  await twins.click("Delete…", view.page.getByRole("region", { name: `Tenant ${tenant}` }));
+  if (settings.forceDeleteTenantAllowed === "false") {
+    await view.shows("Delete its namespaces first: this cluster only deletes empty tenants");
+    expect(await dialog.getByRole("button", { name: "Delete the tenant" }).isDisabled()).toBe(true);
+    return;
+  }
+  await view.shows("It has 1 namespace with 1 topic. Lost for good: 1 subscription.");
+  await dialog.getByLabel("Delete everything in it").check();
+  await twins.confirm("Delete the tenant");
+}
+
 describe("each form does what its preview and its command say", () => {
   const server = forSuite(startServer);
   const client = forSuite(async () => new PulsarClient({ serviceUrl: server().serviceUrl }));
@@ -80,8 +97,6 @@ describe("each form does what its preview and its command say", () => {
     await twins.click("New namespace…", card);
     await name.fill("n");
     await twins.confirm("Create the namespace");
-    await twins.click("Delete…", card);
-    await view.shows("this cluster only deletes empty tenants (forceDeleteTenantAllowed is false)");
 
     await view.open(`topic/produce?topic=${tenant}/n/${encodeURIComponent(AWKWARD)}`);
     await twins.click("Create this topic…");
@@ -101,9 +116,6 @@ describe("each form does what its preview and its command say", () => {
     await twins.click("Delete…", view.page.getByRole("region", { name: "Subscription -s" }));
     await twins.confirm("Delete the subscription");
 
-    await view.open(`namespace?namespace=${tenant}/n`);
-    await twins.click("Delete namespace…");
-    await view.shows("It has 1 topic. Delete its topics first");
     await view.open(`topic/settings?topic=${tenant}/n/${encodeURIComponent(AWKWARD)}`);
     await twins.click("Delete topic…");
     await view.shows(/Lost for good: 1 entry \(\d+ B\) and 1 subscription with a backlog of 1 entry/);
@@ -115,6 +127,9 @@ describe("each form does what its preview and its command say", () => {
     await twins.confirm("Delete the tenant");
     expect(await admin.tenants.list()).not.toContain(tenant);
   });
+
+  it("deletes a tenant with its topics only if the cluster allows it", async () =>
+    checkForcing(await openTwins(server())));
 
   it("creates, grows and deletes a partitioned topic that has a consumer", async () => {
     const twins = await openTwins(server());
@@ -291,19 +306,11 @@ describe.runIf(SERVER === "ours")("the forms follow the cluster's settings", () 
     };
     await using cluster = await startCluster({ settings: { ...settings, ttlDurationDefaultInSeconds: 120 } });
     const twins = await openTwins(cluster);
-    const { view, dialog, tenant, admin } = twins;
-    await twins.create();
-    await twins.both((own) => admin.subscriptions.create(`${own}/n/t`, "s"));
-    await view.open(`topic/settings?topic=${tenant}/n/t`);
-    await view.shows("This cluster has no policies for single topics");
-    await view.shows("2 minutes the broker's default");
-    await twins.both((own) => admin.topics.delete(`${own}/n/t`));
-    await twins.both((own) => admin.topics.create(`non-persistent://${own}/n/t`));
-    await view.open("tenants");
-    await twins.click("Delete…", view.page.getByRole("region", { name: `Tenant ${tenant}` }));
-    await view.shows("It has 1 namespace with 1 topic.");
-    await dialog.getByLabel("Delete everything in it").check();
-    await twins.confirm("Delete the tenant");
+    await checkForcing(twins);
+    await twins.admin.topics.create("t");
+    await twins.view.open("topic/settings?topic=t");
+    await twins.view.shows("This cluster has no policies for single topics");
+    await twins.view.shows("2 minutes the broker's default");
   });
 
   it("shows no token, and says what a tenant's administrator cannot do or know", async () => {

@@ -51,33 +51,34 @@ const DIALOGS: Readonly<Record<string, readonly [page: string, button: string, n
   removal: ["settings", "Remove Backlog quota by size"],
   upload: ["schema", "Upload a file…"],
 };
+const LOOKS = [1280, 400].flatMap((width) => (["light", "dark"] as const).map((scheme) => [width, scheme] as const));
 const VIEWS = [...Object.keys(PAGES).map((name) => [name, [name]] as const), ...Object.entries(DIALOGS)];
 
 mkdirSync(folder, { recursive: true });
 await using demo = await startDemoCluster();
 const browser = await launchChromium();
 try {
-  for (const colorScheme of ["light", "dark"] as const) {
-    for (const width of [1280, 400]) {
-      const context = await browser.newContext({ colorScheme, viewport: { width, height: 860 } });
-      const page = await context.newPage();
-      page.on("pageerror", (error) => console.log(error.message));
-      page.on("console", (message) => message.type() === "error" && console.log(message.text()));
-      for (const [name, [shown, button, typed]] of VIEWS) {
-        const picture = `${name}-${width}-${colorScheme}`;
-        if (!new RegExp(pattern).test(picture)) continue;
-        await page.goto(`${demo.cluster.adminUrl}/console/${PAGES[shown]}`);
-        if (button !== undefined) await page.getByRole("button", { name: button, exact: true }).first().click();
-        if (typed !== undefined) await page.getByLabel("Name", { exact: true }).fill(typed);
-        await page.waitForTimeout(button === undefined ? 2500 : 1000);
-        if (name === "messages") {
-          await page.locator(".whole-row").nth(3).click();
-          await page.waitForTimeout(1000);
-        }
-        if (isReadme) await page.waitForTimeout(15_000);
-        await page.screenshot({ path: join(folder, isReadme ? "console.png" : `${picture}.png`) });
-      }
-      await context.close();
+  const page = await browser.newPage();
+  page.on("pageerror", (error) => console.log(error.message));
+  page.on("console", (message) => message.type() === "error" && console.log(message.text()));
+  for (const [name, [shown, button, typed]] of VIEWS) {
+    const looks = LOOKS.filter(([width, scheme]) => new RegExp(pattern).test(`${name}-${width}-${scheme}`));
+    if (looks.length === 0) continue;
+    await page.setViewportSize({ width: 1280, height: 860 });
+    await page.goto(`${demo.cluster.adminUrl}/console/${PAGES[shown]}`);
+    if (button !== undefined) await page.getByRole("button", { name: button, exact: true }).first().click();
+    if (typed !== undefined) await page.getByLabel("Name", { exact: true }).fill(typed);
+    await page.waitForTimeout(button === undefined ? 2500 : 1000);
+    if (name === "messages") {
+      // The rows move while messages arrive, so a click with the mouse would miss.
+      await page.locator(".whole-row").nth(3).dispatchEvent("click");
+      await page.waitForTimeout(1000);
+    }
+    if (isReadme) await page.waitForTimeout(15_000);
+    for (const [width, colorScheme] of looks) {
+      await page.setViewportSize({ width, height: 860 });
+      await page.emulateMedia({ colorScheme });
+      await page.screenshot({ path: join(folder, isReadme ? "console.png" : `${name}-${width}-${colorScheme}.png`) });
     }
   }
 } finally {

@@ -23,6 +23,11 @@ export function SchemaPanel({ topic }: { topic: TopicRef }): ReactNode {
     <Loaded answer={useSchemas(topic)} what="The schema of the topic">
       {(versions) => (
         <>
+          <div className="actions">
+            <DialogButton dialog={(close) => <UploadDialog topic={topic} onClose={close} />}>
+              Upload a file…
+            </DialogButton>
+          </div>
           {versions.length === 0 ? (
             <Notice title="This topic has no schema">
               <p>The first producer or consumer with a schema registers it. You can also register one here.</p>
@@ -30,11 +35,6 @@ export function SchemaPanel({ topic }: { topic: TopicRef }): ReactNode {
           ) : (
             <Versions versions={versions} />
           )}
-          <div className="actions">
-            <DialogButton dialog={(close) => <UploadDialog topic={topic} onClose={close} />}>
-              Upload a file…
-            </DialogButton>
-          </div>
           <Trial key={versions.length} topic={topic} latest={versions.at(-1)} />
         </>
       )}

@@ -21,11 +21,12 @@ function lossText(contents: Contents | undefined): string {
     return `All messages and subscriptions are lost for good. The console cannot count them, because it examines at most ${EXAMINED_MAX} topics and partitions.`;
   }
   const { entries, subscriptions, backlog } = contents;
-  const stored = entries === 0 ? "no messages" : `${entryCount(entries)} (${bytes(contents.bytes)})`;
+  const stored = entries > 0 && `${entryCount(entries)} (${bytes(contents.bytes)})`;
   const behind = backlog === 0 ? "" : ` with a backlog of ${entryCount(backlog)}${subscriptions > 1 ? " in all" : ""}`;
   const unit = entries === 0 ? "" : " An entry is a message, a batch or a chunk.";
   if (entries + subscriptions === 0) return "No messages or subscriptions are lost.";
-  return `Lost for good: ${stored} and ${countOf(subscriptions, "subscription")}${behind}.${unit}`;
+  const lost = [stored, subscriptions > 0 && `${countOf(subscriptions, "subscription")}${behind}`];
+  return `Lost for good: ${lost.filter(Boolean).join(" and ")}.${unit}`;
 }
 
 const RETURNING = "A client that connects again can create the topic again, empty.";
@@ -132,17 +133,18 @@ export function DeleteGroupDialog({ kind, name, onClose }: DeleteGroupProps): Re
       : " The console cannot know whether the cluster allows this. By default, it does not.";
     return `${has} ${lossText(contents)} Schemas, policies and permissions are deleted too, and clients are disconnected.${doubt}`;
   };
-  const isReady = data?.members === 0 || isForced;
+  const isSystem = name === (kind === "tenant" ? "pulsar" : "pulsar/system");
+  const isReady = !isSystem && (data?.members === 0 || isForced);
   return (
     <Confirm
       title={`Delete ${name}`}
-      effect={previewOf(answer, effect)}
+      effect={isSystem ? `The cluster itself needs this ${kind}.` : previewOf(answer, effect)}
       verb={`Delete the ${kind}`}
       {...(isReady && { run, command })}
       onDone={() => openView({ path: "/tenants" })}
       onClose={onClose}
     >
-      {canForce && (
+      {canForce && !isSystem && (
         <CheckField isChecked={isChecked} onChange={setChecked}>
           Delete everything in it
         </CheckField>

@@ -40,7 +40,7 @@ export function EditPolicyDialog<P extends PolicyName>({ scope, levels, policy, 
   const change = mistake === undefined ? changePolicy(scope, policy, value) : undefined;
   return (
     <Confirm
-      title={`${title} of ${nameOf(scope)}`}
+      title={`${title} for ${nameOf(scope)}`}
       effect={mistake ?? text}
       verb="Save"
       run={isReady ? change?.run : undefined}
@@ -66,7 +66,7 @@ export function RemovePolicyDialog<P extends PolicyName>({
   const unknown = "Only super users can read it, so the console cannot know what it drops.";
   return (
     <Confirm
-      title={`Remove the ${POLICY_FORMS[policy].title.toLowerCase()} of ${nameOf(scope)}`}
+      title={`Remove the ${POLICY_FORMS[policy].title.toLowerCase()} for ${nameOf(scope)}`}
       effect={`${source} applies again. ${value === undefined ? unknown : text}`}
       verb="Remove"
       run={isReady || value === undefined ? run : undefined}

@@ -18,6 +18,17 @@ export function SubscriptionsPanel({ topic }: { topic: TopicRef }): ReactNode {
     <Loaded answer={useTopic(topic)} what={`The topic ${topic.localName}`}>
       {({ stats, history, partitions }) => (
         <>
+          {topic.isPersistent && (
+            <div className="actions">
+              <DialogButton
+                dialog={(close) => (
+                  <NewSubscriptionDialog topic={topic} taken={Object.keys(stats.subscriptions)} onClose={close} />
+                )}
+              >
+                New subscription…
+              </DialogButton>
+            </div>
+          )}
           {Object.keys(stats.subscriptions).length === 0 && (
             <Notice title="This topic has no subscriptions">
               <p>Without a subscription, the cluster deletes messages unless the namespace retains them.</p>
@@ -33,17 +44,6 @@ export function SubscriptionsPanel({ topic }: { topic: TopicRef }): ReactNode {
               partitions={partitions}
             />
           ))}
-          {topic.isPersistent && (
-            <div className="actions">
-              <DialogButton
-                dialog={(close) => (
-                  <NewSubscriptionDialog topic={topic} taken={Object.keys(stats.subscriptions)} onClose={close} />
-                )}
-              >
-                New subscription…
-              </DialogButton>
-            </div>
-          )}
           <Producers producers={stats.publishers} />
         </>
       )}

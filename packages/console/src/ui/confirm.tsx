@@ -59,7 +59,12 @@ export function Command({ args }: { args: readonly string[] }): ReactNode {
     <div className="command">
       <span className="soft">In a terminal{"authorization" in headers && ", with your token in PULSEWIRE_TOKEN"}</span>
       <CopyButton text={() => line}>Copy command</CopyButton>
-      <pre>{line}</pre>
+      <pre>
+        {line.split(/(?<= )/).map((word, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: The words only keep a line from ending within an option.
+          <span key={index}>{word}</span>
+        ))}
+      </pre>
     </div>
   );
 }

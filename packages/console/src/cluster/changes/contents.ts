@@ -2,7 +2,7 @@
 import type { InternalStats, TopicStats } from "@pulsewire/client/admin";
 import { CONSOLE_SUBSCRIPTION, RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
 import { entriesIn, entriesOf, ledgerSizes, openRuns, type Run } from "@pulsewire/workbench/topics/positions";
-import { isSystemTopic, partitionNames, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
+import { partitionNames, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
 import { entriesBefore } from "../subscriptions/seek-effect.ts";
 import { topicsOf } from "../topics/use-topics.ts";
@@ -19,10 +19,10 @@ export interface Part {
   readonly stored: InternalStats | undefined;
 }
 
-/** Resolves with the topics of namespaces, apart from the cluster's own. */
+/** Resolves with the topics of namespaces, apart from those for policies and transactions. */
 export async function usersTopics(cluster: Cluster, namespaces: readonly string[]): Promise<TopicRef[]> {
   const lists = await inTurns(namespaces, (namespace) => topicsOf(cluster, namespace));
-  return lists.flat().filter((topic) => !isSystemTopic(topic));
+  return lists.flat().filter(({ localName }) => !/^__(change_events|transaction_)/.test(localName));
 }
 
 /** Resolves with the parts of topics, or with `undefined` if there are too many to examine. */
