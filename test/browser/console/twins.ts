@@ -90,13 +90,17 @@ export class Twins {
     const partitions = await admin.topics.partitions(name);
     const { subscriptions } = await (partitions > 0 ? admin.topics.partitionedStats(name) : admin.topics.stats(name));
     const path = name.replace("persistent://", "").split("/").map(encodeURIComponent).join("/");
-    const policies = TOPIC_POLICIES.map((policy) => admin.request("GET", `/admin/v2/persistent/${path}/${policy}`));
+    const policyOf = (policy: string): Promise<unknown> =>
+      admin.request("GET", `/admin/v2/persistent/${path}/${policy}`).catch((error) => {
+        // The cluster has turned off the policies of topics.
+        if (error.status !== 405) throw error;
+      });
     const schemas = await admin.schemas.list(name).catch(() => []);
     return {
       name,
       partitions,
       backlogs: Object.fromEntries(Object.entries(subscriptions).map(([own, { msgBacklog }]) => [own, msgBacklog])),
-      policies: await Promise.all(policies),
+      policies: await Promise.all(TOPIC_POLICIES.map(policyOf)),
       schemas: schemas.map(({ type, data, properties }) => ({ type, data, properties })),
     };
   }
