@@ -249,7 +249,8 @@ export class PersistentTopic implements Topic, FeatureHost {
       await existing?.moving;
       if (existing?.isFinished && existing.cursor.durable) await this.features.migration?.handOver(existing);
       const schemaOwner = this.features.all.find((feature) => feature.schemaOwner)?.schemaOwner ?? this.name;
-      await admitConsumerSchema(resources.schemas, schemaOwner, command.schema, this.#policies, this.#isUnused);
+      const isFirst = command.schema !== undefined && this.#isUnused;
+      await admitConsumerSchema(resources.schemas, schemaOwner, command.schema, this.#policies, isFirst);
       return this.#subscriber.join(request, this.#policies, async (subscription) => {
         // A reader that reconnects has a new subscription here.
         if (subscription.isFinished && continuesReading(command)) await this.features.migration?.handOver(subscription);
@@ -495,7 +496,8 @@ export class PersistentTopic implements Topic, FeatureHost {
 
   /** Whether the topic has never been used. The schema of its first consumer then becomes the topic's schema. */
   get #isUnused(): boolean {
-    if (this.ledger.entryCount > 0 || this.#subscriptions.consumers.some(expectsSchema)) return false;
+    if (this.ledger.entryCount > 0) return false;
+    for (const { consumers } of this.#subscriptions.byName.values()) if (consumers.some(expectsSchema)) return false;
     return [...this.#producers.byName.values()].every(({ remoteCluster }) => remoteCluster !== undefined);
   }
 

@@ -2,7 +2,7 @@ import { KeySharedMode, murmur3Hash } from "@pulsewire/protocol";
 import type { RingPoints } from "../../settings/profiles.ts";
 import type { HashRange } from "../contracts.ts";
 import type { Holder } from "../held-error.ts";
-import { firstAtOrAbove, freeNameIndex, type KeySelector, POINTS_PER_CONSUMER } from "./key-selector.ts";
+import { firstAtOrAbove, type KeySelector, NameIndexes, POINTS_PER_CONSUMER } from "./key-selector.ts";
 
 const HASH_MAX = 2 ** 31 - 2;
 
@@ -24,6 +24,7 @@ export class ClassicSelector<C extends Holder> implements KeySelector<C> {
   readonly mode: KeySharedMode = KeySharedMode.AUTO_SPLIT;
   readonly #kind: RingPoints;
   readonly #shares = new Map<C, { readonly nameIndex: number; readonly points: readonly number[] }>();
+  readonly #names = new NameIndexes();
   /** Both are computed when they are first needed, because often several consumers join or leave together. */
   #ring: Ring<C> | undefined;
   #ranges: Map<C, HashRange[]> | undefined;
@@ -33,7 +34,7 @@ export class ClassicSelector<C extends Holder> implements KeySelector<C> {
   }
 
   add(consumer: C): void {
-    const nameIndex = freeNameIndex(consumer, this.#shares);
+    const nameIndex = this.#names.take(consumer);
     const prefix = consumer.options.consumerName + INFIX[this.#kind](nameIndex);
     const points = Array.from({ length: POINTS_PER_CONSUMER }, (_, point) => murmur3Hash(prefix + point));
     this.#shares.set(consumer, { nameIndex, points });
@@ -41,6 +42,8 @@ export class ClassicSelector<C extends Holder> implements KeySelector<C> {
   }
 
   remove(consumer: C): void {
+    const share = this.#shares.get(consumer);
+    if (share !== undefined) this.#names.release(consumer, share.nameIndex);
     this.#shares.delete(consumer);
     this.#moved();
   }

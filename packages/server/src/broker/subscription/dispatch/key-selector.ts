@@ -44,15 +44,27 @@ function pointsOf(consumerName: string, nameIndex: number): Uint16Array {
   });
 }
 
-/** Returns the lowest number that no other consumer with the same name has. */
-export function freeNameIndex(consumer: Holder, others: ReadonlyMap<Holder, { readonly nameIndex: number }>): number {
-  const taken = new Set<number>();
-  for (const [{ options }, { nameIndex }] of others) {
-    if (options.consumerName === consumer.options.consumerName) taken.add(nameIndex);
+/** Numbers the consumers that have the same name. */
+export class NameIndexes {
+  /** For each name, whether each number is in use. The last one is. */
+  readonly #taken = new Map<string, boolean[]>();
+
+  /** Returns the lowest number that no other consumer with this name has. */
+  take({ options: { consumerName } }: Holder): number {
+    const taken = this.#taken.get(consumerName) ?? [];
+    this.#taken.set(consumerName, taken);
+    const free = taken.indexOf(false);
+    const index = free < 0 ? taken.length : free;
+    taken[index] = true;
+    return index;
   }
-  let index = 0;
-  while (taken.has(index)) index++;
-  return index;
+
+  release({ options: { consumerName } }: Holder, index: number): void {
+    const taken = this.#taken.get(consumerName) ?? [];
+    taken[index] = false;
+    while (taken.at(-1) === false) taken.pop();
+    if (taken.length === 0) this.#taken.delete(consumerName);
+  }
 }
 
 /** Returns the index of the first of the sorted points that is not below a hash, or their number if there is none. */
@@ -89,12 +101,13 @@ class AutoSplitSelector<C extends Holder> implements KeySelector<C> {
    */
   #ring: Uint16Array | undefined;
   readonly #shares = new Map<C, RingShare>();
+  readonly #names = new NameIndexes();
   /** The ranges of each consumer. Computed when statistics are requested. */
   #ranges: Map<C, HashRange[]> | undefined;
 
   add(consumer: C): void {
     const { consumerName } = consumer.options;
-    const nameIndex = freeNameIndex(consumer, this.#shares);
+    const nameIndex = this.#names.take(consumer);
     const points = pointsOf(consumerName, nameIndex);
     this.#shares.set(consumer, { nameIndex, points });
     for (const hash of points) {
@@ -121,14 +134,19 @@ class AutoSplitSelector<C extends Holder> implements KeySelector<C> {
   }
 
   remove(consumer: C): void {
-    const { points } = this.#shares.get(consumer) ?? { points: [] };
+    const share = this.#shares.get(consumer);
+    if (share === undefined) return;
     this.#shares.delete(consumer);
-    for (const hash of points) {
-      const [first, ...rest] = (this.#points.get(hash) ?? []).filter((c) => c !== consumer);
-      if (first === undefined) {
+    this.#names.release(consumer, share.nameIndex);
+    for (const hash of share.points) {
+      const taken = this.#points.get(hash);
+      // A consumer can have the same point twice.
+      if (taken?.includes(consumer) !== true) continue;
+      if (taken.length > 1) taken.splice(taken.indexOf(consumer), 1);
+      else {
         this.#points.delete(hash);
         this.#isPoint[hash] = 0;
-      } else this.#points.set(hash, [first, ...rest]);
+      }
     }
     this.#moved();
   }

@@ -73,14 +73,17 @@ export abstract class QueueDispatcher implements Dispatcher {
   addConsumer(consumer: AttachedConsumer): void {
     this.join(consumer);
     if (this.#consumers.length === 0) this.#startOver();
-    this.#consumers.push(consumer);
-    // Sort by priority. The sort is stable, so consumers with the same priority stay in the order in which they joined.
-    this.#consumers.sort((a, b) => a.options.priorityLevel - b.options.priorityLevel);
+    // Consumers with the same priority stay in the order in which they joined.
+    const { priorityLevel } = consumer.options;
+    const before = this.#consumers.findLastIndex(({ options }) => options.priorityLevel <= priorityLevel);
+    this.#consumers.splice(before + 1, 0, consumer);
   }
 
   removeConsumer(consumer: AttachedConsumer): void {
     this.leave(consumer);
-    this.#consumers = this.#consumers.filter((c) => c !== consumer);
+    // Copy the list, because callers close consumers while they go through it.
+    const index = this.#consumers.indexOf(consumer);
+    if (index >= 0) this.#consumers = this.#consumers.toSpliced(index, 1);
     this.#requeue(consumer, this.subscription.context.countsLeaving === true);
     if (this.#consumers.length === 0) this.#startOver();
     else this.pump();

@@ -1,9 +1,11 @@
+import fc from "fast-check";
 import { expect, it } from "vitest";
-import { ReplayQueue } from "./replay-queue.ts";
+import { NO_HASH, ReplayQueue } from "./replay-queue.ts";
+
+const at = (number: number) => ({ ledgerId: Math.floor(number / 700), entryId: number % 700 });
 
 it("knows whether an earlier entry with the same key waits, in whichever order entries come and go", () => {
   const queue = new ReplayQueue();
-  const at = (entryId: number) => ({ ledgerId: 1, entryId });
   for (const entryId of [5, 1, 9, 3]) queue.add(at(entryId), 7);
   expect(queue.hasBefore(7, at(1))).toBe(false);
   expect(queue.hasBefore(7, at(2))).toBe(true);
@@ -12,4 +14,31 @@ it("knows whether an earlier entry with the same key waits, in whichever order e
   expect(queue.hasBefore(7, at(6))).toBe(true);
   queue.remove(at(5));
   expect(queue.hasHash(7)).toBe(false);
+});
+
+it("returns its entries in order after any changes", () => {
+  const runs = fc.array(fc.tuple(fc.boolean(), fc.nat(1500), fc.nat(400), fc.constantFrom(1, -1, 3)), { maxLength: 8 });
+  const property = fc.property(runs, (changes) => {
+    const [queue, model] = [new ReplayQueue(), new Set<number>()];
+    for (const [adds, first, count, step] of changes) {
+      for (let i = 0; i < count; i++) {
+        const number = 400 + first + i * step;
+        if (adds) queue.add(at(number), number % 3 === 0 ? NO_HASH : number % 2);
+        else queue.remove(at(number));
+        model[adds ? "add" : "delete"](number);
+      }
+    }
+    const found = queue.peek(Number.POSITIVE_INFINITY, () => true).map((p) => p.ledgerId * 700 + p.entryId);
+    expect(found.join()).toBe([...model].sort((a, b) => a - b).join());
+  });
+  fc.assert(property, { seed: 1, numRuns: 40 });
+});
+
+it("finds the first entries of other keys without visiting each of many waiting entries", () => {
+  const queue = new ReplayQueue();
+  for (let i = 0; i < 10_000; i++) queue.add(at(i), i < 9000 ? i % 5 : 5);
+  let visits = 0;
+  const positions = queue.peek(3, (hash) => ++visits > 0 && hash === 5);
+  expect(positions).toEqual([9000, 9001, 9002].map(at));
+  expect(visits).toBeLessThan(1100);
 });

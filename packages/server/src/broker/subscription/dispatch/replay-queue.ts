@@ -1,8 +1,15 @@
 import { comparePositions, type Position } from "../../../managed-ledger/position.ts";
 import { PositionMap } from "./position-map.ts";
+import { SortedPositions } from "./sorted-positions.ts";
 
 /** The hash of entries without a relevant key. */
 export const NO_HASH = -1;
+
+/** Number of waiting entries that a search always passes before it continues hash by hash. */
+const PASSED_MIN = 1000;
+
+/** Returns whether an entry can be delivered now. If it cannot, no later one with its hash can. */
+type Accept = (hash: number, position: Position) => boolean;
 
 /**
  * A queue of entries to redeliver, and of entries whose first delivery had to wait, in order of position. Tracks key
@@ -10,11 +17,9 @@ export const NO_HASH = -1;
  */
 export class ReplayQueue {
   readonly #hashes = new PositionMap<number>();
-  /** The positions with each hash, in order. */
-  readonly #perHash = new Map<number, Position[]>();
-  /** Positions in order. Sorted on the next read if entries were added out of order. */
-  #sorted: Position[] = [];
-  #dirty = false;
+  readonly #perHash = new Map<number, SortedPositions>();
+  #all = new SortedPositions();
+  #withoutHash = 0;
 
   get size(): number {
     return this.#hashes.size;
@@ -25,27 +30,28 @@ export class ReplayQueue {
     if (this.#hashes.has(position)) return false;
     this.#hashes.set(position, hash);
     const place = { ledgerId: position.ledgerId, entryId: position.entryId };
-    if (hash !== NO_HASH) {
-      const peers = this.#perHash.get(hash);
-      if (peers === undefined) this.#perHash.set(hash, [place]);
-      else peers.splice(placeIn(peers, place), 0, place);
+    this.#all.add(place);
+    if (hash === NO_HASH) this.#withoutHash++;
+    else {
+      const peers = this.#perHash.get(hash) ?? new SortedPositions();
+      this.#perHash.set(hash, peers);
+      peers.add(place);
     }
-    const last = this.#sorted.at(-1);
-    const order = last === undefined ? -1 : comparePositions(last, place);
-    // Skip a position that is still the last in the list. Removed positions stay in the list until it is tidied.
-    if (order !== 0) this.#sorted.push(place);
-    if (order > 0) this.#dirty = true;
     return true;
   }
 
   /** Removes an entry and returns its hash, or NO_HASH if it was not in the queue. */
   remove(position: Position): number {
-    const hash = this.#hashes.get(position) ?? NO_HASH;
+    const hash = this.#hashes.get(position);
+    if (hash === undefined) return NO_HASH;
     this.#hashes.delete(position);
-    if (hash === NO_HASH) return hash;
-    const peers = this.#perHash.get(hash) ?? [];
-    peers.splice(placeIn(peers, position), 1);
-    if (peers.length === 0) this.#perHash.delete(hash);
+    this.#all.delete(position);
+    const peers = this.#perHash.get(hash);
+    if (peers === undefined) this.#withoutHash--;
+    else {
+      peers.delete(position);
+      if (peers.first === undefined) this.#perHash.delete(hash);
+    }
     return hash;
   }
 
@@ -59,46 +65,39 @@ export class ReplayQueue {
 
   /** Returns whether the queue has an earlier entry with this hash. */
   hasBefore(hash: number, position: Position): boolean {
-    const first = this.#perHash.get(hash)?.[0];
+    const first = this.#perHash.get(hash)?.first;
     return first !== undefined && comparePositions(first, position) < 0;
   }
 
-  /** Returns the first `count` positions that `accept` allows, without removing them. */
-  peek(count: number, accept: (hash: number, position: Position) => boolean): Position[] {
-    this.#tidy();
+  /**
+   * Returns up to `count` positions that `accept` allows, in order, without removing them. They are the first such
+   * positions, unless very many must wait. Then they are the first ones of their hashes.
+   */
+  peek(count: number, accept: Accept): Position[] {
     const positions: Position[] = [];
-    for (const position of this.#sorted) {
-      if (positions.length >= count) break;
-      const hash = this.#hashes.get(position);
-      if (hash !== undefined && accept(hash, position)) positions.push(position);
-    }
-    return positions;
+    let passable = this.#withoutHash > 0 ? Number.POSITIVE_INFINITY : Math.max(PASSED_MIN, this.#perHash.size);
+    this.#all.every((position) => {
+      if (accept(this.#hashes.get(position) as number, position)) positions.push(position);
+      else passable--;
+      return positions.length < count && passable >= 0;
+    });
+    return passable >= 0 ? positions : this.#peekByHash(count, accept);
   }
 
   clear(): void {
     this.#hashes.clear();
     this.#perHash.clear();
-    this.#sorted = [];
-    this.#dirty = false;
+    this.#all = new SortedPositions();
+    this.#withoutHash = 0;
   }
 
-  #tidy(): void {
-    if (!this.#dirty && this.#sorted.length <= 2 * this.#hashes.size + 64) return;
-    this.#sorted = this.#hashes.sortedPositions();
-    this.#dirty = false;
+  /** Passes all entries of a waiting hash in one step. */
+  #peekByHash(count: number, accept: Accept): Position[] {
+    const positions: Position[] = [];
+    for (const [hash, peers] of this.#perHash) {
+      peers.every((position) => accept(hash, position) && positions.push(position) < count);
+      if (positions.length >= count) break;
+    }
+    return positions.sort(comparePositions);
   }
-}
-
-/** Returns the index of the first position that is not before `position`. */
-function placeIn(sorted: readonly Position[], position: Position): number {
-  const last = sorted.at(-1);
-  if (last === undefined || comparePositions(last, position) < 0) return sorted.length;
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (comparePositions(sorted[middle] as Position, position) < 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
