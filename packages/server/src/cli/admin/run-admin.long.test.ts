@@ -57,7 +57,7 @@ it("reads client.conf, and lets options override it", async () => {
   };
   expect(await sent("--auth-params", "token:two")).toBe("http://a:1/admin/v2/tenants Bearer two");
   expect(await sent("--admin-url=http://b:2", "--token", "two")).toBe("http://b:2/admin/v2/tenants Bearer two");
-  expect(await sent("--admin-url=http://b:2")).toBe("http://b:2/admin/v2/tenants null");
+  expect(await sent("--admin-url=http://b:2")).toBe("http://b:2/admin/v2/tenants Bearer one");
 });
 
 it.each([

@@ -58,7 +58,7 @@ async function execute(args: readonly string[], { runtime, env, err }: Surroundi
   const path = row.subject.pathOf(name);
   const context = { name, runtime, warn: (message: string): void => err(escapeControls(`Warning: ${message}`)) };
   if (timeoutSeconds < 1) throw new UsageError("--request-timeout must be at least 1");
-  const target = await resolveTarget(globals, env, err);
+  const target = await resolveTarget(globals, env, err, true);
   try {
     return await row.run(new Resource(textClient(target, runtime, timeoutSeconds), path), values, context);
   } catch (error) {

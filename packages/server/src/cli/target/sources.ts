@@ -10,6 +10,7 @@ export interface Source {
   /** Names the place within a sentence. */
   readonly name: string;
   readonly settings: TargetSettings;
+  readonly isClientConf?: true;
   /** Whether the place asks for Java's key stores in place of PEM files. */
   readonly usesKeyStores?: boolean;
   /** Returns what the user has to change to change a setting. */
@@ -67,7 +68,7 @@ export async function fromClientConf(option: string, path: string): Promise<Sour
   const label = (key: SettingKey): string => `${SETTINGS[key].inConf} in ${path}`;
   const settings = settingsOf((key) => values.get(SETTINGS[key].inConf ?? ""), label);
   const usesKeyStores = values.get("useKeyStoreTls")?.toLowerCase() === "true";
-  return { name: path, settings, usesKeyStores, label };
+  return { name: path, settings, isClientConf: true, usesKeyStores, label };
 }
 
 /** Converts texts to settings. An empty text counts as absent. */

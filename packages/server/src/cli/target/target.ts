@@ -39,11 +39,13 @@ export interface Target {
  *
  * The first place that has a URL chooses the cluster. A later place with the URL of another cluster is skipped as a
  * whole, so that its credentials stay with its own cluster.
+ * @param isPulsarAdmin Uses the file in `PULSAR_CLIENT_CONF` with any URL, as `pulsar-admin` does.
  */
 export async function resolveTarget(
   options: TargetOptions,
   env: Environment,
   warn: (line: string) => void = console.error,
+  isPulsarAdmin = false,
 ): Promise<Target> {
   const named = await namedByFlag(options, env);
   const stored = named === undefined ? await namedByEnvironment(env) : undefined;
@@ -53,6 +55,9 @@ export async function resolveTarget(
     (url ?? adminUrl) === undefined || areAmong(chosen, [url ?? "", adminUrl ?? impliedAdminUrl(url ?? "") ?? ""]);
   if (named !== undefined && !isSame(named)) {
     throw new UsageError(printable(`The URL in the flags is not that of ${named.name}. Use only one of them`));
+  }
+  if (isPulsarAdmin && stored?.isClientConf && !isSame(stored)) {
+    all[all.indexOf(stored)] = { ...stored, settings: { ...stored.settings, url: undefined, adminUrl: undefined } };
   }
   const withheld = all.find((source) => !isSame(source) && hasCredentials(source.settings))?.name;
   return { ...targetOf(all.filter(isSame), warn), withheld };
