@@ -15,6 +15,7 @@ export interface Bundles {
   replication: string;
   offload: string;
   growth: string;
+  piles: string;
   avro: string;
   explore: string;
   remove(): Promise<void>;
@@ -39,11 +40,12 @@ export async function makeBundles(): Promise<Bundles> {
   const { outfile: replication } = await make("test/bench/programs/replication.ts");
   const { outfile: offload } = await make("test/bench/programs/offload.ts");
   const { outfile: growth } = await make("test/bench/programs/growth.ts");
+  const { outfile: piles } = await make("test/bench/programs/piles.ts");
   const { outfile: avro } = await make("test/bench/programs/avro.ts");
   const { outfile: explore } = await make("test/bench/programs/explore.ts");
   const remove = (): Promise<void> => rm(folder, { recursive: true });
   return {
     ...{ cli, cliBytes, client, startCluster, cloneCluster, simulatedSeconds, transactions, compaction, replication },
-    ...{ offload, growth, avro, explore, remove },
+    ...{ offload, growth, piles, avro, explore, remove },
   };
 }

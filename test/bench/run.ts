@@ -17,7 +17,7 @@ import { webConsole } from "./suites/console.ts";
 import { durableLog } from "./suites/durable-log.ts";
 import { exploring } from "./suites/explore.ts";
 import { gateway } from "./suites/gateway.ts";
-import { growth } from "./suites/growth.ts";
+import { growth, piles } from "./suites/growth.ts";
 import { journal } from "./suites/journal.ts";
 import { memory } from "./suites/memory.ts";
 import { offload, offloadMemory } from "./suites/offload.ts";
@@ -44,6 +44,7 @@ const suites: readonly Suite[] = [
   clients,
   servers,
   growth,
+  piles,
   transactions,
   replication,
   offload,

@@ -33,6 +33,20 @@ const GROWING: readonly Growing[] = [
   { what: "backlog", sizes: [0, 100_000, 1_000_000, 10_000_000], bursts: { backlog: 1 } },
   { what: "holes", sizes: [0, 1000, 10_000, 100_000], bursts: { holes: 1 } },
 ];
+const MESSAGES = [10_000, 100_000, 1_000_000];
+/** Work that piles up and is then finished: its name in `programs/piles.ts`, its title, and its sizes. */
+const PILES: readonly (readonly [kind: string, what: string, sizes: readonly number[]])[] = [
+  ["delayed", "delayed messages", MESSAGES],
+  ["delayed-keys", "delayed messages of an idle consumer's keys", MESSAGES],
+  ["redelivered", "messages of a consumer that leaves", MESSAGES],
+  ["negative", "negative acknowledgements", MESSAGES],
+  ["holes", "holes that are closed", MESSAGES],
+  ["blocked-keys", "messages of blocked keys", MESSAGES],
+  ["expired", "expired messages", MESSAGES],
+  ["transactions", "open transactions", [1000, 10_000, 100_000]],
+  ["consumers", "Shared consumers that join and leave", [1000, 3000, 10_000]],
+  ["key-consumers", "Key_Shared consumers that join and leave", [1000, 3000, 10_000]],
+];
 const QUICK_SIZES = 3;
 /** Otherwise, the broker stops the delivery to a consumer with many holes. */
 const NO_LIMITS = ["maxUnackedMessagesPerConsumer=0", "maxUnackedMessagesPerSubscription=0"];
@@ -55,6 +69,33 @@ async function measure(who: string, server: BenchServer, growing: Growing, conte
     const figure = { who, unit: "s/M msg", more: false, target: Number(results[0]?.costs[i]) * GROWTH_MAX };
     return results.map(({ size, costs }) => ({ ...figure, what: nameOf(curve, size), value: Number(costs[i]) }));
   });
+}
+
+/** Measures our server alone, each time after the smallest pile has warmed it up. */
+async function measurePiles({ bundles, quick, progress }: Context): Promise<Figure[]> {
+  const figures: Figure[] = [];
+  const limits = flagsOf([...NO_LIMITS, "maxProducersAndConsumersPerConnection=20000"]);
+  for (const [kind, what, sizes] of PILES) {
+    const server = await startOurs(bundles.cli, ["--memory", "4000", ...limits]);
+    const costAt = async (size: number): Promise<number> => {
+      progress(nameOf(what, size));
+      const args = [server.serviceUrl, server.adminUrl, server.pid, kind, size].map(String);
+      const command = [process.execPath, "--max-old-space-size=6000", bundles.piles, ...args];
+      return JSON.parse((await output(command, {}, 900_000)).lines.at(-1) as string)[0];
+    };
+    try {
+      await costAt(sizes[0] as number);
+      let target: number | undefined;
+      for (const size of quick ? sizes.slice(0, 2) : sizes) {
+        const value = await costAt(size);
+        target ??= value * GROWTH_MAX;
+        figures.push({ what: nameOf(what, size), who: OURS, value, unit: "s/M msg", more: false, target });
+      }
+    } finally {
+      await server.stop();
+    }
+  }
+  return figures;
 }
 
 const nameOf = (what: string, size: number): string => `${what}: ${size.toLocaleString("en")}`;
@@ -102,3 +143,10 @@ async function run(context: Context): Promise<Findings> {
 
 /** Measures how the cost of a message changes as the cluster grows. */
 export const growth: Suite = { name: "growth", title: "Growth", run };
+
+/** Measures how the cost of an item changes with the number of those that wait. */
+export const piles: Suite = {
+  name: "growth-piles",
+  title: "Growth of work that piles up",
+  run: async (context) => ({ figures: await measurePiles(context), notes: ["The server's CPU time for each item."] }),
+};
