@@ -44,6 +44,8 @@ export class TopicSender implements AsyncDisposable {
       topic,
       // With sequence ids, a batch ends when the key changes. This keeps the order, and suits Key_Shared consumers.
       batchingType: "KeyBased",
+      // A pipe delivers only a few hundred lines at a time.
+      batchingMaxPublishDelayMs: 10,
     });
     return new TopicSender(client, topic, producer, latest);
   }

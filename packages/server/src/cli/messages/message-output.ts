@@ -11,7 +11,7 @@ export interface MessageOutputOptions {
 }
 
 /** Number of characters that are written at once. */
-const CHUNK_LENGTH = 32 * 1024;
+const CHUNK_LENGTH = 60 * 1024;
 
 /** Writes the lines of messages to a stream, no faster than it takes them. */
 export class MessageOutput {
