@@ -313,7 +313,7 @@ describe.runIf(SERVER === "ours")("the forms follow the cluster's settings", () 
     await twins.view.shows("2 minutes the broker's default");
   });
 
-  it("shows no token, and says what a tenant's administrator cannot do or know", async () => {
+  it("shows no token, and says what a role cannot do or know", async () => {
     const settings = { authorizationEnabled: true, superUserRoles: ["admin"] };
     await using cluster = await startCluster({ authenticator, settings });
     const admin = new PulsarAdmin({ serviceUrl: cluster.adminUrl, authentication: tokenAuthentication("admin") });
@@ -327,9 +327,14 @@ describe.runIf(SERVER === "ours")("the forms follow the cluster's settings", () 
     await view.shows("Only super users can read it, so the console cannot know what it drops");
     expect(await dialog.textContent()).toMatch(/^(?!.*secret-role).*PULSEWIRE_TOKEN/s);
     await admin.tenants.update("public", { adminRoles: [], allowedClusters: ["standalone"] });
-    await twins.click("Remove", dialog);
-    await view.shows(/you do not have the permission/);
-    expect(await admin.namespaces.getPolicy("public/default", "messageTTL")).toBe(60);
+    await admin.namespaces.grant("public/default", "secret-role", ["consume"]);
+    await admin.subscriptions.create("t", "s");
+    await view.open("topic/settings?topic=t");
+    await view.shows("The list of policies: you do not have the permission");
+    await twins.click("Delete topic…");
+    await twins.click("Delete the topic");
+    await dialog.getByRole("alert").waitFor();
+    expect(await admin.subscriptions.list("t")).toEqual(["s"]);
   });
 
   it("warns before a day passes, and tells delayed messages and batches from delivered ones", async () => {
