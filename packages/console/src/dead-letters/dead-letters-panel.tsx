@@ -75,20 +75,21 @@ function LettersCard({ topic, open, isBusy, act }: LettersCardProps): ReactNode 
           {oldest.length < total && `The list shows the oldest ${count(oldest.length)}. `}A returned message is sent to
           its topic again, so all subscriptions of that topic receive it.
         </span>
-        <span className="space" />
-        <ActionButton action={() => run({ isWanted: isChosen, dismisses: true })} isDisabled={isIdle}>
-          Dismiss selected
-        </ActionButton>
-        <ActionButton action={() => run({ isWanted: isChosen })} isDisabled={isIdle}>
-          Return selected{wanted.length > 0 && ` (${count(wanted.length)})`}
-        </ActionButton>
-        <ActionButton
-          isMain
-          action={() => run({ isWanted: (letter) => isReturnable(letter, topic) })}
-          isDisabled={isBusy || returnable === 0}
-        >
-          Return all {count(returnable)}
-        </ActionButton>
+        <div className="row">
+          <ActionButton action={() => run({ isWanted: isChosen, dismisses: true })} isDisabled={isIdle}>
+            Dismiss selected
+          </ActionButton>
+          <ActionButton action={() => run({ isWanted: isChosen })} isDisabled={isIdle}>
+            Return selected{wanted.length > 0 && ` (${count(wanted.length)})`}
+          </ActionButton>
+          <ActionButton
+            isMain
+            action={() => run({ isWanted: (letter) => isReturnable(letter, topic) })}
+            isDisabled={isBusy || returnable === 0}
+          >
+            Return all {count(returnable)}
+          </ActionButton>
+        </div>
       </header>
       <Letters topic={topic} letters={oldest} chosen={chosen} toggle={toggle} />
     </section>
