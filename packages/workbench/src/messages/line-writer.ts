@@ -27,7 +27,7 @@ interface KnownSchema {
   readonly later: string;
 }
 
-/** Writes messages as JSON lines, from which `LineSender` sends the same payloads. */
+/** Writes messages as JSON lines, from which `LineEncoder` makes the same payloads. */
 export class LineWriter {
   readonly #libraries: CodecLibraries;
   readonly #schemas = new Map<SchemaInfo | undefined, KnownSchema>();
