@@ -1,7 +1,7 @@
 import { PassThrough } from "node:stream";
 import { stripVTControlCharacters } from "node:util";
 import { ManualClock } from "@pulsewire/runtime";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { colorsFor } from "./colors.ts";
 import { confirm } from "./confirm.ts";
 import { formatJson } from "./json.ts";
@@ -59,7 +59,10 @@ it("logs the progress every ten seconds if there is no terminal", async () => {
   let count = 0;
   {
     using _ = new Progress(clock, () => `step ${++count}`, stream as never);
-    await clock.advance(25_000);
+    await clock.advance(10_000);
+    // The first update loads a module, which takes real time.
+    await vi.dynamicImportSettled();
+    await clock.advance(15_000);
   }
   await clock.advance(25_000);
   expect(String(stream.read())).toBe("step 1\nstep 2\n");
