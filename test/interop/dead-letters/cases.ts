@@ -139,6 +139,24 @@ export function testDeadLetters(address: () => Address): void {
     expect(await scene.values()).toEqual([]);
   });
 
+  test("takes the oldest letters of all dead-letter topics", async (scene) => {
+    for (const [i, partition] of [1, 0, 1, 1, 0, 0].entries()) {
+      await scene.bury(`jobs-partition-${partition}-s-DLQ`, [`job ${i}`], { REAL_TOPIC: `${scene.topic}-partition-0` });
+    }
+    expect(await scene.values("--count", "3")).toEqual(numbered(3));
+    expect((await scene.run("--dismiss", "--yes", "--count", "1"))[0]).toBe(0);
+    expect((await scene.run("--redrive", "--yes", "--count", "3"))[0]).toBe(0);
+    expect(await scene.texts(`${scene.topic}-partition-0`)).toEqual(["job 1", "job 2", "job 3"]);
+    expect(await scene.values()).toEqual(["job 4", "job 5"]);
+  }, 2);
+
+  test("explains its arguments to a user who names the dead-letter topic", async (scene) => {
+    await scene.admin.subscriptions.create(scene.named("jobs-s-DLQ"), "kept");
+    for (const subscription of ["s"]) {
+      expect((await scene.runFor(scene.named("jobs-s-DLQ"), subscription))[1]).toContain("Name the original topic");
+    }
+  });
+
   test("finds the topics of all clients, and leaves the letters of others", async (scene) => {
     const [first, second] = [`${scene.topic}-partition-0`, `${scene.topic}-partition-1`];
     await scene.admin.topics.createPartitioned(scene.named("jobs-s-DLQ"), 2);
@@ -148,7 +166,7 @@ export function testDeadLetters(address: () => Address): void {
     await scene.bury("s-DLQ", ["other topic"], { REAL_TOPIC: scene.named("mail") });
     await scene.bury("s-DLQ", ["other subscription"], { REAL_SUBSCRIPTION: "t" });
     await scene.bury("failed", ["unnamed"], { REAL_TOPIC: "" });
-    expect(await scene.values()).toEqual(["part", "whole", "old"]);
+    expect(await scene.values()).toEqual(["whole", "part", "old"]);
     expect(await scene.values("--dead-letter-topic", scene.named("failed"))).toEqual(["unnamed"]);
     expect(await scene.run("--redrive", "--yes")).toEqual([0, expect.stringContaining("Left out 2 messages")]);
     expect((await scene.received(first)).map(({ key, properties }) => [key, properties])).toEqual([

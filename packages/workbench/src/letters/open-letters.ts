@@ -34,14 +34,12 @@ export async function findOpenLetters(
   if (before !== undefined && JSON.stringify(stretches) === JSON.stringify(before.stretches)) return before;
   const oldest: Letter[] = [];
   let [total, returnable, bytes] = [0, 0, 0];
-  for (const stretch of stretches) {
-    for await (const letter of lettersIn(cluster, stretch, sourceOf)) {
-      signal.throwIfAborted();
-      total++;
-      if (isReturnable(letter, topic)) returnable++;
-      if (oldest.length < KEPT_MAX && bytes < KEPT_BYTES_MAX) oldest.push(letter);
-      bytes += letter.data.length;
-    }
+  for await (const letter of lettersIn(cluster, stretches, sourceOf)) {
+    signal.throwIfAborted();
+    total++;
+    if (isReturnable(letter, topic)) returnable++;
+    if (oldest.length < KEPT_MAX && bytes < KEPT_BYTES_MAX) oldest.push(letter);
+    bytes += letter.data.length;
   }
   return { total, returnable, oldest, stretches };
 }

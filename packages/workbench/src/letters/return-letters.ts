@@ -36,20 +36,30 @@ export interface Returning {
 export async function returnLetters(cluster: Cluster, returning: Returning): Promise<void> {
   const { stretches, addressing, isWanted, dismisses = false, signal, onReturned } = returning;
   const copies = new Copies(cluster);
-  for (const { name, last } of stretches) {
-    if (signal?.aborted) return;
-    await using returned = await ReturnedLetters.open(cluster, name);
-    const [now] = await stretchesOf(cluster, [name]);
-    if (now === undefined) continue;
-    for await (const group of groupsOf(lettersIn(cluster, { ...now, last }, addressing), isWanted, signal)) {
-      const ids = group.map(({ messageId }) => messageId);
-      returned.requireRoom(ids);
+  const records = new Map<string, ReturnedLetters>();
+  try {
+    const open: Stretch[] = [];
+    for (const { name, last } of stretches) {
+      if (signal?.aborted) return;
+      records.set(name, await ReturnedLetters.open(cluster, name));
+      const [now] = await stretchesOf(cluster, [name]);
+      if (now !== undefined) open.push({ ...now, last });
+    }
+    for await (const group of groupsOf(lettersIn(cluster, open, addressing), isWanted, signal)) {
+      const shares = [...records]
+        .map(([name, record]) => ({ record, ids: group.filter(({ topic }) => topic === name).map(idOf) }))
+        .filter(({ ids }) => ids.length > 0);
+      for (const { record, ids } of shares) record.requireRoom(ids);
       if (!dismisses) await copies.send(group);
-      await returned.add(ids);
+      await Promise.all(shares.map(({ record, ids }) => record.add(ids)));
       onReturned?.(group.length);
     }
+  } finally {
+    await Promise.all([...records.values()].map((record) => record[Symbol.asyncDispose]()));
   }
 }
+
+const idOf = ({ messageId }: Letter): Letter["messageId"] => messageId;
 
 async function* groupsOf(
   letters: AsyncIterable<Letter>,

@@ -47,8 +47,44 @@ async function stretchOf(cluster: Cluster, name: string): Promise<Stretch[]> {
   return [{ name, first, last, cursor, parts: returned === undefined ? {} : await returnedParts(cluster, name) }];
 }
 
-/** Reads the open letters of a stretch, oldest first. Changes nothing in the cluster. */
-export async function* lettersIn(cluster: Cluster, stretch: Stretch, addressing: Addressing): AsyncGenerator<Letter> {
+/** Number of messages that the readers of all stretches fetch ahead. */
+const QUEUED_MAX = 1000;
+
+/**
+ * Reads the open letters of stretches, merged by their publish times. Changes nothing in the cluster. The earlier
+ * stretch wins a tie, so each pass has the same order, and the letters of a batch stay together.
+ */
+export async function* lettersIn(
+  cluster: Cluster,
+  stretches: readonly Stretch[],
+  addressing: Addressing,
+): AsyncGenerator<Letter> {
+  const queueSize = Math.max(10, Math.floor(QUEUED_MAX / stretches.length));
+  const sources = stretches.map((stretch) => lettersOf(cluster, stretch, addressing, queueSize));
+  const nextOf = async (source: AsyncGenerator<Letter, void>): Promise<Letter | undefined> =>
+    (await source.next()).value ?? undefined;
+  try {
+    const heads = await Promise.all(sources.map(nextOf));
+    const timeAt = (at: number): number => heads[at]?.publishTime ?? Number.POSITIVE_INFINITY;
+    for (;;) {
+      let oldest = 0;
+      for (let at = 1; at < heads.length; at++) if (timeAt(at) < timeAt(oldest)) oldest = at;
+      const [letter, source] = [heads[oldest], sources[oldest]];
+      if (letter === undefined || source === undefined) return;
+      yield letter;
+      heads[oldest] = await nextOf(source);
+    }
+  } finally {
+    await Promise.all(sources.map((source) => source.return()));
+  }
+}
+
+async function* lettersOf(
+  cluster: Cluster,
+  stretch: Stretch,
+  addressing: Addressing,
+  receiverQueueSize: number,
+): AsyncGenerator<Letter, void> {
   const { name, first, last, cursor, parts } = stretch;
   const { autoConsumeSchema, MessageId } = await import("@pulsewire/client");
   const { avroFormat } = await import("../messages/avro-format.ts");
@@ -57,6 +93,7 @@ export async function* lettersIn(cluster: Cluster, stretch: Stretch, addressing:
     topic: name,
     startMessageId: MessageId.of(first),
     startMessageIdInclusive: true,
+    receiverQueueSize,
     schema: withWriter(autoConsumeSchema(avroFormat, protobufFormat(await loadProtobuf()))),
     subscriptionRolePrefix: CONSOLE_SUBSCRIPTION,
     cryptoFailureAction: "CONSUME",

@@ -3,10 +3,14 @@ import type { Cluster } from "@pulsewire/workbench/cluster";
 import type { Letter } from "@pulsewire/workbench/letters/letter";
 import { isLetterTopicOf, type Origin, sourceWithin } from "@pulsewire/workbench/letters/letter-topics";
 import { lettersIn, type Stretch, stretchesOf } from "@pulsewire/workbench/letters/stretches";
-import { listTopics, partitionNames, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { isLetterTopic, listTopics, partitionNames, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type FoundTopic, findTopic, isMissing, MissingError } from "../target/find-topic.ts";
 import { UsageError } from "../usage-error.ts";
 import type { Selection } from "./selection.ts";
+
+/** The advice for a user who names the dead-letter topic itself. */
+export const USAGE =
+  "Name the original topic and its subscription: `pulsewire dead-letters orders billing` reads orders-billing-DLQ";
 
 /** Where the open letters of a subscription are. */
 export interface LetterPlaces {
@@ -50,6 +54,7 @@ async function missingPartOf(cluster: Cluster, { topic, subscription }: Origin):
     throw error;
   });
   if (names.includes(subscription)) return undefined;
+  if (isLetterTopic(topic)) return new UsageError(`${topic.name} has no subscription ${subscription}. ${USAGE}`);
   const nearest = nearestName(subscription, names);
   const others = names.length === 0 ? "It has none" : `It has ${names.slice(0, 10).join(", ")}`;
   const advice = nearest === undefined ? others : `Did you mean ${nearest}?`;
@@ -81,22 +86,20 @@ export class LetterSearch {
     this.#places = places;
   }
 
-  /** Reads the selected letters, oldest first in each dead-letter topic. Throws a `UsageError` for an unknown id. */
+  /** Reads the selected letters, oldest first. Throws a `UsageError` for an unknown id. */
   async *letters(selection: Selection, most: number = Number.POSITIVE_INFINITY): AsyncGenerator<Letter> {
     const { origin, stretches } = this.#places;
     let left = most;
-    for (const stretch of stretches) {
-      const letters = lettersIn(this.#cluster, stretch, (message) => {
-        const source = sourceWithin(origin, message);
-        this.read++;
-        if (source === undefined) this.foreign++;
-        return source;
-      });
-      for await (const letter of letters) {
-        if (!selection.includes(letter)) continue;
-        yield letter;
-        if (--left === 0) return;
-      }
+    const letters = lettersIn(this.#cluster, stretches, (message) => {
+      const source = sourceWithin(origin, message);
+      this.read++;
+      if (source === undefined) this.foreign++;
+      return source;
+    });
+    for await (const letter of letters) {
+      if (!selection.includes(letter)) continue;
+      yield letter;
+      if (--left === 0) return;
     }
     selection.requireAllIds();
   }
