@@ -1,6 +1,7 @@
 import type { SchemaInfo } from "@pulsewire/client";
 import { wholeName } from "../topics/topic-name.ts";
 import { fromUtf8, isPlainText, toBase64, toUtf8 } from "./bytes.ts";
+import { inPieces } from "./in-pieces.ts";
 import { compact, hasLongInteger } from "./json-source.ts";
 import { describeSchema, UNKNOWN_TYPE } from "./line-schema.ts";
 import { MessageView, type SeenMessage } from "./seen-message.ts";
@@ -17,7 +18,8 @@ const NEEDS_CARE = new RegExp(`${UNSAFE.source.slice(0, -1)}"\\\\[{]`);
 /** Escapes what `JSON.stringify` leaves in strings. The source must have no line breaks or tabs between its tokens. */
 function safe(source: string): string {
   if (!UNSAFE.test(source)) return source;
-  return source.replace(ALL_UNSAFE, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);
+  const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
+  return inPieces(source, (piece) => piece.replace(ALL_UNSAFE, escaped));
 }
 
 interface KnownSchema {

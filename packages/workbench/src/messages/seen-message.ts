@@ -1,6 +1,6 @@
 import { jsonForm } from "@pulsewire/avro";
 import type { GenericRecord, Message, Schema, SchemaInfo } from "@pulsewire/client";
-import { fromBase64, textIn } from "./bytes.ts";
+import { fromBase64, fromUtf8, textIn } from "./bytes.ts";
 import { parseExactly } from "./json-source.ts";
 
 /** What a message contains, as far as it could be decoded. */
@@ -221,14 +221,22 @@ function isNested(value: unknown, depth: number): boolean {
 export function jsonOf(value: unknown, indent?: number): string {
   function shown(this: Record<string, unknown>, name: string, part: unknown): unknown {
     // Node's `Buffer` has already converted itself to an object with an array.
-    if (this[name] instanceof Uint8Array) return jsonForm(this[name]);
+    if (this[name] instanceof Uint8Array) return hex(this[name]);
     return part instanceof Map ? Object.fromEntries(part) : jsonForm(part);
   }
   return JSON.stringify(value, shown, indent) ?? String(value);
 }
 
+const digitOf = (value: number): number => value + (value < 10 ? 0x30 : 0x57);
+
+/** Returns bytes in hexadecimal. Fills an array, because a string for each byte needs far more memory. */
 export function hex(data: Uint8Array): string {
-  return Array.from(data, (byte) => byte.toString(16).padStart(2, "0")).join("");
+  const digits = new Uint8Array(2 * data.length);
+  for (let at = 0; at < data.length; at++) {
+    digits[2 * at] = digitOf((data[at] as number) >> 4);
+    digits[2 * at + 1] = digitOf((data[at] as number) & 15);
+  }
+  return fromUtf8(digits) as string;
 }
 
 /** Returns the content as text, for lists and filters. Bytes are hexadecimal. */

@@ -222,6 +222,7 @@ const HEXADECIMAL: Pick<ValueCodec, "toJson" | "fromJson"> = {
   toJson: (data) => `"${hex(data)}"`,
   fromJson(source) {
     if (source.length % 2 === 1 || !/^"[\da-f]*"$/i.test(source)) throw new TypeError("bytes must be hexadecimal");
-    return { data: Uint8Array.from(source.slice(1, -1).match(/../g) ?? [], (byte) => Number.parseInt(byte, 16)) };
+    const data = new Uint8Array(source.length / 2 - 1);
+    return { data: data.map((_, i) => Number.parseInt(source.slice(2 * i + 1, 2 * i + 3), 16)) };
   },
 };

@@ -1,4 +1,5 @@
 import { fromUtf8, textIn } from "@pulsewire/workbench/messages/bytes";
+import { inPieces } from "@pulsewire/workbench/messages/in-pieces";
 import { compact } from "@pulsewire/workbench/messages/json-source";
 import { hex, jsonOf, MessageView, type SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import { parseTopic, shortName, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
@@ -20,15 +21,17 @@ export function valueText(message: SeenMessage): string {
   const { content } = message;
   if (content.kind === "text") return oneLine(content.text);
   if (content.kind !== "value") return `0x${hex(data)}`;
-  return escapeControls(typeof content.value === "bigint" ? String(content.value) : jsonOf(content.value));
+  return inPieces(typeof content.value === "bigint" ? String(content.value) : jsonOf(content.value), escapeControls);
 }
 
 function oneLine(text: string): string {
-  if (!/[\t\n\r]/.test(text)) return escapeControls(text);
-  return text
-    .split("\t")
-    .map((part) => escapeControls(part.replaceAll("\n", "\\n").replaceAll("\r", "\\r")))
-    .join("\t");
+  if (!/[\t\n\r]/.test(text)) return inPieces(text, escapeControls);
+  return inPieces(text, (piece) =>
+    piece
+      .split("\t")
+      .map((part) => escapeControls(part.replace(/[\n\r]/g, (end) => (end === "\n" ? "\\n" : "\\r"))))
+      .join("\t"),
+  );
 }
 
 /** Returns a line for people: the local time, the id, the key and the properties, and then the value. */
