@@ -23,6 +23,8 @@ unchanged, so the cluster checks the rights of each client. The default admin po
 interface Backend {
   readonly serviceUrl: string;
   readonly adminUrl: string;
+  /** Whether the admin URL has the default port, although the URL for messages has another one than its default. */
+  readonly isAdminGuessed: boolean;
   readonly clusterTls: ClientTlsOptions | undefined;
 }
 
@@ -55,12 +57,17 @@ export const gateway: CliCommand = {
     const { serviceUrl, webSocketUrl, adminUrl } = opened;
     if (options.json === true) console.log(JSON.stringify({ serviceUrl, webSocketUrl, adminUrl }));
     else {
-      console.log(`The gateway to ${backend.serviceUrl} is running.
+      console.log(`The gateway to ${backend.serviceUrl} and ${backend.adminUrl} is running.
   Console    ${adminUrl}/console/
   Pulsar     ${serviceUrl}
   WebSocket  ${webSocketUrl}
   Admin      ${adminUrl}/admin/v2
 Press Ctrl-C to stop.`);
+    }
+    if (backend.isAdminGuessed) {
+      console.error(
+        `The admin URL ${backend.adminUrl} is a guess, and can belong to another cluster. Set --admin-url.`,
+      );
     }
     await warnUnlessReachable(backend, runtime);
     await interruption.received;
@@ -78,7 +85,7 @@ async function backendOf({ cluster, trustCerts, ...given }: Options): Promise<Ba
   const serviceUrl = target.url.value;
   const [adminUrl = ""] = endpointsOf(target.adminUrl?.value ?? usualAdminUrl(serviceUrl));
   const { cert: _cert, key: _key, ...checks } = target.tlsFor(serviceUrl) ?? target.tlsFor(adminUrl) ?? {};
-  return { serviceUrl, adminUrl, clusterTls: { ...checks, ...ca } };
+  return { serviceUrl, adminUrl, isAdminGuessed: target.adminUrl === undefined, clusterTls: { ...checks, ...ca } };
 }
 
 /** Prints a warning if the cluster does not answer. The gateway works as soon as it does. */
@@ -137,7 +144,11 @@ function parser(): Command {
   return withTargetOptions(command, { credentials: false });
 }
 
-async function open(options: Options, backend: Backend, runtime: ServerRuntime): Promise<Gateway> {
+async function open(
+  options: Options,
+  { isAdminGuessed: _, ...backend }: Backend,
+  runtime: ServerRuntime,
+): Promise<Gateway> {
   const { cert, key } = options;
   if ((cert === undefined) !== (key === undefined)) throw new UsageError("--cert and --key must be used together");
   const tls = cert && key ? readIdentity(["--cert", cert], ["--key", key]) : undefined;

@@ -1,0 +1,30 @@
+import { createNodeRuntime } from "@pulsewire/runtime/node";
+import { afterEach, expect, it, vi } from "vitest";
+import { startRunningCluster } from "../../cluster/running-cluster.ts";
+import { gateway } from "./gateway.ts";
+
+afterEach(() => void vi.restoreAllMocks());
+
+/** Runs the gateway until it has printed its banner. Its request to the admin URL goes nowhere. */
+async function bannerOf(...args: string[]): Promise<string> {
+  const lines: string[] = [];
+  for (const stream of ["log", "error"] as const)
+    vi.spyOn(console, stream).mockImplementation((line) => void lines.push(line));
+  const runtime = createNodeRuntime();
+  const on = vi.spyOn(process, "on");
+  vi.spyOn(runtime.network, "fetch").mockImplementation(async () => {
+    on.mock.calls.findLast(([event]) => event === "SIGINT")?.[1]();
+    return Response.json([]);
+  });
+  await gateway.run([...args, "--port", "0", "--http-port", "0"], runtime, undefined as never);
+  return lines.join("\n");
+}
+
+it("names the admin URL of the cluster, and says when it is a guess", async () => {
+  await using cluster = await startRunningCluster();
+  const { serviceUrl, adminUrl } = cluster;
+  expect(await bannerOf("--url", serviceUrl)).toContain("The admin URL http://127.0.0.1:8080 is a guess");
+  const banner = await bannerOf("--url", serviceUrl, "--admin-url", adminUrl);
+  expect(banner).toContain(`The gateway to ${serviceUrl} and ${adminUrl} is running.`);
+  expect(banner).not.toContain("guess");
+});
