@@ -53,7 +53,7 @@ test("lets pages run only the console's own scripts, and connect only to brokers
 test("explains how to build the console if it is not built", async () => {
   const response = await answerConsole(new Request("http://localhost/console/"), async () => undefined, []);
   expect(response.status).toBe(503);
-  expect(await response.text()).toContain("npm run build -w @pulsewire/console");
+  expect(await response.text()).toContain("<code>npm run build</code>");
 });
 
 test("leads browsers from / to the console, and serves it without credentials", async () => {

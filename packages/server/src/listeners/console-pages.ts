@@ -21,7 +21,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 const NOT_BUILT = `<!doctype html><html lang="en"><title>Pulsewire</title>
 <h1>The console is not built yet</h1>
 <p>If <code>npm start</code> is building it, this page opens the console as soon as it is ready.</p>
-<p>Otherwise, run <code>npm run build -w @pulsewire/console</code> in the repository.</p></html>`;
+<p>Otherwise, run <code>npm run build</code> in the root of the repository.</p></html>`;
 
 /** Returns whether a browser asks for the page at `/`, which leads to the console. */
 export function isStartPage({ method, headers }: Request, { pathname }: URL): boolean {
