@@ -102,6 +102,9 @@ function withoutSubcommand(help: string[], wantsHelp: boolean): Output {
   throw new ErrorWithHelp("Missing required subcommand", help);
 }
 
+/** The subcommands of `pulsar-admin` that print messages. */
+const READS_MESSAGES = /^topics (peek-messages|examine-messages|get-message-by-id)$/;
+
 /** Returns the entry for the word before the cursor. */
 function lookUp<T>(table: Readonly<Record<string, T>>, { args, index }: Cursor, group: string): T {
   const word = args[index - 1] ?? "";
@@ -110,8 +113,11 @@ function lookUp<T>(table: Readonly<Record<string, T>>, { args, index }: Cursor, 
   if (order !== undefined) throw new UsageError(order);
   const name = quotable(args, index - 1);
   const nearest = nearestName(name, Object.keys(table));
-  const advice =
+  const usual =
     nearest === undefined ? `\`pulsewire admin ${group}--help\` lists what it has` : `Did you mean ${nearest}?`;
+  const advice = READS_MESSAGES.test(`${group}${word}`)
+    ? "`pulsewire tail TOPIC --until-end` prints messages without consuming them"
+    : usual;
   throw new UsageError(`pulsewire admin lacks the subcommand '${group}${name}'. ${advice}`);
 }
 

@@ -36,7 +36,12 @@ function parser(): Command {
     .description(DESCRIPTION)
     .argument("<topic...>", "names of the topics, such as orders or shop/eu/orders")
     .option("--from <start>", "earliest, latest (default), a time such as 10m or 2026-12-20T12:00, or a message's id")
-    .addOption(new Option("--last <n>", "start with the last n stored messages").conflicts(["from", "subscription"]))
+    .addOption(
+      new Option("--last <n>", "start with the last n stored messages that match the filter").conflicts([
+        "from",
+        "subscription",
+      ]),
+    )
     .option("-n, --count <n>", "end after n messages")
     .option("--until-end", "end after the messages that are stored now; starts at earliest by default")
     .option("--filter <filter>", "print only the messages that match")

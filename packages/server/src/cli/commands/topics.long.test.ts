@@ -106,3 +106,38 @@ it("measures the rates while it watches, and ends when the pipe is closed", asyn
   expect(await main(["topics", "--watch", "--interval", "0.1", "--json", "--admin-url", cluster.adminUrl])).toBe(0);
   expect(rates.map(Math.sign)).toEqual([0, 1, 0]);
 });
+
+it("lists the other topics beside one that no URL can name, and does not create such a topic", async () => {
+  await createOrders();
+  for (const name of ["..", "public/default/."]) {
+    expect(await runCli("send", name, "hi", "--url", cluster.serviceUrl)).toEqual([
+      1,
+      expect.stringContaining("Choose another name"),
+    ]);
+  }
+  expect(await admin.topics.list("public/default")).toHaveLength(2);
+  await client.createProducer({ topic: "public/default/.." });
+  expect(await topics()).toEqual([
+    0,
+    expect.stringMatching(/^public\/default\/\.\. +\?.*\npublic\/default\/orders +2 /m),
+  ]);
+  expect((await topics("orders"))[0]).toBe(0);
+  expect((await runCli("schema", "list", "--admin-url", cluster.adminUrl))[0]).toBe(0);
+});
+
+it("points to the dead letters of a subscription", async () => {
+  await createOrders();
+  await admin.subscriptions.create("orders", "audit");
+  await topics("create", "orders-partition-1-billing-DLQ");
+  expect((await topics("orders"))[1].match(/`pulsewire dead-letters.*`/g)).toEqual([
+    "`pulsewire dead-letters orders billing`",
+  ]);
+});
+
+it("recognizes a tenant and the word list", async () => {
+  expect(await topics("list")).toEqual([1, "There is no topic list. `pulsewire topics` alone lists the topics"]);
+  expect(await topics("public")).toEqual([
+    1,
+    expect.stringMatching(/but a tenant\. .*`pulsewire topics public\/default`$/),
+  ]);
+});

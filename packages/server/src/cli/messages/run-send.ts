@@ -88,6 +88,11 @@ export async function runSend(
 
 async function openSender(cluster: OpenCluster, topic: TopicRef): Promise<TopicSender> {
   const isNew = (await partitionsOf(cluster, topic)) === undefined;
+  if (isNew && /^\.\.?$/.test(topic.localName)) {
+    throw new UsageError(
+      `The admin API could not show or delete a topic named "${topic.localName}". Choose another name`,
+    );
+  }
   const sender = await TopicSender.open(cluster, topic.name).catch(async (error: unknown) => {
     throw isNotFound(error) ? await notFound(cluster, topic) : error;
   });

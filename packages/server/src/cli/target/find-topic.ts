@@ -4,6 +4,7 @@ import { nearestName } from "@pulsewire/runtime";
 import type { Cluster } from "@pulsewire/workbench/cluster";
 import { parseTopic, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { printable } from "../printable.ts";
+import { topicWord } from "../terminal/shell-word.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** A topic that exists. */
@@ -69,7 +70,7 @@ export async function missingTopic(
   const short = name.replace(/^persistent:\/\/(public\/default\/)?/, "");
   const advice =
     nearest === undefined || nearest === localName
-      ? `\`pulsewire topics\` lists the topics, and \`pulsewire topics create ${/^[\w.:/-]+$/.test(short) ? short : "NAME"}\` creates it`
+      ? `\`pulsewire topics\` lists the topics, and \`pulsewire topics create ${topicWord(name, "NAME")}\` creates it`
       : `Did you mean ${short.slice(0, -localName.length)}${nearest}?`;
   return new MissingError("topic", `The topic ${name} does not exist. ${advice}`);
 }

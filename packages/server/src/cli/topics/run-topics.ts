@@ -1,12 +1,14 @@
 import { stripVTControlCharacters } from "node:util";
+import { AdminError } from "@pulsewire/client/admin";
 import { pause, type ServerRuntime } from "@pulsewire/runtime";
 import { createLogUpdate } from "log-update";
-import { findTopic } from "../target/find-topic.ts";
+import { findTopic, MissingError } from "../target/find-topic.ts";
 import { type OpenCluster, withCluster } from "../target/open-cluster.ts";
 import { isTerminal } from "../terminal/colors.ts";
 import { formatJson } from "../terminal/json.ts";
 import { Progress } from "../terminal/progress.ts";
 import { counted } from "../terminal/units.ts";
+import { UsageError } from "../usage-error.ts";
 import { createTopic, deleteTopic } from "./change-topic.ts";
 import { RateMeter } from "./rate-meter.ts";
 import { readDetails } from "./topic-details.ts";
@@ -38,13 +40,10 @@ export function runTopics(
     const isList = name === undefined || /^[^/]+\/[^/]+\/?$/.test(name);
     const look = async (isFirst: boolean): Promise<Look> => {
       if (!isList) {
-        const details = await readDetails(
-          cluster,
-          await findTopic(cluster, name),
-          meter,
-          runtime.clock,
-          !options.watch,
-        );
+        const found = await findTopic(cluster, name).catch(async (error: unknown) => {
+          throw (error instanceof MissingError && (await otherMeaningOf(cluster, name))) || error;
+        });
+        const details = await readDetails(cluster, found, meter, runtime.clock, !options.watch);
         return { data: details, text: detailsText(details), notes: [] };
       }
       let read = 0;
@@ -59,6 +58,23 @@ export function runTopics(
     for (const note of first.notes) console.error(note);
     return 0;
   });
+}
+
+/** Returns the advice for a word that names no topic, but a tenant or a command of other tools. */
+async function otherMeaningOf({ admin }: OpenCluster, word: string): Promise<UsageError | undefined> {
+  const missing = `There is no topic ${word}`;
+  if (/^(list|ls)$/.test(word)) return new UsageError(`${missing}. \`pulsewire topics\` alone lists the topics`);
+  if (/^(describe|info|show|stats)$/.test(word))
+    return new UsageError(`${missing}. \`pulsewire topics TOPIC\` shows one`);
+  if (word.includes("/")) return undefined;
+  const namespaces = await admin.namespaces.list(word).catch((error: unknown) => {
+    if (!(error instanceof AdminError)) throw error;
+  });
+  if (namespaces === undefined) return undefined;
+  const [first] = namespaces.sort();
+  const advice =
+    first === undefined ? " without namespaces" : `. Name one of its namespaces: \`pulsewire topics ${first}\``;
+  return new UsageError(`${missing}, but a tenant${advice}`);
 }
 
 /** Prints one look after another, until a signal ends the process or the reader closes the pipe. */

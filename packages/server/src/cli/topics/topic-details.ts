@@ -2,7 +2,9 @@ import { AdminError, type PulsarAdmin, type TopicStats } from "@pulsewire/client
 import { ExplainError, type Explanation, explain } from "@pulsewire/explain";
 import { type Clock, pause } from "@pulsewire/runtime";
 import type { Cluster } from "@pulsewire/workbench/cluster";
+import { isLetterTopicOf } from "@pulsewire/workbench/letters/letter-topics";
 import { countBacklog } from "@pulsewire/workbench/subscriptions/backlog";
+import { listTopics, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import type { FoundTopic } from "../target/find-topic.ts";
 import type { RateMeter } from "./rate-meter.ts";
 import { bySubscription, readParts, sum, summaryOf, type TopicSummary } from "./topic-summary.ts";
@@ -31,6 +33,8 @@ export interface SubscriptionDetails {
   readonly backlogMessagesMax?: number | undefined;
   readonly messagesOutPerSecond: number;
   readonly consumers: readonly ConsumerDetails[];
+  /** The dead-letter topics that exist under the names that clients give them. */
+  readonly deadLetterTopics: readonly string[];
   /** Absent if it was not examined. */
   readonly explanation?: Explanation | undefined;
 }
@@ -49,8 +53,14 @@ export async function readDetails(
 ): Promise<TopicDetails> {
   const parts = await readParts(cluster.admin, topic.name, partitions > 0);
   const summary = summaryOf(parts, meter);
-  const all = [...bySubscription(parts.parts)].map(([name, stats]) => ({
+  const subscriptions = bySubscription(parts.parts);
+  const names = subscriptions.size === 0 ? [] : await cluster.admin.topics.list(topic.namespace).catch(unlessRejected);
+  const letterTopics = listTopics([...new Set(names?.map(wholeName))], []).filter(({ name }) => name.endsWith("-DLQ"));
+  const all = [...subscriptions].map(([name, stats]) => ({
     name,
+    deadLetterTopics: letterTopics
+      .filter((other) => isLetterTopicOf(other, { topic, subscription: name }))
+      .map((other) => other.name),
     type: stats.find(({ consumers }) => consumers.length > 0)?.type ?? stats[0]?.type ?? "None",
     backlogEntries: sum(stats, "msgBacklog"),
     messagesOutPerSecond: meter.rate([topic.name, "out", name], sum(stats, "msgOutCounter"), sum(stats, "msgRateOut")),

@@ -1,3 +1,4 @@
+import { PulsarError } from "@pulsewire/client";
 import { AdminError, type PulsarAdmin } from "@pulsewire/client/admin";
 import { isSystemTopic, type ListedTopic, listTopics } from "@pulsewire/workbench/topics/topic-name";
 import { printable } from "../printable.ts";
@@ -45,6 +46,7 @@ export async function readList(
     try {
       return [summaryOf(await readParts(admin, name, isPartitioned), meter)];
     } catch (error) {
+      if (isUnaddressable(error)) return [{ topic: name, error: `no URL of the admin API can name ${name}` }];
       if (!(error instanceof AdminError)) throw error;
       return isMissing(error) ? [] : [{ topic: name, error: shortReason(error.reason) }];
     } finally {
@@ -55,6 +57,15 @@ export async function readList(
   if (unread[0]) notes.push(`The figures of ${counted(unread.length, "topic")} are missing: ${unread[0].error}`);
   if (topics.length === 0) notes.push("There are no topics. Create one with `pulsewire topics create NAME`.");
   return { topics, notes: notes.map(printable) };
+}
+
+/** Returns whether the admin client has rejected a name that brokers accept from other clients, such as `..`. */
+function isUnaddressable(error: unknown): boolean {
+  return (
+    error instanceof PulsarError &&
+    !(error instanceof AdminError) &&
+    /^Invalid(Configuration|TopicName)$/.test(error.code)
+  );
 }
 
 async function allTopics(admin: PulsarAdmin, notes: string[]): Promise<ListedTopic[]> {
@@ -73,8 +84,9 @@ async function allTopics(admin: PulsarAdmin, notes: string[]): Promise<ListedTop
   }
   const skipping = <T>(name: string, list: Promise<T[]>): Promise<T[]> =>
     list.catch((error: unknown) => {
-      if (!(error instanceof AdminError)) throw error;
-      if (!isMissing(error)) notes.push(`The topics of ${name} are missing: ${shortReason(error.reason)}`);
+      if (isUnaddressable(error)) notes.push(`The topics of ${name} are missing: no URL of the admin API can name it`);
+      else if (!(error instanceof AdminError)) throw error;
+      else if (!isMissing(error)) notes.push(`The topics of ${name} are missing: ${shortReason(error.reason)}`);
       return [];
     });
   const namespaces = await mapped(tenants, (tenant) => skipping(tenant, admin.namespaces.list(tenant)));

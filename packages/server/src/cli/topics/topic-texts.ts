@@ -1,6 +1,7 @@
 import { isHarmless } from "@pulsewire/explain";
 import { printable } from "../printable.ts";
 import { colorsFor } from "../terminal/colors.ts";
+import { shellWord, topicWord } from "../terminal/shell-word.ts";
 import { type Column, formatTable } from "../terminal/table.ts";
 import { counted, formatBytes, formatCount, formatRate } from "../terminal/units.ts";
 import type { ConsumerDetails, SubscriptionDetails, TopicDetails } from "./topic-details.ts";
@@ -88,12 +89,19 @@ export function detailsText(details: TopicDetails): string {
     const sentences = [explanation?.summary ?? "", explanation?.remedy ?? ""].filter(Boolean);
     return `${bold(printable(name))}: ${sentences.map(printable).join("\n  ")}`;
   });
+  const letters = subscriptions
+    .filter(({ deadLetterTopics }) => deadLetterTopics.length > 0)
+    .map(({ name }) => {
+      const command = `pulsewire dead-letters ${topicWord(topic)} ${shellWord(name, "SUBSCRIPTION")}`;
+      return `${bold(printable(name))} has a dead-letter topic. \`${command}\` lists its letters.`;
+    });
   return [
     `${bold(printable(topic))}\n${facts.join(", ")}`,
     subscriptions.length === 0
       ? "No subscriptions. Without one, only a retention policy keeps messages."
       : formatTable(columns, subscriptions),
     ...reasons,
+    ...(letters.length === 0 ? [] : [letters.join("\n")]),
     ...(consumers.length === 0 ? [] : [formatTable(CONSUMERS, consumers)]),
   ].join("\n\n");
 }

@@ -2,6 +2,7 @@ import { AVRO_NOTATION, about, partsOf, unfitDefault } from "@pulsewire/workbenc
 import { topicOf } from "../../admin/row.ts";
 import { printable } from "../../printable.ts";
 import { formatJson } from "../../terminal/json.ts";
+import { topicWord } from "../../terminal/shell-word.ts";
 import { UsageError } from "../../usage-error.ts";
 import { SchemaFiles } from "../files/schema-files.ts";
 import type { SchemaOptions } from "../schema-options.ts";
@@ -56,6 +57,10 @@ export async function uploadSchema(
   const isKnown = change.versions.some(({ version }) => version === result);
   if (options.json) console.log(formatJson({ topic: change.topic, version: result, isNew: !isKnown }));
   else console.log(printable(`${path} is ${isKnown ? "already" : "now"} version ${result} of ${change.topic}.`));
+  if (await registry.lacksTopic(change.topic)) {
+    const remedy = `Check its name, or create it with \`pulsewire topics create ${topicWord(change.topic, "NAME")}\``;
+    console.error(printable(`The topic ${change.topic} does not exist yet. ${remedy}.`));
+  }
   return 0;
 }
 

@@ -44,6 +44,7 @@ describe("schema get, list and upload", () => {
     ["native.proto", 'syntax = "proto3"; package shop; message Line {} message Order { Line line = 1; }'],
   ])("prints %s so that an upload of the output is the same version", async (name, content) => {
     const topic = `again-${name.replace(".", "-")}`;
+    await admin.topics.create(topic);
     expect(await schema("upload", topic, files.write(name, content))).toEqual([
       0,
       `${name} is now version 0 of ${topic}.`,
@@ -73,7 +74,12 @@ describe("schema get, list and upload", () => {
 
   it("says that the list of a namespace lacks a schema without a topic", async () => {
     const namespace = await namespaceWith("FORWARD");
-    await schema("upload", `${namespace}/early`, order("v0.avsc", ID));
+    expect(await schema("upload", `${namespace}/early`, order("v0.avsc", ID))).toEqual([
+      0,
+      expect.stringMatching(
+        /is now version 0 .*\nThe topic .* does not exist yet\. .*topics create public\/forward\/early`/,
+      ),
+    ]);
     expect((await schema("list", namespace))[1]).toMatch(/^No existing topic .*\n.*not created yet.*schema list TOPIC/);
     expect((await schema("list", `${namespace}/early`))[1]).toMatch(/\n0 +AVRO +Order/);
   });
@@ -131,6 +137,7 @@ describe("schema get, list and upload", () => {
   });
 
   it("prints the version and the verdict as JSON", async () => {
+    await admin.topics.create("as-json");
     const json = async (action: string): Promise<unknown> =>
       JSON.parse((await schema(action, "as-json", order("v0.avsc", ID), "--json"))[1]);
     expect(await json("upload")).toEqual({ topic: "as-json", version: 0, isNew: true });

@@ -154,6 +154,19 @@ export class Registry {
     return [...new Set(answers.flatMap(namesIn).map((name) => topicOf(name).partitionedTopicName))].sort();
   }
 
+  /** Returns whether the cluster reports that a topic does not exist. */
+  async lacksTopic(topic: string): Promise<boolean> {
+    const path = topicPath(topic);
+    const asking = async (): Promise<boolean> => {
+      const answer = await unless([404], this.#get(`${path}/partitions`));
+      if (answer === undefined) return true;
+      // Older brokers report 0 partitions for a missing topic too.
+      const { partitions } = objectIn<{ partitions: number }>(answer, "partitions");
+      return partitions === 0 && (await unless([404], this.#get(`${path}/stats`))) === undefined;
+    };
+    return (await optional(asking())) === true;
+  }
+
   /** Returns the subscriptions of a topic, or none if the cluster does not tell them. */
   async subscriptions(topic: string): Promise<Subscription[]> {
     const path = topicPath(topicOf(topic).partitionedTopicName);

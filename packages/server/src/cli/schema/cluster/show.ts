@@ -48,7 +48,9 @@ export async function listSchemas(registry: Registry, name: string, { json }: Sc
 type Row = Readonly<Record<string, string | number | null>>;
 
 async function latestOfTopics(registry: Registry, namespace: string): Promise<Row[]> {
-  const topics = (await registry.topics(namespace)).filter((topic) => !/\/__(change_events|transaction_)/.test(topic));
+  // No URL can name a topic that is called `.` or `..`.
+  const skipped = /\/(__change_events|__transaction_|\.\.?$)/;
+  const topics = (await registry.topics(namespace)).filter((topic) => !skipped.test(topic));
   const rows: Row[] = [];
   for (let start = 0; start < topics.length; start += REQUESTS_AT_ONCE) {
     const found = topics.slice(start, start + REQUESTS_AT_ONCE).map(async (topic) => {
