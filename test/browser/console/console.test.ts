@@ -95,6 +95,8 @@ async function checkMessages(view: ConsolePage, client: PulsarClient): Promise<v
   await page.getByLabel("Filter").fill("value.quantity > 41");
   await page.getByText("hello", { exact: true }).waitFor({ state: "detached" });
   await view.shows('{"quantity":42}', "filters by a field");
+  await page.getByLabel("Filter").fill("value.quantiy != 5");
+  await view.shows("No message so far has value.quantiy. Did you mean value.quantity?");
   await page.getByLabel("Filter").fill("key = large");
   await select(page, /large/);
   await view.shows(/Show more/, "cuts a large payload");

@@ -97,6 +97,22 @@ export function testDeadLetters(address: () => Address): void {
       await check(scene);
     });
 
+  test("warns about a field that no letter has, and changes nothing because of it", async (scene) => {
+    await scene.bury("jobs-s-DLQ", ['{"quantity":5}', '{"quantity":6}', '{"quantity":7,"rare":1}']);
+    const warning = "--filter: No dead letter has value.quantiy. Did you mean value.quantity?";
+    const misspelt = ["--filter", "value.quantiy != 5"];
+    expect(await scene.run(...misspelt)).toEqual([0, expect.stringContaining(warning)]);
+    for (const flags of [["--dismiss"], ["--redrive", "--count", "1"]]) {
+      expect(await scene.run(...misspelt, ...flags, "--yes")).toEqual([1, expect.stringContaining(warning)]);
+    }
+    expect(await scene.values()).toHaveLength(3);
+    const dismiss = (filter: string, ...flags: string[]) =>
+      scene.run("--dismiss", "--yes", "--filter", filter, ...flags);
+    expect(await dismiss("value.rare != 1", "--count", "1")).toEqual([0, expect.not.stringContaining("--filter")]);
+    expect(await dismiss("value.quantiy = 1 || value.quantity == 7")).toEqual([0, expect.stringContaining(warning)]);
+    expect(await scene.values()).toEqual([{ quantity: 6 }]);
+  });
+
   test("lists without changing anything, and keeps control characters out of the terminal", async (scene) => {
     const { admin, namespace } = scene;
     expect((await scene.run())[1]).toContain("jobs-s-DLQ does not exist");

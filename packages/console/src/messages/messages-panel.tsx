@@ -1,5 +1,5 @@
-import { type Filter, parseFilter } from "@pulsewire/workbench/filter/filter";
 import { FilterError } from "@pulsewire/workbench/filter/tokens";
+import { WatchedFilter } from "@pulsewire/workbench/filter/watched-filter";
 import { toJsonLines } from "@pulsewire/workbench/messages/line-writer";
 import { hasId, type SeenMessage, textOf } from "@pulsewire/workbench/messages/seen-message";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
@@ -26,9 +26,10 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
   const [backText, setBack] = useViewState("back");
   const [selected, select] = useViewState("message");
   const [isPaused, setPaused] = useState(false);
-  const { matches, problem } = useFilter(useSettled(filterText, 400));
+  const { filter, problem } = useFilter(useSettled(filterText, 400), topic);
   const entriesBack = Number(backText) || (filterText.trim() === "" ? BACK : FILTERED_BACK);
-  const state = useFeed({ topic, matches, entriesBack, isPaused });
+  const state = useFeed({ topic, matches: filter.matches, entriesBack, isPaused });
+  const warning = filter.warning("message so far");
   const message = state.messages.find((candidate) => hasId(candidate, selected));
   return (
     <div className={selected === "" ? "" : "split"}>
@@ -44,6 +45,11 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
             Export
           </ActionButton>
         </FilterBar>
+        {warning !== undefined && (
+          <p className="warn filter-help" role="status">
+            {warning}
+          </p>
+        )}
         <Messages topic={topic} state={state} selected={selected} isFiltered={filterText.trim() !== ""} />
         {state.matched > state.messages.length && (
           <p className="foot soft">
@@ -70,15 +76,16 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
 }
 
 /** Parses a filter. An invalid one matches everything, and `problem` says what is wrong. */
-function useFilter(text: string): { matches: Filter; problem: FilterError | undefined } {
+function useFilter(text: string, { name }: TopicRef): { filter: WatchedFilter; problem: FilterError | undefined } {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: Another topic has other fields.
   return useMemo(() => {
     try {
-      return { matches: parseFilter(text), problem: undefined };
+      return { filter: new WatchedFilter(text), problem: undefined };
     } catch (error) {
       if (!(error instanceof FilterError)) throw error;
-      return { matches: () => true, problem: error };
+      return { filter: new WatchedFilter(""), problem: error };
     }
-  }, [text]);
+  }, [text, name]);
 }
 
 interface FilterBarProps {

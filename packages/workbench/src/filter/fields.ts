@@ -28,13 +28,25 @@ export function fieldOf(name: string): Field | undefined {
   const parts = path === "" ? [] : path.split(".");
   return ({ content }) => {
     if (content.kind === "text") return parts.length === 0 ? content.text : undefined;
-    return content.kind === "value" ? parts.reduce(own, content.value) : undefined;
+    return content.kind === "value" ? parts.reduce(member, content.value) : undefined;
   };
+}
+
+/** Returns a member of a value, or an element of that member if the name ends in indexes, as `lines[0]` does. */
+function member(value: unknown, name: string): unknown {
+  const found = own(value, name);
+  if (found !== undefined || !name.endsWith("]")) return found;
+  return name.replaceAll("]", "").split("[").reduce(own, value);
 }
 
 function own(value: unknown, name: string): unknown {
   if (typeof value !== "object" || value === null || !Object.hasOwn(value, name)) return undefined;
   return (value as Record<string, unknown>)[name];
+}
+
+/** Returns whether a name is that of a field inside the value, or of a property. */
+export function isPath(name: string): boolean {
+  return /^(value|properties)\../s.test(name);
 }
 
 /** Returns whether the values of a field are times. */

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { guessed, type SeenMessage } from "../messages/seen-message.ts";
-import { parseFilter } from "./filter.ts";
+import { compileFilter, type Filter } from "./filter.ts";
+import { WatchedFilter } from "./watched-filter.ts";
 
 const NOW = Date.parse("2026-12-20T12:00:00Z");
 
@@ -34,7 +35,8 @@ function message(text: string, fields: Partial<SeenMessage> = {}): SeenMessage {
 
 const order = message('{"item":"Apples","quantity":42,"lines":[{"sku":"x1"}],"paid":true,"note":null}');
 
-const matches = (filter: string, of = order): boolean => parseFilter(filter, NOW)(of);
+const parseFilter = (text: string): Filter => compileFilter(text, NOW).matches;
+const matches = (filter: string, of = order): boolean => parseFilter(filter)(of);
 
 test.each([
   ["", true],
@@ -81,7 +83,7 @@ test.each([
   ["colour = red", 0, "colour is not a field"],
   ["time > soon", 7, "soon is not a time"],
   ["= 3", 0, "before ="],
-  ["a !", 2, "! is not expected"],
+  ["a !", 3, "a field or a word"],
 ])("explains what is wrong with %s", (filter, at, text) => {
   expect(() => parseFilter(filter)).toThrow(expect.objectContaining({ at, message: expect.stringContaining(text) }));
 });
@@ -122,4 +124,103 @@ test("compares all digits of 64-bit numbers", () => {
     const filters = ["= 9007199254740993", "= 9007199254740992", "> 9007199254740992", "> 5"];
     expect(filters.map((filter) => matches(`value.id ${filter}`, of))).toEqual([true, false, true, true]);
   }
+});
+
+test.each([
+  ["not (key = a || key = customer-7)", false],
+  ["key=a||key==customer-7", true],
+  ["apples&&pears", false],
+  ["apples&&!pears", true],
+  ["!(key===customer-7)", false],
+  ["! key = a", true],
+  ["!!apples", true],
+  ["apples || pears && plums", true],
+  ["key <> a AND key !== b", true],
+  ["value.item !~ app", false],
+  ["value.missing !~ app", true],
+  ["key in (a,'customer-7', \"b, c\")", true],
+  ["value.quantity IN (1, 2)", false],
+  ["value.quantity not in (1 , 42)", false],
+  ["value.lines[0].sku == 'x1'", true],
+  ["value.paid = TRUE", true],
+])("understands %s", (filter, expected) => {
+  expect(matches(filter)).toBe(expected);
+});
+
+test.each([
+  ["key = a | key = b", "Write or"],
+  ["key = a| key = b", "| is not expected"],
+  ["apples|pears", "Write or"],
+  ["key = a & size > 1", "Write and"],
+  ["key = a, size > 1", ", is not expected"],
+  ["key = a ||", "The filter ends"],
+  ["|| key = a", "before ||"],
+  ["key = a or or key = b", "or is not expected"],
+  ["key =~ ^a", "no regular expressions"],
+  ["size => 1", "=> is not an operator"],
+  ["key like 'a%'", "Write ~"],
+  ["item not like 'a%'", "Write ~"],
+  ["value.item contains app", "Write ~"],
+  ["key is not null", "key != null"],
+  ["note is null", "key != null"],
+  ["size between 1 and 5", "two comparisons"],
+  ["size -gt 5", "Write =, !="],
+  ["quantity gt 5", "Write =, !="],
+  ["key in [a, b]", "Write a list"],
+  ["key in (a b)", "Write a list"],
+  ["key in ()", "Write a list"],
+  ["key in (a,", "closing bracket"],
+  ["quantity in (1, 2)", "quantity is not a field"],
+  [".quantity > 1", "Write value.quantity"],
+  [".key == 'a'", "Write key or value.key"],
+  ["select(.paid)", "no functions"],
+  ["!value.paid", "value.paid = true"],
+  ["!key", "key = null"],
+  ["key:a", "Write key ="],
+  ["where key = a", "only conditions"],
+  ["key = a limit 5", "only conditions"],
+  ["key = a xor key = b", "only conditions"],
+  ["size > 1 + 2", "+ is not expected"],
+  ["value.a > value.b", "value.b is a field"],
+  ["app*", "wildcard"],
+  ["key = 'it''s'", "backslash"],
+  ["key = “a”", "straight quotation marks"],
+  ["hello! world", "! is not expected"],
+])("rejects %s", (filter, text) => {
+  expect(() => parseFilter(filter)).toThrow(text);
+});
+
+test("searches for ordinary words, and for any text in quotation marks", () => {
+  const text = message("R&D payment in progress is like 50% a||b value.paid | key in (a)", { key: "auth0|7" });
+  const words = ["R&D", "payment in progress", "progress is like", "50%", "key", "key = auth0|7"];
+  for (const filter of [...words, '"a||b"', "'value.paid' '|'", '"key in (a)"'])
+    expect(matches(filter, text), filter).toBe(true);
+});
+
+test.each([
+  ["value.quantiy != 5", "No message has value.quantiy. Did you mean value.quantity?"],
+  ["apples or value.lines.0.sk in (1)", "No message has value.lines.0.sk. Did you mean value.lines.0.sku?"],
+  ["value.line.0.sku = 1", "No message has value.line.0.sku. Did you mean value.lines.0.sku?"],
+  [
+    "properties.Region = eu or value.zzzzzz = 1",
+    "No message has properties.Region or value.zzzzzz. Did you mean properties.region?",
+  ],
+  ["value.region = eu", "No message has value.region. Did you mean properties.region?"],
+  ["value.note = 1 and value.rare = 1 and key = a", undefined],
+])("reports the fields of %s that no message has", (text, warning) => {
+  const filter = new WatchedFilter(text);
+  expect(filter.warning("message")).toBeUndefined();
+  for (const examined of [message("text"), order, message('{"rare":0}')]) filter.matches(examined);
+  expect(filter.warning("message")).toBe(warning);
+});
+
+test.each([
+  ["value.quantiy != 5", false],
+  ["not (value.quantiy = 5 or pears)", false],
+  ["value.quantiy not in (5)", false],
+  ["value.quantiy != 5 or apples", true],
+  ["not (value.quantiy = 5 and pears)", true],
+])("knows whether %s matches regardless of the missing field", (text, expected) => {
+  const filter = new WatchedFilter(text);
+  expect([filter.matches(order), filter.withoutMissing()(order)]).toEqual([true, expected]);
 });

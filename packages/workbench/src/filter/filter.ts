@@ -1,6 +1,7 @@
 import { jsonOf, type SeenMessage, textOf } from "../messages/seen-message.ts";
 import { compareToId, parseId } from "../messages/written-id.ts";
-import { FIELD_NAMES, type Field, fieldOf, isTime } from "./fields.ts";
+import { FIELD_NAMES, type Field, fieldOf, isPath, isTime } from "./fields.ts";
+import { requirePlainValue, requireSearchWord } from "./foreign-syntax.ts";
 import { parseTime } from "./times.ts";
 import { FilterError, type Token, tokensOf } from "./tokens.ts";
 
@@ -10,30 +11,43 @@ export type Filter = (message: SeenMessage) => boolean;
 /** Maximum number of brackets and negations inside each other. */
 const DEPTH_MAX = 50;
 
+/** A parsed filter. */
+export interface CompiledFilter {
+  readonly matches: Filter;
+  /** The `value.…` and `properties.…` fields that it compares. */
+  readonly paths: ReadonlySet<string>;
+}
+
 /**
  * Parses a filter such as `value.quantity > 10 and not key = customer-7`. Throws a `FilterError` if it is invalid.
  *
- * A filter consists of comparisons (`=`, `!=`, `<`, `<=`, `>`, `>=`, and `~` for "contains") and of words that the message
- * must contain. `and`, `or`, `not` and brackets combine them; `and` can be omitted. Times are durations before now, such
- * as `10m`, or dates.
+ * A filter consists of comparisons (`=`, `!=`, `<`, `<=`, `>`, `>=`, `in`, and `~` for "contains") and of words that the
+ * message must contain. `and`, `or`, `not` (or `&&`, `||`, `!`) and brackets combine them; `and` can be omitted. Times are
+ * durations before now, such as `10m`, or dates.
+ * @param doubted Fields whose comparisons never help a message to match, also under `not`.
  */
-export function parseFilter(text: string, nowMs: number = Date.now()): Filter {
+export function compileFilter(text: string, nowMs: number, doubted: ReadonlySet<string> = new Set()): CompiledFilter {
   const tokens = tokensOf(text);
-  if (tokens.length === 0) return () => true;
-  return new Parser(tokens, text.length, nowMs).whole();
+  const parser = new Parser(tokens, text.length, nowMs, doubted);
+  return { matches: tokens.length === 0 ? () => true : parser.whole(), paths: parser.paths };
 }
 
 class Parser {
+  readonly paths = new Set<string>();
   readonly #tokens: readonly Token[];
   readonly #endAt: number;
   readonly #nowMs: number;
+  readonly #doubted: ReadonlySet<string>;
   #next = 0;
   #depth = 0;
+  /** Whether an odd number of negations applies to the next token. */
+  #isNegated = false;
 
-  constructor(tokens: readonly Token[], endAt: number, nowMs: number) {
+  constructor(tokens: readonly Token[], endAt: number, nowMs: number, doubted: ReadonlySet<string>) {
     this.#tokens = tokens;
     this.#endAt = endAt;
     this.#nowMs = nowMs;
+    this.#doubted = doubted;
   }
 
   whole(): Filter {
@@ -69,7 +83,9 @@ class Parser {
 
   #simple(): Filter {
     if (this.#accept("not")) {
+      this.#isNegated = !this.#isNegated;
       const inner = this.#one();
+      this.#isNegated = !this.#isNegated;
       return (message) => !inner(message);
     }
     const token = this.#take("a field or a word");
@@ -79,26 +95,59 @@ class Parser {
       if (end?.kind !== "close") throw new FilterError("A closing bracket is missing", end?.at ?? this.#endAt);
       return inner;
     }
-    if (token.kind === "close" || token.kind === "operator") {
-      throw new FilterError(`Write a field or a word before ${token.text}`, token.at);
+    if (!isValue(token)) throw new FilterError(`Write a field or a word before ${token.text}`, token.at);
+    if (this.#tokens[this.#next]?.kind === "operator") {
+      const { text: operator } = this.#take("an operator");
+      const value = this.#take(`a value after ${operator}`);
+      if (!isValue(value)) throw new FilterError(`Write a value after ${operator}`, value.at);
+      return this.#about(token, this.#comparison(token, operator, value));
     }
-    return this.#tokens[this.#next]?.kind === "operator" ? this.#comparison(token) : containing(token.text);
+    if (this.#isMembership(token)) return this.#about(token, this.#membership(token));
+    if (token.kind === "word") requireSearchWord(this.#tokens, this.#next - 1);
+    return containing(token.text);
   }
 
-  #comparison(name: Token): Filter {
-    const operator = this.#take("an operator");
-    const value = this.#take(`a value after ${operator.text}`);
-    if (value.kind !== "word" && value.kind !== "quoted") {
-      throw new FilterError(`Write a value after ${operator.text}`, value.at);
-    }
+  /** Notes that a condition depends on a field. */
+  #about({ text }: Token, condition: Filter): Filter {
+    if (isPath(text)) this.paths.add(text);
+    const isNegated = this.#isNegated;
+    return this.#doubted.has(text) ? () => isNegated : condition;
+  }
+
+  /** Returns whether `in` follows as an operator, and not as a word of a search such as `payment in progress`. */
+  #isMembership(name: Token): boolean {
+    const ahead = this.#tokens.slice(this.#next, this.#next + 3);
+    const [word, list] = ahead[0] !== undefined && isWord(ahead[0], "not") ? ahead.slice(1) : ahead;
+    if (word === undefined || !isWord(word, "in")) return false;
+    if (list?.kind === "open") return true;
+    const isList = list?.kind === "word" && list.text.startsWith("[");
+    return isList || (name.kind === "word" && fieldOf(name.text) !== undefined);
+  }
+
+  /** Parses the rest of `key in (a, b)` or `key not in (a, b)`. */
+  #membership(name: Token): Filter {
+    const isExcluding = this.#accept("not");
+    this.#next++;
+    const malformed = ({ at }: Token): FilterError => new FilterError('Write a list after in, such as (a, "b c")', at);
+    const open = this.#take("a list");
+    if (open.kind !== "open") throw malformed(open);
+    const items: Token[] = [];
+    let end = this.#take("a value");
+    for (; isValue(end); end = this.#take("a closing bracket")) items.push(...splitAtCommas(end));
+    const misplaced = items.find(({ kind, text }, i) => (kind === "word" && text === ",") !== (i % 2 === 1));
+    if (misplaced !== undefined || end.kind !== "close" || items.length % 2 === 0) throw malformed(misplaced ?? end);
+    const options = items.filter((_, i) => i % 2 === 0).map((value) => this.#comparison(name, "=", value));
+    return (message) => options.some((matches) => matches(message)) !== isExcluding;
+  }
+
+  #comparison(name: Token, operator: string, value: Token): Filter {
     const field = fieldOf(name.text);
-    if (field === undefined) {
-      throw new FilterError(`${name.text} is not a field. The fields are ${FIELD_NAMES.join(", ")}`, name.at);
-    }
-    if (/^id$/i.test(name.text) && operator.text !== "~") return comparingId(operator.text, value);
-    if (/^size$/i.test(name.text)) return compare(field, operator.text, String(bytesOf(value)), false);
-    if (!isTime(name.text)) return compare(field, operator.text, value.text, value.kind === "quoted");
-    return compare(field, operator.text, String(this.#time(value)), false);
+    if (field === undefined) throw new FilterError(`${name.text} is not a field. ${fieldAdvice(name.text)}`, name.at);
+    requirePlainValue(value);
+    if (/^id$/i.test(name.text) && !operator.endsWith("~")) return comparingId(operator, value);
+    if (/^size$/i.test(name.text)) return compare(field, operator, String(bytesOf(value)), false);
+    if (!isTime(name.text)) return compare(field, operator, value.text, value.kind === "quoted");
+    return compare(field, operator, String(this.#time(value)), false);
   }
 
   /** Parses a duration before now, or a date. */
@@ -134,7 +183,25 @@ function bytesOf({ text, at }: Token): number {
 }
 
 function isWord({ kind, text }: Token, word: string): boolean {
-  return kind === "word" && text.toLowerCase() === word;
+  return kind === word || (kind === "word" && text.toLowerCase() === word);
+}
+
+function isValue({ kind }: Token): boolean {
+  return kind === "word" || kind === "quoted";
+}
+
+/** Splits a word of a list into its values and commas. */
+function splitAtCommas(token: Token): Token[] {
+  if (token.kind === "quoted") return [token];
+  return [...token.text.matchAll(/,|[^,]+/g)].map(({ 0: text, index }) => ({ ...token, text, at: token.at + index }));
+}
+
+/** Says what to write instead of an unknown field. In jq, `.key` can be the message's key or a field of its value. */
+function fieldAdvice(name: string): string {
+  const [, path] = /^\$?\.(.+)$/s.exec(name) ?? [];
+  if (path === undefined) return `The fields are ${FIELD_NAMES.join(", ")}`;
+  if (isPath(path)) return `Write ${path}`;
+  return fieldOf(path) === undefined ? `Write value.${path}` : `Write ${path} or value.${path}`;
 }
 
 /** Matches messages that contain a word in their key, value or properties. */
@@ -167,6 +234,7 @@ function compare(field: Field, operator: string, wanted: string, isText: boolean
     "=": (value) => same(value, wanted, isText),
     "!=": (value) => !same(value, wanted, isText),
     "~": (value) => value !== undefined && plainText(value).toLowerCase().includes(lower),
+    "!~": (value) => value === undefined || !plainText(value).toLowerCase().includes(lower),
     "<": (value) => value !== undefined && order(value) < 0,
     "<=": (value) => value !== undefined && order(value) <= 0,
     ">": (value) => value !== undefined && order(value) > 0,
@@ -180,6 +248,7 @@ function compare(field: Field, operator: string, wanted: string, isText: boolean
 function same(value: unknown, wanted: string, isText: boolean): boolean {
   if (!isText && wanted === "null") return value === null || value === undefined;
   if (value === undefined) return false;
+  if (typeof value === "boolean" && !isText) return String(value) === wanted.toLowerCase();
   if (typeof value === "bigint" && isLong(wanted)) return value === BigInt(wanted);
   if (typeof value === "number" || typeof value === "bigint")
     return wanted.trim() !== "" && Number(wanted) === Number(value);

@@ -4,6 +4,7 @@ import { topicNamed } from "../target/find-topic.ts";
 import { withCluster } from "../target/open-cluster.ts";
 import { Progress } from "../terminal/progress.ts";
 import { counted, formatCount } from "../terminal/units.ts";
+import { UsageError } from "../usage-error.ts";
 import { findLetters, type LetterPlaces, LetterSearch } from "./letter-search.ts";
 import { printLines, ROWS_MAX, tableOf } from "./list-letters.ts";
 import { countLetters, redrive } from "./redrive.ts";
@@ -36,9 +37,15 @@ export function runDeadLetters(
     const noteForeign = (): void => {
       if (search.foreign > 0) note(`Left out ${counted(search.foreign, "message")} of other topics or subscriptions.`);
     };
+    const noteMissing = (): void => {
+      const warning = selection.filter.warning(options.count !== undefined ? "dead letter so far" : "dead letter");
+      if (warning !== undefined) note(`--filter: ${warning}`);
+    };
     if (options.redrive || options.dismiss) {
       const found = await reading(countLetters(letters, options));
       noteForeign();
+      if (found.wanted > 0) await reading(requireKnownFields(new LetterSearch(cluster, places), selection, options));
+      noteMissing();
       return redrive(cluster, places, { ...found, selection }, options, runtime);
     }
     if (options.json) await printLines(letters);
@@ -49,8 +56,29 @@ export function runDeadLetters(
       note(summaryOf(total, shown, places, options));
     }
     noteForeign();
+    noteMissing();
     return 0;
   });
+}
+
+/** Rejects with a `UsageError` if a letter is selected only because no letter has a field of the filter. */
+async function requireKnownFields(
+  search: LetterSearch,
+  selection: Selection,
+  { count }: DeadLetterOptions,
+): Promise<void> {
+  const warning = (): string | undefined => selection.filter.warning("dead letter");
+  if (count !== undefined && warning() !== undefined) {
+    // A letter after the counted ones can have the field.
+    for await (const _ of search.letters(selection)) if (warning() === undefined) break;
+  }
+  if (warning() === undefined) return;
+  const matchesAnyway = selection.filter.withoutMissing();
+  for await (const letter of search.letters(selection, count)) {
+    if (matchesAnyway(letter)) continue;
+    const advice = "Letters match only because of that, so nothing was changed. Correct or remove the comparison";
+    throw new UsageError(printable(`--filter: ${warning()} ${advice}`));
+  }
 }
 
 function summaryOf(total: number, shown: number, { letterTopics }: LetterPlaces, options: DeadLetterOptions): string {

@@ -1,5 +1,5 @@
-import { parseFilter } from "@pulsewire/workbench/filter/filter";
 import { FilterError } from "@pulsewire/workbench/filter/tokens";
+import { WatchedFilter } from "@pulsewire/workbench/filter/watched-filter";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import { compareToId, parseId } from "@pulsewire/workbench/messages/written-id";
 import type { TargetOptions } from "../target/target-options.ts";
@@ -19,7 +19,7 @@ export interface DeadLetterOptions extends TargetOptions {
 
 /** The letters that `--filter` and `--id` select. */
 export class Selection {
-  readonly #matches: (letter: SeenMessage) => boolean;
+  readonly filter: WatchedFilter;
   readonly #ids: readonly string[] | undefined;
   readonly #unseen: Set<string>;
 
@@ -30,7 +30,7 @@ export class Selection {
     this.#ids = id;
     this.#unseen = new Set(id);
     try {
-      this.#matches = parseFilter(filter, nowMs);
+      this.filter = new WatchedFilter(filter, nowMs);
     } catch (error) {
       throw error instanceof FilterError ? new UsageError(`--filter: ${error.message}`) : error;
     }
@@ -42,7 +42,7 @@ export class Selection {
       return id !== undefined && compareToId(letter, id) === 0;
     });
     for (const text of named ?? []) this.#unseen.delete(text);
-    return named?.length !== 0 && this.#matches(letter);
+    return this.filter.matches(letter) && named?.length !== 0;
   }
 
   /** Throws a `UsageError` if no letter so far had one of the ids. */

@@ -113,3 +113,23 @@ it.runIf(process.platform === "linux")("ends quietly when head has closed the pi
   const result = await promisify(execFile)("bash", ["-o", "pipefail", "-c", '"$@" | head -1', "bash", ...args]);
   expect({ ...result }).toEqual({ stdout: "0\n", stderr: "" });
 });
+
+it("warns once about a field of the filter that no message has, also while it follows", async () => {
+  const topic = await terminal.topic();
+  await terminal.send(topic, ['{"quantity":5}', '{"quantity":6}']);
+  expect(await terminal.tail(topic, { filter: "value.quantity != 5" })).toHaveLength(1);
+  const warnings = (): string[] => terminal.errors.filter((line) => line.startsWith("--filter"));
+  const warning = "--filter: No message so far has value.quantiy. Did you mean value.quantity?";
+  expect(await terminal.tail(topic, { filter: "value.quantiy != 5" })).toHaveLength(2);
+  expect(warnings()).toEqual([warning]);
+  const following = terminal.tail(topic, {
+    filter: "value.quantiy != 5",
+    from: "earliest",
+    untilEnd: false,
+    count: "3",
+  });
+  await vi.waitUntil(() => warnings().length === 2, 20_000);
+  await terminal.send(topic, ["{}"]);
+  await following;
+  expect(warnings()).toEqual([warning, warning]);
+});

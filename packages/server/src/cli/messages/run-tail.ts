@@ -1,8 +1,8 @@
 import type { Writable } from "node:stream";
 import { autoConsumeSchema, type SubscriptionType } from "@pulsewire/client";
-import type { Clock, ServerRuntime } from "@pulsewire/runtime";
-import { type Filter, parseFilter } from "@pulsewire/workbench/filter/filter";
+import type { Clock, ServerRuntime, Timer } from "@pulsewire/runtime";
 import { FilterError } from "@pulsewire/workbench/filter/tokens";
+import { WatchedFilter } from "@pulsewire/workbench/filter/watched-filter";
 import { avroFormat } from "@pulsewire/workbench/messages/avro-format";
 import { LineWriter } from "@pulsewire/workbench/messages/line-writer";
 import { protobufFormat } from "@pulsewire/workbench/messages/protobuf-format";
@@ -69,7 +69,8 @@ export async function runTail(
   const topics = [...new Map(names.map(topicNamed).map((topic) => [topic.name, topic])).values()];
   const start = tailStartOf(options, clock.now());
   checkOptions(topics, start, options);
-  const filter = filterOf(options.filter, clock.now());
+  using watched = options.filter === undefined ? undefined : warningFilter(options.filter, options, clock);
+  const filter = watched?.matches;
   const count = countOf("--count", options.count, 1) ?? Number.POSITIVE_INFINITY;
   const libraries = await loadCodecLibraries();
   const format = formatOf(options, libraries, stream, topics.length > 1);
@@ -170,9 +171,38 @@ function checkOptions(topics: readonly TopicRef[], { kind }: TailStart, options:
   }
 }
 
-function filterOf(text: string | undefined, nowMs: number): Filter | undefined {
+/** Time from the first message to the warning about missing fields, if the command has no end, in ms. */
+const WARNING_MS = 2000;
+
+/** Returns a filter that warns once about the fields that no message has, at the latest when it is disposed. */
+function warningFilter(
+  text: string,
+  { untilEnd }: TailOptions,
+  clock: Clock,
+): Disposable & { readonly matches: (message: SeenMessage) => boolean } {
+  const filter = filterOf(text, clock.now());
+  let timer: Timer | undefined;
+  let warning: string | undefined;
+  const warn = (): void => {
+    if (warning !== undefined) return;
+    warning = filter.warning("message so far");
+    if (warning !== undefined) console.error(printable(`--filter: ${warning}`));
+  };
+  return {
+    matches(message) {
+      if (untilEnd !== true) timer ??= clock.setTimer(WARNING_MS, warn);
+      return filter.matches(message);
+    },
+    [Symbol.dispose]() {
+      timer?.cancel();
+      warn();
+    },
+  };
+}
+
+function filterOf(text: string, nowMs: number): WatchedFilter {
   try {
-    return text === undefined ? undefined : parseFilter(text, nowMs);
+    return new WatchedFilter(text, nowMs);
   } catch (error) {
     if (!(error instanceof FilterError)) throw error;
     throw new UsageError(printable(`--filter, at character ${error.at + 1}: ${error.message}`));
