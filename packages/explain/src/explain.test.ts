@@ -197,8 +197,8 @@ it("explains the partition with the worst problem", async () => {
   expect(await explainWith(ask)).toMatchObject({
     reason: "NoConsumers",
     summary:
-      "No consumer is connected to s. 3 entries (messages or batches) wait. This describes partition 1. " +
-      "In all 2 partitions, 503 entries (messages or batches) wait.",
+      "503 entries (messages or batches) wait in the topic's 2 partitions. " +
+      "On partition 1: No consumer is connected to s. 3 entries (messages or batches) wait.",
     topic: "t-partition-1",
     partitions: { "t-partition-0": "Delayed", "t-partition-1": "NoConsumers" },
   });

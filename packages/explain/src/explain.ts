@@ -75,14 +75,22 @@ export async function explain(options: ExplainOptions): Promise<Explanation> {
   const [explanation] = all.sort((a, b) => severityOf(b) - severityOf(a)) as [Explanation, ...Explanation[]];
   if (!isPartitioned) return explanation;
   const partitions = Object.fromEntries(all.map(({ topic, reason }) => [topic, reason]));
-  return { ...explanation, summary: `${explanation.summary}${scopeOf(explanation.topic, first)}`, partitions };
+  return { ...explanation, summary: `${overviewOf(explanation, all, first)}${explanation.summary}`, partitions };
 }
 
-/** Says that the numbers of a summary are those of one partition, if others have a backlog too. */
-function scopeOf(partition: string, all: ReadonlyMap<string, SubscriptionOfTopic>): string {
-  const total = [...all.values()].reduce((sum, { stats }) => sum + stats.msgBacklog, 0);
-  if (total === all.get(partition)?.stats.msgBacklog) return "";
-  return ` This describes partition ${partition.split("-").at(-1)}. In all ${all.size} partitions, ${waiting(total)}.`;
+/** Describes the whole topic, and introduces the summary of its worst partition. */
+function overviewOf(
+  worst: Explanation,
+  all: readonly Explanation[],
+  partitions: ReadonlyMap<string, SubscriptionOfTopic>,
+): string {
+  const total = [...partitions.values()].reduce((sum, { stats }) => sum + stats.msgBacklog, 0);
+  if (total === 0) return "";
+  const number = worst.topic.split("-").at(-1);
+  if (total === partitions.get(worst.topic)?.stats.msgBacklog) return `Only partition ${number} has a backlog. `;
+  const alike = all.filter(({ reason }) => reason === worst.reason).length;
+  const others = alike === 1 ? "" : `${alike === partitions.size ? "All" : `${alike} of them`} are in the same state. `;
+  return `${waiting(total)} in the topic's ${partitions.size} partitions. ${others}On partition ${number}: `;
 }
 
 /** Returns how bad the state of a partition is. The worst one explains the topic. */

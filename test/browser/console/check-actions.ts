@@ -159,7 +159,10 @@ async function checkPartitions(scene: Scene): Promise<void> {
   const backlogs = (): Promise<unknown[]> =>
     Promise.all(names.map(async (name) => (await admin.topics.stats(name)).subscriptions.s?.msgBacklog));
   await view.open("topic/subscriptions?topic=parts&partition=1");
-  await view.shows("In all 2 partitions, 4 entries", "an explanation counts all partitions");
+  await view.shows(
+    "4 entries (messages or batches) wait in the topic's 2 partitions. All are in the same state.",
+    "an explanation counts all partitions",
+  );
   await click(scene, "Skip…");
   await confirm(scene, "Skip 1 batch of 2 messages");
   expect(await backlogs(), "skips on the chosen partition").toEqual([2, 1]);
@@ -207,7 +210,8 @@ async function checkSchemas(scene: Scene): Promise<void> {
   };
   for (const subscription of ["typed", "untyped"]) {
     await view.open(`topic/letters?topic=${subscription}-dlq`);
-    await click(scene, "Return all 1");
+    await click(scene, "Return all 1…");
+    await confirm(scene, "Return 1 letter");
     await receives(`returns the letter of the ${subscription} consumer with its schema and keys`);
     await view.shows("There are no dead letters to return", "a returned letter leaves the list");
   }
@@ -229,7 +233,8 @@ async function checkManyLetters(scene: Scene): Promise<void> {
   await view.shows("The list and its export have the newest 2,000 of 2,500 messages");
   await view.open("topic/letters?topic=jobs-s-DLQ");
   await view.shows("2,500 dead letters", "counts more letters than it lists");
-  await click(scene, "Return all 2,500");
+  await click(scene, "Return all 2,500…");
+  await confirm(scene, "Return 2,500 letters");
   await view.shows("There are no dead letters to return", "returns all letters at once");
   expect(await restTexts(scene, "jobs"), "returns all letters once, oldest first").toEqual(numbers(0, 2500));
   await (await client.createProducer({ topic: "jobs-s-RETRY" })).send({ data: "retried", properties });

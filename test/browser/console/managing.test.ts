@@ -6,6 +6,7 @@ import { PulsarClient, tokenAuthentication } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { startCluster } from "@pulsewire/server";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
 import { startWithControl } from "../../../packages/server/src/start/start-cluster.ts";
 import { root } from "../../bundle.ts";
 import { outputOf, type ServerAddress, startGateway } from "../../interop/process.ts";
@@ -15,7 +16,7 @@ import { launchChromium } from "../chromium.ts";
 import { openPage } from "../open-page.ts";
 import { authenticator, signIn } from "./check-access.ts";
 import { ConsolePage } from "./console-page.ts";
-import { Twins } from "./twins.ts";
+import { argumentsOf, Twins } from "./twins.ts";
 
 const SERVER = chosenServer("ours", "real");
 /** A name that a shell would run or split, and a page would render. */
@@ -273,6 +274,26 @@ describe("each form does what its preview and its command say", () => {
     expect((await admin.schemas.list(`${tenant}/n/t`))[1]?.data).toMatch(/Grün.*9223372036854775807/);
   });
 
+  it("maps the partition that it explains, and opens the message that a hung consumer holds", async () => {
+    const twins = await openTwins(server());
+    const { view, tenant, admin } = twins;
+    await twins.create();
+    const topic = `persistent://${tenant}/n/hung`;
+    await admin.topics.createPartitioned(topic, 2);
+    await using hung = await client().subscribe({ topic, subscription: "s", type: "Shared", consumerName: "worker" });
+    await fill(client(), `${topic}-partition-1`, 2);
+    const { messageId } = await hung.receive(30_000);
+    await view.open(`topic/subscriptions?topic=${tenant}/n/hung`);
+    await view.shows("Only partition 1 has a backlog");
+    expect(await view.page.getByLabel("Partition", { exact: true }).inputValue()).toBe("1");
+    await view.shows(`worker holds the oldest unacknowledged entry, ${messageId.ledgerId}:${messageId.entryId}.`);
+    await view.page.getByRole("link", { name: "Show message" }).click();
+    await view.page
+      .getByRole("region", { name: /^Message \d/ })
+      .getByText("a", { exact: true })
+      .waitFor();
+  });
+
   it("returns one dead letter of a batch, and later the others", async () => {
     const twins = await openTwins(server());
     const { view, tenant, admin } = twins;
@@ -282,15 +303,21 @@ describe("each form does what its preview and its command say", () => {
     await using letters = await client().createProducer({ topic: `${topic}-s-DLQ`, batchingMaxPublishDelayMs: 60_000 });
     await Promise.all([...["a", "b", "c"].map((data) => letters.send({ data, properties })), letters.flush()]);
     await view.open(`topic/letters?topic=${tenant}/n/t-s-DLQ`);
-    await twins.click("Return all 3");
+    await twins.click("Return all 3…");
+    await twins.click("Return 3 letters");
     await view.shows("has no subscription, so returned letters would be lost");
+    await twins.click("Cancel");
     await admin.subscriptions.create(topic, "s");
     await view.page
       .getByLabel(/^Select message/)
       .nth(1)
       .check();
-    await twins.click("Return selected (1)");
-    await twins.click("Return all 2");
+    await twins.click("Return selected (1)…");
+    await twins.click("Return 1 letter");
+    await twins.click("Return all 2…");
+    await view.shows(`This sends 2 dead letters to ${tenant}/n/t. All subscriptions of the topic receive the copies`);
+    const line = (await twins.dialog.locator(".command pre").textContent()) ?? "";
+    expect(await runCli(...argumentsOf(line), "--yes"), line).toEqual([0, expect.stringContaining("Sent back 2 of 2")]);
     await view.shows("There are no dead letters to return");
     await using consumer = await client().subscribe({ topic, subscription: "s" });
     for (const text of ["b", "a", "c"]) expect((await consumer.receive(30_000)).text()).toBe(text);

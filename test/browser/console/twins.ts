@@ -8,7 +8,7 @@ import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
 import type { ConsolePage } from "./console-page.ts";
 
 /** Returns the arguments that bash passes to `pulsewire`. */
-function argumentsOf(line: string): string[] {
+export function argumentsOf(line: string): string[] {
   const printed = execFileSync("bash", ["-c", `pulsewire() { printf '%s\\0' "$@"; }; ${line}`], { encoding: "utf8" });
   return printed.split("\0").slice(0, -1);
 }

@@ -1,21 +1,25 @@
 import type { InternalStats } from "@pulsewire/client/admin";
 import {
   cursorOf,
+  entryStates,
   keyOf,
   ledgerSizes,
   openRuns,
+  type Position,
   parsePosition,
   positionIn,
 } from "@pulsewire/workbench/topics/positions";
-import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { partitionIndex, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
 import { controlRequest, useControl } from "../cluster/access/control.ts";
 import { useAnswer } from "../cluster/access/use-answer.ts";
+import { useExplainedPartition } from "../cluster/subscriptions/use-explanation.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
 import { usePartition } from "../topics/partition-choice.tsx";
 import { count, countOf, entryCount } from "../ui/format.ts";
 import { topicView, ViewLink } from "../views/view-state.tsx";
 import { type Cell, cellsOf } from "./cells.ts";
+import { soleHolder } from "./holder.ts";
 
 /** The entries that a consumer has received and not acknowledged. */
 interface Held {
@@ -25,7 +29,7 @@ interface Held {
 
 /** Where a subscription is in its topic: what is acknowledged, who holds what, and what is waiting. */
 export function CursorMap({ topic: whole, subscription }: { topic: TopicRef; subscription: string }): ReactNode {
-  const { partition: topic, choice } = usePartition(whole);
+  const { partition: topic, choice } = usePartition(whole, useExplainedPartition(whole, subscription));
   const isKnown = useTopic(whole).data !== undefined;
   const isShown = topic.isPersistent && isKnown;
   const { data: stats } = useAnswer(
@@ -46,7 +50,7 @@ export function CursorMap({ topic: whole, subscription }: { topic: TopicRef; sub
   return (
     <>
       {choice !== null && <div className="map">{choice}</div>}
-      <Cells topic={topic} stats={stats} subscription={subscription} held={held} />
+      <Cells topic={topic} stats={stats} subscription={subscription} held={hasControl ? held : undefined} />
     </>
   );
 }
@@ -55,10 +59,12 @@ interface MapProps {
   topic: TopicRef;
   stats: InternalStats;
   subscription: string;
-  held: readonly Held[];
+  /** Undefined if the cluster does not list what consumers hold. */
+  held: readonly Held[] | undefined;
 }
 
-function Cells({ topic, stats, subscription, held }: MapProps): ReactNode {
+function Cells({ topic, stats, subscription, held: listed }: MapProps): ReactNode {
+  const held = listed ?? [];
   const cursor = cursorOf(stats.cursors, subscription);
   const markDelete = parsePosition(cursor?.markDeletePosition ?? "");
   if (cursor === undefined || markDelete === undefined) return null;
@@ -71,8 +77,12 @@ function Cells({ topic, stats, subscription, held }: MapProps): ReactNode {
   const oldest = positionIn(sizes, openRuns(sizes, cursor), 0);
   const isOldest = oldest === undefined || blocking === undefined || keyOf(oldest) === keyOf(blocking.first);
   const holding = held.filter(({ entries }) => entries.length > 0);
+  const isRead = listed === undefined && oldest !== undefined && entryStates(cursor)(oldest) === "delivered";
+  const first = cells.find(({ state }) => state !== "acknowledged");
+  const shown = cells.map((cell): Cell => (isRead && cell === first ? { ...cell, state: "blocking" } : cell));
   return (
     <div className="map">
+      {isRead && <OldestEntry topic={topic} subscription={subscription} oldest={oldest} />}
       {blocking !== undefined && (
         <p className="why">
           <span>
@@ -82,12 +92,7 @@ function Cells({ topic, stats, subscription, held }: MapProps): ReactNode {
             {!isOldest && `Older entries, from ${keyOf(oldest)} on, are not delivered yet. `}
             {holdingText(holding)}
           </span>
-          <ViewLink
-            className="button"
-            view={topicView(topic, "messages", { message: `${keyOf(blocking.first)}:-1`, back: "10000" })}
-          >
-            Show message
-          </ViewLink>
+          <ShowMessage topic={topic} position={blocking.first} />
         </p>
       )}
       <div
@@ -95,12 +100,52 @@ function Cells({ topic, stats, subscription, held }: MapProps): ReactNode {
         role="img"
         aria-label={`Map of ${subscription}: ${countOf(waiting, "cell")} not acknowledged`}
       >
-        {cells.map((cell) => (
+        {shown.map((cell) => (
           <i key={keyOf(cell.first)} className={classOf(cell)} title={`${keyOf(cell.first)} ${cell.state}`} />
         ))}
       </div>
-      <Legend held={held} cells={cells} perCell={perCell} />
+      <Legend held={held} cells={shown} perCell={perCell} />
     </div>
+  );
+}
+
+/** Names the oldest unacknowledged entry, and its consumer as far as Pulsar's statistics tell it. */
+function OldestEntry({
+  topic,
+  subscription,
+  oldest,
+}: {
+  topic: TopicRef;
+  subscription: string;
+  oldest: Position;
+}): ReactNode {
+  const stats = useTopic(topic).data?.stats.subscriptions[subscription];
+  if (stats === undefined) return null;
+  const holder = soleHolder(stats);
+  const entry = <span className="mono">{keyOf(oldest)}</span>;
+  return (
+    <p className="why">
+      {holder ? (
+        <span>
+          <b>{holder}</b> holds the oldest unacknowledged entry, {entry}.
+        </span>
+      ) : (
+        <span>
+          The oldest unacknowledged entry is {entry}.
+          {stats.consumers.length > 0 && " The cluster's statistics do not say which consumer holds it, if any."}
+        </span>
+      )}
+      <ShowMessage topic={topic} position={oldest} />
+    </p>
+  );
+}
+
+function ShowMessage({ topic, position }: { topic: TopicRef; position: Position }): ReactNode {
+  const message = `${keyOf(position)}:${partitionIndex(topic.name)}`;
+  return (
+    <ViewLink className="button" view={topicView(topic, "messages", { message, back: "10000" })}>
+      Show message
+    </ViewLink>
   );
 }
 
@@ -138,7 +183,7 @@ function Legend({
       {states.has("blocking") && (
         <span>
           <i className="blocking" />
-          oldest held
+          {held.length > 0 ? "oldest held" : "oldest unacknowledged"}
         </span>
       )}
       {states.has("delivered") && (

@@ -1,5 +1,11 @@
 import { isFromHere, type Letter, sourceOf } from "@pulsewire/workbench/letters/letter";
-import { findOpenLetters, isReturnable, type OpenLetters } from "@pulsewire/workbench/letters/open-letters";
+import {
+  addToGroups,
+  findOpenLetters,
+  isReturnable,
+  type LetterGroup,
+  type OpenLetters,
+} from "@pulsewire/workbench/letters/open-letters";
 import { type Returning, returnLetters } from "@pulsewire/workbench/letters/return-letters";
 import { textOf } from "@pulsewire/workbench/messages/seen-message";
 import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
@@ -7,12 +13,12 @@ import { type ReactNode, useMemo, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
-import { ActionButton } from "../ui/action-button.tsx";
 import { type Column, DataTable } from "../ui/data-table.tsx";
 import { count, countOf, time } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { topicView, ViewLink } from "../views/view-state.tsx";
+import { ReturnDialog, type ReturnPlan } from "./return-dialog.tsx";
 
 /** Messages that consumers could not process, which can return to their topic. */
 export function DeadLettersPanel({ topic }: { topic: TopicRef }): ReactNode {
@@ -64,8 +70,12 @@ function LettersCard({ topic, open, isBusy, act }: LettersCardProps): ReactNode 
     setChosen((before) => new Set(before.has(id) ? [...before].filter((other) => other !== id) : [...before, id]));
   };
   const isChosen = ({ id }: Letter): boolean => chosen.has(id);
-  const run = (choice: Pick<Returning, "isWanted" | "dismisses">): Promise<void> =>
-    act(() => returnLetters(cluster, { stretches, addressing: sourceOf, ...choice }));
+  const [plan, setPlan] = useState<ReturnPlan>();
+  const ask = (groups: ReturnPlan["groups"], isWanted: Returning["isWanted"], dismisses = false): void => {
+    const run = (): Promise<void> =>
+      act(() => returnLetters(cluster, { stretches, addressing: sourceOf, isWanted, dismisses }));
+    setPlan({ groups, dismisses, run });
+  };
   const isIdle = isBusy || wanted.length === 0;
   return (
     <section className="card" aria-label="Dead letters">
@@ -76,24 +86,35 @@ function LettersCard({ topic, open, isBusy, act }: LettersCardProps): ReactNode 
           its topic again, so all subscriptions of that topic receive it.
         </span>
         <div className="row">
-          <ActionButton action={() => run({ isWanted: isChosen, dismisses: true })} isDisabled={isIdle}>
-            Dismiss selected
-          </ActionButton>
-          <ActionButton action={() => run({ isWanted: isChosen })} isDisabled={isIdle}>
-            Return selected{wanted.length > 0 && ` (${count(wanted.length)})`}
-          </ActionButton>
-          <ActionButton
-            isMain
-            action={() => run({ isWanted: (letter) => isReturnable(letter, topic) })}
-            isDisabled={isBusy || returnable === 0}
+          <button type="button" disabled={isIdle} onClick={() => ask(groupsOf(wanted), isChosen, true)}>
+            Dismiss selected…
+          </button>
+          <button type="button" disabled={isIdle} onClick={() => ask(groupsOf(wanted), isChosen)}>
+            Return selected{wanted.length > 0 && ` (${count(wanted.length)})`}…
+          </button>
+          <button
+            type="button"
+            className="main"
+            disabled={isBusy || returnable.length === 0}
+            onClick={() => ask(returnable, (letter) => isReturnable(letter, topic))}
           >
-            Return all {count(returnable)}
-          </ActionButton>
+            Return all {count(returnable.reduce((sum, { letters }) => sum + letters, 0))}…
+          </button>
         </div>
       </header>
       <Letters topic={topic} letters={oldest} chosen={chosen} toggle={toggle} />
+      {plan !== undefined && <ReturnDialog topic={topic} plan={plan} onClose={() => setPlan(undefined)} />}
     </section>
   );
+}
+
+function groupsOf(letters: readonly Letter[]): ReturnPlan["groups"] {
+  const groups = new Map<string, LetterGroup>();
+  const keys = letters.map((letter) => addToGroups(groups, letter));
+  return [...groups].map(([key, group]) => ({
+    ...group,
+    ids: letters.filter((_, i) => keys[i] === key).map(({ id }) => id),
+  }));
 }
 
 interface LettersProps {

@@ -3,6 +3,7 @@ import { partitionIndex } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useId, useState } from "react";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { planSkip, type SkipPlan, type SkippedEntry, skip } from "../cluster/subscriptions/skip-plan.ts";
+import { useExplainedPartition } from "../cluster/subscriptions/use-explanation.ts";
 import { usePartition } from "../topics/partition-choice.tsx";
 import { Confirm, previewOf } from "../ui/confirm.tsx";
 import { countOf, ENTRY_HELP, entryCount, time } from "../ui/format.ts";
@@ -11,7 +12,9 @@ import type { DialogProps } from "./dialog-props.ts";
 
 /** Lists entries of the backlog of one partition, and drops exactly these. */
 export function SkipDialog({ topic, subscription, type, onClose }: DialogProps): ReactNode {
-  const { partition, choice } = usePartition(topic);
+  // A later explanation must not change the partition while the user reads the preview.
+  const [explained] = useState(useExplainedPartition(topic, subscription));
+  const { partition, choice } = usePartition(topic, explained);
   const [countText, setCountText] = useState("1");
   const [firstText, setFirstText] = useState("");
   const id = useId();

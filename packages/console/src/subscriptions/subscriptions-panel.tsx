@@ -9,6 +9,7 @@ import { count, countOf, duration, ENTRY_HELP, entryCount, rate } from "../ui/fo
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useFeatures } from "../views/page.ts";
+import { LetterLinks } from "./letter-links.tsx";
 import { NewSubscriptionDialog } from "./new-subscription-dialog.tsx";
 import { SubscriptionActions } from "./subscription-actions.tsx";
 
@@ -86,6 +87,7 @@ function SubscriptionCard({ topic, name, subscription, history, partitions }: Su
           />
         )}
       </header>
+      <LetterLinks topic={topic} subscription={name} />
       <Suspense>
         {subscriptionSections.map(({ id, Content }) => (
           <Content key={id} topic={topic} subscription={name} />

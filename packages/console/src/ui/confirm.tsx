@@ -16,6 +16,8 @@ interface ConfirmProps {
   run?: ((cluster: Cluster) => Promise<void>) | undefined;
   /** The arguments of the command that does the same. */
   command?: readonly string[] | undefined;
+  /** Shown below the effect, such as several commands. */
+  footer?: ReactNode;
   /** Called after the action has succeeded. */
   onDone?: () => void;
   onClose: () => void;
@@ -23,7 +25,17 @@ interface ConfirmProps {
 }
 
 /** Says what an action does, and runs it once the user confirms it. */
-export function Confirm({ title, effect, verb, run, command, onDone, onClose, children }: ConfirmProps): ReactNode {
+export function Confirm({
+  title,
+  effect,
+  verb,
+  run,
+  command,
+  footer,
+  onDone,
+  onClose,
+  children,
+}: ConfirmProps): ReactNode {
   const cluster = useCluster();
   const refresh = useRefresh();
   const act = async (): Promise<void> => {
@@ -39,6 +51,7 @@ export function Confirm({ title, effect, verb, run, command, onDone, onClose, ch
         {effect}
       </p>
       {command !== undefined && <Command args={command} />}
+      {footer}
       <div className="row end">
         <button type="button" onClick={onClose}>
           Cancel

@@ -1,16 +1,36 @@
 import type { Cluster } from "../cluster.ts";
-import { partitionNames, type TopicRef } from "../topics/topic-name.ts";
+import { parseTopic, partitionNames, type TopicRef, wholeName } from "../topics/topic-name.ts";
 import { isFromHere, type Letter, sourceOf } from "./letter.ts";
 import { lettersIn, type Stretch, stretchesOf } from "./stretches.ts";
 
 /** The letters of a dead-letter topic that are neither returned nor dismissed. */
 export interface OpenLetters {
   readonly total: number;
-  /** The number of letters for which `isReturnable` holds. */
-  readonly returnable: number;
+  /** The letters for which `isReturnable` holds. */
+  readonly returnable: readonly LetterGroup[];
   /** The oldest letters, as many as a page can keep. */
   readonly oldest: readonly Letter[];
   readonly stretches: readonly Stretch[];
+}
+
+/** The letters of one subscription. */
+export interface LetterGroup {
+  /** The whole topic, also for letters of a partition. */
+  readonly source: TopicRef;
+  /** Undefined if neither the letters nor the name of their topic say it. */
+  readonly subscription: string | undefined;
+  readonly letters: number;
+}
+
+/** Counts a letter in its group, and returns the key of the group. */
+export function addToGroups(groups: Map<string, LetterGroup>, letter: Letter): string {
+  const source = parseTopic(wholeName(letter.source.name)) ?? letter.source;
+  const name = wholeName(letter.topic);
+  const rest = name.startsWith(source.name) ? name.slice(source.name.length) : "";
+  const subscription = letter.properties.REAL_SUBSCRIPTION ?? /^(?:-partition-\d+)?-(.+)-DLQ$/s.exec(rest)?.[1];
+  const key = JSON.stringify([source.name, subscription]);
+  groups.set(key, { source, subscription, letters: (groups.get(key)?.letters ?? 0) + 1 });
+  return key;
 }
 
 /** Number of letters that a page keeps, and their total size in bytes. */
@@ -33,13 +53,14 @@ export async function findOpenLetters(
   const stretches = await stretchesOf(cluster, partitionNames(topic, partitions));
   if (before !== undefined && JSON.stringify(stretches) === JSON.stringify(before.stretches)) return before;
   const oldest: Letter[] = [];
-  let [total, returnable, bytes] = [0, 0, 0];
+  const groups = new Map<string, LetterGroup>();
+  let [total, bytes] = [0, 0];
   for await (const letter of lettersIn(cluster, stretches, sourceOf)) {
     signal.throwIfAborted();
     total++;
-    if (isReturnable(letter, topic)) returnable++;
+    if (isReturnable(letter, topic)) addToGroups(groups, letter);
     if (oldest.length < KEPT_MAX && bytes < KEPT_BYTES_MAX) oldest.push(letter);
     bytes += letter.data.length;
   }
-  return { total, returnable, oldest, stretches };
+  return { total, returnable: [...groups.values()], oldest, stretches };
 }

@@ -15,8 +15,8 @@ export function adminCommand(group: string, action: string, name: string, ...opt
 /** Returns a command line for the cluster at an address. It contains no credentials. */
 export function commandLine([name = "", ...rest]: readonly string[], adminUrl: string): string {
   const address = ["--admin-url", adminUrl];
-  const args = name === "admin" ? [...address, ...rest] : [...rest, ...address];
-  return ["pulsewire", name, ...args].map(quoted).join(" ");
+  const at = name === "admin" ? 0 : rest.includes("--") ? rest.indexOf("--") : rest.length;
+  return ["pulsewire", name, ...rest.slice(0, at), ...address, ...rest.slice(at)].map(quoted).join(" ");
 }
 
 /** Characters that a terminal would act on when they are pasted, or that a reader cannot see. */
