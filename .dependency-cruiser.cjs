@@ -141,8 +141,11 @@ module.exports = {
       name: "console-is-a-client",
       severity: "error",
       from: { path: "^packages/(console|workbench)/src", pathNot: tests },
-      // Files are decoded as the command line decodes them.
-      to: { path: "^(protocol/|packages/(server|runtime|simulator)/)", pathNot: "/kit/decode-text\\.ts$" },
+      // Files are decoded and names are suggested as on the command line.
+      to: {
+        path: "^(protocol/|packages/(server|runtime|simulator)/)",
+        pathNot: "/kit/(decode-text|nearest-name)\\.ts$",
+      },
     },
     { name: "no-unresolvable", severity: "error", from: {}, to: { couldNotResolve: true } },
     {

@@ -1,4 +1,4 @@
-import { nearestName } from "@pulsewire/runtime";
+import { nearestName } from "@pulsewire/runtime/nearest-name";
 import type { SeenMessage } from "../messages/seen-message.ts";
 import { type Field, fieldOf } from "./fields.ts";
 import { compileFilter, type Filter } from "./filter.ts";
