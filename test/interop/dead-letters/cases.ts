@@ -168,7 +168,7 @@ export function testDeadLetters(address: () => Address): void {
 
   test("explains its arguments to a user who names the dead-letter topic", async (scene) => {
     await scene.admin.subscriptions.create(scene.named("jobs-s-DLQ"), "kept");
-    for (const subscription of ["s"]) {
+    for (const subscription of ["s", "kept"]) {
       expect((await scene.runFor(scene.named("jobs-s-DLQ"), subscription))[1]).toContain("Name the original topic");
     }
   });

@@ -1,11 +1,12 @@
 import type { ServerRuntime } from "@pulsewire/runtime";
+import { isLetterTopic } from "@pulsewire/workbench/topics/topic-name";
 import { printable } from "../printable.ts";
 import { topicNamed } from "../target/find-topic.ts";
 import { withCluster } from "../target/open-cluster.ts";
 import { Progress } from "../terminal/progress.ts";
 import { counted, formatCount } from "../terminal/units.ts";
 import { UsageError } from "../usage-error.ts";
-import { findLetters, type LetterPlaces, LetterSearch } from "./letter-search.ts";
+import { findLetters, type LetterPlaces, LetterSearch, USAGE } from "./letter-search.ts";
 import { printLines, ROWS_MAX, tableOf } from "./list-letters.ts";
 import { countLetters, redrive } from "./redrive.ts";
 import { type DeadLetterOptions, Selection } from "./selection.ts";
@@ -26,7 +27,8 @@ export function runDeadLetters(
     const given = options.deadLetterTopic;
     const places = await findLetters(cluster, origin, { given, needsOrigin: options.redrive === true });
     if (places.letterTopics.length === 0) {
-      note(`${origin.topic.name}-${subscription}-DLQ does not exist. Name another topic with --dead-letter-topic.`);
+      const advice = isLetterTopic(origin.topic) ? USAGE : "Name another topic with --dead-letter-topic";
+      note(`${origin.topic.name}-${subscription}-DLQ does not exist. ${advice}.`);
     }
     const search = new LetterSearch(cluster, places);
     const letters = search.letters(selection, options.count);
