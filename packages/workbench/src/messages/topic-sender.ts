@@ -88,6 +88,11 @@ export class TopicSender implements AsyncDisposable {
     return isFull ? this.#until(this.#pending >> 1) : undefined;
   }
 
+  /** The number of messages that wait for the broker's confirmation. */
+  get pending(): number {
+    return this.#pending;
+  }
+
   /** Resolves when each message is confirmed or has failed. */
   async settled(): Promise<void> {
     // A rejection of the flush is one of a message, which `failure` has.

@@ -2,10 +2,10 @@ import type { ServerRuntime } from "@pulsewire/runtime";
 import type { Letter } from "@pulsewire/workbench/letters/letter";
 import { sourceWithin } from "@pulsewire/workbench/letters/letter-topics";
 import { returnLetters } from "@pulsewire/workbench/letters/return-letters";
-import { awaitSignal } from "../await-signal.ts";
 import { printable } from "../printable.ts";
 import type { OpenCluster } from "../target/open-cluster.ts";
 import { confirm } from "../terminal/confirm.ts";
+import { INTERRUPTED, Interruption } from "../terminal/interruption.ts";
 import { Progress } from "../terminal/progress.ts";
 import { counted, formatCount } from "../terminal/units.ts";
 import type { LetterPlaces } from "./letter-search.ts";
@@ -50,8 +50,12 @@ export async function redrive(
   let [taken, done] = [0, 0];
   const summary = (): string => `${dismiss ? "Dismissed" : "Sent back"} ${formatCount(done)} of ${letters}.`;
   const stop = new AbortController();
-  const signals = awaitSignal();
-  void signals.received.then(() => stop.abort());
+  using interruption = new Interruption(clock);
+  interruption.watch({
+    stop: () => stop.abort(),
+    awaited: () => "the broker to confirm the last letters",
+    unfinished: () => `${summary()} No letter is lost${dismiss ? "" : ", but some open ones can already have a copy"}.`,
+  });
   try {
     using _ = new Progress(clock, summary);
     await returnLetters(cluster, {
@@ -66,13 +70,12 @@ export async function redrive(
       },
     });
   } finally {
-    signals.ignore();
     const left = wanted + encrypted - done;
     console.log(json ? JSON.stringify({ [dismiss ? "dismissed" : "returned"]: done, left }) : summary());
   }
   if (stop.signal.aborted && done < wanted) {
     console.error("Interrupted. Run the command again for the other letters.");
-    return 130;
+    return INTERRUPTED;
   }
   if (encrypted === 0) return 0;
   console.error(`${counted(encrypted, "encrypted letter")} cannot be sent back. Use a client that has the keys.`);

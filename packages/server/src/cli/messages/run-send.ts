@@ -4,12 +4,12 @@ import { parseDuration } from "@pulsewire/workbench/filter/times";
 import { LineEncoder } from "@pulsewire/workbench/messages/line-encoder";
 import { type SendFailure, TopicSender } from "@pulsewire/workbench/messages/topic-sender";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
-import { awaitSignal } from "../await-signal.ts";
 import { failure } from "../command.ts";
 import { printable } from "../printable.ts";
 import { topicNamed } from "../target/find-topic.ts";
 import { type OpenCluster, withCluster } from "../target/open-cluster.ts";
 import type { TargetOptions } from "../target/target-options.ts";
+import { INTERRUPTED, Interruption } from "../terminal/interruption.ts";
 import { Progress } from "../terminal/progress.ts";
 import { counted } from "../terminal/units.ts";
 import { UsageError } from "../usage-error.ts";
@@ -30,9 +30,6 @@ export interface SendOptions extends TargetOptions {
   readonly rate?: string;
 }
 
-/** The exit code of a program that Ctrl-C has ended. */
-const INTERRUPTED = 130;
-
 /** Runs `pulsewire send` and returns its exit code. Rejects with a `UsageError`. */
 export async function runSend(
   name: string,
@@ -47,7 +44,8 @@ export async function runSend(
   const pace = options.rate === undefined ? undefined : new Pace(runtime.clock, rateOf(options.rate));
   const isJson = options.json === true;
   const input = await openInput(texts, options, stdin);
-  return withCluster(options, process.env, runtime, async (cluster) => {
+  using interruption = new Interruption(runtime.clock);
+  return await withCluster(options, process.env, runtime, async (cluster) => {
     await using sender = await openSender(cluster, topic);
     const progress = new Progress(runtime.clock, () =>
       // Progress would overwrite what a user types.
@@ -58,28 +56,33 @@ export async function runSend(
       progress.clear();
       console.error(printable(notice));
     };
-    const interruption = awaitSignal();
-    let isInterrupted = false;
+    const sent = (): string =>
+      `${counted(sender.confirmed, "message")} ${sender.confirmed === 1 ? "was" : "were"} sent`;
     let failed: SendFailure | undefined;
     try {
       const encoder = await LineEncoder.open(cluster, sender, notify);
       const sending = new Sending({ input, isJson, encoder, additions, copies, pace, sender, notify });
-      void interruption.received.then(() => {
-        isInterrupted = true;
-        sending.stop();
+      interruption.watch({
+        stop() {
+          progress[Symbol.dispose]();
+          sending.stop();
+        },
+        awaited: () =>
+          sender.pending === 0 ? "the broker" : `the broker to confirm ${counted(sender.pending, "message")}`,
+        unfinished: () =>
+          `${sent()}${sender.pending === 0 ? "" : `, and the broker may still store ${sender.pending} more`}.`,
       });
       failed = await sending.run();
     } finally {
-      interruption.ignore();
       progress[Symbol.dispose]();
     }
     const { confirmed, lastId } = sender;
-    const sent = `${counted(confirmed, "message")} ${confirmed === 1 ? "was" : "were"} sent`;
+    const isInterrupted = interruption.isReceived;
     if (isJson)
       console.log(printable(JSON.stringify({ topic: topic.name, sent: confirmed, lastId: lastId?.toString() })));
     if (failed !== undefined)
-      return failure(`${reasonOf(cluster, failed, input)}. ${sent}${failed === sender.failure ? "" : " before it"}.`);
-    if (isInterrupted) console.error(`Interrupted. ${sent}.`);
+      return failure(`${reasonOf(cluster, failed, input)}. ${sent()}${failed === sender.failure ? "" : " before it"}.`);
+    if (isInterrupted) console.error(`Interrupted. ${sent()}.`);
     else if (!isJson)
       notify(`Sent ${counted(confirmed, "message")} to ${name}${confirmed === 1 ? `, with the id ${lastId}` : ""}.`);
     return isInterrupted ? INTERRUPTED : 0;
