@@ -49,6 +49,7 @@ function parser(): Command {
     .addOption(new Option("-v, --verbose", "print time, id, key and properties in a pipe too").conflicts("json"))
     .option("-s, --subscription <name>", "consume from this subscription, and acknowledge what is printed")
     .addOption(new Option("--subscription-type <type>", "its type (default: Exclusive)").choices(types))
+    .option("--create-subscription", "create it although another subscription has a similar name")
     .addHelpText("after", EXAMPLES);
   return withTargetOptions(command);
 }

@@ -17,6 +17,8 @@ const CHUNK_LENGTH = 60 * 1024;
 export class MessageOutput {
   /** The number of lines so far. */
   lines = 0;
+  /** The number of messages that `lineOf` has skipped. */
+  skipped = 0;
   isEnded = false;
   /** Whether a write has failed, or the reader of the stream has gone. */
   isClosed = false;
@@ -41,8 +43,12 @@ export class MessageOutput {
 
   /** Adds a message. If the result is a promise, await it before the next one. */
   add(message: TailedMessage): Promise<void> | undefined {
-    const line = this.isEnded ? undefined : this.#options.lineOf(message);
-    if (line === undefined) return undefined;
+    if (this.isEnded) return undefined;
+    const line = this.#options.lineOf(message);
+    if (line === undefined) {
+      this.skipped++;
+      return undefined;
+    }
     this.#text += `${line}\n`;
     if (this.onWritten !== undefined) this.#messages.push(message);
     if (++this.lines === this.#options.count) this.end();
@@ -69,6 +75,11 @@ export class MessageOutput {
   /** Ends the output. Resolves when its lines are written or dropped. */
   async finish(): Promise<void> {
     this.end();
+    await this.flush();
+  }
+
+  /** Resolves when the lines so far are written or dropped. */
+  async flush(): Promise<void> {
     await Promise.race([this.#drain(), this.#closed.promise]);
   }
 

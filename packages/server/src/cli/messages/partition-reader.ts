@@ -1,4 +1,11 @@
-import { type Message, MessageId, type PulsarClient, type Reader, type Schema } from "@pulsewire/client";
+import {
+  type ConnectionChange,
+  type Message,
+  MessageId,
+  type PulsarClient,
+  type Reader,
+  type Schema,
+} from "@pulsewire/client";
 import type { Written } from "@pulsewire/workbench/messages/seen-message";
 import { comparePositions } from "@pulsewire/workbench/topics/positions";
 
@@ -8,6 +15,7 @@ export type TailedMessage = Message<Written>;
 export interface Reading {
   readonly client: PulsarClient;
   readonly schema: Schema<never, Written>;
+  readonly connectionListeners: Set<(change: ConnectionChange) => void>;
 }
 
 /** The message with which reading starts, or after which it does. */
@@ -24,7 +32,16 @@ export const READER_NAME = "pulsewire-tail";
 
 /** Reads a partition without consuming: first the messages that were stored when it opened, and then new ones. */
 export class PartitionReader implements AsyncDisposable {
+  readonly topic: string;
+  readonly queueSize: number;
+  /** The last message that the reader has returned. */
+  last: TailedMessage | undefined;
+  /** Whether the reader has lost its connection at some time. The ids that it knows can then be those of other messages. */
+  wasDisconnected = false;
+  /** Called when `wasDisconnected` is set. */
+  onDisconnected: (() => void) | undefined;
   readonly #reader: Reader<Written>;
+  readonly #unlisten: () => void;
   /** The id of the last stored message. Undefined if there is none, or if reading starts after it. */
   readonly end: MessageId | undefined;
   #hasStored: boolean;
@@ -33,21 +50,36 @@ export class PartitionReader implements AsyncDisposable {
 
   /** @param start An id, or a publish time in ms. */
   static async open(
-    { client, schema }: Reading,
+    reading: Reading,
     topic: string,
     start: StartId | number,
     queueSize: number,
   ): Promise<PartitionReader> {
+    const { client, schema } = reading;
     const { id, isIncluded } = typeof start === "number" ? LATEST : start;
     const reader = await client.createReader({
       ...{ topic, schema, startMessageId: id, startMessageIdInclusive: isIncluded, receiverQueueSize: queueSize },
       ...{ subscriptionRolePrefix: READER_NAME, readerName: READER_NAME, cryptoFailureAction: "CONSUME" },
     });
     if (typeof start === "number") await reader.seek(start);
-    return new PartitionReader(reader, start === LATEST ? undefined : (await reader.getLastMessageIds())[0]);
+    const end = start === LATEST ? undefined : (await reader.getLastMessageIds())[0];
+    return new PartitionReader(reading, reader, { topic, queueSize, end });
   }
 
-  private constructor(reader: Reader<Written>, end: MessageId | undefined) {
+  private constructor(
+    { connectionListeners }: Reading,
+    reader: Reader<Written>,
+    { topic, queueSize, end }: Pick<PartitionReader, "topic" | "queueSize" | "end">,
+  ) {
+    const listener = (change: ConnectionChange): void => {
+      if (change.state !== "disconnected" || change.topic !== topic) return;
+      this.wasDisconnected = true;
+      this.onDisconnected?.();
+    };
+    connectionListeners.add(listener);
+    this.#unlisten = () => connectionListeners.delete(listener);
+    this.topic = topic;
+    this.queueSize = queueSize;
     this.#reader = reader;
     this.end = end;
     this.#hasStored = end !== undefined;
@@ -60,10 +92,18 @@ export class PartitionReader implements AsyncDisposable {
     this.#hasStored &&= reader.queuedMessages > 0 || (await reader.hasMessageAvailable());
     if (!this.#hasStored) return undefined;
     const message = await reader.readNext();
-    if (comparePositions(message.messageId, this.end as MessageId) <= 0) return message;
+    if (comparePositions(message.messageId, this.end as MessageId) <= 0) {
+      this.last = message;
+      return message;
+    }
     this.#hasStored = false;
     this.#held = message;
     return undefined;
+  }
+
+  /** Resolves with `end`, or for a reader that has started after it, with the id of the last stored message. */
+  async startingEnd(): Promise<MessageId | undefined> {
+    return this.end ?? (await this.#reader.getLastMessageIds())[0];
   }
 
   /** Resolves with the next message, and waits for it. Rejects when the reader is closed. */
@@ -74,6 +114,7 @@ export class PartitionReader implements AsyncDisposable {
   }
 
   [Symbol.asyncDispose](): Promise<void> {
+    this.#unlisten();
     return this.#reader.close();
   }
 }

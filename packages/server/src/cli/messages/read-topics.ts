@@ -1,4 +1,5 @@
 import { type Clock, deferred, type Timer } from "@pulsewire/runtime";
+import { bookmarkOf, EMPTY, followPartition } from "./follow-partition.ts";
 import type { PartitionStart } from "./last-messages.ts";
 import type { MessageOutput } from "./message-output.ts";
 import {
@@ -51,21 +52,19 @@ export interface Following {
   readonly clock: Clock;
   /** The partitions of each topic that have readers. */
   readonly topics: ReadonlyMap<string, readonly string[]>;
+  /** Called when the command starts to wait for new messages. */
+  onWaiting(): void;
 }
 
 /** Writes new messages as they arrive, also those of added partitions. Resolves when the output has ended. */
 export async function writeNew(
   readers: readonly PartitionReader[],
   output: MessageOutput,
-  { reading, clock, topics }: Following,
+  { reading, clock, topics, onWaiting }: Following,
 ): Promise<void> {
   const failed = deferred<never>();
-  const follow = async (reader: PartitionReader): Promise<void> => {
-    while (!output.isEnded) {
-      const writing = output.add(await reader.next());
-      if (writing !== undefined) await writing;
-    }
-  };
+  const bookmarks = await Promise.all(readers.map((reader) => bookmarkOf(reader, reading)));
+  onWaiting();
   const known = new Set([...topics.values()].flat());
   const check = async (): Promise<void> => {
     for (const [name, partitions] of topics) {
@@ -76,7 +75,7 @@ export async function writeNew(
         known.add(topic);
         const start = topic.startsWith("non-persistent:") ? LATEST : EARLIEST;
         PartitionReader.open(reading, topic, start, queueSizeFor(undefined, known.size))
-          .then(follow)
+          .then((reader) => followPartition(reader, start === LATEST ? undefined : EMPTY, output, reading))
           .catch(failed.reject);
       }
     }
@@ -87,7 +86,8 @@ export async function writeNew(
       check().catch(failed.reject);
     });
   let timer = schedule();
-  for (const reader of readers) follow(reader).catch(failed.reject);
+  for (const [i, reader] of readers.entries())
+    followPartition(reader, bookmarks[i], output, reading).catch(failed.reject);
   try {
     await Promise.race([output.ended, failed.promise]);
   } finally {

@@ -9,23 +9,24 @@ import { protobufFormat } from "@pulsewire/workbench/messages/protobuf-format";
 import { MessageView, type SeenMessage, withWriter } from "@pulsewire/workbench/messages/seen-message";
 import { type CodecLibraries, loadCodecLibraries } from "@pulsewire/workbench/messages/value-codec";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
-import { awaitSignal } from "../await-signal.ts";
 import { printable } from "../printable.ts";
 import { topicNamed } from "../target/find-topic.ts";
 import { type OpenCluster, withCluster } from "../target/open-cluster.ts";
 import type { TargetOptions } from "../target/target-options.ts";
 import { colorsFor } from "../terminal/colors.ts";
+import { INTERRUPTED, Interruption } from "../terminal/interruption.ts";
 import { UsageError } from "../usage-error.ts";
 import { watchPipe } from "./closed-pipe.ts";
 import { reportDisconnections } from "./connection-notices.ts";
 import { subscribe, writeBacklog, writeReceived } from "./consume-topics.ts";
 import { MessageOutput } from "./message-output.ts";
 import { detailedText, valueText } from "./message-text.ts";
+import { checkSubscription } from "./new-subscription.ts";
 import { countOf } from "./option-values.ts";
 import type { Reading, TailedMessage } from "./partition-reader.ts";
 import { openReaders, writeNew, writeStored } from "./read-topics.ts";
 import { partitionStarts, type TailStart, tailStartOf } from "./tail-start.ts";
-import { notFound, partitionsOf } from "./topic-lookup.ts";
+import { existingPartitionsOf } from "./topic-lookup.ts";
 
 export interface TailOptions extends TargetOptions {
   readonly from?: string;
@@ -37,6 +38,7 @@ export interface TailOptions extends TargetOptions {
   readonly verbose?: boolean;
   readonly subscription?: string;
   readonly subscriptionType?: SubscriptionType;
+  readonly createSubscription?: boolean;
 }
 
 type Output = Writable & { readonly isTTY?: boolean; readonly fd?: number };
@@ -54,9 +56,6 @@ interface Tailing {
   /** Acknowledgements that the broker has not confirmed. */
   readonly acknowledging: Set<Promise<void>>;
 }
-
-/** The exit code of a program that Ctrl-C has ended. */
-const INTERRUPTED = 130;
 
 /** Runs `pulsewire tail` and returns its exit code. Rejects with a `UsageError`. */
 export async function runTail(
@@ -80,19 +79,23 @@ export async function runTail(
   };
   const matches = (message: TailedMessage): boolean => filter?.(new MessageView(message)) ?? true;
   const output = new MessageOutput({ stream, lineOf, count });
-  let isInterrupted = false;
+  using interruption = new Interruption(clock);
   const code = await withCluster(options, process.env, runtime, async (cluster) => {
     const schema = withWriter(autoConsumeSchema(avroFormat, protobufFormat(libraries.protobuf)));
-    const reading = { client: await cluster.client(), schema };
+    const reading = { client: await cluster.client(), schema, connectionListeners: cluster.connectionListeners };
     const acknowledging = new Set<Promise<void>>();
     using _pipe = stream.fd === undefined ? undefined : watchPipe(stream.fd, clock, () => output.close());
     using _connection = reportDisconnections(reading.client, clock);
-    const interruption = awaitSignal();
-    void interruption.received.then(() => {
-      isInterrupted = true;
-      // A reader that takes nothing must not keep the command alive.
-      if (stream.writableLength > 0) output.close();
-      output.end();
+    interruption.watch({
+      stop() {
+        // A reader that takes nothing must not keep the command alive.
+        if (stream.writableLength > 0) output.close();
+        output.end();
+      },
+      awaited: () =>
+        acknowledging.size === 0 ? "the broker to close the connection" : "the broker to confirm the acknowledgements",
+      unfinished: () =>
+        acknowledging.size === 0 ? "" : "The subscription can deliver the last printed messages again.",
     });
     try {
       // Closing the client ends the work that remains when the output has ended.
@@ -102,44 +105,45 @@ export async function runTail(
       ]);
     } finally {
       await output.finish();
-      await Promise.all(acknowledging).finally(interruption.ignore);
+      await Promise.all(acknowledging);
     }
     const hasEnd = options.untilEnd === true || options.count !== undefined;
-    return isInterrupted && hasEnd ? INTERRUPTED : 0;
+    return interruption.isReceived && hasEnd ? INTERRUPTED : 0;
   });
-  if (isInterrupted && stream === process.stdout && stream.writableLength > 0) process.exit(INTERRUPTED);
+  if (interruption.isReceived && stream === process.stdout && stream.writableLength > 0) process.exit(INTERRUPTED);
   return code;
 }
 
 async function tail(tailing: Tailing): Promise<void> {
   const { cluster, reading, clock, start, options, output, matches } = tailing;
   const topics = new Map<string, string[]>();
-  for (const topic of tailing.topics) {
-    const partitions = await partitionsOf(cluster, topic);
-    if (partitions === undefined) throw await notFound(cluster, topic);
-    topics.set(topic.name, partitions);
-  }
+  for (const topic of tailing.topics) topics.set(topic.name, await existingPartitionsOf(cluster, topic));
   if (options.subscription !== undefined) return consume(tailing, options.subscription);
   const partitions = [...new Set([...topics.values()].flat())];
   const readers = await openReaders(reading, await partitionStarts(reading, partitions, start, matches));
   await writeStored(readers, output);
   if (options.untilEnd === true || output.isEnded) return;
-  if (output.lines === 0) console.error(WAITING);
-  await writeNew(readers, output, { reading, clock, topics });
+  const onWaiting = (): void => {
+    if (output.lines === 0) console.error(WAITING);
+  };
+  await writeNew(readers, output, { reading, clock, topics, onWaiting });
 }
 
 const WAITING = "Waiting for new messages. Press Ctrl-C to stop.";
 
 async function consume(
-  { reading, topics, start, options, output, acknowledging }: Tailing,
+  { cluster, reading, topics, start, options, output, acknowledging }: Tailing,
   subscription: string,
 ): Promise<void> {
+  const { subscriptionType: type = "Exclusive", createSubscription = false } = options;
+  const notices = await checkSubscription(cluster, topics, subscription, createSubscription);
   const consumer = await subscribe(reading, {
     topics: topics.map(({ name }) => name),
     subscription,
-    type: options.subscriptionType ?? "Exclusive",
+    type,
     initialPosition: start.kind === "earliest" ? "Earliest" : "Latest",
   });
+  for (const notice of notices) console.error(notice);
   output.onWritten = (messages) => {
     const confirmed = consumer.acknowledge(messages);
     acknowledging.add(confirmed);
@@ -149,10 +153,15 @@ async function consume(
       () => output.end(),
     );
   };
-  if (options.untilEnd === true) return writeBacklog(consumer, output);
+  const settle = async (): Promise<void> => {
+    await output.flush();
+    await Promise.all(acknowledging);
+  };
+  const consuming = { cluster, consumer, type, output, settle };
+  if (options.untilEnd === true) return writeBacklog(consuming);
   if (!topics.every(({ isPersistent }) => isPersistent) || !(await consumer.hasMessageAvailable()))
     console.error(WAITING);
-  await writeReceived(consumer, output);
+  await writeReceived(consuming);
 }
 
 function checkOptions(topics: readonly TopicRef[], { kind }: TailStart, options: TailOptions): void {
@@ -164,6 +173,7 @@ function checkOptions(topics: readonly TopicRef[], { kind }: TailStart, options:
     throw new UsageError("An id belongs to one topic. Name only that one, or start at a time");
   if (options.subscription === undefined) {
     if (options.subscriptionType !== undefined) throw new UsageError("--subscription-type needs --subscription");
+    if (options.createSubscription === true) throw new UsageError("--create-subscription needs --subscription");
   } else if (kind === "id" || kind === "time") {
     throw new UsageError(
       "A subscription has its own position. Move it with `pulsewire admin topics reset-cursor`, or remove --from",

@@ -1,6 +1,6 @@
 import { PulsarError } from "@pulsewire/client";
-import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
-import { MissingError, missingTopic } from "../target/find-topic.ts";
+import { isSystemTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { findTopic, MissingError, missingTopic } from "../target/find-topic.ts";
 import type { OpenCluster } from "../target/open-cluster.ts";
 
 /**
@@ -14,6 +14,19 @@ export async function partitionsOf(cluster: OpenCluster, { name }: TopicRef): Pr
     if (isNotFound(error)) return undefined;
     throw error;
   }
+}
+
+/** Resolves with the names of a topic's partitions. Rejects with a `MissingError` if it does not exist. */
+export async function existingPartitionsOf(cluster: OpenCluster, topic: TopicRef): Promise<string[]> {
+  // For older brokers, the client looks for a topic in a list of its namespace, which lacks these.
+  if (cluster.hasAdmin && (!topic.isPersistent || isSystemTopic(topic))) {
+    await findTopic(cluster, topic.name).catch((error: unknown) => {
+      if (!(error instanceof PulsarError)) throw error;
+    });
+  }
+  const partitions = await partitionsOf(cluster, topic);
+  if (partitions === undefined) throw await notFound(cluster, topic);
+  return partitions;
 }
 
 export function isNotFound(error: unknown): boolean {

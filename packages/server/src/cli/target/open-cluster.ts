@@ -1,4 +1,4 @@
-import { PulsarClient, PulsarError } from "@pulsewire/client";
+import { type ConnectionChange, PulsarClient, PulsarError } from "@pulsewire/client";
 import { AdminError, type AdminOptions, PulsarAdmin } from "@pulsewire/client/admin";
 import { type Network, NetworkError, type ServerRuntime } from "@pulsewire/runtime";
 import type { Cluster } from "@pulsewire/workbench/cluster";
@@ -21,6 +21,8 @@ export interface OpenCluster extends Cluster, AsyncDisposable {
    * a `UsageError` that asks for `--admin-url`.
    */
   readonly hasAdmin: boolean;
+  /** Called when a producer, a consumer or a reader of the client connects or loses its connection. */
+  readonly connectionListeners: Set<(change: ConnectionChange) => void>;
   /** Returns one printable line with the cause of an expected error and the remedy. Returns `undefined` for a bug. */
   explain(error: unknown): string | undefined;
 }
@@ -60,14 +62,20 @@ export async function openCluster(
     // This rejects the calls that wait for the cluster.
     client?.close().catch(console.error);
   };
+  const connectionListeners: OpenCluster["connectionListeners"] = new Set();
   const connect = (): PulsarClient => {
+    const watching = watchFirstConnection(target, runtime, giveUp);
     const tls = target.tlsFor(target.url.value);
     const used = authentication ?? certificateAuthentication(tls);
     return new PulsarClient({
       serviceUrl: target.url.value,
       operationTimeoutMs: REQUEST_MS,
       authenticateRedirects: true,
-      ...watchFirstConnection(target, runtime, giveUp),
+      ...watching,
+      onConnectionChange(change) {
+        watching.onConnectionChange?.(change);
+        for (const listener of connectionListeners) listener(change);
+      },
       ...(used === undefined ? {} : { authentication: used }),
       ...(tls === undefined ? {} : { tls }),
     });
@@ -77,6 +85,7 @@ export async function openCluster(
   return {
     target,
     hasAdmin,
+    connectionListeners,
     admin: new PulsarAdmin(
       hasAdmin
         ? { ...adminOptionsOf(target, runtime, authentication), timeoutMs: REQUEST_MS }
