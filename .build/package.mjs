@@ -11,12 +11,14 @@ import { build, transform } from "esbuild";
 import { declarations } from "./declarations.mjs";
 import { notices } from "./notices.mjs";
 import {
+  deferredModules,
   fewChunks,
   lazyFzstd,
   lineMap,
   pageStubs,
   smallProtobufjs,
   withClassNames,
+  withDeferredModules,
   withLazyModules,
   withOutsideModules,
   withoutInnerNames,
@@ -138,7 +140,10 @@ async function writeCommonJs({ name, text, map }) {
     .replaceAll('require("vitest")', '(globalThis.__vitest_index__ ?? require("vitest"))');
   const entry = node[nameOf(name)] === undefined || name === "index.js" ? "" : `/${nameOf(name)}`;
   const peers = Object.keys(manifest.peerDependenciesMeta ?? {});
-  const complete = withOutsideModules(withLazyModules(code), { entry: `${manifest.name}${entry}`, peers });
+  const complete = withOutsideModules(withLazyModules(withDeferredModules(code)), {
+    entry: `${manifest.name}${entry}`,
+    peers,
+  });
   writeModule(
     join(dist, name.replace(/\.js$/, ".cjs")),
     complete,
@@ -216,7 +221,9 @@ rmSync(dist, { recursive: true, force: true });
 mkdirSync(join(dist, "module"), { recursive: true });
 cpSync(join(import.meta.dirname, "outside.cjs"), join(dist, "outside.cjs"));
 
-const built = await bundle({ ...node, ...programs }, { outdir: "dist", plugins: [lazyFzstd] });
+const nodePlugins = [lazyFzstd, deferredModules(folder, settings.deferred ?? [])];
+if (settings.fewNodeChunks) nodePlugins.push(fewChunks(folder, node.index, settings.fewNodeChunks.except));
+const built = await bundle({ ...node, ...programs }, { outdir: "dist", plugins: nodePlugins });
 const inputs = new Set(built.inputs);
 await Promise.all(built.files.map(writeCommonJs));
 for (const file of built.files) {

@@ -1,7 +1,7 @@
 // Changes that the build makes to the code.
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { join, relative } from "node:path";
+import { join, relative, resolve } from "node:path";
 import { decode, encode } from "@jridgewell/sourcemap-codec";
 
 /** Replaces modules that browsers do not support by ones that throw an error. */
@@ -34,8 +34,8 @@ exports.writeDoubleLE = (value, bytes, at) => view(bytes).setFloat64(at, value, 
 export const smallProtobufjs = {
   name: "small-protobufjs",
   setup(setup) {
-    const { resolve } = createRequire(import.meta.url);
-    setup.onResolve({ filter: /^protobufjs\/minimal\.js$/ }, ({ path }) => ({ path: resolve(path) }));
+    const require = createRequire(import.meta.url);
+    setup.onResolve({ filter: /^protobufjs\/minimal\.js$/ }, ({ path }) => ({ path: require.resolve(path) }));
     setup.onResolve({ filter: /^(?:long|\.\/(?:rpc|aspromise|eventemitter))$/ }, ({ importer }) =>
       importer.includes("protobufjs") ? { path: "unused", namespace: "nothing" } : undefined,
     );
@@ -52,16 +52,18 @@ export const smallProtobufjs = {
 };
 
 /**
- * Keeps the code that a page loads at once in few chunks. Bundlers create a chunk for each combination of modules that
- * share code, and many small chunks compress badly. So each module below `folder` that is loaded on demand also imports
- * `entry`, which the page has already loaded.
+ * Keeps the code that loads at once in few chunks. Bundlers create a chunk for each combination of modules that share
+ * code, and many small chunks compress badly and load slowly. So each module that code below `folder` loads on demand
+ * also imports `entry`, which is already loaded.
+ * @param except Starts of the paths, relative to `folder`, of code that also runs without `entry`.
  */
-export function fewChunks(folder, entry) {
+export function fewChunks(folder, entry, except = []) {
+  const hasEntry = (file) => file.startsWith(folder) && !except.some((start) => file.startsWith(join(folder, start)));
   return {
     name: "few-chunks",
     setup(setup) {
       setup.onResolve({ filter: /^\./ }, ({ kind, path, importer, resolveDir }) =>
-        kind === "dynamic-import" && importer.startsWith(folder)
+        kind === "dynamic-import" && hasEntry(resolve(folder, importer))
           ? { path: relative(folder, join(resolveDir, path)), namespace: "on-demand" }
           : undefined,
       );
@@ -71,6 +73,48 @@ export function fewChunks(folder, entry) {
       }));
     },
   };
+}
+
+/** Marks an `import()` that `withDeferredModules` turns into a `require`. */
+const DEFERRED = "__deferred";
+
+/**
+ * Moves modules that export only functions to chunks of their own, which load with the first call. The call stays
+ * synchronous, whereas an `import()` in the source would let the time of a simulation pass.
+ * @param files Paths of the modules, relative to `folder`.
+ */
+export function deferredModules(folder, files) {
+  const paths = files.map((file) => join(folder, file));
+  return {
+    name: "deferred-modules",
+    setup(setup) {
+      setup.onResolve({ filter: /^\./, namespace: "file" }, ({ kind, path, resolveDir }) =>
+        kind === "import-statement" && paths.includes(join(resolveDir, path))
+          ? { path: relative(folder, join(resolveDir, path)), namespace: "deferred", sideEffects: false }
+          : undefined,
+      );
+      setup.onLoad({ filter: /.*/, namespace: "deferred" }, ({ path }) => {
+        const text = readFileSync(join(folder, path), "utf8");
+        if (/^export (?!function |interface |type )/m.test(text)) throw new Error(`${path} must export only functions`);
+        const module = `${DEFERRED}(import(${JSON.stringify(`./${path}`)}))`;
+        const functions = [...text.matchAll(/^export function (\w+)/gm)].map(
+          ([, name]) => `export const ${name} = (...args) => ${module}.${name}(...args);`,
+        );
+        return { contents: functions.join("\n"), resolveDir: folder };
+      });
+    },
+  };
+}
+
+/** Completes `deferredModules` in a CommonJS module. */
+export function withDeferredModules(text) {
+  const loading = new RegExp(
+    `${DEFERRED}\\(Promise\\.resolve\\(\\)\\.then\\(\\(\\) => __toESM\\((require\\("[^"]+"\\))\\)\\)\\)`,
+    "g",
+  );
+  const result = text.replaceAll(loading, "$1");
+  if (result.includes(DEFERRED)) throw new Error("esbuild no longer converts import() in the expected way");
+  return result;
 }
 
 /** Runs the code of fzstd for the first ZSTD message. It calculates tables, which takes a tenth of the import's time. */
@@ -167,11 +211,12 @@ export function withOutsideModules(text, { entry, peers }) {
 
 /**
  * Loads some of Node's modules on first use. They take a quarter of the time to import the client, and many programs
- * never use TLS or encryption. The same goes for the libraries that serve HTTP, which most commands do not need.
+ * never use TLS or encryption. The same goes for the libraries that serve HTTP and match patterns, which a server needs
+ * only for some requests.
  */
 export function withLazyModules(text) {
   const definition =
-    /^var (import_(?:node_\w+|ws\d*)) = ((?:__toESM\()?require\("(?:node:(?:crypto|fs\/promises|https?|tls|zlib)|@hono\/node-server|ws)"\).*);$/gm;
+    /^var (import_\w+) = ((?:__toESM\()?require\("(?:node:(?:crypto|fs\/promises|https?|os|tls|v8|zlib)|@hono\/node-server|hono[\w/-]*|re2js|ws)"\).*);$/gm;
   const loads = new Map([...text.matchAll(definition)].map(([, name, load]) => [name, load]));
   if (loads.size === 0) return text;
   const uses = new RegExp(`(?<![\\w$])(?:${[...loads.keys()].join("|")})(?![\\w$])`, "g");

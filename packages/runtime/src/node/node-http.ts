@@ -47,9 +47,13 @@ function reject(socket: Socket, status: number, reason: string = ""): void {
   );
 }
 
-/** Opens an HTTP or HTTPS listener. */
-export async function listenHttp(options: ListenOptions, handlers: HttpHandlers): Promise<Listener> {
-  const answer = getRequestListener(
+function fail(response: ServerResponse, reason: string): void {
+  response.writeHead(500, { "content-type": "text/plain" }).end(reason);
+}
+
+/** Returns the function that passes a request of Node.js to a handler, and sends its response. */
+function answering(options: ListenOptions, handlers: HttpHandlers): ReturnType<typeof getRequestListener> {
+  return getRequestListener(
     async (request, { incoming, outgoing }) => {
       const socket = incoming.socket as Socket;
       const response = await handlers.fetch(withNativeStream(request), addressOf(socket), peerCertificateOf(socket));
@@ -59,11 +63,23 @@ export async function listenHttp(options: ListenOptions, handlers: HttpHandlers)
     },
     { overrideGlobalObjects: false },
   );
+}
+
+/** Opens an HTTP or HTTPS listener. */
+export async function listenHttp(options: ListenOptions, handlers: HttpHandlers): Promise<Listener> {
+  // Create it for the first request, because the adapter loads Node's modules for fetch, HTTP/2 and TLS.
+  let answer: ReturnType<typeof answering> | undefined;
   const turns = new RequestTurns();
   const onRequest = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     await turns.next(request.socket, response);
+    try {
+      answer ??= answering(options, handlers);
+    } catch (error) {
+      // Loading fails if the process has too many open files, for example.
+      return fail(response, String(error));
+    }
     const broken = await brokenResponses();
-    if (broken !== undefined) response.writeHead(500, { "content-type": "text/plain" }).end(broken);
+    if (broken !== undefined) fail(response, broken);
     else if (!response.destroyed) await answer(request, response);
   };
   // Create one WebSocket server per size limit, because the package `ws` supports only one limit per server.

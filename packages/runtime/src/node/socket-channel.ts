@@ -1,8 +1,7 @@
 import type { Socket } from "node:net";
-import { TLSSocket } from "node:tls";
 import { microtask } from "../kit/microtask.ts";
 import { type Channel, type ChannelSink, type Transport, textUnsupported } from "../network.ts";
-import { peerCertificateOf } from "./peer-certificate.ts";
+import { isTlsSocket, peerCertificateOf } from "./peer-certificate.ts";
 import { system } from "./system-timers.ts";
 
 /** Number of queued bytes above which `write` returns false. */
@@ -39,7 +38,7 @@ export class SocketChannel implements Channel {
 
   constructor(socket: Socket) {
     this.#socket = socket;
-    this.transport = socket instanceof TLSSocket ? "tls" : "tcp";
+    this.transport = isTlsSocket(socket) ? "tls" : "tcp";
     this.remoteAddress = `${socket.remoteAddress ?? "unknown"}:${socket.remotePort ?? 0}`;
     this.localAddress = `${socket.localAddress ?? "unknown"}:${socket.localPort ?? 0}`;
     this.peerCertificate = peerCertificateOf(socket);

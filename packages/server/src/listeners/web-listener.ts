@@ -33,8 +33,13 @@ export interface WebListenerOptions {
 /** Listens for HTTP requests and for WebSocket clients. Rejects with a `NetworkError`. */
 export function listenWeb(options: WebListenerOptions): Promise<Listener> {
   const { network, host, port, tls, access, messageBytesMax, onWebSocket } = options;
+  // Create it for the first request, because many clusters never receive one.
+  let answer: HttpHandlers["fetch"] | undefined;
   return network.listenHttp(tls === undefined ? { host, port } : { host, port, tls }, {
-    fetch: guarded(options),
+    fetch: (request, ...peer) => {
+      answer ??= guarded(options);
+      return answer(request, ...peer);
+    },
     upgrade: (url, headers, ...peer) => {
       const refusal = access.refusal(url, headers);
       if (refusal !== undefined) return { refusal };

@@ -7,7 +7,8 @@ import { POLICY_EVENT_SCHEMA } from "./event-schema.ts";
 /** Prefix of the key of an event about policies for all clusters. */
 const GLOBAL_PREFIX = "__G__";
 
-const EVENT: AvroType = parseAvro(JSON.stringify(POLICY_EVENT_SCHEMA));
+/** Parsed for the first event, because most clusters write none. */
+let eventType: AvroType | undefined;
 
 /** A message in the topic `__change_events`, with the same key for each change of the same policies. */
 export interface PolicyEvent {
@@ -57,7 +58,8 @@ function encode(topic: TopicName, policies: TopicPolicies, replicateTo: readonly
       },
     },
   };
-  return encodeAvro(EVENT, asJavaObject(EVENT, event));
+  eventType ??= parseAvro(JSON.stringify(POLICY_EVENT_SCHEMA));
+  return encodeAvro(eventType, asJavaObject(eventType, event));
 }
 
 /** Returns the parts of a value that Pulsar's class has. A missing part is null, 0 or false, as in a new Java object. */
