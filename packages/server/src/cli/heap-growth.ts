@@ -7,6 +7,8 @@ const SMALL_HEAP_PERCENT = 300;
 const AUTOMATIC = 0;
 const SMALL_HEAP_BYTES = 48 * 1024 * 1024;
 const CHECK_MS = 1000;
+/** Time after which `tuneHeapGrowth` first changes the flag. */
+export const FIRST_TUNING_MS: number = CHECK_MS;
 
 /**
  * Makes full garbage collections less frequent while the heap is small. V8 counts buffers as growth of the heap, so it
