@@ -1,12 +1,13 @@
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { PulsarClient } from "@pulsewire/client";
 import { root } from "../../bundle.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
-import { type ImportTime, importTime } from "../import-time.ts";
+import { importTime } from "../import-time.ts";
 import { output, serve } from "../program.ts";
 import { type BenchServer, realMissing, startOurs, startReal } from "../servers.ts";
 
@@ -14,12 +15,24 @@ const WARM_MS = 50;
 const CLONE_MS = 5;
 const CLI_MS = 400;
 const RATIO = 20;
+/** The target for a start that finds the compile cache. */
+const CACHED_RATIO = 50;
 const STANDALONE_RATIO = 15;
 const IMPORT_MS = 60;
 const IMPORT_RATIO = 0.9;
 const CLONE_RATIO = 2;
 /** Number of starts before a process counts as warm. */
 const COLD_ROUNDS = 5;
+/** Time after which a server has stored its compile cache. */
+const CACHING_MS = 1500;
+/** Node 20 parses all of its root certificates before it runs any program if this variable is set. Java ignores it. */
+const DEFAULT_NODE = ["-u", "NODE_EXTRA_CA_CERTS"] as const;
+
+const shippedFile = (name: string, file: string): string => join(root, "packages", name, "dist", file);
+
+function buildPackage(name: string): void {
+  execFileSync(process.execPath, [join(root, ".build", "package.mjs")], { cwd: join(root, "packages", name) });
+}
 
 /** Measures the time until a warm client's first message is acknowledged. */
 async function firstMessageMs({ serviceUrl }: BenchServer): Promise<number> {
@@ -50,14 +63,42 @@ async function timed(start: () => Promise<BenchServer>, times: number): Promise<
   return { readyMs: median(starts.map((s) => s.readyMs)), firstMs: median(starts.map((s) => s.firstMs)) };
 }
 
-/** Builds the client as it ships and returns the CPU time to import it. */
-function clientImport(rounds: number): ImportTime {
-  const folder = join(root, "packages", "client");
-  execFileSync(process.execPath, [join(root, ".build", "package.mjs")], { cwd: folder });
-  return importTime(pathToFileURL(join(folder, "dist", "index.js")).href, rounds, root);
+/** Starts the command line as it ships, with its compile cache in a folder. */
+async function startShipped(caches: string): Promise<BenchServer> {
+  const command = [process.execPath, shippedFile("server", "cli.cjs"), "--port", "0", "--http-port", "0", "--json"];
+  const service = await serve("env", [...DEFAULT_NODE, `XDG_CACHE_HOME=${caches}`, ...command], root);
+  return { ...service, ...(JSON.parse(service.firstLine) as Pick<BenchServer, "serviceUrl" | "adminUrl">) };
 }
 
-/** Writes the files of the image, and returns the time until its server is ready, each time with an empty data folder. */
+/** Measures the first start after an installation, and later starts, which find the compile cache. */
+async function shippedStarts(rounds: number): Promise<{ first: Start; later: Start }> {
+  const caches = mkdtempSync(join(root, ".cache", "bench-caches-"));
+  try {
+    const first = await timed(() => startShipped(mkdtempSync(join(caches, "empty-"))), rounds);
+    const caching = await startShipped(caches);
+    await Promise.all([firstMessageMs(caching), setTimeout(CACHING_MS)]).finally(caching.stop);
+    return { first, later: await timed(() => startShipped(caches), rounds) };
+  } finally {
+    rmSync(caches, { recursive: true });
+  }
+}
+
+/** Returns the time that a new process needs to import the shipped packages, start a cluster and send a message. */
+function coldClusterMs(rounds: number): number {
+  const urlOf = (name: string): string => JSON.stringify(pathToFileURL(shippedFile(name, "index.js")).href);
+  const program = `const startMs = performance.now();
+    const { startCluster } = await import(${urlOf("server")});
+    const { PulsarClient } = await import(${urlOf("client")});
+    const client = new PulsarClient({ serviceUrl: (await startCluster()).serviceUrl });
+    await (await client.createProducer({ topic: "first" })).send("hello");
+    console.log(String(performance.now() - startMs));
+    process.exit();`;
+  const once = (): string =>
+    execFileSync(process.execPath, ["--input-type=module", "-e", program], { encoding: "utf8" });
+  return median(Array.from({ length: rounds }, () => Number(once())));
+}
+
+/** Writes the files of the image, and returns the time until its server is ready, each time without data or caches. */
 async function standaloneMs(rounds: number): Promise<number> {
   const tree = mkdtempSync(join(root, ".cache", "bench-image-"));
   try {
@@ -65,7 +106,8 @@ async function standaloneMs(rounds: number): Promise<number> {
     const times: number[] = [];
     for (let i = 0; i < rounds; i++) {
       const flags = ["-nfw", "--host=127.0.0.1", "--port=0", "--http-port=0", `--bookkeeper-dir=data/${i}`];
-      const { readyMs, stop } = await serve(join(tree, "bin", "pulsar"), ["standalone", ...flags], tree);
+      const env = [...DEFAULT_NODE, `XDG_CACHE_HOME=${mkdtempSync(join(tree, "caches-"))}`];
+      const { readyMs, stop } = await serve("env", [...env, join(tree, "bin", "pulsar"), "standalone", ...flags], tree);
       times.push(readyMs);
       await stop();
     }
@@ -77,7 +119,10 @@ async function standaloneMs(rounds: number): Promise<number> {
 
 async function run({ quick, bundles, progress }: Context): Promise<Findings> {
   const figures: Figure[] = [];
-  const notes: string[] = [`The bundled command line has ${Math.round(bundles.cliBytes / 1000)} kB.`];
+  const notes: string[] = [
+    `The bundled command line has ${Math.round(bundles.cliBytes / 1000)} kB.`,
+    "The shipped command line runs without NODE_EXTRA_CA_CERTS. Only its later starts find the compile cache.",
+  ];
   const add = (what: string, who: string, value: number, target?: number): void => {
     figures.push({ what, who, value, unit: "ms", more: false, ...(target === undefined ? {} : { target }) });
   };
@@ -85,12 +130,14 @@ async function run({ quick, bundles, progress }: Context): Promise<Findings> {
     figures.push({ what, who: OURS, value, unit: "×", more: false, target });
   };
   progress("import");
-  const { importMs, startMs } = clientImport(quick ? 5 : 20);
+  for (const name of ["client", "server"]) buildPackage(name);
+  const { importMs, startMs } = importTime(pathToFileURL(shippedFile("client", "index.js")).href, quick ? 5 : 20, root);
   add("import of the client, CPU time", OURS, importMs, IMPORT_MS);
   addRatio("import of the client over the start of Node", importMs / startMs, IMPORT_RATIO);
   progress("startCluster()");
   const { lines } = await output([process.execPath, bundles.startCluster, String(COLD_ROUNDS + (quick ? 5 : 25))]);
   const times = JSON.parse(lines[0] ?? "[]") as number[];
+  add("import and startCluster() to first acknowledged message", OURS, coldClusterMs(quick ? 3 : 9));
   add("startCluster() to first acknowledged message, cold", OURS, times[0] ?? Number.NaN);
   add("startCluster() to first acknowledged message, warm", OURS, median(times.slice(COLD_ROUNDS)), WARM_MS);
   const clones = await output([process.execPath, bundles.cloneCluster, String(COLD_ROUNDS + (quick ? 5 : 25))]);
@@ -99,9 +146,10 @@ async function run({ quick, bundles, progress }: Context): Promise<Findings> {
   add("startCluster({ from }) with 10,000 messages, warm", OURS, cloneMs, CLONE_MS);
   addRatio("startCluster({ from }) over an empty cluster", cloneMs / emptyMs, CLONE_RATIO);
   progress("command line");
-  const shipped = await timed(() => startOurs(bundles.cli), quick ? 3 : 9);
+  const { first, later } = await shippedStarts(quick ? 5 : 9);
   const sources = await timed(() => startOurs(undefined), quick ? 2 : 5);
-  add("exec to ready", OURS, shipped.readyMs, CLI_MS);
+  add("exec to ready", OURS, later.readyMs, CLI_MS);
+  add("exec to ready", `${OURS} first start`, first.readyMs, CLI_MS);
   add("exec to ready", `${OURS} sources`, sources.readyMs);
   progress("bin/pulsar standalone");
   const standalone = await standaloneMs(quick ? 3 : 9);
@@ -113,14 +161,17 @@ async function run({ quick, bundles, progress }: Context): Promise<Findings> {
     real = await timed(startReal, quick ? 1 : 2);
     add("exec to ready", "Apache Pulsar", real.readyMs);
   } else notes.push(`Apache Pulsar skipped: ${missing}`);
-  add("exec to first acknowledged message", OURS, shipped.firstMs);
+  add("exec to first acknowledged message", OURS, later.firstMs);
+  add("exec to first acknowledged message", `${OURS} first start`, first.firstMs);
   add("exec to first acknowledged message", `${OURS} sources`, sources.firstMs);
   if (real !== undefined) {
     add("exec to first acknowledged message", "Apache Pulsar", real.firstMs);
-    const value = real.firstMs / shipped.firstMs;
-    figures.push({ what: "real broker over ours", who: OURS, value, unit: "×", target: RATIO });
-    const what = "real broker over bin/pulsar standalone, until ready";
-    figures.push({ what, who: OURS, value: real.readyMs / standalone, unit: "×", target: STANDALONE_RATIO });
+    const addLead = (what: string, value: number, target: number): void => {
+      figures.push({ what, who: OURS, value, unit: "×", target });
+    };
+    addLead("real broker over ours", real.firstMs / later.firstMs, CACHED_RATIO);
+    addLead("real broker over our first start", real.firstMs / first.firstMs, RATIO);
+    addLead("real broker over bin/pulsar standalone, until ready", real.readyMs / standalone, STANDALONE_RATIO);
   }
   return { figures, notes };
 }
