@@ -24,12 +24,14 @@ export interface BucketStoreOptions {
 export class BucketStore implements ObjectStore {
   readonly #bucket: Bucket;
   readonly #options: BucketStoreOptions;
+  readonly #partsAtOnce: number;
   readonly #running = new Set<AbortController>();
   #isClosed = false;
 
   constructor(bucket: Bucket, options: BucketStoreOptions) {
     this.#bucket = bucket;
     this.#options = options;
+    this.#partsAtOnce = bucket.partsAtOnce ?? 1;
   }
 
   async put(
@@ -39,11 +41,11 @@ export class BucketStore implements ObjectStore {
     signal?: AbortSignal,
   ): Promise<void> {
     const bucket = this.#bucket;
-    const parts = partsOf(content);
+    const parts = partsOf(content, this.#partsAtOnce + 1);
     try {
       const first = (await parts.next()).value as Part;
       if (first.bytes.length < PART_BYTES) {
-        const put = sending(first, (attempt) => bucket.put(name, first.bytes, metadata, attempt));
+        const put = sending(first.bytes.length, (attempt) => bucket.put(name, first.bytes, metadata, attempt));
         return await this.#request(name, "bucket", put, signal);
       }
       const start = (attempt: Attempt): Promise<Upload> => bucket.startUpload(name, metadata, attempt);
@@ -105,7 +107,7 @@ export class BucketStore implements ObjectStore {
     this.#bucket.close?.();
   }
 
-  /** Uploads the parts one after another. Reads the next one in the meantime. */
+  /** Uploads as many parts at once as the bucket allows. Reads the next one in the meantime. */
   async #putParts(
     name: string,
     upload: Upload,
@@ -116,23 +118,25 @@ export class BucketStore implements ObjectStore {
     let sizeBytes = 0;
     const add = (part: Part): Promise<void> => {
       sizeBytes += part.bytes.length;
-      const send = sending(part, (attempt) => upload.add(part, attempt));
+      // The parts share the bandwidth.
+      const send = sending(part.bytes.length * this.#partsAtOnce, (attempt) => upload.add(part, attempt));
       const adding = this.#request(name, "upload", send, signal);
       // The loop can notice a failure only after it has read the next part.
       adding.catch(() => undefined);
       return adding;
     };
-    let adding = add(first);
+    const underWay = [add(first)];
     try {
       for await (const part of others) {
-        await adding;
-        adding = add(part);
+        // Wait for the oldest part, because the next one is read into its buffer.
+        if (underWay.length === this.#partsAtOnce) await underWay.shift();
+        underWay.push(add(part));
       }
-      await adding;
+      await Promise.all(underWay);
       await this.#request(name, "upload", (attempt) => upload.complete(sizeBytes, attempt), signal);
     } catch (error) {
-      // Wait for the last part, which could otherwise arrive after the object was deleted.
-      await adding.catch(() => undefined);
+      // Wait for the last parts, which could otherwise arrive after the object was deleted.
+      await Promise.allSettled(underWay);
       // Ignore a second failure. The storage discards abandoned parts later.
       if (!signal?.aborted) await this.#attempt(async (attempt) => upload.cancel?.(attempt)).catch(() => undefined);
       throw error;
@@ -210,23 +214,23 @@ export class BucketStore implements ObjectStore {
 
 type Send<T> = (attempt: Attempt) => Promise<T>;
 
-/** Gives a request the time to send a part. */
-function sending({ bytes }: Part, send: Send<void>): Send<void> {
+/** Gives a request the time to send a number of bytes. */
+function sending(bytes: number, send: Send<void>): Send<void> {
   return (attempt) => {
-    attempt.expect(bytes.length);
+    attempt.expect(bytes);
     return send(attempt);
   };
 }
 
 /**
- * Cuts the content into parts. Yields at least one, which is empty only if the content is. Two buffers take turns, so a
- * part is valid until the one after the next is requested.
+ * Cuts the content into parts. Yields at least one, which is empty only if the content is. The buffers take turns, so a
+ * part is valid until `bufferCount` further ones have been requested.
  */
-async function* partsOf(content: AsyncIterable<Uint8Array>): AsyncGenerator<Part> {
+async function* partsOf(content: AsyncIterable<Uint8Array>, bufferCount: number): AsyncGenerator<Part> {
   const buffers: Uint8Array[] = [];
   let index = 0;
   let length = 0;
-  const buffer = (): Uint8Array => (buffers[index % 2] ??= new Uint8Array(PART_BYTES));
+  const buffer = (): Uint8Array => (buffers[index % bufferCount] ??= new Uint8Array(PART_BYTES));
   const part = (): Part => ({ bytes: buffer().subarray(0, length), index, offset: index * PART_BYTES });
   for await (let piece of content) {
     while (length + piece.length >= PART_BYTES) {

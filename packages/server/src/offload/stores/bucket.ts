@@ -59,6 +59,8 @@ export const FOREIGN_RESPONSE = "the response does not come from the storage. Ch
 export interface Bucket {
   /** The URI of the bucket, for people. */
   readonly uri: string;
+  /** Number of parts of an upload to send at the same time. Default: 1, which also keeps them in order. */
+  readonly partsAtOnce?: number;
   /** Stores an object that is shorter than a part. */
   put(name: string, bytes: Uint8Array, metadata: ObjectMetadata, attempt: Attempt): Promise<void>;
   startUpload(name: string, metadata: ObjectMetadata, attempt: Attempt): Promise<Upload>;

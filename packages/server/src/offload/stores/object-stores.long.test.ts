@@ -159,7 +159,7 @@ describe("the S3 store", () => {
   it("uploads a large object in parts of 8 MiB", async () => {
     const store = await openS3();
     await store.put("a", pieces(...new Array<number>(20).fill(MIB)), METADATA);
-    expect(server.bodies.slice(0, 3)).toEqual([8 * MIB, 8 * MIB, 4 * MIB]);
+    expect(server.bodies.slice(0, 3).sort((a, b) => b - a)).toEqual([8 * MIB, 8 * MIB, 4 * MIB]);
     expect([...(await store.read("a", 10 * MIB - 1, 2))]).toEqual([10, 11]);
     expect(await store.metadataOf("a")).toEqual(METADATA);
   });
@@ -183,20 +183,22 @@ describe("the S3 store", () => {
     const store = await openS3();
     await store.put("a", pieces(8 * MIB, 2), {});
     const expected = [new Uint8Array(8 * MIB).fill(1), new Uint8Array(2).fill(2)];
-    expect(server.hashes.slice(0, 2)).toEqual(expected.map((part) => createHash("sha256").update(part).digest("hex")));
+    const hashes = expected.map((part) => createHash("sha256").update(part).digest("hex"));
+    expect(server.hashes.slice(0, 2).sort()).toEqual(hashes.sort());
   });
 
   it("reports a failed part, and reads no further ones", async () => {
     const store = await openS3();
     let read = 0;
     const content = async function* (): AsyncGenerator<Uint8Array> {
-      for await (const piece of pieces(...new Array<number>(40).fill(MIB))) {
+      for await (const piece of pieces(...new Array<number>(80).fill(MIB))) {
         if (++read === 9) server.failure = { status: 403, code: "AccessDenied" };
         yield piece;
       }
     };
     await expect(store.put("a", content(), {})).rejects.toMatchObject({ code: "AccessDenied" });
-    expect(read).toBeLessThan(30);
+    // Four parts are under way, and the fifth is ready.
+    expect(read).toBeLessThanOrEqual(5 * 8);
   });
 
   it("deletes the parts of an interrupted upload", async () => {

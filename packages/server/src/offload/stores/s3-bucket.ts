@@ -51,6 +51,8 @@ const UNSUPPORTED_MAX = 3;
 /** A bucket of S3, or of a compatible storage. */
 export class S3Bucket implements Bucket {
   readonly uri: string;
+  /** With a single part, the connection is idle while this process hashes it, and while the storage syncs it. */
+  readonly partsAtOnce = 4;
   readonly #sdk: Sdk;
   readonly #client: S3Client;
   readonly #bucket: string;
