@@ -155,7 +155,7 @@ module.exports = {
       // Peer dependencies are declared too, although they are installed only for the tests. The named libraries are bundled.
       to: {
         pathNot:
-          "node_modules/(long|jose|apache-md5|unix-crypt-td-js|node-forge|js-yaml|dot-properties|console-table-printer|log-update|picocolors)/",
+          "node_modules/(long|jose|apache-md5|unix-crypt-td-js|node-forge|js-yaml|dot-properties|commander|console-table-printer|log-update|picocolors)/",
         dependencyTypes: ["npm-no-pkg", "npm-unknown", "npm-dev"],
         dependencyTypesNot: ["npm-peer", "npm-optional"],
       },
