@@ -12,6 +12,7 @@ import { pack } from "../tarballs.ts";
 import { testApplications } from "./applications.ts";
 import { servePages, testBundlers } from "./bundlers.ts";
 import { testClone } from "./clone.ts";
+import { testCompileCache } from "./compile-cache.ts";
 import { testErrors } from "./errors.ts";
 import { testGit, testTarballs } from "./installation.ts";
 import { testJest } from "./jest.ts";
@@ -47,6 +48,7 @@ describe("installed with scripts disabled", () => {
   testSize();
   describe("types", testTypes);
   testJest();
+  testCompileCache();
   describe("errors", () => testErrors(cluster));
   describe("runtimes", () => testRuntimes(cluster));
   describe("bundlers", () => testBundlers(cluster));
