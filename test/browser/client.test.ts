@@ -62,6 +62,14 @@ it.each([1, 3])("a page produces and consumes on a cluster of %i", async (broker
   expect(result.partitions, "lookup of partitions").toBe(1);
 });
 
+it("a hidden tab sends and acknowledges without waiting for a timer", async () => {
+  await using cluster = await startCluster({ http: serve });
+  await using page = await openPage(browser());
+  await page.addInitScript(`Object.defineProperty(document, "hidden", { value: true }); setTimeout = () => 0;`);
+  await page.goto(`${cluster.adminUrl}/page`);
+  expect(await page.evaluate((url) => window.relay(url, ["a", "b"]), cluster.webSocketUrl)).toEqual(["a", "b"]);
+});
+
 it("a cluster inside the page serves the application's URLs", async () => {
   await using cluster = await startCluster({ http: serve });
   await using page = await openPage(browser());

@@ -14,6 +14,8 @@ export interface PageResult {
 declare global {
   interface Window {
     runCases(serviceUrl: string, run: string): Promise<PageResult>;
+    /** Sends, receives and acknowledges each text, and awaits each step. */
+    relay(serviceUrl: string, texts: string[]): Promise<string[]>;
   }
 }
 
@@ -46,6 +48,20 @@ async function sendSecret(client: PulsarClient, topic: string): Promise<boolean>
   for (const text of texts) if ((await consumer.receive({ timeoutMs: 10_000 })).text() !== text) return false;
   return ids.every((id) => (id.chunks?.length ?? 0) > 2);
 }
+
+window.relay = async (serviceUrl, texts) => {
+  const client = new PulsarClient({ serviceUrl });
+  const consumer = await client.subscribe({ topic: "relay", subscription: "page", ackReceiptEnabled: true });
+  const producer = await client.createProducer({ topic: "relay" });
+  const received: string[] = [];
+  for (const text of texts) {
+    await producer.send(text);
+    const message = await consumer.receive();
+    await consumer.acknowledge(message);
+    received.push(message.text());
+  }
+  return received;
+};
 
 window.runCases = async (serviceUrl, run) => {
   const result: PageResult = { received: [], ids: [], partitions: 0, compressed: {}, secret: false };

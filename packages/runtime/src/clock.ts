@@ -13,6 +13,11 @@ export interface TimerOptions {
    * long time, it can skip such checks, as it skips the ticks of a ticker. Default: false.
    */
   recurring?: boolean;
+  /**
+   * Whether the callback should rather run early than late. A hidden browser tab runs timers only once a second, and runs
+   * such a callback in its next task. Default: false.
+   */
+  ratherEarly?: boolean;
 }
 
 /** The source of time: the system, a test or a simulator. */

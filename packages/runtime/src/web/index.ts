@@ -1,4 +1,4 @@
-import type { Clock, Timer } from "../clock.ts";
+import type { Clock, Timer, TimerOptions } from "../clock.ts";
 import { DELAY_MAX_MS, longTicker, longTimer } from "../kit/long-timer.ts";
 import type { Random } from "../random.ts";
 import type { ClientRuntime } from "../runtime.ts";
@@ -11,7 +11,19 @@ export { createWebEncryption } from "./web-encryption.ts";
 const { setTimeout, clearTimeout, setInterval, clearInterval, performance } = globalThis;
 const { now } = Date;
 
-function setTimer(delayMs: number, callback: () => void): Timer {
+/** A hidden tab delays its timers by at least this time. */
+const HIDDEN_DELAY_MS = 1000;
+
+function setTimer(delayMs: number, callback: () => void, options?: TimerOptions): Timer {
+  if (options?.ratherEarly && delayMs < HIDDEN_DELAY_MS && Reflect.get(globalThis, "document")?.hidden) {
+    let isWanted = true;
+    webClock.soon(() => isWanted && callback());
+    return {
+      cancel() {
+        isWanted = false;
+      },
+    };
+  }
   if (delayMs > DELAY_MAX_MS) return longTimer(delayMs, callback, setTimer);
   const handle = setTimeout(callback, delayMs);
   return { cancel: () => clearTimeout(handle) };

@@ -78,7 +78,7 @@ export class Batcher {
     if (batches.count > 0 && batches.sizeBytes + ownBytes > batchingMaxBytes) this.flush();
     const id = batches.add(message, payload);
     if (batches.count >= options.batchingMaxMessages || batches.sizeBytes >= batchingMaxBytes) this.flush();
-    else this.#timer ??= clock.setTimer(options.batchingMaxPublishDelayMs, this.#onTimer);
+    else this.#timer ??= clock.setTimer(options.batchingMaxPublishDelayMs, this.#onTimer, { ratherEarly: true });
     return id;
   }
 

@@ -283,7 +283,7 @@ export class AckTracker {
     const { groupTimeMs, groupSize, clock, receiptEnabled } = this.#options;
     const promise = receiptEnabled ? this.#openGroup().promise : UNCONFIRMED;
     if (groupTimeMs === 0 || this.#individual.length + this.#partial.length >= groupSize) this.flush();
-    else this.#timer ??= clock.setTimer(groupTimeMs, this.#onTimer);
+    else this.#timer ??= clock.setTimer(groupTimeMs, this.#onTimer, { ratherEarly: receiptEnabled });
     return promise;
   }
 
