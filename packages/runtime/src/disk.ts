@@ -11,7 +11,10 @@ export interface DiskFile {
    *   time. Default: 0.
    */
   append(bytes: Uint8Array, roomBytes?: number): Promise<void>;
-  /** Appends bytes and resolves when they are durable. Bytes from earlier calls of `append` still need a `sync`. */
+  /**
+   * Appends bytes and resolves when they are durable. Bytes from earlier calls of `append` still need a `sync`. Can leave
+   * zeros after the bytes even without `roomBytes`, which `truncate` removes.
+   */
   appendDurably(bytes: Uint8Array, roomBytes?: number): Promise<void>;
   /** Reads up to `length` bytes. Returns fewer bytes if the file ends earlier. */
   read(offset: number, length: number): Promise<Uint8Array>;

@@ -47,6 +47,41 @@ it("a read-only disk reads files, but does not create or change them", async () 
 });
 
 describe("a durable write", () => {
+  it("keeps all bytes across blocks, other writes, a truncation and reopening", async () => {
+    const disk = createNodeDisk(root);
+    let file = await disk.open("file");
+    let expected = Buffer.alloc(0);
+    let writes = 0;
+    const write = async (method: "append" | "appendDurably", length: number, roomBytes = 0) => {
+      const bytes = Buffer.alloc(length, `write ${++writes};`);
+      await file[method](bytes, roomBytes);
+      expected = Buffer.concat([expected, bytes]);
+      const stored = readFileSync(join(root, "file"));
+      expect(file.sizeBytes).toBe(expected.length);
+      expect(stored.length).toBeGreaterThanOrEqual(expected.length + roomBytes);
+      expect(stored.equals(Buffer.concat([expected], stored.length)), `zeros follow write ${writes}`).toBe(true);
+    };
+    const truncate = (length: number) => {
+      expected = expected.subarray(0, length);
+      return file.truncate(length);
+    };
+    await write("append", 16);
+    for (const length of [1, 4079, 4096, 4097, 0, 30]) await write("appendDurably", length);
+    await write("appendDurably", 10, 70_000);
+    await write("append", 5);
+    await write("appendDurably", 7);
+    // The file gets the same size again, with other bytes.
+    await truncate(expected.length - 7);
+    await write("append", 7);
+    await write("appendDurably", 3);
+    await truncate(expected.length);
+    await file.close();
+    file = await disk.open("file");
+    await write("appendDurably", 4_500_000, 100);
+    await write("appendDurably", 9);
+    await file.close();
+  });
+
   it("uses the flag of the system only where the flag also flushes the cache of the disk", () => {
     expect(durableFlag("linux")).toBe(constants.O_DSYNC);
     expect(durableFlag("darwin")).toBeUndefined();

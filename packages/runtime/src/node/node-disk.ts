@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import type { Disk, DiskFile } from "../disk.ts";
 import { whileBusy } from "./busy-files.ts";
+import { DirectWriter, zeros } from "./direct-writer.ts";
 import { createFolder } from "./node-files.ts";
 
 /**
@@ -26,6 +27,9 @@ class NodeFile implements DiskFile {
    * two.
    */
   #durable: Promise<FileHandle> | undefined;
+  /** Makes the durable writes where it can. */
+  #direct: DirectWriter | undefined;
+  #directOpened: Promise<void> | undefined;
   /**
    * Pending writes and syncs. `close` waits for them. Otherwise the system could reuse the file descriptor for another file while
    * data is still being written.
@@ -44,7 +48,7 @@ class NodeFile implements DiskFile {
   }
 
   append(bytes: Uint8Array, roomBytes = 0): Promise<void> {
-    return this.#write(this.#handle, bytes, roomBytes);
+    return this.#whileOpen(() => this.#writeTo(this.#handle.fd, bytes, roomBytes));
   }
 
   async appendDurably(bytes: Uint8Array, roomBytes = 0): Promise<void> {
@@ -52,8 +56,18 @@ class NodeFile implements DiskFile {
       await this.append(bytes, roomBytes);
       return this.sync();
     }
-    this.#durable ??= open(this.#path, constants.O_WRONLY | DURABLE);
-    return this.#write(await this.#durable, bytes, roomBytes);
+    return this.#whileOpen(async () => {
+      this.#directOpened ??= DirectWriter.open(this.#path).then((direct) => {
+        this.#direct = direct;
+      });
+      await this.#directOpened;
+      if (await this.#direct?.write(bytes, this.#sizeBytes, roomBytes, (at, length) => this.read(at, length))) {
+        this.#sizeBytes += bytes.length;
+        return;
+      }
+      this.#durable ??= open(this.#path, constants.O_WRONLY | DURABLE);
+      await this.#writeTo((await this.#durable).fd, bytes, roomBytes);
+    });
   }
 
   async read(offset: number, length: number): Promise<Uint8Array> {
@@ -72,6 +86,7 @@ class NodeFile implements DiskFile {
   }
 
   async truncate(sizeBytes: number): Promise<void> {
+    this.#direct?.forget();
     await this.#handle.truncate(sizeBytes);
     this.#sizeBytes = Math.min(this.#sizeBytes, sizeBytes);
   }
@@ -82,11 +97,8 @@ class NodeFile implements DiskFile {
     // Ignore a handle that could not be opened. The append that needed the handle has already failed.
     const durable = await this.#durable?.catch(() => undefined);
     await durable?.close();
+    await this.#direct?.close();
     await this.#handle.close();
-  }
-
-  #write({ fd }: FileHandle, bytes: Uint8Array, roomBytes: number): Promise<void> {
-    return this.#whileOpen(() => this.#writeTo(fd, bytes, roomBytes));
   }
 
   /** Starts an operation on a file descriptor, and makes `close` wait for it. */
@@ -106,7 +118,7 @@ class NodeFile implements DiskFile {
   #writeTo(fd: number, bytes: Uint8Array, roomBytes: number): Promise<void> {
     return new Promise((resolve, reject) => {
       const next = (rest: Uint8Array, room: number): void => {
-        const parts = room === 0 ? [rest] : [rest, ...zeros(room)];
+        const parts = room === 0 ? [rest] : [rest, ...zeros(ZEROS, room)];
         writev(fd, parts, this.#sizeBytes, (error, written) => {
           if (error !== null && room > 0) return next(rest, 0);
           if (error !== null) return reject(error);
@@ -118,11 +130,6 @@ class NodeFile implements DiskFile {
       next(bytes, roomBytes);
     });
   }
-}
-
-function zeros(length: number): Uint8Array[] {
-  const count = Math.ceil(length / ZEROS.length);
-  return Array.from({ length: count }, (_, i) => ZEROS.subarray(0, Math.min(ZEROS.length, length - i * ZEROS.length)));
 }
 
 /**

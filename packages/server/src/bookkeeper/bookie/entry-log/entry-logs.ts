@@ -25,7 +25,11 @@ import {
 import { type OnLost, openEntryLog } from "./open-entry-log.ts";
 import { type Run, RunBuilder } from "./run.ts";
 
-const BUFFER_BYTES = 1024 * 1024;
+/**
+ * Size of one write. Each waits for a turn of the event loop, in which a busy server receives a few megabytes, so smaller
+ * writes fall behind the journal.
+ */
+const BUFFER_BYTES = 4 * 1024 * 1024;
 /** Size of a small sync. An SSD writes it in about a millisecond. */
 const STEP_BYTES = 256 * 1024;
 
@@ -44,7 +48,7 @@ export class EntryLogs {
   #snapshots = 0;
   #current: EntryLog | undefined;
   #nextLogId = 1;
-  #buffer: Uint8Array = new Uint8Array(BUFFER_BYTES);
+  #buffer: Uint8Array = new Uint8Array(0);
   #view: DataView = new DataView(this.#buffer.buffer);
   #buffered = 0;
 
@@ -111,7 +115,7 @@ export class EntryLogs {
       for (const entry of entries) {
         const length = RECORD_HEAD_BYTES + entry.payload.length;
         if (this.#buffered >= STEP_BYTES && inSteps()) await this.#sync();
-        if (this.#buffered + length > this.#buffer.length) await this.#flush();
+        if (this.#buffered + length > BUFFER_BYTES) await this.#flush();
         const log = this.#logWithRoom() ?? (await this.#nextLog());
         const offset = log.file.sizeBytes + this.#buffered;
         this.#put(entry, length);
@@ -264,9 +268,12 @@ export class EntryLogs {
   }
 
   #put(entry: LedgerEntry, length: number): void {
-    if (length > this.#buffer.length) {
-      this.#buffer = new Uint8Array(length);
-      this.#view = new DataView(this.#buffer.buffer);
+    const needed = this.#buffered + length;
+    if (needed > this.#buffer.length) {
+      const larger = new Uint8Array(Math.max(needed, Math.min(4 * needed, BUFFER_BYTES)));
+      larger.set(this.#buffer.subarray(0, this.#buffered));
+      this.#buffer = larger;
+      this.#view = new DataView(larger.buffer);
     }
     writeEntry(this.#buffer, this.#view, this.#buffered, entry);
     this.#buffered += length;

@@ -8,16 +8,13 @@ export interface JournalWaiter {
   onFailed(error: unknown): void;
 }
 
-const INITIAL_BYTES = 64 * 1024;
-/** Maximum size of a buffer that is reused for the next group. */
-const KEPT_BYTES_MAX = 4 * 1024 * 1024;
 const NO_BYTES = new Uint8Array(0);
 
-/** Records that are written and synced together. The buffer is reused for later groups. */
+/** Records that are written and synced together. Entries are not copied until the group is encoded. */
 export class JournalGroup {
   readonly waiters: JournalWaiter[] = [];
-  #bytes: Uint8Array = new Uint8Array(INITIAL_BYTES);
-  #view: DataView = new DataView(this.#bytes.buffer);
+  /** Entries of writers, and other records in their encoded form. */
+  readonly #records: (LedgerEntry | Uint8Array)[] = [];
   #length = RECORD_HEAD_BYTES;
 
   get lengthBytes(): number {
@@ -25,7 +22,7 @@ export class JournalGroup {
   }
 
   get hasRecords(): boolean {
-    return this.#length > RECORD_HEAD_BYTES;
+    return this.#records.length > 0;
   }
 
   get idle(): boolean {
@@ -33,44 +30,36 @@ export class JournalGroup {
   }
 
   addEntry(entry: LedgerEntry, recovery: boolean): void {
-    const start = this.#length;
-    this.#grow(start + RECORD_HEAD_BYTES + entry.payload.length);
-    writeEntry(this.#bytes, this.#view, start, entry, recovery ? RecordKind.RecoveredEntry : RecordKind.Entry);
+    const length = RECORD_HEAD_BYTES + entry.payload.length;
+    this.#length += length;
+    if (recovery) {
+      const record = new Uint8Array(length);
+      writeEntry(record, new DataView(record.buffer), 0, entry, RecordKind.RecoveredEntry);
+      this.#records.push(record);
+    } else this.#records.push(entry);
   }
 
   addRecord(kind: RecordKind, ledgerId: number): void {
     const record = encodeRecord(kind, ledgerId, -1, NO_BYTES);
-    const start = this.#length;
-    this.#grow(start + record.length);
-    this.#bytes.set(record, start);
+    this.#length += record.length;
+    this.#records.push(record);
   }
 
-  /**
-   * Completes the group and returns the bytes to write at an offset of a file. The bytes are valid until `reset` is
-   * called.
-   */
-  sealed(fileId: number, offset: number): Uint8Array {
-    const payloadLength = 0;
-    const head = { kind: RecordKind.Group, payloadLength, digest: crc32c(NO_BYTES), lac: -1, lengthBytes: 0 };
-    writeHead(this.#bytes, this.#view, 0, { ...head, ledgerId: fileId, entryId: offset });
-    return this.#bytes.subarray(0, this.#length);
-  }
-
-  reset(): void {
-    this.waiters.length = 0;
-    this.#length = RECORD_HEAD_BYTES;
-    if (this.#bytes.length <= KEPT_BYTES_MAX) return;
-    this.#bytes = new Uint8Array(INITIAL_BYTES);
-    this.#view = new DataView(this.#bytes.buffer);
-  }
-
-  #grow(length: number): void {
-    if (length > this.#bytes.length) {
-      const bigger = new Uint8Array(Math.max(length, 2 * this.#bytes.length));
-      bigger.set(this.#bytes.subarray(0, this.#length));
-      this.#bytes = bigger;
-      this.#view = new DataView(bigger.buffer);
+  /** Returns the bytes to write at an offset of a file, as a view of `buffer`, which must have `lengthBytes`. */
+  encode(buffer: ArrayBuffer, fileId: number, offset: number): Uint8Array {
+    const [bytes, view] = [new Uint8Array(buffer, 0, this.#length), new DataView(buffer)];
+    const head = { kind: RecordKind.Group, payloadLength: 0, digest: crc32c(NO_BYTES), lac: -1, lengthBytes: 0 };
+    writeHead(bytes, view, 0, { ...head, ledgerId: fileId, entryId: offset });
+    let at = RECORD_HEAD_BYTES;
+    for (const record of this.#records) {
+      if ("payload" in record) {
+        writeEntry(bytes, view, at, record);
+        at += RECORD_HEAD_BYTES + record.payload.length;
+      } else {
+        bytes.set(record, at);
+        at += record.length;
+      }
     }
-    this.#length = length;
+    return bytes;
   }
 }

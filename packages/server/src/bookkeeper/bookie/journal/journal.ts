@@ -31,6 +31,8 @@ export interface JournalOptions {
  * time than it saves.
  */
 const SMALL_GROUP_BYTES_MAX = 64 * 1024;
+/** Size at which a group takes no more records. A larger one would save little time, and delay its first waiters. */
+const GROUP_BYTES_MAX = 3 * 1024 * 1024;
 
 /**
  * The state of the journal. After a failed sync, the content of the file is unknown. The journal then fails the pending
@@ -50,7 +52,8 @@ export class Journal {
   readonly #options: JournalOptions;
   readonly #sealed = new Ring<JournalGroup>();
   #building = new JournalGroup();
-  #spare: JournalGroup | undefined;
+  /** Holds the bytes of the group that is being written. */
+  #buffer = new ArrayBuffer(0);
   #inFlight: JournalGroup | undefined;
   #file: DiskFile;
   #fileId: number;
@@ -129,7 +132,8 @@ export class Journal {
       return;
     }
     this.#building.waiters.push(waiter);
-    if (this.#building.lengthBytes >= this.#options.settings.journalBufferedWritesThreshold) this.#kick();
+    if (this.#building.lengthBytes >= GROUP_BYTES_MAX) this.#seal();
+    else if (this.#building.lengthBytes >= this.#options.settings.journalBufferedWritesThreshold) this.#kick();
     else this.#schedule();
   }
 
@@ -144,10 +148,7 @@ export class Journal {
         return;
       }
       this.#building.waiters.push({ onDurable: () => resolve(this.position), onFailed: reject });
-      this.#sealed.push(this.#building);
-      this.#building = this.#spare ?? new JournalGroup();
-      this.#spare = undefined;
-      this.#kick();
+      this.#seal();
     });
   }
 
@@ -174,6 +175,12 @@ export class Journal {
     this.#state = { kind: "closed" };
     if (!failed) await this.#trimFile();
     await this.#file.close();
+  }
+
+  #seal(): void {
+    this.#sealed.push(this.#building);
+    this.#building = new JournalGroup();
+    this.#kick();
   }
 
   #schedule(): void {
@@ -203,8 +210,6 @@ export class Journal {
       }
       await this.#write(group);
       for (const waiter of group.waiters) waiter.onDurable();
-      group.reset();
-      this.#spare ??= group;
       // Wait one turn before writing the next group, because notified waiters often append more records immediately.
       // These records then join the group.
       if (this.#sealed.length === 0) await new Promise<void>((resolve) => this.#options.clock.soon(resolve));
@@ -216,8 +221,7 @@ export class Journal {
     if (sealed !== undefined) return sealed;
     const group = this.#building;
     if (group.idle) return undefined;
-    this.#building = this.#spare ?? new JournalGroup();
-    this.#spare = undefined;
+    this.#building = new JournalGroup();
     return group;
   }
 
@@ -226,7 +230,7 @@ export class Journal {
     if (this.#rollWanted) await this.#roll();
     if (group.hasRecords) {
       if (this.#file.sizeBytes >= this.#options.settings.journalMaxSizeMB * 1024 * 1024) await this.#roll();
-      const bytes = group.sealed(this.#fileId, this.#file.sizeBytes);
+      const bytes = group.encode(this.#bufferFor(group), this.#fileId, this.#file.sizeBytes);
       if (this.#options.settings.journalSyncData) {
         await this.#file.appendDurably(bytes, this.#bytesToAllocate(bytes.length));
         this.#syncs++;
@@ -236,6 +240,13 @@ export class Journal {
       this.#options.onWritten(this.position);
     }
     this.#inFlight = undefined;
+  }
+
+  /** Returns the buffer of earlier groups. An unusually large group gets its own. */
+  #bufferFor({ lengthBytes }: JournalGroup): ArrayBuffer {
+    if (lengthBytes > 2 * GROUP_BYTES_MAX) return new ArrayBuffer(lengthBytes);
+    if (lengthBytes > this.#buffer.byteLength) this.#buffer = new ArrayBuffer(2 * lengthBytes);
+    return this.#buffer;
   }
 
   /**
@@ -250,9 +261,9 @@ export class Journal {
     return bytes;
   }
 
-  /** Removes unused allocated space from the current file. */
+  /** Removes the zeros after the records of the current file. */
   async #trimFile(): Promise<void> {
-    if (this.#allocatedEnd > this.#file.sizeBytes) await this.#file.truncate(this.#file.sizeBytes);
+    await this.#file.truncate(this.#file.sizeBytes);
     this.#allocatedEnd = 0;
   }
 
