@@ -1,56 +1,63 @@
+// The clients that the benchmark compares. Each is a program with the arguments `URL MESSAGES BYTES [single]`. It
+// subscribes to a new topic, produces the messages in batches, and then consumes and acknowledges them. With `single`, it
+// only produces, and awaits each receipt. It prints a `PeerLine`, and runs again for each line of its input.
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { realPulsarHome } from "../interop/real-broker.ts";
 import type { Bundles } from "./bundle.ts";
 import { OURS } from "./figures.ts";
 import { output } from "./program.ts";
-import { hasPulsarPerf, perfConsume, perfProduce } from "./pulsar-perf.ts";
+import { hasPulsarPerf } from "./pulsar-perf.ts";
 
-/** Messages per second of a client, and CPU seconds per million messages. Values that were not measured are absent. */
-export interface ClientRun {
-  produced?: number;
-  consumed?: number;
-  single?: number;
-  cpuSecondsPerMillion: number;
+/** The result of one run. Rates that were not measured are absent. */
+export interface PeerLine {
+  produced_per_s?: number;
+  consumed_per_s?: number;
+  single_per_s?: number;
+  topic: string;
+  cpu_s: number;
 }
 
 export interface Peer {
   name: string;
-  /** Measures a slow client only once, with fewer messages. */
-  once: boolean;
+  command: readonly string[];
+  /** For a client that is too slow to run in each round: the workloads that it runs only in the last one. */
+  runsOnce?: "always" | "batched";
   /** Prepares the client. Returns the reason if it is not available. */
   prepare(): Promise<string | undefined>;
-  /** Produces and consumes messages in batches. */
-  batched(serviceUrl: string, messages: number, bytes: number, seconds: number): Promise<ClientRun>;
-  /** Sends one message at a time and awaits each. */
-  single(serviceUrl: string, messages: number, bytes: number, seconds: number): Promise<ClientRun>;
 }
 
-interface PeerLine {
-  produced_per_s?: number;
-  consumed_per_s?: number;
-  single_per_s?: number;
-  cpu_s: number;
+/** A running client, which stays warm between its runs. */
+export interface PeerProcess extends AsyncDisposable {
+  /** Runs the workload, and starts the program first if necessary. */
+  run(): Promise<PeerLine>;
 }
 
-function programPeer(name: string, command: readonly string[], prepare: Peer["prepare"], once = false): Peer {
-  const run = async (serviceUrl: string, messages: number, bytes: number, mode: string[]): Promise<ClientRun> => {
-    const { lines } = await output([...command, serviceUrl, String(messages), String(bytes), ...mode]);
-    const line = JSON.parse(lines.find((text) => text.startsWith("{")) ?? "{}") as PeerLine;
-    const { produced_per_s: produced, consumed_per_s: consumed, single_per_s: single } = line;
-    const cpuSecondsPerMillion = line.cpu_s / (messages / 1e6);
-    return {
-      cpuSecondsPerMillion,
-      ...(produced === undefined ? {} : { produced }),
-      ...(consumed === undefined ? {} : { consumed }),
-      ...(single === undefined ? {} : { single }),
-    };
-  };
+export function peerProcess(
+  { name, command: [program = "", ...args] }: Peer,
+  workload: readonly string[],
+): PeerProcess {
+  let started: { child: ChildProcess; lines: AsyncIterator<string>; closed: Promise<unknown> } | undefined;
   return {
-    name,
-    once,
-    prepare,
-    batched: (serviceUrl, messages, bytes) => run(serviceUrl, messages, bytes, []),
-    single: (serviceUrl, messages, bytes) => run(serviceUrl, messages, bytes, ["single"]),
+    async run() {
+      if (started === undefined) {
+        const child = spawn(program, [...args, ...workload], { stdio: ["pipe", "pipe", "inherit"] });
+        const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+        started = { child, lines, closed: once(child, "close") };
+      } else started.child.stdin?.write("\n");
+      for (;;) {
+        const line = await started.lines.next();
+        if (line.done === true) throw new Error(`the client ${name} ended without a result`);
+        if (line.value.startsWith("{")) return JSON.parse(line.value) as PeerLine;
+      }
+    },
+    async [Symbol.asyncDispose]() {
+      started?.child.stdin?.end();
+      await started?.closed;
+    },
   };
 }
 
@@ -87,40 +94,28 @@ async function fetchFlex(): Promise<string | undefined> {
   );
 }
 
-let topics = 0;
-
-const java: Peer = {
-  name: "Java",
-  once: true,
-  prepare: async () => (hasPulsarPerf ? undefined : "pulsar-perf was not found; set REAL_PULSAR_HOME"),
-  async batched(serviceUrl, messages, bytes, seconds) {
-    const at = { serviceUrl, topic: `persistent://public/default/bench-java-${process.pid}-${topics++}` };
-    const produced = await perfProduce(at, { bytes, seconds });
-    // The topic retains all messages until its ledger is closed, also without a subscription.
-    const consumed = await perfConsume(at, "s", Math.min(produced.messages, 8 * messages));
-    const cpuSecondsPerMillion =
-      produced.cpuSeconds / (produced.messages / 1e6) + consumed.cpuSeconds / (consumed.messages / 1e6);
-    return { produced: produced.perSecond, consumed: consumed.perSecond, cpuSecondsPerMillion };
-  },
-  async single(serviceUrl, _messages, bytes, seconds) {
-    const at = { serviceUrl, topic: `persistent://public/default/bench-java-${process.pid}-${topics++}` };
-    const { perSecond, cpuSeconds, messages } = await perfProduce(at, { bytes, seconds, single: true });
-    return { single: perSecond, cpuSecondsPerMillion: cpuSeconds / (messages / 1e6) };
-  },
-};
+/** Runs a Java source file with the client and the options of `pulsar-perf`. */
+const JAVA = `. "$0/env.sh"; exec "$(pick_java 21)" -XX:+UseG1GC -Xmx1g -XX:MaxDirectMemorySize=1g "\${OPENS[@]}" \\
+  --enable-native-access=ALL-UNNAMED -Djava.util.logging.config.file="$0/conf/jul.properties" \\
+  -Dio.netty.tryReflectionSetAccessible=true -Dlog4j.configurationFile="$0/conf/log4j2-tools.xml" -cp "$LIBT/*" "$@"`;
 
 /** Returns our client and its peers. */
 export function peers(bundles: Bundles): readonly Peer[] {
+  const here = (path: string): string => join(import.meta.dirname, path);
   return [
-    programPeer(OURS, [process.execPath, bundles.client], async () => undefined),
-    programPeer("Go", [goProgram], buildGo),
-    programPeer("Python", [python, join(import.meta.dirname, "python/bench.py")], hasPython, true),
-    java,
-    programPeer(
-      "pulsar-flex",
-      [process.execPath, join(import.meta.dirname, "flex/bench.cjs"), flexFolder],
-      fetchFlex,
-      true,
-    ),
+    { name: OURS, command: [process.execPath, bundles.client], prepare: async () => undefined },
+    { name: "Go", command: [goProgram], prepare: buildGo },
+    { name: "Python", command: [python, here("python/bench.py")], runsOnce: "batched", prepare: hasPython },
+    {
+      name: "Java",
+      command: ["bash", "-c", JAVA, realPulsarHome, here("java/Bench.java")],
+      prepare: async () => (hasPulsarPerf ? undefined : "Pulsar's tools were not found; set REAL_PULSAR_HOME"),
+    },
+    {
+      name: "pulsar-flex",
+      command: [process.execPath, here("flex/bench.cjs"), flexFolder],
+      runsOnce: "always",
+      prepare: fetchFlex,
+    },
   ];
 }

@@ -60,17 +60,13 @@ export interface PerfTopic {
   topic: string;
 }
 
-/**
- * Produces for some seconds, at full speed unless `perSecond` is set. With `single`, it sends one message at a time
- * without batching.
- */
+/** Produces for some seconds, at full speed unless `perSecond` is set. */
 export async function perfProduce(
   at: PerfTopic,
-  options: { bytes: number; seconds: number; perSecond?: number; single?: boolean },
+  options: { bytes: number; seconds: number; perSecond?: number },
 ): Promise<PerfRun> {
-  const { bytes, seconds, perSecond = 100_000_000, single = false } = options;
-  const outstanding = single ? ["-o", "1", "-db"] : ["-o", "50000"];
-  const size = ["-s", String(bytes), "-r", String(perSecond), "-time", String(seconds), ...outstanding];
+  const { bytes, seconds, perSecond = 100_000_000 } = options;
+  const size = ["-s", String(bytes), "-r", String(perSecond), "-time", String(seconds), "-o", "50000"];
   const report = await perf(["produce", at.topic, ...size, "--warmup-time", "1"], at.serviceUrl);
   const { cpuSeconds } = report;
   return { perSecond: figure(report, RATE), p99Ms: figure(report, P99), cpuSeconds, messages: totalOf(report) };

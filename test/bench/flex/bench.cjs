@@ -61,6 +61,6 @@ async function run() {
 
 run().then((figures) => {
   const { user, system } = process.cpuUsage();
-  console.log(JSON.stringify({ ...figures, cpu_s: (user + system) / 1e6 }));
+  console.log(JSON.stringify({ ...figures, topic, cpu_s: (user + system) / 1e6 }));
   process.exit(0);
 });

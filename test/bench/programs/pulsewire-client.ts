@@ -1,14 +1,18 @@
-// Measures our client with the same workload and the same JSON output as its peers.
+// Measures our client with the same workload and the same JSON output as its peers. See `peers.ts`.
 // pulsewire-client.ts URL MESSAGES BYTES [produce,consume | produce | consume | run | single]
 // `produce`, `consume` and `run` alone work with a server that only receives or only sends.
+import { createInterface } from "node:readline";
+import { setImmediate } from "node:timers/promises";
 import { GCProfiler } from "node:v8";
-import { type Consumer, PulsarClient } from "@pulsewire/client";
+import { type Consumer, type Producer, PulsarClient } from "@pulsewire/client";
 
 const [url = "", messagesText = "", bytesText = "", mode = "produce,consume"] = process.argv.slice(2);
 const messages = Number(messagesText);
 const payload = new Uint8Array(Number(bytesText)).fill(97);
-/** Number of pending sends. More would only create work for the garbage collector. */
-const WINDOW = 10_000;
+/** Number of pending sends. */
+const WINDOW = 50_000;
+/** Number of sends between two checks of the window. */
+const STEP = 1000;
 
 export interface Phase {
   perSecond: number;
@@ -51,22 +55,18 @@ async function measured(work: () => Promise<void>): Promise<Phase> {
   };
 }
 
-/** Sends all messages, with at most WINDOW pending. */
-function produce(send: (data: Uint8Array) => Promise<unknown>): Promise<void> {
-  return new Promise((resolve, reject) => {
-    let sent = 0;
-    let settled = 0;
-    const onSent = (): void => {
-      settled++;
-      if (settled === messages) resolve();
-      else if (sent < messages) one();
-    };
-    const one = (): void => {
-      sent++;
-      send(payload).then(onSent, reject);
-    };
-    for (let i = 0; i < WINDOW && sent < messages; i++) one();
-  });
+/** Sends all messages, with at most WINDOW pending. A send that fails ends the program. */
+async function produce(producer: Producer): Promise<void> {
+  // The last send of each step. Receipts arrive in order.
+  const pending: Promise<unknown>[] = [];
+  for (let sent = 0; sent < messages; sent += STEP) {
+    if (pending.length === WINDOW / STEP) await pending.shift();
+    for (let i = Math.min(STEP, messages - sent); i > 1; i--) void producer.send(payload);
+    pending.push(producer.send(payload));
+    // Lets the client read receipts, which its peers do in other threads.
+    await setImmediate();
+  }
+  await producer.flush();
 }
 
 async function consume(consumer: Consumer): Promise<void> {
@@ -87,32 +87,34 @@ async function run(consumer: Consumer): Promise<void> {
 }
 
 const client = new PulsarClient({ serviceUrl: url, memoryLimitBytes: 512 * 1024 * 1024 });
-const topic = `persistent://public/default/bench-pulsewire-${process.pid}-${Math.round(performance.timeOrigin)}`;
-const producing = { topic, maxPendingMessages: 50_000, blockIfQueueFull: true };
-const consuming = {
-  topic,
-  subscription: "s",
-  initialPosition: "Earliest",
-  receiverQueueSize: 10_000,
-} as const;
 
-const phases: Record<string, Phase> = {};
-if (mode === "single") {
-  const producer = await client.createProducer({ ...producing, batchingEnabled: false });
-  phases.single = await measured(async () => {
-    for (let i = 0; i < messages; i++) await producer.send(payload);
-  });
-} else {
+async function measureOnce(): Promise<void> {
+  const cpuBefore = process.cpuUsage();
+  const topic = `persistent://public/default/bench-pulsewire-${process.pid}-${Date.now()}`;
+  const producing = { topic, maxPendingMessages: WINDOW, blockIfQueueFull: true };
+  const consuming = { topic, subscription: "s", initialPosition: "Earliest", receiverQueueSize: 10_000 } as const;
+  const phases: Record<string, Phase> = {};
   const consumer = mode === "produce" ? undefined : await client.subscribe(consuming);
-  if (mode.includes("produce")) {
-    const producer = await client.createProducer(producing);
-    phases.produced = await measured(() => produce((data) => producer.send(data)));
+  if (mode === "single") {
+    await using producer = await client.createProducer({ ...producing, batchingEnabled: false });
+    phases.single = await measured(async () => {
+      for (let i = 0; i < messages; i++) await producer.send(payload);
+    });
+  } else {
+    if (mode.includes("produce")) {
+      await using producer = await client.createProducer(producing);
+      phases.produced = await measured(() => produce(producer));
+    }
+    if (consumer !== undefined) {
+      phases.consumed = await measured(() => (mode === "run" ? run(consumer) : consume(consumer)));
+    }
   }
-  if (consumer !== undefined) {
-    phases.consumed = await measured(() => (mode === "run" ? run(consumer) : consume(consumer)));
-  }
+  await consumer?.close();
+  const { user, system } = process.cpuUsage(cpuBefore);
+  const rates = Object.entries(phases).map(([name, { perSecond }]) => [`${name}_per_s`, perSecond]);
+  console.log(JSON.stringify({ ...Object.fromEntries(rates), topic, cpu_s: (user + system) / 1e6, phases }));
 }
+
+await measureOnce();
+for await (const _request of createInterface({ input: process.stdin })) await measureOnce();
 await client.close();
-const { user, system } = process.cpuUsage();
-const rates = Object.entries(phases).map(([name, { perSecond }]) => [`${name}_per_s`, perSecond]);
-console.log(JSON.stringify({ ...Object.fromEntries(rates), cpu_s: (user + system) / 1e6, phases }));

@@ -1,9 +1,4 @@
-"""Peer for the benchmark: the official Python client, batched produce then consume, one topic.
-
-    bench.py URL MESSAGES BYTES [single]
-
-Prints the line of JSON that the Go peer prints.
-"""
+"""The official Python client as a peer of the benchmark. `peers.ts` describes its arguments and its output."""
 
 import json
 import resource
@@ -23,9 +18,7 @@ def cpu_seconds() -> float:
     return usage.ru_utime + usage.ru_stime
 
 
-def main() -> dict:
-    client = pulsar.Client(url, logger=pulsar.ConsoleLogger(pulsar.LoggerLevel.Error))
-    topic = f"persistent://public/default/bench-python-{time.time_ns()}"
+def run(client: pulsar.Client, topic: str) -> dict:
     consumer = client.subscribe(
         topic, "s", receiver_queue_size=10_000, initial_position=pulsar.InitialPosition.Earliest
     )
@@ -43,7 +36,8 @@ def main() -> dict:
         for _ in range(messages):
             producer.send(payload)
         rate = messages / (time.perf_counter() - start)
-        client.close()
+        producer.close()
+        consumer.close()
         return {"single_per_s": rate}
 
     left = messages
@@ -70,9 +64,21 @@ def main() -> dict:
     for _ in range(messages):
         consumer.acknowledge(consumer.receive())
     consumed = messages / (time.perf_counter() - start)
-    client.close()
+    producer.close()
+    consumer.close()
     return {"produced_per_s": produced, "consumed_per_s": consumed}
 
 
-rates = main()
-print(json.dumps({"client": "python", "bytes": size, **rates, "cpu_s": cpu_seconds()}))
+def main() -> None:
+    client = pulsar.Client(url, logger=pulsar.ConsoleLogger(pulsar.LoggerLevel.Error))
+    while True:
+        topic = f"persistent://public/default/bench-python-{time.time_ns()}"
+        before = cpu_seconds()
+        rates = run(client, topic)
+        print(json.dumps({**rates, "topic": topic, "cpu_s": cpu_seconds() - before}), flush=True)
+        if not sys.stdin.readline():
+            break
+    client.close()
+
+
+main()

@@ -1,63 +1,67 @@
 import { type Context, SIZES, type Suite } from "../context.ts";
 import { type Figure, type Findings, median } from "../figures.ts";
-import { type ClientRun, type Peer, peers } from "../peers.ts";
-import { type BenchServer, realMissing, startReal } from "../servers.ts";
+import { type Peer, type PeerLine, peerProcess, peers } from "../peers.ts";
+import { type BenchServer, deleteTopic, realMissing, startReal } from "../servers.ts";
 
 interface Plan {
   what: string;
+  messages: number;
+  bytes: number;
+  isSingle: boolean;
   rounds: number;
-  run(peer: Peer, server: BenchServer): Promise<ClientRun>;
 }
 
-function messagesOf(peer: Peer, bytes: number, quick: boolean): number {
-  const messages = (quick ? 1 : 2) * (bytes >= 1024 ? 500_000 : 1_000_000);
-  return peer.once ? messages / 4 : messages;
-}
+/** Rounds that do not count. They warm up the broker and each client. */
+const WARM_UP_ROUNDS = 2;
 
 function plans(quick: boolean): Plan[] {
-  const seconds = quick ? 22 : 32;
-  const batched = SIZES.map(({ bytes, text }) => ({
-    what: text,
-    rounds: quick ? 1 : 3,
-    run: (peer: Peer, server: BenchServer) =>
-      peer.batched(server.serviceUrl, messagesOf(peer, bytes, quick), bytes, seconds),
-  }));
-  const single = {
-    what: "1 KiB, one at a time",
-    rounds: 1,
-    run: (peer: Peer, server: BenchServer) => peer.single(server.serviceUrl, quick ? 5000 : 20_000, 1024, 22),
-  };
+  const batched = SIZES.map(({ bytes, text }) => {
+    const messages = bytes >= 1024 ? 400_000 : 1_000_000;
+    return { what: text, messages, bytes, isSingle: false, rounds: quick ? 3 : 7 };
+  });
+  const single = { what: "1 KiB, one at a time", messages: 200, bytes: 1024, isSingle: true, rounds: quick ? 15 : 41 };
   return [...batched, single];
 }
 
-function figuresOf(who: string, what: string, runs: readonly ClientRun[]): Figure[] {
-  const pick = (key: keyof ClientRun): number => median(runs.flatMap((run) => run[key] ?? []));
+function figuresOf(who: string, { what, messages }: Plan, runs: readonly PeerLine[]): Figure[] {
   const rate = (verb: "produced" | "consumed" | "single"): Figure => ({
     what: `${verb === "single" ? "sent" : verb}, ${what}`,
     who,
-    value: pick(verb),
+    value: median(runs.flatMap((run) => run[`${verb}_per_s`] ?? [])),
     unit: "msg/s",
   });
-  const cpu = { what: `CPU, ${what}`, who, value: pick("cpuSecondsPerMillion"), unit: "s/M msg", more: false };
+  const value = median(runs.map(({ cpu_s }) => cpu_s / (messages / 1e6)));
+  const cpu = { what: `CPU, ${what}`, who, value, unit: "s/M msg", more: false };
   return [rate("produced"), rate("consumed"), rate("single"), cpu].filter((f) => !Number.isNaN(f.value));
 }
 
-/**
- * Measures all clients in each round, so that other load on the machine affects them equally. Slow clients are measured
- * once.
- */
+/** Runs the clients in turn, each round in another order, so that the state of the broker affects them equally. */
 async function measure(plan: Plan, who: readonly Peer[], server: BenchServer, context: Context): Promise<Figure[]> {
-  const runs = new Map<Peer, ClientRun[]>(who.map((peer) => [peer, []]));
-  for (let round = 0; round < plan.rounds; round++) {
-    for (const [peer, done] of runs) {
-      if (peer.once && round > 0) continue;
-      context.progress(`${peer.name}, ${plan.what}, round ${round + 1} of ${plan.rounds}`);
-      done.push(await plan.run(peer, server));
+  const workload = [server.serviceUrl, `${plan.messages}`, `${plan.bytes}`, ...(plan.isSingle ? ["single"] : [])];
+  const clients = who.map((peer) => ({ peer, process: peerProcess(peer, workload), runs: [] as PeerLine[] }));
+  const rounds = WARM_UP_ROUNDS + plan.rounds;
+  try {
+    for (let round = 0; round < rounds; round++) {
+      const first = round % clients.length;
+      for (const { peer, process, runs } of [...clients.slice(first), ...clients.slice(0, first)]) {
+        const runsOnce = peer.runsOnce === "always" || (peer.runsOnce === "batched" && !plan.isSingle);
+        if (runsOnce && round < rounds - 1) continue;
+        const run = await process.run();
+        context.progress(`${peer.name}, ${plan.what}, round ${round + 1} of ${rounds}: ${ratesOf(run)} msg/s`);
+        if (round >= WARM_UP_ROUNDS) runs.push(run);
+        await deleteTopic(server, run.topic);
+      }
     }
+  } finally {
+    for (const { process } of clients) await process[Symbol.asyncDispose]();
   }
-  const figures = [...runs].flatMap(([peer, done]) => figuresOf(peer.name, plan.what, done));
+  const figures = clients.flatMap(({ peer, runs }) => figuresOf(peer.name, plan, runs));
   const order = [...new Set(figures.map((f) => f.what))];
   return order.flatMap((what) => figures.filter((f) => f.what === what));
+}
+
+function ratesOf({ produced_per_s, consumed_per_s, single_per_s }: PeerLine): string {
+  return [produced_per_s, consumed_per_s, single_per_s].flatMap((rate) => rate?.toFixed(0) ?? []).join(" and ");
 }
 
 async function run(context: Context): Promise<Findings> {
@@ -73,14 +77,12 @@ async function run(context: Context): Promise<Findings> {
   const server = await startReal();
   const figures: Figure[] = [];
   try {
-    // Warms up the broker, which is slow for its first million messages.
-    await ready[0]?.batched(server.serviceUrl, 1_000_000, 1024, 22);
     for (const plan of plans(context.quick)) figures.push(...(await measure(plan, ready, server, context)));
   } finally {
     await server.stop();
   }
   notes.push(
-    "Default batches, at most 50,000 pending sends (10,000 for ours), receiver queue of 10,000. CPU time is for producing and consuming together.",
+    "Batches of at most 1,000 messages, 128 KiB and 1 ms, at most 50,000 pending sends, receiver queue of 10,000. CPU time is for producing and consuming together.",
   );
   return { figures, notes };
 }
