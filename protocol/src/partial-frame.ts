@@ -5,12 +5,6 @@ const BUFFER_BYTES = 4096;
 /** The first chunks of a frame are never copied. Most frames span only two or three chunks. */
 const PLAIN_PIECES = 8;
 
-/** Returns memory with any content. Node saves the time to clear it, which pays for large frames. */
-function unfilled(length: number): Uint8Array {
-  const large = length > BUFFER_BYTES ? Reflect.get(globalThis, "Buffer")?.allocUnsafeSlow?.(length) : undefined;
-  return large === undefined ? new Uint8Array(length) : new Uint8Array(large.buffer, large.byteOffset, length);
-}
-
 /** Collects the chunks of an incomplete frame. Needs little more memory than the received bytes, even for tiny chunks. */
 export class PartialFrame {
   #pieces: Uint8Array[] = [];
@@ -44,7 +38,7 @@ export class PartialFrame {
     this.#pieces = [];
     this.#length = 0;
     if (pieces.length === 1) return pieces[0] as Uint8Array;
-    const all = unfilled(length);
+    const all = new Uint8Array(length);
     let offset = 0;
     for (const piece of pieces) {
       all.set(piece, offset);
