@@ -127,6 +127,8 @@ export interface Channel {
   readonly localAddress: string;
   /** The other side's certificate in DER form, if TLS verified one. */
   readonly peerCertificate: Uint8Array | undefined;
+  /** Set if the other side receives a copy of the bytes. A piece can then be reused once that side has answered it. */
+  readonly copiesBytes?: true;
   /** Sets the receiver of events. No events are delivered until this method is called. */
   setSink(sink: ChannelSink): void;
   /**

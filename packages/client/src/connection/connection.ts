@@ -103,6 +103,11 @@ export class Connection implements FrameSink {
     return this.#state.kind === "closed";
   }
 
+  /** Whether written bytes can be reused once the broker has answered them. */
+  get copiesBytes(): boolean {
+    return this.#channel.copiesBytes === true;
+  }
+
   /** Whether the broker is far behind in reading data from the client. */
   get congested(): boolean {
     return this.#channel.queuedBytes >= QUEUED_BYTES_MAX;

@@ -27,6 +27,7 @@ export class SocketChannel implements Channel {
   readonly remoteAddress: string;
   readonly localAddress: string;
   readonly peerCertificate: Uint8Array | undefined;
+  readonly copiesBytes = true;
   readonly #socket: Socket;
   #sink: ChannelSink | undefined;
   #pieces: Uint8Array[] = [];

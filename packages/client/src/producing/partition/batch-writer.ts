@@ -14,9 +14,9 @@ export class BatchWriter {
   #bytes: Uint8Array;
   #position = 0;
 
-  /** Allocates a buffer of `expectedBytes`. A good estimate avoids copying it later. */
-  constructor(expectedBytes: number) {
-    this.#bytes = new Uint8Array(Math.max(256, expectedBytes));
+  /** Uses a spare buffer, or allocates one of `expectedBytes`. A good estimate avoids copying it later. */
+  constructor(expectedBytes: number, spare?: ArrayBufferLike) {
+    this.#bytes = new Uint8Array(spare ?? new ArrayBuffer(Math.max(256, expectedBytes)));
   }
 
   get length(): number {

@@ -28,12 +28,14 @@ export interface BatchContainer {
 class OpenBatch {
   readonly send: PendingSend;
   readonly #expectedBytes: number;
+  readonly #spare: ArrayBufferLike | undefined;
   #writer: BatchWriter | undefined;
   sizeBytes = 0;
 
-  constructor(send: PendingSend, expectedBytes: number) {
+  constructor(send: PendingSend, expectedBytes: number, spare?: ArrayBufferLike) {
     this.send = send;
     this.#expectedBytes = expectedBytes;
+    this.#spare = spare;
   }
 
   add(message: ProducerMessage, payload: Uint8Array, sequenceId: number): void {
@@ -62,7 +64,7 @@ class OpenBatch {
     const { send } = this;
     let writer = this.#writer;
     if (writer === undefined) {
-      writer = new BatchWriter(Math.max(this.#expectedBytes, this.sizeBytes + payload.length + 256));
+      writer = new BatchWriter(Math.max(this.#expectedBytes, this.sizeBytes + payload.length + 256), this.#spare);
       this.#writer = writer;
       writer.append(send.first as ProducerMessage, send.payload, send.sequenceId);
       send.single = undefined;
@@ -76,12 +78,15 @@ class OpenBatch {
 export class DefaultBatches implements BatchContainer {
   readonly #newSend: NewSend;
   readonly #assign: AssignSequenceId;
+  readonly #spares: ArrayBufferLike[];
   #open: OpenBatch | undefined;
   #lastBytes = 0;
 
-  constructor(newSend: NewSend, assign: AssignSequenceId) {
+  /** @param spares Buffers that new batches take. */
+  constructor(newSend: NewSend, assign: AssignSequenceId, spares: ArrayBufferLike[]) {
     this.#newSend = newSend;
     this.#assign = assign;
+    this.#spares = spares;
   }
 
   get count(): number {
@@ -98,7 +103,7 @@ export class DefaultBatches implements BatchContainer {
 
   add(message: ProducerMessage, payload: Uint8Array): Promise<MessageId> {
     // Reserve slightly more than the size of the previous batch.
-    this.#open ??= new OpenBatch(this.#newSend(), this.#lastBytes + (this.#lastBytes >> 3));
+    this.#open ??= new OpenBatch(this.#newSend(), this.#lastBytes + (this.#lastBytes >> 3), this.#spares.pop());
     this.#open.add(message, payload, this.#assign(message));
     return this.#open.send.next();
   }

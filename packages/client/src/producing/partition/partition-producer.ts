@@ -329,6 +329,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     this.#telemetry?.entrySettled(latencyMs / 1000, stored);
     if (stored) this.#sequenceIds.onStored(send.highestSequenceId);
     this.#admission.release(send.count, send.reservedBytes);
+    this.#batcher.onSettled(send, stored, this.pendingMessages === 0);
   }
 
   reconnect(reason: string): void {

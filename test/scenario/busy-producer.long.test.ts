@@ -1,0 +1,34 @@
+import { PulsarClient } from "@pulsewire/client";
+import { startCluster } from "@pulsewire/server";
+import { startTestCluster } from "@pulsewire/server/testing";
+import { expect, test } from "vitest";
+
+const textOf = (i: number) => `${i};`.repeat(1 + ((i * 7) % 40));
+
+/** Keeps batches pending all the time, so that the producer can reuse the buffers of stored ones. */
+async function expectUnchanged(client: PulsarClient) {
+  const consumer = await client.subscribe({ topic: "busy", subscription: "s" });
+  const producer = await client.createProducer({ topic: "busy", batchingMaxMessages: 10 });
+  const texts = Array.from({ length: 2000 }, (_, i) => textOf(i));
+  const sends: Promise<unknown>[] = [];
+  for (const text of texts) {
+    sends.push(producer.send(text));
+    if (sends.length > 35) await sends.shift();
+  }
+  await producer.flush();
+  await consumer.seek(0);
+  const received: string[] = [];
+  while (received.length < texts.length) received.push((await consumer.receive()).text());
+  expect(received).toEqual(texts);
+}
+
+test("later batches do not change earlier ones that were sent over TCP", async () => {
+  await using cluster = await startCluster();
+  await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+  await expectUnchanged(client);
+});
+
+test("later batches do not change earlier ones that a cluster in the same process still holds", async () => {
+  await using cluster = await startTestCluster();
+  await expectUnchanged(cluster.client);
+});
