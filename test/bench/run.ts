@@ -22,7 +22,7 @@ import { journal } from "./suites/journal.ts";
 import { memory } from "./suites/memory.ts";
 import { offload, offloadMemory } from "./suites/offload.ts";
 import { replication } from "./suites/replication.ts";
-import { durable, servers } from "./suites/servers.ts";
+import { durable, durableLatency, servers } from "./suites/servers.ts";
 import { simulation } from "./suites/simulation.ts";
 import { start } from "./suites/start.ts";
 import { storage } from "./suites/storage.ts";
@@ -53,6 +53,7 @@ const suites: readonly Suite[] = [
   webConsole,
   terminal,
   durable,
+  durableLatency,
   worstCases,
   attacks,
 ];

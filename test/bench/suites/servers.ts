@@ -31,7 +31,7 @@ const DURABLE = ["journalSyncData=true", "journalMaxSizeMB=256", "dbStorage_writ
 
 const onDisk: readonly Kind[] = [
   { who: OURS, start: ({ bundles }) => startDurable(bundles.cli, ["--bookies", "1", ...flagsOf(DURABLE)]) },
-  { who: `${OURS} 3/3/2`, start: ({ bundles }) => startDurable(bundles.cli, flagsOf(DURABLE)) },
+  { who: `${OURS} 3/3/2, defaults`, start: ({ bundles }) => startDurable(bundles.cli) },
   { who: REAL, start: () => startReal(DURABLE) },
 ];
 
@@ -63,12 +63,16 @@ async function measureSize(
     { what: `consumed, ${text}`, who, value: consumed.perSecond, unit: "msg/s" },
     { what: `server's CPU producing, ${text}`, who, value: producing, unit: "s/M msg", more: false },
     { what: `server's CPU consuming, ${text}`, who, value: consuming, unit: "s/M msg", more: false },
+    ...Object.entries({ producing: produced, consuming: consumed }).map(([verb, run]) => {
+      const value = run.cpuSeconds / (run.messages / 1e6);
+      return { what: `pulsar-perf's CPU ${verb}, ${text}`, who, value, unit: "s/M msg", more: false };
+    }),
   ];
 }
 
-async function measure(who: string, server: BenchServer, context: Context, sizes: typeof SIZES): Promise<Figure[]> {
+async function measureInMemory(who: string, server: BenchServer, context: Context): Promise<Figure[]> {
   const figures: Figure[] = [];
-  for (const size of sizes) figures.push(...(await measureSize(who, server, size, context)));
+  for (const size of SIZES) figures.push(...(await measureSize(who, server, size, context)));
   const rate = `${LATENCY_PER_SECOND.toLocaleString("en")} msg/s`;
   context.progress(`${who}: latency at ${rate}`);
   const at = { serviceUrl: server.serviceUrl, topic: "persistent://public/default/bench-latency" };
@@ -79,7 +83,11 @@ async function measure(who: string, server: BenchServer, context: Context, sizes
   return figures;
 }
 
-async function measureAll(kinds: readonly Kind[], context: Context, sizes: typeof SIZES): Promise<Findings> {
+async function measureAll(
+  kinds: readonly Kind[],
+  context: Context,
+  measure: typeof measureInMemory,
+): Promise<Findings> {
   if (!hasPulsarPerf) return { figures: [], notes: ["skipped: pulsar-perf was not found; set REAL_PULSAR_HOME"] };
   const missing = realMissing();
   const notes = missing === undefined ? [] : [`${REAL} skipped: ${missing}`];
@@ -88,7 +96,7 @@ async function measureAll(kinds: readonly Kind[], context: Context, sizes: typeo
     if (kind.who === REAL && missing !== undefined) continue;
     const server = await kind.start(context);
     try {
-      figures.push(...(await measure(kind.who, server, context, sizes)));
+      figures.push(...(await measure(kind.who, server, context)));
     } finally {
       await server.stop();
     }
@@ -98,14 +106,60 @@ async function measureAll(kinds: readonly Kind[], context: Context, sizes: typeo
 }
 
 async function runInMemory(context: Context): Promise<Findings> {
-  const { figures, notes } = await measureAll(inMemory, context, SIZES);
+  const { figures, notes } = await measureAll(inMemory, context, measureInMemory);
   return { figures, notes: [...notes, "Ours stores messages in memory, and the real broker writes without fsync."] };
 }
 
 async function runOnDisk(context: Context): Promise<Findings> {
-  const { figures, notes } = await measureAll(onDisk, context, SIZES.slice(0, 1));
+  const { figures, notes } = await measureAll(onDisk, context, (who, server) =>
+    measureSize(who, server, SIZES[0] as (typeof SIZES)[number], context),
+  );
   return { figures, notes: [...notes, "Both sync their journal before they acknowledge."] };
+}
+
+/** Starts a durable server, and lets it store and delete some gigabytes. That also warms it up. */
+async function startUsed({ who, start }: Kind, context: Context): Promise<BenchServer> {
+  context.progress(`${who}: warm up`);
+  const server = await start(context);
+  const at = { serviceUrl: server.serviceUrl, topic: "persistent://public/default/bench-earlier" };
+  try {
+    await subscribe(server, at.topic, "s");
+    await perfProduce(at, { bytes: 1024, seconds: 12 });
+    await deleteTopic(server, at.topic);
+    return server;
+  } catch (error) {
+    await server.stop();
+    throw error;
+  }
+}
+
+/** Measures the servers in turn, several times, because a single run can miss a stall. */
+async function runLatencies(context: Context): Promise<Findings> {
+  const missing = hasPulsarPerf ? realMissing() : "pulsar-perf was not found; set REAL_PULSAR_HOME";
+  if (missing !== undefined) return { figures: [], notes: [`skipped: ${missing}`] };
+  const started = new Map<string, BenchServer>();
+  const figures: Figure[] = [];
+  try {
+    for (const kind of onDisk) started.set(kind.who, await startUsed(kind, context));
+    for (let run = 1; run <= (context.quick ? 2 : 5); run++) {
+      for (const [who, { serviceUrl }] of started) {
+        const at = { serviceUrl, topic: "persistent://public/default/bench-latency" };
+        const { p99Ms } = await perfProduce(at, { bytes: 1024, seconds: 21, perSecond: LATENCY_PER_SECOND });
+        context.progress(`${who}: run ${run}: ${p99Ms} ms`);
+        figures.push({ what: `p99, run ${run}`, who, value: p99Ms, unit: "ms", more: false });
+      }
+    }
+  } finally {
+    for (const server of started.values()) await server.stop();
+  }
+  const rate = LATENCY_PER_SECOND.toLocaleString("en");
+  return { figures, notes: [`${rate} messages of 1 KiB per second. The last ten seconds of each run count.`] };
 }
 
 export const servers: Suite = { name: "servers", title: "Servers under pulsar-perf", run: runInMemory };
 export const durable: Suite = { name: "durable", title: "Durable servers under pulsar-perf", run: runOnDisk };
+export const durableLatency: Suite = {
+  name: "durable-latency",
+  title: "Latency of durable servers",
+  run: runLatencies,
+};
