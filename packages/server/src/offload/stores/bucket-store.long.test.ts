@@ -64,3 +64,13 @@ it("cancels a failed upload only after its other parts have ended", async () => 
   expect(events).toEqual(["part 2 has 2", "part 1 has 1", "cancel"]);
   expect(answers).toHaveLength(3);
 });
+
+it("starts no further part once a later part has failed behind a slow one", async () => {
+  const { answers, answer, events, result } = await startUpload(6, { partsAtOnce: 3 });
+  await answer(2, new Error("denied"));
+  await answer(0);
+  await answer(1);
+  expect(await result).toMatchObject({ code: "AccessDenied" });
+  expect(events.at(-1)).toBe("cancel");
+  expect(answers).toHaveLength(3);
+});

@@ -116,13 +116,13 @@ export class BucketStore implements ObjectStore {
     signal: AbortSignal | undefined,
   ): Promise<void> {
     let sizeBytes = 0;
+    const failed = new AbortController();
     const add = (part: Part): Promise<void> => {
       sizeBytes += part.bytes.length;
       // The parts share the bandwidth.
       const send = sending(part.bytes.length * this.#partsAtOnce, (attempt) => upload.add(part, attempt));
-      const adding = this.#request(name, "upload", send, signal);
-      // The loop can notice a failure only after it has read the next part.
-      adding.catch(() => undefined);
+      const adding = this.#request(name, "upload", send, signal, failed.signal);
+      adding.catch((error: unknown) => failed.abort(error));
       return adding;
     };
     const underWay = [add(first)];
@@ -130,24 +130,36 @@ export class BucketStore implements ObjectStore {
       for await (const part of others) {
         // Wait for the oldest part, because the next one is read into its buffer.
         if (underWay.length === this.#partsAtOnce) await underWay.shift();
+        failed.signal.throwIfAborted();
         underWay.push(add(part));
       }
       await Promise.all(underWay);
       await this.#request(name, "upload", (attempt) => upload.complete(sizeBytes, attempt), signal);
     } catch (error) {
+      failed.abort(error);
       // Wait for the last parts, which could otherwise arrive after the object was deleted.
       await Promise.allSettled(underWay);
       // Ignore a second failure. The storage discards abandoned parts later.
       if (!signal?.aborted) await this.#attempt(async (attempt) => upload.cancel?.(attempt)).catch(() => undefined);
-      throw error;
+      throw failed.signal.reason;
     }
   }
 
-  /** Sends a request until it succeeds, fails for a lasting reason, or has used its attempts. */
-  async #request<T>(name: string, subject: Subject, send: Send<T>, signal?: AbortSignal): Promise<T> {
+  /**
+   * Sends a request until it succeeds, fails for a lasting reason, or has used its attempts.
+   * @param noRetry Prevents further attempts. Unlike `signal`, it lets a running one finish.
+   */
+  async #request<T>(
+    name: string,
+    subject: Subject,
+    send: Send<T>,
+    signal?: AbortSignal,
+    noRetry?: AbortSignal,
+  ): Promise<T> {
     const { clock, random } = this.#options;
     const backoff = new Backoff(random, { initialMs: 200, jitter: 0.5 });
     for (let attempts = 1; ; attempts++) {
+      noRetry?.throwIfAborted();
       try {
         return await this.#attempt(send, signal);
       } catch (cause) {
