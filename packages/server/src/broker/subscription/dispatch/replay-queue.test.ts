@@ -42,3 +42,10 @@ it("finds the first entries of other keys without visiting each of many waiting 
   expect(positions).toEqual([9000, 9001, 9002].map(at));
   expect(visits).toBeLessThan(1100);
 });
+
+it("returns the oldest entries of all other keys behind many waiting entries", () => {
+  const queue = new ReplayQueue();
+  // The keys with the newest entries are added first.
+  for (let i = 2099; i >= 0; i--) queue.add(at(i), i < 2000 ? 0 : 1 + Math.floor((i - 2000) / 20) * 2 + (i % 2));
+  expect(queue.peek(5, (hash) => hash !== 0)).toEqual([2000, 2001, 2002, 2003, 2004].map(at));
+});

@@ -69,19 +69,16 @@ export class ReplayQueue {
     return first !== undefined && comparePositions(first, position) < 0;
   }
 
-  /**
-   * Returns up to `count` positions that `accept` allows, in order, without removing them. They are the first such
-   * positions, unless very many must wait. Then they are the first ones of their hashes.
-   */
+  /** Returns the first `count` positions that `accept` allows, in order, without removing them. */
   peek(count: number, accept: Accept): Position[] {
     const positions: Position[] = [];
-    let passable = this.#withoutHash > 0 ? Number.POSITIVE_INFINITY : Math.max(PASSED_MIN, this.#perHash.size);
+    let skipsLeft = this.#withoutHash > 0 ? Number.POSITIVE_INFINITY : Math.max(PASSED_MIN, this.#perHash.size);
     this.#all.every((position) => {
       if (accept(this.#hashes.get(position) as number, position)) positions.push(position);
-      else passable--;
-      return positions.length < count && passable >= 0;
+      else skipsLeft--;
+      return positions.length < count && skipsLeft >= 0;
     });
-    return passable >= 0 ? positions : this.#peekByHash(count, accept);
+    return skipsLeft >= 0 ? positions : this.#peekByHash(count, accept);
   }
 
   clear(): void {
@@ -93,11 +90,19 @@ export class ReplayQueue {
 
   /** Passes all entries of a waiting hash in one step. */
   #peekByHash(count: number, accept: Accept): Position[] {
-    const positions: Position[] = [];
+    let positions: Position[] = [];
+    /** Once enough positions are known, the last of them. */
+    let last: Position | undefined;
     for (const [hash, peers] of this.#perHash) {
-      peers.every((position) => accept(hash, position) && positions.push(position) < count);
-      if (positions.length >= count) break;
+      const end = positions.length + count;
+      peers.every((position) => {
+        if (last !== undefined && comparePositions(position, last) > 0) return false;
+        return accept(hash, position) && positions.push(position) < end;
+      });
+      if (positions.length < 2 * count) continue;
+      positions = positions.sort(comparePositions).slice(0, count);
+      last = positions.at(-1);
     }
-    return positions.sort(comparePositions);
+    return positions.sort(comparePositions).slice(0, count);
   }
 }
