@@ -6,6 +6,8 @@ import type { SimulatedNode } from "./simulated-node.ts";
 import { StoredFile } from "./stored-file.ts";
 import type { World } from "./world.ts";
 
+const BLOCK_BYTES = 4096;
+
 /** The size that `usage` returns for a disk without a limit. */
 const UNLIMITED_BYTES = 1024 ** 4;
 
@@ -218,7 +220,8 @@ class SimulatedFile implements DiskFile {
   }
 
   async appendDurably(bytes: Uint8Array, roomBytes = 0): Promise<void> {
-    await this.append(bytes, roomBytes);
+    // A real durable write can end in zeros, up to the end of a block.
+    await this.append(bytes, roomBytes + (-(this.#sizeBytes + bytes.length + roomBytes) & (BLOCK_BYTES - 1)));
     await this.sync();
   }
 

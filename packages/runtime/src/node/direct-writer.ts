@@ -15,7 +15,7 @@ const DECLINED: ReadonlySet<string | undefined> = new Set(["EINVAL", "ENOSPC", "
 declare const WebAssembly: { Memory: new (pages: { initial: number; maximum: number }) => { buffer: ArrayBuffer } };
 
 /**
- * Appends durably to a file, past the page cache of Linux. That saves filling the cache with data that is not read again,
+ * Appends durably to a file, bypassing the page cache of Linux. That saves filling the cache with data that is not read again,
  * and shortens small writes.
  *
  * It writes whole blocks. Each write therefore repeats the start of its first block, and ends in zeros.
@@ -26,6 +26,8 @@ export class DirectWriter {
   readonly #zeros: Uint8Array;
   /** The offset at which the last write ended. The buffer starts with the incomplete block before it. */
   #end = -1;
+  /** Whether the system has rejected the alignment, for example because the disk has larger blocks. */
+  #isUnsupported = false;
 
   constructor(handle: FileHandle, memory: ArrayBuffer) {
     this.#handle = handle;
@@ -38,7 +40,7 @@ export class DirectWriter {
     const { O_WRONLY, O_DSYNC, O_DIRECT } = constants;
     try {
       if (O_DIRECT === undefined || !FILE_SYSTEMS.has((await statfs(path)).type)) return undefined;
-      // No other memory of JavaScript is known to start at the address of a block.
+      // The memory of WebAssembly starts at a page boundary, as `O_DIRECT` requires.
       const pages = BUFFER_BYTES / PAGE_BYTES + 1;
       const { buffer } = new WebAssembly.Memory({ initial: pages, maximum: pages });
       return new DirectWriter(await open(path, O_WRONLY | O_DSYNC | O_DIRECT), buffer);
@@ -49,7 +51,7 @@ export class DirectWriter {
   }
 
   /** Must be called when the file is changed in another way. */
-  forget(): void {
+  invalidateTail(): void {
     this.#end = -1;
   }
 
@@ -64,6 +66,7 @@ export class DirectWriter {
     roomBytes: number,
     read: (offset: number, length: number) => Promise<Uint8Array>,
   ): Promise<boolean> {
+    if (this.#isUnsupported) return false;
     const buffer = this.#buffer;
     let kept = offset % BLOCK_BYTES;
     if (this.#end !== offset) {
@@ -71,7 +74,7 @@ export class DirectWriter {
       if (start.length < kept) return false;
       buffer.set(start);
     }
-    this.forget();
+    this.invalidateTail();
     for (let done = 0; done < bytes.length; ) {
       const piece = bytes.subarray(done, done + BUFFER_BYTES - kept);
       const [blockOffset, filled] = [offset + done - kept, kept + piece.length];
@@ -94,6 +97,7 @@ export class DirectWriter {
   #writeBlocks(blocks: Uint8Array, room: readonly Uint8Array[], offset: number): Promise<boolean> {
     return new Promise((resolve, reject) => {
       writev(this.#handle.fd, [blocks, ...room], offset, (error, written) => {
+        if (error?.code === "EINVAL") this.#isUnsupported = true;
         if (error === null) resolve(written >= blocks.length);
         else if (DECLINED.has(error.code)) resolve(false);
         else reject(error);

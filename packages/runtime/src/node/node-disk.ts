@@ -86,7 +86,7 @@ class NodeFile implements DiskFile {
   }
 
   async truncate(sizeBytes: number): Promise<void> {
-    this.#direct?.forget();
+    this.#direct?.invalidateTail();
     await this.#handle.truncate(sizeBytes);
     this.#sizeBytes = Math.min(this.#sizeBytes, sizeBytes);
   }
