@@ -1,15 +1,18 @@
 import { PulsarClient } from "@pulsewire/client";
 import { startCluster } from "@pulsewire/server";
 import { startTestCluster } from "@pulsewire/server/testing";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { NodeSpareBuffers } from "../../packages/runtime/src/node/node-spare-buffers.ts";
 
-const textOf = (i: number) => `${i};`.repeat(1 + ((i * 7) % 40));
+const textOf = (i: number) => `${i};`.repeat(700 + ((i * 7) % 400));
 
-/** Keeps batches pending all the time, so that the producer can reuse the buffers of stored ones. */
+/** Keeps batches pending all the time, so that the producer can reuse the buffers of stored ones. Returns how many it kept. */
 async function expectUnchanged(client: PulsarClient) {
+  const kept = vi.spyOn(NodeSpareBuffers.prototype, "add");
+  onTestFinished(() => kept.mockRestore());
   const consumer = await client.subscribe({ topic: "busy", subscription: "s" });
   const producer = await client.createProducer({ topic: "busy", batchingMaxMessages: 10 });
-  const texts = Array.from({ length: 2000 }, (_, i) => textOf(i));
+  const texts = Array.from({ length: 1000 }, (_, i) => textOf(i));
   const sends: Promise<unknown>[] = [];
   for (const text of texts) {
     sends.push(producer.send(text));
@@ -20,15 +23,16 @@ async function expectUnchanged(client: PulsarClient) {
   const received: string[] = [];
   while (received.length < texts.length) received.push((await consumer.receive()).text());
   expect(received).toEqual(texts);
+  return kept.mock.calls.length;
 }
 
 test("later batches do not change earlier ones that were sent over TCP", async () => {
   await using cluster = await startCluster();
   await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
-  await expectUnchanged(client);
+  expect(await expectUnchanged(client)).toBeGreaterThan(0);
 });
 
 test("later batches do not change earlier ones that a cluster in the same process still holds", async () => {
-  await using cluster = await startTestCluster();
-  await expectUnchanged(cluster.client);
+  await using cluster = await startTestCluster({ network: "memory" });
+  expect(await expectUnchanged(cluster.client)).toBe(0);
 });

@@ -5,6 +5,7 @@ interface Timer {
 interface TimerOptions {
     keepAlive?: boolean | undefined;
     recurring?: boolean | undefined;
+    ratherEarly?: boolean | undefined;
 }
 interface Clock {
     now(): number;
@@ -72,6 +73,7 @@ interface Channel {
     readonly remoteAddress: string;
     readonly localAddress: string;
     readonly peerCertificate: Uint8Array | undefined;
+    readonly copiesBytes?: true | undefined;
     setSink(sink: ChannelSink): void;
     write(head: Uint8Array, body?: Uint8Array): boolean;
     writeText(text: string): boolean;
@@ -122,11 +124,17 @@ interface Network {
     listen(options: ListenOptions, onChannel: (channel: Channel) => void): Promise<Listener>;
     listenHttp(options: ListenOptions, handlers: HttpHandlers): Promise<Listener>;
 }
+interface SpareBuffers {
+    add(buffer: ArrayBufferLike): void;
+    take(bytes: number): ArrayBufferLike;
+    clear(): void;
+}
 interface ClientRuntime {
     readonly clock: Clock;
     readonly random: Random;
     readonly network: Network;
     readonly codec: Codec;
+    createSpareBuffers?(): SpareBuffers;
     readTextFile?(path: string): Promise<string>;
     captureContext?(): (run: () => void) => void;
     observeWork?(isBusy: (withOperators?: boolean) => boolean): () => void;

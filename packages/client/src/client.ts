@@ -112,6 +112,7 @@ export class CoreClient implements AsyncDisposable {
       service,
       lookup: new ServiceLookup(pool, runtime, service, { ...o, clock, firstContact }),
       memoryLimit,
+      spareBuffers: runtime.createSpareBuffers?.(),
       receiveMemory: new MemoryLimit(o.memoryLimitBytes),
       chunkMemory: new MemoryLimit(o.memoryLimitBytes),
       operationTimeoutMs: o.operationTimeoutMs,

@@ -47,6 +47,6 @@ export {
   type WebSocketRefusal,
 } from "./network.ts";
 export type { Random } from "./random.ts";
-export type { ClientRuntime, ServerRuntime } from "./runtime.ts";
+export type { ClientRuntime, ServerRuntime, SpareBuffers } from "./runtime.ts";
 export type { ScratchFile } from "./scratch-file.ts";
 export type { Traffic } from "./traffic.ts";

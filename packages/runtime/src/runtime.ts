@@ -6,6 +6,16 @@ import type { Network } from "./network.ts";
 import type { Random } from "./random.ts";
 import type { ScratchFile } from "./scratch-file.ts";
 
+/** Buffers that a client can use again. */
+export interface SpareBuffers {
+  /** Offers a buffer that nothing reads any more. */
+  add(buffer: ArrayBufferLike): void;
+  /** Returns a buffer with any content, for about `bytes`. A spare one can be smaller. */
+  take(bytes: number): ArrayBufferLike;
+  /** Drops all buffers. */
+  clear(): void;
+}
+
 /** The platform functions that a client needs. */
 export interface ClientRuntime {
   /** Provides the time, timers and tickers. */
@@ -16,6 +26,8 @@ export interface ClientRuntime {
   readonly network: Network;
   /** Compression and encryption. */
   readonly codec: Codec;
+  /** Creates the spare buffers of one client. Undefined in a browser. */
+  createSpareBuffers?(): SpareBuffers;
   /** Reads a text file, such as a key or a token. Undefined in a browser. */
   readTextFile?(path: string): Promise<string>;
   /**

@@ -107,6 +107,7 @@ interface Timer {
 interface TimerOptions {
     keepAlive?: boolean | undefined;
     recurring?: boolean | undefined;
+    ratherEarly?: boolean | undefined;
 }
 interface Clock {
     now(): number;
@@ -216,6 +217,7 @@ interface Channel {
     readonly remoteAddress: string;
     readonly localAddress: string;
     readonly peerCertificate: Uint8Array | undefined;
+    readonly copiesBytes?: true | undefined;
     setSink(sink: ChannelSink): void;
     write(head: Uint8Array, body?: Uint8Array): boolean;
     writeText(text: string): boolean;
@@ -278,11 +280,17 @@ interface ScratchFile {
     read(offset: number, length: number): Promise<Uint8Array>;
     close(): Promise<void>;
 }
+interface SpareBuffers {
+    add(buffer: ArrayBufferLike): void;
+    take(bytes: number): ArrayBufferLike;
+    clear(): void;
+}
 interface ClientRuntime {
     readonly clock: Clock;
     readonly random: Random;
     readonly network: Network;
     readonly codec: Codec;
+    createSpareBuffers?(): SpareBuffers;
     readTextFile?(path: string): Promise<string>;
     captureContext?(): (run: () => void) => void;
     observeWork?(isBusy: (withOperators?: boolean) => boolean): () => void;

@@ -1,4 +1,4 @@
-import type { ClientRuntime } from "@pulsewire/runtime";
+import type { ClientRuntime, SpareBuffers } from "@pulsewire/runtime";
 import type { ConnectionChange } from "../connection/connection-change.ts";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
 import type { CurrentService } from "../connection/current-service.ts";
@@ -21,6 +21,7 @@ export interface ClientContext {
   readonly service: CurrentService;
   /** Counts the payloads of messages that are not stored yet. */
   readonly memoryLimit: MemoryLimit;
+  readonly spareBuffers: SpareBuffers | undefined;
   /** Counts payloads in receiver queues. Separate from `memoryLimit`, so that full queues never block producers. */
   readonly receiveMemory: MemoryLimit;
   /** Counts incomplete chunked messages. Separate from `receiveMemory`, so that full queues never drop chunks. */

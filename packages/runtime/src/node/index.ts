@@ -13,6 +13,7 @@ import { listenHttp } from "./node-http.ts";
 import { listenStream } from "./node-listeners.ts";
 import { nodeRandom } from "./node-random.ts";
 import { openNodeScratchFile } from "./node-scratch-file.ts";
+import { NodeSpareBuffers } from "./node-spare-buffers.ts";
 
 export { checkCertificates, checkIdentity, type NamedPem } from "./check-pem.ts";
 export { readConsoleFile } from "./node-console-files.ts";
@@ -32,6 +33,7 @@ export { sha256 } from "./node-sha256.ts";
 export { observeTraffic } from "./node-traffic.ts";
 export { RangeDownloader } from "./range-downloader.ts";
 
+const createSpareBuffers = (): NodeSpareBuffers => new NodeSpareBuffers();
 const readTextFile = async (path: string): Promise<string> => decodeText(await readFile(path));
 
 /** Reads a whole file. Rejects with the system error. */
@@ -71,6 +73,7 @@ export function createNodeRuntime(): ServerRuntime {
     readFile: readBytes,
     readTextFile,
     captureContext,
+    createSpareBuffers,
   };
 }
 
@@ -79,7 +82,15 @@ export function createNodeRuntime(): ServerRuntime {
  */
 export function createNodeClientRuntime(): ClientRuntime {
   const network: Network = { ...outgoing(), listen: noListening, listenHttp: noListening };
-  return { clock: nodeClock, random: nodeRandom, network, codec: createNodeCodec(), readTextFile, captureContext };
+  return {
+    clock: nodeClock,
+    random: nodeRandom,
+    network,
+    codec: createNodeCodec(),
+    readTextFile,
+    captureContext,
+    createSpareBuffers,
+  };
 }
 
 function outgoing(): Pick<Network, "connect" | "fetch"> {

@@ -20,7 +20,7 @@ function metadataOf(message: ProducerMessage, payload: Uint8Array, sequenceId: n
 }
 
 function both(messages: readonly ProducerMessage[], firstSequenceId: number): [Uint8Array, Uint8Array] {
-  const writer = new BatchWriter(0);
+  const writer = new BatchWriter(new Uint8Array(8).fill(255).buffer);
   const generated = messages.map((m, i) => {
     const payload = payloadOf(m);
     writer.append(m, payload, firstSequenceId + i);

@@ -14,9 +14,9 @@ export class BatchWriter {
   #bytes: Uint8Array;
   #position = 0;
 
-  /** Uses a spare buffer, or allocates one of `expectedBytes`. A good estimate avoids copying it later. */
-  constructor(expectedBytes: number, spare?: ArrayBufferLike) {
-    this.#bytes = new Uint8Array(spare ?? new ArrayBuffer(Math.max(256, expectedBytes)));
+  /** @param buffer Has any content. It is replaced by a larger copy when it is full. */
+  constructor(buffer: ArrayBufferLike) {
+    this.#bytes = new Uint8Array(buffer);
   }
 
   get length(): number {

@@ -1,4 +1,4 @@
-import type { ClientRuntime, Clock, Timer } from "@pulsewire/runtime";
+import type { ClientRuntime, Clock, SpareBuffers, Timer } from "@pulsewire/runtime";
 import type { MessageId } from "../../messages/message-id.ts";
 import { batchable, type ProducerMessage, type VersionedMessage } from "../../messages/producer-message.ts";
 import type { Transaction } from "../../transactions/transaction.ts";
@@ -21,19 +21,15 @@ export interface BatcherParts {
   readonly bucketSplits: readonly number[] | undefined;
   readonly wire: ProducerWire;
   readonly sequenceIds: SequenceIds;
+  readonly spares: SpareBuffers | undefined;
   /** The next stage. */
   readonly encoder: EntryEncoder;
 }
-
-/** Approximate limit for the spare buffers of a partition. */
-const SPARE_BYTES_MAX = 8_000_000;
 
 /** Collects the messages of one partition into entries. */
 export class Batcher {
   readonly #parts: BatcherParts;
   readonly #batches: BatchContainer;
-  /** Buffers of stored batches. Reusing them saves a busy producer a third of its CPU time. */
-  readonly #spares: ArrayBufferLike[] = [];
   #nextIndex = 0;
   #timer: Timer | undefined;
   /** The transaction and schema version of the open batch. */
@@ -46,7 +42,7 @@ export class Batcher {
     const assign = (message: ProducerMessage): number => parts.sequenceIds.assign(message);
     const { bucketSplits = [], options } = parts;
     if (options.batchingType === "KeyBased") this.#batches = new KeyedBatches(newSend, assign);
-    else if (bucketSplits.length === 0) this.#batches = new DefaultBatches(newSend, assign, this.#spares);
+    else if (bucketSplits.length === 0) this.#batches = new DefaultBatches(newSend, assign, parts.spares);
     else this.#batches = new KeyedBatches(newSend, assign, (message) => bucketOf(message, bucketSplits));
   }
 
@@ -102,16 +98,6 @@ export class Batcher {
     this.#timer?.cancel();
     this.#timer = undefined;
     return this.#batches.take();
-  }
-
-  /** Keeps the buffer of a stored batch for a later one. An idle producer keeps no buffers. */
-  onSettled(send: PendingSend, stored: boolean, isIdle: boolean): void {
-    const spares = this.#spares;
-    // An entry in limbo can still be in the queue of an earlier connection.
-    const isFree = stored && send.single === undefined && !send.inLimbo && this.#parts.wire.connection?.copiesBytes;
-    if (isIdle || !(this.#batches instanceof DefaultBatches)) spares.length = 0;
-    else if (isFree && spares.length * send.payload.buffer.byteLength < SPARE_BYTES_MAX)
-      spares.push(send.payload.buffer);
   }
 
   readonly #onTimer = (): void => {

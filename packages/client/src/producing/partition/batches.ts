@@ -1,4 +1,4 @@
-import { toBase64 } from "@pulsewire/runtime";
+import { type SpareBuffers, toBase64 } from "@pulsewire/runtime";
 import type { MessageId } from "../../messages/message-id.ts";
 import { keyBytes, type ProducerMessage } from "../../messages/producer-message.ts";
 import { BatchWriter, sizeBound } from "./batch-writer.ts";
@@ -28,14 +28,14 @@ export interface BatchContainer {
 class OpenBatch {
   readonly send: PendingSend;
   readonly #expectedBytes: number;
-  readonly #spare: ArrayBufferLike | undefined;
+  readonly #spares: SpareBuffers | undefined;
   #writer: BatchWriter | undefined;
   sizeBytes = 0;
 
-  constructor(send: PendingSend, expectedBytes: number, spare?: ArrayBufferLike) {
+  constructor(send: PendingSend, expectedBytes: number, spares?: SpareBuffers) {
     this.send = send;
     this.#expectedBytes = expectedBytes;
-    this.#spare = spare;
+    this.#spares = spares;
   }
 
   add(message: ProducerMessage, payload: Uint8Array, sequenceId: number): void {
@@ -64,7 +64,8 @@ class OpenBatch {
     const { send } = this;
     let writer = this.#writer;
     if (writer === undefined) {
-      writer = new BatchWriter(Math.max(this.#expectedBytes, this.sizeBytes + payload.length + 256), this.#spare);
+      const bytes = Math.max(this.#expectedBytes, this.sizeBytes + payload.length + 256);
+      writer = new BatchWriter(this.#spares?.take(bytes) ?? new ArrayBuffer(bytes));
       this.#writer = writer;
       writer.append(send.first as ProducerMessage, send.payload, send.sequenceId);
       send.single = undefined;
@@ -78,12 +79,11 @@ class OpenBatch {
 export class DefaultBatches implements BatchContainer {
   readonly #newSend: NewSend;
   readonly #assign: AssignSequenceId;
-  readonly #spares: ArrayBufferLike[];
+  readonly #spares: SpareBuffers | undefined;
   #open: OpenBatch | undefined;
   #lastBytes = 0;
 
-  /** @param spares Buffers that new batches take. */
-  constructor(newSend: NewSend, assign: AssignSequenceId, spares: ArrayBufferLike[]) {
+  constructor(newSend: NewSend, assign: AssignSequenceId, spares: SpareBuffers | undefined) {
     this.#newSend = newSend;
     this.#assign = assign;
     this.#spares = spares;
@@ -103,7 +103,7 @@ export class DefaultBatches implements BatchContainer {
 
   add(message: ProducerMessage, payload: Uint8Array): Promise<MessageId> {
     // Reserve slightly more than the size of the previous batch.
-    this.#open ??= new OpenBatch(this.#newSend(), this.#lastBytes + (this.#lastBytes >> 3), this.#spares.pop());
+    this.#open ??= new OpenBatch(this.#newSend(), this.#lastBytes + (this.#lastBytes >> 3), this.#spares);
     this.#open.add(message, payload, this.#assign(message));
     return this.#open.send.next();
   }

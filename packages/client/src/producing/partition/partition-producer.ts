@@ -127,6 +127,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
       bucketSplits,
       wire,
       sequenceIds,
+      spares: context.spareBuffers,
       encoder,
     });
     this.#batcher = batcher;
@@ -329,7 +330,11 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     this.#telemetry?.entrySettled(latencyMs / 1000, stored);
     if (stored) this.#sequenceIds.onStored(send.highestSequenceId);
     this.#admission.release(send.count, send.reservedBytes);
-    this.#batcher.onSettled(send, stored, this.pendingMessages === 0);
+    const { memoryLimit, spareBuffers } = this.#context;
+    // A single message is not in a buffer of ours. An entry in limbo can still be in the queue of an earlier connection.
+    const isFree = stored && send.single === undefined && !send.inLimbo && this.#wire.connection?.copiesBytes;
+    if (memoryLimit.usedBytes === 0) spareBuffers?.clear();
+    else if (isFree) spareBuffers?.add(send.payload.buffer);
   }
 
   reconnect(reason: string): void {

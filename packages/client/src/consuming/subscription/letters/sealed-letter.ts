@@ -23,7 +23,7 @@ export async function sealedLetter(
   const sealer = sealerOf({ dataKey, keys: metadata.encryptionKeys }, (length) => random.bytes(length));
   if (batchSize === 0 || message.data.length > BATCH_BYTES_MAX) return { ...letter, [SEALER]: sealer };
   // Only a batch encrypts the properties of its messages.
-  const batch = new BatchWriter(message.data.length);
+  const batch = new BatchWriter(new ArrayBuffer(0));
   batch.append(letter, payloadOf(letter), 0);
   const { properties: _, ...outside } = letter;
   return { ...outside, data: batch.finish(), [SEALER]: { ...sealer, content: { numMessagesInBatch: 1 } } };

@@ -1,0 +1,21 @@
+import { expect, it } from "vitest";
+import { NodeSpareBuffers } from "./node-spare-buffers.ts";
+
+it("hands out a large buffer once, and only for a large batch", () => {
+  const spares = new NodeSpareBuffers();
+  const buffer = new ArrayBuffer(100_000);
+  spares.add(buffer);
+  spares.add(new ArrayBuffer(100));
+  expect(spares.take(500).byteLength).toBe(500);
+  expect(spares.take(90_000)).toBe(buffer);
+  expect(spares.take(90_000).byteLength).toBe(90_000);
+});
+
+it("keeps at most 8 MB, and nothing after it is cleared", () => {
+  const spares = new NodeSpareBuffers();
+  for (const megabytes of [5, 2, 4, 1, 1]) spares.add(new ArrayBuffer(megabytes * 1e6));
+  expect([1, 2, 3, 4].map(() => spares.take(50_000).byteLength)).toEqual([1e6, 2e6, 5e6, 50_000]);
+  spares.add(new ArrayBuffer(1e6));
+  spares.clear();
+  expect(spares.take(50_000).byteLength).toBe(50_000);
+});
