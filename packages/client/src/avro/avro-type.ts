@@ -75,14 +75,24 @@ function unionOf(branches: unknown[], options: AvscOptions): AvscType {
   return new (isWrapped ? containers.WrappedUnionType : containers.UnwrappedUnionType)(types, options);
 }
 
+/** The class of the error does not help, because the stack can end in another realm, or while a pattern is compiled. */
+const STACK_OVERFLOW = /^(Invalid regular expression: .*)?(Maximum call stack|Stack overflow|too much recursion)/;
+
 /** Returns the bytes of a value. Throws an error with the path of the first part that does not fit. */
 export function encode(type: AvscType, value: unknown): Uint8Array {
   try {
+    return encodeOrExplain(type, value);
+  } catch (error) {
+    if (!STACK_OVERFLOW.test(String((error as Error | undefined)?.message))) throw error;
+    throw new TypeError("the value is circular or nested too deeply", { cause: error });
+  }
+}
+
+function encodeOrExplain(type: AvscType, value: unknown): Uint8Array {
+  try {
     return toBuffer(type, value);
   } catch (error) {
-    if (error instanceof RangeError && /call stack/.test(error.message)) {
-      throw new TypeError("the value is circular or nested too deeply", { cause: error });
-    }
+    // For a circular value, this check exhausts the stack too.
     type.isValid(value, {
       errorHook(keys, part, expected) {
         const path = keys.map(unescaped);

@@ -1,3 +1,4 @@
+import { runInNewContext } from "node:vm";
 import avro from "avsc";
 import { describe, expect, it } from "vitest";
 import { type AvroSchemaOptions, avroFormat, avroSchema } from "./index.ts";
@@ -122,6 +123,16 @@ describe("a value in Avro", () => {
     circular.a = circular;
     expect(() => withField(["null", "R"]).encode(circular)).toThrow("circular");
     expect(() => avroSchema(`${"[".repeat(1001)}"int"${"]".repeat(1001)}`)).toThrow("over 1000 levels deep");
+  });
+
+  it("is called circular wherever the stack ends", () => {
+    const overflow = runInNewContext("const deeper = () => deeper(); deeper");
+    const value = {
+      get a() {
+        return overflow();
+      },
+    };
+    expect(() => withField(["null", "R"]).encode(value)).toThrow("circular");
   });
 
   it("can have any length", () => {
