@@ -62,7 +62,7 @@ it("shows what blocks a subscription, and lists a consumer of several partitions
   const [code, text] = await topics("orders");
   expect(code).toBe(0);
   expect(text).toMatch(/^billing +Shared +\S+ +2 entries +up to 100 +no permits$/m);
-  expect(text).toContain("billing: The queue of the consumer slow is full");
+  expect(text).toMatch(/^billing: 2 entries .* The queue of the consumer slow is full/m);
   expect(text.match(/^slow +billing +127\S+ +100 /gm)).toHaveLength(1);
 });
 
