@@ -48,23 +48,14 @@ export function realMissing(): string | undefined {
     : "Apache Pulsar was not found; run test/interop/real-pulsar/setup.sh and set REAL_PULSAR_HOME";
 }
 
-/** Starts a real broker without data. Its folders are deleted when it ends, because a benchmark writes gigabytes. */
+/** Starts a real broker without data. */
 export async function startReal(settings: readonly string[] = []): Promise<BenchServer> {
   const startMs = performance.now();
   const { serviceUrl, adminUrl, stop } = await startRealBroker(settings);
   const readyMs = performance.now() - startMs;
   const name = `interop-${new URL(serviceUrl).port}`;
   const pid = Number(readFileSync(join(realPulsarHome, "run", name, "pid"), "utf8"));
-  return {
-    serviceUrl,
-    adminUrl,
-    pid,
-    readyMs,
-    async stop() {
-      await stop();
-      await rm(join(realPulsarHome, "data", `${name}-v4`), { recursive: true, force: true });
-    },
-  };
+  return { serviceUrl, adminUrl, pid, readyMs, stop };
 }
 
 /** Creates a subscription at the start of a topic, so that the topic retains its messages. */

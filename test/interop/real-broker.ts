@@ -1,3 +1,4 @@
+import { rm } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { runAtEnd, spawnBound } from "./bound-process.ts";
@@ -46,7 +47,10 @@ export function downloadBroker(version: Version): Promise<void> {
   return must("bash", [join(realPulsarHome, "setup.sh"), "-v", version], { onLine: () => undefined });
 }
 
-/** Starts an Apache Pulsar broker on free ports and waits until it is healthy. Downloads it if necessary. */
+/**
+ * Starts an Apache Pulsar broker on free ports and waits until it is healthy. Downloads it if necessary. Stopping it
+ * deletes its data.
+ */
 export async function startRealBroker(
   settings: readonly string[] = [],
   { brokerPort, version = "4.2.4", hasDefaults = false }: RealBrokerOptions = {},
@@ -74,7 +78,11 @@ export async function startRealBroker(
     webSocketUrl: `ws://127.0.0.1:${web}`,
     isApache: true,
     pid: 0,
-    stop: () => must("bash", stopping).then(cancelKill),
+    async stop() {
+      await must("bash", stopping);
+      cancelKill();
+      await rm(join(realPulsarHome, "data", `${name}-v${version}`), { recursive: true, force: true });
+    },
   };
 }
 
