@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { cpus, loadavg, release, totalmem } from "node:os";
 import { readArguments, wrongUsage } from "../run-arguments.ts";
+import { keepProcessorsAwake } from "./awake.ts";
 import { makeBundles } from "./bundle.ts";
 import type { Context, Suite } from "./context.ts";
 import { type Findings, table } from "./figures.ts";
@@ -65,6 +66,7 @@ const USAGE = `npm run bench -- [options]
 
   --only SUITES  names, separated by commas: ${suites.map(({ name }) => name).join(", ")}
   --quick        shorter, and less exact
+  --keep-awake   keep idle processors from halting, for virtual machines (Linux only)
   --json FILE    write the figures there too
   --graph FILE   draw the results of ${GRAPHS.join(" or ")} there, as SVG
 `;
@@ -72,6 +74,7 @@ const USAGE = `npm run bench -- [options]
 const { values } = readArguments(USAGE, {
   options: {
     quick: { type: "boolean", default: false },
+    "keep-awake": { type: "boolean", default: false },
     only: { type: "string" },
     json: { type: "string" },
     graph: { type: "string" },
@@ -100,7 +103,7 @@ function machine(): string {
   return [
     `${cpus().length} × ${first?.model ?? "unknown"}, ${Math.round(totalmem() / 1e9)} GB, Linux ${release()}`,
     `Node ${process.version}, commit ${commit()}, load at the start ${load.join(" ")}`,
-    "client and server share these processors",
+    `client and server share these processors${values["keep-awake"] ? ", which are kept awake" : ""}`,
   ].join("; ");
 }
 
@@ -111,6 +114,7 @@ async function main(): Promise<void> {
   }
   const shape = machine();
   console.log(`${shape}\n`);
+  if (values["keep-awake"]) await keepProcessorsAwake();
   const bundles = await makeBundles();
   const results: Record<string, Findings> = {};
   try {

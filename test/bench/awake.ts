@@ -1,0 +1,32 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { availableParallelism } from "node:os";
+
+// Linux divides a processor between sessions first, so the loop lowers the priority of its own session too. It also
+// yields, because a thread that wakes up could otherwise wait for the next tick of the scheduler.
+const LOOP = `
+import os, pathlib, sys
+os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))
+session = pathlib.Path("/proc/self/autogroup")
+if session.exists(): session.write_text("19")
+os.write(1, b"started")
+while os.getppid() == int(sys.argv[1]): os.sched_yield()
+`;
+
+/**
+ * Keeps every processor busy at the lowest priority until this process ends. The host of a virtual machine can take
+ * milliseconds to wake a processor that has halted, which hides the latency of the programs that are measured.
+ * Rejects without Linux and Python.
+ */
+export async function keepProcessorsAwake(): Promise<void> {
+  for (let count = 0; count < availableParallelism(); count++) {
+    const loop = spawn("python3", ["-c", LOOP, `${process.pid}`], {
+      detached: true,
+      stdio: ["ignore", "pipe", "inherit"],
+    });
+    const failure = once(loop, "close").then(() => Promise.reject(new Error("cannot run a loop at idle priority")));
+    await Promise.race([once(loop.stdout, "data"), failure]);
+    loop.stdout.destroy();
+    loop.unref();
+  }
+}
