@@ -16,6 +16,7 @@ import { openNodeScratchFile } from "./node-scratch-file.ts";
 import { NodeSpareBuffers } from "./node-spare-buffers.ts";
 
 export { checkCertificates, checkIdentity, type NamedPem } from "./check-pem.ts";
+export { createGraduallyFreedDisk } from "./gradual-removal.ts";
 export { readConsoleFile } from "./node-console-files.ts";
 export { createNodeDisk, createReadOnlyDisk } from "./node-disk.ts";
 export { createQuickDrain, drainMicrotasks } from "./node-drain.ts";

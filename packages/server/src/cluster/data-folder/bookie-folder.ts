@@ -1,5 +1,5 @@
 import type { Clock, Disk } from "@pulsewire/runtime";
-import { createNodeDisk } from "@pulsewire/runtime/node";
+import { createGraduallyFreedDisk } from "@pulsewire/runtime/node";
 import type { Bookie } from "../../bookkeeper/bookie/bookie.ts";
 import { CHECKPOINT_PATH } from "../../bookkeeper/bookie/checkpoint/checkpoint.ts";
 import { claimFolder } from "../../bookkeeper/bookie/disk/cookie.ts";
@@ -65,7 +65,7 @@ const FILE_BYTES_MIN = 64 * 1024;
 /** Opens or creates the folder of a bookie. Rejects with a `StorageError` if the folder cannot be used. */
 export async function openBookieFolder(options: BookieFolderOptions): Promise<BookieFolder> {
   const { path } = options;
-  const disk = createNodeDisk(path);
+  const disk = createGraduallyFreedDisk(path);
   await withPath(path, () => claimFolder(disk, COOKIE_FILE, options.cookie, path));
   const damagedFiles = new Set<string>();
   const onDamage = (file: string, error: StorageError): void => {

@@ -1,0 +1,76 @@
+import * as fs from "node:fs";
+import { type FileHandle, open, statfs } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { createGraduallyFreedDisk } from "./gradual-removal.ts";
+
+vi.mock("node:fs/promises", async (original) => {
+  const real = await original<typeof import("node:fs/promises")>();
+  return { ...real, open: vi.fn(real.open), statfs: vi.fn() };
+});
+
+const MIB = 1024 * 1024;
+
+/** Creates a file, and records its size before each step. */
+function setUp({ sizeBytes = 14 * MIB, freeBlocks = 50 } = {}) {
+  const root = fs.mkdtempSync(join(tmpdir(), "pulsewire-removal-"));
+  const path = join(root, "file");
+  const fd = fs.openSync(path, "w");
+  fs.ftruncateSync(fd, sizeBytes);
+  onTestFinished(() => {
+    fs.closeSync(fd);
+    fs.rmSync(root, { recursive: true });
+  });
+  vi.mocked(open).mockClear();
+  vi.mocked(statfs).mockResolvedValue({ blocks: 100, bavail: freeBlocks } as never);
+  const sizes: number[] = [];
+  const disk = createGraduallyFreedDisk(root, async () => void sizes.push(fs.fstatSync(fd).size / MIB));
+  const closed = async () => {
+    const handle: FileHandle = await vi.mocked(open).mock.results[0]?.value;
+    await vi.waitUntil(() => handle.fd === -1, { interval: 1, timeout: 4000 });
+  };
+  return { root, path, disk, sizes, closed };
+}
+
+describe.skipIf(process.platform === "win32")("a gradually freed disk", () => {
+  it("deletes the name at once, and frees the space in steps", async () => {
+    const { disk, sizes, closed } = setUp();
+    await disk.remove("file");
+    expect(await disk.list(".")).toEqual([]);
+    await closed();
+    expect(sizes).toEqual([14, 10, 6]);
+  });
+
+  it.each([
+    ["another hard link", (path: string, copy: string) => fs.linkSync(path, copy)],
+    [
+      "the target of a symbolic link",
+      (path: string, copy: string) => {
+        fs.renameSync(path, copy);
+        fs.symlinkSync(copy, path);
+      },
+    ],
+  ])("leaves %s whole", async (_, link) => {
+    const { root, path, disk, closed } = setUp();
+    link(path, join(root, "copy"));
+    await disk.remove("file");
+    await closed();
+    expect(await disk.list(".")).toEqual(["copy"]);
+    expect(fs.statSync(join(root, "copy")).size).toBe(14 * MIB);
+  });
+
+  it.each([
+    ["a small file", { sizeBytes: MIB }],
+    ["a file on a nearly full disk", { freeBlocks: 19 }],
+  ])("frees %s at once", async (_, options) => {
+    const { disk } = setUp(options);
+    await disk.remove("file");
+    expect(await disk.list(".")).toEqual([]);
+    expect(open).not.toHaveBeenCalled();
+  });
+
+  it("ignores a missing file", async () => {
+    await expect(setUp().disk.remove("other")).resolves.toBeUndefined();
+  });
+});

@@ -1,0 +1,61 @@
+import { type FileHandle, open, stat, statfs } from "node:fs/promises";
+import { join } from "node:path";
+import type { Disk } from "../disk.ts";
+import { createNodeDisk } from "./node-disk.ts";
+import { system } from "./system-timers.ts";
+
+const STEP_BYTES = 4 * 1024 * 1024;
+const PAUSE_MS = 10;
+/** Share of a disk that must be free. A fuller disk gets the space back at once. */
+const FREE_SHARE_MIN = 0.2;
+
+const pauseBetweenSteps = (): Promise<void> =>
+  new Promise((resolve) => void system.setTimeout(resolve, PAUSE_MS).unref());
+
+/**
+ * Creates a disk that frees the space of a large deleted file in steps, because freeing it at once delays the syncs of
+ * other files. The name is deleted immediately, and the system frees the rest if the process ends.
+ * A file must not be read after it was deleted.
+ */
+export function createGraduallyFreedDisk(root: string, pause: () => Promise<void> = pauseBetweenSteps): Disk {
+  const disk = createNodeDisk(root);
+  return {
+    ...disk,
+    async remove(path: string): Promise<void> {
+      const handle = await openIfLarge(join(root, path));
+      try {
+        await disk.remove(path);
+      } finally {
+        // The system frees the space at once if a step fails.
+        if (handle !== undefined) shrinkAndClose(handle, pause).catch(() => undefined);
+      }
+    },
+  };
+}
+
+async function openIfLarge(path: string): Promise<FileHandle | undefined> {
+  // Windows can keep the name of a file until it is closed.
+  if (process.platform === "win32") return undefined;
+  try {
+    if ((await stat(path)).size <= 2 * STEP_BYTES) return undefined;
+    const { bavail, blocks } = await statfs(path);
+    return bavail < blocks * FREE_SHARE_MIN ? undefined : await open(path, "r+");
+  } catch {
+    // The deletion reports any problem that matters.
+    return undefined;
+  }
+}
+
+async function shrinkAndClose(handle: FileHandle, pause: () => Promise<void>): Promise<void> {
+  try {
+    const { nlink, size } = await handle.stat();
+    // The file still has a name if the deletion failed, or if a copy of the folder was made with links.
+    if (nlink > 0) return;
+    for (let left = size - STEP_BYTES; left > 0; left -= STEP_BYTES) {
+      await pause();
+      await handle.truncate(left);
+    }
+  } finally {
+    await handle.close();
+  }
+}
