@@ -58,10 +58,10 @@ export class ConsumerInstruments implements ConsumerTelemetry {
     const key = keyOf({ ledgerId, entryId, batchIndex });
     this.#end(key, "delivered again");
     const attributes = {
-      ...spanAttributes(this.#topic, "process"),
       "messaging.destination.subscription.name": this.#subscription,
       "messaging.message.id": message.messageId.toString(),
       "messaging.message.body.size": message.data.length,
+      ...spanAttributes(this.#topic, "process"),
     };
     const kind = SpanKind.CONSUMER;
     const span = this.#tracer.startSpan(`process ${this.#topic}`, { kind, attributes }, sentContextOf(message));
@@ -78,7 +78,7 @@ export class ConsumerInstruments implements ConsumerTelemetry {
 
   acknowledged(place: MessagePlace, cumulative: boolean): void {
     const type = cumulative ? "cumulative" : "individual";
-    this.#instruments?.acks.add(1, { ...this.#attributes, "pulsar.acknowledgment.type": type });
+    this.#instruments?.acks.add(1, { "pulsar.acknowledgment.type": type, ...this.#attributes });
     this.#endWhere(place, cumulative, undefined);
   }
 

@@ -43,17 +43,14 @@ export class ProducerInstruments implements ProducerTelemetry {
     if (span === undefined) return { message, sending };
     const properties = { ...message.properties };
     propagator().inject(trace.setSpan(context.active(), span), properties, setter);
-    return { message: { ...message, properties }, sending };
+    return { message: Object.assign({}, message, { properties }), sending };
   }
 
   #startSpan(bytes: number | undefined): Span | undefined {
-    return this.#tracer?.startSpan(`send ${this.#topic}`, {
-      kind: SpanKind.PRODUCER,
-      attributes: {
-        ...spanAttributes(this.#topic, "send"),
-        ...(bytes === undefined ? {} : { "messaging.message.body.size": bytes }),
-      },
-    });
+    if (this.#tracer === undefined) return undefined;
+    const attributes = spanAttributes(this.#topic, "send");
+    if (bytes !== undefined) attributes["messaging.message.body.size"] = bytes;
+    return this.#tracer.startSpan(`send ${this.#topic}`, { kind: SpanKind.PRODUCER, attributes });
   }
 
   entrySettled(seconds: number, succeeded: boolean): void {

@@ -186,7 +186,7 @@ export class TopicProducer implements Producer<unknown> {
   #encodedBy(schema: Schema<never, unknown>, message: ProducerMessage<unknown>): VersionedMessage {
     const { schema: _, ...rest } = message;
     const encoded = new ValueWriter(schema, this.topic).write(rest as ProducerMessage<unknown>);
-    return { ...encoded, schemaVersion: this.#schemas?.versionOf(schema) };
+    return Object.assign(encoded, { schemaVersion: this.#schemas?.versionOf(schema) });
   }
 
   async flush(): Promise<void> {
