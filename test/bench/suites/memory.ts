@@ -1,7 +1,11 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "../../bundle.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, OURS } from "../figures.ts";
 import { residentMb } from "../program.ts";
 import { type BenchServer, realMissing, startOurs, startReal } from "../servers.ts";
+import { buildPackage, startShipped } from "../shipped.ts";
 
 const IDLE_MB = 100;
 const RATIO = 4;
@@ -17,13 +21,18 @@ async function idleMb(start: () => Promise<BenchServer>): Promise<number> {
   }
 }
 
-async function run({ bundles, progress }: Context): Promise<Findings> {
+async function run({ progress }: Context): Promise<Findings> {
   progress("idle servers");
   const what = "resident memory, idle";
-  const ours = await idleMb(() => startOurs(bundles.cli));
+  for (const name of ["client", "server"]) buildPackage(name);
+  const caches = mkdtempSync(join(root, ".cache", "bench-caches-"));
+  const startOnce = (): Promise<number> => idleMb(() => startShipped(caches));
+  const first = await startOnce();
+  const ours = await startOnce().finally(() => rmSync(caches, { recursive: true }));
   const sources = await idleMb(() => startOurs(undefined));
   const figures: Figure[] = [
     { what, who: OURS, value: ours, unit: "MB", more: false, target: IDLE_MB },
+    { what, who: `${OURS} first start`, value: first, unit: "MB", more: false, target: IDLE_MB },
     { what, who: `${OURS} sources`, value: sources, unit: "MB", more: false },
   ];
   const missing = realMissing();

@@ -10,6 +10,7 @@ import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { importTime } from "../import-time.ts";
 import { output, serve } from "../program.ts";
 import { type BenchServer, realMissing, startOurs, startReal } from "../servers.ts";
+import { buildPackage, DEFAULT_NODE, shippedFile, startShipped } from "../shipped.ts";
 
 const WARM_MS = 50;
 const CLONE_MS = 5;
@@ -25,14 +26,6 @@ const CLONE_RATIO = 2;
 const COLD_ROUNDS = 5;
 /** Time after which a server has stored its compile cache. */
 const CACHING_MS = 1500;
-/** Node 20 parses all of its root certificates before it runs any program if this variable is set. Java ignores it. */
-const DEFAULT_NODE = ["-u", "NODE_EXTRA_CA_CERTS"] as const;
-
-const shippedFile = (name: string, file: string): string => join(root, "packages", name, "dist", file);
-
-function buildPackage(name: string): void {
-  execFileSync(process.execPath, [join(root, ".build", "package.mjs")], { cwd: join(root, "packages", name) });
-}
 
 /** Measures the time until a warm client's first message is acknowledged. */
 async function firstMessageMs({ serviceUrl }: BenchServer): Promise<number> {
@@ -61,13 +54,6 @@ async function timed(start: () => Promise<BenchServer>, times: number): Promise<
     }
   }
   return { readyMs: median(starts.map((s) => s.readyMs)), firstMs: median(starts.map((s) => s.firstMs)) };
-}
-
-/** Starts the command line as it ships, with its compile cache in a folder. */
-async function startShipped(caches: string): Promise<BenchServer> {
-  const command = [process.execPath, shippedFile("server", "cli.cjs"), "--port", "0", "--http-port", "0", "--json"];
-  const service = await serve("env", [...DEFAULT_NODE, `XDG_CACHE_HOME=${caches}`, ...command], root);
-  return { ...service, ...(JSON.parse(service.firstLine) as Pick<BenchServer, "serviceUrl" | "adminUrl">) };
 }
 
 /** Measures the first start after an installation, and later starts, which find the compile cache. */

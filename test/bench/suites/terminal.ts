@@ -1,16 +1,16 @@
-import { execFileSync, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { root } from "../../bundle.ts";
 import { realPulsarHome } from "../../interop/real-broker.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { output } from "../program.ts";
 import { type BenchServer, deleteTopic, startOurs, subscribe } from "../servers.ts";
+import { buildPackage, shippedFile } from "../shipped.ts";
 
-const CLI = join(root, "packages/server/dist/cli.cjs");
+const CLI = shippedFile("server", "cli.cjs");
 const PULSAR_CLIENT = join(realPulsarHome, "bin/pulsar-client");
 const PAYLOAD_BYTES = 100;
 /** The targets: the share of the time of `pulsar-client`, and of the client's rate. */
@@ -151,9 +151,7 @@ async function manyMessages(server: BenchServer, { bundles, quick, progress }: C
 
 async function run(context: Context): Promise<Findings> {
   context.progress("building the packages");
-  for (const name of ["client", "server"]) {
-    execFileSync(process.execPath, [join(root, ".build/package.mjs")], { cwd: join(root, "packages", name) });
-  }
+  for (const name of ["client", "server"]) buildPackage(name);
   const server = await startOurs(CLI);
   try {
     context.progress("send one message");
