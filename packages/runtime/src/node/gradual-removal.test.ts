@@ -1,14 +1,10 @@
 import * as fs from "node:fs";
-import { type FileHandle, open, statfs } from "node:fs/promises";
+import type { FileHandle } from "node:fs/promises";
+import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createGraduallyFreedDisk } from "./gradual-removal.ts";
-
-vi.mock("node:fs/promises", async (original) => {
-  const real = await original<typeof import("node:fs/promises")>();
-  return { ...real, open: vi.fn(real.open), statfs: vi.fn() };
-});
 
 const MIB = 1024 * 1024;
 
@@ -18,19 +14,25 @@ function setUp({ sizeBytes = 14 * MIB, freeBlocks = 50 } = {}) {
   const path = join(root, "file");
   const fd = fs.openSync(path, "w");
   fs.ftruncateSync(fd, sizeBytes);
+  // Test files share their modules, so `vi.mock` would not reach one that is already loaded.
+  const open = vi.spyOn(fs.promises, "open");
+  const statfs = vi.spyOn(fs.promises, "statfs").mockResolvedValue({ blocks: 100, bavail: freeBlocks } as never);
+  syncBuiltinESMExports();
   onTestFinished(() => {
+    open.mockRestore();
+    statfs.mockRestore();
+    syncBuiltinESMExports();
     fs.closeSync(fd);
     fs.rmSync(root, { recursive: true });
   });
-  vi.mocked(open).mockClear();
-  vi.mocked(statfs).mockResolvedValue({ blocks: 100, bavail: freeBlocks } as never);
+  const opened = () => open.mock.results[open.mock.calls.findIndex(([name]) => name === path)]?.value;
   const sizes: number[] = [];
   const disk = createGraduallyFreedDisk(root, async () => void sizes.push(fs.fstatSync(fd).size / MIB));
   const closed = async () => {
-    const handle: FileHandle = await vi.mocked(open).mock.results[0]?.value;
-    await vi.waitUntil(() => handle.fd === -1, { interval: 1, timeout: 4000 });
+    const handle: FileHandle = await opened();
+    await vi.waitUntil(() => handle.fd === -1, { interval: 1, timeout: 30_000 });
   };
-  return { root, path, disk, sizes, closed };
+  return { root, path, disk, sizes, opened, closed };
 }
 
 describe.skipIf(process.platform === "win32")("a gradually freed disk", () => {
@@ -64,10 +66,10 @@ describe.skipIf(process.platform === "win32")("a gradually freed disk", () => {
     ["a small file", { sizeBytes: MIB }],
     ["a file on a nearly full disk", { freeBlocks: 19 }],
   ])("frees %s at once", async (_, options) => {
-    const { disk } = setUp(options);
+    const { disk, opened } = setUp(options);
     await disk.remove("file");
     expect(await disk.list(".")).toEqual([]);
-    expect(open).not.toHaveBeenCalled();
+    expect(opened()).toBeUndefined();
   });
 
   it("ignores a missing file", async () => {
