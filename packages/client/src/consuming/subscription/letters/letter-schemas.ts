@@ -32,10 +32,10 @@ export class LetterSchemas {
    */
   async store({ data, ...rest }: ProducerMessage, origin: SchemaOrigin | undefined, send: SendLetter): Promise<void> {
     // Pass the data as `value`. A message without a value then stays one, because `value` can be `null`.
-    const letter = Object.assign(rest, { value: data as Uint8Array });
+    const letter = { ...rest, value: data as Uint8Array };
     const schema = origin === undefined ? this.#own : await this.#load(origin);
     try {
-      if (schema !== undefined) return await send(Object.assign({}, letter, { schema }), schema);
+      if (schema !== undefined) return await send({ ...letter, schema }, schema);
     } catch (error) {
       if (toPulsarError(error).code !== "IncompatibleSchema") throw error;
       this.#context.logger.warn(`storing a letter without its schema: ${String(error)}`);
