@@ -1,5 +1,5 @@
 import { setFlagsFromString } from "node:v8";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { stringSchema } from "../index.ts";
 import { ValueWriter } from "./value-writer.ts";
 
@@ -11,6 +11,7 @@ it("leaves the caller's message unchanged", () => {
 
 it("gives messages with the same fields one hidden class", () => {
   setFlagsFromString("--allow-natives-syntax");
+  onTestFinished(() => setFlagsFromString("--no-allow-natives-syntax"));
   const haveSameClass = new Function("a", "b", "return %HaveSameMap(a, b)");
   const writer = new ValueWriter(stringSchema(), "orders");
   const messages = Array.from({ length: 100 }, (_, i) => writer.write({ value: "a", key: `${i}` }));

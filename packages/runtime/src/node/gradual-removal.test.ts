@@ -72,6 +72,19 @@ describe.skipIf(process.platform === "win32")("a gradually freed disk", () => {
     expect(opened()).toBeUndefined();
   });
 
+  it("leaves a file whole if it cannot be deleted", async () => {
+    const { path, disk, closed } = setUp();
+    const rm = vi.spyOn(fs.promises, "rm").mockRejectedValue(new Error("EIO"));
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      rm.mockRestore();
+      syncBuiltinESMExports();
+    });
+    await expect(disk.remove("file")).rejects.toThrow("EIO");
+    await closed();
+    expect(fs.statSync(path).size).toBe(14 * MIB);
+  });
+
   it("ignores a missing file", async () => {
     await expect(setUp().disk.remove("other")).resolves.toBeUndefined();
   });
