@@ -50,9 +50,7 @@ export function realMissing(): string | undefined {
 
 /** Starts a real broker without data. */
 export async function startReal(settings: readonly string[] = []): Promise<BenchServer> {
-  const startMs = performance.now();
-  const { serviceUrl, adminUrl, stop } = await startRealBroker(settings);
-  const readyMs = performance.now() - startMs;
+  const { serviceUrl, adminUrl, readyMs, stop } = await startRealBroker(settings);
   const name = `interop-${new URL(serviceUrl).port}`;
   const pid = Number(readFileSync(join(realPulsarHome, "run", name, "pid"), "utf8"));
   return { serviceUrl, adminUrl, pid, readyMs, stop };

@@ -5,17 +5,19 @@ import { serve } from "./program.ts";
 import type { BenchServer } from "./servers.ts";
 
 /** Node 20 parses all of its root certificates before it runs any program if this variable is set. Java ignores it. */
-export const DEFAULT_NODE = ["-u", "NODE_EXTRA_CA_CERTS"] as const;
+export const WITHOUT_EXTRA_CERTIFICATES = ["-u", "NODE_EXTRA_CA_CERTS"] as const;
 
 export const shippedFile = (name: string, file: string): string => join(root, "packages", name, "dist", file);
 
-export function buildPackage(name: string): void {
-  execFileSync(process.execPath, [join(root, ".build", "package.mjs")], { cwd: join(root, "packages", name) });
+export function buildPackages(): void {
+  for (const name of ["client", "server"]) {
+    execFileSync(process.execPath, [join(root, ".build", "package.mjs")], { cwd: join(root, "packages", name) });
+  }
 }
 
 /** Starts the command line as it ships, with its compile cache in a folder. */
 export async function startShipped(caches: string): Promise<BenchServer> {
   const command = [process.execPath, shippedFile("server", "cli.cjs"), "--port", "0", "--http-port", "0", "--json"];
-  const service = await serve("env", [...DEFAULT_NODE, `XDG_CACHE_HOME=${caches}`, ...command], root);
+  const service = await serve("env", [...WITHOUT_EXTRA_CERTIFICATES, `XDG_CACHE_HOME=${caches}`, ...command], root);
   return { ...service, ...(JSON.parse(service.firstLine) as Pick<BenchServer, "serviceUrl" | "adminUrl">) };
 }

@@ -42,6 +42,11 @@ export interface RealBrokerOptions {
   readonly hasDefaults?: boolean;
 }
 
+export interface RealBroker extends RunningServer {
+  /** Time from the start command until the default namespace exists, in ms. */
+  readonly readyMs: number;
+}
+
 /** Downloads a broker, unless it is already there. */
 export function downloadBroker(version: Version): Promise<void> {
   return must("bash", [join(realPulsarHome, "setup.sh"), "-v", version], { onLine: () => undefined });
@@ -54,7 +59,7 @@ export function downloadBroker(version: Version): Promise<void> {
 export async function startRealBroker(
   settings: readonly string[] = [],
   { brokerPort, version = "4.2.4", hasDefaults = false }: RealBrokerOptions = {},
-): Promise<RunningServer> {
+): Promise<RealBroker> {
   await downloadBroker(version);
   const [broker, web] = [brokerPort ?? (await freePort()), await freePort()];
   const name = `interop-${broker}`;
@@ -70,6 +75,7 @@ export async function startRealBroker(
   const stopping = [join(realPulsarHome, "stop.sh"), "-n", name];
   // The broker leaves the process group of its script.
   const cancelKill = runAtEnd("bash", [...stopping, "-9"]);
+  const startMs = performance.now();
   await must("bash", [join(realPulsarHome, "start.sh"), "-n", name, "-v", version, "--wipe", ...flags], { env });
   await namespaceReady(`http://127.0.0.1:${web}`);
   return {
@@ -78,6 +84,7 @@ export async function startRealBroker(
     webSocketUrl: `ws://127.0.0.1:${web}`,
     isApache: true,
     pid: 0,
+    readyMs: performance.now() - startMs,
     async stop() {
       await must("bash", stopping);
       cancelKill();

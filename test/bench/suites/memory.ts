@@ -5,7 +5,7 @@ import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, OURS } from "../figures.ts";
 import { residentMb } from "../program.ts";
 import { type BenchServer, realMissing, startOurs, startReal } from "../servers.ts";
-import { buildPackage, startShipped } from "../shipped.ts";
+import { buildPackages, startShipped } from "../shipped.ts";
 
 const IDLE_MB = 100;
 const RATIO = 4;
@@ -24,7 +24,7 @@ async function idleMb(start: () => Promise<BenchServer>): Promise<number> {
 async function run({ progress }: Context): Promise<Findings> {
   progress("idle servers");
   const what = "resident memory, idle";
-  for (const name of ["client", "server"]) buildPackage(name);
+  buildPackages();
   const caches = mkdtempSync(join(root, ".cache", "bench-caches-"));
   const startOnce = (): Promise<number> => idleMb(() => startShipped(caches));
   const first = await startOnce();

@@ -10,7 +10,7 @@ import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { importTime } from "../import-time.ts";
 import { output, serve } from "../program.ts";
 import { type BenchServer, realMissing, startOurs, startReal } from "../servers.ts";
-import { buildPackage, DEFAULT_NODE, shippedFile, startShipped } from "../shipped.ts";
+import { buildPackages, shippedFile, startShipped, WITHOUT_EXTRA_CERTIFICATES } from "../shipped.ts";
 
 const WARM_MS = 50;
 const CLONE_MS = 5;
@@ -92,7 +92,7 @@ async function standaloneMs(rounds: number): Promise<number> {
     const times: number[] = [];
     for (let i = 0; i < rounds; i++) {
       const flags = ["-nfw", "--host=127.0.0.1", "--port=0", "--http-port=0", `--bookkeeper-dir=data/${i}`];
-      const env = [...DEFAULT_NODE, `XDG_CACHE_HOME=${mkdtempSync(join(tree, "caches-"))}`];
+      const env = [...WITHOUT_EXTRA_CERTIFICATES, `XDG_CACHE_HOME=${mkdtempSync(join(tree, "caches-"))}`];
       const { readyMs, stop } = await serve("env", [...env, join(tree, "bin", "pulsar"), "standalone", ...flags], tree);
       times.push(readyMs);
       await stop();
@@ -116,7 +116,7 @@ async function run({ quick, bundles, progress }: Context): Promise<Findings> {
     figures.push({ what, who: OURS, value, unit: "×", more: false, target });
   };
   progress("import");
-  for (const name of ["client", "server"]) buildPackage(name);
+  buildPackages();
   const { importMs, startMs } = importTime(pathToFileURL(shippedFile("client", "index.js")).href, quick ? 5 : 20, root);
   add("import of the client, CPU time", OURS, importMs, IMPORT_MS);
   addRatio("import of the client over the start of Node", importMs / startMs, IMPORT_RATIO);
@@ -144,7 +144,7 @@ async function run({ quick, bundles, progress }: Context): Promise<Findings> {
   let real: Start | undefined;
   if (missing === undefined) {
     progress("real broker");
-    real = await timed(startReal, quick ? 1 : 2);
+    real = await timed(startReal, quick ? 1 : 5);
     add("exec to ready", "Apache Pulsar", real.readyMs);
   } else notes.push(`Apache Pulsar skipped: ${missing}`);
   add("exec to first acknowledged message", OURS, later.firstMs);
