@@ -32,7 +32,7 @@ export interface Disk {
   open(path: string): Promise<DiskFile>;
   /** Renames a file, and replaces a file that has the new name. */
   rename(from: string, to: string): Promise<void>;
-  /** Deletes a file if it exists. */
+  /** Deletes a file if it exists. Close the file first, because its content can vanish. */
   remove(path: string): Promise<void>;
   /** Returns the sorted names in a folder, or an empty list if the folder does not exist. */
   list(path: string): Promise<string[]>;

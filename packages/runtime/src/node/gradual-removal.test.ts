@@ -4,6 +4,7 @@ import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { deferred } from "../kit/deferred.ts";
 import { createGraduallyFreedDisk } from "./gradual-removal.ts";
 
 const MIB = 1024 * 1024;
@@ -42,6 +43,22 @@ describe.skipIf(process.platform === "win32")("a gradually freed disk", () => {
     expect(await disk.list(".")).toEqual([]);
     await closed();
     expect(sizes).toEqual([14, 10, 6]);
+  });
+
+  it("frees one file at a time", async () => {
+    const { root, path, closed } = setUp();
+    fs.copyFileSync(path, join(root, "earlier"));
+    const { promise, resolve } = deferred<void>();
+    const pause = vi.fn(() => promise);
+    const disk = createGraduallyFreedDisk(root, pause);
+    await disk.remove("earlier");
+    await disk.remove("file");
+    await vi.waitUntil(() => pause.mock.calls.length > 0);
+    expect(await disk.list(".")).toEqual([]);
+    expect(pause).toHaveBeenCalledTimes(1);
+    resolve();
+    await closed();
+    expect(pause).toHaveBeenCalledTimes(6);
   });
 
   it.each([

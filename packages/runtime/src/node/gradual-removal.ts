@@ -15,10 +15,11 @@ const pauseBetweenSteps = (): Promise<void> =>
 /**
  * Creates a disk that frees the space of a large deleted file in steps, because freeing it at once delays the syncs of
  * other files. The name is deleted immediately, and the system frees the rest if the process ends.
- * A file must not be read after it was deleted.
  */
 export function createGraduallyFreedDisk(root: string, pause: () => Promise<void> = pauseBetweenSteps): Disk {
   const disk = createNodeDisk(root);
+  /** Files are freed one at a time, so that many deletions are as gentle as one. */
+  let freeing = Promise.resolve();
   return {
     ...disk,
     async remove(path: string): Promise<void> {
@@ -27,7 +28,7 @@ export function createGraduallyFreedDisk(root: string, pause: () => Promise<void
         await disk.remove(path);
       } finally {
         // The system frees the space at once if a step fails.
-        if (handle !== undefined) shrinkAndClose(handle, pause).catch(() => undefined);
+        if (handle !== undefined) freeing = freeing.then(() => shrinkAndClose(handle, pause)).catch(() => undefined);
       }
     },
   };
