@@ -66,7 +66,7 @@ const USAGE = `npm run bench -- [options]
 
   --only SUITES  names, separated by commas: ${suites.map(({ name }) => name).join(", ")}
   --quick        shorter, and less exact
-  --keep-awake   keep idle processors from halting, for virtual machines (Linux only)
+  --keep-awake   keep idle processors from halting, for virtual machines (needs Linux and python3)
   --json FILE    write the figures there too
   --graph FILE   draw the results of ${GRAPHS.join(" or ")} there, as SVG
 `;

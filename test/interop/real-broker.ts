@@ -88,7 +88,8 @@ export async function startRealBroker(
     async stop() {
       await must("bash", stopping);
       cancelKill();
-      await rm(join(realPulsarHome, "data", `${name}-v${version}`), { recursive: true, force: true });
+      const dataRoot = process.env.DATA_ROOT || join(realPulsarHome, "data");
+      await rm(join(dataRoot, `${name}-v${version}`), { recursive: true, force: true });
     },
   };
 }

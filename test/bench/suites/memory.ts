@@ -26,9 +26,9 @@ async function run({ progress }: Context): Promise<Findings> {
   const what = "resident memory, idle";
   buildPackages();
   const caches = mkdtempSync(join(root, ".cache", "bench-caches-"));
-  const startOnce = (): Promise<number> => idleMb(() => startShipped(caches));
-  const first = await startOnce();
-  const ours = await startOnce().finally(() => rmSync(caches, { recursive: true }));
+  using _removal = { [Symbol.dispose]: () => rmSync(caches, { recursive: true }) };
+  const first = await idleMb(() => startShipped(caches));
+  const ours = await idleMb(() => startShipped(caches));
   const sources = await idleMb(() => startOurs(undefined));
   const figures: Figure[] = [
     { what, who: OURS, value: ours, unit: "MB", more: false, target: IDLE_MB },
