@@ -33,7 +33,7 @@ function setUp({ sizeBytes = 14 * MIB, freeBlocks = 50 } = {}) {
     const handle: FileHandle = await opened();
     await vi.waitUntil(() => handle.fd === -1, { interval: 1, timeout: 30_000 });
   };
-  return { root, path, disk, sizes, opened, closed };
+  return { root, path, disk, sizes, statfs, opened, closed };
 }
 
 describe.skipIf(process.platform === "win32")("a gradually freed disk", () => {
@@ -43,6 +43,14 @@ describe.skipIf(process.platform === "win32")("a gradually freed disk", () => {
     expect(await disk.list(".")).toEqual([]);
     await closed();
     expect(sizes).toEqual([14, 10, 6]);
+  });
+
+  it("frees the rest at once if the disk fills up meanwhile", async () => {
+    const { disk, sizes, statfs, closed } = setUp();
+    statfs.mockImplementation(async () => ({ blocks: 100, bavail: sizes.length < 2 ? 50 : 19 }) as never);
+    await disk.remove("file");
+    await closed();
+    expect(sizes).toEqual([14, 10]);
   });
 
   it("frees one file at a time", async () => {

@@ -28,7 +28,8 @@ export function createGraduallyFreedDisk(root: string, pause: () => Promise<void
         await disk.remove(path);
       } finally {
         // The system frees the space at once if a step fails.
-        if (handle !== undefined) freeing = freeing.then(() => shrinkAndClose(handle, pause)).catch(() => undefined);
+        if (handle !== undefined)
+          freeing = freeing.then(() => shrinkAndClose(handle, root, pause)).catch(() => undefined);
       }
     },
   };
@@ -39,21 +40,26 @@ async function openIfLarge(path: string): Promise<FileHandle | undefined> {
   if (process.platform === "win32") return undefined;
   try {
     if ((await stat(path)).size <= 2 * STEP_BYTES) return undefined;
-    const { bavail, blocks } = await statfs(path);
-    return bavail < blocks * FREE_SHARE_MIN ? undefined : await open(path, "r+");
+    return (await isNearlyFull(path)) ? undefined : await open(path, "r+");
   } catch {
     // The deletion reports any problem that matters.
     return undefined;
   }
 }
 
-async function shrinkAndClose(handle: FileHandle, pause: () => Promise<void>): Promise<void> {
+async function isNearlyFull(path: string): Promise<boolean> {
+  const { bavail, blocks } = await statfs(path);
+  return bavail < blocks * FREE_SHARE_MIN;
+}
+
+async function shrinkAndClose(handle: FileHandle, root: string, pause: () => Promise<void>): Promise<void> {
   try {
     const { nlink, size } = await handle.stat();
     // The file still has a name if the deletion failed, or if a copy of the folder was made with links.
     if (nlink > 0) return;
     for (let left = size - STEP_BYTES; left > 0; left -= STEP_BYTES) {
       await pause();
+      if (await isNearlyFull(root)) return;
       await handle.truncate(left);
     }
   } finally {
