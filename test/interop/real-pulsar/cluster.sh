@@ -40,7 +40,7 @@ up)
     --configuration-metadata-store "zk:127.0.0.1:$ZK_PORT" --web-service-url http://127.0.0.1:27801,127.0.0.1:27802 \
     --broker-service-url pulsar://127.0.0.1:27651,127.0.0.1:27652 --initial-num-transaction-coordinators 4 >setup.log 2>&1
   { cat "$HOME_DIR"/conf/{base,standalone}.conf; printf '%s\n' bookiePort=27182 "journalDirectories=$DIR/journal" "ledgerDirectories=$DIR/ledgers" \
-      "metadataServiceUri=zk+hierarchical://127.0.0.1:$ZK_PORT/ledgers"; } >bookie.conf
+      "metadataServiceUri=zk+hierarchical://127.0.0.1:$ZK_PORT/ledgers"; } | last_values >bookie.conf
   launch bookie org.apache.bookkeeper.server.Main --conf "$DIR/bookie.conf"; await bookie listens 27182
   for n in 1 2; do
     { cat "$HOME_DIR"/conf/{base,standalone}.conf; printf '%s\n' clusterName=standalone "brokerServicePort=2765$n" "webServicePort=2780$n" \
