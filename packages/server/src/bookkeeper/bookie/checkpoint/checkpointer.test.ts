@@ -26,15 +26,15 @@ function recordingDisk(syncedBytes: number[]) {
 }
 
 test.each([
-  { how: "in small steps while a few entries arrive", arriving: 1, syncs: 4 },
-  { how: "once if no entries arrive", arriving: 0, syncs: 1 },
-  { how: "once if the write cache is filling up", arriving: 12, syncs: 1 },
+  { how: "in small steps while a few entries arrive", arriving: 1, syncs: 12 },
+  { how: "the rest at once if no entries arrive during eight steps", arriving: 0, syncs: 9 },
+  { how: "once if the write cache is filling up", arriving: 24, syncs: 1 },
 ])("a checkpoint syncs $how", async ({ arriving, syncs }) => {
   const syncedBytes: number[] = [];
-  const fixture = await StorageFixture.open({ dbStorage_writeCacheMaxSizeMb: 4 }, recordingDisk(syncedBytes));
+  const fixture = await StorageFixture.open({ dbStorage_writeCacheMaxSizeMb: 8 }, recordingDisk(syncedBytes));
   const { storage } = fixture;
-  await add(storage, entriesOf(1, 0, 15, TEXT));
+  await add(storage, entriesOf(1, 0, 47, TEXT));
   await Promise.all([storage.checkpoint(), add(storage, entriesOf(2, 0, arriving - 1, TEXT))]);
   expect(syncedBytes).toHaveLength(syncs);
-  expect(await textsOf(await fixture.crash(), 1, 0, 15)).toEqual(new Array(16).fill(TEXT));
+  expect(await textsOf(await fixture.crash(), 1, 0, 47)).toEqual(new Array(48).fill(TEXT));
 });

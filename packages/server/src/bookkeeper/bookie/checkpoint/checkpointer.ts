@@ -50,6 +50,9 @@ interface Frozen {
   cut: Promise<JournalMark>;
 }
 
+/** Steps of a checkpoint without a new entry, after which a bookie counts as idle. At first, none had time to arrive. */
+const STEPS_UNTIL_IDLE = 8;
+
 /**
  * Caches the entries that are only in the journal, and moves them to the entry logs in these steps:
  * 1. Freeze the cache, and wait until all its entries are durable in the journal.
@@ -274,7 +277,7 @@ export class Checkpointer {
     const { disk, logs, index, table, space } = this.#options;
     logs.forgetLedgers(frozen.deletedLedgers);
     await index.deleteLedgers(frozen.deletedLedgers);
-    const runs = await logs.write(this.#entriesOf(frozen.cache), () => this.#shouldSyncInSteps);
+    const runs = await logs.write(this.#entriesOf(frozen.cache), (steps) => this.#shouldSyncInSteps(steps));
     const sequence = this.#sequence + 1;
     await index.write(runs, [], sequence);
     const dead = logs.takeDead();
@@ -292,9 +295,10 @@ export class Checkpointer {
     space?.onChanged();
   }
 
-  /** Whether entries arrive during the checkpoint, but fill less than a quarter of the cache. */
-  get #shouldSyncInSteps(): boolean {
-    return !this.#active.empty && this.#active.bytes < this.#options.cacheBytesMax / 4;
+  /** Returns whether entries can be expected during the checkpoint, but fill less than a quarter of the cache. */
+  #shouldSyncInSteps(steps: number): boolean {
+    const isIdle = this.#active.empty && steps >= STEPS_UNTIL_IDLE;
+    return !isIdle && this.#active.bytes < this.#options.cacheBytesMax / 4;
   }
 
   /** Returns the entries sorted by ledger and entry id. */

@@ -104,17 +104,21 @@ export class EntryLogs {
 
   /**
    * Appends entries. Returns their locations once they are durable.
-   * @param inSteps Returns whether to sync in small steps. This takes longer, but the journal does not have to wait for
-   *   one large sync. Default: never.
+   * @param inSteps Returns whether to sync another small step after a number of them. This takes longer, but the journal
+   *   does not have to wait for one large sync. Default: never.
    */
-  async write(entries: Iterable<LedgerEntry>, inSteps: () => boolean = () => false): Promise<Run[]> {
+  async write(entries: Iterable<LedgerEntry>, inSteps: (steps: number) => boolean = () => false): Promise<Run[]> {
     const runs = new RunBuilder(this.#settings.dbStorage_readAheadCacheBatchSize);
     const first = this.#current;
     const sizeBefore = first?.file.sizeBytes ?? 0;
+    let steps = 0;
     try {
       for (const entry of entries) {
         const length = RECORD_HEAD_BYTES + entry.payload.length;
-        if (this.#buffered >= STEP_BYTES && inSteps()) await this.#sync();
+        if (this.#buffered >= STEP_BYTES && inSteps(steps)) {
+          await this.#sync();
+          steps++;
+        }
         if (this.#buffered + length > BUFFER_BYTES) await this.#flush();
         const log = this.#logWithRoom() ?? (await this.#nextLog());
         const offset = log.file.sizeBytes + this.#buffered;
