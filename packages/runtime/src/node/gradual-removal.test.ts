@@ -42,7 +42,7 @@ describe.skipIf(process.platform === "win32")("a gradually freed disk", () => {
     await disk.remove("file");
     expect(await disk.list(".")).toEqual([]);
     await closed();
-    expect(sizes).toEqual([14, 10, 6]);
+    expect(sizes).toEqual(Array.from({ length: 27 }, (_, step) => 14 - step / 2));
   });
 
   it("frees the rest at once if the disk fills up meanwhile", async () => {
@@ -50,23 +50,23 @@ describe.skipIf(process.platform === "win32")("a gradually freed disk", () => {
     statfs.mockImplementation(async () => ({ blocks: 100, bavail: sizes.length < 2 ? 50 : 19 }) as never);
     await disk.remove("file");
     await closed();
-    expect(sizes).toEqual([14, 10]);
+    expect(sizes).toEqual([14, 13.5]);
   });
 
-  it("frees one file at a time", async () => {
+  it("frees one file at a time, in larger steps while another one waits", async () => {
     const { root, path, closed } = setUp();
     fs.copyFileSync(path, join(root, "earlier"));
     const { promise, resolve } = deferred<void>();
     const pause = vi.fn(() => promise);
     const disk = createGraduallyFreedDisk(root, pause);
     await disk.remove("earlier");
-    await disk.remove("file");
     await vi.waitUntil(() => pause.mock.calls.length > 0);
+    await disk.remove("file");
     expect(await disk.list(".")).toEqual([]);
     expect(pause).toHaveBeenCalledTimes(1);
     resolve();
     await closed();
-    expect(pause).toHaveBeenCalledTimes(6);
+    expect(pause).toHaveBeenCalledTimes(4 + 27);
   });
 
   it.each([

@@ -4,7 +4,12 @@ import type { Disk } from "../disk.ts";
 import { createNodeDisk } from "./node-disk.ts";
 import { system } from "./system-timers.ts";
 
-const STEP_BYTES = 4 * 1024 * 1024;
+/** Smaller files are freed at once. */
+const LARGE_BYTES = 8 * 1024 * 1024;
+/** A disk that discards freed blocks needs about a millisecond for each megabyte. */
+const STEP_BYTES = 512 * 1024;
+/** Size of a step while other files wait, so that the freeing keeps up with a busy bookie. */
+const HURRIED_STEP_BYTES = 4 * 1024 * 1024;
 const PAUSE_MS = 10;
 /** Share of a disk that must be free. A fuller disk gets the space back at once. */
 const FREE_SHARE_MIN = 0.2;
@@ -20,6 +25,13 @@ export function createGraduallyFreedDisk(root: string, pause: () => Promise<void
   const disk = createNodeDisk(root);
   /** Files are freed one at a time, so that many deletions are as gentle as one. */
   let freeing = Promise.resolve();
+  let last: FileHandle | undefined;
+  const free = (handle: FileHandle): void => {
+    last = handle;
+    const stepBytes = (): number => (handle === last ? STEP_BYTES : HURRIED_STEP_BYTES);
+    // The system frees the space at once if a step fails.
+    freeing = freeing.then(() => shrinkAndClose(handle, root, pause, stepBytes)).catch(() => undefined);
+  };
   return {
     ...disk,
     async remove(path: string): Promise<void> {
@@ -27,9 +39,7 @@ export function createGraduallyFreedDisk(root: string, pause: () => Promise<void
       try {
         await disk.remove(path);
       } finally {
-        // The system frees the space at once if a step fails.
-        if (handle !== undefined)
-          freeing = freeing.then(() => shrinkAndClose(handle, root, pause)).catch(() => undefined);
+        if (handle !== undefined) free(handle);
       }
     },
   };
@@ -39,7 +49,7 @@ async function openIfLarge(path: string): Promise<FileHandle | undefined> {
   // Windows can keep the name of a file until it is closed.
   if (process.platform === "win32") return undefined;
   try {
-    if ((await stat(path)).size <= 2 * STEP_BYTES) return undefined;
+    if ((await stat(path)).size <= LARGE_BYTES) return undefined;
     return (await isNearlyFull(path)) ? undefined : await open(path, "r+");
   } catch {
     // The deletion reports any problem that matters.
@@ -52,12 +62,17 @@ async function isNearlyFull(path: string): Promise<boolean> {
   return bavail < blocks * FREE_SHARE_MIN;
 }
 
-async function shrinkAndClose(handle: FileHandle, root: string, pause: () => Promise<void>): Promise<void> {
+async function shrinkAndClose(
+  handle: FileHandle,
+  root: string,
+  pause: () => Promise<void>,
+  stepBytes: () => number,
+): Promise<void> {
   try {
     const { nlink, size } = await handle.stat();
     // The file still has a name if the deletion failed, or if a copy of the folder was made with links.
     if (nlink > 0) return;
-    for (let left = size - STEP_BYTES; left > 0; left -= STEP_BYTES) {
+    for (let left = size - stepBytes(); left > 0; left -= stepBytes()) {
       await pause();
       if (await isNearlyFull(root)) return;
       await handle.truncate(left);
