@@ -6,6 +6,7 @@ import { type Address, type Channel, type ClientTlsOptions, type ConnectOptions,
 import type { AddressOrder } from "./address-order.ts";
 import { checkCertificates, checkIdentity } from "./check-pem.ts";
 import { SocketChannel } from "./socket-channel.ts";
+import { SocketReader } from "./socket-reader.ts";
 import { system } from "./system-timers.ts";
 import { WebSocketChannel } from "./websocket-channel.ts";
 
@@ -121,15 +122,16 @@ function connectSocket(
   return bounded(what, options, (resolve, reject) => {
     const secure = address.transport === "tls";
     const target = { host, port, ...order.optionsFor(port, options.timeoutMs ?? CONNECT_TIMEOUT_MS) };
+    const reader = secure ? undefined : SocketReader.create();
     const socket: Socket = secure
       ? connectTls({ ...target, ...(isIpAddress(host) ? {} : { servername: host }), ...tlsOptions(address.tls) })
-      : connectTcp(target);
+      : connectTcp({ ...target, onread: reader });
     order.watch(socket);
     const onError = (error: Error): void =>
       reject(failure(what, error, address.transport === "tls" ? address.tls : undefined));
     socket.once("error", onError);
     socket.once(secure ? "secureConnect" : "connect", () => {
-      const channel = new SocketChannel(socket);
+      const channel = new SocketChannel(socket, reader);
       socket.off("error", onError);
       resolve(channel);
     });

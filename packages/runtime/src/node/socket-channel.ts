@@ -2,6 +2,7 @@ import type { Socket } from "node:net";
 import { microtask } from "../kit/microtask.ts";
 import { type Channel, type ChannelSink, type Transport, textUnsupported } from "../network.ts";
 import { isTlsSocket, peerCertificateOf } from "./peer-certificate.ts";
+import type { SocketReader } from "./socket-reader.ts";
 import { system } from "./system-timers.ts";
 
 /** Number of queued bytes above which `write` returns false. */
@@ -21,7 +22,10 @@ function joined(pieces: readonly Uint8Array[], sizeBytes: number): Buffer {
   return offset < sizeBytes ? all.fill(0, offset) : all;
 }
 
-/** A TCP or TLS connection. Data written in one turn of the event loop is sent with one system call. */
+/**
+ * A TCP or TLS connection. Data written in one turn of the event loop is sent with one system call. While small messages
+ * are written one at a time, each is sent at once instead.
+ */
 export class SocketChannel implements Channel {
   readonly transport: Transport;
   readonly remoteAddress: string;
@@ -29,16 +33,23 @@ export class SocketChannel implements Channel {
   readonly peerCertificate: Uint8Array | undefined;
   readonly copiesBytes = true;
   readonly #socket: Socket;
+  readonly #reader: SocketReader | undefined;
   #sink: ChannelSink | undefined;
   #pieces: Uint8Array[] = [];
   #pieceBytes = 0;
-  #flushing = false;
+  /** Calls of `write` in this turn, and in the last turn that had any. */
+  #writes = 0;
+  #lastWrites = 0;
+  #paused = false;
   #starved = false;
   #closed = false;
   #error: Error | undefined;
 
-  constructor(socket: Socket) {
+  /** @param reader The option `onread` of the socket, if it has one. */
+  constructor(socket: Socket, reader?: SocketReader) {
     this.#socket = socket;
+    this.#reader = reader;
+    if (reader !== undefined) socket.pause();
     this.transport = isTlsSocket(socket) ? "tls" : "tcp";
     this.remoteAddress = `${socket.remoteAddress ?? "unknown"}:${socket.remotePort ?? 0}`;
     this.localAddress = `${socket.localAddress ?? "unknown"}:${socket.localPort ?? 0}`;
@@ -60,22 +71,26 @@ export class SocketChannel implements Channel {
       microtask(() => this.#report());
       return;
     }
-    this.#socket.on("data", (chunk: Buffer) => sink.onData(chunk));
+    const onData = (chunk: Uint8Array): void => sink.onData(chunk);
+    this.#socket.on("data", onData);
     this.#socket.on("drain", () => this.#onDrain());
+    if (this.#reader === undefined) return;
+    this.#reader.onData = onData;
+    if (!this.#paused) this.#socket.resume();
   }
 
   write(head: Uint8Array, body?: Uint8Array): boolean {
     if (this.#closed) return false;
-    this.#pieces.push(head);
-    this.#pieceBytes += head.length;
-    if (body !== undefined) {
-      this.#pieces.push(body);
-      this.#pieceBytes += body.length;
+    const bytes = head.length + (body?.length ?? 0);
+    const isFirst = this.#writes++ === 0;
+    if (isFirst && this.#lastWrites === 1 && body !== undefined && bytes <= SMALL_BYTES) {
+      this.#socket.write(joined([head, body], bytes));
+    } else {
+      this.#pieces.push(head);
+      if (body !== undefined) this.#pieces.push(body);
+      this.#pieceBytes += bytes;
     }
-    if (!this.#flushing) {
-      this.#flushing = true;
-      system.nextTick(() => this.#flush());
-    }
+    if (isFirst) system.nextTick(this.#endTurn);
     if (this.queuedBytes < HIGH_WATER_BYTES) return true;
     this.#starved = true;
     return false;
@@ -86,11 +101,13 @@ export class SocketChannel implements Channel {
   }
 
   pause(): void {
+    this.#paused = true;
     this.#socket.pause();
   }
 
   resume(): void {
-    this.#socket.resume();
+    this.#paused = false;
+    if (this.#reader === undefined || this.#sink !== undefined) this.#socket.resume();
   }
 
   close(): void {
@@ -103,8 +120,13 @@ export class SocketChannel implements Channel {
     this.#socket.destroy();
   }
 
+  readonly #endTurn = (): void => {
+    this.#lastWrites = this.#writes;
+    this.#writes = 0;
+    this.#flush();
+  };
+
   #flush(): void {
-    this.#flushing = false;
     const pieces = this.#pieces;
     if (pieces.length === 0 || this.#closed) return;
     this.#pieces = [];

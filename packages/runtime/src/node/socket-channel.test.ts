@@ -1,0 +1,89 @@
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { setImmediate } from "node:timers/promises";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { deferred } from "../kit/deferred.ts";
+import { SocketChannel } from "./socket-channel.ts";
+import { SocketReader } from "./socket-reader.ts";
+
+/** Connects a channel with a plain socket. */
+async function setUp() {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const reader = new SocketReader();
+  const socket = connect({ host: "127.0.0.1", port: (server.address() as AddressInfo).port, onread: reader });
+  const [accepted] = await Promise.all([once(server, "connection"), once(socket, "connect")]);
+  const peer: Socket = accepted[0];
+  onTestFinished(() => {
+    socket.destroy();
+    peer.destroy();
+    server.close();
+  });
+  const channel = new SocketChannel(socket, reader);
+  const chunks: Uint8Array[] = [];
+  const closed = deferred<void>();
+  const listen = () =>
+    channel.setSink({ onData: (chunk) => chunks.push(chunk), onDrain: vi.fn(), onClose: () => closed.resolve() });
+  /** Sends bytes to the channel, and gives it a turn to read them. */
+  const arrive = async (bytes: Uint8Array | string) => {
+    await new Promise((resolve) => peer.write(bytes, resolve));
+    await setImmediate();
+    await setImmediate();
+  };
+  const received = async () => {
+    peer.end();
+    await closed.promise;
+    return Buffer.concat(chunks);
+  };
+  return { socket, peer, channel, chunks, listen, arrive, received };
+}
+
+describe("a channel with a reader", () => {
+  it("delivers chunks of any size in buffers of their own", async () => {
+    const { chunks, listen, arrive, received } = await setUp();
+    listen();
+    const sent = [1, 64, 1000, 65_535, 65_536, 65_537, 3, 1_000_000, 5].map((size) => randomBytes(size));
+    for (const bytes of sent) await arrive(bytes);
+    expect((await received()).equals(Buffer.concat(sent))).toBe(true);
+    expect(chunks.map(({ buffer }) => buffer.byteLength)).toEqual(chunks.map(({ length }) => length));
+  });
+
+  it("keeps bytes that arrive before it has a sink", async () => {
+    const { channel, listen, arrive, received } = await setUp();
+    await arrive("a");
+    channel.resume();
+    await arrive("b");
+    listen();
+    expect(String(await received())).toBe("ab");
+  });
+
+  it.each(["before", "after"])("delivers nothing while it is paused %s it gets a sink", async (when) => {
+    const { channel, chunks, listen, arrive, received } = await setUp();
+    if (when === "before") channel.pause();
+    listen();
+    if (when === "after") channel.pause();
+    await arrive("a");
+    expect(chunks).toEqual([]);
+    channel.resume();
+    expect(String(await received())).toBe("a");
+  });
+});
+
+it("a channel sends single messages at once, and combines those of a burst", async () => {
+  const { socket, peer, channel } = await setUp();
+  const write = vi.spyOn(socket, "write");
+  const writesOf = async (...messages: string[]) => {
+    write.mockClear();
+    for (const text of messages) channel.write(Buffer.from("#"), Buffer.from(text));
+    const atOnce = write.mock.calls.length;
+    await setImmediate();
+    return { atOnce, total: write.mock.calls.length };
+  };
+  expect(await writesOf("a")).toEqual({ atOnce: 0, total: 1 });
+  expect(await writesOf("b")).toEqual({ atOnce: 1, total: 1 });
+  expect(await writesOf("c", "d", "e")).toEqual({ atOnce: 1, total: 2 });
+  expect(await writesOf("f", "g", "h")).toEqual({ atOnce: 0, total: 1 });
+  channel.close();
+  expect((await peer.toArray()).join("")).toBe("#a#b#c#d#e#f#g#h");
+});
