@@ -16,6 +16,7 @@ while os.getppid() == int(sys.argv[1]): os.sched_yield()
 /**
  * Keeps every processor busy at the lowest priority until this process ends. The host of a virtual machine can take
  * milliseconds to wake a processor that has halted, which hides the latency of the programs that are measured.
+ * A host with a CPU quota then pauses the whole machine regularly, which is worse.
  * Rejects without Linux and Python.
  */
 export async function keepProcessorsAwake(): Promise<void> {

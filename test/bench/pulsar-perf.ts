@@ -10,7 +10,6 @@ export const hasPulsarPerf: boolean = existsSync(join(realPulsarHome, "lib-tools
 
 export interface PerfRun {
   perSecond: number;
-  p99Ms: number;
   /** CPU time of the tool, in seconds. */
   cpuSeconds: number;
   messages: number;
@@ -18,6 +17,7 @@ export interface PerfRun {
 
 const RATE = /--- +([\d.]+) msg\/s/;
 const P99 = /99pct: +([\d.]+)/;
+const P50 = /med: +([\d.]+)/;
 const TOTAL = /Aggregated throughput stats --- +(\d+) records|Throughput (?:produced|received): +(\d+) msg/;
 
 interface Report {
@@ -36,11 +36,11 @@ async function perf(command: readonly string[], serviceUrl: string): Promise<Rep
 }
 
 /**
- * Returns the median of the values reported every ten seconds, without the first one, when Java is still warming up.
+ * Returns the median of the rates reported every ten seconds, without the first one, when Java is still warming up.
  */
-function figure(report: Report, pattern: RegExp): number {
+function rateOf(report: Report): number {
   const used = report.reports.length > 1 ? report.reports.slice(1) : report.reports;
-  const numbers = used.flatMap((text) => Number(pattern.exec(text)?.[1] ?? []));
+  const numbers = used.flatMap((text) => Number(RATE.exec(text)?.[1] ?? []));
   if (numbers.length === 0) throw new Error(`pulsar-perf printed no result: ${report.lines.slice(-3).join(" | ")}`);
   return median(numbers);
 }
@@ -60,27 +60,39 @@ export interface PerfTopic {
   topic: string;
 }
 
-/** Produces for some seconds, at full speed unless `perSecond` is set. */
-export async function perfProduce(
-  at: PerfTopic,
-  options: { bytes: number; seconds: number; perSecond?: number },
-): Promise<PerfRun> {
-  const { bytes, seconds, perSecond = 100_000_000 } = options;
+interface Load {
+  bytes: number;
+  seconds: number;
+  perSecond: number;
+  /** The first part of `seconds`, whose latencies do not count. */
+  warmUpSeconds: number;
+}
+
+function produce(at: PerfTopic, { bytes, seconds, perSecond, warmUpSeconds }: Load): Promise<Report> {
   const size = ["-s", String(bytes), "-r", String(perSecond), "-time", String(seconds), "-o", "50000"];
-  const report = await perf(["produce", at.topic, ...size, "--warmup-time", "1"], at.serviceUrl);
+  return perf(["produce", at.topic, ...size, "--warmup-time", String(warmUpSeconds)], at.serviceUrl);
+}
+
+/** Produces for some seconds at full speed. */
+export async function perfProduce(at: PerfTopic, load: Pick<Load, "bytes" | "seconds">): Promise<PerfRun> {
+  const report = await produce(at, { ...load, perSecond: 100_000_000, warmUpSeconds: 1 });
   const { cpuSeconds } = report;
-  return { perSecond: figure(report, RATE), p99Ms: figure(report, P99), cpuSeconds, messages: totalOf(report) };
+  return { perSecond: rateOf(report), cpuSeconds, messages: totalOf(report) };
+}
+
+/** Produces at a fixed rate. Returns the latencies of all messages after the warm-up. */
+export async function perfLatency(at: PerfTopic, load: Load): Promise<{ p50Ms: number; p99Ms: number }> {
+  const { aggregated, lines } = await produce(at, load);
+  const text = aggregated.find((line) => P99.test(line));
+  if (text === undefined) throw new Error(`pulsar-perf printed no latency: ${lines.slice(-3).join(" | ")}`);
+  return { p50Ms: Number(P50.exec(text)?.[1]), p99Ms: Number(P99.exec(text)?.[1]) };
 }
 
 /**
  * Consumes messages of a subscription, which is created at the start of the topic if necessary. The result is the
  * average rate, including the time in which Java warms up.
  */
-export async function perfConsume(
-  at: PerfTopic,
-  subscription: string,
-  messages: number,
-): Promise<Omit<PerfRun, "p99Ms">> {
+export async function perfConsume(at: PerfTopic, subscription: string, messages: number): Promise<PerfRun> {
   const options = ["-ss", subscription, "-sp", "Earliest", "-q", "10000", "-m", String(messages)];
   const report = await perf(["consume", at.topic, ...options], at.serviceUrl);
   const seconds = (timeOf(report, "- DONE -") - timeOf(report, "Start receiving")) / 1000;

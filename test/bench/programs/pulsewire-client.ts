@@ -8,7 +8,7 @@ import { type Consumer, type Producer, PulsarClient } from "@pulsewire/client";
 
 const [url = "", messagesText = "", bytesText = "", mode = "produce,consume"] = process.argv.slice(2);
 const messages = Number(messagesText);
-const payload = new Uint8Array(Number(bytesText)).fill(97);
+const payload = new Uint8Array(Number(bytesText));
 /** Number of pending sends. */
 const WINDOW = 50_000;
 /** Number of sends between two checks of the window. */

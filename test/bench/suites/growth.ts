@@ -85,10 +85,11 @@ async function measurePiles({ bundles, quick, progress }: Context): Promise<Figu
     };
     try {
       await costAt(sizes[0] as number);
-      let target: number | undefined;
+      let target = Number.POSITIVE_INFINITY;
       for (const size of quick ? sizes.slice(0, 2) : sizes) {
         const value = await costAt(size);
-        target ??= value * GROWTH_MAX;
+        // Compare with the lowest cost so far, because fixed costs dominate the smallest pile.
+        target = Math.min(target, value * GROWTH_MAX);
         figures.push({ what: nameOf(what, size), who: OURS, value, unit: "s/M msg", more: false, target });
       }
     } finally {

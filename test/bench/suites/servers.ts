@@ -1,7 +1,8 @@
 import { type Context, SIZES, type Suite } from "../context.ts";
-import { type Figure, type Findings, OURS } from "../figures.ts";
+import { diskBytesPerSecond, settleDisk } from "../disk.ts";
+import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { cpuSeconds, residentMb } from "../program.ts";
-import { hasPulsarPerf, perfConsume, perfProduce } from "../pulsar-perf.ts";
+import { hasPulsarPerf, perfConsume, perfLatency, perfProduce } from "../pulsar-perf.ts";
 import {
   type BenchServer,
   deleteTopic,
@@ -35,7 +36,9 @@ const onDisk: readonly Kind[] = [
   { who: REAL, start: () => startReal(DURABLE) },
 ];
 
-const LATENCY_PER_SECOND = 5000;
+/** At this rate, a bookie writes its cache every 13 seconds. The measured time is longer, so every run includes that. */
+const STEADY = { bytes: 1024, perSecond: 5000, seconds: 30, warmUpSeconds: 10 };
+const STEADY_RATE = `${STEADY.perSecond.toLocaleString("en")} msg/s`;
 const CONSUMED_MAX = 3_000_000;
 
 /** Produces at full speed and then consumes the messages. Deletes the topic afterwards. */
@@ -70,15 +73,16 @@ async function measureSize(
   ];
 }
 
+function latencyOf({ serviceUrl }: BenchServer): ReturnType<typeof perfLatency> {
+  return perfLatency({ serviceUrl, topic: "persistent://public/default/bench-latency" }, STEADY);
+}
+
 async function measureInMemory(who: string, server: BenchServer, context: Context): Promise<Figure[]> {
   const figures: Figure[] = [];
   for (const size of SIZES) figures.push(...(await measureSize(who, server, size, context)));
-  const rate = `${LATENCY_PER_SECOND.toLocaleString("en")} msg/s`;
-  context.progress(`${who}: latency at ${rate}`);
-  const at = { serviceUrl: server.serviceUrl, topic: "persistent://public/default/bench-latency" };
-  const seconds = context.quick ? 22 : 42;
-  const steady = await perfProduce(at, { bytes: 1024, seconds, perSecond: LATENCY_PER_SECOND });
-  figures.push({ what: `p99 at ${rate}, 1 KiB`, who, value: steady.p99Ms, unit: "ms", more: false });
+  context.progress(`${who}: latency at ${STEADY_RATE}`);
+  const { p99Ms } = await latencyOf(server);
+  figures.push({ what: `p99 at ${STEADY_RATE}, 1 KiB`, who, value: p99Ms, unit: "ms", more: false });
   figures.push({ what: "resident memory after that", who, value: residentMb(server.pid), unit: "MB", more: false });
   return figures;
 }
@@ -94,6 +98,7 @@ async function measureAll(
   const figures: Figure[] = [];
   for (const kind of kinds) {
     if (kind.who === REAL && missing !== undefined) continue;
+    settleDisk();
     const server = await kind.start(context);
     try {
       figures.push(...(await measure(kind.who, server, context)));
@@ -111,49 +116,40 @@ async function runInMemory(context: Context): Promise<Findings> {
 }
 
 async function runOnDisk(context: Context): Promise<Findings> {
+  const size = SIZES[0] as (typeof SIZES)[number];
   const { figures, notes } = await measureAll(onDisk, context, (who, server) =>
-    measureSize(who, server, SIZES[0] as (typeof SIZES)[number], context),
+    measureSize(who, server, size, context),
   );
+  if (figures.length === 0) return { figures, notes };
+  // A bookie writes each message twice: to its journal and to an entry log.
+  const value = (await diskBytesPerSecond(context.quick ? 3 : 10)) / (2 * size.bytes);
+  figures.push({ what: `produced, ${size.text}`, who: "bare disk", value, unit: "msg/s" });
   return { figures, notes: [...notes, "Both sync their journal before they acknowledge."] };
 }
 
-/** Starts a durable server, and lets it store and delete some gigabytes. That also warms it up. */
-async function startUsed({ who, start }: Kind, context: Context): Promise<BenchServer> {
-  context.progress(`${who}: warm up`);
-  const server = await start(context);
-  const at = { serviceUrl: server.serviceUrl, topic: "persistent://public/default/bench-earlier" };
-  try {
-    await subscribe(server, at.topic, "s");
-    await perfProduce(at, { bytes: 1024, seconds: 12 });
-    await deleteTopic(server, at.topic);
-    return server;
-  } catch (error) {
-    await server.stop();
-    throw error;
+/** Measures several times, because a single run can miss a stall. First stores and deletes some gigabytes. */
+async function measureLatencies(who: string, server: BenchServer, { quick, progress }: Context): Promise<Figure[]> {
+  progress(`${who}: warm up`);
+  const earlier = { serviceUrl: server.serviceUrl, topic: "persistent://public/default/bench-earlier" };
+  await subscribe(server, earlier.topic, "s");
+  await perfProduce(earlier, { bytes: 1024, seconds: 12 });
+  await deleteTopic(server, earlier.topic);
+  const figures: Figure[] = [];
+  const medians: number[] = [];
+  for (let run = 1; run <= (quick ? 2 : 5); run++) {
+    const { p50Ms, p99Ms } = await latencyOf(server);
+    progress(`${who}: run ${run}: ${p99Ms} ms`);
+    figures.push({ what: `p99, run ${run}`, who, value: p99Ms, unit: "ms", more: false });
+    medians.push(p50Ms);
   }
+  return [...figures, { what: "median", who, value: median(medians), unit: "ms", more: false }];
 }
 
-/** Measures the servers in turn, several times, because a single run can miss a stall. */
+/** Runs each server alone, because an idle one would write its cache during the measurement of another. */
 async function runLatencies(context: Context): Promise<Findings> {
-  const missing = hasPulsarPerf ? realMissing() : "pulsar-perf was not found; set REAL_PULSAR_HOME";
-  if (missing !== undefined) return { figures: [], notes: [`skipped: ${missing}`] };
-  const started = new Map<string, BenchServer>();
-  const figures: Figure[] = [];
-  try {
-    for (const kind of onDisk) started.set(kind.who, await startUsed(kind, context));
-    for (let run = 1; run <= (context.quick ? 2 : 5); run++) {
-      for (const [who, { serviceUrl }] of started) {
-        const at = { serviceUrl, topic: "persistent://public/default/bench-latency" };
-        const { p99Ms } = await perfProduce(at, { bytes: 1024, seconds: 21, perSecond: LATENCY_PER_SECOND });
-        context.progress(`${who}: run ${run}: ${p99Ms} ms`);
-        figures.push({ what: `p99, run ${run}`, who, value: p99Ms, unit: "ms", more: false });
-      }
-    }
-  } finally {
-    for (const server of started.values()) await server.stop();
-  }
-  const rate = LATENCY_PER_SECOND.toLocaleString("en");
-  return { figures, notes: [`${rate} messages of 1 KiB per second. The last ten seconds of each run count.`] };
+  const { figures, notes } = await measureAll(onDisk, context, measureLatencies);
+  const method = `${STEADY_RATE} of 1 KiB. The last ${STEADY.seconds - STEADY.warmUpSeconds} seconds of each run count.`;
+  return { figures, notes: [...notes, method] };
 }
 
 export const servers: Suite = { name: "servers", title: "Servers under pulsar-perf", run: runInMemory };
