@@ -1,7 +1,10 @@
 import { PulsarClient } from "@pulsewire/client";
+import { CommandType } from "@pulsewire/protocol";
+import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { startCluster } from "@pulsewire/server";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { FakeBroker } from "../../packages/client/src/testing/fake-broker.ts";
 import { NodeSpareBuffers } from "../../packages/runtime/src/node/node-spare-buffers.ts";
 
 const textOf = (i: number) => `${i};`.repeat(700 + ((i * 7) % 400));
@@ -35,4 +38,31 @@ test("later batches do not change earlier ones that were sent over TCP", async (
 test("later batches do not change earlier ones that a cluster in the same process still holds", async () => {
   await using cluster = await startTestCluster({ network: "memory" });
   expect(await expectUnchanged(cluster.client)).toBe(0);
+});
+
+test("a batch that was sent twice keeps its buffer, which an earlier write can still need", async () => {
+  const kept = vi.spyOn(NodeSpareBuffers.prototype, "add");
+  const broker = await FakeBroker.start(createNodeRuntime().network, "127.0.0.1");
+  onTestFinished(() => {
+    kept.mockRestore();
+    return broker.stop();
+  });
+  broker.autoReceipts = false;
+  await using client = new PulsarClient({ serviceUrl: broker.url });
+  const producer = await client.createProducer({ topic: "busy", batchingMaxMessages: 2 });
+  const sendBatch = () => Promise.all([producer.send("a"), producer.send("b")]);
+  const batches = [sendBatch()];
+  await broker.arrival(CommandType.SEND);
+  broker.connection.drop();
+  await broker.arrival(CommandType.SEND);
+  batches.push(sendBatch(), sendBatch());
+  await expect.poll(() => broker.sent).toHaveLength(4);
+  const counts: number[] = [];
+  for (const [entryId, { body }] of broker.sent.slice(1).entries()) {
+    broker.connection.receipt(body.producerId, Number(body.sequenceId), entryId);
+    await batches[entryId];
+    counts.push(kept.mock.calls.length);
+  }
+  // An idle client keeps no buffer, so only the second one is reused.
+  expect(counts).toEqual([0, 1, 1]);
 });
