@@ -1,6 +1,7 @@
 // The clients that the benchmark compares. Each is a program with the arguments `URL MESSAGES BYTES [single]`. It
 // subscribes to a new topic, produces the messages in batches, and then consumes and acknowledges them. With `single`, it
-// only produces, and awaits each receipt. It prints a `PeerLine`, and runs again for each line of its input.
+// awaits each receipt, and leaves the messages in the receiver queue.
+// It prints a `PeerLine`, and runs again for each line of its input.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
@@ -12,13 +13,13 @@ import { OURS } from "./figures.ts";
 import { output } from "./program.ts";
 import { hasPulsarPerf } from "./pulsar-perf.ts";
 
-/** The result of one run. Rates that were not measured are absent. */
+/** The result of one run. Values that were not measured are absent. */
 export interface PeerLine {
   produced_per_s?: number;
   consumed_per_s?: number;
   single_per_s?: number;
   topic: string;
-  cpu_s: number;
+  cpu_s?: number;
 }
 
 export interface Peer {

@@ -53,7 +53,32 @@ export async function startReal(settings: readonly string[] = []): Promise<Bench
   const { serviceUrl, adminUrl, readyMs, stop } = await startRealBroker(settings);
   const name = `interop-${new URL(serviceUrl).port}`;
   const pid = Number(readFileSync(join(realPulsarHome, "run", name, "pid"), "utf8"));
+  const lines = readFileSync(join(realPulsarHome, "run", name, "standalone.conf"), "utf8").split("\n");
+  // A bookie reads the first value of a key.
+  const ignored = settings.find((wanted) => lines.find((line) => keyOf(line) === keyOf(wanted)) !== wanted);
+  if (ignored !== undefined) {
+    await stop();
+    throw new Error(`Apache Pulsar can ignore ${ignored}; copy test/interop/real-pulsar to ${realPulsarHome} again`);
+  }
   return { serviceUrl, adminUrl, pid, readyMs, stop };
+}
+
+const keyOf = (setting: string): string | undefined => setting.split("=")[0];
+
+const BOOKIE_TUNING = [
+  // Our defaults. Without the first one, each write would wait a millisecond for others.
+  "journalFlushWhenQueueEmpty=true",
+  "flushInterval=60000",
+  // Usual values in production, which are faster than those of the tests.
+  "journalPreAllocSizeMB=16",
+  "flushEntrylogBytes=33554432",
+  "readBufferSizeBytes=4096",
+  "dbStorage_readAheadCacheBatchSize=1000",
+];
+
+/** Starts a real broker whose storage is compared with ours. */
+export function startTunedReal(settings: readonly string[] = []): Promise<BenchServer> {
+  return startReal([...BOOKIE_TUNING, ...settings]);
 }
 
 /** Creates a subscription at the start of a topic, so that the topic retains its messages. */

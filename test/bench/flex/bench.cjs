@@ -60,7 +60,6 @@ async function run() {
 }
 
 run().then((figures) => {
-  const { user, system } = process.cpuUsage();
-  console.log(JSON.stringify({ ...figures, topic, cpu_s: (user + system) / 1e6 }));
+  console.log(JSON.stringify({ ...figures, topic }));
   process.exit(0);
 });

@@ -13,6 +13,8 @@ const payload = new Uint8Array(Number(bytesText));
 const WINDOW = 50_000;
 /** Number of sends between two checks of the window. */
 const STEP = 1000;
+/** Whether other clients run this workload too. They spend no time on counting allocations. */
+const HAS_PEERS = mode === "single" || mode === "produce,consume";
 
 export interface Phase {
   perSecond: number;
@@ -37,16 +39,22 @@ function heldBytes(): number {
   return heapUsed + external;
 }
 
-async function measured(work: () => Promise<void>): Promise<Phase> {
+/** Returns a function that stops counting, and returns the allocated bytes. */
+function countAllocations(): () => number {
   const profiler = new GCProfiler();
   const before = heldBytes();
   profiler.start();
+  return () => allocatedBytes(profiler.stop(), before, heldBytes());
+}
+
+async function measured(work: () => Promise<void>): Promise<Phase> {
+  const allocations = HAS_PEERS ? undefined : countAllocations();
   const cpu = process.cpuUsage();
   const startMs = performance.now();
   await work();
   const seconds = (performance.now() - startMs) / 1000;
   const { user, system } = process.cpuUsage(cpu);
-  const allocated = allocatedBytes(profiler.stop(), before, heldBytes());
+  const allocated = allocations?.() ?? Number.NaN;
   const millions = messages / 1e6;
   return {
     perSecond: messages / seconds,

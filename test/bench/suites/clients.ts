@@ -30,7 +30,8 @@ function figuresOf(who: string, { what, messages }: Plan, runs: readonly PeerLin
     value: median(runs.flatMap((run) => run[`${verb}_per_s`] ?? [])),
     unit: "msg/s",
   });
-  const value = median(runs.map(({ cpu_s }) => cpu_s / (messages / 1e6)));
+  // The mean, because Java counts its CPU time in steps of 10 ms.
+  const value = runs.reduce((sum, { cpu_s }) => sum + Number(cpu_s), 0) / ((runs.length * messages) / 1e6);
   const cpu = { what: `CPU, ${what}`, who, value, unit: "s/M msg", more: false };
   return [rate("produced"), rate("consumed"), rate("single"), cpu].filter((f) => !Number.isNaN(f.value));
 }

@@ -1,14 +1,15 @@
 import { join } from "node:path";
 import type { Context, Suite } from "../context.ts";
+import { settleDisk } from "../disk.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { cpuSeconds, output, residentMb, TSX } from "../program.ts";
-import { type BenchServer, flagsOf, realMissing, startDurable, startReal, subscribe } from "../servers.ts";
+import { type BenchServer, flagsOf, realMissing, startDurable, startTunedReal, subscribe } from "../servers.ts";
 
 const WRITERS = [1, 16, 256];
 const ENTRY_BYTES = 1024;
 const programs = join(import.meta.dirname, "../programs");
 const REAL = "Apache Pulsar";
-/** Small caches, so that the backlog is read from disk and memory stays bounded. */
+/** Small caches, so that the backlog is read from files and memory stays bounded. */
 const SMALL_CACHES = [
   "managedLedgerCacheSizeMB=16",
   "dbStorage_writeCacheMaxSizeMb=32",
@@ -29,7 +30,7 @@ interface Kind {
 
 const kinds: readonly Kind[] = [
   { who: OURS, start: ({ bundles }) => startDurable(bundles.cli, ["--bookies", "1", ...flagsOf(SMALL_CACHES)]) },
-  { who: REAL, start: () => startReal(["journalSyncData=true", ...ONE_COPY, ...SMALL_CACHES]) },
+  { who: REAL, start: () => startTunedReal(["journalSyncData=true", ...ONE_COPY, ...SMALL_CACHES]) },
 ];
 
 interface Measured {
@@ -49,6 +50,8 @@ async function perSecond(...args: Parameters<typeof measured>): Promise<number> 
 
 async function writers(who: string, server: BenchServer, { quick, progress }: Context): Promise<Figure[]> {
   const figures: Figure[] = [];
+  progress(`${who}: warm up`);
+  await measured("writers.ts", server.serviceUrl, "bench-warm-up", 16, ENTRY_BYTES, quick ? 3 : 10);
   for (const count of WRITERS) {
     progress(`${who}: ${count} writers`);
     const rounds: Measured[] = [];
@@ -103,6 +106,7 @@ async function run(context: Context): Promise<Findings> {
   const figures: Figure[] = [];
   for (const kind of kinds) {
     if (kind.who === REAL && missing !== undefined) continue;
+    settleDisk();
     const server = await kind.start(context);
     try {
       figures.push(...(await writers(kind.who, server, context)), ...(await backlog(kind.who, server, context)));
@@ -111,7 +115,7 @@ async function run(context: Context): Promise<Findings> {
     }
   }
   notes.push(
-    "One bookie, E/Qw/Qa 1/1/1, synced journals. Each writer waits for its receipt. Small caches, so that the backlog is read from disk.",
+    "One bookie, E/Qw/Qa 1/1/1, synced journals. Each writer waits for its receipt. Small caches, so that the backlog is read from files.",
   );
   return { figures, notes };
 }

@@ -13,7 +13,7 @@ import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, OURS } from "../figures.ts";
 import { output } from "../program.ts";
 import type { Measured, Memory, OffloadRun } from "../programs/offload.ts";
-import { type BenchServer, flagsOf, realMissing, startDurable, startReal } from "../servers.ts";
+import { type BenchServer, flagsOf, realMissing, startDurable, startTunedReal } from "../servers.ts";
 
 const REAL = "Apache Pulsar";
 const STORE = "bare MinIO";
@@ -118,7 +118,9 @@ async function run(context: Context): Promise<Findings> {
   ];
   const realIsMissing = realMissing() ?? offloadDriverMissing();
   if (realIsMissing !== undefined) return { figures, notes: [...notes, `${REAL} skipped: ${realIsMissing}`] };
-  const real = await measure(context, REAL, ({ endpoint }) => startReal([...realOffloadSettings(endpoint), ...COMMON]));
+  const real = await measure(context, REAL, ({ endpoint }) =>
+    startTunedReal([...realOffloadSettings(endpoint), ...COMMON]),
+  );
   return {
     figures: [...figures, ...figuresOf(REAL, real)],
     notes: [...notes, costOf(`Read from tiered storage of ${REAL}`, real.read)],

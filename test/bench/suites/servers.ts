@@ -10,7 +10,7 @@ import {
   realMissing,
   startDurable,
   startOurs,
-  startReal,
+  startTunedReal,
   subscribe,
 } from "../servers.ts";
 
@@ -24,16 +24,22 @@ const REAL = "Apache Pulsar";
 const inMemory: readonly Kind[] = [
   { who: OURS, start: ({ bundles }) => startOurs(bundles.cli, ["--bookies", "1"]) },
   { who: `${OURS} 3/3/2`, start: ({ bundles }) => startOurs(bundles.cli) },
-  { who: REAL, start: () => startReal() },
+  { who: REAL, start: () => startTunedReal() },
 ];
 
 /** Settings that both servers get. */
-const DURABLE = ["journalSyncData=true", "journalMaxSizeMB=256", "dbStorage_writeCacheMaxSizeMb=128"];
+const DURABLE = [
+  "journalSyncData=true",
+  "journalMaxSizeMB=256",
+  "dbStorage_writeCacheMaxSizeMb=128",
+  "dbStorage_readAheadCacheMaxSizeMb=64",
+  "managedLedgerCacheSizeMB=128",
+];
 
 const onDisk: readonly Kind[] = [
   { who: OURS, start: ({ bundles }) => startDurable(bundles.cli, ["--bookies", "1", ...flagsOf(DURABLE)]) },
   { who: `${OURS} 3/3/2, defaults`, start: ({ bundles }) => startDurable(bundles.cli) },
-  { who: REAL, start: () => startReal(DURABLE) },
+  { who: REAL, start: () => startTunedReal(DURABLE) },
 ];
 
 /** At this rate, a bookie writes its cache every 13 seconds. The measured time is longer, so every run includes that. */
@@ -54,6 +60,7 @@ async function measureSize(
   progress(`${who}: produce, ${text}`);
   const beforeProduce = cpuSeconds(pid);
   const produced = await perfProduce({ serviceUrl, topic }, { bytes, seconds: quick ? 22 : 32 });
+  settleDisk();
   const beforeConsume = cpuSeconds(pid);
   progress(`${who}: consume, ${text}`);
   const messages = Math.min(produced.messages, CONSUMED_MAX);
@@ -142,7 +149,7 @@ async function measureLatencies(who: string, server: BenchServer, { quick, progr
     figures.push({ what: `p99, run ${run}`, who, value: p99Ms, unit: "ms", more: false });
     medians.push(p50Ms);
   }
-  return [...figures, { what: "median", who, value: median(medians), unit: "ms", more: false }];
+  return [...figures, { what: "p50, median of the runs", who, value: median(medians), unit: "ms", more: false }];
 }
 
 /** Runs each server alone, because an idle one would write its cache during the measurement of another. */
