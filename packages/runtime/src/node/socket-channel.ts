@@ -83,6 +83,7 @@ export class SocketChannel implements Channel {
     if (this.#closed) return false;
     const bytes = head.length + (body?.length ?? 0);
     const isFirst = this.#writes++ === 0;
+    // Only a message has a body. Other commands, such as a receipt, are often followed by one in the same turn.
     if (isFirst && this.#lastWrites === 1 && body !== undefined && bytes <= SMALL_BYTES) {
       this.#socket.write(joined([head, body], bytes));
     } else {

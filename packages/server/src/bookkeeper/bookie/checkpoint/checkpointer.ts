@@ -50,7 +50,7 @@ interface Frozen {
   cut: Promise<JournalMark>;
 }
 
-/** Steps of a checkpoint without a new entry, after which a bookie counts as idle. At first, none had time to arrive. */
+/** Steps without a new entry until a bookie counts as idle. The active cache is always empty when a checkpoint starts. */
 const STEPS_UNTIL_IDLE = 8;
 
 /**

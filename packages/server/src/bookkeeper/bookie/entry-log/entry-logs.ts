@@ -104,8 +104,8 @@ export class EntryLogs {
 
   /**
    * Appends entries. Returns their locations once they are durable.
-   * @param inSteps Returns whether to sync another small step after a number of them. This takes longer, but the journal
-   *   does not have to wait for one large sync. Default: never.
+   * @param inSteps Receives the number of steps so far, and returns whether to sync now. Small steps take longer, but the
+   *   journal does not have to wait for one large sync. Default: never.
    */
   async write(entries: Iterable<LedgerEntry>, inSteps: (steps: number) => boolean = () => false): Promise<Run[]> {
     const runs = new RunBuilder(this.#settings.dbStorage_readAheadCacheBatchSize);
