@@ -1,7 +1,7 @@
 import { createMemoryDisk } from "@pulsewire/runtime";
 import { expect, test } from "vitest";
 import { add, entriesOf, StorageFixture, textsOf } from "../disk/storage-fixture.ts";
-import { entryLogPath } from "../entry-log/entry-log.ts";
+import { entryLogPath, listEntryLogs } from "../entry-log/entry-log.ts";
 
 /** Sixteen entries with this text total 1 MiB. */
 const TEXT = "x".repeat(64 * 1024);
@@ -37,4 +37,20 @@ test.each([
   await Promise.all([storage.checkpoint(), add(storage, entriesOf(2, 0, arriving - 1, TEXT))]);
   expect(syncedBytes).toHaveLength(syncs);
   expect(await textsOf(await fixture.crash(), 1, 0, 47)).toEqual(new Array(48).fill(TEXT));
+});
+
+test.each([
+  { what: "a waiting checkpoint", thresholds: [0.8] },
+  { what: "a minor compaction", thresholds: [0.2, 0.8] },
+  { what: "a later minor compaction", thresholds: [0.8, 0.2] },
+])("a major compaction runs although it coincides with $what", async ({ thresholds }) => {
+  const fixture = await StorageFixture.open({ logSizeLimit: 4 * TEXT.length });
+  const { storage, disk } = fixture;
+  for (const ledgerId of [1, 2, 3]) await add(storage, entriesOf(ledgerId, 0, 1, TEXT));
+  await storage.checkpoint();
+  await storage.delete(1);
+  expect(await listEntryLogs(disk)).toContain(1);
+  await Promise.all([storage.checkpoint(), storage.checkpoint(), ...thresholds.map((share) => storage.compact(share))]);
+  expect(await listEntryLogs(disk)).not.toContain(1);
+  expect(await textsOf(await fixture.crash(), 2, 0, 1)).toEqual([TEXT, TEXT]);
 });

@@ -50,6 +50,11 @@ interface Frozen {
   cut: Promise<JournalMark>;
 }
 
+interface CompactionRequest {
+  threshold: number;
+  alsoCurrent: boolean;
+}
+
 /** Steps without a new entry until a bookie counts as idle. The active cache is always empty when a checkpoint starts. */
 const STEPS_UNTIL_IDLE = 8;
 
@@ -72,6 +77,8 @@ export class Checkpointer {
   #mark: JournalMark;
   #running: Promise<void> | undefined;
   #next: Promise<void> | undefined;
+  /** What the next task does after its checkpoint. Covers all calls of `compact` that wait for it. */
+  #wantedCompaction: CompactionRequest | undefined;
   /** Calls of `snapshot` that wait for the next checkpoint. */
   readonly #requests: Pick<Deferred<StorageSnapshot>, "resolve" | "reject">[] = [];
 
@@ -134,7 +141,7 @@ export class Checkpointer {
 
   /** Moves all cached entries to the entry logs. Rejects if the disk fails, but keeps the entries. */
   checkpoint(): Promise<void> {
-    return this.#run(() => this.#flush());
+    return this.#run();
   }
 
   /**
@@ -143,20 +150,26 @@ export class Checkpointer {
    * @param alsoCurrent Whether to include the log that is being written. Default: false.
    */
   compact(threshold: number, alsoCurrent = false): Promise<void> {
-    return this.#run(async () => {
-      const { logs, index, table } = this.#options;
-      await this.#flush();
-      if (alsoCurrent && (await logs.sealIfSparse(threshold))) await this.#flush(true);
-      const compaction = new LogCompaction({ logs, index, table });
-      for (const log of compaction.candidates(threshold)) {
-        if (!(await this.#ifSpace(liveBytesOf(log), () => compaction.copy(log))) || log.isDamaged) continue;
-        // Write a checkpoint before the index refers to the copies. Otherwise a crash would discard the copies.
-        await this.#flush(true);
-        await compaction.switchIndex(log, this.#sequence);
-      }
-      if (compaction.logs > 0) await this.#flush(true);
-      if (compaction.damage !== undefined) throw compaction.damage;
-    });
+    this.#wantedCompaction = {
+      threshold: Math.max(threshold, this.#wantedCompaction?.threshold ?? 0),
+      alsoCurrent: alsoCurrent || this.#wantedCompaction?.alsoCurrent === true,
+    };
+    return this.#run();
+  }
+
+  async #compact({ threshold, alsoCurrent }: CompactionRequest): Promise<void> {
+    const { logs, index, table } = this.#options;
+    await this.#flush();
+    if (alsoCurrent && (await logs.sealIfSparse(threshold))) await this.#flush(true);
+    const compaction = new LogCompaction({ logs, index, table });
+    for (const log of compaction.candidates(threshold)) {
+      if (!(await this.#ifSpace(liveBytesOf(log), () => compaction.copy(log))) || log.isDamaged) continue;
+      // Write a checkpoint before the index refers to the copies. Otherwise a crash would discard the copies.
+      await this.#flush(true);
+      await compaction.switchIndex(log, this.#sequence);
+    }
+    if (compaction.logs > 0) await this.#flush(true);
+    if (compaction.damage !== undefined) throw compaction.damage;
   }
 
   /** Writes a checkpoint and returns it. The snapshot contains all entries that were added before the call. */
@@ -177,22 +190,24 @@ export class Checkpointer {
   /**
    * Runs one task at a time. If a task is already waiting, further calls share that task instead of adding another one.
    */
-  #run(work: () => Promise<void>): Promise<void> {
+  #run(): Promise<void> {
     if (this.#next !== undefined) return this.#next;
-    if (this.#running === undefined) return this.#begin(work);
+    if (this.#running === undefined) return this.#begin();
     const afterwards = (): Promise<void> => {
       this.#next = undefined;
-      return this.#begin(work);
+      return this.#begin();
     };
     this.#next = this.#running.then(afterwards, afterwards);
     return this.#next;
   }
 
-  #begin(work: () => Promise<void>): Promise<void> {
+  #begin(): Promise<void> {
     const ended = (): void => {
       this.#running = undefined;
     };
-    const running = work();
+    const compaction = this.#wantedCompaction;
+    this.#wantedCompaction = undefined;
+    const running = compaction === undefined ? this.#flush() : this.#compact(compaction);
     this.#running = running;
     running.then(ended, ended);
     return running;
