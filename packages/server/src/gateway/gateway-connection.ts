@@ -7,6 +7,8 @@ import { LookupRelay } from "./lookup-relay.ts";
 
 /** Time that a client has to send CONNECT, in ms. */
 const CONNECT_MS = 10_000;
+/** Time that a client may neither read nor send, in ms. Meanwhile, the gateway cannot notice that the broker has left. */
+const STALL_MS = 120_000;
 /** Maximum size of CONNECT, which contains the credentials. */
 const CONNECT_BYTES_MAX = 1024 * 1024;
 /** The request id in an ERROR that answers CONNECT, which has no request id. */
@@ -34,6 +36,7 @@ export class GatewayConnection {
   readonly #options: GatewayConnectionOptions;
   readonly #first = new FrameSplitter(CONNECT_BYTES_MAX);
   readonly #timer: Timer;
+  #stallTimer: Timer | undefined;
   #broker: Channel | undefined;
   #lookups: LookupRelay | undefined;
   #fromClient: Forward = (chunk) => this.#readConnect(chunk);
@@ -44,8 +47,15 @@ export class GatewayConnection {
     this.#options = options;
     this.#timer = options.clock.setTimer(CONNECT_MS, () => this.close(new Error("the client did not send CONNECT")));
     client.setSink({
-      onData: (chunk) => this.#checked(() => this.#fromClient(chunk)),
-      onDrain: () => this.#broker?.resume(),
+      onData: (chunk) => {
+        if (this.#stallTimer !== undefined) this.#awaitClient();
+        this.#checked(() => this.#fromClient(chunk));
+      },
+      onDrain: () => {
+        this.#stallTimer?.cancel();
+        this.#stallTimer = undefined;
+        this.#broker?.resume();
+      },
       onClose: (error) => this.close(error),
     });
   }
@@ -55,12 +65,22 @@ export class GatewayConnection {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#timer.cancel();
+    this.#stallTimer?.cancel();
     for (const channel of [this.#client, this.#broker]) {
       if (error === undefined) channel?.close();
       else channel?.destroy(error);
     }
     this.#lookups?.close();
     this.#options.onClosed();
+  }
+
+  /** Starts the time in which the client must read its queued data or send something. */
+  #awaitClient(): void {
+    this.#stallTimer?.cancel();
+    if (this.#isClosed) return;
+    this.#stallTimer = this.#options.clock.setTimer(STALL_MS, () =>
+      this.close(new Error("the client stopped reading")),
+    );
   }
 
   #checked(work: () => void): void {
@@ -114,7 +134,9 @@ export class GatewayConnection {
       if (!broker.write(chunk)) this.#client.pause();
     };
     const toClient: Forward = (chunk) => {
-      if (!this.#client.write(chunk)) broker.pause();
+      if (this.#client.write(chunk)) return;
+      broker.pause();
+      this.#awaitClient();
     };
     if (isForLookups) this.#lookups = new LookupRelay({ ...this.#options, connect, toBroker, toClient });
     const { fromClient, fromBroker } = this.#lookups ?? { fromClient: toBroker, fromBroker: toClient };
