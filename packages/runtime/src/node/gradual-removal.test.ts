@@ -110,6 +110,23 @@ describe.skipIf(process.platform === "win32")("a gradually freed disk", () => {
     expect(fs.statSync(path).size).toBe(14 * MIB);
   });
 
+  it("keeps at most 16 deleted files open", async () => {
+    const { root } = setUp();
+    const { promise, resolve } = deferred<void>();
+    const disk = createGraduallyFreedDisk(root, () => promise);
+    const path = join(root, "other");
+    for (let i = 0; i < 20; i++) {
+      fs.writeFileSync(path, "");
+      fs.truncateSync(path, 9 * MIB);
+      await disk.remove("other");
+    }
+    const { calls, results } = vi.mocked(fs.promises.open).mock;
+    const handles = await Promise.all(results.filter((_, i) => calls[i]?.[0] === path).map(({ value }) => value));
+    resolve();
+    await expect.poll(() => handles.map(({ fd }) => fd)).toEqual(new Array(16).fill(-1));
+    expect(await disk.list(".")).toEqual(["file"]);
+  });
+
   it("ignores a missing file", async () => {
     await expect(setUp().disk.remove("other")).resolves.toBeUndefined();
   });

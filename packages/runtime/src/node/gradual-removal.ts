@@ -11,6 +11,8 @@ const STEP_BYTES = 512 * 1024;
 /** Size of a step while other files wait, so that the freeing keeps up with a busy bookie. */
 const HURRIED_STEP_BYTES = 4 * 1024 * 1024;
 const PAUSE_MS = 10;
+/** Each pending file needs a descriptor. Further files are freed at once. */
+const PENDING_FILES_MAX = 16;
 /** Share of a disk that must be free. A fuller disk gets the space back at once. */
 const FREE_SHARE_MIN = 0.2;
 
@@ -25,17 +27,18 @@ export function createGraduallyFreedDisk(root: string, pause: () => Promise<void
   const disk = createNodeDisk(root);
   /** Files are freed one at a time, so that many deletions are as gentle as one. */
   let freeing = Promise.resolve();
-  let last: FileHandle | undefined;
+  let pendingFiles = 0;
+  const stepBytes = (): number => (pendingFiles > 1 ? HURRIED_STEP_BYTES : STEP_BYTES);
+  const onFreed = (): void => void pendingFiles--;
   const free = (handle: FileHandle): void => {
-    last = handle;
-    const stepBytes = (): number => (handle === last ? STEP_BYTES : HURRIED_STEP_BYTES);
+    pendingFiles++;
     // The system frees the space at once if a step fails.
-    freeing = freeing.then(() => shrinkAndClose(handle, root, pause, stepBytes)).catch(() => undefined);
+    freeing = freeing.then(() => shrinkAndClose(handle, root, pause, stepBytes)).then(onFreed, onFreed);
   };
   return {
     ...disk,
     async remove(path: string): Promise<void> {
-      const handle = await openIfLarge(join(root, path));
+      const handle = pendingFiles < PENDING_FILES_MAX ? await openIfLarge(join(root, path)) : undefined;
       try {
         await disk.remove(path);
       } finally {
