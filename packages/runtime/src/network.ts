@@ -149,7 +149,7 @@ export interface Channel {
   ping?(onPong: () => void): void;
   /** Number of queued bytes that have not been sent yet. */
   readonly queuedBytes: number;
-  /** Stops calling `onData` until `resume` is called, to apply backpressure. */
+  /** Stops calling `onData` until `resume` is called, to apply backpressure. This can also delay `onClose`. */
   pause(): void;
   /** Continues to call `onData` after `pause`. */
   resume(): void;

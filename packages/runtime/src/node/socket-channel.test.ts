@@ -87,3 +87,11 @@ it("a channel sends single messages at once, and combines those of a burst", asy
   channel.close();
   expect((await peer.toArray()).join("")).toBe("#a#b#c#d#e#f#g#h");
 });
+
+it("a closing channel sends its queued bytes, and ignores later ones", async () => {
+  const { peer, channel } = await setUp();
+  channel.write(new Uint8Array(20_000_000));
+  channel.close();
+  expect(channel.write(Uint8Array.of(1))).toBe(false);
+  expect(await peer.reduce((sum, chunk) => sum + chunk.length, 0)).toBe(20_000_000);
+});

@@ -80,7 +80,8 @@ export class SocketChannel implements Channel {
   }
 
   write(head: Uint8Array, body?: Uint8Array): boolean {
-    if (this.#closed) return false;
+    // A write after the end would destroy the socket with its queued bytes.
+    if (this.#closed || this.#socket.writableEnded) return false;
     const bytes = head.length + (body?.length ?? 0);
     const isFirst = this.#writes++ === 0;
     // Only a message has a body. Other commands, such as a receipt, are often followed by one in the same turn.
