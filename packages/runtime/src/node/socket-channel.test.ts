@@ -43,10 +43,21 @@ describe("a channel with a reader", () => {
   it("delivers chunks of any size in buffers of their own", async () => {
     const { chunks, listen, arrive, received } = await setUp();
     listen();
-    const sent = [1, 64, 1000, 65_535, 65_536, 65_537, 3, 1_000_000, 5].map((size) => randomBytes(size));
+    const sent = [1, 64, 65, 1000, 262_143, 262_144, 262_145, 3, 1_000_000, 5].map((size) => randomBytes(size));
     for (const bytes of sent) await arrive(bytes);
     expect((await received()).equals(Buffer.concat(sent))).toBe(true);
     expect(chunks.map(({ buffer }) => buffer.byteLength)).toEqual(chunks.map(({ length }) => length));
+  });
+
+  it("keeps the bytes of simultaneous connections apart", async () => {
+    const transfer = async () => {
+      const { listen, arrive, received } = await setUp();
+      const sent = randomBytes(3_000_000);
+      listen();
+      await arrive(sent);
+      return (await received()).equals(sent);
+    };
+    expect(await Promise.all([transfer(), transfer()])).toEqual([true, true]);
   });
 
   it("keeps bytes that arrive before it has a sink", async () => {
@@ -70,14 +81,17 @@ describe("a channel with a reader", () => {
   });
 });
 
-it("a channel sends single messages at once, and combines those of a burst", async () => {
-  const { socket, peer, channel } = await setUp();
+it("a channel sends at once after an answer to a single message, and combines those of a burst", async () => {
+  const { socket, peer, channel, chunks, listen } = await setUp();
+  listen();
   const write = vi.spyOn(socket, "write");
   const writesOf = async (...messages: string[]) => {
     write.mockClear();
     for (const text of messages) channel.write(Buffer.from("#"), Buffer.from(text));
     const atOnce = write.mock.calls.length;
-    await setImmediate();
+    chunks.length = 0;
+    peer.write("answer");
+    await vi.waitUntil(() => chunks.length > 0, { interval: 1, timeout: 30_000 });
     return { atOnce, total: write.mock.calls.length };
   };
   expect(await writesOf("a")).toEqual({ atOnce: 0, total: 1 });

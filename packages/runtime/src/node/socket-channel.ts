@@ -24,7 +24,7 @@ function joined(pieces: readonly Uint8Array[], sizeBytes: number): Buffer {
 
 /**
  * A TCP or TLS connection. Data written in one turn of the event loop is sent with one system call. While small messages
- * are written one at a time, each is sent at once instead.
+ * alternate with answers, each is sent at once instead.
  */
 export class SocketChannel implements Channel {
   readonly transport: Transport;
@@ -37,9 +37,10 @@ export class SocketChannel implements Channel {
   #sink: ChannelSink | undefined;
   #pieces: Uint8Array[] = [];
   #pieceBytes = 0;
-  /** Calls of `write` in this turn, and in the last turn that had any. */
-  #writes = 0;
-  #lastWrites = 0;
+  #flushing = false;
+  #writesSinceRead = 0;
+  /** Whether the other side has answered a single write, and nothing has been written since. */
+  #alternates = false;
   #paused = false;
   #starved = false;
   #closed = false;
@@ -71,7 +72,11 @@ export class SocketChannel implements Channel {
       microtask(() => this.#report());
       return;
     }
-    const onData = (chunk: Uint8Array): void => sink.onData(chunk);
+    const onData = (chunk: Uint8Array): void => {
+      if (this.#writesSinceRead === 1) this.#alternates = true;
+      this.#writesSinceRead = 0;
+      sink.onData(chunk);
+    };
     this.#socket.on("data", onData);
     this.#socket.on("drain", () => this.#onDrain());
     if (this.#reader === undefined) return;
@@ -83,16 +88,19 @@ export class SocketChannel implements Channel {
     // A write after the end would destroy the socket with its queued bytes.
     if (this.#closed || this.#socket.writableEnded) return false;
     const bytes = head.length + (body?.length ?? 0);
-    const isFirst = this.#writes++ === 0;
+    const isAlone = this.#alternates && !this.#flushing;
+    this.#alternates = false;
+    this.#writesSinceRead++;
     // Only a message has a body. Other commands, such as a receipt, are often followed by one in the same turn.
-    if (isFirst && this.#lastWrites === 1 && body !== undefined && bytes <= SMALL_BYTES) {
+    if (isAlone && body !== undefined && bytes <= SMALL_BYTES) {
       this.#socket.write(joined([head, body], bytes));
     } else {
       this.#pieces.push(head);
       if (body !== undefined) this.#pieces.push(body);
       this.#pieceBytes += bytes;
+      if (!this.#flushing) system.nextTick(() => this.#flush());
+      this.#flushing = true;
     }
-    if (isFirst) system.nextTick(this.#endTurn);
     if (this.queuedBytes < HIGH_WATER_BYTES) return true;
     this.#starved = true;
     return false;
@@ -122,13 +130,8 @@ export class SocketChannel implements Channel {
     this.#socket.destroy();
   }
 
-  readonly #endTurn = (): void => {
-    this.#lastWrites = this.#writes;
-    this.#writes = 0;
-    this.#flush();
-  };
-
   #flush(): void {
+    this.#flushing = false;
     const pieces = this.#pieces;
     if (pieces.length === 0 || this.#closed) return;
     this.#pieces = [];

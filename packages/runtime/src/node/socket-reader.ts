@@ -1,6 +1,10 @@
+import { Buffer } from "node:buffer";
 import type { OnReadOpts } from "node:net";
 
-const READ_BYTES = 64 * 1024;
+/** All connections can share this buffer, because each read is copied before other code runs. */
+const SCRATCH: Buffer = Buffer.allocUnsafeSlow(256 * 1024);
+/** V8 keeps a buffer of this size, such as a receipt, on its heap. A loop fills it faster than a native call. */
+const TINY_BYTES = 64;
 
 /**
  * Receives the bytes of an outgoing connection in a reused buffer. A stream would allocate and shrink a buffer for each
@@ -9,30 +13,20 @@ const READ_BYTES = 64 * 1024;
 export class SocketReader implements OnReadOpts {
   /** Receives each chunk, and can keep it. The socket must be paused until this is set. */
   onData: ((chunk: Uint8Array) => void) | undefined;
-  #buffer: Buffer = Buffer.allocUnsafeSlow(READ_BYTES);
+  readonly buffer: Buffer = SCRATCH;
 
   /** Returns `undefined` on Bun and Deno, whose sockets only imitate those of Node. */
   static create(): SocketReader | undefined {
     return "bun" in process.versions || "deno" in process.versions ? undefined : new SocketReader();
   }
 
-  readonly buffer = (): Uint8Array => this.#buffer;
-
   readonly callback = (length: number): boolean => {
-    this.onData?.(this.#take(length));
-    return true;
-  };
-
-  /** Returns the buffer itself if it is full, and otherwise a copy of its start. */
-  #take(length: number): Buffer {
-    const read = this.#buffer;
-    if (length === READ_BYTES) {
-      this.#buffer = Buffer.allocUnsafeSlow(READ_BYTES);
-      return read;
-    }
+    const { buffer } = this;
     // A message in Node's shared pool could not be transferred to a worker, and would keep other data in memory.
     const chunk = Buffer.allocUnsafeSlow(length);
-    chunk.set(new Uint8Array(read.buffer, 0, length));
-    return chunk;
-  }
+    if (length > TINY_BYTES) buffer.copy(chunk, 0, 0, length);
+    else for (let i = 0; i < length; i++) chunk[i] = buffer[i] as number;
+    this.onData?.(chunk);
+    return true;
+  };
 }
