@@ -20,7 +20,7 @@ function plans(quick: boolean): Plan[] {
     return { what: text, messages, bytes, isSingle: false, rounds: quick ? 3 : 11, warmUpRounds: 2 };
   });
   const single = { what: "1 KiB, one at a time", messages: 200, bytes: 1024, isSingle: true };
-  return [...batched, { ...single, rounds: quick ? 15 : 101, warmUpRounds: 40 }];
+  return [...batched, { ...single, rounds: quick ? 15 : 201, warmUpRounds: 40 }];
 }
 
 function figuresOf(who: string, { what, messages }: Plan, runs: readonly PeerLine[]): Figure[] {
