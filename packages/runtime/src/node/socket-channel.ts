@@ -24,7 +24,8 @@ function joined(pieces: readonly Uint8Array[], sizeBytes: number): Buffer {
 
 /**
  * A TCP or TLS connection. Data written in one turn of the event loop is sent with one system call. While small messages
- * alternate with answers, each is sent at once instead.
+ * alternate with answers, an outgoing connection with a reader sends each at once instead. A broker does not, because a
+ * delivery would overtake the receipt on the producer's connection.
  */
 export class SocketChannel implements Channel {
   readonly transport: Transport;
@@ -72,15 +73,14 @@ export class SocketChannel implements Channel {
       microtask(() => this.#report());
       return;
     }
-    const onData = (chunk: Uint8Array): void => {
+    this.#socket.on("data", (chunk: Buffer) => sink.onData(chunk));
+    this.#socket.on("drain", () => this.#onDrain());
+    if (this.#reader === undefined) return;
+    this.#reader.onData = (chunk) => {
       if (this.#writesSinceRead === 1) this.#alternates = true;
       this.#writesSinceRead = 0;
       sink.onData(chunk);
     };
-    this.#socket.on("data", onData);
-    this.#socket.on("drain", () => this.#onDrain());
-    if (this.#reader === undefined) return;
-    this.#reader.onData = onData;
     if (!this.#paused) this.#socket.resume();
   }
 
@@ -91,7 +91,7 @@ export class SocketChannel implements Channel {
     const isAlone = this.#alternates && !this.#flushing;
     this.#alternates = false;
     this.#writesSinceRead++;
-    // Only a message has a body. Other commands, such as a receipt, are often followed by one in the same turn.
+    // Only a message has a body. Other commands, such as acknowledgements, are often followed by one in the same turn.
     if (isAlone && body !== undefined && bytes <= SMALL_BYTES) {
       this.#socket.write(joined([head, body], bytes));
     } else {

@@ -15,9 +15,10 @@ export class SocketReader implements OnReadOpts {
   onData: ((chunk: Uint8Array) => void) | undefined;
   readonly buffer: Buffer = SCRATCH;
 
-  /** Returns `undefined` on Bun and Deno, whose sockets only imitate those of Node. */
+  /** Returns `undefined` on Bun, Deno and workerd, whose sockets only imitate those of Node. */
   static create(): SocketReader | undefined {
-    return "bun" in process.versions || "deno" in process.versions ? undefined : new SocketReader();
+    const isWorkerd = "WebSocketPair" in globalThis;
+    return isWorkerd || "bun" in process.versions || "deno" in process.versions ? undefined : new SocketReader();
   }
 
   readonly callback = (length: number): boolean => {
