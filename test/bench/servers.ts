@@ -69,7 +69,7 @@ const BOOKIE_TUNING = [
   // Our defaults. Without the first one, each write would wait a millisecond for others.
   "journalFlushWhenQueueEmpty=true",
   "flushInterval=60000",
-  // Usual values in production, which are faster than those of the tests.
+  // Values for production. The tests use smaller buffers, and flush an entry log only as a whole.
   "journalPreAllocSizeMB=16",
   "flushEntrylogBytes=33554432",
   "readBufferSizeBytes=4096",
