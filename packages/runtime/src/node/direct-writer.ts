@@ -4,8 +4,11 @@ import { type FileHandle, open, statfs } from "node:fs/promises";
 /** Offsets, lengths and addresses of a direct write are multiples of this size. */
 const BLOCK_BYTES = 4096;
 const PAGE_BYTES = 64 * 1024;
-/** Maximum size of one write, without its zeros. The system provides the memory only when it is used. */
-const BUFFER_BYTES = 4 * 1024 * 1024 + PAGE_BYTES;
+/**
+ * Maximum size of one write, without its zeros. It fits a full group of a journal with its last entries. The system provides
+ * the memory only when it is used.
+ */
+const BUFFER_BYTES = 12 * 1024 * 1024;
 /** ext4 and XFS. Other file systems reject direct writes, ignore them, or make other promises for them. */
 const FILE_SYSTEMS: ReadonlySet<number> = new Set([0xef53, 0x58465342]);
 /** Errors after which an ordinary write can still succeed, or reports the reason better. */
@@ -29,10 +32,11 @@ export class DirectWriter {
   /** Whether the system has rejected the alignment, for example because the disk has larger blocks. */
   #isUnsupported = false;
 
+  /** @param memory The buffer, followed by a page of zeros. */
   constructor(handle: FileHandle, memory: ArrayBuffer) {
     this.#handle = handle;
-    this.#buffer = new Uint8Array(memory, 0, BUFFER_BYTES);
-    this.#zeros = new Uint8Array(memory, BUFFER_BYTES);
+    this.#buffer = new Uint8Array(memory, 0, memory.byteLength - PAGE_BYTES);
+    this.#zeros = new Uint8Array(memory, this.#buffer.length);
   }
 
   /** Returns `undefined` if the platform or the file system is not suitable. Never rejects. */
@@ -76,7 +80,7 @@ export class DirectWriter {
     }
     this.invalidateTail();
     for (let done = 0; done < bytes.length; ) {
-      const piece = bytes.subarray(done, done + BUFFER_BYTES - kept);
+      const piece = bytes.subarray(done, done + buffer.length - kept);
       const [blockOffset, filled] = [offset + done - kept, kept + piece.length];
       buffer.set(piece, kept);
       buffer.fill(0, filled, inBlocks(filled));

@@ -77,7 +77,7 @@ describe("a durable write", () => {
     await truncate(expected.length);
     await file.close();
     file = await disk.open("file");
-    await write("appendDurably", 4_500_000, 100);
+    await write("appendDurably", 12_700_000, 100);
     await write("appendDurably", 9);
     await file.close();
   });

@@ -6,8 +6,8 @@ import { entryLogPath, listEntryLogs } from "../entry-log/entry-log.ts";
 /** Sixteen entries with this text total 1 MiB. */
 const TEXT = "x".repeat(64 * 1024);
 
-/** Returns a disk that records the size of each sync of an entry log with new entries. */
-function recordingDisk(syncedBytes: number[]) {
+/** Returns a disk that records the size of each sync of an entry log with new entries. The first `failures` fail. */
+function recordingDisk(syncedBytes: number[], failures = 0) {
   const disk = createMemoryDisk();
   const open = disk.open.bind(disk);
   disk.open = async (path) => {
@@ -16,8 +16,9 @@ function recordingDisk(syncedBytes: number[]) {
     const sync = file.sync.bind(file);
     let before = file.sizeBytes;
     file.sync = () => {
-      if (file.sizeBytes - before > TEXT.length) syncedBytes.push(file.sizeBytes - before);
+      const bytes = file.sizeBytes - before;
       before = file.sizeBytes;
+      if (bytes > TEXT.length && syncedBytes.push(bytes) <= failures) return Promise.reject(new Error("EIO"));
       return sync();
     };
     return file;
@@ -37,6 +38,18 @@ test.each([
   await Promise.all([storage.checkpoint(), add(storage, entriesOf(2, 0, arriving - 1, TEXT))]);
   expect(syncedBytes).toHaveLength(syncs);
   expect(await textsOf(await fixture.crash(), 1, 0, 47)).toEqual(new Array(48).fill(TEXT));
+});
+
+test("a large checkpoint syncs early, and fails if only that sync fails", async () => {
+  const syncedBytes: number[] = [];
+  const fixture = await StorageFixture.open({ dbStorage_writeCacheMaxSizeMb: 72 }, recordingDisk(syncedBytes, 1));
+  const { storage } = fixture;
+  await add(storage, entriesOf(1, 0, 519, TEXT));
+  const failed = expect(storage.checkpoint()).rejects.toThrow("EIO");
+  await Promise.all([failed, add(storage, entriesOf(2, 0, 159, TEXT))]);
+  expect(syncedBytes.map((bytes) => Math.round(bytes / 2 ** 20))).toEqual([16]);
+  await storage.checkpoint();
+  expect(new Set(await textsOf(await fixture.crash(), 1, 0, 519))).toEqual(new Set([TEXT]));
 });
 
 test.each([

@@ -29,7 +29,7 @@ import { type Run, RunBuilder } from "./run.ts";
  * Size of one write. Each waits for a turn of the event loop, in which a busy server receives a few megabytes, so smaller
  * writes fall behind the journal.
  */
-const BUFFER_BYTES = 4 * 1024 * 1024;
+const BUFFER_BYTES = 16 * 1024 * 1024;
 /** Size of a small sync. An SSD writes it in about a millisecond. */
 const STEP_BYTES = 256 * 1024;
 
@@ -119,7 +119,7 @@ export class EntryLogs {
           await this.#sync();
           steps++;
         }
-        if (this.#buffered + length > BUFFER_BYTES) await this.#flush();
+        if (this.#buffered + length > BUFFER_BYTES) await this.#flushWhileSyncing();
         const log = this.#logWithRoom() ?? (await this.#nextLog());
         const offset = log.file.sizeBytes + this.#buffered;
         this.#put(entry, length);
@@ -287,6 +287,13 @@ export class EntryLogs {
     if (this.#buffered === 0) return;
     await this.#current?.file.append(this.#buffer.subarray(0, this.#buffered));
     this.#buffered = 0;
+  }
+
+  /** Writes the buffer while earlier writes are synced, so that the disk does not wait for the end of the checkpoint. */
+  async #flushWhileSyncing(): Promise<void> {
+    // Both must end before the caller truncates the file. A failed sync counts, because a later one would not report it.
+    const results = await Promise.allSettled([this.#current?.file.sync(), this.#flush()]);
+    for (const result of results) if (result.status === "rejected") throw result.reason;
   }
 
   async #sync(): Promise<void> {

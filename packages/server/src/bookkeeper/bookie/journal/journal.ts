@@ -32,7 +32,7 @@ export interface JournalOptions {
  */
 const SMALL_GROUP_BYTES_MAX = 64 * 1024;
 /** Size at which a group takes no more records. A larger one would save little time, and delay its first waiters. */
-const GROUP_BYTES_MAX = 3 * 1024 * 1024;
+const GROUP_BYTES_MAX = 8 * 1024 * 1024;
 
 /**
  * The state of the journal. After a failed sync, the content of the file is unknown. The journal then fails the pending
