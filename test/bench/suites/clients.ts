@@ -2,6 +2,7 @@ import { type Context, SIZES, type Suite } from "../context.ts";
 import { settleDisk } from "../disk.ts";
 import { type Figure, type Findings, median } from "../figures.ts";
 import { type Peer, type PeerLine, peerProcess, peers } from "../peers.ts";
+import { orderOf } from "../rounds.ts";
 import { type BenchServer, deleteTopic, realMissing, startReal } from "../servers.ts";
 
 interface Plan {
@@ -17,10 +18,10 @@ interface Plan {
 function plans(quick: boolean): Plan[] {
   const batched = SIZES.map(({ bytes, text }) => {
     const messages = bytes >= 1024 ? 400_000 : 1_000_000;
-    return { what: text, messages, bytes, isSingle: false, rounds: quick ? 3 : 11, warmUpRounds: 2 };
+    return { what: text, messages, bytes, isSingle: false, rounds: quick ? 3 : 12, warmUpRounds: 2 };
   });
   const single = { what: "1 KiB, one at a time", messages: 200, bytes: 1024, isSingle: true };
-  return [...batched, { ...single, rounds: quick ? 15 : 201, warmUpRounds: 40 }];
+  return [...batched, { ...single, rounds: quick ? 24 : 240, warmUpRounds: 40 }];
 }
 
 function figuresOf(who: string, { what, messages }: Plan, runs: readonly PeerLine[]): Figure[] {
@@ -36,23 +37,16 @@ function figuresOf(who: string, { what, messages }: Plan, runs: readonly PeerLin
   return [rate("produced"), rate("consumed"), rate("single"), cpu].filter((f) => !Number.isNaN(f.value));
 }
 
-/** Rotates the clients, and reverses every other round, so that a client does not always follow the same one. */
-function orderOf<T>(clients: readonly T[], round: number): T[] {
-  const first = (round >> 1) % clients.length;
-  const rotated = [...clients.slice(first), ...clients.slice(0, first)];
-  return round % 2 === 0 ? rotated : rotated.reverse();
-}
-
 /** Runs the clients in turn, each round in another order, so that the state of the broker affects them equally. */
 async function measure(plan: Plan, who: readonly Peer[], server: BenchServer, context: Context): Promise<Figure[]> {
   const workload = [server.serviceUrl, `${plan.messages}`, `${plan.bytes}`, ...(plan.isSingle ? ["single"] : [])];
   const clients = who.map((peer) => ({ peer, process: peerProcess(peer, workload), runs: [] as PeerLine[] }));
   const rounds = plan.warmUpRounds + plan.rounds;
+  const repeated = clients.filter(({ peer: { runsOnce } }) => (plan.isSingle ? runsOnce !== "always" : !runsOnce));
+  const once = clients.filter((client) => !repeated.includes(client));
   try {
     for (let round = 0; round < rounds; round++) {
-      for (const { peer, process, runs } of orderOf(clients, round)) {
-        const runsOnce = peer.runsOnce === "always" || (peer.runsOnce === "batched" && !plan.isSingle);
-        if (runsOnce && round < rounds - 1) continue;
+      for (const { peer, process, runs } of [...orderOf(repeated, round), ...(round === rounds - 1 ? once : [])]) {
         settleDisk();
         const run = await process.run();
         context.progress(`${peer.name}, ${plan.what}, round ${round + 1} of ${rounds}: ${ratesOf(run)} msg/s`);

@@ -3,6 +3,7 @@ import { diskBytesPerSecond, settleDisk } from "../disk.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { cpuSeconds, residentMb } from "../program.ts";
 import { hasPulsarPerf, perfConsume, perfLatency, perfProduce } from "../pulsar-perf.ts";
+import { mediansOf, orderOf } from "../rounds.ts";
 import {
   type BenchServer,
   deleteTopic,
@@ -45,7 +46,10 @@ const onDisk: readonly Kind[] = [
 /** At this rate, a bookie writes its cache every 13 seconds. The measured time is longer, so every run includes that. */
 const STEADY = { bytes: 1024, perSecond: 5000, seconds: 30, warmUpSeconds: 10 };
 const STEADY_RATE = `${STEADY.perSecond.toLocaleString("en")} msg/s`;
-const CONSUMED_MAX = 3_000_000;
+/** Enough that `pulsar-perf` does not spend most of the time on compiling itself. */
+const CONSUMED_MAX = { messages: 10_000_000, bytes: 3e9 };
+/** A single round can be 30 % off. */
+const ROUNDS = 3;
 
 /** Produces at full speed and then consumes the messages. Deletes the topic afterwards. */
 async function measureSize(
@@ -63,10 +67,11 @@ async function measureSize(
   settleDisk();
   const beforeConsume = cpuSeconds(pid);
   progress(`${who}: consume, ${text}`);
-  const messages = Math.min(produced.messages, CONSUMED_MAX);
+  const messages = Math.min(produced.messages, CONSUMED_MAX.messages, Math.floor(CONSUMED_MAX.bytes / bytes));
   const consumed = await perfConsume({ serviceUrl, topic }, "s", messages);
   const producing = (beforeConsume - beforeProduce) / (produced.messages / 1e6);
   const consuming = (cpuSeconds(pid) - beforeConsume) / (messages / 1e6);
+  progress(`${who}: ${text}: ${produced.perSecond.toFixed(0)} and ${consumed.perSecond.toFixed(0)} msg/s`);
   await deleteTopic(server, topic);
   return [
     { what: `produced, ${text}`, who, value: produced.perSecond, unit: "msg/s" },
@@ -94,16 +99,20 @@ async function measureInMemory(who: string, server: BenchServer, context: Contex
   return figures;
 }
 
+/** Starts each server anew for each round, and returns the medians. Servers that have no peer run only once. */
 async function measureAll(
   kinds: readonly Kind[],
   context: Context,
   measure: typeof measureInMemory,
+  rounds: number = context.quick ? 1 : ROUNDS,
 ): Promise<Findings> {
   if (!hasPulsarPerf) return { figures: [], notes: ["skipped: pulsar-perf was not found; set REAL_PULSAR_HOME"] };
   const missing = realMissing();
   const notes = missing === undefined ? [] : [`${REAL} skipped: ${missing}`];
   const figures: Figure[] = [];
-  for (const kind of kinds) {
+  const compared = kinds.filter(({ who }) => who === OURS || who === REAL);
+  const turns = Array.from({ length: rounds }, (_, round) => (round === 0 ? kinds : orderOf(compared, round)));
+  for (const kind of turns.flat()) {
     if (kind.who === REAL && missing !== undefined) continue;
     settleDisk();
     const server = await kind.start(context);
@@ -114,7 +123,7 @@ async function measureAll(
     }
   }
   notes.push("Java's pulsar-perf uses most of the CPU. E/Qw/Qa is 1/1/1 unless the column says otherwise.");
-  return { figures, notes };
+  return { figures: mediansOf(figures), notes };
 }
 
 async function runInMemory(context: Context): Promise<Findings> {
@@ -154,7 +163,7 @@ async function measureLatencies(who: string, server: BenchServer, { quick, progr
 
 /** Runs each server alone, because an idle one would write its cache during the measurement of another. */
 async function runLatencies(context: Context): Promise<Findings> {
-  const { figures, notes } = await measureAll(onDisk, context, measureLatencies);
+  const { figures, notes } = await measureAll(onDisk, context, measureLatencies, 1);
   const method = `${STEADY_RATE} of 1 KiB. The last ${STEADY.seconds - STEADY.warmUpSeconds} seconds of each run count.`;
   return { figures, notes: [...notes, method] };
 }

@@ -1,0 +1,20 @@
+import { type Figure, median } from "./figures.ts";
+
+/**
+ * Returns the order of some programs in a round. The rounds go through all possible orders, because a program can
+ * slow down the next one, for example while it still compiles code.
+ */
+export function orderOf<T>(programs: readonly T[], round: number): T[] {
+  if (programs.length === 0) return [];
+  const rest = [...programs];
+  const first = rest.splice(round % programs.length, 1);
+  return [...first, ...orderOf(rest, Math.floor(round / programs.length))];
+}
+
+/** Replaces the figures of several rounds with their medians. */
+export function mediansOf(figures: readonly Figure[]): Figure[] {
+  return figures.flatMap((figure) => {
+    const rounds = figures.filter(({ what, who }) => what === figure.what && who === figure.who);
+    return rounds[0] === figure ? [{ ...figure, value: median(rounds.map(({ value }) => value)) }] : [];
+  });
+}
