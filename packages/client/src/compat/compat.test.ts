@@ -34,6 +34,14 @@ async function start(config: Partial<Pulsar.ClientConfig> = {}): Promise<Started
 const topic = "persistent://public/default/t";
 
 describe("a producer of the compatible API", () => {
+  it.each([true, false])("lets a program reuse its buffer at once (batching: %s)", async (batchingEnabled) => {
+    const { client, broker } = await start();
+    const producer = await client.createProducer({ topic, batchingEnabled });
+    const data = Buffer.alloc(2);
+    await Promise.all([...["a", "b", "c"].map((text) => producer.send({ data: data.fill(text) })), producer.flush()]);
+    expect(broker.sent.flatMap(({ texts }) => texts)).toEqual(["aa", "bb", "cc"]);
+  });
+
   it("sends a Buffer with all fields of a message", async () => {
     const { client, broker } = await start();
     const producer = await client.createProducer({ topic, batchingEnabled: false });

@@ -103,7 +103,8 @@ export function producerMessage(m: ProducerMessage): CoreProducerMessage {
   const clusters = Array.isArray(m.replicationClusters) ? m.replicationClusters : undefined;
   const disabled = m.disableReplication === true || clusters?.length === 0;
   return {
-    data: isBuffer(m.data) ? m.data : new Uint8Array(0),
+    // The official client copies the bytes, so programs can reuse a buffer before its send resolves.
+    data: new Uint8Array(isBuffer(m.data) ? m.data : []),
     ...present({
       properties: propertiesIn(m.properties),
       eventTime: numberIn(m.eventTimestamp, 0),
