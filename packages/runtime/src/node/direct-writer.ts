@@ -5,10 +5,10 @@ import { type FileHandle, open, statfs } from "node:fs/promises";
 const BLOCK_BYTES = 4096;
 const PAGE_BYTES = 64 * 1024;
 /**
- * Maximum size of one write, without its zeros. It fits a full group of a journal with its last entries. The system provides
+ * Maximum size of one write, without its zeros. Most groups of a journal need only one write. The system provides
  * the memory only when it is used.
  */
-const BUFFER_BYTES = 12 * 1024 * 1024;
+export const BUFFER_BYTES: number = 12 * 1024 * 1024;
 /** ext4 and XFS. Other file systems reject direct writes, ignore them, or make other promises for them. */
 const FILE_SYSTEMS: ReadonlySet<number> = new Set([0xef53, 0x58465342]);
 /** Errors after which an ordinary write can still succeed, or reports the reason better. */

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { whileBusy } from "./busy-files.ts";
+import { BUFFER_BYTES } from "./direct-writer.ts";
 import { createNodeDisk, createReadOnlyDisk, durableFlag } from "./node-disk.ts";
 
 let root: string;
@@ -34,12 +35,21 @@ it.runIf(process.platform === "linux")("the disk rejects a folder that the file 
   await expect(createNodeDisk(join(root, "file")).open("other")).rejects.toMatchObject({ code: "EEXIST" });
 });
 
+it.runIf(process.platform === "linux")("a failed sync names its file", async () => {
+  const file = await createReadOnlyDisk("/dev").open("null");
+  await expect(file.sync()).rejects.toThrow("fdatasync /dev/null");
+  await file.close();
+});
+
 it("a read-only disk reads files, but does not create or change them", async () => {
   writeFileSync(join(root, "file"), "text");
   const disk = createReadOnlyDisk(root);
   const file = await disk.open("file");
   expect([file.sizeBytes, Buffer.from(await file.read(0, 10)).toString()]).toEqual([4, "text"]);
-  await expect(file.append(Buffer.from("more"))).rejects.toMatchObject({ code: "EBADF" });
+  await expect(file.append(Buffer.from("more"))).rejects.toMatchObject({
+    code: "EBADF",
+    message: expect.stringContaining(join(root, "file")),
+  });
   await file.close();
   await expect(disk.open("missing")).rejects.toMatchObject({ code: "ENOENT" });
   await expect(disk.remove("file")).rejects.toThrow("can only be read");
@@ -77,7 +87,7 @@ describe("a durable write", () => {
     await truncate(expected.length);
     await file.close();
     file = await disk.open("file");
-    await write("appendDurably", 12_700_000, 100);
+    await write("appendDurably", BUFFER_BYTES + 100_000, 100);
     await write("appendDurably", 9);
     await file.close();
   });

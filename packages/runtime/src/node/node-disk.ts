@@ -75,14 +75,15 @@ class NodeFile implements DiskFile {
       const { buffer, bytesRead } = await this.#handle.read(new Uint8Array(length), 0, length, offset);
       return buffer.subarray(0, bytesRead);
     } catch (error) {
-      // Add the path, which is missing from the system's message.
-      throw Object.assign(error as Error, { message: `${(error as Error).message} ${this.#path}` });
+      throw this.#withPath(error as Error);
     }
   }
 
   sync(): Promise<void> {
     // With Yarn's Plug'n'Play, a handle has neither `datasync` nor `sync`.
-    return this.#whileOpen(() => promisify(fdatasync)(this.#handle.fd));
+    return this.#whileOpen(() =>
+      promisify(fdatasync)(this.#handle.fd).catch((error: Error) => Promise.reject(this.#withPath(error))),
+    );
   }
 
   async truncate(sizeBytes: number): Promise<void> {
@@ -99,6 +100,11 @@ class NodeFile implements DiskFile {
     await durable?.close();
     await this.#direct?.close();
     await this.#handle.close();
+  }
+
+  /** Adds the path, which is missing from the system's message. */
+  #withPath(error: Error): Error {
+    return Object.assign(error, { message: `${error.message} ${this.#path}` });
   }
 
   /** Starts an operation on a file descriptor, and makes `close` wait for it. */
@@ -121,7 +127,7 @@ class NodeFile implements DiskFile {
         const parts = room === 0 ? [rest] : [rest, ...zeros(ZEROS, room)];
         writev(fd, parts, this.#sizeBytes, (error, written) => {
           if (error !== null && room > 0) return next(rest, 0);
-          if (error !== null) return reject(error);
+          if (error !== null) return reject(this.#withPath(error));
           this.#sizeBytes += Math.min(written, rest.length);
           if (written >= rest.length) resolve();
           else next(rest.subarray(written), 0);
