@@ -18,7 +18,7 @@ export interface DiskFile {
   appendDurably(bytes: Uint8Array, roomBytes?: number): Promise<void>;
   /** Reads up to `length` bytes. Returns fewer bytes if the file ends earlier. */
   read(offset: number, length: number): Promise<Uint8Array>;
-  /** Makes all appended bytes durable. */
+  /** Makes the bytes of all completed appends durable. Another append can run meanwhile. */
   sync(): Promise<void>;
   /** Removes the bytes after `sizeBytes`. */
   truncate(sizeBytes: number): Promise<void>;

@@ -40,7 +40,7 @@ test.each([
   expect(await textsOf(await fixture.crash(), 1, 0, 47)).toEqual(new Array(48).fill(TEXT));
 });
 
-test("a large checkpoint syncs early, and fails if only that sync fails", async () => {
+test("a large checkpoint fails if an early sync fails, even if later syncs would succeed", async () => {
   const syncedBytes: number[] = [];
   const fixture = await StorageFixture.open({ dbStorage_writeCacheMaxSizeMb: 72 }, recordingDisk(syncedBytes, 1));
   const { storage } = fixture;

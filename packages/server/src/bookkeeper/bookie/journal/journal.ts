@@ -245,7 +245,8 @@ export class Journal {
   /** Returns the buffer of earlier groups. An unusually large group gets its own. */
   #bufferFor({ lengthBytes }: JournalGroup): ArrayBuffer {
     if (lengthBytes > 2 * GROUP_BYTES_MAX) return new ArrayBuffer(lengthBytes);
-    if (lengthBytes > this.#buffer.byteLength) this.#buffer = new ArrayBuffer(2 * lengthBytes);
+    if (lengthBytes > this.#buffer.byteLength)
+      this.#buffer = new ArrayBuffer(2 * Math.min(lengthBytes, GROUP_BYTES_MAX));
     return this.#buffer;
   }
 
