@@ -134,7 +134,7 @@ export interface Channel {
   /**
    * Queues a whole frame in one or two pieces. Over WebSocket, the frame is sent as one message. The pieces must not be
    * modified afterwards. Returns false if the queue is full. The frame is queued nevertheless, but the caller should
-   * wait for `onDrain` before writing the next frame.
+   * wait for `onDrain` before writing the next frame. A closing or closed channel discards the frame.
    */
   write(head: Uint8Array, body?: Uint8Array): boolean;
   /**

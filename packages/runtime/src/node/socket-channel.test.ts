@@ -102,6 +102,18 @@ it("a channel sends at once after an answer to a single message, and combines th
   expect((await peer.toArray()).join("")).toBe("#a#b#c#d#e#f#g#h");
 });
 
+it("an accepted channel waits for the end of the turn, even if messages alternate with answers", async () => {
+  const { socket, peer } = await setUp();
+  const accepted = new SocketChannel(peer);
+  accepted.setSink({ onData: vi.fn(), onDrain: vi.fn(), onClose: vi.fn() });
+  for (const written of [0, 2, 4]) {
+    accepted.write(Buffer.from("#"), Buffer.from("a"));
+    expect(peer.bytesWritten).toBe(written);
+    socket.write("answer");
+    await once(peer, "data");
+  }
+});
+
 it("a closing channel sends its queued bytes, and ignores later ones", async () => {
   const { peer, channel } = await setUp();
   channel.write(new Uint8Array(20_000_000));

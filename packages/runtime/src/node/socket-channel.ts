@@ -24,8 +24,8 @@ function joined(pieces: readonly Uint8Array[], sizeBytes: number): Buffer {
 
 /**
  * A TCP or TLS connection. Data written in one turn of the event loop is sent with one system call. While small messages
- * alternate with answers, an outgoing connection with a reader sends each at once instead. A broker does not, because a
- * delivery would overtake the receipt on the producer's connection.
+ * alternate with answers, an outgoing TCP connection sends each at once instead. Accepted connections always wait, so
+ * that a receipt precedes the delivery of its message.
  */
 export class SocketChannel implements Channel {
   readonly transport: Transport;
@@ -47,7 +47,7 @@ export class SocketChannel implements Channel {
   #closed = false;
   #error: Error | undefined;
 
-  /** @param reader The option `onread` of the socket, if it has one. */
+  /** @param reader The option `onread` of an outgoing socket. Also enables sending at once. */
   constructor(socket: Socket, reader?: SocketReader) {
     this.#socket = socket;
     this.#reader = reader;
@@ -91,7 +91,7 @@ export class SocketChannel implements Channel {
     const isAlone = this.#alternates && !this.#flushing;
     this.#alternates = false;
     this.#writesSinceRead++;
-    // Only a message has a body. Other commands, such as acknowledgements, are often followed by one in the same turn.
+    // Only a message has a body. Delay other commands, because a message often follows in the same turn.
     if (isAlone && body !== undefined && bytes <= SMALL_BYTES) {
       this.#socket.write(joined([head, body], bytes));
     } else {
