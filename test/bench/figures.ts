@@ -5,6 +5,8 @@ export interface Figure {
   /** Measured program, such as `pulsewire` or `Go`. */
   who: string;
   value: number;
+  /** The lowest and highest round, if the value is a median. */
+  range?: readonly [number, number];
   unit: string;
   /** Whether a higher value is better. Default: true. */
   more?: boolean;
@@ -40,6 +42,10 @@ function rounded(value: number): string {
   return value.toPrecision(value < 1 ? 2 : 3);
 }
 
+function withRange({ value, range }: Figure): string {
+  return range === undefined ? rounded(value) : `${rounded(value)} (${range.map(rounded).join(" to ")})`;
+}
+
 function verdict({ value, target, more = true }: Figure): string {
   if (target === undefined) return "";
   const reached = more ? value >= target : value <= target;
@@ -72,7 +78,7 @@ export function table(figures: readonly Figure[]): string {
   const whos = [...new Set(figures.map((f) => f.who))];
   const rows = whats.map((what) => {
     const row = figures.filter((f) => f.what === what);
-    const values = whos.map((who) => row.find((f) => f.who === who)).map((f) => (f ? rounded(f.value) : ""));
+    const values = whos.map((who) => row.find((f) => f.who === who)).map((f) => (f ? withRange(f) : ""));
     const verdicts = row.map(verdict).filter((text) => text !== "");
     return [what, row[0]?.unit ?? "", ...values, ratio(row), ofLimit(row), verdicts[0] ?? ""];
   });

@@ -11,10 +11,16 @@ export function orderOf<T>(programs: readonly T[], round: number): T[] {
   return [...first, ...orderOf(rest, Math.floor(round / programs.length))];
 }
 
+/** Returns the median of some rounds, and their range if there are several. */
+export function summaryOf(values: readonly number[]): Pick<Figure, "value" | "range"> {
+  const value = median(values);
+  return values.length > 1 ? { value, range: [Math.min(...values), Math.max(...values)] } : { value };
+}
+
 /** Replaces the figures of several rounds with their medians. */
 export function mediansOf(figures: readonly Figure[]): Figure[] {
   return figures.flatMap((figure) => {
     const rounds = figures.filter(({ what, who }) => what === figure.what && who === figure.who);
-    return rounds[0] === figure ? [{ ...figure, value: median(rounds.map(({ value }) => value)) }] : [];
+    return rounds[0] === figure ? [{ ...figure, ...summaryOf(rounds.map(({ value }) => value)) }] : [];
   });
 }

@@ -1,8 +1,8 @@
 import { type Context, SIZES, type Suite } from "../context.ts";
 import { settleDisk } from "../disk.ts";
-import { type Figure, type Findings, median } from "../figures.ts";
+import type { Figure, Findings } from "../figures.ts";
 import { type Peer, type PeerLine, peerProcess, peers } from "../peers.ts";
-import { orderOf } from "../rounds.ts";
+import { orderOf, summaryOf } from "../rounds.ts";
 import { type BenchServer, deleteTopic, realMissing, startReal } from "../servers.ts";
 
 interface Plan {
@@ -10,6 +10,7 @@ interface Plan {
   messages: number;
   bytes: number;
   isSingle: boolean;
+  /** In a full run, a multiple of the number of possible orders. */
   rounds: number;
   /** Earlier rounds, which do not count. Java and Node compile a function only after thousands of calls. */
   warmUpRounds: number;
@@ -28,7 +29,7 @@ function figuresOf(who: string, { what, messages }: Plan, runs: readonly PeerLin
   const rate = (verb: "produced" | "consumed" | "single"): Figure => ({
     what: `${verb === "single" ? "sent" : verb}, ${what}`,
     who,
-    value: median(runs.flatMap((run) => run[`${verb}_per_s`] ?? [])),
+    ...summaryOf(runs.flatMap((run) => run[`${verb}_per_s`] ?? [])),
     unit: "msg/s",
   });
   // The mean, because Java counts its CPU time in steps of 10 ms.
@@ -37,7 +38,7 @@ function figuresOf(who: string, { what, messages }: Plan, runs: readonly PeerLin
   return [rate("produced"), rate("consumed"), rate("single"), cpu].filter((f) => !Number.isNaN(f.value));
 }
 
-/** Runs the clients in turn, each round in another order, so that the state of the broker affects them equally. */
+/** Runs the clients in turn, each round in another order, so that the state of the broker affects them similarly. */
 async function measure(plan: Plan, who: readonly Peer[], server: BenchServer, context: Context): Promise<Figure[]> {
   const workload = [server.serviceUrl, `${plan.messages}`, `${plan.bytes}`, ...(plan.isSingle ? ["single"] : [])];
   const clients = who.map((peer) => ({ peer, process: peerProcess(peer, workload), runs: [] as PeerLine[] }));

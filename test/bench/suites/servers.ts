@@ -17,6 +17,8 @@ import {
 
 interface Kind {
   who: string;
+  /** Set for a configuration without a peer. */
+  runsOnce?: true;
   start(context: Context): Promise<BenchServer>;
 }
 
@@ -24,7 +26,7 @@ const REAL = "Apache Pulsar";
 
 const inMemory: readonly Kind[] = [
   { who: OURS, start: ({ bundles }) => startOurs(bundles.cli, ["--bookies", "1"]) },
-  { who: `${OURS} 3/3/2`, start: ({ bundles }) => startOurs(bundles.cli) },
+  { who: `${OURS} 3/3/2`, runsOnce: true, start: ({ bundles }) => startOurs(bundles.cli) },
   { who: REAL, start: () => startTunedReal() },
 ];
 
@@ -39,7 +41,7 @@ const DURABLE = [
 
 const onDisk: readonly Kind[] = [
   { who: OURS, start: ({ bundles }) => startDurable(bundles.cli, ["--bookies", "1", ...flagsOf(DURABLE)]) },
-  { who: `${OURS} 3/3/2, defaults`, start: ({ bundles }) => startDurable(bundles.cli) },
+  { who: `${OURS} 3/3/2, defaults`, runsOnce: true, start: ({ bundles }) => startDurable(bundles.cli) },
   { who: REAL, start: () => startTunedReal(DURABLE) },
 ];
 
@@ -99,7 +101,7 @@ async function measureInMemory(who: string, server: BenchServer, context: Contex
   return figures;
 }
 
-/** Starts each server anew for each round, and returns the medians. Servers that have no peer run only once. */
+/** Starts each server anew for each round, and returns the medians. */
 async function measureAll(
   kinds: readonly Kind[],
   context: Context,
@@ -110,7 +112,7 @@ async function measureAll(
   const missing = realMissing();
   const notes = missing === undefined ? [] : [`${REAL} skipped: ${missing}`];
   const figures: Figure[] = [];
-  const compared = kinds.filter(({ who }) => who === OURS || who === REAL);
+  const compared = kinds.filter(({ runsOnce }) => !runsOnce);
   const turns = Array.from({ length: rounds }, (_, round) => (round === 0 ? kinds : orderOf(compared, round)));
   for (const kind of turns.flat()) {
     if (kind.who === REAL && missing !== undefined) continue;
@@ -123,6 +125,7 @@ async function measureAll(
     }
   }
   notes.push("Java's pulsar-perf uses most of the CPU. E/Qw/Qa is 1/1/1 unless the column says otherwise.");
+  if (rounds > 1) notes.push(`A figure with a range is the median of ${rounds} rounds. The others are from one round.`);
   return { figures: mediansOf(figures), notes };
 }
 
