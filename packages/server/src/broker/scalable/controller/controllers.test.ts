@@ -1,6 +1,6 @@
 import { TopicName } from "@pulsewire/protocol";
 import { type Deferred, deferred } from "@pulsewire/runtime";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import type { Broker } from "../../broker.ts";
 import type { ScalableTopic } from "../../resources/scalable-topics.ts";
 import { ScalableFixture } from "../scalable-topic-fixture.ts";
@@ -46,4 +46,44 @@ it("a stopped broker names the scalable topic whose controller is moving", async
   const { controllers } = broker.scalable;
   controllers.stop();
   await expect(controllers.serve(topic)).rejects.toThrow("The controller of topic://public/default/t is moving");
+});
+
+/** Elects a broker whose controller cannot start, because it cannot complete a split. */
+async function failToStart(fixture: ScalableFixture) {
+  const [{ scalable, resources }] = fixture.cluster.brokers as [Broker];
+  await fixture.topic("PUT", "", {});
+  const pendingChange = { operation: "split", segmentIds: [0] } as const;
+  await resources.scalableTopics.update(topic, (stored) => ({ ...stored, pendingChange }));
+  const create = vi.spyOn(scalable.segments, "create").mockRejectedValue(new Error("not enough bookies"));
+  await expect(scalable.controllers.of(topic)).rejects.toThrow("bookies");
+  return { controllers: scalable.controllers, resources, create };
+}
+
+it("a broker repeats the start of a controller without a further request", async () => {
+  await using fixture = await ScalableFixture.start();
+  const { controllers, resources, create } = await failToStart(fixture);
+  await fixture.runtime.clock.advance(5000);
+  create.mockRestore();
+  const attempts = vi.spyOn(controllers, "of");
+  await fixture.runtime.clock.advance(2000);
+  await attempts.mock.results[0]?.value;
+  expect(controllers.running.size).toBe(1);
+  expect((await resources.scalableTopics.get(topic))?.epoch).toBe(1);
+});
+
+it("a closing broker resigns although its controller has not started", async () => {
+  await using fixture = await ScalableFixture.start();
+  const { controllers } = await failToStart(fixture);
+  await controllers.close();
+  await fixture.runtime.clock.advance(5000);
+  expect(await controllers.locate(topic)).toBeUndefined();
+});
+
+it("a broker stops repeating the start when the topic is deleted", async () => {
+  await using fixture = await ScalableFixture.start();
+  const { controllers, resources } = await failToStart(fixture);
+  await resources.scalableTopics.update(topic, (stored) => ({ ...stored, deleted: true }));
+  const attempts = vi.spyOn(controllers, "of");
+  await fixture.runtime.clock.advance(10_000);
+  expect(attempts).toHaveBeenCalledTimes(1);
 });

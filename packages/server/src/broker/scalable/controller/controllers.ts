@@ -1,5 +1,5 @@
 import { ServerError, TopicName } from "@pulsewire/protocol";
-import type { Clock } from "@pulsewire/runtime";
+import type { Clock, Timer } from "@pulsewire/runtime";
 import { MetadataError, type MetadataStore } from "../../../metadata/metadata-store.ts";
 import type { BrokerUrls } from "../../addresses/broker-urls.ts";
 import { BrokerError } from "../../broker-error.ts";
@@ -16,6 +16,8 @@ import { StoredSubscriptions } from "./stored-subscriptions.ts";
 import { TopicController } from "./topic-controller.ts";
 
 const ATTEMPTS_MAX = 5;
+/** Time between two attempts to start a controller. */
+const RESTART_MS = 1_000;
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
@@ -46,6 +48,7 @@ export class Controllers {
   readonly operations: LayoutOperations = new LayoutOperations();
   readonly #open = new Map<string, Promise<TopicController>>();
   readonly #running = new Map<string, TopicController>();
+  readonly #restarts = new Map<string, Timer>();
   readonly #watch: Disposable;
   #closed = false;
 
@@ -102,14 +105,18 @@ export class Controllers {
     const isCurrent = (): boolean => this.#open.get(name) === opening;
     opening.then(
       (controller) => isCurrent() && this.#running.set(name, controller),
-      () => isCurrent() && this.#open.delete(name),
+      () => {
+        if (!isCurrent()) return;
+        this.#open.delete(name);
+        this.#restartLater(topic.whole);
+      },
     );
     return opening;
   }
 
   /** Stops all controllers, so that other brokers can take over. */
   async close(): Promise<void> {
-    const topics = [...this.#open.keys()];
+    const topics = new Set([...this.#open.keys(), ...this.#restarts.keys()]);
     this.stop();
     for (const topic of topics) await this.#resign(TopicName.parse(topic));
   }
@@ -127,6 +134,22 @@ export class Controllers {
     for (const controller of this.#open.values()) controller.then((c) => c.close(true)).catch(onError);
     this.#open.clear();
     this.#running.clear();
+    for (const timer of this.#restarts.values()) timer.cancel();
+    this.#restarts.clear();
+  }
+
+  /** Repeats a failed start. No other broker takes over, because this one is still elected. */
+  #restartLater(topic: TopicName): void {
+    const name = topic.toString();
+    if (this.#closed || this.#restarts.has(name)) return;
+    const restart = (): void => {
+      this.#restarts.delete(name);
+      this.of(topic).catch((error: unknown) => {
+        const isDeleted = error instanceof BrokerError && error.code === ServerError.TopicNotFound;
+        if (!isDeleted) this.#restartLater(topic);
+      });
+    };
+    this.#restarts.set(name, this.#options.broker.clock.setTimer(RESTART_MS, restart));
   }
 
   async #start(topic: TopicName): Promise<TopicController> {
