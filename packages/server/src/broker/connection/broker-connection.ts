@@ -94,6 +94,8 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
    */
   readonly #unreadBytesMax: number;
   #authentication: AuthenticationRound | undefined;
+  /** The index of the consumer that may write first when the channel has room again. */
+  #drainTurn = 0;
   #requests = 0;
   #commandsThisTurn = 0;
 
@@ -259,7 +261,12 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
     this.#writable = true;
     this.readPauses.remove(UNREAD_OUTPUT);
     this.largeAnswers.onDrain();
-    for (const { consumer } of this.consumers.open()) consumer.onWritable();
+    // Continue after the consumer that filled the channel last time, so that its backlog does not hold up the others.
+    const consumers = [...this.consumers.open()];
+    for (let left = consumers.length; left > 0 && this.#writable; left--) {
+      this.#drainTurn %= consumers.length;
+      consumers[this.#drainTurn++]?.consumer.onWritable();
+    }
   }
 
   onClose(): void {

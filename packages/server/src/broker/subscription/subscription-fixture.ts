@@ -76,11 +76,11 @@ export class SubscriptionFixture {
   }
 
   static async start(
-    limits: { perConsumer?: number; perSubscription?: number; isMoving?: boolean } = {},
+    limits: { perConsumer?: number; perSubscription?: number; isMoving?: boolean; cacheBytesMax?: number } = {},
   ): Promise<SubscriptionFixture> {
     const storage = await StorageFixture.start();
     const { clock } = storage;
-    const ledger = await storage.open();
+    const ledger = await storage.node(limits.cacheBytesMax).factory.open("public/default/persistent/t", {});
     const cursor = await ledger.openCursor("s");
     const context = {
       clock,

@@ -29,6 +29,11 @@ export abstract class QueueDispatcher implements Dispatcher {
   readonly #delayed: DelayedMessages;
   readonly #redeliveries = new PositionMap<number>();
   #consumers: AttachedConsumer[] = [];
+  /**
+   * The result of the last read from storage, if a connection was full afterwards. Saves reading those entries again that
+   * went to the replay queue.
+   */
+  #lastRead: PositionMap<Entry> | undefined;
   #pumping = false;
   #pumpAgain = false;
   #generation = 0;
@@ -260,17 +265,40 @@ export abstract class QueueDispatcher implements Dispatcher {
       this.subscription.checkEndOfTopic();
       if (this.subscription.moving !== undefined) return undefined;
       const positions = this.replay.peek(entriesMax, (hash, position) => this.deliverable(hash, position));
+      const kept = this.#takeKept(positions);
+      if (kept !== undefined) return { kind: "replay", entries: kept, taken: [] };
       if (positions.length > 0) {
         const taken = positions.map((position) => ({ position, hash: this.replay.remove(position) }));
         return { kind: "replay", entries: entries.readAt(positions), taken };
       }
     }
+    this.#lastRead = undefined;
     if (!entries.hasMoreEntries()) {
       this.subscription.checkEndOfTopic();
       return undefined;
     }
     if (!this.mayReadAhead || this.#mustWaitForAcks()) return undefined;
     return { kind: "new", entries: entries.read(entriesMax, bytesMax), taken: [] };
+  }
+
+  /** Takes positions from the replay queue while the last read has their entries. Returns undefined if it lacks the first. */
+  #takeKept(positions: readonly Position[]): Entry[] | undefined {
+    const kept: Entry[] = [];
+    for (const position of positions) {
+      const entry = this.#lastRead?.get(position);
+      if (entry === undefined || this.subscription.cursor.isAcknowledged(position)) break;
+      this.replay.remove(position);
+      kept.push(entry);
+    }
+    return kept.length > 0 ? kept : undefined;
+  }
+
+  #dispatchStored(kind: Read["kind"], entries: readonly Entry[]): void {
+    this.#lastRead = undefined;
+    this.#dispatchRead(kind, entries);
+    if (this.replay.size === 0 || this.#consumers.every(({ options }) => options.session.writable)) return;
+    this.#lastRead = new PositionMap();
+    for (const entry of entries) this.#lastRead.set(entry, entry);
   }
 
   #mustWaitForAcks(): boolean {
@@ -287,7 +315,7 @@ export abstract class QueueDispatcher implements Dispatcher {
       (entries) => {
         this.subscription.reads.running = false;
         this.subscription.reads.succeeded();
-        if (generation === this.#generation) this.#dispatchRead(kind, entries);
+        if (generation === this.#generation) this.#dispatchStored(kind, entries);
         // Discard the entries, because all consumers left during the read. The cursor starts again from the first
         // unacknowledged entry.
         else this.subscription.entries.rewind();
@@ -362,6 +390,7 @@ export abstract class QueueDispatcher implements Dispatcher {
    */
   #startOver(): void {
     this.#generation++;
+    this.#lastRead = undefined;
     this.replay.clear();
     this.held.clear();
     this.#redeliveries.clear();

@@ -26,6 +26,11 @@ export class SingleActiveDispatcher implements Dispatcher {
   #switching: Timer | undefined;
   /** Incremented with each rewind. Entries from earlier reads are discarded. */
   #generation = 0;
+  /**
+   * The result of a read from storage, until the consumer's connection has room. The reads of many consumers can end at
+   * the same time, and their entries together would exceed the output that a connection may queue.
+   */
+  #unsent: readonly Entry[] | undefined;
   /** Average number of messages per entry. Used to convert permits to a number of entries. */
   #messagesPerEntry = 1;
   /** The key hashes that an Exclusive consumer requested. Computed for its first message. */
@@ -139,11 +144,13 @@ export class SingleActiveDispatcher implements Dispatcher {
 
   #rewind(): void {
     this.#generation++;
+    this.#unsent = undefined;
     if (!this.#subscription.reads.running) this.#subscription.entries.rewind();
   }
 
   #pump(): void {
     const { entries: source, reads, rates } = this.#subscription;
+    if (!this.#sendUnsent()) return;
     while (!reads.running && !reads.paused && this.#switching === undefined && this.#active?.available === true) {
       if (!source.hasMoreEntries()) {
         this.#subscription.checkEndOfTopic();
@@ -170,7 +177,7 @@ export class SingleActiveDispatcher implements Dispatcher {
       (entries) => {
         this.#subscription.reads.running = false;
         this.#subscription.reads.succeeded();
-        if (generation === this.#generation) this.#send(entries);
+        if (generation === this.#generation) this.#unsent = entries;
         // Rewind again, because the read has moved the cursor since the last rewind.
         else this.#subscription.entries.rewind();
         // Without consumers, this dispatcher may have been replaced.
@@ -183,6 +190,16 @@ export class SingleActiveDispatcher implements Dispatcher {
         this.#subscription.readFailed(error);
       },
     );
+  }
+
+  /** Returns false if entries still wait for the connection. */
+  #sendUnsent(): boolean {
+    const entries = this.#unsent;
+    if (entries === undefined) return true;
+    if (this.#active?.options.session.writable === false) return false;
+    this.#unsent = undefined;
+    this.#send(entries);
+    return true;
   }
 
   #send(entries: readonly Entry[]): void {

@@ -1,0 +1,39 @@
+import { describe, expect, it } from "vitest";
+import { range, SubscriptionFixture } from "./subscription-fixture.ts";
+
+describe.each(["Exclusive", "Failover", "Shared", "Key_Shared"] as const)(
+  "if a connection fills during a read: %s",
+  (type) => {
+    async function start() {
+      const f = await SubscriptionFixture.start({ cacheBytesMax: 0 });
+      await f.publishAll(0, 5);
+      const { session, consumer } = f.join(type, 0);
+      await f.clock.advance(1000);
+      consumer.flow(100);
+      session.writable = false;
+      await f.clock.settle();
+      const drain = () => {
+        session.writable = true;
+        consumer.onWritable();
+        return f.clock.settle();
+      };
+      return { f, session, consumer, drain };
+    }
+
+    it("the entries wait for room, and are not read again", async () => {
+      const { f, session, drain } = await start();
+      expect([f.ledger.entriesRead, session.texts]).toEqual([5, []]);
+      await f.publish("5");
+      await drain();
+      expect([f.ledger.entriesRead, session.texts]).toEqual([6, range(0, 6)]);
+    });
+
+    it("the next consumer receives each entry once", async () => {
+      const { f, consumer } = await start();
+      f.subscription.removeConsumer(consumer);
+      const { session } = f.join(type);
+      await f.clock.advance(1000);
+      expect(session.texts).toEqual(range(0, 5));
+    });
+  },
+);
