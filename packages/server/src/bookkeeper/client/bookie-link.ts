@@ -35,6 +35,8 @@ export interface BookKeeperClientStatistics {
 
 /** Milliseconds for which a bookie is the last choice for reads after a late response. */
 const LATE_FOR_MS = 10_000;
+/** Number of pending late reads at which a bookie counts as overloaded. */
+const LATE_READS_MAX = 4;
 
 /** A bookie's response, or the reason it did not respond. */
 export type CallResult = BookieResponse | "Timeout" | "BookieUnavailable";
@@ -60,6 +62,7 @@ export class BookieLink {
   #lateTimer: Timer | undefined;
   #quarantinedUntilMs = Number.NEGATIVE_INFINITY;
   #lateUntilMs = Number.NEGATIVE_INFINITY;
+  #lateReads = 0;
   /** Whether the bookie has left the cluster. */
   #lost = false;
   #closed = false;
@@ -92,6 +95,11 @@ export class BookieLink {
     return 0;
   }
 
+  /** Whether the bookie is late with so many reads that a speculative one would only delay them further. */
+  get overloaded(): boolean {
+    return this.#lateReads >= LATE_READS_MAX;
+  }
+
   /** Number of requests without a response. */
   get inFlight(): number {
     return this.#inFlight.size;
@@ -115,14 +123,22 @@ export class BookieLink {
     });
   }
 
-  /** Calls back if a read has no result after `speculativeReadTimeoutMs`. */
-  whenLate(asked: Promise<unknown>, callback: () => void): void {
+  /**
+   * Calls back if a read has no result after `speculativeReadTimeoutMs`.
+   * @param callback Returns `"wait"` to be called again after the same time.
+   */
+  whenLate(asked: Promise<unknown>, callback: () => "wait" | undefined): void {
     const { clock, speculativeReadTimeoutMs, statistics } = this.#options;
     if (speculativeReadTimeoutMs === 0 || this.#closed) return;
-    const timer = clock.setTimer(speculativeReadTimeoutMs, () => {
+    const report = (): void => {
+      if (callback() === "wait") timer = clock.setTimer(speculativeReadTimeoutMs, report);
+      else statistics.speculativeReads++;
+    };
+    let timer = clock.setTimer(speculativeReadTimeoutMs, () => {
       this.#lateUntilMs = clock.monotonicMs() + LATE_FOR_MS;
-      statistics.speculativeReads++;
-      callback();
+      this.#lateReads++;
+      void asked.then(() => this.#lateReads--);
+      report();
     });
     void asked.then(() => timer.cancel());
   }

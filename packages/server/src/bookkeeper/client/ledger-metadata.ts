@@ -68,6 +68,15 @@ export function writeSetOf(metadata: LedgerMetadata, entryId: number): NodeId[] 
   return set;
 }
 
+/**
+ * Returns the bookies that store an entry, in the order in which a reader asks them. If each bookie has all entries, the
+ * order is the same for all (`bookkeeperEnableStickyReads`), so that only one bookie reads them ahead from its disk.
+ */
+export function readSetOf(metadata: LedgerMetadata, entryId: number): NodeId[] {
+  const { bookies } = fragmentOf(metadata, entryId);
+  return bookies.length === metadata.writeQuorum ? [...bookies] : writeSetOf(metadata, entryId);
+}
+
 /** Returns a copy of the metadata with a new last fragment. */
 export function withFragment(metadata: LedgerMetadata, fragment: LedgerFragment): LedgerMetadata {
   const before = metadata.fragments.filter((f) => f.firstEntryId < fragment.firstEntryId);

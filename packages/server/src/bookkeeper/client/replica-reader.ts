@@ -3,7 +3,7 @@ import { EntryDigest, type LedgerEntry } from "../wire/ledger-entry.ts";
 import type { CallResult } from "./bookie-link.ts";
 import type { BookiePool } from "./bookie-pool.ts";
 import { BookKeeperError } from "./bookkeeper-error.ts";
-import { type LedgerMetadata, writeSetOf } from "./ledger-metadata.ts";
+import { type LedgerMetadata, readSetOf } from "./ledger-metadata.ts";
 import type { LedgerReader } from "./ledger-reader.ts";
 
 /** A ledger to read. An open ledger can be read up to its last acknowledged entry. */
@@ -108,7 +108,7 @@ export class ReplicaReader implements LedgerReader {
 
   /** Returns the bookies that store an entry. Slow and unavailable bookies are last. */
   #replicas(entryId: number): NodeId[] {
-    const set = writeSetOf(this.metadata, entryId);
+    const set = readSetOf(this.metadata, entryId);
     if (!set.some((bookie) => this.#pool.link(bookie).slowness > 0)) return set;
     return set.sort((a, b) => this.#pool.link(a).slowness - this.#pool.link(b).slowness);
   }
@@ -126,21 +126,27 @@ export class ReplicaReader implements LedgerReader {
 
   /**
    * Sends a request to the next bookie whenever the previous one is late. A late response still counts. On a busy
-   * machine, every response is late, and discarding it would only add more work.
+   * machine, every response is late, and discarding it would only add more work. For the same reason, skips
+   * overloaded bookies.
    */
   #firstResult({ replicas, entryIds }: Batch): Promise<CallResult> {
     const ledgerId = this.ledgerId;
     return new Promise((resolve) => {
       let answered = false;
+      const unasked = Array.from({ length: ROUNDS }, () => replicas).flat();
       const ask = (place: number): void => {
-        const link = this.#pool.link(replicas[place % replicas.length] as NodeId);
+        const link = this.#pool.link(unasked.splice(place, 1)[0] as NodeId);
         const call = link.call((requestId) => ({ type: "read", requestId, ledgerId, entryIds, fence: false }));
         void call.then((result) => {
           answered = true;
           resolve(result);
         });
         link.whenLate(call, () => {
-          if (!answered && place + 1 < ROUNDS * replicas.length) ask(place + 1);
+          if (answered || unasked.length === 0) return undefined;
+          const next = unasked.findIndex((bookie) => !this.#pool.link(bookie).overloaded);
+          if (next < 0) return "wait";
+          ask(next);
+          return undefined;
         });
       };
       ask(0);
@@ -192,6 +198,7 @@ export class ReplicaReader implements LedgerReader {
         this.#pool.link(bookie).whenLate(copy, () => {
           // Ask each bookie a second time after the first round, because its response may have been lost.
           if (!found && asked === place && asked < ROUNDS * replicas.length) askNext();
+          return undefined;
         });
       };
       askNext();

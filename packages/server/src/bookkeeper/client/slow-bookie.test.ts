@@ -18,6 +18,12 @@ async function startWithSlow(
   return { fixture, ...fixture.node(settings) };
 }
 
+/** Slows down the bookie that readers of a ledger ask first. */
+function delayFirstBookie(fixture: BookKeeperFixture, { metadata }: LedgerWriter) {
+  const slow = metadata.fragments[0]?.bookies[0];
+  fixture.messenger.delayMs = (from, to) => (from === slow || to === slow ? SLOW_MS / 2 : FAST_MS / 2);
+}
+
 function p99(times: readonly number[]): number {
   return [...times].sort((a, b) => a - b)[Math.floor(times.length * 0.99)] as number;
 }
@@ -67,11 +73,12 @@ describe("while one bookie of three is slow", () => {
   });
 
   it("a reader uses another copy if a response is late", async () => {
-    const { fixture, bookkeeper } = await startWithSlow("bookie-1", 3, {
+    const { fixture, bookkeeper } = await startWithSlow(undefined, 3, {
       bookkeeperClientSpeculativeReadTimeoutInMillis: 20,
     });
     const writer = await bookkeeper.createLedger(QUORUM);
     await writeTimes(fixture, writer, 200);
+    delayFirstBookie(fixture, writer);
     const times = await readTimes(fixture, bookkeeper.readerOf(writer), 200);
     expect(Math.max(...times)).toBeLessThanOrEqual(25);
     expect(p99(times)).toBeLessThanOrEqual(2);
@@ -79,11 +86,12 @@ describe("while one bookie of three is slow", () => {
   });
 
   it("a reader waits for the slow bookie if speculative reads are disabled", async () => {
-    const { fixture, bookkeeper } = await startWithSlow("bookie-1", 3, {
+    const { fixture, bookkeeper } = await startWithSlow(undefined, 3, {
       bookkeeperClientSpeculativeReadTimeoutInMillis: 0,
     });
     const writer = await bookkeeper.createLedger(QUORUM);
     await writeTimes(fixture, writer, 30);
+    delayFirstBookie(fixture, writer);
     expect(p99(await readTimes(fixture, bookkeeper.readerOf(writer), 30))).toBeGreaterThanOrEqual(SLOW_MS);
   });
 });
@@ -189,6 +197,46 @@ it("a reader uses a late response if all bookies are slow, and requests no entry
     });
   await fixture.clock.advance(151);
   expect(read).toBe(60);
-  // One request to each bookie, and one more when that is late.
-  expect(requests).toBe(6);
+  // One request for all entries, and one more when that is late.
+  expect(requests).toBe(2);
+});
+
+describe("many reads at once", () => {
+  async function prepare(bookies: number) {
+    const { fixture, bookkeeper } = await startWithSlow(undefined, bookies);
+    const writer = await bookkeeper.createLedger({ ensembleSize: bookies, writeQuorum: bookies, ackQuorum: 1 });
+    await writeTimes(fixture, writer, 60);
+    /** Starts 60 reads, and returns how many have ended after some time. */
+    const readWithin = async (ms: number) => {
+      let read = 0;
+      const reader = bookkeeper.readerOf(writer);
+      for (let i = 0; i < 60; i++) void reader.read(i, i).then(() => read++);
+      await fixture.clock.advance(ms);
+      return read;
+    };
+    const served = () => fixture.bookies.map(({ stats }) => stats.readEntries).sort((a, b) => a - b);
+    return { fixture, writer, readWithin, served };
+  }
+
+  it("go to one bookie if it has all entries", async () => {
+    const { readWithin, served } = await prepare(3);
+    expect(await readWithin(2)).toBe(60);
+    expect(served()).toEqual([0, 0, 60]);
+  });
+
+  it("all move to another bookie if only the first one is slow", async () => {
+    const { fixture, writer, readWithin } = await prepare(3);
+    delayFirstBookie(fixture, writer);
+    expect(await readWithin(102)).toBe(60);
+  });
+
+  it("are not repeated on an overloaded bookie, until it has caught up", async () => {
+    const { fixture, readWithin, served } = await prepare(1);
+    fixture.messenger.delayMs = () => SLOW_MS / 2;
+    for (const round of [1, 2]) {
+      expect(await readWithin(2 * SLOW_MS)).toBe(60);
+      // The fourth late read shows the overload.
+      expect(served()).toEqual([round * 63]);
+    }
+  });
 });
