@@ -42,6 +42,15 @@ describe("a producer of the compatible API", () => {
     expect(broker.sent.flatMap(({ texts }) => texts)).toEqual(["aa", "bb", "cc"]);
   });
 
+  it("lets a program reuse its list of clusters at once", async () => {
+    const { client, broker } = await start();
+    const producer = await client.createProducer({ topic, maxPendingMessages: 1, blockIfQueueFull: true });
+    const clusters = [""];
+    const send = (name: string) => producer.send({ data: Buffer.from(name), replicationClusters: clusters.fill(name) });
+    await Promise.all([...["a", "b", "c"].map(send), producer.flush()]);
+    expect(broker.sent.map(({ entry }) => entry.metadata.replicateTo)).toEqual([["a"], ["b"], ["c"]]);
+  });
+
   it("sends a Buffer with all fields of a message", async () => {
     const { client, broker } = await start();
     const producer = await client.createProducer({ topic, batchingEnabled: false });

@@ -100,7 +100,7 @@ function configOf(message: CoreProducerMessage): ProducerMessage {
 
 /** Converts the official client's message. */
 export function producerMessage(m: ProducerMessage): CoreProducerMessage {
-  const clusters = Array.isArray(m.replicationClusters) ? m.replicationClusters : undefined;
+  const clusters = Array.isArray(m.replicationClusters) ? [...m.replicationClusters] : undefined;
   const disabled = m.disableReplication === true || clusters?.length === 0;
   return {
     // The official client copies the bytes, so programs can reuse a buffer before its send resolves.
