@@ -63,6 +63,15 @@ test("a batch that was sent twice keeps its buffer, which an earlier write can s
     await batches[entryId];
     counts.push(kept.mock.calls.length);
   }
-  // An idle client keeps no buffer, so only the second one is reused.
-  expect(counts).toEqual([0, 1, 1]);
+  expect(counts).toEqual([0, 1, 2]);
+});
+
+test("a client keeps its buffers between bursts, until it is closed", async () => {
+  using cleared = vi.spyOn(NodeSpareBuffers.prototype, "clear");
+  await using cluster = await startCluster();
+  await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+  await expectUnchanged(client);
+  expect(cleared).not.toHaveBeenCalled();
+  await client.close();
+  expect(cleared).toHaveBeenCalledOnce();
 });

@@ -260,6 +260,7 @@ export class CoreClient implements AsyncDisposable {
     this.#waits.end(error);
     await this.#context.pool.close();
     await Promise.allSettled(this.#opening);
+    this.#context.spareBuffers?.clear();
     this.#context.telemetry?.close();
   }
 

@@ -1,5 +1,6 @@
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { NodeSpareBuffers } from "./node-spare-buffers.ts";
+import { system } from "./system-timers.ts";
 
 it("hands out a large buffer once, and only for a large batch", () => {
   const spares = new NodeSpareBuffers();
@@ -11,11 +12,28 @@ it("hands out a large buffer once, and only for a large batch", () => {
   expect(spares.take(90_000).byteLength).toBe(90_000);
 });
 
-it("keeps at most 8 MB, and nothing after it is cleared", () => {
+it("keeps at most 64 MiB, and nothing after it is cleared", () => {
   const spares = new NodeSpareBuffers();
-  for (const megabytes of [5, 2, 4, 1, 1]) spares.add(new ArrayBuffer(megabytes * 1e6));
-  expect([1, 2, 3, 4].map(() => spares.take(50_000).byteLength)).toEqual([1e6, 2e6, 5e6, 50_000]);
+  for (const megabytes of [64, 2, 4, 1, 1]) spares.add(new ArrayBuffer(megabytes * 1e6));
+  expect([1, 2, 3, 4].map(() => spares.take(50_000).byteLength)).toEqual([1e6, 2e6, 64e6, 50_000]);
   spares.add(new ArrayBuffer(1e6));
   spares.clear();
   expect(spares.take(50_000).byteLength).toBe(50_000);
+});
+
+it("drops the buffers that no batch has needed for a period, and then stops its timer", () => {
+  using started = vi.spyOn(system, "setInterval");
+  using stopped = vi.spyOn(system, "clearInterval");
+  const spares = new NodeSpareBuffers();
+  for (const bytes of [1e6, 2e6]) spares.add(new ArrayBuffer(bytes));
+  const [[endPeriod]] = started.mock.calls;
+  const [{ value: timer }] = started.mock.results;
+  expect(timer.hasRef()).toBe(false);
+  endPeriod();
+  spares.add(spares.take(50_000));
+  endPeriod();
+  expect([1, 2].map(() => spares.take(50_000).byteLength)).toEqual([2e6, 50_000]);
+  expect(stopped).not.toHaveBeenCalled();
+  endPeriod();
+  expect(stopped).toHaveBeenCalledWith(timer);
 });

@@ -1,28 +1,48 @@
 import type { SpareBuffers } from "../runtime.ts";
+import { system } from "./system-timers.ts";
 
 /** Smaller buffers are cheap to allocate. */
 const BUFFER_BYTES_MIN = 32_000;
-const TOTAL_BYTES_MAX = 8_000_000;
+/** The default memory limit of a client. A broker can confirm that much at once. */
+const TOTAL_BYTES_MAX = 64 * 1024 * 1024;
+/** A buffer is dropped when no batch has needed it for one such period. */
+const PERIOD_MS = 30_000;
 
-/** Keeps a few megabytes of large buffers. Reusing them saves a busy producer a third of its CPU time. */
+/** Keeps the large buffers that producers have recently needed. Reusing them saves a third of the CPU time. */
 export class NodeSpareBuffers implements SpareBuffers {
+  /** The most recently used buffer is last. */
   readonly #buffers: ArrayBufferLike[] = [];
   #bytes = 0;
+  /** Number of buffers at the start of the list that were not taken in this period. */
+  #unused = 0;
+  #ticker: NodeJS.Timeout | undefined;
 
   add(buffer: ArrayBufferLike): void {
     if (buffer.byteLength < BUFFER_BYTES_MIN || this.#bytes + buffer.byteLength > TOTAL_BYTES_MAX) return;
     this.#bytes += buffer.byteLength;
     this.#buffers.push(buffer);
+    if (this.#ticker !== undefined) return;
+    this.#ticker = system.setInterval(() => this.#dropOldest(this.#unused), PERIOD_MS);
+    this.#ticker.unref();
   }
 
   take(bytes: number): ArrayBufferLike {
     const spare = bytes < BUFFER_BYTES_MIN ? undefined : this.#buffers.pop();
     this.#bytes -= spare?.byteLength ?? 0;
+    this.#unused = Math.min(this.#unused, this.#buffers.length);
     return spare ?? new ArrayBuffer(bytes);
   }
 
   clear(): void {
-    this.#buffers.length = 0;
-    this.#bytes = 0;
+    this.#dropOldest(this.#buffers.length);
+  }
+
+  /** Drops buffers and starts the next period. */
+  #dropOldest(count: number): void {
+    for (const { byteLength } of this.#buffers.splice(0, count)) this.#bytes -= byteLength;
+    this.#unused = this.#buffers.length;
+    if (this.#buffers.length > 0 || this.#ticker === undefined) return;
+    system.clearInterval(this.#ticker);
+    this.#ticker = undefined;
   }
 }

@@ -330,11 +330,9 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     this.#telemetry?.entrySettled(latencyMs / 1000, stored);
     if (stored) this.#sequenceIds.onStored(send.highestSequenceId);
     this.#admission.release(send.count, send.reservedBytes);
-    const { memoryLimit, spareBuffers } = this.#context;
     // A single message is not in a buffer of ours. An entry in limbo can still be in the queue of an earlier connection.
     const isFree = stored && send.single === undefined && !send.inLimbo && this.#wire.connection?.copiesBytes;
-    if (memoryLimit.usedBytes === 0) spareBuffers?.clear();
-    else if (isFree) spareBuffers?.add(send.payload.buffer);
+    if (isFree) this.#context.spareBuffers?.add(send.payload.buffer);
   }
 
   reconnect(reason: string): void {
