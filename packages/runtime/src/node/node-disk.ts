@@ -6,6 +6,7 @@ import type { Disk, DiskFile } from "../disk.ts";
 import { whileBusy } from "./busy-files.ts";
 import { DirectWriter, zeros } from "./direct-writer.ts";
 import { createFolder } from "./node-files.ts";
+import { readRange } from "./read-range.ts";
 
 /**
  * Returns the flag that makes each write durable. Without a flag, each durable write is followed by a sync. Windows has
@@ -72,8 +73,7 @@ class NodeFile implements DiskFile {
 
   async read(offset: number, length: number): Promise<Uint8Array> {
     try {
-      const { buffer, bytesRead } = await this.#handle.read(new Uint8Array(length), 0, length, offset);
-      return buffer.subarray(0, bytesRead);
+      return await readRange(this.#handle, offset, length);
     } catch (error) {
       throw this.#withPath(error as Error);
     }

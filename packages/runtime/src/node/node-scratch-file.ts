@@ -3,6 +3,7 @@ import { type FileHandle, open, unlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { ScratchFile } from "../scratch-file.ts";
+import { readRange } from "./read-range.ts";
 
 class NodeScratchFile implements ScratchFile {
   readonly #handle: FileHandle;
@@ -22,9 +23,8 @@ class NodeScratchFile implements ScratchFile {
     return offset;
   }
 
-  async read(offset: number, length: number): Promise<Uint8Array> {
-    const { buffer, bytesRead } = await this.#handle.read(new Uint8Array(length), 0, length, offset);
-    return buffer.subarray(0, bytesRead);
+  read(offset: number, length: number): Promise<Uint8Array> {
+    return readRange(this.#handle, offset, length);
   }
 
   close(): Promise<void> {

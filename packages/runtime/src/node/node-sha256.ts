@@ -1,6 +1,18 @@
-import { webcrypto } from "node:crypto";
+import { createHash } from "node:crypto";
+import { system } from "./system-timers.ts";
 
-/** Returns the SHA-256 hash of bytes as hexadecimal digits. Calculates it on another thread. */
+/** Hashing this takes 0.2 ms, or about 1 ms on a processor without instructions for it. */
+const SLICE_BYTES = 256 * 1024;
+
+/**
+ * Returns the SHA-256 hash of bytes as hexadecimal digits. Lets other work run in between, so the bytes must not change
+ * until the end. WebCrypto would copy them first, and occupy the threads that also write the journal.
+ */
 export async function sha256(bytes: Uint8Array): Promise<string> {
-  return Buffer.from(await webcrypto.subtle.digest("SHA-256", bytes)).toString("hex");
+  const hash = createHash("sha256");
+  for (let offset = 0; offset < bytes.length; offset += SLICE_BYTES) {
+    if (offset > 0) await new Promise<void>((resolve) => system.setImmediate(resolve));
+    hash.update(bytes.subarray(offset, offset + SLICE_BYTES));
+  }
+  return hash.digest("hex");
 }

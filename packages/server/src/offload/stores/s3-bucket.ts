@@ -21,10 +21,10 @@ interface UnsignedRequest {
   readonly headers: Record<string, string>;
 }
 
-/** Calculates the SHA-256 hash of bytes as hexadecimal digits, on another thread. */
+/** Calculates the SHA-256 hash of bytes as hexadecimal digits, without blocking the server. */
 type Sha256 = (bytes: Uint8Array) => Promise<string>;
 
-/** Makes a client hash each uploaded part on another thread. The SDK would block this one, for 8 MiB up to 40 ms. */
+/** Makes a client hash each uploaded part in the background. The SDK would block the server, for 8 MiB up to 40 ms. */
 function hashInBackground(client: S3Client, sha256: Sha256): void {
   client.middlewareStack.add(
     (next) => async (args) => {
@@ -38,7 +38,7 @@ function hashInBackground(client: S3Client, sha256: Sha256): void {
 
 type Sdk = typeof import("@aws-sdk/client-s3");
 
-/** Functions of the platform that need less time on the server's thread than those of the SDK. */
+/** Functions of the platform that block the server's thread less than those of the SDK. */
 export interface S3Platform {
   /** Reads objects. Is closed with the bucket. */
   readonly downloader: Downloader;

@@ -201,7 +201,8 @@ describe("a storage that reads entries", () => {
     for (let round = 0; round < 2; round++) {
       for (let entryId = 0; entryId < 30; entryId++) expect(await textAt(storage, 1, entryId)).toBe(text);
     }
-    expect(disk.reads).toHaveLength(30);
+    // Each round reads three runs of ten entries.
+    expect(disk.reads).toHaveLength(6);
   });
 
   it("distinguishes a missing entry from a missing ledger, in memory and on disk", async () => {

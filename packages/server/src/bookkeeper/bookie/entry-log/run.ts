@@ -11,8 +11,8 @@ export interface Run {
   readonly lengthBytes: number;
 }
 
-/** Maximum size of a run with more than one entry. */
-const RUN_BYTES_MAX = 256 * 1024;
+/** Maximum size of a run with more than one entry. Reading a run takes three tasks in the thread pool. */
+const RUN_BYTES_MAX = 1024 * 1024;
 
 /** Combines entries into runs. Entries must be added in the order in which they are written. */
 export class RunBuilder {
