@@ -5,8 +5,6 @@ import type { Findings } from "./figures.ts";
 export interface Context {
   /** Fewer and shorter measurements, with less reliable results. */
   quick: boolean;
-  /** Bytes per second through a plain loopback socket. */
-  loopbackBytesPerSecond: number;
   bundles: Bundles;
   /** Where the suite draws its graph, as SVG. Default: nowhere. */
   graphFile: string | undefined;

@@ -122,7 +122,7 @@ async function main(): Promise<void> {
     console.log(`A bare loopback socket: ${(limit / 1e9).toFixed(2)} GB/s\n`);
     const progress = (text: string): void => console.error(`… ${text}`);
     const { quick, graph: graphFile } = values;
-    const context: Context = { quick, loopbackBytesPerSecond: limit, bundles, progress, graphFile };
+    const context: Context = { quick, bundles, progress, graphFile };
     for (const suite of chosen) {
       const findings = await suite.run(context);
       results[suite.name] = findings;

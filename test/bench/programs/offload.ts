@@ -83,7 +83,8 @@ async function offload(): Promise<void> {
     const { status, lastError } = await admin.topics.offloadStatus(TOPIC);
     if (status === "SUCCESS") return;
     if (status === "ERROR") throw new Error(`the topic cannot be offloaded: ${lastError}`);
-    await sleep(20);
+    // More frequent requests would take CPU time from the offload.
+    await sleep(200);
   }
 }
 

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { type Context, SIZES, type Suite } from "../context.ts";
 import { type Figure, type Findings, LIMIT, median, OURS } from "../figures.ts";
+import { loopbackBytesPerSecond } from "../loopback.ts";
 import { output, serve, TSX } from "../program.ts";
 import type { Phase } from "../programs/pulsewire-client.ts";
 
@@ -19,21 +20,25 @@ async function phaseOf(program: string, mode: string, bytes: number, messages: n
   }
 }
 
-async function run({ quick, loopbackBytesPerSecond, bundles, progress }: Context): Promise<Findings> {
+async function run({ quick, bundles, progress }: Context): Promise<Findings> {
   const figures: Figure[] = [];
   for (const { bytes, text } of SIZES) {
     const target = TARGETS[bytes] as number;
     for (const mode of ["produce", "consume"] as const) {
       progress(`${mode}, ${text}`);
       const phases: Phase[] = [];
+      const limits: number[] = [];
       const messages = (quick ? 2 : 6) * target;
-      for (let i = 0; i < (quick ? 1 : 3); i++) phases.push(await phaseOf(bundles.client, mode, bytes, messages));
+      for (let i = 0; i < (quick ? 1 : 3); i++) {
+        limits.push(await loopbackBytesPerSecond(1));
+        phases.push(await phaseOf(bundles.client, mode, bytes, messages));
+      }
       const row = (what: string, unit: string, pick: (phase: Phase) => number, more: boolean): Figure => {
         const value = median(phases.map(pick));
         return { what: `${mode}d, ${text}${what}`, who: OURS, value, unit, more };
       };
       figures.push({ ...row("", "msg/s", (phase) => phase.perSecond, true), target });
-      figures.push({ what: `${mode}d, ${text}`, who: LIMIT, value: loopbackBytesPerSecond / bytes, unit: "msg/s" });
+      figures.push({ what: `${mode}d, ${text}`, who: LIMIT, value: median(limits) / bytes, unit: "msg/s" });
       figures.push(row(", CPU", "s/M msg", (phase) => phase.cpuSecondsPerMillion, false));
       figures.push(row(", allocated", "MB/M msg", (phase) => phase.allocatedMbPerMillion, false));
     }

@@ -18,8 +18,9 @@ interface Plan {
 
 function plans(quick: boolean): Plan[] {
   const batched = SIZES.map(({ bytes, text }) => {
-    const messages = bytes >= 1024 ? 400_000 : 1_000_000;
-    return { what: text, messages, bytes, isSingle: false, rounds: quick ? 3 : 12, warmUpRounds: 2 };
+    // Large messages need more rounds, because the disk of the broker limits their rate.
+    const [messages, rounds] = bytes >= 1024 ? [400_000, 24] : [1_000_000, 12];
+    return { what: text, messages, bytes, isSingle: false, rounds: quick ? 3 : rounds, warmUpRounds: 2 };
   });
   const single = { what: "1 KiB, one at a time", messages: 200, bytes: 1024, isSingle: true };
   return [...batched, { ...single, rounds: quick ? 24 : 240, warmUpRounds: 40 }];

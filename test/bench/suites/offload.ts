@@ -10,9 +10,11 @@ import {
 } from "../../interop/object-stores/servers.ts";
 import { offloadDriverMissing, realOffloadSettings } from "../../interop/real-offloader.ts";
 import type { Context, Suite } from "../context.ts";
+import { settleDisk } from "../disk.ts";
 import { type Figure, type Findings, OURS } from "../figures.ts";
 import { output } from "../program.ts";
 import type { Measured, Memory, OffloadRun } from "../programs/offload.ts";
+import { mediansOf, orderOf } from "../rounds.ts";
 import { type BenchServer, flagsOf, realMissing, startDurable, startTunedReal } from "../servers.ts";
 
 const REAL = "Apache Pulsar";
@@ -100,31 +102,36 @@ function figuresOf(who: string, run: OffloadRun): Figure[] {
   ];
 }
 
-/** Describes the CPU time of a read, and the rate at which it would use all processors. */
+/** Describes the CPU time of a transfer, and the rate at which it would use all processors. */
 function costOf(what: string, { cpuMsPerMb }: Measured): string {
   const { client, server, store } = cpuMsPerMb;
   const limit = (1000 * cpus().length) / (client + server + store);
   const [a, b, c] = [client, server, store].map((ms) => ms.toFixed(1));
-  return `${what}: ${a} ms of CPU time per MB in the reader, ${b} in the server and ${c} in MinIO, so at most ${limit.toFixed(0)} MB/s.`;
+  return `${what}: ${a} ms of CPU time per MB in the client, ${b} in the server and ${c} in MinIO, so at most ${limit.toFixed(0)} MB/s.`;
 }
 
 async function run(context: Context): Promise<Findings> {
-  const ours = await measure(context, OURS, (store) => startOurs(context, store, COMMON));
-  const figures = figuresOf(OURS, ours);
-  const notes = [
-    `All processes share ${cpus().length} processors.`,
-    costOf("Read from tiered storage", ours.read),
-    costOf("Read from MinIO alone", ours.storeRead),
-  ];
-  const realIsMissing = realMissing() ?? offloadDriverMissing();
-  if (realIsMissing !== undefined) return { figures, notes: [...notes, `${REAL} skipped: ${realIsMissing}`] };
-  const real = await measure(context, REAL, ({ endpoint }) =>
-    startTunedReal([...realOffloadSettings(endpoint), ...COMMON]),
-  );
-  return {
-    figures: [...figures, ...figuresOf(REAL, real)],
-    notes: [...notes, costOf(`Read from tiered storage of ${REAL}`, real.read)],
-  };
+  const missing = realMissing() ?? offloadDriverMissing();
+  const start = (who: string, store: ObjectStoreServer): Promise<BenchServer> =>
+    who === OURS
+      ? startOurs(context, store, COMMON)
+      : startTunedReal([...realOffloadSettings(store.endpoint), ...COMMON]);
+  const figures: Figure[] = [];
+  const notes = [`All processes share ${cpus().length} processors.`];
+  for (let round = 0; round < (context.quick ? 1 : 2); round++) {
+    for (const who of orderOf(missing === undefined ? [OURS, REAL] : [OURS], round)) {
+      settleDisk();
+      const measured = await measure(context, who, (store) => start(who, store));
+      figures.push(...figuresOf(who, measured));
+      notes.push(
+        costOf(`Offload by ${who}`, measured.offload),
+        costOf(`Read from tiered storage of ${who}`, measured.read),
+      );
+      if (who === OURS) notes.push(costOf("Read from MinIO alone", measured.storeRead));
+    }
+  }
+  if (missing !== undefined) notes.push(`${REAL} skipped: ${missing}`);
+  return { figures: mediansOf(figures), notes };
 }
 
 async function measureMemory(context: Context): Promise<Findings> {
