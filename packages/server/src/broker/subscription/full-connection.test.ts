@@ -28,6 +28,13 @@ describe.each(["Exclusive", "Failover", "Shared", "Key_Shared"] as const)(
       expect([f.ledger.entriesRead, session.texts]).toEqual([6, range(0, 6)]);
     });
 
+    it("entries that are skipped in the meantime are not delivered", async () => {
+      const { f, session, drain } = await start();
+      await f.subscription.skip(2);
+      await drain();
+      expect(session.texts).toEqual(range(2, 5));
+    });
+
     it("the next consumer receives each entry once", async () => {
       const { f, consumer } = await start();
       f.subscription.removeConsumer(consumer);

@@ -30,8 +30,8 @@ export abstract class QueueDispatcher implements Dispatcher {
   readonly #redeliveries = new PositionMap<number>();
   #consumers: AttachedConsumer[] = [];
   /**
-   * The result of the last read from storage, if a connection was full afterwards. Saves reading those entries again that
-   * went to the replay queue.
+   * The result of the last read from storage, if a connection was full afterwards. Replays use these entries instead of
+   * reading them again.
    */
   #lastRead: PositionMap<Entry> | undefined;
   #pumping = false;
@@ -265,7 +265,7 @@ export abstract class QueueDispatcher implements Dispatcher {
       this.subscription.checkEndOfTopic();
       if (this.subscription.moving !== undefined) return undefined;
       const positions = this.replay.peek(entriesMax, (hash, position) => this.deliverable(hash, position));
-      const kept = this.#takeKept(positions);
+      const kept = this.#takeFromLastRead(positions);
       if (kept !== undefined) return { kind: "replay", entries: kept, taken: [] };
       if (positions.length > 0) {
         const taken = positions.map((position) => ({ position, hash: this.replay.remove(position) }));
@@ -282,7 +282,7 @@ export abstract class QueueDispatcher implements Dispatcher {
   }
 
   /** Takes positions from the replay queue while the last read has their entries. Returns undefined if it lacks the first. */
-  #takeKept(positions: readonly Position[]): Entry[] | undefined {
+  #takeFromLastRead(positions: readonly Position[]): Entry[] | undefined {
     const kept: Entry[] = [];
     for (const position of positions) {
       const entry = this.#lastRead?.get(position);

@@ -83,7 +83,9 @@ export class SingleActiveDispatcher implements Dispatcher {
   }
 
   acknowledgedElsewhere(): void {
-    // Do nothing, because individual messages are not tracked.
+    // The cursor does not track compacted entries, and can already be past them.
+    if (this.#active?.options.readCompacted === true) return;
+    this.#unsent = this.#unsent?.filter((entry) => !this.#subscription.cursor.isAcknowledged(entry));
   }
 
   returned(): void {
