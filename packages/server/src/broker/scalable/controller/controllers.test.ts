@@ -87,3 +87,12 @@ it("a broker stops repeating the start when the topic is deleted", async () => {
   await fixture.runtime.clock.advance(10_000);
   expect(attempts).toHaveBeenCalledTimes(1);
 });
+
+it("a broker that closes during a retry resigns", async () => {
+  await using fixture = await ScalableFixture.start();
+  const { controllers, resources } = await failToStart(fixture);
+  vi.spyOn(resources.scalableTopics, "stored").mockReturnValue(new Promise(() => undefined));
+  await fixture.runtime.clock.advance(2000);
+  await controllers.close();
+  expect(await controllers.locate(topic)).toBeUndefined();
+});

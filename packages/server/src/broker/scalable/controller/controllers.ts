@@ -138,18 +138,24 @@ export class Controllers {
     this.#restarts.clear();
   }
 
-  /** Repeats a failed start. No other broker takes over, because this one is still elected. */
+  /** Retries a failed start. No other broker takes over, because this one is still elected. */
   #restartLater(topic: TopicName): void {
     const name = topic.toString();
     if (this.#closed || this.#restarts.has(name)) return;
-    const restart = (): void => {
+    const ended = (mustRetry: boolean): void => {
+      // The session can have expired during the attempt.
+      if (this.#restarts.get(name) !== timer) return;
       this.#restarts.delete(name);
-      this.of(topic).catch((error: unknown) => {
-        const isDeleted = error instanceof BrokerError && error.code === ServerError.TopicNotFound;
-        if (!isDeleted) this.#restartLater(topic);
-      });
+      if (mustRetry) this.#restartLater(topic);
     };
-    this.#restarts.set(name, this.#options.broker.clock.setTimer(RESTART_MS, restart));
+    const timer = this.#options.broker.clock.setTimer(RESTART_MS, () => {
+      // The caller of the first attempt has received the error, and so does each later request.
+      this.of(topic).then(
+        () => ended(false),
+        (error: unknown) => ended(!(error instanceof BrokerError && error.code === ServerError.TopicNotFound)),
+      );
+    });
+    this.#restarts.set(name, timer);
   }
 
   async #start(topic: TopicName): Promise<TopicController> {
