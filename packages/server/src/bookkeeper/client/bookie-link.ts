@@ -125,14 +125,15 @@ export class BookieLink {
 
   /**
    * Calls back if a read has no result after `speculativeReadTimeoutMs`.
-   * @param callback Returns `"wait"` to be called again after the same time.
+   * @param callback Returns whether it has sent another read, has none left, or wants another call after the same time.
    */
-  whenLate(asked: Promise<unknown>, callback: () => "wait" | undefined): void {
+  whenLate(asked: Promise<unknown>, callback: () => "sent" | "none" | "wait"): void {
     const { clock, speculativeReadTimeoutMs, statistics } = this.#options;
     if (speculativeReadTimeoutMs === 0 || this.#closed) return;
     const report = (): void => {
-      if (callback() === "wait") timer = clock.setTimer(speculativeReadTimeoutMs, report);
-      else statistics.speculativeReads++;
+      const outcome = callback();
+      if (outcome === "wait") timer = clock.setTimer(speculativeReadTimeoutMs, report);
+      else if (outcome === "sent") statistics.speculativeReads++;
     };
     let timer = clock.setTimer(speculativeReadTimeoutMs, () => {
       this.#lateUntilMs = clock.monotonicMs() + LATE_FOR_MS;

@@ -70,7 +70,7 @@ export function writeSetOf(metadata: LedgerMetadata, entryId: number): NodeId[] 
 
 /**
  * Returns the bookies that store an entry, in the order in which a reader asks them. If each bookie has all entries, the
- * order is the same for all (`bookkeeperEnableStickyReads`), so that only one bookie reads them ahead from its disk.
+ * order never changes, like BookKeeper's sticky reads. Only one bookie then reads the entries ahead from its disk.
  */
 export function readSetOf(metadata: LedgerMetadata, entryId: number): NodeId[] {
   const { bookies } = fragmentOf(metadata, entryId);

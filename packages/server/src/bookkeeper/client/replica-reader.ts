@@ -133,20 +133,20 @@ export class ReplicaReader implements LedgerReader {
     const ledgerId = this.ledgerId;
     return new Promise((resolve) => {
       let answered = false;
-      const unasked = Array.from({ length: ROUNDS }, () => replicas).flat();
+      const attemptsLeft = Array.from({ length: ROUNDS }, () => replicas).flat();
       const ask = (place: number): void => {
-        const link = this.#pool.link(unasked.splice(place, 1)[0] as NodeId);
+        const link = this.#pool.link(attemptsLeft.splice(place, 1)[0] as NodeId);
         const call = link.call((requestId) => ({ type: "read", requestId, ledgerId, entryIds, fence: false }));
         void call.then((result) => {
           answered = true;
           resolve(result);
         });
         link.whenLate(call, () => {
-          if (answered || unasked.length === 0) return undefined;
-          const next = unasked.findIndex((bookie) => !this.#pool.link(bookie).overloaded);
+          if (answered || attemptsLeft.length === 0) return "none";
+          const next = attemptsLeft.findIndex((bookie) => !this.#pool.link(bookie).overloaded);
           if (next < 0) return "wait";
           ask(next);
-          return undefined;
+          return "sent";
         });
       };
       ask(0);
@@ -197,8 +197,9 @@ export class ReplicaReader implements LedgerReader {
         void copy.then((result) => accept(bookie, result));
         this.#pool.link(bookie).whenLate(copy, () => {
           // Ask each bookie a second time after the first round, because its response may have been lost.
-          if (!found && asked === place && asked < ROUNDS * replicas.length) askNext();
-          return undefined;
+          if (found || asked !== place || asked >= ROUNDS * replicas.length) return "none";
+          askNext();
+          return "sent";
         });
       };
       askNext();

@@ -236,7 +236,7 @@ describe("many reads at once", () => {
     for (const round of [1, 2]) {
       expect(await readWithin(2 * SLOW_MS)).toBe(60);
       // The fourth late read shows the overload.
-      expect(served()).toEqual([round * 63]);
+      expect(served()).toEqual([round * (60 + 3)]);
     }
   });
 });
