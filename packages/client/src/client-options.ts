@@ -63,8 +63,8 @@ export interface PulsarClientOptions {
   proxyServiceUrl?: string;
   /**
    * Maximum size in bytes of all messages that the client's producers keep in memory until the broker has stored them.
-   * 0 means no limit. Default 64 MiB. The client also keeps up to 64 MiB of buffers from stored batches for reuse, and
-   * drops those that it has not needed for a minute.
+   * 0 means no limit. Default 64 MiB. The client also keeps buffers of stored batches for reuse, up to this size and at
+   * most 64 MiB. It drops those that it has not needed for a minute.
    *
    * The same limit applies separately to the messages in receiver queues and to incomplete chunked messages. Once the
    * receiver queues reach the limit, compressed messages stay compressed until the application receives messages.

@@ -112,7 +112,7 @@ export class CoreClient implements AsyncDisposable {
       service,
       lookup: new ServiceLookup(pool, runtime, service, { ...o, clock, firstContact }),
       memoryLimit,
-      spareBuffers: runtime.createSpareBuffers?.(),
+      spareBuffers: runtime.createSpareBuffers?.(o.memoryLimitBytes),
       receiveMemory: new MemoryLimit(o.memoryLimitBytes),
       chunkMemory: new MemoryLimit(o.memoryLimitBytes),
       operationTimeoutMs: o.operationTimeoutMs,

@@ -27,7 +27,7 @@ export interface ClientRuntime {
   /** Compression and encryption. */
   readonly codec: Codec;
   /** Creates the spare buffers of one client. Undefined in a browser. */
-  createSpareBuffers?(): SpareBuffers;
+  createSpareBuffers?(memoryLimitBytes?: number): SpareBuffers;
   /** Reads a text file, such as a key or a token. Undefined in a browser. */
   readTextFile?(path: string): Promise<string>;
   /**

@@ -290,7 +290,7 @@ interface ClientRuntime {
     readonly random: Random;
     readonly network: Network;
     readonly codec: Codec;
-    createSpareBuffers?(): SpareBuffers;
+    createSpareBuffers?(memoryLimitBytes?: number): SpareBuffers;
     readTextFile?(path: string): Promise<string>;
     captureContext?(): (run: () => void) => void;
     observeWork?(isBusy: (withOperators?: boolean) => boolean): () => void;

@@ -34,7 +34,7 @@ export { sha256 } from "./node-sha256.ts";
 export { observeTraffic } from "./node-traffic.ts";
 export { RangeDownloader } from "./range-downloader.ts";
 
-const createSpareBuffers = (): NodeSpareBuffers => new NodeSpareBuffers();
+const createSpareBuffers = (memoryLimitBytes = 0): NodeSpareBuffers => new NodeSpareBuffers(memoryLimitBytes);
 const readTextFile = async (path: string): Promise<string> => decodeText(await readFile(path));
 
 /** Reads a whole file. Rejects with the system error. */

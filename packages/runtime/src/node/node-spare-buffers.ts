@@ -16,9 +16,18 @@ export class NodeSpareBuffers implements SpareBuffers {
   /** Number of buffers at the start of the list that were not taken in this period. */
   #unused = 0;
   #ticker: NodeJS.Timeout | undefined;
+  readonly #bytesMax: number;
+  /** Stays false if all producers batch by key, because they take no buffers. */
+  #isWanted = false;
+
+  /** @param memoryLimitBytes The limit of the client, or 0 for none. */
+  constructor(memoryLimitBytes: number) {
+    this.#bytesMax = Math.min(memoryLimitBytes || TOTAL_BYTES_MAX, TOTAL_BYTES_MAX);
+  }
 
   add(buffer: ArrayBufferLike): void {
-    if (buffer.byteLength < BUFFER_BYTES_MIN || this.#bytes + buffer.byteLength > TOTAL_BYTES_MAX) return;
+    if (!this.#isWanted) return;
+    if (buffer.byteLength < BUFFER_BYTES_MIN || this.#bytes + buffer.byteLength > this.#bytesMax) return;
     this.#bytes += buffer.byteLength;
     this.#buffers.push(buffer);
     if (this.#ticker !== undefined) return;
@@ -27,6 +36,7 @@ export class NodeSpareBuffers implements SpareBuffers {
   }
 
   take(bytes: number): ArrayBufferLike {
+    this.#isWanted = true;
     const spare = bytes < BUFFER_BYTES_MIN ? undefined : this.#buffers.pop();
     this.#bytes -= spare?.byteLength ?? 0;
     this.#unused = Math.min(this.#unused, this.#buffers.length);
