@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { system } from "./system-timers.ts";
 
-/** Hashing this takes 0.2 ms, or about 1 ms on a processor without instructions for it. */
+/** Small, because the server handles no request while it hashes a slice. */
 const SLICE_BYTES = 256 * 1024;
 
 /**

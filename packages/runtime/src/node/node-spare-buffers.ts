@@ -8,7 +8,7 @@ const TOTAL_BYTES_MAX = 64 * 1024 * 1024;
 /** A buffer is dropped when no batch has needed it for one such period. */
 const PERIOD_MS = 30_000;
 
-/** Keeps the large buffers that producers have recently needed. Reusing them saves a third of the CPU time. */
+/** Keeps the large buffers that producers have recently needed. Reusing them costs less than allocating new ones. */
 export class NodeSpareBuffers implements SpareBuffers {
   /** The most recently used buffer is last. */
   readonly #buffers: ArrayBufferLike[] = [];

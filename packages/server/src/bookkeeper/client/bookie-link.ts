@@ -125,7 +125,7 @@ export class BookieLink {
 
   /**
    * Calls back if a read has no result after `speculativeReadTimeoutMs`.
-   * @param callback Returns whether it has sent another read, has none left, or wants another call after the same time.
+   * @param callback Returns `"sent"` if it has sent another read, and `"wait"` to be called again after the same time.
    */
   whenLate(asked: Promise<unknown>, callback: () => "sent" | "none" | "wait"): void {
     const { clock, speculativeReadTimeoutMs, statistics } = this.#options;
