@@ -276,7 +276,8 @@ public class V5 {
         add("regular_negative_ack", cl -> {
             String t = reg("nack");
             var c = queue(cl, t, "s").negativeAckRedeliveryBackoff(BackoffPolicy.exponential(ms(200), ms(500))).subscribe();
-            send(prod(cl, t), 0, 10, 0);
+            // No batch: the client can split its negative acknowledgements into two requests, and each would redeliver the batch.
+            send(cl.newProducer(STR).topic(t).batchingPolicy(BatchingPolicy.ofDisabled()).create(), 0, 10, 0);
             for (var m : recv(c, 10, false)) if (num(m) % 2 == 0) c.acknowledge(m.id()); else c.negativeAcknowledge(m.id());
             var again = recv(c, 5);
             eq(sorted(nums(again)), List.of(1, 3, 5, 7, 9), "delivered again");
