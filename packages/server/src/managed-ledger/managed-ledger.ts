@@ -195,6 +195,8 @@ export interface ManagedCursor extends EntrySource {
   /** The last time that the subscription was used, in ms since 1970. */
   readonly lastActiveMs: number;
 
+  /** Returns the average size of the entries in a ledger, and at least 1. */
+  averageEntryBytes(ledgerId: number): number;
   /**
    * Limits `read` to entries up to a position. The position must not be after the ledger's `lastConfirmed`, which is
    * the default limit. `read` calls the function every time.

@@ -102,6 +102,18 @@ describe("a Shared subscription", () => {
     },
   );
 
+  it("reads at most 5 MiB at a time for a redelivery", async () => {
+    const f = await SubscriptionFixture.start();
+    const a = f.join("Shared", 5);
+    for (let i = 0; i < 5; i++) await f.publish("x".repeat(2_000_000), { uuid: `${i}` });
+    const b = f.join("Shared", 100);
+    const readAt = vi.spyOn(f.subscription.cursor, "readAt");
+    a.consumer.close();
+    await f.clock.settle();
+    expect(readAt.mock.calls.map(([positions]) => positions.length)).toEqual([2, 2, 1]);
+    expect(b.session.got).toHaveLength(5);
+  });
+
   it.each(["kept", "lost"] as const)(
     "redelivers everything to a new consumer if all others close during a redelivery read that %s",
     async (fate) => {

@@ -171,6 +171,11 @@ export class LedgerCursor implements ManagedCursor {
     return readPositions(this.#host, this.#acks, positions);
   }
 
+  averageEntryBytes(ledgerId: number): number {
+    const slot = this.#host.list.get(ledgerId);
+    return slot === undefined || slot.entries === 0 ? 1 : Math.max(1, slot.sizeBytes / slot.entries);
+  }
+
   acknowledgeCumulative(position: Position, ackSet?: AckSet): void {
     const before = this.markDeleted;
     this.#acks.acknowledgeUpTo(position, ackSet);
@@ -374,7 +379,7 @@ export class LedgerCursor implements ManagedCursor {
     const { ledgerId, entryId } = this.readPosition;
     const slot = this.#host.list.get(ledgerId);
     if (slot === undefined || slot.entries === 0) return entryId;
-    const averageBytes = Math.max(1, slot.sizeBytes / slot.entries);
+    const averageBytes = this.averageEntryBytes(ledgerId);
     const count = Math.max(1, Math.min(maxEntries, STORED_READ_ENTRIES_MAX, Math.floor(maxBytes / averageBytes)));
     const max = this.#maxReadPosition();
     const end = ledgerId === max.ledgerId ? Math.min(slot.entries, max.entryId + 1) : slot.entries;

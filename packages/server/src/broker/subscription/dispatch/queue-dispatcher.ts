@@ -259,12 +259,13 @@ export abstract class QueueDispatcher implements Dispatcher {
   }
 
   #read(entriesMax: number, bytesMax: number): Read | undefined {
-    const { entries } = this.subscription;
+    const { entries, cursor } = this.subscription;
     if (this.replay.size > 0) {
       // Another cluster may deliver the rest.
       this.subscription.checkEndOfTopic();
       if (this.subscription.moving !== undefined) return undefined;
       const positions = this.replay.peek(entriesMax, (hash, position) => this.deliverable(hash, position));
+      positions.length = countFitting(positions, bytesMax, ({ ledgerId }) => cursor.averageEntryBytes(ledgerId));
       const kept = this.#takeFromLastRead(positions);
       if (kept !== undefined) return { kind: "replay", entries: kept, taken: [] };
       if (positions.length > 0) {
@@ -336,6 +337,11 @@ export abstract class QueueDispatcher implements Dispatcher {
   #dispatchRead(kind: Read["kind"], entries: readonly Entry[]): boolean {
     if (entries.length === 0) return kind === "replay";
     const wanted = entries.filter((entry) => !this.subscription.skipHidden(entry) && !this.delay(entry));
+    if (kind === "replay") {
+      // The entries can be much larger than estimated, and would then exceed the connection's limit of unread output.
+      const excess = wanted.splice(countFitting(wanted, READ_BATCH_BYTES, ({ data }) => data.length));
+      for (const entry of excess) this.replay.add(entry, this.hashOf(entry));
+    }
     if (wanted.length > 0) this.dispatch(wanted);
     return true;
   }
@@ -399,4 +405,14 @@ export abstract class QueueDispatcher implements Dispatcher {
     this.#blocked = false;
     if (!this.subscription.reads.running) this.subscription.entries.rewind();
   }
+}
+
+/** Returns how many of the first items fit into a size. The first one always fits. */
+function countFitting<T>(items: readonly T[], bytesMax: number, bytesOf: (item: T) => number): number {
+  let bytes = 0;
+  for (const [index, item] of items.entries()) {
+    bytes += bytesOf(item);
+    if (index > 0 && bytes > bytesMax) return index;
+  }
+  return items.length;
 }
