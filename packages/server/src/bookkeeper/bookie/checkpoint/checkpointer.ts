@@ -295,7 +295,7 @@ export class Checkpointer {
     const runs = await logs.write(this.#entriesOf(frozen.cache), (steps) => this.#shouldSyncInSteps(steps));
     const sequence = this.#sequence + 1;
     await index.write(runs, [], sequence);
-    const dead = logs.takeDead();
+    logs.unlistDead();
     const { ledgers, limboByDefault } = frozen;
     const { limboEndsFrom } = table;
     const next = { sequence, mark, logs: logs.snapshot(), ledgers, limboByDefault };
@@ -305,7 +305,7 @@ export class Checkpointer {
     this.#sequence = sequence;
     this.#mark = mark;
     this.#options.onCheckpoint(mark);
-    await logs.remove(dead);
+    await logs.removeUnlisted();
     await this.#journal.trim(mark);
     space?.onChanged();
   }

@@ -14,6 +14,8 @@ export class FailingDisk implements Disk {
   failure: (path: string) => Error | undefined = () => undefined;
   /** Number of bytes that a failing append writes before it fails. */
   tornBytes = 0;
+  /** The paths of the files that are open. */
+  readonly openPaths: Set<string> = new Set();
   readonly #inner: Disk;
 
   constructor(inner: Disk) {
@@ -22,6 +24,7 @@ export class FailingDisk implements Disk {
 
   async open(path: string): Promise<DiskFile> {
     const file = await this.#change(path, () => this.#inner.open(path));
+    this.openPaths.add(path);
     const append: DiskFile["append"] = async (bytes, roomBytes) => {
       try {
         await this.#change(path, () => file.append(bytes, roomBytes));
@@ -39,7 +42,10 @@ export class FailingDisk implements Disk {
       read: (offset, length) => file.read(offset, length),
       sync: () => this.#change(path, () => file.sync()),
       truncate: (sizeBytes) => this.#change(path, () => file.truncate(sizeBytes)),
-      close: () => file.close(),
+      close: () => {
+        this.openPaths.delete(path);
+        return file.close();
+      },
     };
   }
 

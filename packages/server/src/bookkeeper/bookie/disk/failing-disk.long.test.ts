@@ -111,3 +111,50 @@ describe("a disk that fails temporarily", () => {
     expect(events.slice(1)).toEqual(["works"]);
   });
 });
+
+describe("failed checkpoints", () => {
+  const FILLS_A_LOG = "x".repeat(1024);
+
+  async function setUp() {
+    const disk = new FailingDisk(createMemoryDisk());
+    const fixture = await StorageFixture.open({ logSizeLimit: 1024 }, disk);
+    const settled = async <T>(task: Promise<T>) => (await Promise.all([task, fixture.clock.advance(1)]))[0];
+    const checkpoint = () => settled(fixture.storage.checkpoint());
+    const openLogs = () => [...disk.openPaths].filter((path) => path.endsWith(".log"));
+    await settled(add(fixture.storage, [entryOf(1, 0, FILLS_A_LOG)]));
+    return { disk, fixture, settled, checkpoint, openLogs };
+  }
+
+  it.each([
+    { step: "header", operation: 3 },
+    { step: "first entry", operation: 4 },
+    { step: "sync", operation: 5 },
+  ])("leave no entry logs behind whose $step has failed", async ({ operation }) => {
+    const { disk, fixture, checkpoint, openLogs } = await setUp();
+    for (let attempt = 0; attempt < 5; attempt++) {
+      let count = 0;
+      disk.failure = (path) => (path.endsWith(".log") && ++count >= operation ? FULL : undefined);
+      await expect(checkpoint()).rejects.toThrow("ENOSPC");
+    }
+    expect(openLogs()).toEqual([]);
+    disk.failure = () => undefined;
+    await checkpoint();
+    expect(await disk.list("entry-logs")).toHaveLength(1);
+    expect(await textAt(await fixture.crash(), 1, 0)).toBe(FILLS_A_LOG);
+  });
+
+  it("leave the log of a deleted ledger for the next checkpoint to delete", async () => {
+    const { disk, fixture, settled, checkpoint, openLogs } = await setUp();
+    await settled(add(fixture.storage, [entryOf(2, 0)]));
+    await checkpoint();
+    disk.failure = (path) => (/checkpoint/i.test(path) ? FULL : undefined);
+    await settled(Promise.resolve(fixture.storage.delete(1)));
+    await expect(checkpoint()).rejects.toThrow("ENOSPC");
+    expect(await disk.list("entry-logs")).toHaveLength(2);
+    disk.failure = () => undefined;
+    await checkpoint();
+    expect(await disk.list("entry-logs")).toEqual(["0000000002.log"]);
+    expect(openLogs()).toEqual(["entry-logs/0000000002.log"]);
+    expect(await textAt(await fixture.crash(), 2, 0)).toBe("2:0");
+  });
+});

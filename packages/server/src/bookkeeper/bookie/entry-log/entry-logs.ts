@@ -33,6 +33,9 @@ const BUFFER_BYTES = 16 * 1024 * 1024;
 /** Size of a small sync. An SSD writes it in about a millisecond. */
 const STEP_BYTES = 256 * 1024;
 
+/** A log that waits for its deletion. It has no `file` once it is closed. */
+type UnlistedLog = Pick<EntryLog, "logId"> & Partial<Pick<EntryLog, "file">>;
+
 /**
  * All entry logs of a bookie. Entries are appended only to the last log, by one write at a time. Reads are possible at
  * any time.
@@ -41,10 +44,10 @@ export class EntryLogs {
   readonly #disk: Disk;
   readonly #settings: BookieSettings;
   readonly #logs = new Map<number, EntryLog>();
-  /** Logs that are not part of any checkpoint. The next start deletes their files. */
-  readonly #abandoned: EntryLog[] = [];
+  /** Logs to delete after the next successful checkpoint. */
+  readonly #unlisted: UnlistedLog[] = [];
   /** Logs to delete once no snapshot needs them. */
-  readonly #unneeded: EntryLog[] = [];
+  readonly #unneeded: UnlistedLog[] = [];
   #snapshots = 0;
   #current: EntryLog | undefined;
   #nextLogId = 1;
@@ -129,9 +132,9 @@ export class EntryLogs {
       await this.#sync();
     } catch (error) {
       const failed = this.#current;
-      this.#abandonCurrent();
       // Free the space of the incomplete write, which may have filled the disk. If this fails, the next start frees it.
       await failed?.file.truncate(failed === first ? sizeBefore : 0).catch(() => undefined);
+      await this.#abandonCurrent();
       throw error;
     }
     return runs.end();
@@ -147,7 +150,7 @@ export class EntryLogs {
     try {
       await this.#seal(log);
     } catch (error) {
-      this.#abandonCurrent();
+      await this.#abandonCurrent();
       throw error;
     }
     return true;
@@ -174,24 +177,18 @@ export class EntryLogs {
     return [...this.#logs.values()].filter((log) => log !== this.#current && log.ledgers.size === 0);
   }
 
-  /**
-   * Removes logs without live entries from the list and returns them. Pass them to `remove` after the next checkpoint.
-   */
-  takeDead(): EntryLog[] {
-    const dead = this.dead();
-    for (const { logId } of dead) this.#logs.delete(logId);
-    return dead;
+  /** Removes logs without live entries from the list. Call `removeUnlisted` after the next checkpoint. */
+  unlistDead(): void {
+    for (const log of this.dead()) {
+      this.#logs.delete(log.logId);
+      this.#unlisted.push(log);
+    }
   }
 
-  async remove(logs: readonly EntryLog[]): Promise<void> {
-    if (this.#snapshots > 0) {
-      this.#unneeded.push(...logs);
-      return;
-    }
-    for (const { logId, file } of logs) {
-      await file.close();
-      await this.#disk.remove(entryLogPath(logId));
-    }
+  /** Deletes the logs that the new checkpoint does not list, including those that failed checkpoints have left. */
+  removeUnlisted(): Promise<void> {
+    for (const log of this.#unlisted.splice(0)) this.#unneeded.push(log);
+    return this.#removeUnneeded();
   }
 
   /** Keeps the files of all current logs until the returned function is called. */
@@ -199,7 +196,7 @@ export class EntryLogs {
     this.#snapshots++;
     return async () => {
       this.#snapshots--;
-      if (this.#snapshots === 0) await this.remove(this.#unneeded.splice(0));
+      await this.#removeUnneeded();
     };
   }
 
@@ -253,22 +250,33 @@ export class EntryLogs {
   }
 
   async close(): Promise<void> {
-    for (const { file } of [...this.#logs.values(), ...this.#abandoned.splice(0), ...this.#unneeded.splice(0)])
-      await file.close();
+    for (const { file } of [...this.#logs.values(), ...this.#unlisted.splice(0), ...this.#unneeded.splice(0)])
+      await file?.close();
     this.#logs.clear();
     this.#current = undefined;
+  }
+
+  async #removeUnneeded(): Promise<void> {
+    while (this.#snapshots === 0) {
+      const log = this.#unneeded.shift();
+      if (log === undefined) return;
+      await log.file?.close();
+      await this.#disk.remove(entryLogPath(log.logId));
+    }
   }
 
   /**
    * Stops using the current log after a failed write, because its content is unknown. The next write creates a new log.
    */
-  #abandonCurrent(): void {
+  async #abandonCurrent(): Promise<void> {
     const log = this.#current;
     this.#current = undefined;
     this.#buffered = 0;
     if (log === undefined || log.lengthBytes > 0) return;
     this.#logs.delete(log.logId);
-    this.#abandoned.push(log);
+    this.#unlisted.push({ logId: log.logId });
+    // The caller reports the error of the write.
+    await log.file.close().catch(() => undefined);
   }
 
   #put(entry: LedgerEntry, length: number): void {
@@ -313,7 +321,9 @@ export class EntryLogs {
       await this.#flush();
       await this.#seal(current);
     }
-    const log = await createEntryLog(this.#disk, this.#nextLogId++);
+    const log = await createEntryLog(this.#disk, this.#nextLogId);
+    // A failed attempt keeps its id, so that the next one replaces its file.
+    this.#nextLogId++;
     this.#logs.set(log.logId, log);
     this.#current = log;
     return log;
