@@ -96,3 +96,21 @@ it("a broker that closes during a retry resigns", async () => {
   await controllers.close();
   expect(await controllers.locate(topic)).toBeUndefined();
 });
+
+it.each([
+  { isNotified: true, withinMs: 2000 },
+  { isNotified: false, withinMs: 61_000 },
+])("a controller completes a change that the previous one stores late: %o", async ({ isNotified, withinMs }) => {
+  await using fixture = await ScalableFixture.start();
+  const [{ scalable, resources }] = fixture.cluster.brokers as [Broker];
+  await fixture.topic("PUT", "", {});
+  const controller = await scalable.controllers.of(topic);
+  if (!isNotified) vi.spyOn(controller, "reload").mockResolvedValue(true);
+  const pendingChange = { operation: "split", segmentIds: [0] } as const;
+  await resources.scalableTopics.update(topic, (stored) => ({ ...stored, pendingChange }));
+  await fixture.runtime.clock.advance(withinMs);
+  // Waits for the controller's earlier work, and deletes the sealed segment.
+  await controller.prune();
+  const after = await resources.scalableTopics.get(topic);
+  expect([after?.pendingChange, Object.keys(after?.segments ?? {})]).toEqual([undefined, ["1", "2"]]);
+});

@@ -191,6 +191,8 @@ export class TopicController implements ScaledTopic {
     if (stored === undefined || stored.deleted) return false;
     const isNewer = stored.epoch > this.#current.epoch;
     this.#current = stored;
+    // The previous controller can store a change after this one has started, and does not retry it.
+    if (stored.pendingChange !== undefined) this.#completeLater();
     if (isNewer) await this.#refresh();
     return true;
   }
@@ -238,6 +240,8 @@ export class TopicController implements ScaledTopic {
   }
 
   async #cleanUp(): Promise<void> {
+    // A failed `reload` can have missed a change of the previous controller.
+    await this.#changes.run(() => this.#complete());
     await this.prune();
     // The previous controller can create segments until it notices that it has been replaced.
     await this.#removeUnused();
