@@ -285,7 +285,7 @@ export class Checkpointer {
     const deletedLedgers = new Set([...frozen.deletedLedgers, ...this.#deletedLedgers]);
     logs.forgetLedgers(deletedLedgers);
     await logs.sealIfSparse(Number.EPSILON);
-    if (logs.dead().length > 0) await this.#store({ ...frozen, cache: new WriteCache(), deletedLedgers }, this.#mark);
+    if (logs.hasRemovable) await this.#store({ ...frozen, cache: new WriteCache(), deletedLedgers }, this.#mark);
   }
 
   async #store(frozen: Frozen, mark: JournalMark): Promise<void> {

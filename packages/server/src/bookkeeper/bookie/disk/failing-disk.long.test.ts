@@ -143,6 +143,23 @@ describe("failed checkpoints", () => {
     expect(await textAt(await fixture.crash(), 1, 0)).toBe(FILLS_A_LOG);
   });
 
+  it("do not keep a full disk from freeing the log of a deleted ledger", async () => {
+    const { disk, fixture, settled, checkpoint } = await setUp();
+    await checkpoint();
+    fixture.space = { fileBytesMax: 1_000_000, claim: async () => undefined, onChanged: () => undefined };
+    await fixture.crash();
+    disk.failure = (path) => (/checkpoint/i.test(path) ? FULL : undefined);
+    await settled(add(fixture.storage, [entryOf(2, 0)]));
+    await settled(Promise.resolve(fixture.storage.delete(1)));
+    await expect(checkpoint()).rejects.toThrow(FULL.message);
+    disk.failure = () => undefined;
+    // The cached entry still does not fit.
+    await expect(checkpoint()).rejects.toThrow();
+    expect(await disk.list("entry-logs")).toEqual([]);
+    fixture.space = undefined;
+    expect(await textAt(await fixture.crash(), 2, 0)).toBe("2:0");
+  });
+
   it("leave the log of a deleted ledger for the next checkpoint to delete", async () => {
     const { disk, fixture, settled, checkpoint, openLogs } = await setUp();
     await settled(add(fixture.storage, [entryOf(2, 0)]));

@@ -177,6 +177,11 @@ export class EntryLogs {
     return [...this.#logs.values()].filter((log) => log !== this.#current && log.ledgers.size === 0);
   }
 
+  /** Whether the next successful checkpoint has logs to delete. */
+  get hasRemovable(): boolean {
+    return this.#unlisted.length > 0 || this.dead().length > 0;
+  }
+
   /** Removes logs without live entries from the list. Call `removeUnlisted` after the next checkpoint. */
   unlistDead(): void {
     for (const log of this.dead()) {
