@@ -224,6 +224,7 @@ export class TopicController implements ScaledTopic {
   }
 
   async #complete(): Promise<void> {
+    if (this.#closed) return;
     const current = await this.#changer.complete();
     if (current !== undefined) await this.#changed(current);
   }
