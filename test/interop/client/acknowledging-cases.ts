@@ -1,6 +1,5 @@
 import { type Consumer, type Message, multiplierRedeliveryBackoff } from "@pulsewire/client";
 import {
-  adminPath,
   type Case,
   check,
   equal,
@@ -12,6 +11,7 @@ import {
   take,
   takeRest,
   texts,
+  unloadAfterAcks,
 } from "./kit.ts";
 
 export const ACKNOWLEDGING: readonly Case[] = [
@@ -181,7 +181,7 @@ export const ACKNOWLEDGING: readonly Case[] = [
       await sendAll(producer, numbers(10, 20));
       const messages = await take(consumer, 20, { ack: false });
       await Promise.all(messages.slice(0, 14).map((m) => consumer.acknowledge(m)));
-      await admin("PUT", `${adminPath(t)}/unload`);
+      await unloadAfterAcks(admin, t);
       // Pulsar 4.2.4 can forget acknowledged parts of a batch during an unload and deliver the whole batch.
       // Acknowledgements of whole entries are kept.
       const got: string[] = [];

@@ -13,6 +13,7 @@ import {
   take,
   takeRest,
   texts,
+  unloadAfterAcks,
   until,
 } from "./kit.ts";
 
@@ -164,7 +165,7 @@ export const CONSUMING: readonly Case[] = [
         return stats.subscriptions.s.msgBacklog === 0;
       });
       const waiting = consumer.receive(20_000);
-      await admin("PUT", `${adminPath(t)}/unload`);
+      await unloadAfterAcks(admin, t);
       await producer.send("after");
       equal((await waiting).text(), "after", "a receive that is pending during an unload");
     },

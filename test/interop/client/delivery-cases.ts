@@ -12,6 +12,7 @@ import {
   take,
   takeRest,
   texts,
+  unloadAfterAcks,
   until,
 } from "./kit.ts";
 
@@ -59,7 +60,7 @@ export const DELIVERY: readonly Case[] = [
           await sendAll(producer, numbers(0, 20));
           equal(texts(await take(consumer, 20)), numbers(0, 20), `${type}, queue of ${receiverQueueSize}`);
           const waiting = consumer.receive(20_000);
-          await admin("PUT", `${adminPath(t)}/unload`);
+          await unloadAfterAcks(admin, t);
           await sendAll(producer, numbers(20, 30));
           const first = await waiting;
           await consumer.acknowledge(first);

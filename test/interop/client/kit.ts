@@ -65,6 +65,18 @@ export async function until(what: string, ms: number, condition: () => boolean |
   }
 }
 
+/**
+ * Unloads a topic whose subscription `s` has acknowledgements that must be kept. The first acknowledgement makes Pulsar
+ * create a ledger for the cursor. An unload during that time loses acknowledgements, even confirmed ones.
+ */
+export async function unloadAfterAcks(admin: Context["admin"], topic: string): Promise<void> {
+  await until("the cursor is open", 20_000, async () => {
+    const stats = (await admin("GET", `${adminPath(topic)}/internalStats`)) as { cursors: { s: { state: string } } };
+    return stats.cursors.s.state === "Open";
+  });
+  await admin("PUT", `${adminPath(topic)}/unload`);
+}
+
 export interface TakeOptions {
   ms?: number;
   ack?: boolean;
