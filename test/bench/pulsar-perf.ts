@@ -18,6 +18,7 @@ export interface PerfRun {
 const RATE = /--- +([\d.]+) msg\/s/;
 const P99 = /99pct: +([\d.]+)/;
 const P50 = /med: +([\d.]+)/;
+const MAX = /Max: +([\d.]+)/;
 const TOTAL = /Aggregated throughput stats --- +(\d+) records|Throughput (?:produced|received): +(\d+) msg/;
 
 interface Report {
@@ -80,12 +81,19 @@ export async function perfProduce(at: PerfTopic, load: Pick<Load, "bytes" | "sec
   return { perSecond: rateOf(report), cpuSeconds, messages: totalOf(report) };
 }
 
+export interface Latencies {
+  p50Ms: number;
+  p99Ms: number;
+  maxMs: number;
+}
+
 /** Produces at a fixed rate. Returns the latencies of all messages after the warm-up. */
-export async function perfLatency(at: PerfTopic, load: Load): Promise<{ p50Ms: number; p99Ms: number }> {
+export async function perfLatency(at: PerfTopic, load: Load): Promise<Latencies> {
   const { aggregated, lines } = await produce(at, load);
   const text = aggregated.find((line) => P99.test(line));
   if (text === undefined) throw new Error(`pulsar-perf printed no latency: ${lines.slice(-3).join(" | ")}`);
-  return { p50Ms: Number(P50.exec(text)?.[1]), p99Ms: Number(P99.exec(text)?.[1]) };
+  const ms = (pattern: RegExp): number => Number(pattern.exec(text)?.[1]);
+  return { p50Ms: ms(P50), p99Ms: ms(P99), maxMs: ms(MAX) };
 }
 
 /**

@@ -23,7 +23,8 @@ function plans(quick: boolean): Plan[] {
     return { what: text, messages, bytes, isSingle: false, rounds: quick ? 3 : rounds, warmUpRounds: 2 };
   });
   const single = { what: "1 KiB, one at a time", messages: 200, bytes: 1024, isSingle: true };
-  return [...batched, { ...single, rounds: quick ? 24 : 240, warmUpRounds: 40 }];
+  // The clients differ by less than 1 % here, and the rounds of one client by 20 %.
+  return [...batched, { ...single, rounds: quick ? 24 : 480, warmUpRounds: 40 }];
 }
 
 function figuresOf(who: string, { what, messages }: Plan, runs: readonly PeerLine[]): Figure[] {

@@ -2,7 +2,7 @@ import { type Context, SIZES, type Suite } from "../context.ts";
 import { diskBytesPerSecond, settleDisk } from "../disk.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { cpuSeconds, residentMb } from "../program.ts";
-import { hasPulsarPerf, perfConsume, perfLatency, perfProduce } from "../pulsar-perf.ts";
+import { hasPulsarPerf, type Latencies, perfConsume, perfLatency, perfProduce } from "../pulsar-perf.ts";
 import { mediansOf, orderOf } from "../rounds.ts";
 import {
   type BenchServer,
@@ -45,8 +45,12 @@ const onDisk: readonly Kind[] = [
   { who: REAL, start: () => startTunedReal(DURABLE) },
 ];
 
-/** At this rate, a bookie writes its cache every 13 seconds. The measured time is longer, so every run includes that. */
-const STEADY = { bytes: 1024, perSecond: 5000, seconds: 30, warmUpSeconds: 10 };
+const STEADY = { bytes: 1024, perSecond: 5000, warmUpSeconds: 10 };
+/**
+ * Seconds that count for a latency. At the steady rate, a bookie writes its cache every 13 seconds, which both include.
+ * It replaces a journal file of 256 MB every 50 seconds, which only a long run always includes.
+ */
+const COUNTED_SECONDS = { short: 20, long: 60 };
 const STEADY_RATE = `${STEADY.perSecond.toLocaleString("en")} msg/s`;
 /** Enough that `pulsar-perf` does not spend most of the time on compiling itself. */
 const CONSUMED_MAX = { messages: 10_000_000, bytes: 3e9 };
@@ -87,15 +91,16 @@ async function measureSize(
   ];
 }
 
-function latencyOf({ serviceUrl }: BenchServer): ReturnType<typeof perfLatency> {
-  return perfLatency({ serviceUrl, topic: "persistent://public/default/bench-latency" }, STEADY);
+function latencyOf({ serviceUrl }: BenchServer, countedSeconds: number): Promise<Latencies> {
+  const load = { ...STEADY, seconds: STEADY.warmUpSeconds + countedSeconds };
+  return perfLatency({ serviceUrl, topic: "persistent://public/default/bench-latency" }, load);
 }
 
 async function measureInMemory(who: string, server: BenchServer, context: Context): Promise<Figure[]> {
   const figures: Figure[] = [];
   for (const size of SIZES) figures.push(...(await measureSize(who, server, size, context)));
   context.progress(`${who}: latency at ${STEADY_RATE}`);
-  const { p99Ms } = await latencyOf(server);
+  const { p99Ms } = await latencyOf(server, COUNTED_SECONDS.short);
   figures.push({ what: `p99 at ${STEADY_RATE}, 1 KiB`, who, value: p99Ms, unit: "ms", more: false });
   figures.push({ what: "resident memory after that", who, value: residentMb(server.pid), unit: "MB", more: false });
   return figures;
@@ -146,6 +151,8 @@ async function runOnDisk(context: Context): Promise<Findings> {
   return { figures, notes: [...notes, "Both sync their journal before they acknowledge."] };
 }
 
+const durableSeconds = (quick: boolean): number => (quick ? COUNTED_SECONDS.short : COUNTED_SECONDS.long);
+
 /** Measures several times, because a single run can miss a stall. First stores and deletes some gigabytes. */
 async function measureLatencies(who: string, server: BenchServer, { quick, progress }: Context): Promise<Figure[]> {
   progress(`${who}: warm up`);
@@ -156,9 +163,11 @@ async function measureLatencies(who: string, server: BenchServer, { quick, progr
   const figures: Figure[] = [];
   const medians: number[] = [];
   for (let run = 1; run <= (quick ? 2 : 5); run++) {
-    const { p50Ms, p99Ms } = await latencyOf(server);
+    const { p50Ms, p99Ms, maxMs } = await latencyOf(server, durableSeconds(quick));
     progress(`${who}: run ${run}: ${p99Ms} ms`);
     figures.push({ what: `p99, run ${run}`, who, value: p99Ms, unit: "ms", more: false });
+    // A single pause does not show in the p99 unless it takes a hundredth of the run.
+    figures.push({ what: `maximum, run ${run}`, who, value: maxMs, unit: "ms", more: false });
     medians.push(p50Ms);
   }
   return [...figures, { what: "p50, median of the runs", who, value: median(medians), unit: "ms", more: false }];
@@ -167,7 +176,7 @@ async function measureLatencies(who: string, server: BenchServer, { quick, progr
 /** Runs each server alone, because an idle one would write its cache during the measurement of another. */
 async function runLatencies(context: Context): Promise<Findings> {
   const { figures, notes } = await measureAll(onDisk, context, measureLatencies, 1);
-  const method = `${STEADY_RATE} of 1 KiB. The last ${STEADY.seconds - STEADY.warmUpSeconds} seconds of each run count.`;
+  const method = `${STEADY_RATE} of 1 KiB. The last ${durableSeconds(context.quick)} seconds of each run count.`;
   return { figures, notes: [...notes, method] };
 }
 
