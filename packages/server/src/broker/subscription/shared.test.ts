@@ -114,6 +114,24 @@ describe("a Shared subscription", () => {
     expect(b.session.got).toHaveLength(5);
   });
 
+  it.each(["Shared", "Key_Shared"] as const)(
+    "reads unexpectedly large redeliveries once, with type %s",
+    async (type) => {
+      const f = await SubscriptionFixture.start();
+      const a = f.join(type, 5);
+      for (let i = 0; i < 5; i++) await f.publish("x".repeat(2_000_000), { uuid: `${i}` });
+      const b = f.join(type, 100);
+      const { cursor } = f.subscription;
+      vi.spyOn(cursor, "averageEntryBytes").mockReturnValue(100);
+      const fromCache = cursor.readAt.bind(cursor);
+      const readAt = vi.spyOn(cursor, "readAt").mockImplementation(async (positions) => fromCache(positions));
+      a.consumer.close();
+      await f.clock.settle();
+      expect(readAt.mock.calls.map(([positions]) => positions.length)).toEqual([5]);
+      expect(b.session.got).toHaveLength(5);
+    },
+  );
+
   it.each(["kept", "lost"] as const)(
     "redelivers everything to a new consumer if all others close during a redelivery read that %s",
     async (fate) => {

@@ -30,8 +30,8 @@ export abstract class QueueDispatcher implements Dispatcher {
   readonly #redeliveries = new PositionMap<number>();
   #consumers: AttachedConsumer[] = [];
   /**
-   * The result of the last read from storage, if a connection was full afterwards. Replays use these entries instead of
-   * reading them again.
+   * The unsent entries of the last read from storage, if it was too large for one step or a connection was full
+   * afterwards. Replays use these entries instead of reading them again.
    */
   #lastRead: PositionMap<Entry> | undefined;
   #pumping = false;
@@ -297,9 +297,11 @@ export abstract class QueueDispatcher implements Dispatcher {
   #dispatchStored(kind: Read["kind"], entries: readonly Entry[]): void {
     this.#lastRead = undefined;
     this.#dispatchRead(kind, entries);
-    if (this.replay.size === 0 || this.#consumers.every(({ options }) => options.session.writable)) return;
+    if (this.replay.size === 0) return;
+    const wasCut = kind === "replay" && countInOneStep(entries) < entries.length;
+    if (!wasCut && this.#consumers.every(({ options }) => options.session.writable)) return;
     this.#lastRead = new PositionMap();
-    for (const entry of entries) this.#lastRead.set(entry, entry);
+    for (const entry of entries) if (this.replay.has(entry)) this.#lastRead.set(entry, entry);
   }
 
   #mustWaitForAcks(): boolean {
@@ -339,10 +341,13 @@ export abstract class QueueDispatcher implements Dispatcher {
     const wanted = entries.filter((entry) => !this.subscription.skipHidden(entry) && !this.delay(entry));
     if (kind === "replay") {
       // The entries can be much larger than estimated, and would then exceed the connection's limit of unread output.
-      const excess = wanted.splice(countFitting(wanted, READ_BATCH_BYTES, ({ data }) => data.length));
+      const excess = wanted.splice(countInOneStep(wanted));
       for (const entry of excess) this.replay.add(entry, this.hashOf(entry));
     }
     if (wanted.length > 0) this.dispatch(wanted);
+    if (this.#lastRead !== undefined) {
+      for (const entry of entries) if (!this.replay.has(entry)) this.#lastRead.delete(entry);
+    }
     return true;
   }
 
@@ -405,6 +410,11 @@ export abstract class QueueDispatcher implements Dispatcher {
     this.#blocked = false;
     if (!this.subscription.reads.running) this.subscription.entries.rewind();
   }
+}
+
+/** Returns how many of the first entries of a replay are dispatched together. */
+function countInOneStep(entries: readonly Entry[]): number {
+  return countFitting(entries, READ_BATCH_BYTES, ({ data }) => data.length);
 }
 
 /** Returns how many of the first items fit into a size. The first one always fits. */
