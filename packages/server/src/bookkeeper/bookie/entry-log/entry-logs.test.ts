@@ -17,3 +17,17 @@ test("removes a write that is still running when an early sync fails", async () 
   await slowAppend.mock.results[0].value;
   expect(file.sizeBytes).toBe(sizeBytes);
 });
+
+test("still offers the other logs for deletion after one deletion has failed", async () => {
+  const disk = createMemoryDisk();
+  const logs = new EntryLogs(disk, { ...parseBookieSettings(), logSizeLimit: 100 });
+  for (const ledgerId of [1, 2, 3]) await logs.write(entriesOf(ledgerId, 0, 0, "x".repeat(100)));
+  logs.forgetLedgers([1, 2]);
+  logs.unlistDead();
+  vi.spyOn(disk, "remove").mockRejectedValueOnce(new Error("EIO"));
+  await expect(logs.removeUnlisted()).rejects.toThrow("EIO");
+  expect(logs.hasRemovable).toBe(true);
+  await logs.removeUnlisted();
+  expect(logs.hasRemovable).toBe(false);
+  expect(await disk.list("entry-logs")).toHaveLength(2);
+});

@@ -179,7 +179,9 @@ export class EntryLogs {
 
   /** Whether the next successful checkpoint has logs to delete. */
   get hasRemovable(): boolean {
-    return this.#unlisted.length > 0 || this.dead().length > 0;
+    // A failed deletion leaves the logs after it in the queue.
+    const hasLeftovers = this.#snapshots === 0 && this.#unneeded.length > 0;
+    return hasLeftovers || this.#unlisted.length > 0 || this.dead().length > 0;
   }
 
   /** Removes logs without live entries from the list. Call `removeUnlisted` after the next checkpoint. */
@@ -263,6 +265,7 @@ export class EntryLogs {
 
   async #removeUnneeded(): Promise<void> {
     while (this.#snapshots === 0) {
+      // Try each log once, so that a file that cannot be deleted does not fail all checkpoints. The next start retries.
       const log = this.#unneeded.shift();
       if (log === undefined) return;
       await log.file?.close();
