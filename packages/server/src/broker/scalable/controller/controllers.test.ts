@@ -91,9 +91,13 @@ it("a broker stops repeating the start when the topic is deleted", async () => {
 it("a broker that closes during a retry resigns", async () => {
   await using fixture = await ScalableFixture.start();
   const { controllers, resources } = await failToStart(fixture);
-  vi.spyOn(resources.scalableTopics, "stored").mockReturnValue(new Promise(() => undefined));
+  const stored = await resources.scalableTopics.stored(topic);
+  const reading = deferred();
+  vi.spyOn(resources.scalableTopics, "stored").mockReturnValue(reading.promise);
   await fixture.runtime.clock.advance(2000);
   await controllers.close();
+  reading.resolve(stored);
+  await fixture.runtime.clock.settle();
   expect(await controllers.locate(topic)).toBeUndefined();
 });
 

@@ -149,7 +149,7 @@ export class Controllers {
       if (mustRetry) this.#restartLater(topic);
     };
     const timer = this.#options.broker.clock.setTimer(RESTART_MS, () => {
-      // The caller of the first attempt has received the error, and so does each later request.
+      // Do not report the error here, because each request receives it.
       this.of(topic).then(
         () => ended(false),
         (error: unknown) => ended(!(error instanceof BrokerError && error.code === ServerError.TopicNotFound)),
@@ -202,6 +202,8 @@ export class Controllers {
   async #elect(topic: TopicName): Promise<string | undefined> {
     const { broker, metadata } = this.#options;
     const { brokerId } = broker.urls;
+    // A request can still be running after this broker has resigned.
+    if (this.#closed) throw isMoving(topic);
     try {
       await metadata.put(keyOf(topic), encoder.encode(brokerId), { expectedVersion: -1, ephemeral: true });
       return brokerId;

@@ -241,7 +241,7 @@ export class TopicController implements ScaledTopic {
   }
 
   async #cleanUp(): Promise<void> {
-    // A failed `reload` can have missed a change of the previous controller.
+    // A failed `reload` may have missed a change of the previous controller.
     await this.#changes.run(() => this.#complete());
     await this.prune();
     // The previous controller can create segments until it notices that it has been replaced.
