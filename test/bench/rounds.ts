@@ -21,6 +21,10 @@ export function summaryOf(values: readonly number[]): Pick<Figure, "value" | "ra
 export function mediansOf(figures: readonly Figure[]): Figure[] {
   return figures.flatMap((figure) => {
     const rounds = figures.filter(({ what, who }) => what === figure.what && who === figure.who);
-    return rounds[0] === figure ? [{ ...figure, ...summaryOf(rounds.map(({ value }) => value)) }] : [];
+    if (rounds[0] !== figure) return [];
+    const summary = { ...figure, ...summaryOf(rounds.map(({ value }) => value)) };
+    // A target can depend on a limit that each round measures.
+    const targets = rounds.flatMap(({ target }) => target ?? []);
+    return [targets.length > 0 ? { ...summary, target: median(targets) } : summary];
   });
 }

@@ -65,6 +65,14 @@ export async function startReal(settings: readonly string[] = []): Promise<Bench
 
 const keyOf = (setting: string): string | undefined => setting.split("=")[0];
 
+/** Sizes that both servers get when their storage is compared. */
+export const STORAGE_SIZES: readonly string[] = [
+  "journalMaxSizeMB=256",
+  "dbStorage_writeCacheMaxSizeMb=128",
+  "dbStorage_readAheadCacheMaxSizeMb=64",
+  "managedLedgerCacheSizeMB=128",
+];
+
 const BOOKIE_TUNING = [
   // Our defaults. Without the first one, each write would wait a millisecond for others.
   "journalFlushWhenQueueEmpty=true",

@@ -47,6 +47,8 @@ const PILES: readonly (readonly [kind: string, what: string, sizes: readonly num
   ["consumers", "Shared consumers that join and leave", [1000, 3000, 10_000]],
   ["key-consumers", "Key_Shared consumers that join and leave", [1000, 3000, 10_000]],
 ];
+/** Java still compiles the broker during the first passes. */
+const WARM_UP_PASSES = 6;
 const QUICK_SIZES = 3;
 /** Otherwise, the broker stops the delivery to a consumer with many holes. */
 const NO_LIMITS = ["maxUnackedMessagesPerConsumer=0", "maxUnackedMessagesPerSubscription=0"];
@@ -62,7 +64,8 @@ async function measure(who: string, server: BenchServer, growing: Growing, conte
     return costs;
   };
   progress(`${who}: warm up`);
-  await costsAt(2);
+  // Each call makes one pass for each curve.
+  for (let passes = 0; passes < WARM_UP_PASSES; passes += Object.keys(bursts).length) await costsAt(2);
   const results: { size: number; costs: number[] }[] = [];
   for (const size of quick ? sizes.slice(0, QUICK_SIZES) : sizes) results.push({ size, costs: await costsAt(size) });
   return Object.keys(bursts).flatMap((curve, i) => {

@@ -15,7 +15,7 @@ import { type Figure, type Findings, OURS } from "../figures.ts";
 import { output } from "../program.ts";
 import type { Measured, Memory, OffloadRun } from "../programs/offload.ts";
 import { mediansOf, orderOf } from "../rounds.ts";
-import { type BenchServer, flagsOf, realMissing, startDurable, startTunedReal } from "../servers.ts";
+import { type BenchServer, flagsOf, realMissing, STORAGE_SIZES, startDurable, startTunedReal } from "../servers.ts";
 
 const REAL = "Apache Pulsar";
 const STORE = "bare MinIO";
@@ -26,6 +26,7 @@ const ADDITIONAL_MEMORY_MB = 300;
 
 /** Settings of both servers. */
 const COMMON = [
+  ...STORAGE_SIZES,
   // Messages are read from the object store only when the bookies have deleted their copies.
   "managedLedgerOffloadDeletionLagMs=0",
   "managedLedgerMaxSizePerLedgerMbytes=500",
@@ -94,6 +95,7 @@ function figuresOf(who: string, run: OffloadRun): Figure[] {
     ...rate("offloaded", offload, storeWrite),
     ...rate("read from tiered storage", read, storeRead),
     ...rate("read from the bookies before", bookies),
+    { what: "server's CPU reading tiered storage", who, value: read.cpuMsPerMb.server, unit: "ms/MB", more: false },
     { what: "memory before the offload", who, value: memoryBeforeMb, unit: "MB", more: false },
     {
       ...{ ...memory, who, value: memoryPeakMb },
@@ -124,10 +126,10 @@ async function run(context: Context): Promise<Findings> {
       const measured = await measure(context, who, (store) => start(who, store));
       figures.push(...figuresOf(who, measured));
       notes.push(
-        costOf(`Offload by ${who}`, measured.offload),
-        costOf(`Read from tiered storage of ${who}`, measured.read),
+        costOf(`Offload by ${who}, round ${round + 1}`, measured.offload),
+        costOf(`Read from tiered storage of ${who}, round ${round + 1}`, measured.read),
       );
-      if (who === OURS) notes.push(costOf("Read from MinIO alone", measured.storeRead));
+      if (who === OURS) notes.push(costOf(`Read from MinIO alone, round ${round + 1}`, measured.storeRead));
     }
   }
   if (missing !== undefined) notes.push(`${REAL} skipped: ${missing}`);

@@ -9,6 +9,7 @@ import {
   deleteTopic,
   flagsOf,
   realMissing,
+  STORAGE_SIZES,
   startDurable,
   startOurs,
   startTunedReal,
@@ -31,13 +32,7 @@ const inMemory: readonly Kind[] = [
 ];
 
 /** Settings that both servers get. */
-const DURABLE = [
-  "journalSyncData=true",
-  "journalMaxSizeMB=256",
-  "dbStorage_writeCacheMaxSizeMb=128",
-  "dbStorage_readAheadCacheMaxSizeMb=64",
-  "managedLedgerCacheSizeMB=128",
-];
+const DURABLE = ["journalSyncData=true", ...STORAGE_SIZES];
 
 const onDisk: readonly Kind[] = [
   { who: OURS, start: ({ bundles }) => startDurable(bundles.cli, ["--bookies", "1", ...flagsOf(DURABLE)]) },
@@ -47,8 +42,8 @@ const onDisk: readonly Kind[] = [
 
 const STEADY = { bytes: 1024, perSecond: 5000, warmUpSeconds: 10 };
 /**
- * Seconds that count for a latency. At the steady rate, a bookie writes its cache every 13 seconds, which both include.
- * It replaces a journal file of 256 MB every 50 seconds, which only a long run always includes.
+ * Seconds that count for a latency. Both durations include a flush of the write cache (every 13 s). Only the long one
+ * always includes a new journal file (every 50 s).
  */
 const COUNTED_SECONDS = { short: 20, long: 60 };
 const STEADY_RATE = `${STEADY.perSecond.toLocaleString("en")} msg/s`;
