@@ -23,7 +23,7 @@ function plans(quick: boolean): Plan[] {
     return { what: text, messages, bytes, isSingle: false, rounds: quick ? 3 : rounds, warmUpRounds: 2 };
   });
   const single = { what: "1 KiB, one at a time", messages: 200, bytes: 1024, isSingle: true };
-  // The clients differ by less than 1 % here, and the rounds of one client by 20 %.
+  // The clients differ by about 1 % here, and the rounds of one client by 20 %.
   return [...batched, { ...single, rounds: quick ? 24 : 480, warmUpRounds: 40 }];
 }
 

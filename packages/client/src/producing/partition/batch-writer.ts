@@ -14,7 +14,7 @@ export class BatchWriter {
   #bytes: Uint8Array;
   #position = 0;
 
-  /** @param buffer Has any content. It is replaced by a larger copy when it is full. */
+  /** @param buffer Need not be cleared. It is replaced by a larger copy when it is full. */
   constructor(buffer: ArrayBufferLike) {
     this.#bytes = new Uint8Array(buffer);
   }
