@@ -88,6 +88,11 @@ export type Address = TcpAddress | TlsAddress | WebSocketAddress | MemoryAddress
 /** Receives the events of a channel. Pass the sink to `setSink` once, immediately after connecting. */
 export interface ChannelSink {
   /**
+   * Set this if the bytes are frames that start with their remaining size as four big-endian bytes. The channel can then
+   * hold back an incomplete frame, and call `onData` with no bytes meanwhile. One more call can follow `pause`.
+   */
+  readonly framed?: boolean;
+  /**
    * Called with received bytes. The bytes can be split at any position, except that a WebSocket always delivers whole
    * messages. The receiver can keep the array.
    */

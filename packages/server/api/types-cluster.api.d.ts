@@ -203,6 +203,7 @@ interface MemoryAddress {
 }
 type Address = TcpAddress | TlsAddress | WebSocketAddress | MemoryAddress;
 interface ChannelSink {
+    readonly framed?: boolean | undefined;
     onData(chunk: Uint8Array): void;
     onText?(text: string): void;
     onDrain(): void;

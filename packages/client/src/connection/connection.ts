@@ -84,6 +84,7 @@ export class Connection implements FrameSink {
     });
     this.#state = { kind: "handshaking", ...handshake };
     channel.setSink({
+      framed: true,
       onData: (chunk) => this.#onData(chunk),
       onDrain: ignoreDrain,
       onClose: (error) => this.#onChannelClosed(error),

@@ -76,6 +76,7 @@ export class SocketChannel implements Channel {
     this.#socket.on("data", (chunk: Buffer) => sink.onData(chunk));
     this.#socket.on("drain", () => this.#onDrain());
     if (this.#reader === undefined) return;
+    this.#reader.framed = sink.framed === true;
     this.#reader.onData = (chunk) => {
       if (this.#writesSinceRead === 1) this.#alternates = true;
       this.#writesSinceRead = 0;

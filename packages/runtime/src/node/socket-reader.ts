@@ -1,19 +1,34 @@
 import { Buffer } from "node:buffer";
 import type { OnReadOpts } from "node:net";
 
-/** All connections can share this buffer, because each read is copied before other code runs. */
+/** All connections can share this buffer, because each read is copied before the next one starts. */
 const SCRATCH: Buffer = Buffer.allocUnsafeSlow(256 * 1024);
 /** V8 keeps a buffer of this size, such as a receipt, on its heap. A loop fills it faster than a native call. */
 const TINY_BYTES = 64;
+const PREFIX_BYTES = 4;
+/** A larger frame is passed on in pieces, so that the receiver can reject its size before it takes any memory. */
+const COLLECTED_BYTES_MAX = 1024 * 1024;
 
 /**
  * Receives the bytes of an outgoing connection in a reused buffer. A stream would allocate and shrink a buffer for each
  * read, which takes longer than handling a small frame.
+ *
+ * If the bytes are frames, a frame that spans several reads is collected in one buffer. Otherwise the receiver would copy
+ * it a second time, and V8 collects garbage in proportion to the bytes of all new buffers.
  */
 export class SocketReader implements OnReadOpts {
   /** Receives each chunk, and can keep it. The socket must be paused until this is set. */
   onData: ((chunk: Uint8Array) => void) | undefined;
+  /** See `ChannelSink.framed`. */
+  framed = false;
   readonly buffer: Buffer = SCRATCH;
+  /** The frame that is being collected, whose last `#missingBytes` bytes are uninitialized. */
+  #frame: Buffer | undefined;
+  /** Bytes of the current frame that have not been read yet. */
+  #missingBytes = 0;
+  /** The value of the first `#prefixBytes` bytes of the next size. */
+  #prefix = 0;
+  #prefixBytes = 0;
 
   /** Returns `undefined` on Bun, Deno and workerd, whose sockets only imitate those of Node. */
   static create(): SocketReader | undefined {
@@ -22,12 +37,50 @@ export class SocketReader implements OnReadOpts {
   }
 
   readonly callback = (length: number): boolean => {
-    const { buffer } = this;
-    // A message in Node's shared pool could not be transferred to a worker, and would keep other data in memory.
-    const chunk = Buffer.allocUnsafeSlow(length);
-    if (length > TINY_BYTES) buffer.copy(chunk, 0, 0, length);
-    else for (let i = 0; i < length; i++) chunk[i] = buffer[i] as number;
-    this.onData?.(chunk);
+    const start = this.#frame === undefined ? 0 : this.#collect(this.#frame, length);
+    const end = this.framed ? this.#scan(start, length) : length;
+    // An empty chunk tells the receiver that a slow connection is alive.
+    if (end > start || this.#frame !== undefined) this.onData?.(this.#copy(start, end));
     return true;
   };
+
+  /** Adds the first bytes of a read to the frame, and passes it on once it is complete. Returns the bytes used. */
+  #collect(frame: Buffer, length: number): number {
+    const used = this.buffer.copy(frame, frame.length - this.#missingBytes, 0, length);
+    this.#missingBytes -= used;
+    if (this.#missingBytes === 0) {
+      this.#frame = undefined;
+      this.onData?.(frame);
+    }
+    return used;
+  }
+
+  /** Follows the sizes of the frames, and starts to collect an incomplete one. Returns the end of the other bytes. */
+  #scan(start: number, length: number): number {
+    let offset = start + this.#missingBytes;
+    // Stays negative if the last frame began in an earlier read.
+    let lastStart = -1;
+    while (offset < length) {
+      this.#prefix = this.#prefix * 256 + (this.buffer[offset++] as number);
+      if (++this.#prefixBytes < PREFIX_BYTES) continue;
+      lastStart = offset - PREFIX_BYTES;
+      offset += this.#prefix;
+      this.#prefix = 0;
+      this.#prefixBytes = 0;
+    }
+    this.#missingBytes = offset - length;
+    if (offset === length || lastStart < 0 || offset - lastStart > COLLECTED_BYTES_MAX) return length;
+    this.#frame = Buffer.allocUnsafeSlow(offset - lastStart);
+    this.buffer.copy(this.#frame, 0, lastStart, length);
+    return lastStart;
+  }
+
+  #copy(start: number, end: number): Buffer {
+    const { buffer } = this;
+    // A message in Node's shared pool could not be transferred to a worker, and would keep other data in memory.
+    const chunk = Buffer.allocUnsafeSlow(end - start);
+    if (chunk.length > TINY_BYTES) buffer.copy(chunk, 0, start, end);
+    else for (let i = start; i < end; i++) chunk[i - start] = buffer[i] as number;
+    return chunk;
+  }
 }
