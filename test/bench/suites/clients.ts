@@ -19,7 +19,7 @@ interface Plan {
 function plans(quick: boolean): Plan[] {
   const batched = SIZES.map(({ bytes, text }) => {
     // Large messages need more rounds, because the disk of the broker limits their rate.
-    const [messages, rounds] = bytes >= 1024 ? [400_000, 24] : [1_000_000, 12];
+    const [messages, rounds] = bytes >= 1024 ? [400_000, 60] : [1_000_000, 12];
     return { what: text, messages, bytes, isSingle: false, rounds: quick ? 3 : rounds, warmUpRounds: 2 };
   });
   const single = { what: "1 KiB, one at a time", messages: 200, bytes: 1024, isSingle: true };
