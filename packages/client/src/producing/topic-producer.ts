@@ -108,13 +108,16 @@ export class TopicProducer implements Producer<unknown> {
 
   #send(message: ProducerMessage<unknown> | Uint8Array | string): Promise<MessageId> {
     const own = (message as Partial<ProducerMessage<unknown>> | undefined | null)?.schema;
-    if (own !== undefined) {
-      this.#schemas ??= new MessageSchemas((info) => this.#partitions.registerSchema(info));
-    }
+    if (own !== undefined) this.#schemas ??= this.#createSchemas();
     const schemas = this.#schemas;
     if (schemas === undefined) return this.#route(message);
     const unknown = own !== undefined && schemas.versionOf(own as Schema<never, unknown>) === undefined;
     return unknown || schemas.waiting !== undefined ? this.#sendVersioned(message, schemas) : this.#route(message);
+  }
+
+  /** Kept out of `#send`, because V8 allocates the context of a closure on each call, even if its branch is skipped. */
+  #createSchemas(): MessageSchemas {
+    return new MessageSchemas((info) => this.#partitions.registerSchema(info));
   }
 
   #route(message: ProducerMessage<unknown> | Uint8Array | string): Promise<MessageId> {

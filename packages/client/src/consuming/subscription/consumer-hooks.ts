@@ -45,11 +45,12 @@ export class ConsumerHooks {
   consumed(message: ReceivedMessage): ReceivedMessage {
     const chain = this.#interceptors;
     if (chain === undefined) return message;
-    const call = (i: ConsumerInterceptor, m: Message<unknown>): Message<unknown> | undefined =>
-      i.beforeConsume?.(this.#consumer, m);
-    const given = chain.pass<Message<unknown>>("beforeConsume", message, call);
+    const given = chain.pass<Message<unknown>>("beforeConsume", message, this.#beforeConsume);
     return given instanceof ReceivedMessage ? given : message;
   }
+
+  readonly #beforeConsume = (i: ConsumerInterceptor, m: Message<unknown>): Message<unknown> | undefined =>
+    i.beforeConsume?.(this.#consumer, m);
 
   /** Reports an acknowledgement once it has finished. Returns its promise unchanged. */
   acknowledged(
