@@ -88,8 +88,9 @@ export type Address = TcpAddress | TlsAddress | WebSocketAddress | MemoryAddress
 /** Receives the events of a channel. Pass the sink to `setSink` once, immediately after connecting. */
 export interface ChannelSink {
   /**
-   * Set this if the bytes are frames that start with their remaining size as four big-endian bytes. The channel can then
-   * hold back an incomplete frame, and call `onData` with no bytes meanwhile. One more call can follow `pause`.
+   * Set this if the bytes are frames that start with their remaining size as four big-endian bytes. An outgoing TCP
+   * connection of Node without TLS then holds back an incomplete frame. Meanwhile, empty chunks show that the peer is still
+   * sending. `onData` may be called once more after `pause` or `destroy`.
    */
   readonly framed?: boolean;
   /**
@@ -120,7 +121,7 @@ export interface CloseStatus {
 }
 
 /**
- * A connection. Bytes written in one turn of the event loop are sent together. The code that opened or accepted the
+ * A connection. Bytes written in one turn of the event loop may be sent together. The code that opened or accepted the
  * connection must close it.
  */
 export interface Channel {

@@ -23,8 +23,13 @@ async function setUp() {
   const channel = new SocketChannel(socket, reader);
   const chunks: Uint8Array[] = [];
   const closed = deferred<void>();
-  const listen = () =>
-    channel.setSink({ onData: (chunk) => chunks.push(chunk), onDrain: vi.fn(), onClose: () => closed.resolve() });
+  const listen = (framed = false) =>
+    channel.setSink({
+      framed,
+      onData: (chunk) => chunks.push(chunk),
+      onDrain: vi.fn(),
+      onClose: () => closed.resolve(),
+    });
   /** Sends bytes to the channel, and gives it a turn to read them. */
   const arrive = async (bytes: Uint8Array | string) => {
     await new Promise((resolve) => peer.write(bytes, resolve));
@@ -47,6 +52,16 @@ describe("a channel with a reader", () => {
     for (const bytes of sent) await arrive(bytes);
     expect((await received()).equals(Buffer.concat(sent))).toBe(true);
     expect(chunks.map(({ buffer }) => buffer.byteLength)).toEqual(chunks.map(({ length }) => length));
+  });
+
+  it("delivers a frame of several reads in one chunk if the sink expects frames", async () => {
+    const { chunks, listen, arrive, received } = await setUp();
+    listen(true);
+    const frame = randomBytes(600_000);
+    frame.writeUInt32BE(frame.length - 4);
+    await arrive(frame);
+    expect((await received()).equals(frame)).toBe(true);
+    expect([chunks[0]?.length, chunks.at(-1)?.length]).toEqual([0, 600_000]);
   });
 
   it("keeps the bytes of simultaneous connections apart", async () => {

@@ -13,8 +13,9 @@ const COLLECTED_BYTES_MAX = 1024 * 1024;
  * Receives the bytes of an outgoing connection in a reused buffer. A stream would allocate and shrink a buffer for each
  * read, which takes longer than handling a small frame.
  *
- * If the bytes are frames, a frame that spans several reads is collected in one buffer. Otherwise the receiver would copy
- * it a second time, and V8 collects garbage in proportion to the bytes of all new buffers.
+ * If the bytes are frames, a frame that spans several reads is collected in one buffer. This saves the receiver a second
+ * copy, and fewer allocated bytes mean fewer garbage collections. The receiver still checks all sizes. The frame decoder
+ * does not do this work, because a broker must not reserve memory for bytes that a client has only announced.
  */
 export class SocketReader implements OnReadOpts {
   /** Receives each chunk, and can keep it. The socket must be paused until this is set. */
@@ -55,7 +56,7 @@ export class SocketReader implements OnReadOpts {
     return used;
   }
 
-  /** Follows the sizes of the frames, and starts to collect an incomplete one. Returns the end of the other bytes. */
+  /** Starts to collect the last frame if it is incomplete. Returns the offset up to which the read can be passed on. */
   #scan(start: number, length: number): number {
     let offset = start + this.#missingBytes;
     // Stays negative if the last frame began in an earlier read.
