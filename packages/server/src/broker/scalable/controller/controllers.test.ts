@@ -1,6 +1,7 @@
 import { TopicName } from "@pulsewire/protocol";
 import { type Deferred, deferred } from "@pulsewire/runtime";
 import { expect, it, vi } from "vitest";
+import { MetadataSession } from "../../../metadata/metadata-session.ts";
 import type { Broker } from "../../broker.ts";
 import type { ScalableTopic } from "../../resources/scalable-topics.ts";
 import { ScalableFixture } from "../scalable-topic-fixture.ts";
@@ -86,6 +87,19 @@ it("a broker stops repeating the start when the topic is deleted", async () => {
   const attempts = vi.spyOn(controllers, "of");
   await fixture.runtime.clock.advance(10_000);
   expect(attempts).toHaveBeenCalledTimes(1);
+});
+
+it("a broker that closes during its election resigns", async () => {
+  await using fixture = await ScalableFixture.start();
+  const [{ scalable }] = fixture.cluster.brokers as [Broker];
+  await fixture.topic("PUT", "", {});
+  using put = vi.spyOn(MetadataSession.prototype, "put");
+  put.mockImplementationOnce(async function (this: MetadataSession, ...args) {
+    await scalable.controllers.close();
+    return this.put(...args);
+  });
+  await expect(scalable.controllers.of(topic)).rejects.toThrow("is moving");
+  expect(await scalable.controllers.locate(topic)).toBeUndefined();
 });
 
 it("a broker that closes during a retry resigns", async () => {

@@ -50,7 +50,7 @@ export class Controllers {
   readonly #running = new Map<string, TopicController>();
   readonly #restarts = new Map<string, Timer>();
   readonly #watch: Disposable;
-  #closed = false;
+  #state: "running" | "stopped" | "resigned" = "running";
 
   constructor(options: ControllersOptions) {
     this.#options = options;
@@ -58,6 +58,10 @@ export class Controllers {
       const controller = this.#open.get(topic);
       if (controller !== undefined) this.#changed(topic, controller).catch(options.onError);
     });
+  }
+
+  get #closed(): boolean {
+    return this.#state !== "running";
   }
 
   /** The controllers on this broker, by the regular name of their topic. */
@@ -118,12 +122,13 @@ export class Controllers {
   async close(): Promise<void> {
     const topics = new Set([...this.#open.keys(), ...this.#restarts.keys()]);
     this.stop();
+    this.#state = "resigned";
     for (const topic of topics) await this.#resign(TopicName.parse(topic));
   }
 
   /** Stops all controllers like a crash. Other brokers take over when the session expires. */
   stop(): void {
-    this.#closed = true;
+    this.#state = "stopped";
     this.#watch[Symbol.dispose]();
     this.sessionExpired();
   }
@@ -206,11 +211,14 @@ export class Controllers {
     if (this.#closed) throw isMoving(topic);
     try {
       await metadata.put(keyOf(topic), encoder.encode(brokerId), { expectedVersion: -1, ephemeral: true });
-      return brokerId;
     } catch (error) {
       if (error instanceof MetadataError && error.code === "BadVersion") return undefined;
       throw error;
     }
+    if (this.#state !== "resigned") return brokerId;
+    // The broker has closed during the write.
+    await this.#resign(topic);
+    throw isMoving(topic);
   }
 
   async #resign(topic: TopicName): Promise<void> {
