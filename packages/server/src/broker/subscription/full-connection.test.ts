@@ -44,3 +44,17 @@ describe.each(["Exclusive", "Failover", "Shared", "Key_Shared"] as const)(
     });
   },
 );
+
+it("keeps the entries for a full connection while another Key_Shared consumer has room", async () => {
+  const f = await SubscriptionFixture.start({ cacheBytesMax: 0 });
+  await f.publishAll(0, 20, (i) => `k${i}`);
+  const [full, other] = [f.join("Key_Shared", 0), f.join("Key_Shared", 0)];
+  full.session.writable = false;
+  for (const { consumer } of [full, other]) consumer.flow(100);
+  await f.clock.settle();
+  expect(other.session.got.length).toBeLessThan(20);
+  full.session.writable = true;
+  full.consumer.onWritable();
+  await f.clock.settle();
+  expect([f.ledger.entriesRead, full.session.got.length + other.session.got.length]).toEqual([20, 20]);
+});

@@ -273,7 +273,7 @@ export abstract class QueueDispatcher implements Dispatcher {
         return { kind: "replay", entries: entries.readAt(positions), taken };
       }
     }
-    this.#lastRead = undefined;
+    if (this.#lastRead !== undefined && !this.#mayWaitForConnection()) this.#lastRead = undefined;
     if (!entries.hasMoreEntries()) {
       this.subscription.checkEndOfTopic();
       return undefined;
@@ -282,7 +282,7 @@ export abstract class QueueDispatcher implements Dispatcher {
     return { kind: "new", entries: entries.read(entriesMax, bytesMax), taken: [] };
   }
 
-  /** Takes positions from the replay queue while the last read has their entries. Returns undefined if it lacks the first. */
+  /** Takes the leading positions that the last read has from the replay queue. Returns undefined if there are none. */
   #takeFromLastRead(positions: readonly Position[]): Entry[] | undefined {
     const kept: Entry[] = [];
     for (const position of positions) {
@@ -299,9 +299,14 @@ export abstract class QueueDispatcher implements Dispatcher {
     this.#dispatchRead(kind, entries);
     if (this.replay.size === 0) return;
     const wasCut = kind === "replay" && countInOneStep(entries) < entries.length;
-    if (!wasCut && this.#consumers.every(({ options }) => options.session.writable)) return;
+    if (!wasCut && !this.#mayWaitForConnection()) return;
     this.#lastRead = new PositionMap();
     for (const entry of entries) if (this.replay.has(entry)) this.#lastRead.set(entry, entry);
+  }
+
+  /** Returns whether the replay queue has entries while a consumer's connection is full. */
+  #mayWaitForConnection(): boolean {
+    return this.replay.size > 0 && this.#consumers.some(({ options }) => !options.session.writable);
   }
 
   #mustWaitForAcks(): boolean {
