@@ -17,6 +17,15 @@ export function summaryOf(values: readonly number[]): Pick<Figure, "value" | "ra
   return values.length > 1 ? { value, range: [Math.min(...values), Math.max(...values)] } : { value };
 }
 
+/** Describes the geometric mean of the ratios in each round, with an interval of two standard errors on each side. */
+export function pairedRatio(ours: readonly number[], theirs: readonly number[]): string {
+  const logs = ours.map((value, round) => Math.log(value / (theirs[round] as number)));
+  const mean = logs.reduce((sum, log) => sum + log, 0) / logs.length;
+  const variance = logs.reduce((sum, log) => sum + (log - mean) ** 2, 0) / (logs.length - 1);
+  const ratioAt = (errors: number): string => Math.exp(mean + errors * Math.sqrt(variance / logs.length)).toFixed(3);
+  return `${ratioAt(0)} (${ratioAt(-2)} to ${ratioAt(2)})`;
+}
+
 /** Replaces the figures of several rounds with their medians. */
 export function mediansOf(figures: readonly Figure[]): Figure[] {
   return figures.flatMap((figure) => {

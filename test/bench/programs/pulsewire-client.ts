@@ -22,29 +22,23 @@ export interface Phase {
   allocatedMbPerMillion: number;
 }
 
-/** Returns the allocated bytes on and off the heap, computed from the statistics of the garbage collector. */
+/** Returns the bytes allocated on the heap. Buffers cannot be counted like this, because another thread frees them. */
 function allocatedBytes(profile: ReturnType<GCProfiler["stop"]>, before: number, after: number): number {
   let left = before;
   let allocated = 0;
   for (const { beforeGC, afterGC } of profile.statistics) {
-    const grown = beforeGC.heapStatistics;
-    allocated += Math.max(0, grown.usedHeapSize + grown.externalMemory - left);
-    left = afterGC.heapStatistics.usedHeapSize + afterGC.heapStatistics.externalMemory;
+    allocated += Math.max(0, beforeGC.heapStatistics.usedHeapSize - left);
+    left = afterGC.heapStatistics.usedHeapSize;
   }
   return allocated + Math.max(0, after - left);
-}
-
-function heldBytes(): number {
-  const { heapUsed, external } = process.memoryUsage();
-  return heapUsed + external;
 }
 
 /** Returns a function that stops counting, and returns the allocated bytes. */
 function countAllocations(): () => number {
   const profiler = new GCProfiler();
-  const before = heldBytes();
+  const before = process.memoryUsage().heapUsed;
   profiler.start();
-  return () => allocatedBytes(profiler.stop(), before, heldBytes());
+  return () => allocatedBytes(profiler.stop(), before, process.memoryUsage().heapUsed);
 }
 
 async function measured(work: () => Promise<void>): Promise<Phase> {

@@ -40,7 +40,7 @@ async function run({ quick, bundles, progress }: Context): Promise<Findings> {
       figures.push({ ...row("", "msg/s", (phase) => phase.perSecond, true), target });
       figures.push({ what: `${mode}d, ${text}`, who: LIMIT, value: median(limits) / bytes, unit: "msg/s" });
       figures.push(row(", CPU", "s/M msg", (phase) => phase.cpuSecondsPerMillion, false));
-      figures.push(row(", allocated", "MB/M msg", (phase) => phase.allocatedMbPerMillion, false));
+      figures.push(row(", allocated on the heap", "MB/M msg", (phase) => phase.allocatedMbPerMillion, false));
     }
   }
   figures.push(...(await handled(quick, bundles.client, progress)));

@@ -2,7 +2,7 @@ import { type Context, SIZES, type Suite } from "../context.ts";
 import { settleDisk } from "../disk.ts";
 import type { Figure, Findings } from "../figures.ts";
 import { type Peer, type PeerLine, peerProcess, peers } from "../peers.ts";
-import { orderOf, summaryOf } from "../rounds.ts";
+import { orderOf, pairedRatio, summaryOf } from "../rounds.ts";
 import { type BenchServer, deleteTopic, realMissing, startReal } from "../servers.ts";
 
 interface Plan {
@@ -18,7 +18,7 @@ interface Plan {
 
 function plans(quick: boolean): Plan[] {
   const batched = SIZES.map(({ bytes, text }) => {
-    // Large messages need more rounds, because the disk of the broker limits their rate.
+    // Large messages need more rounds, because flushes of the broker's write cache make their rate vary.
     const [messages, rounds] = bytes >= 1024 ? [400_000, 60] : [1_000_000, 12];
     return { what: text, messages, bytes, isSingle: false, rounds: quick ? 3 : rounds, warmUpRounds: 2 };
   });
@@ -27,11 +27,17 @@ function plans(quick: boolean): Plan[] {
   return [...batched, { ...single, rounds: quick ? 24 : 480, warmUpRounds: 40 }];
 }
 
+type Verb = "produced" | "consumed" | "single";
+
+function valuesOf(runs: readonly PeerLine[], verb: Verb): number[] {
+  return runs.flatMap((run) => run[`${verb}_per_s`] ?? []);
+}
+
 function figuresOf(who: string, { what, messages }: Plan, runs: readonly PeerLine[]): Figure[] {
-  const rate = (verb: "produced" | "consumed" | "single"): Figure => ({
+  const rate = (verb: Verb): Figure => ({
     what: `${verb === "single" ? "sent" : verb}, ${what}`,
     who,
-    ...summaryOf(runs.flatMap((run) => run[`${verb}_per_s`] ?? [])),
+    ...summaryOf(valuesOf(runs, verb)),
     unit: "msg/s",
   });
   // The mean, because Java counts its CPU time in steps of 10 ms.
@@ -41,7 +47,7 @@ function figuresOf(who: string, { what, messages }: Plan, runs: readonly PeerLin
 }
 
 /** Runs the clients in turn, each round in another order, so that the state of the broker affects them similarly. */
-async function measure(plan: Plan, who: readonly Peer[], server: BenchServer, context: Context): Promise<Figure[]> {
+async function measure(plan: Plan, who: readonly Peer[], server: BenchServer, context: Context): Promise<Findings> {
   const workload = [server.serviceUrl, `${plan.messages}`, `${plan.bytes}`, ...(plan.isSingle ? ["single"] : [])];
   const clients = who.map((peer) => ({ peer, process: peerProcess(peer, workload), runs: [] as PeerLine[] }));
   const rounds = plan.warmUpRounds + plan.rounds;
@@ -62,7 +68,18 @@ async function measure(plan: Plan, who: readonly Peer[], server: BenchServer, co
   }
   const figures = clients.flatMap(({ peer, runs }) => figuresOf(peer.name, plan, runs));
   const order = [...new Set(figures.map((f) => f.what))];
-  return order.flatMap((what) => figures.filter((f) => f.what === what));
+  const [ours, ...others] = repeated;
+  return {
+    figures: order.flatMap((what) => figures.filter((f) => f.what === what)),
+    notes: others.map(
+      ({ peer, runs }) => `Ratio to ${peer.name} by round, ${plan.what}: ${ratiosOf(plan, ours?.runs ?? [], runs)}`,
+    ),
+  };
+}
+
+function ratiosOf({ isSingle }: Plan, ours: readonly PeerLine[], theirs: readonly PeerLine[]): string {
+  const ratio = (verb: Verb): string => pairedRatio(valuesOf(ours, verb), valuesOf(theirs, verb));
+  return isSingle ? ratio("single") : `produced ${ratio("produced")}, consumed ${ratio("consumed")}`;
 }
 
 function ratesOf({ produced_per_s, consumed_per_s, single_per_s }: PeerLine): string {
@@ -82,7 +99,11 @@ async function run(context: Context): Promise<Findings> {
   const server = await startReal();
   const figures: Figure[] = [];
   try {
-    for (const plan of plans(context.quick)) figures.push(...(await measure(plan, ready, server, context)));
+    for (const plan of plans(context.quick)) {
+      const found = await measure(plan, ready, server, context);
+      figures.push(...found.figures);
+      notes.push(...found.notes);
+    }
   } finally {
     await server.stop();
   }
