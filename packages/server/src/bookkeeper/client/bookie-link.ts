@@ -63,6 +63,8 @@ export class BookieLink {
   #quarantinedUntilMs = Number.NEGATIVE_INFINITY;
   #lateUntilMs = Number.NEGATIVE_INFINITY;
   #lateReads = 0;
+  /** When a late read last ended, or a speculative one was admitted. */
+  #quietSinceMs = Number.NEGATIVE_INFINITY;
   /** Whether the bookie has left the cluster. */
   #lost = false;
   #closed = false;
@@ -95,9 +97,16 @@ export class BookieLink {
     return 0;
   }
 
-  /** Whether the bookie is late with so many reads that a speculative one would only delay them further. */
-  get overloaded(): boolean {
-    return this.#lateReads >= LATE_READS_MAX;
+  /**
+   * Returns whether the caller may send a speculative read now. If many reads are late, another one would only delay them
+   * further. They can also be lost, so one read is allowed after each `speculativeReadTimeoutMs` without a late answer.
+   */
+  admitSpeculativeRead(): boolean {
+    const { clock, speculativeReadTimeoutMs } = this.#options;
+    const nowMs = clock.monotonicMs();
+    if (this.#lateReads >= LATE_READS_MAX && nowMs < this.#quietSinceMs + speculativeReadTimeoutMs) return false;
+    this.#quietSinceMs = nowMs;
+    return true;
   }
 
   /** Number of requests without a response. */
@@ -138,7 +147,10 @@ export class BookieLink {
     let timer = clock.setTimer(speculativeReadTimeoutMs, () => {
       this.#lateUntilMs = clock.monotonicMs() + LATE_FOR_MS;
       this.#lateReads++;
-      void asked.then(() => this.#lateReads--);
+      void asked.then(() => {
+        this.#lateReads--;
+        this.#quietSinceMs = clock.monotonicMs();
+      });
       report();
     });
     void asked.then(() => timer.cancel());

@@ -143,7 +143,7 @@ export class ReplicaReader implements LedgerReader {
         });
         link.whenLate(call, () => {
           if (answered || attemptsLeft.length === 0) return "none";
-          const next = attemptsLeft.findIndex((bookie) => !this.#pool.link(bookie).overloaded);
+          const next = attemptsLeft.findIndex((bookie) => this.#pool.link(bookie).admitSpeculativeRead());
           if (next < 0) return "wait";
           ask(next);
           return "sent";

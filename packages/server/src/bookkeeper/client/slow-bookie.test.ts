@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { BookKeeperFixture, bytesOf, textOf } from "../bookkeeper-fixture.ts";
 import type { BookKeeperClientSettings } from "./client-settings.ts";
 import type { LedgerReader } from "./ledger-reader.ts";
@@ -230,13 +230,21 @@ describe("many reads at once", () => {
     expect(await readWithin(102)).toBe(60);
   });
 
-  it("are not repeated on an overloaded bookie, until it has caught up", async () => {
+  it("are repeated before their timeout if a short network cut has lost them", async () => {
+    const { fixture, readWithin } = await prepare(3);
+    const send = vi.spyOn(fixture.messenger, "send").mockReturnValue();
+    fixture.clock.setTimer(250, () => send.mockRestore());
+    // Each bookie gets one read every 100 ms.
+    expect(await readWithin(2300)).toBe(60);
+  });
+
+  it("are rarely repeated on an overloaded bookie, until it has caught up", async () => {
     const { fixture, readWithin, served } = await prepare(1);
     fixture.messenger.delayMs = () => SLOW_MS / 2;
     for (const round of [1, 2]) {
       expect(await readWithin(2 * SLOW_MS)).toBe(60);
-      // The fourth late read shows the overload.
-      expect(served()).toEqual([round * (60 + 3)]);
+      // The fourth late read shows the overload. Then one read follows every 100 ms until the answers arrive.
+      expect(served()).toEqual([round * (60 + 3 + 6)]);
     }
   });
 });
