@@ -14,17 +14,27 @@ interface Plan {
   rounds: number;
   /** Earlier rounds, which do not count. Java and Node compile a function only after thousands of calls. */
   warmUpRounds: number;
+  /** Number of new brokers on which the rounds run. The data of deleted topics would fill the disk of a single one. */
+  brokers: number;
+}
+
+interface Result {
+  plan: Plan;
+  peer: Peer;
+  run: PeerLine;
 }
 
 function plans(quick: boolean): Plan[] {
   const batched = SIZES.map(({ bytes, text }) => {
     // Large messages need more rounds, because flushes of the broker's write cache make their rate vary.
-    const [messages, rounds] = bytes >= 1024 ? [400_000, 60] : [1_000_000, 12];
-    return { what: text, messages, bytes, isSingle: false, rounds: quick ? 3 : rounds, warmUpRounds: 2 };
+    const isLarge = bytes >= 1024;
+    const full = isLarge ? { rounds: 24, warmUpRounds: 6, brokers: 2 } : { rounds: 12, warmUpRounds: 2, brokers: 1 };
+    const counts = quick ? { rounds: 3, warmUpRounds: 2, brokers: 1 } : full;
+    return { what: text, messages: isLarge ? 400_000 : 1_000_000, bytes, isSingle: false, ...counts };
   });
   const single = { what: "1 KiB, one at a time", messages: 200, bytes: 1024, isSingle: true };
   // The clients differ by about 1 % here, and the rounds of one client by 20 %.
-  return [...batched, { ...single, rounds: quick ? 24 : 480, warmUpRounds: 40 }];
+  return [...batched, { ...single, rounds: quick ? 24 : 480, warmUpRounds: 40, brokers: 1 }];
 }
 
 type Verb = "produced" | "consumed" | "single";
@@ -47,28 +57,37 @@ function figuresOf(who: string, { what, messages }: Plan, runs: readonly PeerLin
 }
 
 /** Runs the clients in turn, each round in another order, so that the state of the broker affects them similarly. */
-async function measure(plan: Plan, who: readonly Peer[], server: BenchServer, context: Context): Promise<Findings> {
+async function measure(plan: Plan, who: readonly Peer[], server: BenchServer, context: Context): Promise<Result[]> {
   const workload = [server.serviceUrl, `${plan.messages}`, `${plan.bytes}`, ...(plan.isSingle ? ["single"] : [])];
-  const clients = who.map((peer) => ({ peer, process: peerProcess(peer, workload), runs: [] as PeerLine[] }));
+  const clients = who.map((peer) => ({ peer, process: peerProcess(peer, workload) }));
+  const results: Result[] = [];
   const rounds = plan.warmUpRounds + plan.rounds;
   const repeated = clients.filter(({ peer: { runsOnce } }) => (plan.isSingle ? runsOnce !== "always" : !runsOnce));
   const once = clients.filter((client) => !repeated.includes(client));
   try {
     for (let round = 0; round < rounds; round++) {
-      for (const { peer, process, runs } of [...orderOf(repeated, round), ...(round === rounds - 1 ? once : [])]) {
+      for (const { peer, process } of [...orderOf(repeated, round), ...(round === rounds - 1 ? once : [])]) {
         settleDisk();
         const run = await process.run();
         context.progress(`${peer.name}, ${plan.what}, round ${round + 1} of ${rounds}: ${ratesOf(run)} msg/s`);
-        if (round >= plan.warmUpRounds) runs.push(run);
+        if (round >= plan.warmUpRounds) results.push({ plan, peer, run });
         await deleteTopic(server, run.topic);
       }
     }
   } finally {
     for (const { process } of clients) await process[Symbol.asyncDispose]();
   }
+  return results;
+}
+
+function findingsOf(plan: Plan, who: readonly Peer[], results: readonly Result[]): Findings {
+  const clients = who.map((peer) => ({
+    peer,
+    runs: results.flatMap((r) => (r.plan === plan && r.peer === peer ? [r.run] : [])),
+  }));
   const figures = clients.flatMap(({ peer, runs }) => figuresOf(peer.name, plan, runs));
   const order = [...new Set(figures.map((f) => f.what))];
-  const [ours, ...others] = repeated;
+  const [ours, ...others] = clients.filter(({ runs }) => runs.length === plan.rounds * plan.brokers);
   return {
     figures: order.flatMap((what) => figures.filter((f) => f.what === what)),
     notes: others.map(
@@ -96,17 +115,19 @@ async function run(context: Context): Promise<Findings> {
     if (why === undefined) ready.push(peer);
     else notes.push(`${peer.name} skipped: ${why}`);
   }
-  const server = await startReal();
-  const figures: Figure[] = [];
-  try {
-    for (const plan of plans(context.quick)) {
-      const found = await measure(plan, ready, server, context);
-      figures.push(...found.figures);
-      notes.push(...found.notes);
+  const all = plans(context.quick);
+  const results: Result[] = [];
+  for (let left = Math.max(...all.map(({ brokers }) => brokers)); left > 0; left--) {
+    const server = await startReal();
+    try {
+      for (const plan of all) if (plan.brokers >= left) results.push(...(await measure(plan, ready, server, context)));
+    } finally {
+      await server.stop();
     }
-  } finally {
-    await server.stop();
   }
+  const findings = all.map((plan) => findingsOf(plan, ready, results));
+  const figures = findings.flatMap((found) => found.figures);
+  notes.push(...findings.flatMap((found) => found.notes));
   notes.push(
     "Batches of at most 1,000 messages, 128 KiB and 1 ms, at most 50,000 pending sends, receiver queue of 10,000. CPU time is for producing and consuming together.",
   );
