@@ -1,14 +1,24 @@
 import { type Message, MessageId, type PulsarClient } from "@pulsewire/client";
 import type { Simulation } from "@pulsewire/simulator";
 
-/** Reads a topic from its start to its current end. */
-export async function readLog(simulation: Simulation, client: PulsarClient, topic: string): Promise<Message[]> {
+const READING_MS_MAX = 300_000;
+
+/**
+ * Reads a topic from its start to its current end.
+ * @param storageMs Additional time for slow storage.
+ */
+export async function readLog(
+  simulation: Simulation,
+  client: PulsarClient,
+  topic: string,
+  storageMs = 0,
+): Promise<Message[]> {
   const messages: Message[] = [];
   const reading = (async () => {
     await using reader = await client.createReader({ topic, startMessageId: MessageId.earliest });
     while (await reader.hasMessageAvailable()) messages.push(await reader.readNext());
   })();
-  await simulation.finish(reading);
+  await simulation.finish(reading, READING_MS_MAX + storageMs);
   return messages;
 }
 

@@ -314,7 +314,9 @@ class Run {
         ledger.entriesLackingCopies = await simulation.finish(lacking);
       }
       this.#history.ledgers.set(topic, ledgers);
-      const messages = await readLog(simulation, client, topic);
+      // An offloaded ledger takes two requests, for its index and its data.
+      const storageMs = ledgers.length * 2 * (this.#plan.offload?.latencyMsMax ?? 0);
+      const messages = await readLog(simulation, client, topic, storageMs);
       this.#history.logs.set(
         topic,
         messages.map((message) => seenOf(topic, message, simulation.elapsedMs)),
