@@ -49,6 +49,7 @@ export class ConsumerHooks {
     return given instanceof ReceivedMessage ? given : message;
   }
 
+  /** A closure in `consumed` would allocate for each message, even without interceptors. */
   readonly #beforeConsume = (i: ConsumerInterceptor, m: Message<unknown>): Message<unknown> | undefined =>
     i.beforeConsume?.(this.#consumer, m);
 

@@ -282,7 +282,7 @@ export abstract class QueueDispatcher implements Dispatcher {
     return { kind: "new", entries: entries.read(entriesMax, bytesMax), taken: [] };
   }
 
-  /** Takes the leading positions that the last read has from the replay queue. Returns undefined if there are none. */
+  /** Returns the kept entries for the first positions, if any, and removes them from the replay queue. */
   #takeFromLastRead(positions: readonly Position[]): Entry[] | undefined {
     const kept: Entry[] = [];
     for (const position of positions) {
