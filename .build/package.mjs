@@ -130,10 +130,19 @@ function footerOf(entry) {
 }
 
 /**
+ * Returns the last line of a chunk, which exports plain properties. esbuild exports each name through two getters, and
+ * other chunks would call them for each use. No module assigns to its exports later.
+ */
+function plainExports(names) {
+  const list = names.map((name) => (name === "default" ? "default: byDefault" : name)).join(", ");
+  return `{ const { ${list} } = module.exports; module.exports = { __esModule: true, ${list} }; }`;
+}
+
+/**
  * Writes a file of the ES module build as CommonJS. esbuild cannot split CommonJS output into chunks, so each chunk is
  * converted alone.
  */
-async function writeCommonJs({ name, text, map }) {
+async function writeCommonJs({ name, text, map, exports = [] }) {
   const inline =
     map === undefined
       ? text
@@ -151,7 +160,7 @@ async function writeCommonJs({ name, text, map }) {
     supported: { "dynamic-import": false },
     define: { "import.meta": "importMeta" },
     banner: { js: text.includes("import.meta") ? 'var { importMeta } = require("./outside.cjs");' : "" },
-    footer: { js: isEntry ? footerOf(nameOf(name)) : "" },
+    footer: { js: isEntry ? footerOf(nameOf(name)) : exports.length > 0 ? plainExports(exports) : "" },
     sourcemap: "external",
     sourcesContent: false,
     write: false,

@@ -20,11 +20,6 @@ import { defaultOf } from "./json-conversion.ts";
 /** Returns what `JsonConversion` would, or undefined if the value is not plain. Copies only the objects that change. */
 export type PlainJson = (value: unknown, depth: number) => unknown;
 
-// In the CommonJS build, each use of an import calls a getter. These three are used for every part of every value.
-const depthMax = DEPTH_MAX;
-const isPlain = isPlainNumber;
-const isWhole = isInt;
-
 const NEVER: PlainJson = () => undefined;
 const OMITTED = Symbol("omitted");
 
@@ -51,15 +46,15 @@ export function plainJson(
       case "string":
         return (value) => (typeof value === "string" ? value : undefined);
       case "int":
-        return (value) => (isWhole(value) && isPlain(value) ? value : undefined);
+        return (value) => (isInt(value) && isPlainNumber(value) ? value : undefined);
       case "float":
-        return (value) => (isFloat(value) && isPlain(value) ? value : undefined);
+        return (value) => (isFloat(value) && isPlainNumber(value) ? value : undefined);
       case "double":
-        return (value) => (typeof value === "number" && isPlain(value) ? value : undefined);
+        return (value) => (typeof value === "number" && isPlainNumber(value) ? value : undefined);
       case "long":
         return (value) => {
           const number = direction === "send" && typeof value === "bigint" ? Number(value) : (value as number);
-          if (!Number.isInteger(number) || !isPlain(number)) return undefined;
+          if (!Number.isInteger(number) || !isPlainNumber(number)) return undefined;
           return sends || longs === "number" ? number : BigInt(number);
         };
       case "null":
@@ -142,7 +137,7 @@ function completed(
 
 function plainArray(convert: PlainJson): PlainJson {
   return (value, depth) => {
-    if (!Array.isArray(value) || "toJSON" in value || depth >= depthMax) return undefined;
+    if (!Array.isArray(value) || "toJSON" in value || depth >= DEPTH_MAX) return undefined;
     let result: unknown[] = value;
     for (let i = 0; i < value.length; i++) {
       const converted = convert(value[i], depth + 1);
@@ -172,6 +167,6 @@ function plainMap(convert: PlainJson): PlainJson {
 
 /** Returns whether `JSON.stringify` writes exactly the properties that a loop finds. */
 function isPlainObject(value: unknown, depth: number): value is Record<string, unknown> {
-  if (typeof value !== "object" || value === null || depth >= depthMax) return false;
+  if (typeof value !== "object" || value === null || depth >= DEPTH_MAX) return false;
   return (value as { toJSON?: unknown }).toJSON === undefined && Object.getPrototypeOf(value) === Object.prototype;
 }
