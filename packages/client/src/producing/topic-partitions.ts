@@ -9,6 +9,7 @@ import type { ProducerStatsRecorder } from "../observability/producer-stats.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 import { createRouter, type Router } from "./message-router.ts";
 import type { ResolvedProducerOptions } from "./options/producer-options.ts";
+import { BatchTimer } from "./partition/batch-timer.ts";
 import { PartitionProducer } from "./partition/partition-producer.ts";
 import type { MessageTarget, ProducerPartitions } from "./producer-partitions.ts";
 
@@ -19,9 +20,10 @@ interface Opening {
   waiting: number;
 }
 
-/** What all partitions of a producer report to. */
-interface Reports {
+/** What all partitions of a producer share. */
+interface Shared {
   readonly stats: ProducerStatsRecorder;
+  readonly timer: BatchTimer;
   ended: PulsarError | undefined;
 }
 
@@ -29,7 +31,7 @@ interface Reports {
 export class TopicPartitions implements ProducerPartitions {
   readonly #context: ClientContext;
   readonly #options: ResolvedProducerOptions;
-  readonly #reports: Reports;
+  readonly #shared: Shared;
   readonly #partitions: PartitionProducer[];
   readonly #router: Router;
   /** Partitions that are being opened for their first message or still have waiting messages, by number. */
@@ -41,12 +43,12 @@ export class TopicPartitions implements ProducerPartitions {
   private constructor(
     context: ClientContext,
     options: ResolvedProducerOptions,
-    reports: Reports,
+    shared: Shared,
     partitions: PartitionProducer[],
   ) {
     this.#context = context;
     this.#options = options;
-    this.#reports = reports;
+    this.#shared = shared;
     this.#partitions = partitions;
     this.#router = createRouter(options, context.runtime.random, (index) => partitions[index]?.hasOpenBatch ?? false);
   }
@@ -60,12 +62,13 @@ export class TopicPartitions implements ProducerPartitions {
     const count = await retrying(context, () => context.lookup.partitionCount(asked.topic.toString(), true));
     const options = shareOf(asked, count);
     const indexes = count === 0 ? [-1] : Array.from({ length: count }, (_, index) => index);
-    const reports: Reports = { stats, ended: undefined };
-    const partitions = indexes.map((index) => partitionProducer(context, options, index, reports));
+    const timer = new BatchTimer(context.runtime.clock, options.batchingMaxPublishDelayMs);
+    const shared: Shared = { stats, timer, ended: undefined };
+    const partitions = indexes.map((index) => partitionProducer(context, options, index, shared));
     const atOnce = startsLazily(options) ? partitions.slice(0, 1) : partitions;
     const results = await Promise.allSettled(atOnce.map((p) => p.open()));
     const failed = results.find((r) => r.status === "rejected");
-    if (failed === undefined) return new TopicPartitions(context, options, reports, partitions);
+    if (failed === undefined) return new TopicPartitions(context, options, shared, partitions);
     await Promise.all(partitions.map((p) => p.close()));
     throw failed.reason;
   }
@@ -75,7 +78,7 @@ export class TopicPartitions implements ProducerPartitions {
   }
 
   get ended(): PulsarError | undefined {
-    return this.#reports.ended;
+    return this.#shared.ended;
   }
 
   get count(): number {
@@ -172,7 +175,7 @@ export class TopicPartitions implements ProducerPartitions {
   }
 
   #partition(index: number): PartitionProducer {
-    return partitionProducer(this.#context, this.#options, index, this.#reports, this.name);
+    return partitionProducer(this.#context, this.#options, index, this.#shared, this.name);
   }
 
   /** Adds new partitions. */
@@ -214,14 +217,15 @@ function partitionProducer(
   context: ClientContext,
   options: ResolvedProducerOptions,
   index: number,
-  reports: Reports,
+  shared: Shared,
   name?: string,
 ): PartitionProducer {
   const topic = index < 0 ? options.topic.toString() : options.topic.partition(index);
   const partition = index < 0 ? options.topic.partitionIndex : index;
   const onEnded = (error: PulsarError): void => {
-    reports.ended ??= error;
+    shared.ended ??= error;
   };
-  const own = { topic, partition, name: options.producerName ?? name, stats: reports.stats, onEnded };
+  const { stats, timer } = shared;
+  const own = { topic, partition, name: options.producerName ?? name, stats, timer, onEnded };
   return new PartitionProducer(context, options, own);
 }

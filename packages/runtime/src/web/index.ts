@@ -1,5 +1,6 @@
 import type { Clock, Timer, TimerOptions } from "../clock.ts";
 import { DELAY_MAX_MS, longTicker, longTimer } from "../kit/long-timer.ts";
+import { soonTimer } from "../kit/soon-timer.ts";
 import type { Random } from "../random.ts";
 import type { ClientRuntime } from "../runtime.ts";
 import { createWebCodec } from "./web-codec.ts";
@@ -16,13 +17,7 @@ const HIDDEN_DELAY_MS = 1000;
 
 function setTimer(delayMs: number, callback: () => void, options?: TimerOptions): Timer {
   if (options?.ratherEarly && delayMs < HIDDEN_DELAY_MS && Reflect.get(globalThis, "document")?.hidden) {
-    let isWanted = true;
-    webClock.soon(() => isWanted && callback());
-    return {
-      cancel() {
-        isWanted = false;
-      },
-    };
+    return soonTimer(webClock, callback);
   }
   if (delayMs > DELAY_MAX_MS) return longTimer(delayMs, callback, setTimer);
   const handle = setTimeout(callback, delayMs);

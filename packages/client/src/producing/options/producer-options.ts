@@ -101,7 +101,10 @@ export interface ProducerOptions<T = Uint8Array, Topic = string> extends Produce
   batchingMaxMessages?: number;
   /** Maximum size of a batch in bytes. Default 131,072 (128 KiB). */
   batchingMaxBytes?: number;
-  /** Maximum time in ms that a batch waits for more messages. Default 1. */
+  /**
+   * Maximum time in ms that a batch waits for more messages. Default: 1 while earlier messages of the producer await
+   * their receipts, and otherwise only until the end of the current turn of the event loop.
+   */
   batchingMaxPublishDelayMs?: number;
   /**
    * `KeyBased` makes a batch for each key, which Key_Shared subscriptions need. `Default` ignores keys. Default
@@ -190,7 +193,7 @@ export interface ResolvedProducerOptions extends ResolvedProducerPayloadOptions 
   readonly batchingEnabled: boolean;
   readonly batchingMaxMessages: number;
   readonly batchingMaxBytes: number;
-  readonly batchingMaxPublishDelayMs: number;
+  readonly batchingMaxPublishDelayMs: number | undefined;
   readonly batchingType: "Default" | "KeyBased";
   readonly messageRoutingMode: MessageRoutingMode;
   readonly messageRouter: MessageRouter | undefined;
@@ -274,12 +277,13 @@ type Batching =
   | "batchingType";
 
 function resolveBatching(o: ProducerOptions): Pick<ResolvedProducerOptions, Batching> {
+  const delayMs = o.batchingMaxPublishDelayMs;
   return {
     // Disable batching by default if chunking is enabled, because a batch cannot be split into chunks.
     batchingEnabled: trueOrFalse("batchingEnabled", o.batchingEnabled, o.chunkingEnabled !== true),
     batchingMaxMessages: wholeNumber("batchingMaxMessages", o.batchingMaxMessages, 1000, 1),
     batchingMaxBytes: wholeNumber("batchingMaxBytes", o.batchingMaxBytes, 128 * 1024, 1),
-    batchingMaxPublishDelayMs: wholeNumber("batchingMaxPublishDelayMs", o.batchingMaxPublishDelayMs, 1),
+    batchingMaxPublishDelayMs: delayMs === undefined ? undefined : wholeNumber("batchingMaxPublishDelayMs", delayMs, 1),
     batchingType: oneOf("batchingType", o.batchingType, ["Default", "KeyBased"] as const, "Default"),
   };
 }

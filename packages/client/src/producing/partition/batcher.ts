@@ -1,8 +1,9 @@
-import type { ClientRuntime, Clock, SpareBuffers, Timer } from "@pulsewire/runtime";
+import type { ClientRuntime, Clock, SpareBuffers } from "@pulsewire/runtime";
 import type { MessageId } from "../../messages/message-id.ts";
 import { batchable, type ProducerMessage, type VersionedMessage } from "../../messages/producer-message.ts";
 import type { Transaction } from "../../transactions/transaction.ts";
 import type { ResolvedProducerOptions } from "../options/producer-options.ts";
+import type { BatchTimer } from "./batch-timer.ts";
 import { sizeBound } from "./batch-writer.ts";
 import { type BatchContainer, DefaultBatches, fillSingle, KeyedBatches } from "./batches.ts";
 import type { EntryEncoder } from "./entry-encoder.ts";
@@ -19,6 +20,7 @@ export interface BatcherParts {
   readonly partition: number;
   /** The first hash of each entry bucket but the first one. Only for a segment of a scalable topic. */
   readonly bucketSplits: readonly number[] | undefined;
+  readonly timer: BatchTimer;
   readonly wire: ProducerWire;
   readonly sequenceIds: SequenceIds;
   readonly spares: SpareBuffers | undefined;
@@ -31,7 +33,6 @@ export class Batcher {
   readonly #parts: BatcherParts;
   readonly #batches: BatchContainer;
   #nextIndex = 0;
-  #timer: Timer | undefined;
   /** The transaction and schema version of the open batch. */
   #transaction: Transaction | undefined;
   #schemaVersion: Uint8Array | undefined;
@@ -53,7 +54,7 @@ export class Batcher {
 
   /** Adds a message to a batch, or sends it alone. Resolves with its id once the broker has stored it. */
   add(message: ProducerMessage, payload: Uint8Array): Promise<MessageId> {
-    const { options, wire, sequenceIds, clock, runtime, topic } = this.#parts;
+    const { options, wire, sequenceIds, timer, runtime, topic } = this.#parts;
     if (!options.batchingEnabled || !batchable(message)) {
       this.flush();
       return this.#sendAlone(message, payload);
@@ -79,35 +80,29 @@ export class Batcher {
     if (batches.count > 0 && batches.sizeBytes + ownBytes > batchingMaxBytes) this.flush();
     const id = batches.add(message, payload);
     if (batches.count >= options.batchingMaxMessages || batches.sizeBytes >= batchingMaxBytes) this.flush();
-    else this.#timer ??= clock.setTimer(options.batchingMaxPublishDelayMs, this.#onTimer, { ratherEarly: true });
+    else if (batches.count === 1) timer.add(this);
     return id;
   }
 
   /** Sends the open batches. */
   flush(): void {
-    if (this.#timer !== undefined) {
-      this.#timer.cancel();
-      this.#timer = undefined;
-    }
     if (this.#batches.count === 0) return;
-    for (const send of this.#batches.take()) this.#parts.encoder.send(send);
+    for (const send of this.withdraw()) this.#parts.encoder.send(send);
   }
 
   /** Removes the open batches without sending them. */
   withdraw(): PendingSend[] {
-    this.#timer?.cancel();
-    this.#timer = undefined;
-    return this.#batches.take();
+    const { timer } = this.#parts;
+    const sends = this.#batches.take();
+    timer.delete(this);
+    timer.inFlight += sends.length;
+    return sends;
   }
 
-  readonly #onTimer = (): void => {
-    this.#timer = undefined;
-    this.flush();
-  };
-
   #sendAlone(message: ProducerMessage, payload: Uint8Array): Promise<MessageId> {
-    const { sequenceIds, encoder } = this.#parts;
+    const { sequenceIds, encoder, timer } = this.#parts;
     const send = this.#newSend();
+    timer.inFlight++;
     const id = send.next();
     send.order = sequenceIds.orderOf(message);
     fillSingle(send, message, payload, sequenceIds.assign(message));

@@ -1,0 +1,50 @@
+import { type Clock, soonTimer, type Timer } from "@pulsewire/runtime";
+
+/** Time in ms that batches wait while earlier entries are in flight, unless the user has set a delay. */
+const DELAY_MS = 1;
+
+/** The open batches of one partition. */
+export interface Flushable {
+  flush(): void;
+}
+
+/**
+ * Decides when the open batches of a producer are sent. All its partitions share one timer, so that their batches leave in
+ * one write.
+ *
+ * Without a delay of the user, batches wait only for the end of this turn of the event loop if nothing is in flight. An
+ * application that awaits each send has nothing to add to them.
+ */
+export class BatchTimer {
+  /** The number of the producer's entries that have been created for sending, and are neither stored nor rejected. */
+  inFlight = 0;
+  readonly #clock: Clock;
+  readonly #delayMs: number | undefined;
+  readonly #waiting = new Set<Flushable>();
+  #timer: Timer | undefined;
+
+  constructor(clock: Clock, delayMs: number | undefined) {
+    this.#clock = clock;
+    this.#delayMs = delayMs;
+  }
+
+  /** Flushes a partition when the time has come. Its `flush` must call `delete`. */
+  add(partition: Flushable): void {
+    this.#waiting.add(partition);
+    this.#timer ??=
+      this.#delayMs === undefined && this.inFlight === 0
+        ? soonTimer(this.#clock, this.#flush)
+        : this.#clock.setTimer(this.#delayMs ?? DELAY_MS, this.#flush, { ratherEarly: true });
+  }
+
+  delete(partition: Flushable): void {
+    if (!this.#waiting.delete(partition) || this.#waiting.size > 0) return;
+    this.#timer?.cancel();
+    this.#timer = undefined;
+  }
+
+  readonly #flush = (): void => {
+    this.#timer = undefined;
+    for (const partition of [...this.#waiting]) partition.flush();
+  };
+}
