@@ -184,7 +184,7 @@ async function connectWebSocket(
     const onError = (error: Error): void => reject(webFailure(address.url, error, address.tls));
     socket.on("error", onError);
     socket.once("open", () => {
-      const channel = new WebSocketChannel(socket, raw, {
+      const channel = new WebSocketChannel(socket, raw, "client", {
         remoteAddress: address.url,
         localAddress: "",
         peerCertificate: undefined,

@@ -124,7 +124,7 @@ export async function listenHttp(options: ListenOptions, handlers: HttpHandlers)
     server.handleUpgrade(request, socket, head, (webSocket) => {
       opened = true;
       acceptor.accept(
-        new WebSocketChannel(webSocket, socket, {
+        new WebSocketChannel(webSocket, socket, "server", {
           remoteAddress: addressOf(socket),
           localAddress: localAddressOf(socket),
           peerCertificate: peerCertificateOf(socket),

@@ -1,5 +1,7 @@
+import { once } from "node:events";
 import { connect } from "node:net";
 import { afterEach, describe, expect, it } from "vitest";
+import { WebSocketServer } from "ws";
 import { deferred } from "../kit/deferred.ts";
 import type { Channel, Listener, Network } from "../network.ts";
 import { createNodeRuntime } from "./index.ts";
@@ -107,6 +109,31 @@ describe("the network of Node", () => {
       /ConnectFailed/,
     );
     expect(await (await fetch(`http://127.0.0.1:${port}/`)).text()).toBe("ok");
+  });
+
+  it("masks WebSocket messages of every length with changing keys, and sends them before a close", async () => {
+    const server = new WebSocketServer({ host: "127.0.0.1", port: 0 });
+    await once(server, "listening");
+    const accepted = once(server, "connection");
+    const channel = await network.connect({ transport: "websocket", url: `ws://127.0.0.1:${server.address().port}` });
+    const [socket, request] = await accepted;
+    const received = [];
+    const wire = [];
+    socket.on("message", (data) => received.push(data.toString("hex")));
+    request.socket.prependListener("data", (chunk) => wire.push(Buffer.from(chunk)));
+    const lengths = [...Array(100).fill(4), 0, 1, 2, 3, 5, 125, 126, 127, 65_535, 65_536, 65_537];
+    const messages = lengths.map((length) => Buffer.from(Array.from({ length }, (_, i) => i % 251)));
+    const expected = messages.map((bytes) => bytes.toString("hex"));
+    channel.setSink({ onData: () => undefined, onDrain: () => undefined, onClose: () => undefined });
+    for (const bytes of messages) channel.write(bytes.subarray(0, 3), bytes.subarray(3));
+    channel.close();
+    channel.write(Uint8Array.of(1));
+    await once(socket, "close");
+    server.close();
+    expect(received).toEqual(expected);
+    expect(messages.map((bytes) => bytes.toString("hex"))).toEqual(expected);
+    const keys = Array.from({ length: 100 }, (_, i) => Buffer.concat(wire).readInt32BE(10 * i + 2));
+    expect(new Set(keys).size).toBeGreaterThan(90);
   });
 
   it.each(["", "payload"])("answers a request that offers HTTP/2, with the body %j", async (body) => {

@@ -9,6 +9,11 @@ const PREFIX_BYTES = 4;
 /** A larger frame is passed on in pieces, so that the receiver can reject its size before it takes any memory. */
 const COLLECTED_BYTES_MAX = 1024 * 1024;
 
+/** Returns false on Bun, Deno and workerd, whose sockets only imitate those of Node. */
+export function hasNodeSockets(): boolean {
+  return !("WebSocketPair" in globalThis || "bun" in process.versions || "deno" in process.versions);
+}
+
 /**
  * Receives the bytes of an outgoing connection in a reused buffer. A stream would allocate and shrink a buffer for each
  * read, which takes longer than handling a small frame.
@@ -31,10 +36,9 @@ export class SocketReader implements OnReadOpts {
   #prefix = 0;
   #prefixBytes = 0;
 
-  /** Returns `undefined` on Bun, Deno and workerd, whose sockets only imitate those of Node. */
+  /** Returns `undefined` without the sockets of Node. */
   static create(): SocketReader | undefined {
-    const isWorkerd = "WebSocketPair" in globalThis;
-    return isWorkerd || "bun" in process.versions || "deno" in process.versions ? undefined : new SocketReader();
+    return hasNodeSockets() ? new SocketReader() : undefined;
   }
 
   readonly callback = (length: number): boolean => {

@@ -2,17 +2,29 @@ import type { Socket } from "node:net";
 import type { WebSocket } from "ws";
 import { microtask } from "../kit/microtask.ts";
 import { type Channel, type ChannelSink, type CloseStatus, deliverText } from "../network.ts";
+import { MaskedFrames } from "./masked-frames.ts";
+import { hasNodeSockets } from "./socket-reader.ts";
+import { system } from "./system-timers.ts";
 
 const HIGH_WATER_BYTES = 1024 * 1024;
 const SMALL_BYTES = 16 * 1024;
 
-/** A WebSocket connection that uses the package `ws`. Each `write` sends one binary message. */
+/**
+ * A WebSocket connection that uses the package `ws`. Each `write` sends one binary message. On Node, the messages of one
+ * turn of the event loop are sent with one system call.
+ */
 export class WebSocketChannel implements Channel {
   readonly transport = "websocket" as const;
   readonly remoteAddress: string;
   readonly localAddress: string;
   readonly peerCertificate: Uint8Array | undefined;
+  readonly copiesBytes = true;
   readonly #socket: WebSocket;
+  /** The connection that carries the WebSocket, if it can be written to. */
+  readonly #raw: Socket | undefined;
+  /** Set for a client that writes its binary messages to `#raw`. Without compression, `ws` never holds back a frame. */
+  readonly #frames: MaskedFrames | undefined;
+  #isCorked = false;
   #sink: ChannelSink | undefined;
   #starved = false;
   #closed = false;
@@ -22,9 +34,12 @@ export class WebSocketChannel implements Channel {
   constructor(
     socket: WebSocket,
     raw: Socket | undefined,
+    side: "client" | "server",
     ends: Pick<Channel, "remoteAddress" | "localAddress" | "peerCertificate">,
   ) {
     this.#socket = socket;
+    this.#raw = hasNodeSockets() ? raw : undefined;
+    this.#frames = side === "client" && this.#raw !== undefined ? new MaskedFrames() : undefined;
     this.remoteAddress = ends.remoteAddress;
     this.localAddress = ends.localAddress;
     this.peerCertificate = ends.peerCertificate;
@@ -59,7 +74,10 @@ export class WebSocketChannel implements Channel {
 
   write(head: Uint8Array, body?: Uint8Array): boolean {
     if (this.#closed) return false;
-    if (body === undefined) this.#socket.send(head, this.#onSent);
+    this.#cork();
+    if (this.#frames !== undefined && this.#socket.readyState === this.#socket.OPEN) {
+      this.#raw?.write(this.#frames.encode(head, body), this.#onSent);
+    } else if (body === undefined) this.#socket.send(head, this.#onSent);
     else if (body.length <= SMALL_BYTES) this.#socket.send(Buffer.concat([head, body]), this.#onSent);
     else {
       this.#socket.send(head, { fin: false });
@@ -79,6 +97,19 @@ export class WebSocketChannel implements Channel {
     this.#socket.once("pong", onPong);
     this.#socket.ping();
   }
+
+  #cork(): void {
+    if (this.#isCorked || this.#raw === undefined) return;
+    this.#isCorked = true;
+    this.#raw.cork();
+    system.nextTick(this.#uncork);
+  }
+
+  readonly #uncork = (): void => {
+    if (!this.#isCorked) return;
+    this.#isCorked = false;
+    this.#raw?.uncork();
+  };
 
   #hasRoom(): boolean {
     if (this.#socket.bufferedAmount < HIGH_WATER_BYTES) return true;

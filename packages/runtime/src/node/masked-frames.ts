@@ -1,0 +1,52 @@
+import { randomFillSync } from "node:crypto";
+
+const FINAL_BINARY = 0x82;
+const MASKED = 0x80;
+/** The payload starts at this offset of its buffer, after room for the longest header, so that it is aligned for words. */
+const PAYLOAD_AT = 16;
+const KEY_BYTES = 4;
+
+/** Encodes the binary messages of a WebSocket client (RFC 6455, 5.2). Masks four bytes at a time, where `ws` masks one. */
+export class MaskedFrames {
+  /** Random keys, because one call for each would cost more than a small message. */
+  readonly #keys = new Int32Array(64);
+  #used = this.#keys.length;
+
+  /** Returns the frame of a message that consists of one or two pieces. */
+  encode(head: Uint8Array, body: Uint8Array | undefined): Uint8Array {
+    const length = head.length + (body?.length ?? 0);
+    const wordCount = Math.ceil(length / 4);
+    // Node aligns a buffer to eight bytes, also in its pool.
+    const bytes = Buffer.allocUnsafe(PAYLOAD_AT + 4 * wordCount);
+    bytes.set(head, PAYLOAD_AT);
+    if (body !== undefined) bytes.set(body, PAYLOAD_AT + head.length);
+    const words = new Int32Array(bytes.buffer, bytes.byteOffset + PAYLOAD_AT - KEY_BYTES, 1 + wordCount);
+    mask(words, this.#nextKey());
+    return bytes.subarray(writeHeader(bytes, length), PAYLOAD_AT + length);
+  }
+
+  #nextKey(): number {
+    if (this.#used === this.#keys.length) {
+      randomFillSync(this.#keys);
+      this.#used = 0;
+    }
+    return this.#keys[this.#used++] as number;
+  }
+}
+
+/** Stores the key in the first word, and masks the others. */
+function mask(words: Int32Array, key: number): void {
+  words[0] = key;
+  for (let i = 1; i < words.length; i++) words[i] = (words[i] as number) ^ key;
+}
+
+/** Writes the header before the key. Returns the offset at which it starts. */
+function writeHeader(bytes: Buffer, length: number): number {
+  const lengthBytes = length < 126 ? 0 : length < 65_536 ? 2 : 8;
+  const start = PAYLOAD_AT - KEY_BYTES - lengthBytes - 2;
+  bytes[start] = FINAL_BINARY;
+  bytes[start + 1] = MASKED | (lengthBytes === 0 ? length : lengthBytes === 2 ? 126 : 127);
+  if (lengthBytes === 2) bytes.writeUInt16BE(length, start + 2);
+  else if (lengthBytes === 8) bytes.writeBigUInt64BE(BigInt(length), start + 2);
+  return start;
+}
