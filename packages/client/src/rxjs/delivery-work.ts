@@ -2,6 +2,7 @@ import { from, type Observable, type ObservableInput, type Subscriber, Subscript
 import type { Attempt } from "../consuming/handling/attempt.ts";
 import type { Handlers } from "../consuming/handling/handlers.ts";
 import { isThenable, type Workers } from "../consuming/handling/workers.ts";
+import { UNCONFIRMED } from "../consuming/partition/acknowledging/ack-tracker.ts";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
 import type { Loan } from "../consuming/subscription/loan.ts";
 import { statesOf } from "../consuming/subscription/message-states.ts";
@@ -34,14 +35,15 @@ interface Running {
 export class DeliveryWork<Out, T> {
   readonly #processing: Processing<Out, T>;
   readonly #to: Subscriber<Out>;
-  /** The deliveries of the messages that wait for their first attempt. */
-  readonly #deliveries = new Map<Loan, Delivery<T>>();
   /** The source of each partition, because a stream can merge several consumers. */
   readonly #sources = new WeakMap<object, DeliverySource<T>>();
-  readonly #handlers = new Set<Handlers>();
+  readonly #handlers: Handlers[] = [];
   readonly #observed = new Map<Attempt, Running>();
   /** Created for the first delivery, which brings its consumer. */
   #workers: Workers | undefined;
+  /** The partition and the source of the latest delivery. */
+  #lastOwner: object | undefined;
+  #lastSource: DeliverySource<T> | undefined;
   #isComplete = false;
 
   constructor(processing: Processing<Out, T>, to: Subscriber<Out>) {
@@ -52,13 +54,10 @@ export class DeliveryWork<Out, T> {
   add(delivery: Delivery<T>): void {
     const workers = this.#workers ?? this.#start(delivery.source);
     const message = delivery.message as Message<unknown> as ReceivedMessage;
-    if (!this.#handlers.has(delivery.source.handlers)) {
-      this.#handlers.add(delivery.source.handlers);
-      delivery.source.handlers.addOperator(workers);
-    }
-    this.#sources.set(message.entry.owner, delivery.source);
+    const { owner } = message.entry;
+    if (owner !== this.#lastOwner || delivery.source !== this.#lastSource) this.#use(owner, delivery.source, workers);
     const loan = statesOf(message).reserve(message, workers);
-    if (loan?.stage === "reserved") this.#deliveries.set(loan, delivery);
+    if (loan?.stage === "reserved") loan.reservation = delivery;
     else delivery.release();
     workers.wake();
   }
@@ -74,6 +73,15 @@ export class DeliveryWork<Out, T> {
     const interrupted = [...this.#observed.keys()].filter((attempt) => attempt.decides);
     for (const running of [...this.#observed.values()]) running.interrupt();
     this.#workers?.stop(interrupted.map(({ message }) => message));
+  }
+
+  #use(owner: object, source: DeliverySource<T>, workers: Workers): void {
+    this.#lastOwner = owner;
+    this.#lastSource = source;
+    this.#sources.set(owner, source);
+    if (this.#handlers.includes(source.handlers)) return;
+    this.#handlers.push(source.handlers);
+    source.handlers.addOperator(workers);
   }
 
   #start(source: DeliverySource<T>): Workers {
@@ -102,14 +110,16 @@ export class DeliveryWork<Out, T> {
   /** Processes and settles a message. Rejects if the stream has to end. */
   async #process(attempt: Attempt): Promise<void> {
     const delivery = this.#deliveryOf(attempt);
-    // The application can settle a delivery after its ack timeout too, like any other message.
-    const isOverdue = (): boolean => statesOf(attempt.message).failures.overdue.has(attempt);
     try {
       const result = this.#processing.project(delivery.message, delivery);
       const isPromise = isThenable(result);
       const out = isPromise ? await result : undefined;
       if (!isPromise && result !== undefined && !(await this.#observe(attempt, delivery, result))) return;
-      if (!delivery.isSettled && (attempt.acknowledges || isOverdue())) await delivery.acknowledge();
+      // The application can settle a delivery after its ack timeout too, like any other message.
+      if (!delivery.isSettled && (attempt.acknowledges || statesOf(attempt.message).failures.overdue.has(attempt))) {
+        const sent = delivery.acknowledge();
+        if (sent !== UNCONFIRMED) await sent;
+      }
       // Emit after the acknowledgement, so that a subscriber can unsubscribe as soon as it gets the value.
       if (isPromise) this.#to.next(out as Out);
     } catch (error) {
@@ -131,9 +141,10 @@ export class DeliveryWork<Out, T> {
     return again;
   }
 
+  /** Removes and returns the delivery of a message that waits for its first attempt. */
   #take(loan: Loan): Delivery<T> | undefined {
-    const delivery = this.#deliveries.get(loan);
-    this.#deliveries.delete(loan);
+    const delivery = loan.reservation as Delivery<T> | undefined;
+    loan.reservation = undefined;
     return delivery;
   }
 

@@ -6,8 +6,8 @@ import {
   type Subscriber,
   type Subscription,
 } from "rxjs";
-import { KeyLanes } from "../consuming/handling/key-lanes.ts";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
+import { KeyLanes, type LaneValue } from "../consuming/subscription/key-lanes.ts";
 import { statesOf } from "../consuming/subscription/message-states.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { checkOptions, optionalFunction, wholeNumber } from "../options/check-options.ts";
@@ -55,7 +55,7 @@ export function mergeMapByKey<In, Out>(
 }
 
 /** A waiting value. */
-interface Item<In> {
+interface Item<In> extends LaneValue<Item<In>> {
   readonly value: In;
 }
 
@@ -105,7 +105,7 @@ class KeyedWork<In, Out> {
       return;
     }
     pauseTimeout(value, true);
-    this.#lanes.add(key, { value });
+    this.#lanes.add(key, { value, waitsAt: undefined, runsIn: undefined });
     this.#start();
   }
 

@@ -142,6 +142,8 @@ class Pump<T> {
   readonly #to: Subscriber<Delivery<T>>;
   readonly #maxInFlight: number;
   readonly #signal: AbortSignal;
+  /** Follows the signal, whose getter is slow. */
+  #isAborted = false;
   #inFlight = 0;
   #onRoom: (() => void) | undefined;
 
@@ -149,34 +151,38 @@ class Pump<T> {
     this.#to = to;
     this.#maxInFlight = maxInFlight;
     this.#signal = signal;
-    signal.addEventListener("abort", () => this.#wake(), { once: true });
+    const onAbort = (): void => {
+      this.#isAborted = true;
+      this.#wake();
+    };
+    signal.addEventListener("abort", onAbort, { once: true });
   }
 
   async run(source: Source<T>): Promise<End> {
-    const signal = this.#signal;
+    const options = { signal: this.#signal };
     const deliverySource: DeliverySource<T> = {
       acknowledge: (message) => source.acknowledge(message),
       negativeAcknowledge: (message) => source.negativeAcknowledge(message),
       handlers: source.handlers,
       onFlight: (change) => {
         this.#inFlight += change;
-        this.#wake();
+        if (change < 0) this.#wake();
       },
     };
     try {
-      while (!signal.aborted) {
+      while (!this.#isAborted) {
         if (this.#inFlight >= this.#maxInFlight) {
           await this.#room();
           continue;
         }
-        const delivery = new Delivery(await source.receive({ signal }), deliverySource);
+        const delivery = new Delivery(await source.receive(options), deliverySource);
         // Return a message that arrived while the subscriber was unsubscribing, so that the next receiver gets it.
-        if (signal.aborted) delivery.putBack();
+        if (this.#isAborted) delivery.putBack();
         else this.#to.next(delivery);
       }
       return { kind: "ended" };
     } catch (error) {
-      if (signal.aborted || error instanceof AlreadyClosedError) return { kind: "ended" };
+      if (this.#isAborted || error instanceof AlreadyClosedError) return { kind: "ended" };
       return { kind: "failed", error };
     }
   }

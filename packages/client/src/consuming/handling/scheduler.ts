@@ -2,11 +2,11 @@ import type { ClientContext } from "../../context/client-context.ts";
 import { orderKeyOf } from "../../messages/message.ts";
 import { comparePlaces } from "../partition/entries/places.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
+import { KeyLanes } from "../subscription/key-lanes.ts";
 import type { Loan, Pending, Processor } from "../subscription/loan.ts";
 import { statesOf } from "../subscription/message-states.ts";
 import type { ReceiveQueue } from "../subscription/receive-queue.ts";
 import { Attempt } from "./attempt.ts";
-import { KeyLanes } from "./key-lanes.ts";
 
 /**
  * Maximum time in ms for which later messages of a key wait for a transaction that a handler has left open. The
@@ -107,7 +107,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor {
   /** Starts no more messages. Returns those that wait, and those in `interrupted`, to the receiver queue. */
   stop(interrupted: readonly ReceivedMessage[] = []): void {
     this.isStopped = true;
-    const waiting = [...this.lanes.waiting()].flatMap(({ message }) => message ?? []);
+    const waiting = this.lanes.waiting().flatMap(({ message }) => message ?? []);
     putBack([...interrupted, ...waiting]);
   }
 
@@ -144,7 +144,8 @@ export abstract class Scheduler<W extends Work = Work> implements Processor {
 
   /** Wakes the workers once all changes of this call are made. An abort, for example, fails several messages of a key. */
   #wakeSoon(): void {
-    if (this.#isWaking || this.isFilling) return;
+    // Busy workers look for the next message when they finish.
+    if (this.#isWaking || this.isFilling || this.idle <= 0) return;
     this.#isWaking = true;
     void Promise.resolve().then(() => {
       this.#isWaking = false;

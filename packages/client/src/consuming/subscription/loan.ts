@@ -1,6 +1,7 @@
 import type { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
 import type { AckPlace } from "../partition/entries/places.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
+import type { Lane, Place } from "./key-lanes.ts";
 import type { Reason } from "./letters/letter-reason.ts";
 
 /** Where a borrowed message is. `TRANSITIONS` describes each stage. */
@@ -120,6 +121,11 @@ export class Loan {
   redeliveries = -1;
   /** The bytes that the loan uses of the memory limit. */
   bytes = 0;
+  /** See `LaneValue`. */
+  waitsAt: Place<Loan> | undefined;
+  runsIn: Lane<Loan> | undefined;
+  /** What the processor keeps with a reserved message. */
+  reservation: unknown;
 
   constructor(stage: Stage, place: AckPlace, generation: number) {
     this.stage = stage;

@@ -1,7 +1,8 @@
-import { Heap } from "@pulsewire/runtime";
+import { Heap, Ring } from "@pulsewire/runtime";
 
 /** The values of one key. The waiting ones are a linked list, because a failing key can collect very many. */
-interface Lane<T> {
+export interface Lane<T> {
+  readonly owner: object;
   readonly key: unknown;
   first: Place<T> | undefined;
   last: Place<T> | undefined;
@@ -13,27 +14,40 @@ interface Lane<T> {
   isListed: boolean;
 }
 
-interface Place<T> {
+/** A waiting value, between its neighbours in its lane (`previous`, `next`) and among all values (`older`, `newer`). */
+export interface Place<T> {
   readonly value: T;
   readonly lane: Lane<T>;
   readonly order: number;
   previous: Place<T> | undefined;
   next: Place<T> | undefined;
+  older: Place<T> | undefined;
+  newer: Place<T> | undefined;
+}
+
+/** A lane, with the order of its first value when it was listed. */
+type Listing<T> = Pick<Place<T>, "lane" | "order">;
+
+/** A value of lanes. It carries its own place, because a map would cost more than a short handler. Only `KeyLanes` sets it. */
+export interface LaneValue<T> {
+  waitsAt: Place<T> | undefined;
+  runsIn: Lane<T> | undefined;
 }
 
 /**
  * Orders work by key: of each key, at most one value is in progress, and values start in their order. A first value that
  * cannot start yet holds back the others. Values with the key `undefined` have no order.
  */
-export class KeyLanes<T extends object> {
+export class KeyLanes<T extends LaneValue<T>> {
   readonly #canStart: (value: T) => boolean;
   readonly #byKey = new Map<unknown, Lane<T>>();
-  /** The waiting values, in the order in which they were added. */
-  readonly #waiting = new Map<T, Place<T>>();
-  readonly #current = new Map<T, Lane<T>>();
-  /** The lanes that may have a value to start, with the oldest value first. */
-  readonly #listed = new Heap<Pick<Place<T>, "lane" | "order">>((a, b) => a.order < b.order);
+  /** The lanes that may have a value to start. Most are listed oldest first, and need no heap. */
+  readonly #listedInOrder = new Ring<Listing<T>>();
+  readonly #listedLate = new Heap<Listing<T>>((a, b) => a.order < b.order);
+  #newest: Place<T> | undefined;
   #added = 0;
+  #waiting = 0;
+  #running = 0;
   #held = 0;
 
   constructor(canStart: (value: T) => boolean = () => true) {
@@ -42,28 +56,29 @@ export class KeyLanes<T extends object> {
 
   /** Whether no value waits or is in progress. */
   get isEmpty(): boolean {
-    return this.#waiting.size === 0 && this.#current.size === 0 && this.#held === 0;
+    return this.#waiting === 0 && this.#running === 0 && this.#held === 0;
   }
 
   get waitingCount(): number {
-    return this.#waiting.size;
+    return this.#waiting;
   }
 
-  /** Returns all values that have not been started. */
-  waiting(): IterableIterator<T> {
-    return this.#waiting.keys();
+  /** Returns all values that have not been started, in the order in which they were added. */
+  waiting(): T[] {
+    const values: T[] = [];
+    for (let place = this.#newest; place !== undefined; place = place.older) values.push(place.value);
+    return values.reverse();
   }
 
   /** Returns the value in progress with the key of a waiting value, or otherwise the first one that waits. */
   headOf(value: T): T | undefined {
-    const lane = this.#waiting.get(value)?.lane;
+    const lane = this.#placeOf(value)?.lane;
     return lane?.current ?? lane?.first?.value;
   }
 
   /** Yields the values that wait with the key of a waiting value, last first. */
   *backwards(value: T): Generator<T> {
-    for (let place = this.#waiting.get(value)?.lane.last; place !== undefined; place = place.previous)
-      yield place.value;
+    for (let place = this.#placeOf(value)?.lane.last; place !== undefined; place = place.previous) yield place.value;
   }
 
   /** Adds a value before the last ones that it `precedes`. Default: after all others. */
@@ -72,47 +87,50 @@ export class KeyLanes<T extends object> {
     let previous = lane.first && precedes?.(value, lane.first.value) ? undefined : lane.last;
     while (previous !== undefined && precedes?.(value, previous.value)) previous = previous.previous;
     const next = previous === undefined ? lane.first : previous.next;
-    const place = { value, lane, order: this.#added++, previous, next };
+    const older = this.#newest;
+    const place: Place<T> = { value, lane, order: this.#added++, previous, next, older, newer: undefined };
     join(lane, previous, place);
     join(lane, place, next);
-    this.#waiting.set(value, place);
+    if (older !== undefined) older.newer = place;
+    this.#newest = place;
+    this.#waiting++;
+    value.waitsAt = place;
     this.#review(lane);
   }
 
   delete(value: T): void {
-    const place = this.#waiting.get(value);
-    if (place === undefined) return;
-    this.#waiting.delete(value);
-    join(place.lane, place.previous, place.next);
-    this.#review(place.lane);
+    const place = this.#placeOf(value);
+    if (place !== undefined) this.#remove(place);
   }
 
   /** Checks again whether a value can start. Returns false if it is not waiting. */
   review(value: T): boolean {
-    const lane = this.#waiting.get(value)?.lane;
+    const lane = this.#placeOf(value)?.lane;
     if (lane !== undefined) this.#review(lane);
     return lane !== undefined;
   }
 
   /** Removes and returns the oldest value that can start, if any. The caller later calls `finished`. */
   next(): T | undefined {
-    for (let lane = this.#listed.pop()?.lane; lane !== undefined; lane = this.#listed.pop()?.lane) {
+    for (let lane = this.#nextListed(); lane !== undefined; lane = this.#nextListed()) {
       lane.isListed = false;
       if (!this.#isReady(lane)) continue;
-      const { value } = lane.first as Place<T>;
-      lane.current = value;
-      this.#current.set(value, lane);
-      this.delete(value);
-      return value;
+      const place = lane.first as Place<T>;
+      lane.current = place.value;
+      place.value.runsIn = lane;
+      this.#running++;
+      this.#remove(place);
+      return place.value;
     }
     return undefined;
   }
 
   /** Records that a value is no longer in progress, so that the next value of its key can start. */
   finished(value: T): void {
-    const lane = this.#current.get(value);
-    if (lane === undefined) return;
-    this.#current.delete(value);
+    const lane = value.runsIn;
+    if (lane?.owner !== this) return;
+    value.runsIn = undefined;
+    this.#running--;
     lane.current = undefined;
     this.#review(lane);
   }
@@ -131,10 +149,40 @@ export class KeyLanes<T extends object> {
     };
   }
 
+  #placeOf({ waitsAt }: T): Place<T> | undefined {
+    return waitsAt?.lane.owner === this ? waitsAt : undefined;
+  }
+
+  #remove(place: Place<T>): void {
+    const { lane, older, newer } = place;
+    place.value.waitsAt = undefined;
+    this.#waiting--;
+    if (older !== undefined) older.newer = newer;
+    if (newer === undefined) this.#newest = older;
+    else newer.older = older;
+    join(lane, place.previous, place.next);
+    this.#review(lane);
+  }
+
+  #nextListed(): Lane<T> | undefined {
+    const late = this.#listedLate.peek();
+    const inOrder = this.#listedInOrder.at(0);
+    const isLate = late !== undefined && (inOrder === undefined || late.order < inOrder.order);
+    return (isLate ? this.#listedLate.pop() : this.#listedInOrder.shift())?.lane;
+  }
+
   #laneOf(key: unknown): Lane<T> {
-    const known = this.#byKey.get(key);
+    const known = key === undefined ? undefined : this.#byKey.get(key);
     if (known !== undefined) return known;
-    const lane = { key, first: undefined, last: undefined, current: undefined, isHeld: false, isListed: false };
+    const lane = {
+      owner: this,
+      key,
+      first: undefined,
+      last: undefined,
+      current: undefined,
+      isHeld: false,
+      isListed: false,
+    };
     if (key !== undefined) this.#byKey.set(key, lane);
     return lane;
   }
@@ -144,10 +192,14 @@ export class KeyLanes<T extends object> {
   }
 
   #review(lane: Lane<T>): void {
-    if (lane.current === undefined && lane.first === undefined && !lane.isHeld) this.#byKey.delete(lane.key);
+    const isUnused = lane.current === undefined && lane.first === undefined && !lane.isHeld;
+    if (isUnused && lane.key !== undefined) this.#byKey.delete(lane.key);
     if (lane.isListed || !this.#isReady(lane)) return;
     lane.isListed = true;
-    this.#listed.push({ lane, order: (lane.first as Place<T>).order });
+    const listing = { lane, order: (lane.first as Place<T>).order };
+    const last = this.#listedInOrder.at(this.#listedInOrder.length - 1);
+    if (last === undefined || last.order < listing.order) this.#listedInOrder.push(listing);
+    else this.#listedLate.push(listing);
   }
 }
 
