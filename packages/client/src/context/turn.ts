@@ -1,7 +1,7 @@
 import type { Clock } from "@pulsewire/runtime";
 
-/** Time in ms for which the application's code may run before the event loop gets a turn. */
-const TURN_MS = 10;
+/** Time in ms for which the application's code may run before the event loop gets a turn. It waits up to twice as long. */
+const TURN_MS = 4;
 /** Maximum number of messages between two readings of the clock. */
 const STRIDE_MAX = 16;
 
