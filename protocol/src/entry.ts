@@ -7,8 +7,10 @@ import {
   decodeMessageMetadata,
   type MessageMetadata,
 } from "./messages.ts";
+import { endOf } from "./protobuf-runtime.ts";
 import { Reader } from "./protobufjs.ts";
 import { ProtocolError } from "./protocol-error.ts";
+import { RecallingReader } from "./recalling-reader.ts";
 
 /** A decoded entry. `payload` is a view of the entry's bytes. */
 export interface ParsedEntry {
@@ -36,36 +38,50 @@ export function verifyChecksum(entry: Uint8Array): boolean {
   return uint32(entry, offset + 2) === crc32c(entry, offset + 6);
 }
 
-/** Decodes an entry without verifying its checksum. Throws a `ProtocolError` if it is invalid. */
-export function parseEntry(entry: Uint8Array): ParsedEntry {
+/**
+ * Decodes an entry without verifying its checksum. Throws a `ProtocolError` if it is invalid.
+ * @param recent The same array for consecutive entries, so that they can share their strings.
+ */
+export function parseEntry(entry: Uint8Array, recent?: string[]): ParsedEntry {
   const offset = checksumOffset(entry);
-  const reader = Reader.create(entry);
+  const reader = readerOf(entry, recent);
   try {
     let brokerEntryMetadata: BrokerEntryMetadata | undefined;
     if (offset > 0) {
       reader.pos = 6;
       brokerEntryMetadata = decodeBrokerEntryMetadata(reader, offset - 6);
     }
-    const metadata = readMetadata(entry, offset, reader);
+    const metadata = readMetadata(entry, reader);
     return { metadata, payload: entry.subarray(reader.pos), brokerEntryMetadata };
   } catch (error) {
     throw ProtocolError.from(error);
   }
 }
 
-/** Decodes only the metadata of an entry. Throws a `ProtocolError` if it is invalid. */
-export function parseMetadata(entry: Uint8Array): Decoded<MessageMetadata> {
+/** Decodes only the metadata of an entry, as `parseEntry` does. */
+export function parseMetadata(entry: Uint8Array, recent?: string[]): Decoded<MessageMetadata> {
   try {
-    return readMetadata(entry, checksumOffset(entry), Reader.create(entry));
+    return readMetadata(entry, readerOf(entry, recent));
   } catch (error) {
     throw ProtocolError.from(error);
   }
 }
 
-/** Reads the metadata after the checksum, if present. The reader is then at the payload. */
-function readMetadata(entry: Uint8Array, checksumAt: number, reader: Reader): Decoded<MessageMetadata> {
+function readerOf(entry: Uint8Array, recent: string[] | undefined): Reader {
+  return recent === undefined ? Reader.create(entry) : new RecallingReader(entry, recent);
+}
+
+/** Reads the metadata. The reader is then at the payload. */
+function readMetadata(entry: Uint8Array, reader: Reader): Decoded<MessageMetadata> {
+  const end = seekMetadata(entry, reader);
+  return decodeMessageMetadata(reader, end - reader.pos);
+}
+
+/** Moves a reader of the entry to its metadata, and returns where that ends. Throws a `ProtocolError` if it is cut off. */
+export function seekMetadata(entry: Uint8Array, reader: Reader): number {
+  const checksumAt = checksumOffset(entry);
   const offset = hasMagic(entry, checksumAt, MAGIC_CHECKSUM) ? checksumAt + 6 : checksumAt;
   if (entry.length < offset + 4) throw new ProtocolError("Truncated", "the entry has no metadata");
   reader.pos = offset + 4;
-  return decodeMessageMetadata(reader, uint32(entry, offset));
+  return endOf(reader, uint32(entry, offset));
 }

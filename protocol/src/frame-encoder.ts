@@ -71,14 +71,24 @@ export function encodeEntry(metadata: MessageMetadata, payload: Uint8Array): Uin
  * buffer, so that a sender writes two buffers per frame.
  */
 export function encodeMessageFrame(command: ClientCommand, metadata: MessageMetadata, payload: Uint8Array): Uint8Array {
-  const writer = encodeClientCommand(command, Writer.create().fixed32(0).fixed32(0));
-  const entry = writer.len;
-  const head = encodeMessageMetadata(metadata, writer.fixed32(0).fixed32(0).uint32(0).uint32(0)).finish(true);
-  writeUint32(head, 0, head.length - 4 + payload.length);
-  writeUint32(head, 4, entry - 8);
-  head[entry] = MAGIC_CHECKSUM >>> 8;
-  head[entry + 1] = MAGIC_CHECKSUM & 255;
-  writeUint32(head, entry + 6, head.length - entry - 10);
-  writeUint32(head, entry + 2, crc32c(payload, 0, payload.length, crc32c(head, entry + 6)));
-  return head;
+  return writeMessageFrame(Writer.create(), command, metadata, payload).finish(true);
+}
+
+/** Appends the bytes of `encodeMessageFrame` to a writer. */
+export function writeMessageFrame(
+  writer: Writer,
+  command: ClientCommand,
+  metadata: MessageMetadata,
+  payload: Uint8Array,
+): Writer {
+  const start = writer.pos;
+  const entry = encodeClientCommand(command, writer.fixed32(0).fixed32(0)).pos;
+  const { buf, pos: end } = encodeMessageMetadata(metadata, writer.fixed32(0).fixed32(0).uint32(0).uint32(0));
+  writeUint32(buf, start, end - start - 4 + payload.length);
+  writeUint32(buf, start + 4, entry - start - 8);
+  buf[entry] = MAGIC_CHECKSUM >>> 8;
+  buf[entry + 1] = MAGIC_CHECKSUM & 255;
+  writeUint32(buf, entry + 6, end - entry - 10);
+  writeUint32(buf, entry + 2, crc32c(payload, 0, payload.length, crc32c(buf, entry + 6, end)));
+  return writer;
 }

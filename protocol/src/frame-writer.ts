@@ -1,34 +1,53 @@
-import { type Command, encodeCommand } from "../gen/pulsar-api.ts";
-import { writeUint32 } from "./frame-encoder.ts";
+import { type ClientCommand, type Command, encodeCommand, type MessageMetadata } from "../gen/pulsar-api.ts";
+import { writeMessageFrame, writeUint32 } from "./frame-encoder.ts";
 import { Writer } from "./protobufjs.ts";
 
-/** Number of bytes after which the next frame starts a new buffer. The last frame then usually still fits in 2 KiB. */
-const BUFFER_BYTES = 1920;
+const BUFFER_BYTES = 2048;
+/** The next frame starts a new buffer if less room is left, so that it usually fits. */
+const ROOM_BYTES_MIN = 256;
 
-/** Encodes many frames faster than `encodeFrame`, because consecutive frames share a buffer. Bytes are never reused. */
-export class FrameWriter {
-  #writer: Writer = Writer.create();
-  #bytes: Uint8Array = this.#writer.buf;
+/** Lets consecutive frames share a buffer, which is faster than a buffer for each. Bytes are never reused. */
+class SharedBuffer {
+  protected writer: Writer = Writer.create();
+  #bytes: Uint8Array = this.writer.buf;
   /** The memory of `#bytes`. Cached because the `buffer` getter is slow. */
   #memory: ArrayBufferLike = this.#bytes.buffer;
 
-  /** Returns the same bytes as `encodeFrame`. */
-  encode(command: Command, entrySize = 0): Uint8Array {
-    const start = this.#writer.pos;
-    const { buf, pos: end } = encodeCommand(command, this.#writer.fixed32(0).fixed32(0));
-    writeUint32(buf, start, end - start - 4 + entrySize);
-    writeUint32(buf, start + 4, end - start - 8);
-    if (buf !== this.#bytes) this.#use(buf);
+  /** Returns the bytes that have been written from an offset on. */
+  protected take(start: number): Uint8Array {
+    const { buf, pos: end } = this.writer;
+    if (buf !== this.#bytes) {
+      this.#bytes = buf;
+      this.#memory = buf.buffer;
+    }
     const frame = new Uint8Array(this.#memory, buf.byteOffset + start, end - start);
-    if (end >= BUFFER_BYTES) {
-      this.#writer = Writer.create();
-      this.#use(this.#writer.buf);
+    if (end > BUFFER_BYTES - ROOM_BYTES_MIN) {
+      this.writer = Writer.create();
+      // Only the first buffer grows in steps, because most writers see few frames.
+      this.writer.buf = (this.writer.constructor as typeof Writer).alloc(BUFFER_BYTES);
     }
     return frame;
   }
+}
 
-  #use(bytes: Uint8Array): void {
-    this.#bytes = bytes;
-    this.#memory = bytes.buffer;
+/** Encodes many frames faster than `encodeFrame`. */
+export class FrameWriter extends SharedBuffer {
+  /** Returns the same bytes as `encodeFrame`. */
+  encode(command: Command, entrySize = 0): Uint8Array {
+    const start = this.writer.pos;
+    const { buf, pos: end } = encodeCommand(command, this.writer.fixed32(0).fixed32(0));
+    writeUint32(buf, start, end - start - 4 + entrySize);
+    writeUint32(buf, start + 4, end - start - 8);
+    return this.take(start);
+  }
+}
+
+/** Encodes many frames faster than `encodeMessageFrame`. A class of its own, so that a page needs no code for other commands. */
+export class MessageFrameWriter extends SharedBuffer {
+  /** Returns the same bytes as `encodeMessageFrame`. */
+  encode(command: ClientCommand, metadata: MessageMetadata, payload: Uint8Array): Uint8Array {
+    const start = this.writer.pos;
+    writeMessageFrame(this.writer, command, metadata, payload);
+    return this.take(start);
   }
 }

@@ -8,6 +8,7 @@ export { boostHash, cppStringHash } from "./cpp-hashes.ts";
 export { crc32c } from "./crc32c.ts";
 export { decodeName, encodeName } from "./encoded-name.ts";
 export { type ParsedEntry, parseEntry, parseMetadata, verifyChecksum } from "./entry.ts";
+export { asciiKeyOf } from "./entry-key.ts";
 export {
   createBrokerFrameDecoder,
   createFrameDecoder,
@@ -24,7 +25,7 @@ export {
   MAGIC_BROKER_ENTRY_METADATA,
   MAGIC_CHECKSUM,
 } from "./frame-encoder.ts";
-export { FrameWriter } from "./frame-writer.ts";
+export { FrameWriter, MessageFrameWriter } from "./frame-writer.ts";
 export { javaStringHash, murmur3, murmur3Hash } from "./hash.ts";
 export { joinLengthPrefixed, splitLengthPrefixed } from "./length-prefixed.ts";
 export { FRAME_PADDING, isBatchSize, MAX_MESSAGE_SIZE_DEFAULT, PROTOCOL_VERSION } from "./limits.ts";

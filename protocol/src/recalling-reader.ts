@@ -11,6 +11,7 @@ const LENGTH_MAX = 127;
 export class RecallingReader extends Reader {
   readonly #recent: string[];
   #strings = 0;
+  #decoder: Reader | undefined;
 
   /** `recent` contains the strings of the previous message, in order. The reader updates it. */
   constructor(bytes: Uint8Array, recent: string[]) {
@@ -23,7 +24,8 @@ export class RecallingReader extends Reader {
     const known = this.#recent[index];
     if (known !== undefined && this.#skips(known)) return known;
     // On Node, this is a reader with a native decoder.
-    const decoder = Reader.create(this.buf);
+    this.#decoder ??= Reader.create(this.buf);
+    const decoder = this.#decoder;
     decoder.pos = this.pos;
     const text = decoder.string();
     this.pos = decoder.pos;

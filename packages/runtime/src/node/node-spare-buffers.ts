@@ -2,7 +2,7 @@ import type { SpareBuffers } from "../runtime.ts";
 import { system } from "./system-timers.ts";
 
 /** Smaller buffers are cheap to allocate. */
-const BUFFER_BYTES_MIN = 32_000;
+const BUFFER_BYTES_MIN = 4096;
 /** The default memory limit of a client. A broker can confirm that much at once. */
 const TOTAL_BYTES_MAX = 64 * 1024 * 1024;
 /** A buffer is dropped when no batch has needed it for one such period. */

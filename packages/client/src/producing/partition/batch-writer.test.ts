@@ -52,6 +52,11 @@ describe("the batch writer", () => {
     );
   });
 
+  it.each([122, 123, 16_377, 16_378, 2 ** 21])("writes the length of a property with %i bytes", (length) => {
+    const [written, generated] = both([{ data: "x", properties: { a: "v".repeat(length), b: "" } }], 0);
+    expect(Buffer.compare(written, generated)).toBe(0);
+  });
+
   it("never exceeds its size bound", () => {
     fc.assert(
       fc.property(message, fc.maxSafeNat(), (m, sequenceId) => {

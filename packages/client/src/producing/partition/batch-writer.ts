@@ -67,25 +67,19 @@ export class BatchWriter {
 
   #property(name: string, value: string): void {
     this.#byte(10);
-    // Reserve one byte for the length of a short pair and five for any other. The length precedes the pair but is not
-    // known yet.
-    const at = this.#position;
-    const wide = (name.length + value.length) * 3 + 12 >= TWO_7;
-    this.#position += wide ? 5 : 1;
-    const start = this.#position;
+    // The length precedes the pair but is not known yet. Reserve one byte, which is enough for most pairs.
+    const at = this.#position++;
     this.#text(10, name);
     this.#text(18, value);
-    const length = this.#position - start;
-    if (!wide) this.#bytes[at] = length;
-    else this.#shiftedLength(at, start, length);
-  }
-
-  /** Writes a length into the five reserved bytes, and moves the data after it to close the gap. */
-  #shiftedLength(at: number, start: number, length: number): void {
     const end = this.#position;
+    const length = end - at - 1;
+    if (length < TWO_7) {
+      this.#bytes[at] = length;
+      return;
+    }
+    this.#bytes.copyWithin(at + Math.ceil((32 - Math.clz32(length)) / 7), at + 1, end);
     this.#position = at;
     this.#varint(length);
-    this.#bytes.copyWithin(this.#position, start, end);
     this.#position += length;
   }
 

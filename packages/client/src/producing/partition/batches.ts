@@ -1,6 +1,6 @@
 import { type SpareBuffers, toBase64 } from "@pulsewire/runtime";
 import type { MessageId } from "../../messages/message-id.ts";
-import { keyBytes, type ProducerMessage } from "../../messages/producer-message.ts";
+import type { ProducerMessage } from "../../messages/producer-message.ts";
 import { BatchWriter, sizeBound } from "./batch-writer.ts";
 import { includeHash } from "./entry-hashes.ts";
 import type { PendingSend } from "./pending-send.ts";
@@ -183,10 +183,12 @@ export class KeyedBatches implements BatchContainer {
   }
 }
 
+/** Returns most text keys unchanged, because a new string would have to be hashed. All other groups start with NUL. */
 function batchKey(message: ProducerMessage): string {
   const key = message.orderingKey ?? message.key;
-  if (key === undefined) return "";
-  return typeof key === "string" ? `t${key}` : `b${toBase64(keyBytes(key))}`;
+  if (key === undefined) return "\0";
+  if (typeof key !== "string") return `\0b${toBase64(key)}`;
+  return key.startsWith("\0") ? `\0t${key}` : key;
 }
 
 /** Fills an entry with one message that must not be batched. */

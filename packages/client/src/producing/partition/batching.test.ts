@@ -58,6 +58,13 @@ describe("batching", () => {
     expect((await Promise.all(sends)).map(String)).toContain("1:1:-1:2");
   });
 
+  it("by key keeps text, bytes and a missing key apart", async () => {
+    const { broker, producer } = await start({ batchingType: "KeyBased" });
+    const keys = [undefined, "", "\0", "\0t\0", Uint8Array.of(1, 2), "AQI=", "\0bAQI="];
+    await Promise.all([...keys, ...keys].map((key) => producer.send({ data: "x", key })));
+    expect(broker.sent.map((s) => s.texts.length)).toEqual(keys.map(() => 2));
+  });
+
   it("does not delay messages that cannot be batched", async () => {
     const { broker, producer, clock } = await start({ batchingMaxPublishDelayMs: 1000 });
     void producer.send("first");

@@ -1,4 +1,4 @@
-import { type CommandSendError, type CommandSendReceipt, ServerError } from "@pulsewire/protocol";
+import { type CommandSendError, type CommandSendReceipt, MessageFrameWriter, ServerError } from "@pulsewire/protocol";
 import type { Connection } from "../../connection/connection.ts";
 import type { Detachment, ProducerHandler } from "../../connection/handlers.ts";
 import { Attachment } from "../../context/attachment.ts";
@@ -119,7 +119,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     const { clock, codec } = context.runtime;
     const { compressionType: compression, sendTimeoutMs } = options;
     const producerName = own.name ?? "";
-    const wire = new ProducerWire({ producerId, producerName, schemaVersion: undefined, compression, clock });
+    const frames = new MessageFrameWriter();
+    const wire = new ProducerWire({ producerId, producerName, schemaVersion: undefined, compression, clock, frames });
     this.#wire = wire;
     const queue = new SendQueue({ clock, topic, sendTimeoutMs, wire, pace: context.pace }, this);
     this.#queue = queue;

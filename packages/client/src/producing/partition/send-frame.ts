@@ -1,4 +1,4 @@
-import { CommandType, CompressionType, encodeMessageFrame, type MessageMetadata } from "@pulsewire/protocol";
+import { CommandType, CompressionType, type MessageFrameWriter, type MessageMetadata } from "@pulsewire/protocol";
 import type { Clock, CompressionName } from "@pulsewire/runtime";
 import type { Seal, Sealer } from "../../crypto/entry-encryptor.ts";
 import { keyBytes, type ProducerMessage, type VersionedMessage, wireKey } from "../../messages/producer-message.ts";
@@ -11,6 +11,7 @@ export interface FrameSource {
   readonly schemaVersion: Uint8Array | undefined;
   readonly compression: CompressionName;
   readonly clock: Clock;
+  readonly frames: MessageFrameWriter;
 }
 
 /** The value of `replicate_to` that disables replication. */
@@ -78,7 +79,7 @@ export function frameHead(
     metadata.encryptionParam = seal.param;
     Object.assign(metadata, content);
   }
-  return encodeMessageFrame(command, metadata, body);
+  return source.frames.encode(command, metadata, body);
 }
 
 function metadataOf(send: PendingSend, source: FrameSource, publishTimeMs: number): MessageMetadata {
@@ -116,7 +117,7 @@ function addMessage(metadata: MessageMetadata, message: ProducerMessage, publish
   const { properties, eventTime, deliverAt, deliverAfterMs, replicationClusters, disableReplication } = message;
   addKeys(metadata, message);
   if (properties !== undefined) {
-    metadata.properties = Object.entries(properties).map(([key, value]) => ({ key, value }));
+    metadata.properties = Object.keys(properties).map((key) => ({ key, value: properties[key] as string }));
   }
   if (eventTime !== undefined) metadata.eventTime = eventTime;
   if (message.data === null) metadata.nullValue = true;

@@ -82,6 +82,8 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
   readonly throttledCommands: ThrottledCommands;
   readonly largeAnswers: LargeAnswers;
   readonly keepAlive: KeepAlive;
+  /** See `parseEntry`. */
+  readonly recentStrings: string[] = [];
   readonly #upload: SlowTransfer;
   readonly #commands: CommandTable<BrokerConnection>;
   readonly #decoder: FrameDecoder<Command>;

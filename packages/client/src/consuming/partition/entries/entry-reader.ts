@@ -54,12 +54,12 @@ export interface ReceivedEntry {
   readonly encrypted?: boolean;
 }
 
-/** Checks and parses an entry. Throws a `BrokenEntryError` if that fails. */
-export function receiveEntry(command: CommandMessage, bytes: Uint8Array): ReceivedEntry {
+/** Checks and parses an entry. Throws a `BrokenEntryError` if that fails. See `parseEntry` for `recent`. */
+export function receiveEntry(command: CommandMessage, bytes: Uint8Array, recent: string[]): ReceivedEntry {
   const intact = verifyChecksum(bytes);
   let entry: ReceivedEntry;
   try {
-    entry = { command, parsed: parseEntry(bytes) };
+    entry = { command, parsed: parseEntry(bytes, recent) };
   } catch (error) {
     if (!intact) throw damaged(1);
     throw new BrokenEntryError(CommandAckValidationError.BatchDeSerializeError, String(error), { cause: error });
@@ -198,27 +198,25 @@ export function messagesOf(
     batchSize,
     isAlone: permitsOf(entry) === 1,
     started: { count: 0 },
-    batch: batchSize > 0 ? payload : NOTHING,
+    batch: payload,
     chunks: entry.chunks,
     encrypted: entry.encrypted === true,
     values: origin.values,
   };
-  if (batchSize === 0) return wanted(-1) ? [new ReceivedMessage(context, -1, payload, 0)] : [];
+  if (batchSize === 0) return wanted(-1) ? [new ReceivedMessage(context, -1, 0, payload.length, payload.length)] : [];
   return batchedMessages(context, command.ackSet ?? [], wanted);
 }
 
 function batchedMessages(context: EntryContext, ackSet: readonly Bits64[], wanted: Wanted): ReceivedMessage[] {
   const { batch, batchSize } = context;
-  // The constructor is faster than `batch.subarray`.
-  const { buffer, byteOffset } = batch;
   const reader = new BatchReader(batch);
   const messages: ReceivedMessage[] = [];
   try {
     for (let index = 0; index < batchSize; index++) {
       reader.next();
       if (reader.compactedOut || (ackSet.length > 0 && !hasBit(ackSet, index)) || !wanted(index)) continue;
-      const data = new Uint8Array(buffer, byteOffset + reader.metadataEnd, reader.payloadEnd - reader.metadataEnd);
-      messages.push(new ReceivedMessage(context, index, data, reader.start));
+      const { start, metadataEnd, payloadEnd } = reader;
+      messages.push(new ReceivedMessage(context, index, start, payloadEnd, payloadEnd - metadataEnd));
     }
   } catch (error) {
     throw new BrokenEntryError(CommandAckValidationError.BatchDeSerializeError, String(error), {
@@ -244,5 +242,3 @@ export function permitsOf(entry: ReceivedEntry): number {
   for (let index = 0; index < known; index++) if (hasBit(ackSet, index)) left++;
   return left;
 }
-
-const NOTHING = new Uint8Array(0);

@@ -13,7 +13,7 @@ function batched(properties: { key: string; value: string }[]): ReceivedMessage 
   reader.next();
   reader.next();
   const entry = { batch, owner: { generation: 0 }, metadata: { schemaVersion: batch.subarray(0, 8) } } as EntryContext;
-  return new ReceivedMessage(entry, 1, batch.subarray(reader.metadataEnd), reader.start);
+  return new ReceivedMessage(entry, 1, reader.start, reader.payloadEnd, reader.payloadEnd - reader.metadataEnd);
 }
 
 it("another delivery has the received payload, and keeps only its own bytes in memory", () => {

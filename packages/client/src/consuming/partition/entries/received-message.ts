@@ -80,7 +80,7 @@ export interface EntryContext {
   readonly isAlone: boolean;
   /** The number of messages of the entry that the application has started. Copies share it. */
   readonly started: { count: number };
-  /** The uncompressed batch. Empty if the entry has no batch. */
+  /** The uncompressed batch, or the payload of an entry without a batch. */
   readonly batch: Uint8Array;
   /** The positions of the chunks of a chunked message. */
   readonly chunks: readonly ChunkPlace[] | undefined;
@@ -101,26 +101,28 @@ const NO_PROPERTIES: Readonly<Record<string, string>> = Object.freeze({});
  * transfer.
  */
 export class ReceivedMessage implements Message<unknown>, AckPlace {
-  /** The payload as received. Never pass it to the application. */
-  readonly payload: Uint8Array;
+  /** The size of the payload in bytes. Unlike `data.length`, it copies nothing and never changes. */
+  readonly size: number;
   readonly entry: EntryContext;
   /** The index in the batch, or -1. */
   readonly batchIndex: number;
   /** What the owner's `MessageSink` has noted about this delivery. */
   note: unknown;
   readonly #start: number;
+  readonly #end: number;
   #data: Uint8Array | undefined;
   #single: Decoded<SingleMessageMetadata> | undefined;
   #messageId: MessageId | undefined;
   #properties: Readonly<Record<string, string>> | undefined;
 
-  /** Creates a message of an entry. `start` is the offset of the message in the batch. */
-  constructor(entry: EntryContext, batchIndex: number, payload: Uint8Array, start: number) {
+  /** Creates a message of an entry. The message has the bytes from `start` to `end` of `entry.batch`, and ends with its payload. */
+  constructor(entry: EntryContext, batchIndex: number, start: number, end: number, size: number) {
     this.entry = entry;
     this.batchIndex = batchIndex;
-    this.payload = payload;
+    this.size = size;
     this.note = undefined;
     this.#start = start;
+    this.#end = end;
   }
 
   /**
@@ -130,22 +132,25 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
   again(redeliveryCount: number): ReceivedMessage {
     const { owner, metadata, batch } = this.entry;
     const entry = { ...this.entry, redeliveryCount, generation: owner.generation, metadata: copied(metadata) };
-    if (this.batchIndex < 0) return new ReceivedMessage(entry, -1, compact(this.payload), 0);
-    entry.batch = compact(batch.subarray(this.#start, this.#start + this.heldBytes));
-    const { buffer, byteOffset, length } = entry.batch;
-    const payload = new Uint8Array(buffer, byteOffset + length - this.size, this.size);
-    return new ReceivedMessage(entry, this.batchIndex, payload, 0);
+    entry.batch = compact(batch.subarray(this.#start, this.#end));
+    return new ReceivedMessage(entry, this.batchIndex, 0, entry.batch.length, this.size);
   }
 
   /** The size of the payload, the keys and the properties in bytes. */
   get heldBytes(): number {
-    if (this.batchIndex < 0) return this.size + labelBytesOf(this.entry.metadata);
-    return this.payload.byteOffset - this.entry.batch.byteOffset - this.#start + this.size;
+    return this.batchIndex < 0 ? this.size + labelBytesOf(this.entry.metadata) : this.#end - this.#start;
   }
 
-  /** The size of the payload in bytes. Unlike `data.length`, it copies nothing and never changes. */
-  get size(): number {
-    return this.payload.length;
+  /**
+   * The payload as received. Never pass it to the application. The view is created for each use, because it is larger than
+   * the rest of a queued message.
+   */
+  get payload(): Uint8Array {
+    const { batch } = this.entry;
+    // The constructor is faster than `batch.subarray`.
+    return this.batchIndex < 0
+      ? batch
+      : new Uint8Array(batch.buffer, batch.byteOffset + this.#end - this.size, this.size);
   }
 
   get data(): Uint8Array {

@@ -26,6 +26,7 @@ export class MessageIntake {
   readonly #parts: MessageIntakeParts;
   readonly #gate: UncompressGate;
   readonly #broken: BrokenEntries;
+  readonly #recentStrings: string[] = [];
   readonly opener: EntryOpener;
 
   constructor(scope: PartitionScope, parts: MessageIntakeParts) {
@@ -51,7 +52,7 @@ export class MessageIntake {
     }
     let entry: ReceivedEntry;
     try {
-      entry = receiveEntry(command, bytes);
+      entry = receiveEntry(command, bytes, this.#recentStrings);
     } catch (error) {
       const taken = error instanceof BrokenEntryError ? error.permits : 1;
       permits.onReceived(taken);

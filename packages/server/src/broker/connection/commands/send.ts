@@ -46,7 +46,7 @@ export function handleSend(connection: BrokerConnection, body: CommandSend, entr
   let metadata: ReturnType<typeof parseMetadata>;
   try {
     // Check the metadata before storing the entry, because its readers rely on valid metadata.
-    metadata = parseMetadata(entry);
+    metadata = parseMetadata(entry, connection.recentStrings);
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
     refuse(connection, body, ServerError.NotAllowedError, `The metadata of the message is invalid: ${error.message}`);

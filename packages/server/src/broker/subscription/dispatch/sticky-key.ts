@@ -1,5 +1,6 @@
-import { type Decoded, type MessageMetadata, murmur3Hash } from "@pulsewire/protocol";
+import { asciiKeyOf, type Decoded, type MessageMetadata, murmur3Hash } from "@pulsewire/protocol";
 import { fromBase64 } from "@pulsewire/runtime";
+import type { Entry } from "../../../managed-ledger/index.ts";
 
 /** Key hashes are in [1, 65535]. 0 stands for "none", as in Pulsar. */
 export const HASH_RANGE_SIZE: number = 65536;
@@ -7,6 +8,11 @@ export const HASH_RANGE_SIZE: number = 65536;
 /** Hashes the key of an entry. The selectors map this hash to their own ranges. */
 export function keyHash(metadata: Decoded<MessageMetadata>): number {
   return murmur3Hash(keyBytes(metadata));
+}
+
+/** Returns `keyHash` for a stored entry. Most entries need no decoded metadata for this, which a cache would then keep. */
+export function keyHashOf(entry: Entry): number {
+  return murmur3Hash(asciiKeyOf(entry.data) ?? keyBytes(entry.metadata));
 }
 
 /**
