@@ -1,6 +1,18 @@
 import type { Bundles } from "./bundle.ts";
 import type { Findings } from "./figures.ts";
 
+/** Options of the suites `everyday` and `everyday-real`. */
+export interface EverydayOptions {
+  /** Chooses rows by their names. Default: all. */
+  rows: RegExp | undefined;
+  /** A checkout with built packages, whose client and server run too. */
+  baseline: string | undefined;
+  /** Messages in a round. Default: that of the suite. */
+  messages: number | undefined;
+  /** Default: that of the suite. */
+  rounds: number | undefined;
+}
+
 /** The environment of a suite. */
 export interface Context {
   /** Fewer and shorter measurements, with less reliable results. */
@@ -8,6 +20,9 @@ export interface Context {
   bundles: Bundles;
   /** Where the suite draws its graph, as SVG. Default: nowhere. */
   graphFile: string | undefined;
+  everyday: EverydayOptions;
+  /** Builds packages as they ship, unless the run uses the existing files. Default: the client and the server. */
+  buildPackages(names?: readonly string[]): void;
   /** Prints the current measurement. */
   progress(text: string): void;
 }

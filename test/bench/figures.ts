@@ -12,6 +12,10 @@ export interface Figure {
   more?: boolean;
   /** Target value. */
   target?: number;
+  /** The value that `--check` demands, or `false` if it demands none. Default: the target. */
+  required?: number | false;
+  /** Heading of the table, if the suite has several. */
+  section?: string;
 }
 
 /** Results of a suite. */
@@ -46,14 +50,22 @@ function withRange({ value, range }: Figure): string {
   return range === undefined ? rounded(value) : `${rounded(value)} (${range.map(rounded).join(" to ")})`;
 }
 
-export function isMissed({ value, target, more = true }: Figure): boolean {
-  return target !== undefined && !(more ? value >= target : value <= target);
+function misses({ value, more = true }: Figure, limit: Figure["required"]): boolean {
+  return typeof limit === "number" && !(more ? value >= limit : value <= limit);
 }
 
-function verdict(figure: Figure): string {
-  const { target, more = true } = figure;
-  if (target === undefined) return "";
-  return `${more ? "≥" : "≤"} ${rounded(target)}: ${isMissed(figure) ? "missed" : "reached"}`;
+/** Returns whether a figure fails `--check`. */
+export function isMissed(figure: Figure): boolean {
+  return misses(figure, figure.required ?? figure.target);
+}
+
+/** Describes the first limit that a row misses, or else its first limit. */
+function verdict(row: readonly Figure[], kind: "required" | "target"): string {
+  const limited = row.filter((f) => typeof f[kind] === "number");
+  const missed = limited.find((f) => misses(f, f[kind]));
+  const figure = missed ?? limited[0];
+  if (figure === undefined) return "";
+  return `${(figure.more ?? true) ? "≥" : "≤"} ${rounded(figure[kind] as number)}: ${missed ? "missed" : "reached"}`;
 }
 
 /** Returns the ratio to the best peer. Above 1, ours is better. */
@@ -77,20 +89,29 @@ function line(cells: readonly string[], widths: readonly number[]): string {
 }
 
 /** Formats the values as a Markdown table with a row for each measurement and a column for each program. */
-export function table(figures: readonly Figure[]): string {
+function table(figures: readonly Figure[]): string {
   const whats = [...new Set(figures.map((f) => f.what))];
   const whos = [...new Set(figures.map((f) => f.who))];
   const rows = whats.map((what) => {
     const row = figures.filter((f) => f.what === what);
     const values = whos.map((who) => row.find((f) => f.who === who)).map((f) => (f ? withRange(f) : ""));
-    const verdicts = row.map(verdict).filter((text) => text !== "");
-    return [what, row[0]?.unit ?? "", ...values, ratio(row), ofLimit(row), verdicts[0] ?? ""];
+    const verdicts = [verdict(row, "required"), verdict(row, "target")];
+    return [what, row[0]?.unit ?? "", ...values, ratio(row), ofLimit(row), ...verdicts];
   });
-  const heads = ["", "unit", ...whos, "ours : best peer", "of the limit", "target"];
+  const heads = ["", "unit", ...whos, "ours : best peer", "of the limit", "required", "target"];
   const kept = heads.map((_, i) => i < 2 || rows.some((row) => row[i] !== ""));
   const cells = [heads, ...rows].map((row) => row.filter((_, i) => kept[i]));
   const widths = (cells[0] ?? []).map((_, i) => Math.max(3, ...cells.map((row) => (row[i] ?? "").length)));
   const rule = `|${widths.map((w, i) => (i === 0 ? "-".repeat(w + 2) : `${"-".repeat(w + 1)}:`)).join("|")}|`;
   const [head = [], ...body] = cells;
   return [line(head, widths), rule, ...body.map((row) => line(row, widths))].join("\n");
+}
+
+/** Formats the values as one table for each section. */
+export function tables(figures: readonly Figure[]): string {
+  const sections = [...new Set(figures.map((f) => f.section))];
+  const headingOf = (section: string | undefined): string => (section === undefined ? "" : `### ${section}\n\n`);
+  return sections
+    .map((section) => headingOf(section) + table(figures.filter((f) => f.section === section)))
+    .join("\n\n");
 }

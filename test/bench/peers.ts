@@ -2,15 +2,12 @@
 // subscribes to a new topic, produces the messages in batches, and then consumes and acknowledges them. With `single`, it
 // awaits each receipt, and leaves the messages in the receiver queue.
 // It prints a `PeerLine`, and runs again for each line of its input.
-import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 import { realPulsarHome } from "../interop/real-broker.ts";
 import type { Bundles } from "./bundle.ts";
 import { OURS } from "./figures.ts";
-import { output } from "./program.ts";
+import { type Dialogue, output, startDialogue } from "./program.ts";
 import { hasPulsarPerf } from "./pulsar-perf.ts";
 
 /** The result of one run. Values that were not measured are absent. */
@@ -37,41 +34,34 @@ export interface PeerProcess extends AsyncDisposable {
   run(): Promise<PeerLine>;
 }
 
-export function peerProcess(
-  { name, command: [program = "", ...args] }: Peer,
-  workload: readonly string[],
-): PeerProcess {
-  let started: { child: ChildProcess; lines: AsyncIterator<string>; closed: Promise<unknown> } | undefined;
+export function peerProcess({ name, command }: Peer, workload: readonly string[]): PeerProcess {
+  let dialogue: Dialogue<PeerLine> | undefined;
   return {
-    async run() {
-      if (started === undefined) {
-        const child = spawn(program, [...args, ...workload], { stdio: ["pipe", "pipe", "inherit"] });
-        const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
-        started = { child, lines, closed: once(child, "close") };
-      } else started.child.stdin?.write("\n");
-      for (;;) {
-        const line = await started.lines.next();
-        if (line.done === true) throw new Error(`the client ${name} ended without a result`);
-        if (line.value.startsWith("{")) return JSON.parse(line.value) as PeerLine;
-      }
+    run() {
+      if (dialogue === undefined) dialogue = startDialogue(name, [...command, ...workload]);
+      else dialogue.say("");
+      return dialogue.answer();
     },
     async [Symbol.asyncDispose]() {
-      started?.child.stdin?.end();
-      await started?.closed;
+      await dialogue?.[Symbol.asyncDispose]();
     },
   };
 }
 
 const goFolder = join(import.meta.dirname, "go");
-const goProgram = join(goFolder, "bench");
+const goProgram = (folder: string): string => join(goFolder, folder, "bench");
 
-async function buildGo(): Promise<string | undefined> {
-  try {
-    await output(["go", "build", "-C", goFolder, "-o", "bench", "."]);
-    return undefined;
-  } catch (error) {
-    return `the Go peer does not build: ${(error as Error).message}`;
-  }
+/** Builds the program in a folder below `go`, and returns its path. */
+export async function buildGo(folder: string): Promise<string> {
+  await output(["go", "build", "-C", join(goFolder, folder), "-o", goProgram(folder), "."]);
+  return goProgram(folder);
+}
+
+function prepareGo(): Promise<string | undefined> {
+  return buildGo(".").then(
+    () => undefined,
+    (error: Error) => `the Go peer does not build: ${error.message}`,
+  );
 }
 
 const python = process.env.BENCH_PYTHON ?? join(import.meta.dirname, "../../.cache/interop/venv/bin/python");
@@ -95,21 +85,28 @@ async function fetchFlex(): Promise<string | undefined> {
   );
 }
 
-/** Runs a Java source file with the client and the options of `pulsar-perf`. */
-const JAVA = `. "$0/env.sh"; exec "$(pick_java 21)" -XX:+UseG1GC -Xmx1g -XX:MaxDirectMemorySize=1g "\${OPENS[@]}" \\
+/**
+ * Returns the command that runs a file in `java` with the options of `pulsar-perf`.
+ * @param client Whether to use the client of Pulsar's tools, or the one that comes with the broker.
+ */
+export function javaCommand(file: string, client: "tools" | "broker"): string[] {
+  const { java, jars } = client === "tools" ? { java: 21, jars: "$LIBT" } : { java: 17, jars: "$LIB4" };
+  const script = `. "$0/env.sh"; exec "$(pick_java ${java})" -XX:+UseG1GC -Xmx1g -XX:MaxDirectMemorySize=1g "\${OPENS[@]}" \\
   --enable-native-access=ALL-UNNAMED -Djava.util.logging.config.file="$0/conf/jul.properties" \\
-  -Dio.netty.tryReflectionSetAccessible=true -Dlog4j.configurationFile="$0/conf/log4j2-tools.xml" -cp "$LIBT/*" "$@"`;
+  -Dio.netty.tryReflectionSetAccessible=true -Dlog4j.configurationFile="$0/conf/log4j2-tools.xml" -cp "${jars}/*" "$@"`;
+  return ["bash", "-c", script, realPulsarHome, join(import.meta.dirname, "java", file)];
+}
 
 /** Returns our client and its peers. */
 export function peers(bundles: Bundles): readonly Peer[] {
   const here = (path: string): string => join(import.meta.dirname, path);
   return [
     { name: OURS, command: [process.execPath, bundles.client], prepare: async () => undefined },
-    { name: "Go", command: [goProgram], prepare: buildGo },
+    { name: "Go", command: [goProgram(".")], prepare: prepareGo },
     { name: "Python", command: [python, here("python/bench.py")], runsOnce: "batched", prepare: hasPython },
     {
       name: "Java",
-      command: ["bash", "-c", JAVA, realPulsarHome, here("java/Bench.java")],
+      command: javaCommand("Bench.java", "tools"),
       prepare: async () => (hasPulsarPerf ? undefined : "Pulsar's tools were not found; set REAL_PULSAR_HOME"),
     },
     {

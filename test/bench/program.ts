@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 
@@ -53,6 +54,39 @@ export function output(
       else reject(new Error(`${command.slice(0, 4).join(" ")} …: ${[...lines, ...errors].slice(-4).join(" | ")}`));
     });
   });
+}
+
+/** A running program that reads lines and prints objects in JSON. It must end when its input ends. */
+export interface Dialogue<Answer> extends AsyncDisposable {
+  readonly pid: number;
+  say(line: string): void;
+  /** Returns the next object that the program prints. Rejects if the program ends first. */
+  answer(): Promise<Answer>;
+}
+
+const END_MS_MAX = 10_000;
+
+export function startDialogue<Answer>(name: string, [program = "", ...args]: readonly string[]): Dialogue<Answer> {
+  const child = spawn(program, args, { stdio: ["pipe", "pipe", "inherit"] });
+  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  const closed = once(child, "close");
+  return {
+    pid: child.pid as number,
+    say: (line) => void child.stdin.write(`${line}\n`),
+    async answer() {
+      for (;;) {
+        const line = await lines.next();
+        if (line.done === true) throw new Error(`the client ${name} ended without a result`);
+        if (line.value.startsWith("{")) return JSON.parse(line.value) as Answer;
+      }
+    },
+    async [Symbol.asyncDispose]() {
+      child.stdin.end();
+      const timer = setTimeout(() => child.kill("SIGKILL"), END_MS_MAX);
+      await closed;
+      clearTimeout(timer);
+    },
+  };
 }
 
 /** A running server process. */

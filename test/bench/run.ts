@@ -4,12 +4,14 @@
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { cpus, loadavg, release, totalmem } from "node:os";
-import { readArguments, wrongUsage } from "../run-arguments.ts";
+import { resolve } from "node:path";
+import { readArguments, wholeArgument, wrongUsage } from "../run-arguments.ts";
 import { keepProcessorsAwake } from "./awake.ts";
 import { makeBundles } from "./bundle.ts";
-import type { Context, Suite } from "./context.ts";
-import { type Findings, isMissed, table } from "./figures.ts";
+import type { Context, EverydayOptions, Suite } from "./context.ts";
+import { type Findings, isMissed, tables } from "./figures.ts";
 import { loopbackBytesPerSecond } from "./loopback.ts";
+import { buildPackages } from "./shipped.ts";
 import { addon } from "./suites/addon.ts";
 import { attacks } from "./suites/attacks.ts";
 import { avro } from "./suites/avro.ts";
@@ -18,6 +20,7 @@ import { clientAlone } from "./suites/client-alone.ts";
 import { clients } from "./suites/clients.ts";
 import { webConsole } from "./suites/console.ts";
 import { durableLog } from "./suites/durable-log.ts";
+import { everyday, everydayReal } from "./suites/everyday.ts";
 import { exploring } from "./suites/explore.ts";
 import { gateway } from "./suites/gateway.ts";
 import { growth, piles } from "./suites/growth.ts";
@@ -51,6 +54,8 @@ const suites: readonly Suite[] = [
   service,
   clients,
   addon,
+  everyday,
+  everydayReal,
   servers,
   growth,
   piles,
@@ -75,10 +80,17 @@ const USAGE = `npm run bench -- [options]
 
   --only SUITES  names, separated by commas: ${suites.map(({ name }) => name).join(", ")}
   --quick        shorter, and less exact
-  --check        exit with 1 if a target is missed
+  --check        exit with 1 if a required value is missed, which is the target unless a table shows both
+  --no-build     use the files in packages/*/dist as they are
   --keep-awake   keep idle processors from halting, for virtual machines (needs Linux and python3)
   --json FILE    write the figures there too
   --graph FILE   draw the results of ${GRAPHS.join(" or ")} there, as SVG
+
+For ${everyday.name} and ${everydayReal.name}:
+  --rows REGEXP      only the rows whose names match
+  --baseline FOLDER  also run our rows with the built packages of that checkout
+  --messages COUNT   messages in a round
+  --rounds COUNT     rounds after the warm-up
 `;
 
 const { values } = readArguments(USAGE, {
@@ -89,6 +101,11 @@ const { values } = readArguments(USAGE, {
     only: { type: "string" },
     json: { type: "string" },
     graph: { type: "string" },
+    "no-build": { type: "boolean", default: false },
+    rows: { type: "string" },
+    baseline: { type: "string" },
+    messages: { type: "string" },
+    rounds: { type: "string" },
   },
 });
 
@@ -98,6 +115,25 @@ function wanted(): readonly Suite[] {
     const suite = suites.find((s) => s.name === name);
     return suite ?? wrongUsage(`--only: the suite ${JSON.stringify(name)} does not exist`, USAGE);
   });
+}
+
+function rowPattern(text: string): RegExp {
+  try {
+    return new RegExp(text);
+  } catch (error) {
+    wrongUsage(`--rows: ${(error as Error).message}`, USAGE);
+  }
+}
+
+function everydayOptions(): EverydayOptions {
+  const { rows, baseline, messages, rounds } = values;
+  return {
+    rows: rows === undefined ? undefined : rowPattern(rows),
+    // npm runs a script in the root of the repository.
+    baseline: baseline === undefined ? undefined : resolve(process.env.INIT_CWD ?? "", baseline),
+    messages: messages === undefined ? undefined : wholeArgument("--messages", messages, USAGE, 1),
+    rounds: rounds === undefined ? undefined : wholeArgument("--rounds", rounds, USAGE, 1),
+  };
 }
 
 function commit(): string {
@@ -123,6 +159,7 @@ async function main(): Promise<void> {
   if (values.graph !== undefined && chosen.filter(({ name }) => GRAPHS.includes(name)).length !== 1) {
     wrongUsage(`--graph: choose one of these suites with --only: ${GRAPHS.join(", ")}`, USAGE);
   }
+  const options = everydayOptions();
   const shape = machine();
   console.log(`${shape}\n`);
   if (values["keep-awake"]) await keepProcessorsAwake();
@@ -133,12 +170,19 @@ async function main(): Promise<void> {
     console.log(`A bare loopback socket: ${(limit / 1e9).toFixed(2)} GB/s\n`);
     const progress = (text: string): void => console.error(`… ${text}`);
     const { quick, graph: graphFile } = values;
-    const context: Context = { quick, bundles, progress, graphFile };
+    const context: Context = {
+      quick,
+      bundles,
+      progress,
+      graphFile,
+      everyday: options,
+      buildPackages: values["no-build"] ? () => undefined : buildPackages,
+    };
     for (const suite of chosen) {
       const findings = await suite.run(context);
       results[suite.name] = findings;
       console.log(`## ${suite.title}\n`);
-      if (findings.figures.length > 0) console.log(`${table(findings.figures)}\n`);
+      if (findings.figures.length > 0) console.log(`${tables(findings.figures)}\n`);
       for (const note of findings.notes) console.log(note);
       console.log("");
       if (values.check && findings.figures.some(isMissed)) process.exitCode = 1;

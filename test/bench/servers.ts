@@ -102,9 +102,22 @@ export async function subscribe({ adminUrl }: BenchServer, topic: string, subscr
   if (!subscribed.ok) throw new Error(`cannot subscribe to ${topic}: ${subscribed.status} ${await subscribed.text()}`);
 }
 
+export async function createPartitionedTopic(
+  { adminUrl }: BenchServer,
+  topic: string,
+  partitions: number,
+): Promise<void> {
+  const made = await fetch(`${adminUrl}/admin/v2/${topic.replace("://", "/")}/partitions`, {
+    method: "PUT",
+    headers: { "content-type": "application/json" },
+    body: `${partitions}`,
+  });
+  if (!made.ok) throw new Error(`cannot create ${topic}: ${made.status} ${await made.text()}`);
+}
+
 /** Deletes a topic with its data and clients, so that it does not affect later measurements. */
-export async function deleteTopic({ adminUrl }: BenchServer, topic: string): Promise<void> {
-  const path = `${adminUrl}/admin/v2/${topic.replace("://", "/")}?force=true`;
+export async function deleteTopic({ adminUrl }: BenchServer, topic: string, isPartitioned = false): Promise<void> {
+  const path = `${adminUrl}/admin/v2/${topic.replace("://", "/")}${isPartitioned ? "/partitions" : ""}?force=true`;
   const deleted = await fetch(path, { method: "DELETE" });
   if (!deleted.ok) throw new Error(`cannot delete ${topic}: ${deleted.status} ${await deleted.text()}`);
 }

@@ -15,13 +15,23 @@ export function buildPackages(names: readonly string[] = ["client", "server"]): 
   }
 }
 
+export interface ShippedServer extends BenchServer {
+  webSocketUrl: string;
+  /** Only if the flags turn on TLS. */
+  serviceUrlTls?: string;
+}
+
 /** Starts the command line as it ships, with its compile cache in a folder. */
-export async function startShipped(caches: string, flags: readonly string[] = []): Promise<BenchServer> {
-  const command = [process.execPath, shippedFile("server", "cli.cjs"), "--port", "0", "--http-port", "0", "--json"];
+export async function startShipped(
+  caches: string,
+  flags: readonly string[] = [],
+  cli = shippedFile("server", "cli.cjs"),
+): Promise<ShippedServer> {
+  const command = [process.execPath, cli, "--port", "0", "--http-port", "0", "--json"];
   const service = await serve(
     "env",
     [...WITHOUT_EXTRA_CERTIFICATES, `NODE_COMPILE_CACHE=${caches}`, ...command, ...flags],
     root,
   );
-  return { ...service, ...(JSON.parse(service.firstLine) as Pick<BenchServer, "serviceUrl" | "adminUrl">) };
+  return { ...service, ...(JSON.parse(service.firstLine) as Omit<ShippedServer, keyof typeof service>) };
 }

@@ -5,7 +5,7 @@ import { output } from "../program.ts";
 import type { Costs } from "../programs/official-api.ts";
 import { mediansOf, orderOf } from "../rounds.ts";
 import { startOurs } from "../servers.ts";
-import { buildPackages, shippedFile } from "../shipped.ts";
+import { shippedFile } from "../shipped.ts";
 
 const ADDON = "pulsar-client";
 /** Our share of the official client's CPU time for a message. */
@@ -37,7 +37,7 @@ async function measure(
 async function run(context: Context): Promise<Findings> {
   const official = await installAddon("optimized").catch((error: Error) => error);
   if (official instanceof Error) return { figures: [], notes: [`skipped: ${official.message}`] };
-  buildPackages(["pulsar-client"]);
+  context.buildPackages(["pulsar-client"]);
   const clients = [
     { who: OURS, client: { path: shippedFile("pulsar-client", "index.cjs"), env: {} } },
     { who: ADDON, client: official },

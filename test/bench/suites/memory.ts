@@ -5,7 +5,7 @@ import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, OURS } from "../figures.ts";
 import { output, residentMb, TSX } from "../program.ts";
 import { type BenchServer, realMissing, startOurs, startReal } from "../servers.ts";
-import { buildPackages, startShipped } from "../shipped.ts";
+import { startShipped } from "../shipped.ts";
 
 const IDLE_MB = 100;
 const RATIO = 4;
@@ -47,7 +47,7 @@ async function idleMb(start: () => Promise<BenchServer>): Promise<number> {
   }
 }
 
-async function run({ progress }: Context): Promise<Findings> {
+async function run({ progress, buildPackages }: Context): Promise<Findings> {
   progress("idle servers");
   const what = "resident memory, idle";
   buildPackages();

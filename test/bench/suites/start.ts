@@ -11,7 +11,7 @@ import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { importTime } from "../import-time.ts";
 import { output, serve } from "../program.ts";
 import { type BenchServer, realMissing, startOurs, startReal } from "../servers.ts";
-import { buildPackages, shippedFile, startShipped, WITHOUT_EXTRA_CERTIFICATES } from "../shipped.ts";
+import { shippedFile, startShipped, WITHOUT_EXTRA_CERTIFICATES } from "../shipped.ts";
 
 const WARM_MS = 50;
 const CLONE_MS = 5;
@@ -104,7 +104,7 @@ async function standaloneMs(rounds: number): Promise<number> {
   }
 }
 
-async function run({ quick, bundles, progress }: Context): Promise<Findings> {
+async function run({ quick, bundles, progress, buildPackages }: Context): Promise<Findings> {
   const figures: Figure[] = [];
   const notes: string[] = [
     `The bundled command line has ${Math.round(bundles.cliBytes / 1000)} kB.`,

@@ -8,7 +8,7 @@ import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { output, peakMb } from "../program.ts";
 import { type BenchServer, deleteTopic, startOurs, subscribe } from "../servers.ts";
-import { buildPackages, shippedFile } from "../shipped.ts";
+import { shippedFile } from "../shipped.ts";
 
 const CLI = shippedFile("server", "cli.cjs");
 const PULSAR_CLIENT = join(realPulsarHome, "bin/pulsar-client");
@@ -141,7 +141,7 @@ async function manyMessages(server: BenchServer, { bundles, quick, progress }: C
 
 async function run(context: Context): Promise<Findings> {
   context.progress("building the packages");
-  buildPackages();
+  context.buildPackages();
   const server = await startOurs(CLI);
   try {
     context.progress("send one message");

@@ -1,0 +1,68 @@
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { build } from "esbuild";
+import { root } from "../../bundle.ts";
+import { type ShippedServer, startShipped } from "../shipped.ts";
+
+/** An application that has the built packages of a checkout in its `node_modules`. */
+export interface Installation extends Disposable {
+  readonly folder: string;
+  /** The file of `in-node.ts`. */
+  readonly program: string;
+}
+
+/** Installs the built packages of a checkout. Other libraries are those of this repository for every checkout. */
+export async function install(checkout: string): Promise<Installation> {
+  const packages = ["client", "server"].map((name) => ({ name, source: join(checkout, "packages", name) }));
+  const unbuilt = packages.find(({ source }) => !existsSync(join(source, "dist", "index.cjs")));
+  if (unbuilt !== undefined) throw new Error(`${unbuilt.source} is not built; run npm run build in ${checkout}`);
+  mkdirSync(join(root, ".cache"), { recursive: true });
+  const folder = mkdtempSync(join(root, ".cache", "bench-everyday-"));
+  writeFileSync(join(folder, "package.json"), '{ "private": true, "type": "module" }');
+  for (const { name, source } of packages) {
+    for (const file of ["package.json", "dist"]) {
+      cpSync(join(source, file), join(folder, "node_modules", "@pulsewire", name, file), { recursive: true });
+    }
+  }
+  await build({
+    entryPoints: ["in-node.ts", "in-page.ts"].map((file) => join(import.meta.dirname, file)),
+    outdir: folder,
+    bundle: true,
+    packages: "external",
+    platform: "node",
+    format: "esm",
+    logLevel: "warning",
+  });
+  return { folder, program: join(folder, "in-node.js"), [Symbol.dispose]: () => rmSync(folder, { recursive: true }) };
+}
+
+/** Bundles `in-page.ts` with the installed client, as an application's bundler does. Returns the files by URL path. */
+export async function pageScripts({ folder }: Installation): Promise<Map<string, string>> {
+  const { outputFiles } = await build({
+    entryPoints: [join(folder, "in-page.js")],
+    outdir: "/",
+    bundle: true,
+    splitting: true,
+    platform: "browser",
+    format: "esm",
+    // The repository's own settings must not lead to the sources.
+    tsconfigRaw: {},
+    write: false,
+    logLevel: "warning",
+  });
+  return new Map(outputFiles.map(({ path, text }) => [path, text]));
+}
+
+/** Starts the installed server, also with TLS. `ca` is its certificate. */
+export async function startInstalled({ folder }: Installation): Promise<ShippedServer & { ca: string }> {
+  const key = join(folder, "key.pem");
+  const certificate = join(folder, "cert.pem");
+  const request = ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2", "-keyout", key, "-out", certificate];
+  const names = ["-subj", "/CN=localhost", "-addext", "subjectAltName=IP:127.0.0.1,DNS:localhost"];
+  execFileSync("openssl", [...request, ...names], { stdio: "ignore" });
+  const files = ["--set", `tlsCertificateFilePath=${certificate}`, "--set", `tlsKeyFilePath=${key}`];
+  const cli = join(folder, "node_modules", "@pulsewire", "server", "dist", "cli.cjs");
+  const server = await startShipped(join(folder, "caches"), ["--tls-port", "0", "--https-port", "0", ...files], cli);
+  return { ...server, ca: readFileSync(certificate, "utf8") };
+}

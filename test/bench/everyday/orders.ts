@@ -1,0 +1,59 @@
+import { z } from "zod";
+
+export const Order = z.object({
+  id: z.string(),
+  customer: z.string(),
+  placedAt: z.number(),
+  paid: z.boolean(),
+  note: z.string(),
+  items: z.array(z.object({ sku: z.string(), count: z.int32(), price: z.number() })),
+});
+export type Order = z.infer<typeof Order>;
+
+function record(name: string, fields: Record<string, unknown>): Record<string, unknown> {
+  return { type: "record", name, fields: Object.entries(fields).map(([name, type]) => ({ name, type })) };
+}
+
+/** The Avro definition of an order. */
+export const definition = record("Order", {
+  id: "string",
+  customer: "string",
+  placedAt: "double",
+  paid: "boolean",
+  note: "string",
+  items: { type: "array", items: record("Item", { sku: "string", count: "int", price: "double" }) },
+});
+
+export const ORDER_COUNT = 4096;
+
+/** Orders of 1,000 customers. */
+export const orders: readonly Order[] = Array.from({ length: ORDER_COUNT }, (_, i) => ({
+  id: crypto.randomUUID(),
+  customer: `customer-${(i * 7919) % 1000}`,
+  placedAt: 1.79e12 + i * 977,
+  paid: i % 3 === 0,
+  note: `Leave it at door ${i % 97}, and ring twice`,
+  items: Array.from({ length: 6 }, (_, j) => ({
+    sku: `SKU-${(i * 31 + j * 1013) % 90000}`,
+    count: 1 + j,
+    price: ((i * 13 + j * 701) % 9999) / 100,
+  })),
+}));
+
+const encode = (text: string): Uint8Array =>
+  typeof Buffer === "undefined" ? new TextEncoder().encode(text) : Buffer.from(text);
+
+export const orderBytes: readonly Uint8Array[] = orders.map((order) => encode(JSON.stringify(order)));
+
+export const ORDER_TYPE = "order.placed";
+/** The last byte of an order in JSON. */
+export const CLOSING_BRACE = 125;
+
+/** Returns the check of a program that handles JSON by hand. */
+export function checkOf(value: string | undefined): (order: unknown) => Order {
+  return value === "hand-zod" ? (order) => Order.parse(order) : (order) => order as Order;
+}
+
+export function assertUnchanged(isWhole: boolean, type: string | undefined): void {
+  if (!isWhole || type !== ORDER_TYPE) throw new Error("a message has changed");
+}

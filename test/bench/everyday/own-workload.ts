@@ -1,0 +1,91 @@
+import type {
+  ConsumerOptions,
+  Message,
+  OutgoingMessage,
+  ProducerOptions,
+  PulsarClient,
+  Schema,
+} from "@pulsewire/client";
+import { acknowledging, messages$, sendTo } from "@pulsewire/client/rxjs";
+import { lastValueFrom, map, range, take } from "rxjs";
+import {
+  assertUnchanged,
+  CLOSING_BRACE,
+  checkOf,
+  ORDER_COUNT,
+  ORDER_TYPE,
+  type Order,
+  orderBytes,
+  orders,
+} from "./orders.ts";
+import { type Row, WINDOW } from "./rows.ts";
+import { defined, type Workload } from "./workload.ts";
+
+/** Returns a row's program for our own API. */
+export function ownWorkload(row: Row, client: PulsarClient, schema: Schema<Order> | undefined): Workload {
+  const check = checkOf(row.value);
+  const outgoing = (n: number): OutgoingMessage<Order> => {
+    const order = orders[n % ORDER_COUNT] as Order;
+    const properties = { type: ORDER_TYPE, request: order.id };
+    if (schema) return { value: order, key: order.customer, properties };
+    const data = row.value ? Buffer.from(JSON.stringify(check(order))) : (orderBytes[n % ORDER_COUNT] as Uint8Array);
+    return { data, key: order.customer, properties };
+  };
+  const isWhole = (message: Message<Order>): boolean => {
+    if (schema) return message.value.items.length === 6;
+    return row.value ? check(JSON.parse(message.text())).items.length === 6 : message.data.at(-1) === CLOSING_BRACE;
+  };
+  const use = (message: Message<Order>): void => {
+    const { type } = message.properties;
+    assertUnchanged(isWhole(message), type);
+  };
+
+  return async (topic, count) => {
+    const subscribe = () =>
+      client.subscribe(defined<ConsumerOptions<Order>>({ topic, subscription: "s", schema, type: row.type }));
+    await (await subscribe()).close();
+    const producer = await client.createProducer(
+      defined<ProducerOptions<Order>>({
+        topic,
+        schema,
+        compressionType: row.compression,
+        batchingType: row.keyBatches && "KeyBased",
+        batchingEnabled: true,
+      }),
+    );
+    let next = 0;
+    let left = count;
+    const sender = async (): Promise<void> => {
+      while (next < count) await producer.send(outgoing(next++));
+    };
+    return {
+      send: () =>
+        row.way === "rxjs"
+          ? lastValueFrom(range(count).pipe(map(outgoing), sendTo(producer, { maxBuffered: count })))
+          : Promise.all(Array.from({ length: row.window ?? WINDOW }, sender)),
+      async receive() {
+        const consumer = await subscribe();
+        if (row.way === "rxjs") {
+          const using = acknowledging(async (message: Message<Order>) => use(message), { stopOnError: true });
+          await lastValueFrom(messages$(consumer).pipe(using, take(count)));
+        } else if (row.way === "run") {
+          const stop = new AbortController();
+          const handler = async (message: Message<Order>): Promise<void> => {
+            use(message);
+            if (--left === 0) stop.abort();
+          };
+          await consumer.run(handler, { concurrency: row.concurrency, signal: stop.signal, onError: () => "stop" });
+          if (left > 0) throw new Error(`the handler stopped with ${left} messages left`);
+        } else {
+          while (left-- > 0) {
+            const message = await consumer.receive();
+            use(message);
+            await consumer.acknowledge(message);
+          }
+        }
+        await consumer.close();
+      },
+      close: () => producer.close(),
+    };
+  };
+}

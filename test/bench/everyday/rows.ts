@@ -1,0 +1,68 @@
+/** A program as the guides show them. Without options, it sends bytes with a key and two properties, and receives them. */
+export interface Row {
+  /** Default: our own API. `compat` and `official` have the API of the official Node client. */
+  readonly api?: "compat" | "official";
+  /** Default: the running Node. */
+  readonly platform?: "newest Node" | "Chromium";
+  /** Default: TCP. */
+  readonly transport?: "WebSocket" | "TLS";
+  /** How an order becomes bytes. Default: before the measurement. */
+  readonly value?: "hand" | "hand-zod" | "zod" | "definition" | "avro";
+  /** Default: loops of `send`, and one of `receive` and `acknowledge`. */
+  readonly way?: "run" | "rxjs";
+  readonly type?: "Shared" | "Key_Shared";
+  readonly concurrency?: number;
+  readonly keyBatches?: true;
+  readonly compression?: "LZ4" | "ZSTD" | "SNAPPY" | "ZLIB";
+  readonly partitions?: number;
+  readonly telemetry?: true;
+  /** Sends in flight. Default: `WINDOW`. */
+  readonly window?: number;
+  /** The row's share of the messages of a round. Default: 1. */
+  readonly share?: number;
+}
+
+export const WINDOW = 900;
+
+const KEYED = { type: "Key_Shared", keyBatches: true } as const;
+const SERVICE = { ...KEYED, partitions: 8, compression: "LZ4" } as const;
+const TYPED_SERVICE = { ...SERVICE, value: "zod", way: "run", concurrency: 10 } as const;
+const ONE_AT_A_TIME = { window: 1, share: 0.02 } as const;
+
+/** The rows run in this order or its reverse, so those that are compared stand close together. */
+export const ROWS = {
+  "32 partitions": { partitions: 32 },
+  ZSTD: { compression: "ZSTD" },
+  LZ4: { compression: "LZ4" },
+  bytes: {},
+  WebSocket: { transport: "WebSocket" },
+  "run, Key_Shared, key batches": { ...KEYED, way: "run", concurrency: 10 },
+  run: { way: "run" },
+  RxJS: { way: "rxjs" },
+  "run, Shared, concurrency 10": { way: "run", type: "Shared", concurrency: 10 },
+  SNAPPY: { compression: "SNAPPY" },
+  ZLIB: { compression: "ZLIB" },
+  TLS: { transport: "TLS" },
+  OpenTelemetry: { telemetry: true },
+  "JSON by hand": { value: "hand" },
+  "JSON and zod by hand": { value: "hand-zod" },
+  "jsonSchema(zod)": { value: "zod" },
+  "jsonSchema(definition)": { value: "definition" },
+  avroSchema: { value: "avro" },
+  "typed service": TYPED_SERVICE,
+  "official, typed service by hand": { ...SERVICE, api: "official", value: "hand-zod" },
+  "await each send": ONE_AT_A_TIME,
+  "official, await each send": { ...ONE_AT_A_TIME, api: "official" },
+  compat: { api: "compat" },
+  official: { api: "official" },
+  "official, ZSTD": { api: "official", compression: "ZSTD" },
+  "newest Node, bytes": { platform: "newest Node" },
+  "newest Node, LZ4": { platform: "newest Node", compression: "LZ4" },
+  "newest Node, ZSTD": { platform: "newest Node", compression: "ZSTD" },
+  "newest Node, typed service": { ...TYPED_SERVICE, platform: "newest Node" },
+  "Chromium, bytes": { platform: "Chromium", transport: "WebSocket" },
+  "Chromium, typed service": { ...TYPED_SERVICE, platform: "Chromium", transport: "WebSocket" },
+} as const satisfies Record<string, Row>;
+
+/** The rows of both suites. */
+export type RowName = keyof typeof ROWS | "Java" | "Go";

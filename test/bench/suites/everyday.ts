@@ -1,0 +1,99 @@
+import { root } from "../../bundle.ts";
+import type { Context, Suite } from "../context.ts";
+import { entrantOf, peerEntrant, prepareTools, type Stage } from "../everyday/entrants.ts";
+import { type Installation, install, startInstalled } from "../everyday/installation.ts";
+import { type Entrant, measure, type Plan } from "../everyday/measure.ts";
+import { TICK_MS } from "../everyday/pauses.ts";
+import { figuresOf } from "../everyday/report.ts";
+import { ROWS, type RowName } from "../everyday/rows.ts";
+import type { Findings } from "../figures.ts";
+import { realMissing, startReal } from "../servers.ts";
+
+const PLAN: Plan = { messages: 50_000, rounds: 5, warmUp: { rounds: 1, ms: 1500 } };
+/** Java needs more rounds to compile its code, in the broker and in the client. */
+const REAL_PLAN: Plan = { messages: 30_000, rounds: 5, warmUp: { rounds: 4, ms: 0 } };
+const QUICK_PLAN: Plan = { messages: 10_000, rounds: 2, warmUp: { rounds: 1, ms: 0 } };
+
+function chosen<T extends RowName>(names: readonly T[], { everyday: { rows } }: Context): T[] {
+  const found = names.filter((name) => rows?.test(name) ?? true);
+  if (found.length === 0) throw new Error(`--rows matches none of these rows: ${names.join("; ")}`);
+  return found;
+}
+
+async function findingsOf(entrants: readonly Entrant[], full: Plan, context: Context): Promise<Findings> {
+  const usual = context.quick ? QUICK_PLAN : full;
+  const { messages = usual.messages, rounds = usual.rounds } = context.everyday;
+  const series = await measure(entrants, { ...usual, messages, rounds }, context.progress);
+  const notes = [
+    `Medians and ranges of ${rounds} alternating rounds of ${messages} messages. Ratios are taken within each round.`,
+    `A pause is the time between two ticks of a timer of ${TICK_MS} ms, so an idle event loop shows about ${TICK_MS} ms.`,
+  ];
+  return { figures: figuresOf(series), notes };
+}
+
+/** Calls a function with the packages of this checkout and of the baseline, each with its server. */
+async function withStages<T>(
+  context: Context,
+  serverOf: (installation: Installation) => Promise<Stage["server"]>,
+  use: (stages: readonly Stage[]) => Promise<T>,
+): Promise<T> {
+  const { baseline } = context.everyday;
+  using theirs = baseline === undefined ? undefined : await install(baseline);
+  context.buildPackages();
+  using ours = await install(root);
+  const stages: Stage[] = [];
+  try {
+    stages.push({ side: "now", installation: ours, server: await serverOf(ours) });
+    if (theirs !== undefined) stages.push({ side: "baseline", installation: theirs, server: await serverOf(theirs) });
+    return await use(stages);
+  } finally {
+    for (const server of new Set(stages.map((stage) => stage.server))) await server.stop();
+  }
+}
+
+async function onOurServer(context: Context): Promise<Findings> {
+  const names = chosen(Object.keys(ROWS) as (keyof typeof ROWS)[], context);
+  const remarks: string[] = [];
+  const tools = await prepareTools(
+    names.map((name) => ROWS[name]),
+    remarks,
+  );
+  return withStages(context, startInstalled, async (stages) => {
+    const entrants = names.flatMap((name) => stages.flatMap((stage) => entrantOf(name, stage, tools) ?? []));
+    const { figures, notes } = await findingsOf(entrants, PLAN, context);
+    return { figures, notes: [...notes, ...remarks, "The suite everyday-real has the ratio to Java and Go."] };
+  });
+}
+
+const VALIDATION =
+  "Ours checks each order with zod when it sends and when it receives. Java (Schema.JSON, with Jackson) and Go (NewJSONSchema, with encoding/json) check nothing when they send. When they receive, they reject a value that does not fit the type of its field, but accept missing fields.";
+
+async function onRealBroker(context: Context): Promise<Findings> {
+  const missing = realMissing();
+  if (missing !== undefined) return { figures: [], notes: [`skipped: ${missing}`] };
+  const names = chosen(["Java", "typed service", "Go"], context);
+  let broker: ReturnType<typeof startReal> | undefined;
+  const sharedBroker = (): ReturnType<typeof startReal> => (broker ??= startReal());
+  return withStages(context, sharedBroker, async (stages) => {
+    const remarks: string[] = [];
+    const entrants: Entrant[] = [];
+    for (const name of names) {
+      if (name === "typed service") entrants.push(...stages.flatMap((stage) => entrantOf(name, stage, {}) ?? []));
+      else {
+        await peerEntrant(name, stages[0] as Stage).then(
+          (entrant) => entrants.push(entrant),
+          (error: Error) => remarks.push(`${name} skipped: ${error.message}`),
+        );
+      }
+    }
+    const { figures, notes } = await findingsOf(entrants, REAL_PLAN, context);
+    return { figures, notes: [...notes, VALIDATION, ...remarks] };
+  });
+}
+
+export const everyday: Suite = { name: "everyday", title: "Programs as the guides show them", run: onOurServer };
+export const everydayReal: Suite = {
+  name: "everyday-real",
+  title: "A typed service on a real Apache Pulsar broker",
+  run: onRealBroker,
+};
