@@ -30,6 +30,8 @@ export interface Context {
 export interface Suite {
   name: string;
   title: string;
+  /** Whether the suite needs no `bundles`, which take several seconds to make. Default: false. */
+  needsNoBundles?: boolean;
   run(context: Context): Promise<Findings>;
 }
 

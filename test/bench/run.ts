@@ -1,6 +1,7 @@
 // Compares the client and the server with their peers and with a plain socket, in one run.
 // npm run bench -- [--quick] [--only SUITE[,SUITE]] [--json FILE]
 
+import assert from "node:assert";
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { cpus, loadavg, release, totalmem } from "node:os";
@@ -163,7 +164,7 @@ async function main(): Promise<void> {
   const shape = machine();
   console.log(`${shape}\n`);
   if (values["keep-awake"]) await keepProcessorsAwake();
-  const bundles = await makeBundles();
+  const bundles = chosen.every((suite) => suite.needsNoBundles) ? undefined : await makeBundles();
   const results: Record<string, Findings> = {};
   try {
     const limit = await loopbackBytesPerSecond(values.quick ? 1 : 3);
@@ -172,7 +173,10 @@ async function main(): Promise<void> {
     const { quick, graph: graphFile } = values;
     const context: Context = {
       quick,
-      bundles,
+      get bundles() {
+        assert(bundles, "a suite that sets needsNoBundles has read them");
+        return bundles;
+      },
       progress,
       graphFile,
       everyday: options,
@@ -192,7 +196,7 @@ async function main(): Promise<void> {
       writeFileSync(values.json, `${JSON.stringify(all, undefined, 2)}\n`);
     }
   } finally {
-    await bundles.remove();
+    await bundles?.remove();
   }
 }
 

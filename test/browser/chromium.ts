@@ -3,8 +3,8 @@ import { type Browser, chromium } from "playwright-core";
 
 const CANDIDATES = [process.env.CHROMIUM, "/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
 
-/** Starts the system's Chromium without a window. Throws an `Error` if it is not installed. */
-export async function launchChromium(): Promise<Browser> {
+/** Starts the system's Chromium without a window, with additional flags. Throws an `Error` if it is not installed. */
+export async function launchChromium(flags: readonly string[] = []): Promise<Browser> {
   const executablePath = CANDIDATES.find((path) => path !== undefined && existsSync(path));
   if (executablePath === undefined) {
     throw new Error(
@@ -21,6 +21,7 @@ export async function launchChromium(): Promise<Browser> {
       "--disable-background-networking",
       "--disable-component-update",
       "--disable-sync",
+      ...flags,
     ],
   });
 }

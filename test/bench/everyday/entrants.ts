@@ -10,6 +10,7 @@ import type { Entrant, Side } from "./measure.ts";
 import { orders } from "./orders.ts";
 import { ROWS, type Row, type RowName, WINDOW } from "./rows.ts";
 import { newestNode, startPage, startProgram } from "./runners.ts";
+import { WARM_HEAP_FLAGS } from "./warm-heap.ts";
 import type { Assignment } from "./workload.ts";
 
 /** A checkout's client, and the server that it uses. */
@@ -54,15 +55,12 @@ function assignmentOf(row: Row, { server }: Stage, { addon }: Tools): Assignment
   return { row, serviceUrl: server.serviceUrl, ...(officialApi !== undefined && { officialApi }) };
 }
 
-/** A row waits while the others run. V8 would use that time to shrink the heap, which a busy program never sees. */
-const STAY_WARM = ["--no-memory-reducer"];
-
 /** Returns how to run a row in JavaScript, or `undefined` if it cannot run on this stage. */
 export function entrantOf(name: keyof typeof ROWS, stage: Stage, tools: Tools): Entrant | undefined {
   const row: Row = ROWS[name];
   const { side, installation, server } = stage;
   const assignment = assignmentOf(row, stage, tools);
-  const args = [...STAY_WARM, installation.program, JSON.stringify(assignment)];
+  const args = [...WARM_HEAP_FLAGS, installation.program, JSON.stringify(assignment)];
   if (row.api === "official") {
     if (tools.addon === undefined || side === "baseline") return undefined;
     const env = Object.entries(tools.addon.env).map((variable) => variable.join("="));

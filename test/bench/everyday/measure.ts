@@ -63,7 +63,7 @@ function performInTime(entrant: Entrant, runner: Runner, step: Step): Promise<St
 
 async function runRound(entrant: Entrant, runner: Runner, messages: number): Promise<Sample> {
   const { row, server } = entrant;
-  const count = Math.ceil(messages * (row.share ?? 1));
+  const count = Math.max(1, Math.round(messages * (row.share ?? 1)));
   const topic = `persistent://public/default/everyday-${crypto.randomUUID().slice(0, 8)}`;
   const serverMeter = new CpuMeter([server.pid]);
   const serverBeforeMs = await serverMeter.settledMs();

@@ -24,10 +24,12 @@ export interface Row {
 
 export const WINDOW = 900;
 
-const KEYED = { type: "Key_Shared", keyBatches: true } as const;
+/** The slowest rows have smaller rounds, so that the suite ends in a few minutes. */
+const SLOW = { share: 0.5 } as const;
+const KEYED = { ...SLOW, type: "Key_Shared", keyBatches: true } as const;
 const SERVICE = { ...KEYED, partitions: 8, compression: "LZ4" } as const;
 const TYPED_SERVICE = { ...SERVICE, value: "zod", way: "run", concurrency: 10 } as const;
-const ONE_AT_A_TIME = { window: 1, share: 0.02 } as const;
+const ONE_AT_A_TIME = { window: 1, share: 1 / 30 } as const;
 
 /** The rows run in this order or its reverse, so those that are compared stand close together. */
 export const ROWS = {
@@ -43,7 +45,7 @@ export const ROWS = {
   SNAPPY: { compression: "SNAPPY" },
   ZLIB: { compression: "ZLIB" },
   TLS: { transport: "TLS" },
-  OpenTelemetry: { telemetry: true },
+  OpenTelemetry: { ...SLOW, telemetry: true },
   "JSON by hand": { value: "hand" },
   "JSON and zod by hand": { value: "hand-zod" },
   "jsonSchema(zod)": { value: "zod" },
@@ -54,8 +56,8 @@ export const ROWS = {
   "await each send": ONE_AT_A_TIME,
   "official, await each send": { ...ONE_AT_A_TIME, api: "official" },
   compat: { api: "compat" },
-  official: { api: "official" },
-  "official, ZSTD": { api: "official", compression: "ZSTD" },
+  official: { ...SLOW, api: "official" },
+  "official, ZSTD": { ...SLOW, api: "official", compression: "ZSTD" },
   "newest Node, bytes": { platform: "newest Node" },
   "newest Node, LZ4": { platform: "newest Node", compression: "LZ4" },
   "newest Node, ZSTD": { platform: "newest Node", compression: "ZSTD" },

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { launchChromium } from "../../browser/chromium.ts";
 import { output, startDialogue } from "../program.ts";
+import { WARM_HEAP_FLAGS } from "./warm-heap.ts";
 import type { Assignment, Step, StepResult } from "./workload.ts";
 
 /** The running program of a row, which stays warm between its rounds. */
@@ -39,7 +40,7 @@ export async function newestNode(): Promise<string> {
 
 /** Starts a browser of its own for `in-page.ts`. */
 export async function startPage(scripts: ReadonlyMap<string, string>, assignment: Assignment): Promise<Runner> {
-  const browser = await launchChromium();
+  const browser = await launchChromium([`--js-flags=${WARM_HEAP_FLAGS.join(" ")}`]);
   let waiting: ServerResponse | undefined;
   const site = createServer(async (request, response) => {
     const script = scripts.get(request.url as string);

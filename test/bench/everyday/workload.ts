@@ -5,6 +5,7 @@
 //   close              closes the producer
 import { pausesDuring } from "./pauses.ts";
 import type { Row } from "./rows.ts";
+import { touchYoungGeneration } from "./warm-heap.ts";
 
 export type Step = `open ${string} ${number}` | "send" | "receive" | "close";
 
@@ -34,6 +35,7 @@ export function performerOf(workload: Workload): (step: string) => Promise<StepR
   let round: Round;
   return async (step) => {
     const [verb, topic = "", count] = step.split(" ");
+    if (verb === "open") touchYoungGeneration();
     const startMs = performance.now();
     const pausesMs = await pausesDuring(async () => {
       if (verb === "open") round = await workload(topic, Number(count));

@@ -9,10 +9,10 @@ import { ROWS, type RowName } from "../everyday/rows.ts";
 import type { Findings } from "../figures.ts";
 import { realMissing, startReal } from "../servers.ts";
 
-const PLAN: Plan = { messages: 50_000, rounds: 5, warmUp: { rounds: 1, ms: 1500 } };
+const PLAN: Plan = { messages: 30_000, rounds: 5, warmUp: { rounds: 2, ms: 2000 } };
 /** Java needs more rounds to compile its code, in the broker and in the client. */
-const REAL_PLAN: Plan = { messages: 30_000, rounds: 5, warmUp: { rounds: 4, ms: 0 } };
-const QUICK_PLAN: Plan = { messages: 10_000, rounds: 2, warmUp: { rounds: 1, ms: 0 } };
+const REAL_PLAN: Plan = { messages: 50_000, rounds: 5, warmUp: { rounds: 5, ms: 0 } };
+const QUICK_PLAN: Plan = { messages: 10_000, rounds: 2, warmUp: { rounds: 2, ms: 0 } };
 
 function chosen<T extends RowName>(names: readonly T[], { everyday: { rows } }: Context): T[] {
   const found = names.filter((name) => rows?.test(name) ?? true);
@@ -25,7 +25,7 @@ async function findingsOf(entrants: readonly Entrant[], full: Plan, context: Con
   const { messages = usual.messages, rounds = usual.rounds } = context.everyday;
   const series = await measure(entrants, { ...usual, messages, rounds }, context.progress);
   const notes = [
-    `Medians and ranges of ${rounds} alternating rounds of ${messages} messages. Ratios are taken within each round.`,
+    `Medians and ranges of ${rounds} alternating rounds of ${messages} messages, or the share of them that rows.ts gives a slow row. Ratios are taken within each round.`,
     `A pause is the time between two ticks of a timer of ${TICK_MS} ms, so an idle event loop shows about ${TICK_MS} ms.`,
   ];
   return { figures: figuresOf(series), notes };
@@ -91,9 +91,15 @@ async function onRealBroker(context: Context): Promise<Findings> {
   });
 }
 
-export const everyday: Suite = { name: "everyday", title: "Programs as the guides show them", run: onOurServer };
+export const everyday: Suite = {
+  name: "everyday",
+  title: "Programs as the guides show them",
+  needsNoBundles: true,
+  run: onOurServer,
+};
 export const everydayReal: Suite = {
   name: "everyday-real",
   title: "A typed service on a real Apache Pulsar broker",
+  needsNoBundles: true,
   run: onRealBroker,
 };
