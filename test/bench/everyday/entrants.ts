@@ -9,7 +9,7 @@ import { type Installation, pageScripts } from "./installation.ts";
 import type { Entrant, Side } from "./measure.ts";
 import { orders } from "./orders.ts";
 import { ROWS, type Row, type RowName, WINDOW } from "./rows.ts";
-import { newestNode, startPage, startProgram } from "./runners.ts";
+import { newestNode, type Runner, startPage, startProgram } from "./runners.ts";
 import { WARM_HEAP_FLAGS } from "./warm-heap.ts";
 import type { Assignment } from "./workload.ts";
 
@@ -24,17 +24,19 @@ export interface Stage {
 export interface Tools {
   readonly addon?: Awaited<ReturnType<typeof installAddon>> | undefined;
   readonly newestNode?: string | undefined;
+  readonly go?: string | undefined;
   readonly hasChromium?: boolean | undefined;
 }
 
-/** Prepares the tools of some rows. The notes name their versions, or say why they are missing. */
-export async function prepareTools(rows: readonly Row[], notes: string[]): Promise<Tools> {
+/** Prepares the tools with which the names of some rows start. The notes name their versions, or say why they are missing. */
+export async function prepareTools(names: readonly RowName[], notes: string[]): Promise<Tools> {
   const prepared = async <T>(name: string, prepare: () => Promise<T>): Promise<T | undefined> => {
-    if (!rows.some(({ api, platform }) => api === name || platform === name)) return undefined;
+    if (!names.some((row) => row.startsWith(name))) return undefined;
     return prepare().catch((error: Error) => void notes.push(`${name} skipped: ${error.message}`));
   };
   return {
     addon: await prepared("official", () => installAddon("optimized")),
+    go: await prepared("Go", () => buildGo("everyday")),
     newestNode: await prepared("newest Node", async () => {
       const node = await newestNode();
       notes.push(`The newest Node is ${(await output([node, "--version"])).lines[0]}, and runs only the client.`);
@@ -56,7 +58,7 @@ function assignmentOf(row: Row, { server }: Stage, { addon }: Tools): Assignment
 }
 
 /** Returns how to run a row in JavaScript, or `undefined` if it cannot run on this stage. */
-export function entrantOf(name: keyof typeof ROWS, stage: Stage, tools: Tools): Entrant | undefined {
+function entrantOf(name: keyof typeof ROWS, stage: Stage, tools: Tools): Entrant | undefined {
   const row: Row = ROWS[name];
   const { side, installation, server } = stage;
   const assignment = assignmentOf(row, stage, tools);
@@ -76,14 +78,26 @@ export function entrantOf(name: keyof typeof ROWS, stage: Stage, tools: Tools): 
   return { name, side, row, server, start: async () => startProgram(name, [node, ...args]) };
 }
 
-/** Returns how to run the typed service with the official Java or Go client. Rejects if the program does not build. */
-export async function peerEntrant(
-  name: Extract<RowName, "Java" | "Go">,
-  { installation, server }: Stage,
-): Promise<Entrant> {
+/** Java compiles its code slowly, in the client and in the broker. */
+const JAVA_WARM_UP_ROUNDS = 10;
+
+/** Returns how to run the typed service with the official Java or Go client, or `undefined` if it cannot run. */
+function peerOf(name: "Java" | "Go", { side, installation, server }: Stage, { go }: Tools): Entrant | undefined {
+  const program = name === "Java" ? javaCommand("Everyday.java", "broker") : go && [go];
+  if (!program || side === "baseline") return undefined;
   const ordersFile = join(installation.folder, "orders.json");
   writeFileSync(ordersFile, JSON.stringify(orders));
-  const program = name === "Java" ? javaCommand("Everyday.java", "broker") : [await buildGo("everyday")];
-  const command = [...program, server.serviceUrl, ordersFile, `${WINDOW}`];
-  return { name, side: "peer", row: ROWS["typed service"], server, start: async () => startProgram(name, command) };
+  const start = async (): Promise<Runner> =>
+    startProgram(name, [...program, server.serviceUrl, ordersFile, `${WINDOW}`]);
+  const warmUp = name === "Java" && { warmUpRounds: JAVA_WARM_UP_ROUNDS };
+  return { name, side: "peer", row: ROWS["typed service"], server, start, ...warmUp };
+}
+
+/** Returns the rows that can run, each followed by its baseline. */
+export function entrantsOf(names: readonly RowName[], stages: readonly Stage[], tools: Tools): Entrant[] {
+  return names.flatMap((name) =>
+    stages.flatMap(
+      (stage) => (name === "Java" || name === "Go" ? peerOf(name, stage, tools) : entrantOf(name, stage, tools)) ?? [],
+    ),
+  );
 }

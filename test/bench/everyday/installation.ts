@@ -15,7 +15,8 @@ export interface Installation extends Disposable {
 /** Installs the built packages of a checkout. Other libraries are those of this repository for every checkout. */
 export async function install(checkout: string): Promise<Installation> {
   const packages = ["client", "server"].map((name) => ({ name, source: join(checkout, "packages", name) }));
-  const unbuilt = packages.find(({ source }) => !existsSync(join(source, "dist", "index.cjs")));
+  // A build writes this file near its end.
+  const unbuilt = packages.find(({ source }) => !existsSync(join(source, "dist", "THIRD-PARTY-NOTICES.md")));
   if (unbuilt !== undefined) throw new Error(`${unbuilt.source} is not built; run npm run build in ${checkout}`);
   mkdirSync(join(root, ".cache"), { recursive: true });
   const folder = mkdtempSync(join(root, ".cache", "bench-everyday-"));

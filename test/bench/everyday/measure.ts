@@ -1,6 +1,6 @@
 import { type BenchServer, createPartitionedTopic, deleteTopic } from "../servers.ts";
 import { CpuMeter } from "./cpu-meter.ts";
-import type { Row, RowName } from "./rows.ts";
+import { countOf, type Row, type RowName } from "./rows.ts";
 import type { Runner } from "./runners.ts";
 import type { Step, StepResult } from "./workload.ts";
 
@@ -12,6 +12,8 @@ export interface Entrant {
   readonly side: Side;
   readonly row: Row;
   readonly server: BenchServer;
+  /** Default: those of the plan. */
+  readonly warmUpRounds?: number;
   start(): Promise<Runner>;
 }
 
@@ -63,7 +65,7 @@ function performInTime(entrant: Entrant, runner: Runner, step: Step): Promise<St
 
 async function runRound(entrant: Entrant, runner: Runner, messages: number): Promise<Sample> {
   const { row, server } = entrant;
-  const count = Math.max(1, Math.round(messages * (row.share ?? 1)));
+  const count = countOf(row, messages);
   const topic = `persistent://public/default/everyday-${crypto.randomUUID().slice(0, 8)}`;
   const serverMeter = new CpuMeter([server.pid]);
   const serverBeforeMs = await serverMeter.settledMs();
@@ -107,7 +109,7 @@ export async function measure(
       const runner = await entrant.start();
       running.push({ entrant, runner, samples: [] });
       const endMs = performance.now() + warmUp.ms;
-      for (let round = 0; round < warmUp.rounds || performance.now() < endMs; round++) {
+      for (let round = 0; round < (entrant.warmUpRounds ?? warmUp.rounds) || performance.now() < endMs; round++) {
         await reported(entrant, runner, "warm-up");
       }
     }

@@ -1,9 +1,10 @@
 import type {
   ConsumerOptions,
   Message,
-  OutgoingMessage,
+  Producer,
   ProducerOptions,
   PulsarClient,
+  RunOptions,
   Schema,
 } from "@pulsewire/client";
 import { acknowledging, messages$, sendTo } from "@pulsewire/client/rxjs";
@@ -24,7 +25,7 @@ import { defined, type Workload } from "./workload.ts";
 /** Returns a row's program for our own API. */
 export function ownWorkload(row: Row, client: PulsarClient, schema: Schema<Order> | undefined): Workload {
   const check = checkOf(row.value);
-  const outgoing = (n: number): OutgoingMessage<Order> => {
+  const outgoing = (n: number): Parameters<Producer<Order>["send"]>[0] => {
     const order = orders[n % ORDER_COUNT] as Order;
     const properties = { type: ORDER_TYPE, request: order.id };
     if (schema) return { value: order, key: order.customer, properties };
@@ -74,7 +75,10 @@ export function ownWorkload(row: Row, client: PulsarClient, schema: Schema<Order
             use(message);
             if (--left === 0) stop.abort();
           };
-          await consumer.run(handler, { concurrency: row.concurrency, signal: stop.signal, onError: () => "stop" });
+          await consumer.run(
+            handler,
+            defined<RunOptions<Order>>({ concurrency: row.concurrency, signal: stop.signal, onError: () => "stop" }),
+          );
           if (left > 0) throw new Error(`the handler stopped with ${left} messages left`);
         } else {
           while (left-- > 0) {

@@ -24,6 +24,11 @@ export interface Row {
 
 export const WINDOW = 900;
 
+/** Returns the number of a row's messages in a round. */
+export function countOf({ share = 1 }: Row, messages: number): number {
+  return Math.max(1, Math.round(messages * share));
+}
+
 /** The slowest rows have smaller rounds, so that the suite ends in a few minutes. */
 const SLOW = { share: 0.5 } as const;
 const KEYED = { ...SLOW, type: "Key_Shared", keyBatches: true } as const;

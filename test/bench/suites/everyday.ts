@@ -1,17 +1,16 @@
 import { root } from "../../bundle.ts";
 import type { Context, Suite } from "../context.ts";
-import { entrantOf, peerEntrant, prepareTools, type Stage } from "../everyday/entrants.ts";
+import { entrantsOf, prepareTools, type Stage } from "../everyday/entrants.ts";
 import { type Installation, install, startInstalled } from "../everyday/installation.ts";
 import { type Entrant, measure, type Plan } from "../everyday/measure.ts";
 import { TICK_MS } from "../everyday/pauses.ts";
 import { figuresOf } from "../everyday/report.ts";
-import { ROWS, type RowName } from "../everyday/rows.ts";
+import { countOf, ROWS, type RowName } from "../everyday/rows.ts";
 import type { Findings } from "../figures.ts";
-import { realMissing, startReal } from "../servers.ts";
+import { type BenchServer, realMissing, startReal } from "../servers.ts";
 
 const PLAN: Plan = { messages: 30_000, rounds: 5, warmUp: { rounds: 2, ms: 2000 } };
-/** Java needs more rounds to compile its code, in the broker and in the client. */
-const REAL_PLAN: Plan = { messages: 50_000, rounds: 5, warmUp: { rounds: 5, ms: 0 } };
+const REAL_PLAN: Plan = { messages: 50_000, rounds: 5, warmUp: { rounds: 3, ms: 0 } };
 const QUICK_PLAN: Plan = { messages: 10_000, rounds: 2, warmUp: { rounds: 2, ms: 0 } };
 
 function chosen<T extends RowName>(names: readonly T[], { everyday: { rows } }: Context): T[] {
@@ -24,8 +23,9 @@ async function findingsOf(entrants: readonly Entrant[], full: Plan, context: Con
   const usual = context.quick ? QUICK_PLAN : full;
   const { messages = usual.messages, rounds = usual.rounds } = context.everyday;
   const series = await measure(entrants, { ...usual, messages, rounds }, context.progress);
+  const sizes = [...new Set(entrants.map(({ row }) => countOf(row, messages)))].sort((a, b) => b - a);
   const notes = [
-    `Medians and ranges of ${rounds} alternating rounds of ${messages} messages, or the share of them that rows.ts gives a slow row. Ratios are taken within each round.`,
+    `Medians and ranges of ${rounds} alternating rounds of ${sizes.join(" or ")} messages for each row. Ratios are taken within each round.`,
     `A pause is the time between two ticks of a timer of ${TICK_MS} ms, so an idle event loop shows about ${TICK_MS} ms.`,
   ];
   return { figures: figuresOf(series), notes };
@@ -54,13 +54,9 @@ async function withStages<T>(
 async function onOurServer(context: Context): Promise<Findings> {
   const names = chosen(Object.keys(ROWS) as (keyof typeof ROWS)[], context);
   const remarks: string[] = [];
-  const tools = await prepareTools(
-    names.map((name) => ROWS[name]),
-    remarks,
-  );
+  const tools = await prepareTools(names, remarks);
   return withStages(context, startInstalled, async (stages) => {
-    const entrants = names.flatMap((name) => stages.flatMap((stage) => entrantOf(name, stage, tools) ?? []));
-    const { figures, notes } = await findingsOf(entrants, PLAN, context);
+    const { figures, notes } = await findingsOf(entrantsOf(names, stages, tools), PLAN, context);
     return { figures, notes: [...notes, ...remarks, "The suite everyday-real has the ratio to Java and Go."] };
   });
 }
@@ -72,21 +68,13 @@ async function onRealBroker(context: Context): Promise<Findings> {
   const missing = realMissing();
   if (missing !== undefined) return { figures: [], notes: [`skipped: ${missing}`] };
   const names = chosen(["Java", "typed service", "Go"], context);
-  let broker: ReturnType<typeof startReal> | undefined;
-  const sharedBroker = (): ReturnType<typeof startReal> => (broker ??= startReal());
+  const remarks: string[] = [];
+  const tools = await prepareTools(names, remarks);
+  let broker: Promise<BenchServer> | undefined;
+  // This is Pulsar's default. With transactions, the broker sometimes needs 30 s to deliver from a new topic.
+  const sharedBroker = (): Promise<BenchServer> => (broker ??= startReal(["transactionCoordinatorEnabled=false"]));
   return withStages(context, sharedBroker, async (stages) => {
-    const remarks: string[] = [];
-    const entrants: Entrant[] = [];
-    for (const name of names) {
-      if (name === "typed service") entrants.push(...stages.flatMap((stage) => entrantOf(name, stage, {}) ?? []));
-      else {
-        await peerEntrant(name, stages[0] as Stage).then(
-          (entrant) => entrants.push(entrant),
-          (error: Error) => remarks.push(`${name} skipped: ${error.message}`),
-        );
-      }
-    }
-    const { figures, notes } = await findingsOf(entrants, REAL_PLAN, context);
+    const { figures, notes } = await findingsOf(entrantsOf(names, stages, tools), REAL_PLAN, context);
     return { figures, notes: [...notes, VALIDATION, ...remarks] };
   });
 }
