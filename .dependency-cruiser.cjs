@@ -60,7 +60,8 @@ module.exports = {
       name: "runtime-is-independent",
       severity: "error",
       from: { path: "^packages/runtime/src" },
-      to: { path: "^(protocol|packages/(client|server|simulator)|test)/" },
+      // Checksums and compression share the assembler for WebAssembly.
+      to: { path: "^(protocol|packages/(client|server|simulator)|test)/", pathNot: "^protocol/src/wasm-code\\.ts$" },
     },
     {
       name: "platform-only-in-adapters",

@@ -3,6 +3,7 @@
 // has it, the parent contains both what composes its folders and what they all use.
 module.exports = {
   "packages/runtime/src": ["node web", "compression crypto memory reach", "kit"],
+  "packages/runtime/src/compression": ["wasm", "."],
 
   "packages/client/src": [
     "testing",

@@ -8,10 +8,11 @@ import {
   AND,
   get,
   IS_BELOW,
+  instantiate,
   load,
   loadVector,
-  moduleOf,
   number,
+  PAGE_BYTES,
   repeat,
   SHIFT_LEFT,
   SHIFT_RIGHT,
@@ -34,7 +35,6 @@ const TABLE_BYTES = 1024;
 
 // The memory contains the tables, zeros, the message, and a copy of its rest. The message always ends at the same address.
 const PAGES = 6;
-const PAGE_BYTES = 65536;
 const END = PAGES * PAGE_BYTES - REST_BYTES;
 
 // The parameters and variables of the function.
@@ -115,14 +115,6 @@ const UPDATE = [
   ...get(STATE),
 ];
 
-// TypeScript declares WebAssembly only for browsers, but all platforms have it.
-interface WebAssemblyLike {
-  Module: new (bytes: Uint8Array) => object;
-  Instance: new (
-    module: object,
-  ) => { exports: { memory: { buffer: ArrayBuffer }; update(address: number, state: number): number } };
-}
-
 /** Returns the internal state of the checksum after a message of 4 to `VECTORS_BYTES_MAX` bytes. */
 export type UpdateState = (message: Uint8Array, state: number) => number;
 
@@ -131,19 +123,13 @@ export type UpdateState = (message: Uint8Array, state: number) => number;
  * @param tables 16 tables of 256 numbers. Table k contains the effect of a byte that is followed by k more bytes.
  */
 export function createVectors(tables: Int32Array): UpdateState | undefined {
-  const platform = Reflect.get(globalThis, "WebAssembly") as unknown as WebAssemblyLike | undefined;
-  if (platform === undefined) return undefined;
-  try {
-    const { exports } = new platform.Instance(new platform.Module(moduleOf("update", PAGES, VARIABLES, UPDATE)));
-    new Int32Array(exports.memory.buffer).set(tables);
-    const memory = new Uint8Array(exports.memory.buffer);
-    return (message, state) => {
-      const address = END - message.length;
-      memory.set(message, address);
-      return exports.update(address, state);
-    };
-  } catch {
-    // Vectors are not supported, or a content security policy forbids WebAssembly.
-    return undefined;
-  }
+  const instance = instantiate({ pages: PAGES, variables: VARIABLES, functions: { update: UPDATE } });
+  if (instance === undefined) return undefined;
+  new Int32Array(instance.memory.buffer).set(tables);
+  const memory = new Uint8Array(instance.memory.buffer);
+  return (message, state) => {
+    const address = END - message.length;
+    memory.set(message, address);
+    return instance.update(address, state);
+  };
 }

@@ -1,8 +1,6 @@
 import type { Codec, CompressionName } from "../codec.ts";
 import type { Encryption } from "../encryption.ts";
 import { unsupportedCompression } from "./errors.ts";
-import { lz4Compress, lz4Decompress } from "./lz4-block.ts";
-import { snappyCompress, snappyDecompress } from "./snappy-block.ts";
 
 /**
  * Compresses and decompresses one compression type. `decompress` throws or rejects unless the result has exactly
@@ -18,20 +16,20 @@ interface PlatformParts {
   readonly encryption: Encryption | undefined;
   readonly zlib: Compressor;
   readonly zstd: Compressor;
+  readonly lz4: Compressor;
+  readonly snappy: Compressor;
 }
 
 const NONE: Compressor = { compress: (bytes) => bytes, decompress: (bytes) => bytes };
-const LZ4: Compressor = { compress: lz4Compress, decompress: lz4Decompress };
-const SNAPPY: Compressor = { compress: snappyCompress, decompress: snappyDecompress };
 
-/** Creates the codec of a platform from the platform's own parts and the parts that all platforms share. */
-export function platformCodec({ encryption, zlib, zstd }: PlatformParts): Codec {
+/** Creates the codec of a platform from its parts. */
+export function platformCodec({ encryption, zlib, zstd, lz4, snappy }: PlatformParts): Codec {
   const compressors = new Map<CompressionName, Compressor>([
     ["NONE", NONE],
-    ["LZ4", LZ4],
+    ["LZ4", lz4],
     ["ZLIB", zlib],
     ["ZSTD", zstd],
-    ["SNAPPY", SNAPPY],
+    ["SNAPPY", snappy],
   ]);
   const get = (type: CompressionName): Compressor => {
     const compressor = compressors.get(type);

@@ -2,6 +2,8 @@ import { constants, deflateSync, inflateSync } from "node:zlib";
 import type { Codec } from "../codec.ts";
 import { wrongSize } from "../compression/errors.ts";
 import { platformCodec } from "../compression/platform-codec.ts";
+import { fastLz4 } from "../compression/wasm/lz4.ts";
+import { fastSnappy } from "../compression/wasm/snappy.ts";
 import { nodeEncryption } from "./node-encryption.ts";
 import { createZstd } from "./node-zstd.ts";
 
@@ -15,10 +17,10 @@ function inflate(bytes: Uint8Array, uncompressedSize: number): Uint8Array {
 }
 
 /**
- * Creates the codec for Node.js. Uses the zlib module of Node.js if it supports a compression type, and JavaScript
- * otherwise.
+ * Creates the codec for Node.js. Uses the zlib module of Node.js if it supports a compression type, and WebAssembly
+ * or JavaScript otherwise.
  */
 export function createNodeCodec(): Codec {
   const zlib = { compress: (bytes: Uint8Array): Uint8Array => deflateSync(bytes), decompress: inflate };
-  return platformCodec({ encryption: nodeEncryption, zlib, zstd: createZstd() });
+  return platformCodec({ encryption: nodeEncryption, zlib, zstd: createZstd(), lz4: fastLz4(), snappy: fastSnappy() });
 }

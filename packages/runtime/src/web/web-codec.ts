@@ -1,6 +1,8 @@
 import type { Codec } from "../codec.ts";
 import { wrongSize } from "../compression/errors.ts";
+import { lz4Compress, lz4Decompress } from "../compression/lz4-block.ts";
 import { platformCodec } from "../compression/platform-codec.ts";
+import { snappyCompress, snappyDecompress } from "../compression/snappy-block.ts";
 import { ZstdEncoder } from "../compression/zstd-encoder.ts";
 import { createWebEncryption } from "./web-encryption.ts";
 
@@ -75,5 +77,7 @@ export function createWebCodec(): Codec {
     encryption: createWebEncryption(),
     zlib: { compress: deflate, decompress: inflate },
     zstd: { compress: (bytes) => encoder.compress(bytes), decompress: unzstd },
+    lz4: { compress: lz4Compress, decompress: lz4Decompress },
+    snappy: { compress: snappyCompress, decompress: snappyDecompress },
   });
 }
