@@ -1,12 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 
-/** Licences of code that a bundled package contains itself. */
-const INSIDE = {
-  "@hpcc-js/wasm-zstd": [
-    {
-      name: "Zstandard",
-      text: `BSD License
+const ZSTANDARD = {
+  name: "Zstandard",
+  text: `BSD License
 
 For Zstandard software
 
@@ -31,9 +28,10 @@ SPECIAL, EXEMPLARY, OR CONSEQUENTIAL DAMAGES (INCLUDING, BUT NOT LIMITED TO, PRO
 SERVICES; LOSS OF USE, DATA, OR PROFITS; OR BUSINESS INTERRUPTION) HOWEVER CAUSED AND ON ANY THEORY OF LIABILITY,
 WHETHER IN CONTRACT, STRICT LIABILITY, OR TORT (INCLUDING NEGLIGENCE OR OTHERWISE) ARISING IN ANY WAY OUT OF THE USE OF
 THIS SOFTWARE, EVEN IF ADVISED OF THE POSSIBILITY OF SUCH DAMAGE.`,
-    },
-  ],
 };
+
+/** Licences of code that a bundled package contains itself. */
+const INSIDE = { "@bokuweb/zstd-wasm": [ZSTANDARD], "@hpcc-js/wasm-zstd": [ZSTANDARD] };
 
 /** The files whose first comments are the licences of a package that has no file for them. */
 const IN_HEADERS = { "@bufbuild/protobuf": ["dist/esm/index.js", "dist/esm/wire/varint.js"] };

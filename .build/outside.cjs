@@ -16,7 +16,7 @@ const importMeta = {
     return file();
   },
   get dirname() {
-    return process.getBuiltinModule("node:path").dirname(file());
+    return typeof __dirname === "string" ? __dirname : process.getBuiltinModule("node:path").dirname(file());
   },
 };
 

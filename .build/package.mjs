@@ -14,6 +14,7 @@ import { notices } from "./notices.mjs";
 import { folderOf } from "./packages.mjs";
 import {
   commonJsLinks,
+  embeddedZstd,
   fewChunks,
   importedLibraries,
   pageStubs,
@@ -74,6 +75,8 @@ async function bundle(entryPoints, { outdir, plugins = [] }) {
     conditions: ["source"],
     alias,
     external,
+    // Libraries in CommonJS become ES modules, which have no `__dirname`.
+    define: { __dirname: "import.meta.dirname" },
     chunkNames: "chunk-[hash]",
     legalComments: "none",
     logLevel: "warning",
@@ -81,7 +84,7 @@ async function bundle(entryPoints, { outdir, plugins = [] }) {
     sourcemap: "external",
     sourcesContent: false,
     write: false,
-    plugins: [...plugins, smallProtobufjs],
+    plugins: [...plugins, smallProtobufjs, embeddedZstd],
   });
   const maps = new Map(result.outputFiles.map(({ path, text }) => [path, text]));
   const files = Object.entries(result.metafile.outputs)

@@ -1,6 +1,8 @@
 // The plugins of esbuild. They choose the module that an import refers to, and never edit the text of a module.
+import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, isAbsolute, join, parse, relative, resolve } from "node:path";
+import { brotliCompressSync } from "node:zlib";
 
 /** Replaces modules that browsers do not support by ones that throw an error. */
 export function pageStubs(names) {
@@ -39,6 +41,28 @@ export const smallProtobufjs = {
     );
     setup.onLoad({ filter: /.*/, namespace: "nothing" }, () => ({ contents: "module.exports = null;" }));
     setup.onLoad({ filter: /[\\/]protobufjs[\\/]src[\\/]util[\\/]float\.js$/ }, () => ({ contents: FLOAT }));
+  },
+};
+
+/**
+ * Embeds the file `zstd.wasm`, which `@bokuweb/zstd-wasm` reads from its folder, because an application's bundle would
+ * lose it. The library gets a file system with only that file. Brotli reduces it to a third.
+ */
+export const embeddedZstd = {
+  name: "embedded-zstd",
+  setup(setup) {
+    setup.onResolve({ filter: /^(?:fs\/promises|path)$/ }, ({ importer, resolveDir }) =>
+      /@bokuweb[\\/]zstd-wasm/.test(importer)
+        ? { path: "zstd.wasm", namespace: "embedded", pluginData: resolveDir }
+        : undefined,
+    );
+    setup.onLoad({ filter: /.*/, namespace: "embedded" }, ({ path, pluginData: folder }) => ({
+      contents: `
+        import { brotliDecompressSync } from "node:zlib";
+        const content = "${brotliCompressSync(readFileSync(join(folder, path))).toString("base64")}";
+        export const resolve = (_folder, file) => file;
+        export const readFile = async () => brotliDecompressSync(Buffer.from(content, "base64"));`,
+    }));
   },
 };
 

@@ -25,8 +25,8 @@ export async function bundle({ entry, outfile, plugins = [] }: BundleOptions): P
     format: "esm",
     target: "node20.19",
     conditions: ["source"],
-    // It contains a native addon, which cannot be bundled.
-    external: ["classic-level"],
+    // These load a native addon and a WebAssembly file from their folders.
+    external: ["classic-level", "@bokuweb/zstd-wasm"],
     plugins: [...plugins],
     logLevel: "warning",
     // CommonJS dependencies load Node's modules with `require`.

@@ -23,7 +23,7 @@ beforeAll(async () => {
     outdir: join(folder, "bundle"),
     outExtension: { ".js": ".mjs" },
     ...{ bundle: true, splitting: true, format: "esm", platform: "node", target: "node20", conditions: ["source"] },
-    external: ["classic-level", "@aws-sdk/*", "@azure/*", "@google-cloud/*"],
+    external: ["classic-level", "@bokuweb/zstd-wasm", "@aws-sdk/*", "@azure/*", "@google-cloud/*"],
     banner: {
       js: 'import { createRequire as requireAt } from "node:module"; const require = requireAt(import.meta.url);',
     },

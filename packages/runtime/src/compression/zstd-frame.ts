@@ -3,7 +3,6 @@ import { wrongSize } from "./errors.ts";
 
 /** Maximum window size that all decoders must support. A frame without a content size may not exceed it. */
 const WINDOW_BYTES_MAX = 8 * 1024 * 1024;
-const CORRUPT = "corrupt ZSTD frame";
 const MAGIC: readonly number[] = [0x28, 0xb5, 0x2f, 0xfd];
 const DICTIONARY_ID_BYTES = [0, 1, 2, 4] as const;
 
@@ -13,8 +12,10 @@ interface FrameHeader {
   readonly windowBytes: number;
 }
 
+export const corruptZstdFrame = (): RangeError => new RangeError("corrupt ZSTD frame");
+
 function numberAt(bytes: Uint8Array, at: number, length: number): number {
-  if (at + length > bytes.length) throw new RangeError(CORRUPT);
+  if (at + length > bytes.length) throw corruptZstdFrame();
   let value = 0;
   for (let k = length - 1; k >= 0; k--) value = value * 256 + (bytes[at + k] as number);
   return value;
@@ -22,7 +23,7 @@ function numberAt(bytes: Uint8Array, at: number, length: number): number {
 
 /** Reads the header of a frame, so that it can be checked before the decoder allocates memory. */
 function readHeader(bytes: Uint8Array): FrameHeader {
-  for (let i = 0; i < 4; i++) if (bytes[i] !== MAGIC[i]) throw new RangeError(CORRUPT);
+  for (let i = 0; i < 4; i++) if (bytes[i] !== MAGIC[i]) throw corruptZstdFrame();
   const descriptor = numberAt(bytes, 4, 1);
   const single = (descriptor & 0x20) !== 0;
   const window = single ? 0 : numberAt(bytes, 5, 1);

@@ -6,12 +6,13 @@ import { fastLz4 } from "../compression/wasm/lz4.ts";
 import { fastSnappy } from "../compression/wasm/snappy.ts";
 import { nodeEncryption } from "./node-encryption.ts";
 import { createZstd } from "./node-zstd.ts";
+import { outputOptions } from "./zlib-output.ts";
 
 function inflate(bytes: Uint8Array, uncompressedSize: number): Uint8Array {
   // Accept a stream without an end, because Pulsar's Java client flushes its stream but does not end it. Only the size
   // shows whether the data is complete.
   const finishFlush = constants.Z_SYNC_FLUSH;
-  const out = inflateSync(bytes, { finishFlush, maxOutputLength: Math.max(1, uncompressedSize) });
+  const out = inflateSync(bytes, { finishFlush, ...outputOptions(uncompressedSize) });
   if (out.length !== uncompressedSize) throw wrongSize("ZLIB", out.length, uncompressedSize);
   return out;
 }

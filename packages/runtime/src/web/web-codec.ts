@@ -3,7 +3,7 @@ import { wrongSize } from "../compression/errors.ts";
 import { lz4Compress, lz4Decompress } from "../compression/lz4-block.ts";
 import { platformCodec } from "../compression/platform-codec.ts";
 import { snappyCompress, snappyDecompress } from "../compression/snappy-block.ts";
-import { ZstdEncoder } from "../compression/zstd-encoder.ts";
+import { ZSTD_LEVEL, zstdEncoder } from "../compression/zstd-encoder.ts";
 import { createWebEncryption } from "./web-encryption.ts";
 
 async function through(bytes: Uint8Array, stream: CompressionStream | DecompressionStream, bytesMax: number) {
@@ -61,6 +61,12 @@ function deflate(bytes: Uint8Array): Promise<Uint8Array> {
   return through(bytes, new CompressionStream("deflate"), Number.POSITIVE_INFINITY);
 }
 
+async function loadZstd(): Promise<(bytes: Uint8Array) => Uint8Array> {
+  const { Zstd } = await import("@hpcc-js/wasm-zstd");
+  const zstd = await Zstd.load();
+  return (bytes) => zstd.compress(bytes, ZSTD_LEVEL);
+}
+
 async function unzstd(bytes: Uint8Array, uncompressedSize: number): Promise<Uint8Array> {
   // Load the module for the first ZSTD message, so that pages without one load faster.
   const { zstdDecompress } = await import("../compression/zstd-frame.ts");
@@ -72,11 +78,10 @@ async function unzstd(bytes: Uint8Array, uncompressedSize: number): Promise<Uint
  * WebAssembly.
  */
 export function createWebCodec(): Codec {
-  const encoder = new ZstdEncoder();
   return platformCodec({
     encryption: createWebEncryption(),
     zlib: { compress: deflate, decompress: inflate },
-    zstd: { compress: (bytes) => encoder.compress(bytes), decompress: unzstd },
+    zstd: { compress: zstdEncoder(loadZstd), decompress: unzstd },
     lz4: { compress: lz4Compress, decompress: lz4Decompress },
     snappy: { compress: snappyCompress, decompress: snappyDecompress },
   });
