@@ -62,14 +62,14 @@ describe("probes", () => {
 
   for (const name of Object.keys(PROBES)) {
     const difference = DIFFERENCES[name];
-    it(`${name}: ${difference === undefined ? "same result" : "differs as the guide says"}`, () => {
+    it(`${name}: ${difference === undefined ? "same result" : "differs as the manual says"}`, () => {
       const official = results.official[name];
       const ours = results.ours[name];
       expect(JSON.stringify(official)).not.toMatch(/^"fails:/);
       if (difference === undefined) return expect(ours).toEqual(official);
       expect({ row: difference.row, official, ours }).toEqual(difference);
-      const guide = readFileSync(join(root, "docs", "guides", "migrating-from-pulsar-client.md"), "utf8");
-      expect(guide).toContain(`\n| ${difference.row} |`);
+      const page = readFileSync(join(root, "docs", "reference", "pulsar-client.md"), "utf8");
+      expect(page).toContain(`\n| ${difference.row} |`);
     });
   }
 });

@@ -23,9 +23,10 @@ function moduleOf(blocks: readonly string[]): string {
   return `${[...new Set(imports)].join("\n")}\nexport async function run(serviceUrl: string): Promise<void> {\nvoid serviceUrl;\n${body.join("\n")}\n}\n`;
 }
 
-const GUIDES = ["docs/start.md", ...readdirSync(join(root, "docs", "guides")).map((file) => `docs/guides/${file}`)];
-const PAGES = GUIDES.filter((page) => blocksOf(page).length > 0);
-const IS_TESTED = /run by the\stests/;
+const MANUAL = ["docs", "docs/concepts", "docs/guides", "docs/labs", "docs/reference"].flatMap((folder) =>
+  readdirSync(join(root, folder)).flatMap((file) => (file.endsWith(".md") ? [`${folder}/${file}`] : [])),
+);
+const PAGES = MANUAL.filter((page) => blocksOf(page).length > 0);
 
 /** The pitfalls that a page shows on purpose. */
 const SHOWN_PITFALLS: Readonly<Record<string, readonly PitfallCode[]>> = {
@@ -67,7 +68,6 @@ async function runBlocks(name: string, blocks: readonly string[]): Promise<reado
 
 describe("documentation examples", () => {
   it.each(PAGES)("%s runs without a pitfall", async (page) => {
-    expect(readFileSync(join(root, page), "utf8")).toMatch(IS_TESTED);
     const blocks = blocksOf(page);
     const pitfalls = collectPitfalls();
     const printed = await runBlocks(page.replaceAll("/", "-"), blocks);
@@ -86,7 +86,7 @@ describe("documentation examples", () => {
 
   it("that are copied from an example project are equal to its files", () => {
     const copies = /<!-- (examples\S+) -->\n```\w+\n([\s\S]*?)```/g;
-    const found = PAGES.flatMap((page) => [...readFileSync(join(root, page), "utf8").matchAll(copies)]);
+    const found = MANUAL.flatMap((page) => [...readFileSync(join(root, page), "utf8").matchAll(copies)]);
     expect(found.length).toBeGreaterThan(0);
     for (const [, path = "", code] of found) expect(code).toBe(readFileSync(join(root, path), "utf8"));
   });
@@ -104,10 +104,13 @@ describe("documentation examples", () => {
     for (const policy of policies) expect(policy).toContain("initialSubscriptionName");
   });
 
-  it("exist in every guide that says that the tests run them", () => {
-    const promising = GUIDES.filter((page) => IS_TESTED.test(readFileSync(join(root, page), "utf8")));
-    expect(promising.length).toBeGreaterThan(0);
-    // The recipes of ci.md are shell commands and YAML, which ci-recipes.long.test.ts runs.
-    expect(promising.filter((page) => !PAGES.includes(page))).toEqual(["docs/guides/ci.md"]);
+  it("are all in a form that a test runs", () => {
+    // documented-tests.long.test.ts and test-frameworks.long.test.ts run the blocks that are tests themselves.
+    const isTest = /from "(vitest|node:test|@pulsewire\/server\/vitest)"/;
+    const otherBlocks = /(?<!<!-- examples\S+ -->\n)```(?:js|javascript|typescript)\n([\s\S]*?)```/g;
+    const unrun = MANUAL.filter((page) =>
+      [...readFileSync(join(root, page), "utf8").matchAll(otherBlocks)].some(([, code = ""]) => !isTest.test(code)),
+    );
+    expect(unrun).toEqual([]);
   });
 });

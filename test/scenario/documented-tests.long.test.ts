@@ -23,7 +23,8 @@ function testsOf(page: string): string[] {
 
 /** Its test shows a pitfall on purpose. */
 const PITFALLS_PAGE = "docs/guides/pitfalls.md";
-const PAGES = ["README.md", "packages/server/README.md", "docs/start.md", "docs/guides/testing.md", PITFALLS_PAGE];
+const GUIDES = ["docs/start.md", "docs/guides/testing.md", "docs/guides/test-setups.md", PITFALLS_PAGE];
+const PAGES = ["README.md", "packages/server/README.md", ...GUIDES];
 const BLOCKS = PAGES.flatMap((page) => testsOf(page).map((code, i) => ({ page, block: i + 1, code })));
 
 vi.setConfig({ testTimeout: 30_000 });
