@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { type DefaultTheme, defineConfig } from "vitepress";
 import { checkAnchors } from "./check-anchors.ts";
+import { longNames } from "./long-names.ts";
 import { mermaidBlocks } from "./mermaid-blocks.ts";
 import { repositoryLinks } from "./repository-links.ts";
 
@@ -200,6 +201,7 @@ export default defineConfig({
   srcExclude: ["decisions/**", "README.md"],
   markdown: {
     config(md) {
+      longNames(md);
       mermaidBlocks(md);
       repositoryLinks(md);
     },

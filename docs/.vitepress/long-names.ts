@@ -1,0 +1,14 @@
+import type { MarkdownRenderer } from "vitepress";
+
+const UNBROKEN_LENGTH_MAX = 20;
+
+/** Lets long inline code wrap between its words. One long name would otherwise push a table's last column out of view. */
+export function longNames(md: MarkdownRenderer): void {
+  const render = md.renderer.rules.code_inline;
+  if (render === undefined) throw new Error("the renderer has no rule for inline code");
+  md.renderer.rules.code_inline = (tokens, index, ...rest) => {
+    const html = render(tokens, index, ...rest);
+    if ((tokens[index]?.content.length ?? 0) <= UNBROKEN_LENGTH_MAX) return html;
+    return html.replace(/>[^<]+</, (text) => text.replace(/(?<=[a-z])(?=[A-Z])|(?<=[_./=])(?=\w)/g, "<wbr>"));
+  };
+}
