@@ -24,5 +24,11 @@ export function asciiKeyOf(entry: Uint8Array): Uint8Array | undefined {
   } catch (error) {
     throw ProtocolError.from(error);
   }
-  return key?.every((byte) => byte < 128) ? key : undefined;
+  return key !== undefined && isAscii(key) ? key : undefined;
+}
+
+function isAscii(bytes: Uint8Array): boolean {
+  let all = 0;
+  for (let i = 0; i < bytes.length; i++) all |= bytes[i] as number;
+  return all < 128;
 }

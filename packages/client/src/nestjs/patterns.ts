@@ -1,7 +1,7 @@
 import { parseValue, valueText } from "@pulsewire/avro";
 import { isBytes } from "@pulsewire/runtime";
 import { InvalidConfigurationError } from "../errors/errors.ts";
-import { textDecoder } from "../kit/text-decoder.ts";
+import { textDecoder } from "../kit/text-codec.ts";
 import { parseTopic } from "../messages/parse-topic.ts";
 import { describe, optionalText } from "../options/check-options.ts";
 import { defineTopic, isDefinition, type TopicDefinition } from "../producing/options/topic-definition.ts";

@@ -5,6 +5,7 @@ import { checkTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
 import { type PulsarError, toPulsarError } from "../errors/errors.ts";
 import { chainOf, type InterceptorChain } from "../kit/interceptor-chain.ts";
+import { SharedTexts } from "../kit/text-codec.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { ProducerMessage, VersionedMessage } from "../messages/producer-message.ts";
 import type { ProducerStats, ProducerStatsRecorder } from "../observability/producer-stats.ts";
@@ -46,7 +47,9 @@ export class TopicProducer implements Producer<unknown> {
     this.#partitions = partitions;
     this.#onClosed = onClosed;
     this.#stats = stats;
-    this.#values = new ValueWriter(options.schema, this.topic, options.key);
+    // A router and telemetry see the encoded message.
+    const texts = options.messageRouter || context.telemetry ? undefined : new SharedTexts();
+    this.#values = new ValueWriter(options.schema, this.topic, options.key, texts);
     this.#key = options.key;
     partitions.follow((count) =>
       this.#interceptors?.notify("onPartitionsChange", (i) => i.onPartitionsChange?.(this.topic, count)),

@@ -1,5 +1,6 @@
 import { isBytes } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, reasonOf, SchemaError, textOf } from "../errors/errors.ts";
+import { type SharedTexts, textWriterOf } from "../kit/text-codec.ts";
 import { type ProducerMessage, payloadOf } from "../messages/producer-message.ts";
 import { describe } from "../options/check-options.ts";
 import type { Schema } from "../schema/schema.ts";
@@ -11,8 +12,10 @@ export class ValueWriter {
   readonly #schema: Schema<never, unknown> | undefined;
   readonly #topic: string;
   readonly #key: KeyOf | undefined;
+  readonly #texts: SharedTexts | undefined;
 
-  constructor(schema: Schema<never, unknown> | undefined, topic: string, key?: KeyOf) {
+  constructor(schema: Schema<never, unknown> | undefined, topic: string, key?: KeyOf, texts?: SharedTexts) {
+    this.#texts = texts;
     this.#key = key;
     this.#schema = schema;
     this.#topic = topic;
@@ -94,7 +97,8 @@ export class ValueWriter {
 
   #encode(schema: Schema<never, unknown>, value: unknown): Uint8Array | null {
     try {
-      return schema.encode(value as never);
+      const write = textWriterOf(schema.encode);
+      return write && this.#texts ? this.#texts.encode(write(value as never)) : schema.encode(value as never);
     } catch (error) {
       if (error instanceof SchemaError) throw error;
       const type = schema.info?.type ?? "BYTES";

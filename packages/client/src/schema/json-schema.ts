@@ -12,7 +12,7 @@ import {
   valueText,
 } from "@pulsewire/avro";
 import { InvalidConfigurationError, reasonOf } from "../errors/errors.ts";
-import { textDecoder } from "../kit/text-decoder.ts";
+import { textDecoder, textEncoder } from "../kit/text-codec.ts";
 import {
   checkOptions,
   describe,
@@ -119,7 +119,7 @@ function withValidator(validator: StandardValidator, options: JsonSchemaOptions 
     const json = new ValidatedJson(validator, parse, { type, dialect, foreign });
     return {
       info: info && withDialect(info, dialect),
-      encode: (value) => utf8.encode(json.write(value)),
+      encode: textEncoder((value) => json.write(value)),
       decode: textDecoder((text) => (validateReceived ? json.read(text) : parse(text))),
     };
   };
@@ -146,14 +146,14 @@ function withDefinition(options: JsonDefinitionOptions): Schema<unknown> {
       const fromPlain = plainJson(type, "receive", longs, dialect);
       return {
         info: withDialect(info, dialect),
-        encode(value) {
+        encode: textEncoder((value) => {
           const plain = toPlain(value, 0);
           const json =
             plain === undefined
               ? valueText(new JsonConversion("send", longs, dialect).whole(type, value))
               : JSON.stringify(plain);
-          return utf8.encode(inLayoutOf(dialect, json));
-        },
+          return inLayoutOf(dialect, json);
+        }),
         decode: textDecoder((payload) => {
           const plain = foreign.isLiteral(payload) ? fromPlain(JSON.parse(payload), 0) : undefined;
           if (plain !== undefined) return plain;

@@ -1,28 +1,48 @@
 import { randomFillSync } from "node:crypto";
+import { NodeSpareBuffers } from "./node-spare-buffers.ts";
 
 const FINAL_BINARY = 0x82;
 const MASKED = 0x80;
 /** The payload starts at this offset of its buffer, after room for the longest header, so that it is aligned for words. */
 const PAYLOAD_AT = 16;
 const KEY_BYTES = 4;
+/** Frames of this size reuse their buffers. Smaller ones use the pool of Node. */
+const LARGE_BYTES = 4096;
+const SPARE_BYTES_MAX = 4 * 1024 * 1024;
 
 /** Encodes the binary messages of a WebSocket client (RFC 6455, 5.2). Masks four bytes at a time, where `ws` masks one. */
 export class MaskedFrames {
   /** Random keys, because one call for each would cost more than a small message. */
   readonly #keys = new Int32Array(64);
   #used = this.#keys.length;
+  readonly #spares = new NodeSpareBuffers(SPARE_BYTES_MAX);
 
   /** Returns the frame of a message that consists of one or two pieces. */
   encode(head: Uint8Array, body: Uint8Array | undefined): Uint8Array {
     const length = head.length + (body?.length ?? 0);
     const wordCount = Math.ceil(length / 4);
-    // Node aligns a buffer to eight bytes, also in its pool.
-    const bytes = Buffer.allocUnsafe(PAYLOAD_AT + 4 * wordCount);
+    const bytes = this.#allocate(PAYLOAD_AT + 4 * wordCount);
     bytes.set(head, PAYLOAD_AT);
     if (body !== undefined) bytes.set(body, PAYLOAD_AT + head.length);
     const words = new Int32Array(bytes.buffer, bytes.byteOffset + PAYLOAD_AT - KEY_BYTES, 1 + wordCount);
     mask(words, this.#nextKey());
     return bytes.subarray(writeHeader(bytes, length), PAYLOAD_AT + length);
+  }
+
+  /** Takes back a frame that the socket has written. */
+  release(frame: Uint8Array): void {
+    if (frame.length >= LARGE_BYTES) this.#spares.add(frame.buffer);
+  }
+
+  close(): void {
+    this.#spares.clear();
+  }
+
+  #allocate(bytes: number): Buffer {
+    // Node aligns a buffer to eight bytes, also in its pool.
+    if (bytes < LARGE_BYTES) return Buffer.allocUnsafe(bytes);
+    const spare = this.#spares.take(bytes);
+    return Buffer.from(spare.byteLength < bytes ? new ArrayBuffer(bytes + (bytes >> 3)) : spare);
   }
 
   #nextKey(): number {

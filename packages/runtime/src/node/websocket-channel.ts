@@ -51,6 +51,7 @@ export class WebSocketChannel implements Channel {
     });
     socket.on("close", () => {
       this.#closed = true;
+      this.#frames?.close();
       this.#report();
     });
   }
@@ -76,7 +77,11 @@ export class WebSocketChannel implements Channel {
     if (this.#closed) return false;
     this.#cork();
     if (this.#frames !== undefined && this.#socket.readyState === this.#socket.OPEN) {
-      this.#raw?.write(this.#frames.encode(head, body), this.#onSent);
+      const frame = this.#frames.encode(head, body);
+      this.#raw?.write(frame, () => {
+        if (!this.#closed) this.#frames?.release(frame);
+        this.#onSent();
+      });
     } else if (body === undefined) this.#socket.send(head, this.#onSent);
     else if (body.length <= SMALL_BYTES) this.#socket.send(Buffer.concat([head, body]), this.#onSent);
     else {

@@ -103,6 +103,8 @@ const NO_PROPERTIES: Readonly<Record<string, string>> = Object.freeze({});
 export class ReceivedMessage implements Message<unknown>, AckPlace {
   /** The size of the payload in bytes. Unlike `data.length`, it copies nothing and never changes. */
   readonly size: number;
+  /** The size of the payload, the keys and the properties in bytes. */
+  readonly heldBytes: number;
   readonly entry: EntryContext;
   /** The index in the batch, or -1. */
   readonly batchIndex: number;
@@ -120,6 +122,7 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
     this.entry = entry;
     this.batchIndex = batchIndex;
     this.size = size;
+    this.heldBytes = batchIndex < 0 ? size + labelBytesOf(entry.metadata) : end - start;
     this.note = undefined;
     this.#start = start;
     this.#end = end;
@@ -134,11 +137,6 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
     const entry = { ...this.entry, redeliveryCount, generation: owner.generation, metadata: copied(metadata) };
     entry.batch = compact(batch.subarray(this.#start, this.#end));
     return new ReceivedMessage(entry, this.batchIndex, 0, entry.batch.length, this.size);
-  }
-
-  /** The size of the payload, the keys and the properties in bytes. */
-  get heldBytes(): number {
-    return this.batchIndex < 0 ? this.size + labelBytesOf(this.entry.metadata) : this.#end - this.#start;
   }
 
   /**

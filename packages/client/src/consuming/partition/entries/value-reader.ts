@@ -3,7 +3,7 @@ import type { ClientContext } from "../../../context/client-context.ts";
 import { fetchSchema } from "../../../context/retry.ts";
 import { PulsarError, reasonOf, SchemaError, toPulsarError } from "../../../errors/errors.ts";
 import type { Logger } from "../../../kit/logger.ts";
-import { isTextDecoder } from "../../../kit/text-decoder.ts";
+import { isTextDecoder } from "../../../kit/text-codec.ts";
 import type { Message } from "../../../messages/message.ts";
 import type { Schema, SchemaReader } from "../../../schema/schema.ts";
 import type { SchemaInfo } from "../../../schema/schema-info.ts";
