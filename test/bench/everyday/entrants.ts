@@ -79,7 +79,7 @@ function entrantOf(name: keyof typeof ROWS, stage: Stage, tools: Tools): Entrant
 }
 
 /** Java compiles its code slowly, in the client and in the broker. */
-const JAVA_WARM_UP_ROUNDS = 10;
+const WARM_UP_ROUNDS = { Java: 10, Go: 1 };
 
 /** Returns how to run the typed service with the official Java or Go client, or `undefined` if it cannot run. */
 function peerOf(name: "Java" | "Go", { side, installation, server }: Stage, { go }: Tools): Entrant | undefined {
@@ -89,8 +89,7 @@ function peerOf(name: "Java" | "Go", { side, installation, server }: Stage, { go
   writeFileSync(ordersFile, JSON.stringify(orders));
   const start = async (): Promise<Runner> =>
     startProgram(name, [...program, server.serviceUrl, ordersFile, `${WINDOW}`]);
-  const warmUp = name === "Java" && { warmUpRounds: JAVA_WARM_UP_ROUNDS };
-  return { name, side: "peer", row: ROWS["typed service"], server, start, ...warmUp };
+  return { name, side: "peer", row: ROWS["typed service"], server, start, warmUpRounds: WARM_UP_ROUNDS[name] };
 }
 
 /** Returns the rows that can run, each followed by its baseline. */

@@ -1,7 +1,7 @@
 import type {
   ConsumerOptions,
   Message,
-  Producer,
+  ProducerMessage,
   ProducerOptions,
   PulsarClient,
   RunOptions,
@@ -25,7 +25,7 @@ import { defined, type Workload } from "./workload.ts";
 /** Returns a row's program for our own API. */
 export function ownWorkload(row: Row, client: PulsarClient, schema: Schema<Order> | undefined): Workload {
   const check = checkOf(row.value);
-  const outgoing = (n: number): Parameters<Producer<Order>["send"]>[0] => {
+  const outgoing = (n: number): ProducerMessage<Order> => {
     const order = orders[n % ORDER_COUNT] as Order;
     const properties = { type: ORDER_TYPE, request: order.id };
     if (schema) return { value: order, key: order.customer, properties };

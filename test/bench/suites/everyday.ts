@@ -10,7 +10,7 @@ import type { Findings } from "../figures.ts";
 import { type BenchServer, realMissing, startReal } from "../servers.ts";
 
 const PLAN: Plan = { messages: 30_000, rounds: 5, warmUp: { rounds: 2, ms: 2000 } };
-const REAL_PLAN: Plan = { messages: 50_000, rounds: 5, warmUp: { rounds: 3, ms: 0 } };
+const REAL_PLAN: Plan = { messages: 40_000, rounds: 5, warmUp: { rounds: 3, ms: 0 } };
 const QUICK_PLAN: Plan = { messages: 10_000, rounds: 2, warmUp: { rounds: 2, ms: 0 } };
 
 function chosen<T extends RowName>(names: readonly T[], { everyday: { rows } }: Context): T[] {
@@ -25,7 +25,7 @@ async function findingsOf(entrants: readonly Entrant[], full: Plan, context: Con
   const series = await measure(entrants, { ...usual, messages, rounds }, context.progress);
   const sizes = [...new Set(entrants.map(({ row }) => countOf(row, messages)))].sort((a, b) => b - a);
   const notes = [
-    `Medians and ranges of ${rounds} alternating rounds of ${sizes.join(" or ")} messages for each row. Ratios are taken within each round.`,
+    `Medians and ranges of ${rounds} alternating rounds of ${sizes.join(" or ")} messages. Ratios are taken within each round.`,
     `A pause is the time between two ticks of a timer of ${TICK_MS} ms, so an idle event loop shows about ${TICK_MS} ms.`,
   ];
   return { figures: figuresOf(series), notes };
@@ -64,6 +64,8 @@ async function onOurServer(context: Context): Promise<Findings> {
 const VALIDATION =
   "Ours checks each order with zod when it sends and when it receives. Java (Schema.JSON, with Jackson) and Go (NewJSONSchema, with encoding/json) check nothing when they send. When they receive, they reject a value that does not fit the type of its field, but accept missing fields.";
 
+const GO_BATCHES = "The Go client allocates a new LZ4 table of 512 KiB for each key in each batch.";
+
 async function onRealBroker(context: Context): Promise<Findings> {
   const missing = realMissing();
   if (missing !== undefined) return { figures: [], notes: [`skipped: ${missing}`] };
@@ -75,7 +77,7 @@ async function onRealBroker(context: Context): Promise<Findings> {
   const sharedBroker = (): Promise<BenchServer> => (broker ??= startReal(["transactionCoordinatorEnabled=false"]));
   return withStages(context, sharedBroker, async (stages) => {
     const { figures, notes } = await findingsOf(entrantsOf(names, stages, tools), REAL_PLAN, context);
-    return { figures, notes: [...notes, VALIDATION, ...remarks] };
+    return { figures, notes: [...notes, VALIDATION, GO_BATCHES, ...remarks] };
   });
 }
 
