@@ -9,7 +9,7 @@ import { countOf, ROWS, type RowName } from "../everyday/rows.ts";
 import type { Findings } from "../figures.ts";
 import { type BenchServer, realMissing, startReal } from "../servers.ts";
 
-const PLAN: Plan = { messages: 30_000, rounds: 5, warmUp: { rounds: 2, ms: 2000 } };
+const PLAN: Plan = { messages: 50_000, rounds: 7, warmUp: { rounds: 2, ms: 2000 } };
 const REAL_PLAN: Plan = { messages: 40_000, rounds: 5, warmUp: { rounds: 3, ms: 0 } };
 const QUICK_PLAN: Plan = { messages: 10_000, rounds: 2, warmUp: { rounds: 2, ms: 0 } };
 

@@ -1,7 +1,10 @@
 import type { Clock } from "@pulsewire/runtime";
 
-/** Time in ms for which the application's code may run before the event loop gets a turn. It waits up to twice as long. */
-const TURN_MS = 4;
+/**
+ * Time in ms for which the application's code may run before the event loop gets a turn. Timers can wait four times as
+ * long: twice after a read, and twice after that turn.
+ */
+const TURN_MS = 2;
 /** Maximum number of messages between two readings of the clock. */
 const STRIDE_MAX = 16;
 

@@ -147,7 +147,7 @@ function connectSocket(
       reject(failure(what, error, address.transport === "tls" ? address.tls : undefined));
     socket.once("error", onError);
     socket.once(secure ? "secureConnect" : "connect", () => {
-      const channel = new SocketChannel(socket, reader);
+      const channel = new SocketChannel(socket, reader, "client");
       socket.off("error", onError);
       resolve(channel);
     });

@@ -2,6 +2,7 @@ import type { Socket } from "node:net";
 import { microtask } from "../kit/microtask.ts";
 import { type Channel, type ChannelSink, type Transport, textUnsupported } from "../network.ts";
 import { isTlsSocket, peerCertificateOf } from "./peer-certificate.ts";
+import { ReadPace, type Side } from "./read-pace.ts";
 import type { SocketReader } from "./socket-reader.ts";
 import { system } from "./system-timers.ts";
 
@@ -35,6 +36,7 @@ export class SocketChannel implements Channel {
   readonly copiesBytes = true;
   readonly #socket: Socket;
   readonly #reader: SocketReader | undefined;
+  readonly #pace: ReadPace;
   #sink: ChannelSink | undefined;
   #pieces: Uint8Array[] = [];
   #pieceBytes = 0;
@@ -42,15 +44,16 @@ export class SocketChannel implements Channel {
   #writesSinceRead = 0;
   /** Whether the other side has answered a single write, and nothing has been written since. */
   #alternates = false;
-  #paused = false;
   #starved = false;
   #closed = false;
   #error: Error | undefined;
 
   /** @param reader The option `onread` of an outgoing socket. Also enables sending at once. */
-  constructor(socket: Socket, reader?: SocketReader) {
+  constructor(socket: Socket, reader?: SocketReader, side: Side = "server") {
     this.#socket = socket;
     this.#reader = reader;
+    const resume = (): unknown => (reader === undefined || this.#sink !== undefined) && socket.resume();
+    this.#pace = new ReadPace({ pause: () => socket.pause(), resume }, side);
     if (reader !== undefined) socket.pause();
     this.transport = isTlsSocket(socket) ? "tls" : "tcp";
     this.remoteAddress = `${socket.remoteAddress ?? "unknown"}:${socket.remotePort ?? 0}`;
@@ -73,16 +76,16 @@ export class SocketChannel implements Channel {
       microtask(() => this.#report());
       return;
     }
-    this.#socket.on("data", (chunk: Buffer) => sink.onData(chunk));
+    this.#socket.on("data", (chunk: Buffer) => this.#pace.deliver(sink, chunk));
     this.#socket.on("drain", () => this.#onDrain());
     if (this.#reader === undefined) return;
     this.#reader.framed = sink.framed === true;
     this.#reader.onData = (chunk) => {
       if (this.#writesSinceRead === 1) this.#alternates = true;
       this.#writesSinceRead = 0;
-      sink.onData(chunk);
+      this.#pace.deliver(sink, chunk);
     };
-    if (!this.#paused) this.#socket.resume();
+    if (!this.#pace.isPaused) this.#socket.resume();
   }
 
   write(head: Uint8Array, body?: Uint8Array): boolean {
@@ -112,13 +115,11 @@ export class SocketChannel implements Channel {
   }
 
   pause(): void {
-    this.#paused = true;
-    this.#socket.pause();
+    this.#pace.pause();
   }
 
   resume(): void {
-    this.#paused = false;
-    if (this.#reader === undefined || this.#sink !== undefined) this.#socket.resume();
+    this.#pace.resume();
   }
 
   close(): void {

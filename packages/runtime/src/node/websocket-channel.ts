@@ -3,6 +3,7 @@ import type { WebSocket } from "ws";
 import { microtask } from "../kit/microtask.ts";
 import { type Channel, type ChannelSink, type CloseStatus, deliverText } from "../network.ts";
 import { MaskedFrames } from "./masked-frames.ts";
+import { ReadPace, type Side } from "./read-pace.ts";
 import { hasNodeSockets } from "./socket-reader.ts";
 import { system } from "./system-timers.ts";
 
@@ -24,6 +25,7 @@ export class WebSocketChannel implements Channel {
   readonly #raw: Socket | undefined;
   /** Set for a client that writes its binary messages to `#raw`. Without compression, `ws` never holds back a frame. */
   readonly #frames: MaskedFrames | undefined;
+  readonly #pace: ReadPace;
   #isCorked = false;
   #sink: ChannelSink | undefined;
   #starved = false;
@@ -34,10 +36,11 @@ export class WebSocketChannel implements Channel {
   constructor(
     socket: WebSocket,
     raw: Socket | undefined,
-    side: "client" | "server",
+    side: Side,
     ends: Pick<Channel, "remoteAddress" | "localAddress" | "peerCertificate">,
   ) {
     this.#socket = socket;
+    this.#pace = new ReadPace(socket, side);
     this.#raw = hasNodeSockets() ? raw : undefined;
     this.#frames = side === "client" && this.#raw !== undefined ? new MaskedFrames() : undefined;
     this.remoteAddress = ends.remoteAddress;
@@ -67,7 +70,7 @@ export class WebSocketChannel implements Channel {
       return;
     }
     this.#socket.on("message", (data: Buffer, isBinary: boolean) => {
-      if (isBinary) sink.onData(data);
+      if (isBinary) this.#pace.deliver(sink, data);
       else deliverText(data.toString(), sink, this);
     });
     this.#socket.resume();
@@ -123,11 +126,11 @@ export class WebSocketChannel implements Channel {
   }
 
   pause(): void {
-    this.#socket.pause();
+    this.#pace.pause();
   }
 
   resume(): void {
-    this.#socket.resume();
+    this.#pace.resume();
   }
 
   close(status?: CloseStatus): void {

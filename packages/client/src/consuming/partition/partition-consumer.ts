@@ -233,10 +233,10 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
    * Fetches only as many messages ahead as `workers` need, so that the other messages stay available to other consumers
    * of a Shared or Key_Shared subscription.
    */
-  followWorkers(workers: number): void {
+  followWorkers(workers: number, partitions: number): void {
     const { type, durable } = this.#scope.options;
     if (!isShared(type)) return;
-    this.permits.follow(workers);
+    this.permits.follow(workers, partitions);
     // The broker has received permits for a full queue when the consumer subscribed. Subscribing again is the only way
     // to withdraw them. It also returns the messages that have been fetched, without counting a redelivery.
     const fetched = this.#own.receiverQueueSize > workers;

@@ -161,6 +161,8 @@ export class KeyLanes<T extends LaneValue<T>> {
     if (newer === undefined) this.#newest = older;
     else newer.older = older;
     join(lane, place.previous, place.next);
+    // Garbage in the old generation would otherwise keep all later values alive until the next full collection.
+    place.next = place.newer = undefined;
     this.#review(lane);
   }
 

@@ -121,6 +121,9 @@ export class Loan {
   redeliveries = -1;
   /** The bytes that the loan uses of the memory limit. */
   bytes = 0;
+  /** See `ClaimedLoans`. */
+  claimedBefore: Loan | undefined;
+  claimedAfter: Loan | undefined;
   /** See `LaneValue`. */
   waitsAt: Place<Loan> | undefined;
   runsIn: Lane<Loan> | undefined;

@@ -6,6 +6,7 @@ import { DelayQueue } from "../partition/acknowledging/delay-queue.ts";
 import { type AckPlace, comparePlaces, placeKey } from "../partition/entries/places.ts";
 import { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { PartitionConsumer } from "../partition/partition-consumer.ts";
+import { ClaimedLoans } from "./claimed-loans.ts";
 import type { ConsumerHooks } from "./consumer-hooks.ts";
 import { DeliveryHistory } from "./delivery-history.ts";
 import type { Inbox } from "./inbox.ts";
@@ -38,7 +39,7 @@ export class Loans {
   /** The ack timeout or the delay of each message, depending on its stage. The key of an ended loan is its position. */
   readonly timers: DelayQueue<Loan | string, Loan>;
   /** The claimed messages that wait, in the order of the receiver queue. */
-  readonly claimed: Set<Loan> = new Set();
+  readonly claimed: ClaimedLoans = new ClaimedLoans();
   /** Failed messages whose cumulative acknowledgements were undone. No later message may overtake them. */
   readonly rewinding: Set<Loan> = new Set();
   readonly isShared: boolean;

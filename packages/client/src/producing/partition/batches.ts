@@ -137,7 +137,7 @@ export class KeyedBatches implements BatchContainer {
   readonly #newSend: NewSend;
   readonly #assign: AssignSequenceId;
   readonly #groupOf: GroupOf;
-  readonly #byKey = new Map<string, Collected>();
+  #byKey = new Map<string, Collected>();
   /** Whether the collected messages have their own sequence ids. */
   #ownIds = false;
   count = 0;
@@ -176,7 +176,8 @@ export class KeyedBatches implements BatchContainer {
       for (const { message, payload } of messages) batch.add(message, payload, this.#assign(message));
       sends.push(batch.finish());
     }
-    this.#byKey.clear();
+    // The discarded table of a cleared map would keep its messages alive until the next full garbage collection.
+    this.#byKey = new Map();
     this.count = 0;
     this.sizeBytes = 0;
     return sends;

@@ -10,6 +10,8 @@ const MISCOUNTED_ENTRIES = 10;
 
 /** Time in ms that the messages of a following queue should last. */
 const AHEAD_MS = 1000;
+/** How much of a following queue remains at each check while it exceeds its share. It doubles when it runs empty. */
+const SURPLUS_DECAY = 7 / 8;
 
 /** The assumed size of a message in bytes, until the first one has arrived. */
 const UNKNOWN_BYTES = 1024 * 1024;
@@ -35,6 +37,8 @@ export interface PermitsOptions {
 /** The messages that the application has started since the size of a following queue was last checked. */
 interface Following {
   readonly sizeMin: number;
+  /** The number of the consumer's partitions. */
+  readonly partitions: number;
   sinceMs: number;
   released: number;
 }
@@ -93,12 +97,15 @@ export class Permits {
     this.grantOwed();
   }
 
-  /** Lets the size of the queue follow the speed of the application, starting with `sizeMin` messages. */
-  follow(sizeMin: number): void {
+  /**
+   * Lets the size of the queue follow the speed of the application, starting with `sizeMin` messages. The queues of a
+   * consumer's partitions share one size while that is enough, because the garbage collector copies each waiting message.
+   */
+  follow(sizeMin: number, partitions: number): void {
     if (this.#queueSize === 0) return;
     const min = Math.min(sizeMin, this.#sizeMax);
     // Do not count the first messages, which start at once however slow the application is.
-    this.#following = { sizeMin: min, sinceMs: this.#options.clock.monotonicMs(), released: -min };
+    this.#following = { sizeMin: min, partitions, sinceMs: this.#options.clock.monotonicMs(), released: -min };
     this.#resize(min);
   }
 
@@ -161,7 +168,9 @@ export class Permits {
     if (this.#queueSize === 0) return;
     this.#owed += messages;
     this.#queued -= messages;
-    if (this.#mayGrow && this.#queued <= 0 && this.#queueSize < this.#sizeMax) this.#grow();
+    // Other partitions can still have messages for the workers. `demand` tells when they have none.
+    const isStarved = this.#mayGrow && this.#queued <= 0 && (this.#following?.partitions ?? 1) === 1;
+    if (isStarved && this.#queueSize < this.#sizeMax) this.#grow();
     if (this.#following !== undefined) this.#follow(this.#following, messages);
     if (this.#owed >= this.#queueSize >> 1) this.grantOwed();
   }
@@ -214,7 +223,10 @@ export class Permits {
     following.sinceMs = nowMs;
     following.released = 0;
     const size = Math.max(following.sizeMin, Math.min(this.#sizeMax, needed, this.#queueSize * 2));
-    if (size > this.#queueSize || size < this.#queueSize >> 1) this.#resize(size);
+    const share = Math.max(following.sizeMin, Math.ceil(this.#sizeMax / following.partitions));
+    if (size < this.#queueSize >> 1) this.#resize(size);
+    else if (this.#queueSize > share) this.#resize(Math.max(share, Math.floor(this.#queueSize * SURPLUS_DECAY)));
+    else if (size > this.#queueSize) this.#resize(Math.min(size, share));
   }
 
   #resize(queueSize: number): void {

@@ -199,7 +199,7 @@ export class ConsumerPartitions implements MessageSource {
   /** Adapts the receiver queues to a number of workers. See `PartitionConsumer.followWorkers`. */
   followWorkers(workers: number): void {
     const share = Math.ceil(workers / Math.max(1, this.#byTopic.size));
-    for (const partition of this.#byTopic.values()) partition.followWorkers(share);
+    for (const partition of this.#byTopic.values()) partition.followWorkers(share, this.#byTopic.size);
   }
 
   /** Sends all acknowledgements. Resolves with whether the brokers have confirmed them. Never rejects. */
