@@ -185,6 +185,11 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     return this.#inbox.queue.receive(typeof options === "number" ? { timeoutMs: options } : options);
   }
 
+  /** Returns the next message if `receive` would resolve with it at once. */
+  poll(): ReceivedMessage | undefined {
+    return this.handlers.isReceiving ? this.#inbox.queue.poll() : undefined;
+  }
+
   batchReceive(policy?: BatchReceivePolicy): Promise<ReceivedMessage[]> {
     return this.#context.pace.run(() => {
       if (!this.handlers.isReceiving) throw this.handlers.receivedElsewhere();

@@ -28,6 +28,7 @@ const IN_FLIGHT_MAX = 1000;
 /** The source of the messages. */
 interface Source<T> {
   receive(options: ReceiveOptions): Promise<Message<T>>;
+  poll?(): Message<T> | undefined;
   acknowledge(message: Message<T>): Promise<void>;
   negativeAcknowledge(message: Message<T>): void;
   readonly handlers: Handlers;
@@ -171,11 +172,14 @@ class Pump<T> {
     };
     try {
       while (!this.#isAborted) {
+        let message: Message<T> | undefined;
         if (this.#inFlight >= this.#maxInFlight) {
           await this.#room();
-          continue;
+          if (this.#isAborted || this.#inFlight >= this.#maxInFlight) continue;
+          // One wait between two deliveries is enough.
+          message = source.poll?.();
         }
-        const delivery = new Delivery(await source.receive(options), deliverySource);
+        const delivery = new Delivery(message ?? (await source.receive(options)), deliverySource);
         // Return a message that arrived while the subscriber was unsubscribing, so that the next receiver gets it.
         if (this.#isAborted) delivery.putBack();
         else this.#to.next(delivery);

@@ -166,16 +166,21 @@ export class ReceiveQueue {
     this.#count(message, -1);
   }
 
+  /** Returns the next message if a receive would not have to wait for it. */
+  poll(): ReceivedMessage | undefined {
+    const isReady = this.#messages.length > 0 && this.#waiters.size === 0 && !this.#options.turn.yields(this.#serve);
+    return isReady ? this.#take() : undefined;
+  }
+
   receive(options: ReceiveOptions): Promise<ReceivedMessage> {
     if (this.#ended !== undefined) return this.#options.pace.reject(forCaller(this.#ended));
     const invalid = options === NO_OPTIONS ? undefined : optionsError(options);
     if (invalid !== undefined) return this.#options.pace.reject(invalid);
     const { timeoutMs, signal } = options;
     if (signal?.aborted === true) return this.#options.pace.reject(aborted(signal));
+    const message = this.poll();
+    if (message !== undefined) return Promise.resolve(message);
     const hasMessage = this.#messages.length > this.#waiters.size;
-    if (hasMessage && this.#waiters.size === 0 && !this.#options.turn.yields(this.#serve)) {
-      return Promise.resolve(this.#take());
-    }
     if (!hasMessage && this.#ending !== undefined) return this.#options.pace.reject(forCaller(this.#ending));
     const waiter: Waiter = deferred();
     this.#waiters.add(waiter);

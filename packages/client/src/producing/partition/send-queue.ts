@@ -278,10 +278,10 @@ export class SendQueue {
   }
 
   #releaseBarriers(): void {
-    for (;;) {
-      const barrier = this.#barriers[0];
+    while (this.#barriers.length > 0) {
+      const barrier = this.#barriers[0] as Barrier;
       const head = this.#sends.at(0);
-      if (barrier === undefined || (head !== undefined && head.index <= barrier.upTo)) return;
+      if (head !== undefined && head.index <= barrier.upTo) return;
       this.#barriers.shift();
       if (barrier.error === undefined) barrier.done.resolve();
       else barrier.done.reject(barrier.error);
