@@ -29,14 +29,14 @@ exports.writeDoubleLE = (value, bytes, at) => view(bytes).setFloat64(at, value, 
 /**
  * Bundles the part of protobufjs that the protocol needs, even if the package lists protobufjs as a peer dependency.
  * Leaves out the package `long`, which protobufjs uses for 64-bit numbers, because the protocol code reads them itself.
- * Also leaves out its code for RPC services.
+ * Also leaves out its code for RPC services, and for bytes that are given as base64.
  */
 export const smallProtobufjs = {
   name: "small-protobufjs",
   setup(setup) {
     const require = createRequire(import.meta.url);
     setup.onResolve({ filter: /^protobufjs\/minimal\.js$/ }, ({ path }) => ({ path: require.resolve(path) }));
-    setup.onResolve({ filter: /^(?:long|\.\/(?:rpc|aspromise|eventemitter))$/ }, ({ importer }) =>
+    setup.onResolve({ filter: /^(?:long|\.\/(?:rpc|aspromise|eventemitter|base64))$/ }, ({ importer }) =>
       importer.includes("protobufjs") ? { path: "unused", namespace: "nothing" } : undefined,
     );
     setup.onLoad({ filter: /.*/, namespace: "nothing" }, () => ({ contents: "module.exports = null;" }));

@@ -1,5 +1,6 @@
 export type { Clock, Timer, TimerOptions } from "./clock.ts";
 export type { Codec, CompressionName } from "./codec.ts";
+export { CodecUnavailableError } from "./compression/errors.ts";
 export { lz4Compress, lz4Decompress } from "./compression/lz4-block.ts";
 export { commonNameOf } from "./crypto/certificate.ts";
 export type { Disk, DiskFile } from "./disk.ts";

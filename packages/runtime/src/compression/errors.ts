@@ -7,3 +7,10 @@ export function unsupportedCompression(type: CompressionName): Error {
 export function wrongSize(type: CompressionName, actual: number, expected: number): RangeError {
   return new RangeError(`invalid ${type} data: its uncompressed size is ${actual} bytes instead of ${expected}`);
 }
+
+/** The code for a compression type cannot be loaded. The data can still be valid. */
+export class CodecUnavailableError extends Error {
+  constructor(type: CompressionName, cause: unknown) {
+    super(`cannot load the code for ${type}: ${String(cause)}`, { cause });
+  }
+}

@@ -1,8 +1,7 @@
-import type { Codec } from "../codec.ts";
-import { wrongSize } from "../compression/errors.ts";
+import type { Codec, CompressionName } from "../codec.ts";
+import { CodecUnavailableError, wrongSize } from "../compression/errors.ts";
 import { lz4Compress, lz4Decompress } from "../compression/lz4-block.ts";
 import { platformCodec } from "../compression/platform-codec.ts";
-import { snappyCompress, snappyDecompress } from "../compression/snappy-block.ts";
 import { ZSTD_LEVEL, zstdEncoder } from "../compression/zstd-encoder.ts";
 import { createWebEncryption } from "./web-encryption.ts";
 
@@ -67,10 +66,19 @@ async function loadZstd(): Promise<(bytes: Uint8Array) => Uint8Array> {
   return (bytes) => zstd.compress(bytes, ZSTD_LEVEL);
 }
 
-async function unzstd(bytes: Uint8Array, uncompressedSize: number): Promise<Uint8Array> {
-  // Load the module for the first ZSTD message, so that pages without one load faster.
-  const { zstdDecompress } = await import("../compression/zstd-frame.ts");
-  return zstdDecompress(bytes, uncompressedSize);
+/** Loads a module for the first message of its type, so that pages without one load faster. */
+function onDemand<M>(type: CompressionName, load: () => Promise<M>) {
+  let loaded: M | undefined;
+  return (use: (module: M) => Uint8Array): Uint8Array | Promise<Uint8Array> => {
+    if (loaded !== undefined) return use(loaded);
+    return load().then(
+      (module) => {
+        loaded = module;
+        return use(module);
+      },
+      (error) => Promise.reject(new CodecUnavailableError(type, error)),
+    );
+  };
 }
 
 /**
@@ -78,11 +86,19 @@ async function unzstd(bytes: Uint8Array, uncompressedSize: number): Promise<Uint
  * WebAssembly.
  */
 export function createWebCodec(): Codec {
+  const withZstd = onDemand("ZSTD", () => import("../compression/zstd-frame.ts"));
+  const withSnappy = onDemand("SNAPPY", () => import("../compression/snappy-block.ts"));
   return platformCodec({
     encryption: createWebEncryption(),
     zlib: { compress: deflate, decompress: inflate },
-    zstd: { compress: zstdEncoder(loadZstd), decompress: unzstd },
+    zstd: {
+      compress: zstdEncoder(loadZstd),
+      decompress: (bytes, size) => withZstd((m) => m.zstdDecompress(bytes, size)),
+    },
     lz4: { compress: lz4Compress, decompress: lz4Decompress },
-    snappy: { compress: snappyCompress, decompress: snappyDecompress },
+    snappy: {
+      compress: (bytes) => withSnappy((m) => m.snappyCompress(bytes)),
+      decompress: (bytes, size) => withSnappy((m) => m.snappyDecompress(bytes, size)),
+    },
   });
 }

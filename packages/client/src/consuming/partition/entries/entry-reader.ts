@@ -8,7 +8,7 @@ import {
   parseEntry,
   verifyChecksum,
 } from "@pulsewire/protocol";
-import type { Codec, CompressionName } from "@pulsewire/runtime";
+import { type Codec, CodecUnavailableError, type CompressionName } from "@pulsewire/runtime";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { hasBit } from "./ack-set.ts";
 import { BatchReader } from "./batch-reader.ts";
@@ -125,7 +125,8 @@ export function uncompress(
   codec: Codec,
 ): Uint8Array | Promise<Uint8Array> {
   const fail = (error: unknown): never => {
-    throw new BrokenEntryError(CommandAckValidationError.DecompressionError, String(error), { cause: error, chunks });
+    const reason = error instanceof CodecUnavailableError ? undefined : CommandAckValidationError.DecompressionError;
+    throw new BrokenEntryError(reason, String(error), { cause: error, chunks });
   };
   try {
     const bytes = codec.decompress(name, payload, size);

@@ -1,6 +1,7 @@
 import { memoryUsage } from "node:process";
 import { CommandType } from "@pulsewire/protocol";
-import { describe, expect, it } from "vitest";
+import { CodecUnavailableError } from "@pulsewire/runtime";
+import { describe, expect, it, vi } from "vitest";
 import { type Fixture, startFixture } from "../../../testing/fixture.ts";
 import type { Consumer } from "../../options/consumer.ts";
 import type { ConsumerOptions } from "../../options/consumer-options.ts";
@@ -122,4 +123,14 @@ describe("an unreadable entry", () => {
     const asked = c.broker.of(CommandType.REDELIVER_UNACKNOWLEDGED_MESSAGES);
     expect(asked.map((a) => (a.messageIds ?? []).map((id) => id.entryId))).toEqual([[0, 1]]);
   });
+});
+
+it("an entry stays unacknowledged if the code for its compression cannot be loaded", async () => {
+  const c = await start();
+  const metadata = { producerName: "p", sequenceId: 0, publishTime: 1, compression: 3, uncompressedSize: 9 };
+  vi.spyOn(c.runtime.codec, "decompress").mockRejectedValueOnce(new CodecUnavailableError("ZSTD", "offline"));
+  c.broker.deliverEntry(0, metadata, Uint8Array.of(1));
+  c.broker.deliverEntry(1, metadata, Uint8Array.of(1));
+  await c.settle();
+  expect(c.broker.of(CommandType.ACK).flatMap(({ messageId }) => messageId.map(({ entryId }) => entryId))).toEqual([1]);
 });
