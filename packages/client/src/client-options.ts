@@ -27,8 +27,10 @@ export interface PulsarClientOptions {
    * The URL of the cluster, with one or more hosts, such as `pulsar://a:6650,b:6650`.
    *
    * - `pulsar://` and `pulsar+ssl://` use TCP. The default ports are 6650 and 6651.
-   * - `ws://` and `wss://` use WebSockets, which also work in browsers. The default ports are 8080 and 8443.
-   * - `http://` and `https://` look up topics over HTTP. The default ports are 8080 and 8443.
+   * - `ws://` and `wss://` use WebSockets, which also work in browsers.
+   * - `http://` and `https://` look up topics over HTTP.
+   *
+   * Without a port, these four schemes try 80 or 443 first, and then 8080 or 8443.
    */
   serviceUrl?: string;
   /**

@@ -1,6 +1,7 @@
 /**
  * Determines when messages move to the dead-letter topic. On Shared and Key_Shared subscriptions, the broker counts
- * redeliveries. On other subscriptions, only retries by `reconsumeLater` count, so the policy needs `retryEnable`.
+ * redeliveries. On other subscriptions, the policy needs `retryEnable`, because only the count in a retry letter
+ * outlives the consumer.
  */
 export interface DeadLetterPolicy {
   /** Number of redeliveries or retries before a message moves to the dead-letter topic. At least 1. */
