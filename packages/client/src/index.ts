@@ -119,7 +119,7 @@ export interface PulsarClient extends AsyncDisposable {
    * `consumer.close`, and the producers wait until their messages are stored. A second call without `drain` closes
    * immediately.
    *
-   * Do not await this call in the handler of a message, because it would wait for itself.
+   * In the handler of a message, call it without `await`, so that the drain also finishes that message.
    *
    * @example
    * process.once("SIGTERM", async () => {

@@ -1,8 +1,8 @@
 import type { Clock } from "@pulsewire/runtime";
 
 /**
- * Time in ms for which the application's code may run before the event loop gets a turn. Timers can wait four times as
- * long: twice after a read, and twice after that turn.
+ * Time in ms for which the application's code may run before the event loop gets a turn. A timer can be late by four
+ * times this value, because the client uses up to two periods after a read, and two more after it yields.
  */
 const TURN_MS = 2;
 /** Maximum number of messages between two readings of the clock. */

@@ -5,7 +5,6 @@ import { checkTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
 import { type PulsarError, toPulsarError } from "../errors/errors.ts";
 import { chainOf, type InterceptorChain } from "../kit/interceptor-chain.ts";
-import { SharedTexts } from "../kit/text-codec.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { ProducerMessage, VersionedMessage } from "../messages/producer-message.ts";
 import type { ProducerStats, ProducerStatsRecorder } from "../observability/producer-stats.ts";
@@ -16,6 +15,7 @@ import type { ProducerInterceptor } from "./options/producer-interceptor.ts";
 import type { KeyOf, ResolvedProducerOptions } from "./options/producer-options.ts";
 import { MessageSchemas } from "./partition/message-schemas.ts";
 import type { MessageTarget, ProducerPartitions } from "./producer-partitions.ts";
+import { SharedTexts } from "./shared-texts.ts";
 import { ValueWriter } from "./value-writer.ts";
 
 /** Sends messages to one topic. Encodes their values, and passes them to the partition or segment of each. */

@@ -1,11 +1,12 @@
 import { isBytes } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, reasonOf, SchemaError, textOf } from "../errors/errors.ts";
-import { type SharedTexts, textWriterOf } from "../kit/text-codec.ts";
+import { textWriterOf } from "../kit/text-codec.ts";
 import { type ProducerMessage, payloadOf } from "../messages/producer-message.ts";
 import { describe } from "../options/check-options.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { KeyOf } from "./options/producer-options.ts";
 import { isSameOption } from "./options/topic-definition.ts";
+import type { SharedTexts } from "./shared-texts.ts";
 
 /** Encodes the values of messages, and adds their keys. */
 export class ValueWriter {

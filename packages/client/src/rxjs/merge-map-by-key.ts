@@ -7,9 +7,9 @@ import {
   type Subscription,
 } from "rxjs";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
-import { KeyLanes, type LaneValue } from "../consuming/subscription/key-lanes.ts";
 import { statesOf } from "../consuming/subscription/message-states.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
+import { KeyLanes, type LaneValue } from "../kit/key-lanes.ts";
 import { checkOptions, optionalFunction, wholeNumber } from "../options/check-options.ts";
 import { Delivery } from "./delivery.ts";
 

@@ -176,7 +176,7 @@ class Pump<T> {
         if (this.#inFlight >= this.#maxInFlight) {
           await this.#room();
           if (this.#isAborted || this.#inFlight >= this.#maxInFlight) continue;
-          // One wait between two deliveries is enough.
+          // Take a queued message synchronously, because waiting for room has already yielded.
           message = source.poll?.();
         }
         const delivery = new Delivery(message ?? (await source.receive(options)), deliverySource);

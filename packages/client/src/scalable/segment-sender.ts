@@ -5,6 +5,7 @@ import type { MessageId } from "../messages/message-id.ts";
 import type { ProducerMessage } from "../messages/producer-message.ts";
 import type { ProducerStatsRecorder } from "../observability/producer-stats.ts";
 import type { ResolvedProducerOptions } from "../producing/options/producer-options.ts";
+import type { BatchTimer } from "../producing/partition/batch-timer.ts";
 import {
   PartitionProducer,
   type StoredEntries,
@@ -30,6 +31,7 @@ export interface SegmentSenderOptions {
   readonly context: ClientContext;
   readonly options: ResolvedProducerOptions;
   readonly stats: ProducerStatsRecorder;
+  readonly timer: BatchTimer;
   /** Called when the broker has reported that the segment accepts no more messages. */
   onSealed(error: PulsarError): void;
   /** Called when the segment is sealed and the outcome of every message is known. */
@@ -175,13 +177,13 @@ export class SegmentSender {
   }
 
   #newProducer(): PartitionProducer {
-    const { context, options, stats } = this.#options;
+    const { context, options, stats, timer } = this.#options;
     const { topic, id: partition, bucketSplits } = this.segment;
     const { producerName } = options;
     const name = producerName === undefined ? undefined : `${producerName}-seg-${partition}`;
     // Let the messages wait for room, because they have already been accepted.
     const findStored = (query: StoredEntriesQuery): Promise<StoredEntries> => storedEntries(context, topic, query);
-    const own = { topic, partition, name, stats, bucketSplits, findStored };
+    const own = { topic, partition, name, stats, timer, bucketSplits, findStored };
     return new PartitionProducer(context, { ...options, blockIfQueueFull: true }, own);
   }
 

@@ -9,6 +9,7 @@ import type { ProducerMessage } from "../messages/producer-message.ts";
 import type { ProducerStatsRecorder } from "../observability/producer-stats.ts";
 import { createRouter, type Router } from "../producing/message-router.ts";
 import type { ResolvedProducerOptions } from "../producing/options/producer-options.ts";
+import { BatchTimer } from "../producing/partition/batch-timer.ts";
 import { scalableHash } from "../producing/partition/entry-hashes.ts";
 import type { MessageTarget, ProducerPartitions } from "../producing/producer-partitions.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
@@ -26,6 +27,7 @@ export class TopicSegments implements ProducerPartitions {
   readonly #context: ClientContext;
   readonly #options: ResolvedProducerOptions;
   readonly #stats: ProducerStatsRecorder;
+  readonly #timer: BatchTimer;
   readonly #watch: LayoutWatch;
   readonly #pending: PendingMessages;
   readonly #router: Router;
@@ -47,6 +49,7 @@ export class TopicSegments implements ProducerPartitions {
     this.#context = context;
     this.#options = options;
     this.#stats = stats;
+    this.#timer = new BatchTimer(context.runtime.clock, options.batchingMaxPublishDelayMs);
     this.#watch = new LayoutWatch({
       context,
       topic,
@@ -204,6 +207,7 @@ export class TopicSegments implements ProducerPartitions {
         context: this.#context,
         options: this.#options,
         stats: this.#stats,
+        timer: this.#timer,
         onSealed: (error) => this.#onSealed(error),
         onSettled: (sealed) => this.#releaseIfReplaced(sealed),
         sendAgain: (message) => this.#sendAgain(message),

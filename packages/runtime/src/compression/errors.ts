@@ -12,5 +12,6 @@ export function wrongSize(type: CompressionName, actual: number, expected: numbe
 export class CodecUnavailableError extends Error {
   constructor(type: CompressionName, cause: unknown) {
     super(`cannot load the code for ${type}: ${String(cause)}`, { cause });
+    this.name = "CodecUnavailableError";
   }
 }

@@ -1,6 +1,6 @@
 import { system } from "./system-timers.ts";
 
-/** Time in ms that a connection's receiver may use before the event loop gets a turn. */
+/** Time in ms that a receiver may use between two pauses. A client's `Turn` limits the time of its handlers besides. */
 const READING_MS = 3;
 
 /** The end of a connection. */
@@ -12,8 +12,9 @@ interface Source {
 }
 
 /**
- * Pauses a socket for its owner, and for one turn of the event loop whenever the receiver has been busy for a while. Node
- * reads a socket up to 32 times in a row, so a backlog would otherwise block timers and other sockets.
+ * Pauses a socket for its owner, and for one turn of the event loop whenever its reads add up to `READING_MS`. Node reads
+ * a socket up to 32 times in a row, so a backlog would otherwise block timers and other sockets. A needless pause costs
+ * less than finding out whether the reads were in a row.
  */
 export class ReadPace {
   readonly #source: Source;

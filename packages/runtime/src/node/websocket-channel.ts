@@ -11,8 +11,8 @@ const HIGH_WATER_BYTES = 1024 * 1024;
 const SMALL_BYTES = 16 * 1024;
 
 /**
- * A WebSocket connection that uses the package `ws`. Each `write` sends one binary message. On Node, the messages of one
- * turn of the event loop are sent with one system call.
+ * A WebSocket connection that uses the package `ws`. Each `write` sends one binary message. On Node, the binary
+ * messages of one tick are sent with one system call.
  */
 export class WebSocketChannel implements Channel {
   readonly transport = "websocket" as const;
@@ -80,11 +80,7 @@ export class WebSocketChannel implements Channel {
     if (this.#closed) return false;
     this.#cork();
     if (this.#frames !== undefined && this.#socket.readyState === this.#socket.OPEN) {
-      const frame = this.#frames.encode(head, body);
-      this.#raw?.write(frame, () => {
-        if (!this.#closed) this.#frames?.release(frame);
-        this.#onSent();
-      });
+      this.#writeMasked(this.#frames, head, body);
     } else if (body === undefined) this.#socket.send(head, this.#onSent);
     else if (body.length <= SMALL_BYTES) this.#socket.send(Buffer.concat([head, body]), this.#onSent);
     else {
@@ -92,6 +88,14 @@ export class WebSocketChannel implements Channel {
       this.#socket.send(body, { fin: true }, this.#onSent);
     }
     return this.#hasRoom();
+  }
+
+  #writeMasked(frames: MaskedFrames, head: Uint8Array, body: Uint8Array | undefined): void {
+    const frame = frames.encode(head, body);
+    (this.#raw as Socket).write(frame, () => {
+      if (!this.#closed) frames.release(frame);
+      this.#onSent();
+    });
   }
 
   writeText(text: string): boolean {
@@ -114,7 +118,6 @@ export class WebSocketChannel implements Channel {
   }
 
   readonly #uncork = (): void => {
-    if (!this.#isCorked) return;
     this.#isCorked = false;
     this.#raw?.uncork();
   };

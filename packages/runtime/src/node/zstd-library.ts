@@ -21,7 +21,7 @@ async function load(): Promise<ZstdLibrary> {
     throw new Error("WebAssembly is not available");
   }
   const zstd = await import("./zstd-functions.ts");
-  // A second `init` would replace the library's memory. Its function keeps the promise, because a test runner can
+  // A second `init` would replace the library's memory. Store the promise on `init` itself, because a test runner can
   // evaluate this module again without the library.
   const init: { (): Promise<void>; done?: Promise<void> } = zstd.init;
   init.done ??= init();
@@ -54,6 +54,9 @@ let loading: Promise<ZstdLibrary> | undefined;
 
 /** Loads the library for the first caller. All codecs share its contexts, because each call is synchronous. */
 export function loadZstdLibrary(): Promise<ZstdLibrary> {
-  loading ??= load();
+  loading ??= load().catch((error: unknown) => {
+    loading = undefined;
+    throw error;
+  });
   return loading;
 }

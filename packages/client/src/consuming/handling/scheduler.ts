@@ -1,8 +1,8 @@
 import type { ClientContext } from "../../context/client-context.ts";
+import { KeyLanes } from "../../kit/key-lanes.ts";
 import { orderKeyOf } from "../../messages/message.ts";
 import { comparePlaces } from "../partition/entries/places.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
-import { KeyLanes } from "../subscription/key-lanes.ts";
 import type { Loan, Pending, Processor } from "../subscription/loan.ts";
 import { statesOf } from "../subscription/message-states.ts";
 import type { ReceiveQueue } from "../subscription/receive-queue.ts";

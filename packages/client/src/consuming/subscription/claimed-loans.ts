@@ -14,10 +14,12 @@ export class ClaimedLoans {
   }
 
   delete(loan: Loan): void {
+    if (loan.claimedBefore === undefined && loan !== this.#first) throw new Error("the message is not claimed");
     this.#join(loan.claimedBefore, loan.claimedAfter);
     loan.claimedBefore = loan.claimedAfter = undefined;
   }
 
+  /** The list must not change during the iteration. */
   *[Symbol.iterator](): Generator<Loan> {
     for (let loan = this.#first; loan !== undefined; loan = loan.claimedAfter) yield loan;
   }

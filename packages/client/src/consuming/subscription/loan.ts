@@ -1,7 +1,7 @@
 import type { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
+import type { Lane, LaneNode } from "../../kit/key-lanes.ts";
 import type { AckPlace } from "../partition/entries/places.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
-import type { Lane, Place } from "./key-lanes.ts";
 import type { Reason } from "./letters/letter-reason.ts";
 
 /** Where a borrowed message is. `TRANSITIONS` describes each stage. */
@@ -125,9 +125,9 @@ export class Loan {
   claimedBefore: Loan | undefined;
   claimedAfter: Loan | undefined;
   /** See `LaneValue`. */
-  waitsAt: Place<Loan> | undefined;
+  waitsAt: LaneNode<Loan> | undefined;
   runsIn: Lane<Loan> | undefined;
-  /** What the processor keeps with a reserved message. */
+  /** The `Delivery` of a reserved message, which its RxJS operator keeps here. */
   reservation: unknown;
 
   constructor(stage: Stage, place: AckPlace, generation: number) {

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { outcome, startFixture } from "../../testing/fixture.ts";
 import { numbers, start } from "../../testing/producer-fixture.ts";
 
-describe("without a delay of the user", () => {
+describe("without batchingMaxPublishDelayMs", () => {
   it("awaited sends need no time", async () => {
     const { broker, producer } = await start();
     for (const text of numbers(3)) await producer.send(text);
@@ -61,7 +61,7 @@ describe("without a delay of the user", () => {
   });
 });
 
-it("a lone message waits for a delay of the user, even if that is 1 ms", async () => {
+it("a lone message waits for batchingMaxPublishDelayMs, even if that is 1 ms", async () => {
   const { broker, producer, clock } = await start({ batchingMaxPublishDelayMs: 1 });
   void producer.send("x");
   await clock.advance(0.5);

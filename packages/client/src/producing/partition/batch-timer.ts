@@ -12,27 +12,36 @@ export interface Flushable {
  * Decides when the open batches of a producer are sent. All its partitions share one timer, so that their batches leave in
  * one write.
  *
- * Without a delay of the user, batches wait only for the end of this turn of the event loop if nothing is in flight. An
- * application that awaits each send has nothing to add to them.
+ * If `batchingMaxPublishDelayMs` is not set and nothing is in flight, batches wait only for the end of this turn of the
+ * event loop. An application that awaits each send has nothing to add to them.
  */
 export class BatchTimer {
-  /** The number of the producer's entries that have been created for sending, and are neither stored nor rejected. */
-  inFlight = 0;
   readonly #clock: Clock;
   readonly #delayMs: number | undefined;
   readonly #waiting = new Set<Flushable>();
   #timer: Timer | undefined;
+  /** The number of open batches and of entries in flight. */
+  #entries = 0;
 
   constructor(clock: Clock, delayMs: number | undefined) {
     this.#clock = clock;
     this.#delayMs = delayMs;
   }
 
-  /** Flushes a partition when the time has come. Its `flush` must call `delete`. */
+  onCreated(): void {
+    this.#entries++;
+  }
+
+  /** Called once for each created entry, when it is stored or rejected. */
+  onSettled(): void {
+    this.#entries--;
+  }
+
+  /** Flushes a partition that has opened its first batch, when the time has come. Its `flush` must call `delete`. */
   add(partition: Flushable): void {
     this.#waiting.add(partition);
     this.#timer ??=
-      this.#delayMs === undefined && this.inFlight === 0
+      this.#delayMs === undefined && this.#entries === 1
         ? soonTimer(this.#clock, this.#flush)
         : this.#clock.setTimer(this.#delayMs ?? DELAY_MS, this.#flush, { ratherEarly: true });
   }

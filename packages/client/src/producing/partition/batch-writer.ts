@@ -77,7 +77,9 @@ export class BatchWriter {
       this.#bytes[at] = length;
       return;
     }
-    this.#bytes.copyWithin(at + Math.ceil((32 - Math.clz32(length)) / 7), at + 1, end);
+    // Each byte of a varint holds seven bits.
+    const lengthBytes = Math.ceil((32 - Math.clz32(length)) / 7);
+    this.#bytes.copyWithin(at + lengthBytes, at + 1, end);
     this.#position = at;
     this.#varint(length);
     this.#position += length;

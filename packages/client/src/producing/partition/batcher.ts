@@ -92,17 +92,13 @@ export class Batcher {
 
   /** Removes the open batches without sending them. */
   withdraw(): PendingSend[] {
-    const { timer } = this.#parts;
-    const sends = this.#batches.take();
-    timer.delete(this);
-    timer.inFlight += sends.length;
-    return sends;
+    this.#parts.timer.delete(this);
+    return this.#batches.take();
   }
 
   #sendAlone(message: ProducerMessage, payload: Uint8Array): Promise<MessageId> {
-    const { sequenceIds, encoder, timer } = this.#parts;
+    const { sequenceIds, encoder } = this.#parts;
     const send = this.#newSend();
-    timer.inFlight++;
     const id = send.next();
     send.order = sequenceIds.orderOf(message);
     fillSingle(send, message, payload, sequenceIds.assign(message));
@@ -111,7 +107,8 @@ export class Batcher {
   }
 
   #newSend(): PendingSend {
-    const { clock, topic, partition, bucketSplits } = this.#parts;
+    const { clock, topic, partition, bucketSplits, timer } = this.#parts;
+    timer.onCreated();
     const send = new PendingSend(this.#nextIndex++, clock.monotonicMs(), topic, partition);
     if (bucketSplits !== undefined) send.hashes = noHashes();
     return send;

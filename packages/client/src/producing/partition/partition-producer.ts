@@ -22,7 +22,7 @@ import type { ProducerStatsRecorder } from "../../observability/producer-stats.t
 import type { ProducerTelemetry } from "../../observability/telemetry.ts";
 import type { SchemaInfo } from "../../schema/schema-info.ts";
 import type { ResolvedProducerOptions } from "../options/producer-options.ts";
-import { BatchTimer } from "./batch-timer.ts";
+import type { BatchTimer } from "./batch-timer.ts";
 import { Batcher } from "./batcher.ts";
 import { EntryEncoder } from "./entry-encoder.ts";
 import { registerSchema } from "./message-schemas.ts";
@@ -42,8 +42,7 @@ export interface PartitionProducerOptions {
   /** Assigned by the broker if `undefined`. */
   readonly name: string | undefined;
   readonly stats: ProducerStatsRecorder;
-  /** Default: a timer for this partition alone. */
-  readonly timer?: BatchTimer;
+  readonly timer: BatchTimer;
   /** Called when a producer that has been open accepts no more messages. */
   readonly onEnded?: (error: PulsarError) => void;
   /** The first hash of each entry bucket but the first one. Only for a segment of a scalable topic. */
@@ -127,7 +126,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     const encoder = new EntryEncoder({ topic, codec, options, wire, queue });
     this.#encoder = encoder;
     const sequenceIds = this.#sequenceIds;
-    this.#timer = own.timer ?? new BatchTimer(clock, options.batchingMaxPublishDelayMs);
+    this.#timer = own.timer;
     const batcher = new Batcher({
       clock,
       runtime: context.runtime,
@@ -340,7 +339,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     else this.#stats.onFailed(send.count);
     this.#telemetry?.entrySettled(latencyMs / 1000, stored);
     if (stored) this.#sequenceIds.onStored(send.highestSequenceId);
-    this.#timer.inFlight--;
+    this.#timer.onSettled();
     this.#admission.release(send.count, send.reservedBytes);
     // A single message is not in a buffer of ours. An entry in limbo can still be in the queue of an earlier connection.
     const isFree = stored && send.single === undefined && !send.inLimbo && this.#wire.connection?.copiesBytes;

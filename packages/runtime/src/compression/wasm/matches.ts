@@ -68,7 +68,8 @@ const SLOT = variable(12);
 const HASH_SHIFT = variable(13);
 const DIFFERING = variable(14);
 const DONE = variable(15);
-export const VARIABLES = 14;
+/** The number of variables after the two parameters. */
+export const VARIABLES: number = DONE.index - OUTPUT_BYTES.index;
 
 export const MIN_MATCH = 4;
 /** LZ4 requires that the last match starts 12 bytes before the end of a block, and that the last 5 bytes are literals. */

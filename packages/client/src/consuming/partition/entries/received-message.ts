@@ -117,7 +117,7 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
   #messageId: MessageId | undefined;
   #properties: Readonly<Record<string, string>> | undefined;
 
-  /** Creates a message of an entry. The message has the bytes from `start` to `end` of `entry.batch`, and ends with its payload. */
+  /** Creates a message of an entry. The message has the bytes from `start` to `end` of `entry.batch`, of which the last `size` are its payload. */
   constructor(entry: EntryContext, batchIndex: number, start: number, end: number, size: number) {
     this.entry = entry;
     this.batchIndex = batchIndex;

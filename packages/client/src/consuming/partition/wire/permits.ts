@@ -10,7 +10,7 @@ const MISCOUNTED_ENTRIES = 10;
 
 /** Time in ms that the messages of a following queue should last. */
 const AHEAD_MS = 1000;
-/** How much of a following queue remains at each check while it exceeds its share. It doubles when it runs empty. */
+/** Factor by which a following queue above its share shrinks at each check. */
 const SURPLUS_DECAY = 7 / 8;
 
 /** The assumed size of a message in bytes, until the first one has arrived. */
@@ -98,8 +98,9 @@ export class Permits {
   }
 
   /**
-   * Lets the size of the queue follow the speed of the application, starting with `sizeMin` messages. The queues of a
-   * consumer's partitions share one size while that is enough, because the garbage collector copies each waiting message.
+   * Lets the size of the queue follow the speed of the application, starting with `sizeMin` messages. The partitions
+   * divide the queue size among them, because the garbage collector copies each waiting message. A partition exceeds its
+   * share only when the workers run out of messages.
    */
   follow(sizeMin: number, partitions: number): void {
     if (this.#queueSize === 0) return;

@@ -6,7 +6,7 @@ import type { DrainingHash, DrainingHashes, HashRange, KeySharing, SubscriptionT
 import { createKeySelector, isByBucket, isSameKeySharing, type KeySelector } from "./key-selector.ts";
 import { QueueDispatcher } from "./queue-dispatcher.ts";
 import { Share } from "./share.ts";
-import { entryHash, keyHashOf } from "./sticky-key.ts";
+import { entryHash, storedKeyHash } from "./sticky-key.ts";
 
 /** The settings `keySharedLookAheadMsgInReplayThresholdPerConsumer` and `...PerSubscription`. */
 const LOOK_AHEAD_PER_CONSUMER = 2_000;
@@ -87,7 +87,7 @@ export class KeySharedDispatcher extends QueueDispatcher {
   }
 
   protected keyHashOf(entry: Entry): number {
-    return this.#isByBucket ? entryHash(entry.metadata) : keyHashOf(entry);
+    return this.#isByBucket ? entryHash(entry.metadata) : storedKeyHash(entry);
   }
 
   protected deliverable(hash: number, position: Position): boolean {

@@ -10,8 +10,8 @@ export function keyHash(metadata: Decoded<MessageMetadata>): number {
   return murmur3Hash(keyBytes(metadata));
 }
 
-/** Returns `keyHash` for a stored entry. Most entries need no decoded metadata for this, which a cache would then keep. */
-export function keyHashOf(entry: Entry): number {
+/** Returns `keyHash` for a stored entry. Avoids decoding the metadata, because a cached entry would keep it in memory. */
+export function storedKeyHash(entry: Entry): number {
   return murmur3Hash(asciiKeyOf(entry.data) ?? keyBytes(entry.metadata));
 }
 

@@ -4,8 +4,8 @@ import { Heap, Ring } from "@pulsewire/runtime";
 export interface Lane<T> {
   readonly owner: object;
   readonly key: unknown;
-  first: Place<T> | undefined;
-  last: Place<T> | undefined;
+  first: LaneNode<T> | undefined;
+  last: LaneNode<T> | undefined;
   /** The value in progress. */
   current: T | undefined;
   /** Whether a batch has messages of this key. */
@@ -15,22 +15,22 @@ export interface Lane<T> {
 }
 
 /** A waiting value, between its neighbours in its lane (`previous`, `next`) and among all values (`older`, `newer`). */
-export interface Place<T> {
+export interface LaneNode<T> {
   readonly value: T;
   readonly lane: Lane<T>;
   readonly order: number;
-  previous: Place<T> | undefined;
-  next: Place<T> | undefined;
-  older: Place<T> | undefined;
-  newer: Place<T> | undefined;
+  previous: LaneNode<T> | undefined;
+  next: LaneNode<T> | undefined;
+  older: LaneNode<T> | undefined;
+  newer: LaneNode<T> | undefined;
 }
 
 /** A lane, with the order of its first value when it was listed. */
-type Listing<T> = Pick<Place<T>, "lane" | "order">;
+type Listing<T> = Pick<LaneNode<T>, "lane" | "order">;
 
-/** A value of lanes. It carries its own place, because a map would cost more than a short handler. Only `KeyLanes` sets it. */
+/** An item that `KeyLanes` can order. Only `KeyLanes` sets these fields. A map would cost more than a short handler. */
 export interface LaneValue<T> {
-  waitsAt: Place<T> | undefined;
+  waitsAt: LaneNode<T> | undefined;
   runsIn: Lane<T> | undefined;
 }
 
@@ -44,7 +44,7 @@ export class KeyLanes<T extends LaneValue<T>> {
   /** The lanes that may have a value to start. Most are listed oldest first, and need no heap. */
   readonly #listedInOrder = new Ring<Listing<T>>();
   readonly #listedLate = new Heap<Listing<T>>((a, b) => a.order < b.order);
-  #newest: Place<T> | undefined;
+  #newest: LaneNode<T> | undefined;
   #added = 0;
   #waiting = 0;
   #running = 0;
@@ -88,7 +88,7 @@ export class KeyLanes<T extends LaneValue<T>> {
     while (previous !== undefined && precedes?.(value, previous.value)) previous = previous.previous;
     const next = previous === undefined ? lane.first : previous.next;
     const older = this.#newest;
-    const place: Place<T> = { value, lane, order: this.#added++, previous, next, older, newer: undefined };
+    const place: LaneNode<T> = { value, lane, order: this.#added++, previous, next, older, newer: undefined };
     join(lane, previous, place);
     join(lane, place, next);
     if (older !== undefined) older.newer = place;
@@ -115,7 +115,7 @@ export class KeyLanes<T extends LaneValue<T>> {
     for (let lane = this.#nextListed(); lane !== undefined; lane = this.#nextListed()) {
       lane.isListed = false;
       if (!this.#isReady(lane)) continue;
-      const place = lane.first as Place<T>;
+      const place = lane.first as LaneNode<T>;
       lane.current = place.value;
       place.value.runsIn = lane;
       this.#running++;
@@ -149,11 +149,11 @@ export class KeyLanes<T extends LaneValue<T>> {
     };
   }
 
-  #placeOf({ waitsAt }: T): Place<T> | undefined {
+  #placeOf({ waitsAt }: T): LaneNode<T> | undefined {
     return waitsAt?.lane.owner === this ? waitsAt : undefined;
   }
 
-  #remove(place: Place<T>): void {
+  #remove(place: LaneNode<T>): void {
     const { lane, older, newer } = place;
     place.value.waitsAt = undefined;
     this.#waiting--;
@@ -198,14 +198,14 @@ export class KeyLanes<T extends LaneValue<T>> {
     if (isUnused && lane.key !== undefined) this.#byKey.delete(lane.key);
     if (lane.isListed || !this.#isReady(lane)) return;
     lane.isListed = true;
-    const listing = { lane, order: (lane.first as Place<T>).order };
+    const listing = { lane, order: (lane.first as LaneNode<T>).order };
     const last = this.#listedInOrder.at(this.#listedInOrder.length - 1);
     if (last === undefined || last.order < listing.order) this.#listedInOrder.push(listing);
     else this.#listedLate.push(listing);
   }
 }
 
-function join<T>(lane: Lane<T>, previous: Place<T> | undefined, next: Place<T> | undefined): void {
+function join<T>(lane: Lane<T>, previous: LaneNode<T> | undefined, next: LaneNode<T> | undefined): void {
   if (previous === undefined) lane.first = next;
   else previous.next = next;
   if (next === undefined) lane.last = previous;
