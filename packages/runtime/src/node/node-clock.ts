@@ -4,7 +4,8 @@ import { system } from "./system-timers.ts";
 
 function setTimer(delayMs: number, callback: () => void, options?: TimerOptions): Timer {
   if (delayMs > DELAY_MAX_MS) return longTimer(delayMs, callback, (ms, go) => setTimer(ms, go, options));
-  const handle = system.setTimeout(callback, delayMs);
+  // Newer versions of Node print a warning for a negative delay.
+  const handle = system.setTimeout(callback, Math.max(0, delayMs));
   if (options?.keepAlive !== true) handle.unref();
   return { cancel: () => system.clearTimeout(handle) };
 }

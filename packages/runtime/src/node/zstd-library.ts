@@ -15,9 +15,12 @@ const INPUT_BYTES_MAX = 512 * 1024 * 1024;
 /** Only the functions for dictionaries accept a context. Creating one for each call is slow for small messages. */
 const NO_DICTIONARY = new Uint8Array(0);
 
+/** The memory with which the library starts, in pages of 64 KiB. */
+const LIBRARY_PAGES = 258;
+
 async function load(): Promise<ZstdLibrary> {
-  // Test the platform first, because the library's `init` never settles if compiling fails.
-  if (instantiate({ pages: 1, variables: 0, functions: {} }) === undefined) {
+  // Test the platform first, because the library's `init` never settles if it cannot start.
+  if (instantiate({ pages: LIBRARY_PAGES, variables: 0, functions: {} }) === undefined) {
     throw new Error("WebAssembly is not available");
   }
   const zstd = await import("./zstd-functions.ts");

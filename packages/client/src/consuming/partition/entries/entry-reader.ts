@@ -117,7 +117,7 @@ export function compressionOf(entry: ReceivedEntry, codec: Codec): Compressed | 
   return { name, size };
 }
 
-/** Returns the uncompressed payload. Throws or rejects with a `BrokenEntryError` if that fails. */
+/** Returns the uncompressed payload. Throws or rejects with a `BrokenEntryError` or a `CodecUnavailableError`. */
 export function uncompress(
   { chunks }: ReceivedEntry,
   payload: Uint8Array,
@@ -125,8 +125,8 @@ export function uncompress(
   codec: Codec,
 ): Uint8Array | Promise<Uint8Array> {
   const fail = (error: unknown): never => {
-    const reason = error instanceof CodecUnavailableError ? undefined : CommandAckValidationError.DecompressionError;
-    throw new BrokenEntryError(reason, String(error), { cause: error, chunks });
+    if (error instanceof CodecUnavailableError) throw error;
+    throw new BrokenEntryError(CommandAckValidationError.DecompressionError, String(error), { cause: error, chunks });
   };
   try {
     const bytes = codec.decompress(name, payload, size);

@@ -125,12 +125,31 @@ describe("an unreadable entry", () => {
   });
 });
 
-it("an entry stays unacknowledged if the code for its compression cannot be loaded", async () => {
-  const c = await start();
-  const metadata = { producerName: "p", sequenceId: 0, publishTime: 1, compression: 3, uncompressedSize: 9 };
-  vi.spyOn(c.runtime.codec, "decompress").mockRejectedValueOnce(new CodecUnavailableError("ZSTD", "offline"));
-  c.broker.deliverEntry(0, metadata, Uint8Array.of(1));
-  c.broker.deliverEntry(1, metadata, Uint8Array.of(1));
-  await c.settle();
-  expect(c.broker.of(CommandType.ACK).flatMap(({ messageId }) => messageId.map(({ entryId }) => entryId))).toEqual([1]);
+describe("if the code for a compression type cannot be loaded", () => {
+  async function offline() {
+    const c = await start({ type: "Exclusive" });
+    const metadata = { producerName: "p", sequenceId: 0, publishTime: 1, compression: 3, uncompressedSize: 1 };
+    const decompress = vi.spyOn(c.runtime.codec, "decompress");
+    decompress.mockRejectedValue(new CodecUnavailableError("ZSTD", "offline"));
+    c.broker.deliverEntry(0, metadata, Uint8Array.of(97));
+    c.broker.deliver({ entryId: 1, texts: ["b"] });
+    await c.clock.advance(5000);
+    return { ...c, decompress };
+  }
+
+  it("the entry and all later ones wait until it can", async () => {
+    const { consumer, decompress, clock, broker } = await offline();
+    expect([consumer.stats().queuedMessages, broker.of(CommandType.ACK)]).toEqual([0, []]);
+    decompress.mockImplementation(async (_type, bytes) => bytes);
+    await clock.advance(2000);
+    expect([(await consumer.receive()).text(), (await consumer.receive()).text()]).toEqual(["a", "b"]);
+  });
+
+  it("a closed consumer stops trying", async () => {
+    const { consumer, decompress, clock } = await offline();
+    await consumer.close();
+    decompress.mockClear();
+    await clock.advance(10_000);
+    expect(decompress).not.toHaveBeenCalled();
+  });
 });

@@ -1,5 +1,5 @@
 import { CommandAckValidationError, type Decoded, type MessageMetadata } from "@pulsewire/protocol";
-import { type Codec, type DataKey, Ring } from "@pulsewire/runtime";
+import { type Codec, CodecUnavailableError, type DataKey, pause, Ring } from "@pulsewire/runtime";
 import type { CryptoKeyReader } from "../../../crypto/crypto-key-reader.ts";
 import type { EntryDecryptor } from "../../../crypto/entry-decryptor.ts";
 import { PulsarError } from "../../../errors/errors.ts";
@@ -20,6 +20,9 @@ import type { ValueReader } from "../entries/value-reader.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 import type { MessageDelivery } from "./message-delivery.ts";
 import type { UncompressGate } from "./uncompress-gate.ts";
+
+/** Time in ms after which a page tries again to download the code for a compression type. */
+const LOAD_AGAIN_MS = 2000;
 
 export interface EntryOpenerParts extends ChunkAssemblerParts {
   readonly gate: UncompressGate;
@@ -48,6 +51,8 @@ export class EntryOpener {
   /** Entries that arrived while an earlier one is being opened. */
   readonly #waiting = new Ring<ReceivedEntry>();
   #current: ReceivedEntry | undefined;
+  /** The number of calls of `clear`. */
+  #clearings = 0;
   /** Set if the consumer has a key reader. */
   #loadedDecryptor: EntryDecryptor | undefined;
 
@@ -100,6 +105,7 @@ export class EntryOpener {
   clear(): number {
     let messages = this.#current === undefined ? 0 : permitsOf(this.#current);
     this.#current = undefined;
+    this.#clearings++;
     // Clear the gate first. Otherwise the freed memory would open it for a dropped entry.
     this.#parts.gate.clear();
     this.#chunks.clear();
@@ -205,7 +211,19 @@ export class EntryOpener {
 
   #inflate(entry: ReceivedEntry, payload: Uint8Array, compressed: Compressed): Opened | Promise<Opened> {
     const bytes = uncompress(entry, payload, compressed, this.#codec);
-    if (bytes instanceof Promise) return bytes.then((done) => ({ entry, payload: done }));
-    return { entry, payload: bytes };
+    if (!(bytes instanceof Promise)) return { entry, payload: bytes };
+    const clearings = this.#clearings;
+    return bytes.then(
+      (done) => ({ entry, payload: done }),
+      async (error) => {
+        if (!(error instanceof CodecUnavailableError)) throw error;
+        // Keep the later entries waiting. A reader or a cumulative acknowledgement would otherwise skip this one.
+        const { context, topic } = this.#scope;
+        context.logger.error(`${topic}: ${error.message}; trying again`);
+        await pause(context.runtime.clock, LOAD_AGAIN_MS);
+        if (clearings !== this.#clearings || !this.busy) throw error;
+        return this.#inflate(entry, payload, compressed);
+      },
+    );
   }
 }

@@ -3,15 +3,15 @@ import { MemoryLimit, MemoryShare } from "../../../context/memory-limit.ts";
 import { Permits } from "./permits.ts";
 
 /** Returns a following queue of 1,000 with a broker that always has messages, and a handler that needs no time. */
-function start(partitions) {
+function start(partitions, clock = { monotonicMs: () => 0 }, sizeMin = 2) {
   let granted = 0;
   let queued = 0;
   const wire = { flow: (count) => (granted += count) };
   const memory = new MemoryShare(new MemoryLimit(0));
-  const options = { clock: { monotonicMs: () => 0 }, queueSize: 1000, memory, waiting: () => 1 };
+  const options = { clock, queueSize: 1000, memory, waiting: () => 1 };
   const permits = new Permits(wire, options);
   permits.onAttached();
-  permits.follow(2, partitions);
+  permits.follow(sizeMin, partitions);
   const arrive = () => {
     permits.onReceived(granted);
     queued += granted;
@@ -47,6 +47,13 @@ describe("a following queue", () => {
     const queue = start(partitions);
     queue.process(5000);
     expect(queue.process(5000)).toBe(size);
+  });
+
+  it("grows when it runs empty, although its messages wait long behind those of another partition", () => {
+    let nowMs = 0;
+    const queue = start(2, { monotonicMs: () => (nowMs += 2000) }, 1);
+    queue.process(1000);
+    expect(queue.process(100)).toBeGreaterThan(1);
   });
 
   it("exceeds its share while the handler has to wait, and then returns to it", () => {

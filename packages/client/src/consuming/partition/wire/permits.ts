@@ -169,9 +169,8 @@ export class Permits {
     if (this.#queueSize === 0) return;
     this.#owed += messages;
     this.#queued -= messages;
-    // Other partitions can still have messages for the workers. `demand` tells when they have none.
-    const isStarved = this.#mayGrow && this.#queued <= 0 && (this.#following?.partitions ?? 1) === 1;
-    if (isStarved && this.#queueSize < this.#sizeMax) this.#grow();
+    // Stay within the share, because other partitions can still have messages. `demand` tells when they have none.
+    if (this.#mayGrow && this.#queued <= 0 && this.#queueSize < this.#share) this.#grow(this.#share);
     if (this.#following !== undefined) this.#follow(this.#following, messages);
     if (this.#owed >= this.#queueSize >> 1) this.grantOwed();
   }
@@ -191,7 +190,7 @@ export class Permits {
     if (this.#pauses.size > 0) return;
     if (this.#queueSize > 0) {
       if (this.#following === undefined || receives === 0 || !this.exhausted) return;
-      if (this.#queueSize < this.#sizeMax) this.#grow();
+      if (this.#queueSize < this.#sizeMax) this.#grow(this.#sizeMax);
       this.grantOwed();
       return;
     }
@@ -208,8 +207,15 @@ export class Permits {
     this.grantOwed();
   }
 
-  #grow(): void {
-    this.#resize(Math.min(this.#sizeMax, this.#queueSize * 2));
+  /** The size that is enough unless the application has to wait. */
+  get #share(): number {
+    const following = this.#following;
+    if (following === undefined) return this.#sizeMax;
+    return Math.max(following.sizeMin, Math.ceil(this.#sizeMax / following.partitions));
+  }
+
+  #grow(sizeMax: number): void {
+    this.#resize(Math.min(sizeMax, this.#queueSize * 2));
     this.#mayGrow = false;
   }
 
@@ -224,7 +230,7 @@ export class Permits {
     following.sinceMs = nowMs;
     following.released = 0;
     const size = Math.max(following.sizeMin, Math.min(this.#sizeMax, needed, this.#queueSize * 2));
-    const share = Math.max(following.sizeMin, Math.ceil(this.#sizeMax / following.partitions));
+    const share = this.#share;
     if (size < this.#queueSize >> 1) this.#resize(size);
     else if (this.#queueSize > share) this.#resize(Math.max(share, Math.floor(this.#queueSize * SURPLUS_DECAY)));
     else if (size > this.#queueSize) this.#resize(Math.min(size, share));
