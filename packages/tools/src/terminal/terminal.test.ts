@@ -65,5 +65,5 @@ it("logs the progress every ten seconds if there is no terminal", async () => {
     await clock.advance(15_000);
   }
   await clock.advance(25_000);
-  expect(String(stream.read())).toBe("step 1\nstep 2\n");
+  expect((await stream.end().toArray()).join("")).toBe("step 1\nstep 2\n");
 });
