@@ -25,6 +25,25 @@ export function chosenServer(...words: [string, ...string[]]): string {
 /** Whether to run all cases instead of a sample. */
 export const runsAll: boolean = isSet("TEST_ALL");
 
+/** Returns the first cases, or all of them with `TEST_ALL=1`. */
+export function firstOf<T>(cases: readonly T[], count: number): readonly T[] {
+  return runsAll ? cases : cases.slice(0, count);
+}
+
+/**
+ * Returns the cases whose names contain one of the parts, or all of them with `TEST_ALL=1`. Throws for a part that is in
+ * no name, so that a renamed case cannot leave the sample unnoticed.
+ */
+export function sampleOf<T>(
+  cases: readonly T[],
+  parts: readonly string[],
+  nameOf: (one: T) => string = String,
+): readonly T[] {
+  const unused = parts.find((part) => !cases.some((one) => nameOf(one).includes(part)));
+  if (unused !== undefined) throw new Error(`The sample names ${JSON.stringify(unused)}, which no case contains`);
+  return runsAll ? cases : cases.filter((one) => parts.some((part) => nameOf(one).includes(part)));
+}
+
 type Resource = AsyncDisposable | { stop(): Promise<void> };
 
 /**

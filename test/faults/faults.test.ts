@@ -1,7 +1,8 @@
 // Puts a proxy between our client and a broker and injects faults at every command of a session.
 //   TEST_SERVER=ours|real|URL  the broker (default ours)
 //   TEST_SEED=N                chooses the moment and the occurrence at which a command meets each fault (default: new)
-//   TEST_ALL=1                 every moment of each command's first occurrence
+//   TEST_ALL=1                 every moment of each command's first occurrence; without it, each command meets only
+//                              one of the faults with TEST_SERVER=real
 import { MessageId, PulsarClient } from "@pulsewire/client";
 import { createSeededRandom } from "@pulsewire/runtime";
 import { beforeAll, describe, expect, it } from "vitest";
@@ -90,9 +91,9 @@ it("a session has no command that the faults leave out", () => {
 });
 
 describe(`seed ${seed}`, () => {
-  for (const key of COMMANDS) {
+  for (const [index, key] of COMMANDS.entries()) {
     const [from, command] = key.split(" ") as [Direction, string];
-    for (const fault of FAULTS) {
+    for (const fault of server === "real" && !runsAll ? [FAULTS[index % FAULTS.length] as Fault] : FAULTS) {
       const random = createSeededRandom(seed).fork(`${fault} ${key}`);
       for (const moment of runsAll ? MOMENTS : [MOMENTS[random.integer(MOMENTS.length)] as Moment]) {
         it.concurrent(`${key}: ${fault} ${moment}`, async ({ expect }) => {

@@ -5,10 +5,24 @@ import { join } from "node:path";
 import { afterAll, beforeAll, it } from "vitest";
 import { bundle, root } from "../bundle.ts";
 import { outputOf } from "../interop/process.ts";
+import { sampleOf } from "../suite.ts";
 import { pack } from "../tarballs.ts";
 import { REPLAYS } from "./replays.ts";
 
 const NAMESPACES = ["--map-root-user", "--net", "--mount", "--pid", "--mount-proc", "--fork", "--kill-child"];
+
+const SAMPLE = [
+  "Testcontainers for Java",
+  "with authentication",
+  "pulsar-rs",
+  "with TLS",
+  "as a daemon",
+  "stays private",
+  "the compose file",
+  "a start that fails",
+  "a full disk",
+  "the health check",
+];
 
 let folder: string;
 
@@ -24,7 +38,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-for (const name of REPLAYS.keys()) {
+for (const name of sampleOf([...REPLAYS.keys()], SAMPLE)) {
   it.concurrent(name, async ({ signal }) => {
     const enter = ["sh", join(import.meta.dirname, "enter.sh"), join(folder, "tree"), join(folder, "root")];
     await outputOf(

@@ -1,8 +1,9 @@
+import { runsAll } from "../suite.ts";
 import { testControllerMoves, testSplitsAndMerges } from "./mixed/cases.ts";
 import { useOurServer } from "./set-up.ts";
 
 const server = useOurServer("--brokers", "3");
 
-testSplitsAndMerges(server);
+if (runsAll) testSplitsAndMerges(server);
 // The last case, as it shuts down a broker.
 testControllerMoves(server);

@@ -1,5 +1,6 @@
 import { type Deferred, deferred } from "@pulsewire/runtime";
 import { afterAll, it, type RunnerTestCase } from "vitest";
+import { sampleOf } from "../suite.ts";
 import { must, run } from "./process.ts";
 import type { Program } from "./programs.ts";
 import { CASE_SECONDS, useOurServer } from "./set-up.ts";
@@ -9,8 +10,11 @@ export function selectedBeside({ suite, file }: Readonly<RunnerTestCase>): strin
   return (suite ?? file).tasks.filter(({ mode }) => mode === "run").map(({ name }) => name);
 }
 
-/** Declares a test for each case of an official client, against our server. One process runs all selected cases. */
-export async function testOfficialClient(program: Program): Promise<void> {
+/**
+ * Declares a test for each case of an official client, against our server. One process runs all selected cases.
+ * @param sample Parts of the names of the cases that run without `TEST_ALL=1`. Default: all cases run.
+ */
+export async function testOfficialClient(program: Program, sample?: readonly string[]): Promise<void> {
   const {
     command: [command, ...args],
     env = {},
@@ -18,9 +22,10 @@ export async function testOfficialClient(program: Program): Promise<void> {
   await program.prepare();
   const names: string[] = [];
   await must(command, [...args, "-l"], { env, onLine: (name) => names.push(name) });
+  const chosen = sample === undefined ? names : sampleOf(names, sample);
   const server = useOurServer();
   /** The last line of each case. */
-  const results = new Map<string, Deferred<string>>(names.map((name) => [name, deferred()]));
+  const results = new Map<string, Deferred<string>>(chosen.map((name) => [name, deferred()]));
 
   async function runCases(selected: readonly string[]): Promise<void> {
     const { serviceUrl, adminUrl } = server();

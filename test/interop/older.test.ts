@@ -4,20 +4,10 @@ import { forSuite } from "../suite.ts";
 import { testClient } from "./client/cases.ts";
 import { startVersion } from "./versions/start-version.ts";
 
-/** Parts of the names of the cases that run on Pulsar 2.10 by default: those in which it differs from later versions. */
-const PULSAR_2_SAMPLE = [
-  "transaction",
-  "access modes",
-  "deduplication",
-  "missing topic",
-  "pattern",
-  "of a batch",
-  "brokers",
-];
+/** Parts of the names of the cases that run by default: those in which the versions differ. */
+const SAMPLE = ["transaction", "access modes", "deduplication", "missing topic", "pattern", "of a batch", "brokers"];
 
-describe("3.2.3", () => testClient(forSuite(() => startVersion({ version: "3.2.3" }))));
-describe("2.10.2", () =>
-  testClient(
-    forSuite(() => startVersion({ version: "2.10.2" })),
-    PULSAR_2_SAMPLE,
-  ));
+describe.each(["3.2.3", "2.10.2"] as const)("%s", (version) => {
+  const broker = forSuite(() => startVersion({ version }));
+  testClient(broker, SAMPLE);
+});

@@ -4,5 +4,5 @@ import { compareProfile, testClientOnProfile } from "./profiles/compare.ts";
 
 describe("3.2.3", () => {
   describe("the profile", () => compareProfile("3.2.3"));
-  testClientOnProfile("3.2.3", ["transaction", "batch", "Key_Shared", "missing topic", "delay"]);
+  testClientOnProfile("3.2.3", ["transaction", "batch", "key_shared", "missing topic", "delay"]);
 });

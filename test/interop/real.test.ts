@@ -1,7 +1,7 @@
 // Uses our client, our gateway and our server together with a real broker of Pulsar 4.2.4.
 import { describe } from "vitest";
 import { testBehaviours } from "../explore/on-real-broker.ts";
-import { forSuite } from "../suite.ts";
+import { forSuite, runsAll } from "../suite.ts";
 import { testClient, WEB_SOCKET_SAMPLE } from "./client/cases.ts";
 import { testDeadLetters } from "./dead-letters/cases.ts";
 import { testExchange } from "./exchange/cases.ts";
@@ -17,7 +17,8 @@ import { testReplication } from "./replication/cases.ts";
 const broker = forSuite(() => startRealBroker());
 
 describe("client", () => testClient(broker));
-describe("exchange", () => testExchange(broker));
+// `exchange.test.ts` always runs these cases on our server.
+describe.runIf(runsAll)("exchange", () => testExchange(broker));
 describe("the behaviours of explore", () => testBehaviours(broker));
 describe("the harms of pitfalls", () => testHarms(broker));
 describe("protobuf", () => testProtobuf(broker));

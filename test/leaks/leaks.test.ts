@@ -4,15 +4,17 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { root } from "../bundle.ts";
 import { outputOf, startOurServer } from "../interop/process.ts";
-import { forSuite } from "../suite.ts";
+import { forSuite, sampleOf } from "../suite.ts";
 import { CASES } from "./cases.ts";
 import type { Outcome } from "./program.ts";
 
 const PROGRAM = ["--expose-gc", "--conditions=source", "--import", "tsx", join(import.meta.dirname, "program.ts")];
 
+const SAMPLE = ["opened, used and closed", "messages produced", "reconnections", "listener"];
+
 const server = forSuite(() => startOurServer());
 
-for (const { name, growthBytesMax } of CASES) {
+for (const { name, growthBytesMax } of sampleOf(CASES, SAMPLE, (one) => one.name)) {
   it(name, async ({ signal }) => {
     const output = await outputOf(process.execPath, [...PROGRAM, name, server().serviceUrl], root, {}, signal);
     const { growthBytes, leftOpen }: Outcome = JSON.parse(/^\{"growthBytes".*/m.exec(output)?.[0] ?? output);

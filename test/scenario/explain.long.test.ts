@@ -2,6 +2,7 @@ import type { Consumer, ConsumerOptions } from "@pulsewire/client";
 import type { Explanation } from "@pulsewire/explain";
 import { startTestCluster, type TestCluster } from "@pulsewire/server/testing";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { runsAll } from "../suite.ts";
 
 let t: TestCluster;
 beforeEach(async () => {
@@ -111,7 +112,7 @@ it("finds the rate limit", async () => {
   expect(await explain()).toMatchObject({ reason: "RateLimited" });
 });
 
-it("finds messages that the bookies cannot return", async () => {
+it.runIf(runsAll)("finds messages that the bookies cannot return", async () => {
   await (await join()).close();
   await publish(3);
   await t.admin.topics.unload("t");

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Consumer, type Message, PulsarClient } from "@pulsewire/client";
 import { type ExploredTest, explore, type TestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it } from "vitest";
+import { runsAll } from "../suite.ts";
 
 const ORDERS = { topic: "orders", subscription: "s" } as const;
 const PATIENT = { timeoutMs: 30_000 } as const;
@@ -68,7 +69,7 @@ describe.concurrent("settle under explore", () => {
     expect((await explore(test, { ...PATIENT, runs: 1 })).runs).toBe(1);
   });
 
-  it("lets a handler take more than 10 seconds with a higher timeoutMs", async () => {
+  it.runIf(runsAll)("lets a handler take more than 10 seconds with a higher timeoutMs", async () => {
     const test = async (t: TestCluster) => {
       void (await t.client.subscribe(ORDERS)).run(() => sleep(10_500));
       await t.client.send("orders", "a");

@@ -10,6 +10,7 @@ import { MEMORY } from "../explore/backends.ts";
 import { failureOf } from "../explore/failure.ts";
 import { STYLES } from "../explore/styles.ts";
 import { testOf, type Variant } from "../explore/variants.ts";
+import { runsAll } from "../suite.ts";
 
 const ORDERS = { topic: "orders", subscription: "billing" } as const;
 /** Far more than any pause here, so that a slow machine reaches no limit. */
@@ -60,7 +61,7 @@ describe("settle", () => {
     expect((await explore(test, { ...PATIENT, runs: 6 })).inconclusive).toBe(0);
   });
 
-  it("skips the time for which batchReceive collects", async () => {
+  it.runIf(runsAll)("skips the time for which batchReceive collects", async () => {
     const test = async (t: TestCluster) => {
       const consumer = await t.client.subscribe({ ...ORDERS, batchReceivePolicy: { timeoutMs: 120_000 } });
       let count = 0;

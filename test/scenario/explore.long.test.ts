@@ -9,6 +9,7 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import { APPLICATIONS } from "../explore/applications.ts";
 import { failureOf } from "../explore/failure.ts";
 import { testOf } from "../explore/variants.ts";
+import { firstOf } from "../suite.ts";
 
 afterEach(() => void vi.unstubAllEnvs());
 
@@ -35,7 +36,7 @@ function billing(start: Start, isIdempotent: boolean, orders = (): string[] => [
   };
 }
 
-describe.each(APPLICATIONS)("$name", (application) => {
+describe.each(firstOf(APPLICATIONS, 6))("$name", (application) => {
   const { options, causes } = application;
 
   it("fails in its wrong form, and again in the replay", async () => {

@@ -1,6 +1,7 @@
 import { murmur3Hash } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { runCli } from "../../packages/server/src/cli/cli-fixture.ts";
+import { runsAll } from "../suite.ts";
 import { Terminal } from "./messages/messages-fixture.ts";
 import { compact, trim } from "./move/random-namespace.ts";
 import { record, useScratch } from "./schema/schema-fixture.ts";
@@ -70,7 +71,7 @@ describe("dead letters", () => {
     expect(output).toContain("Dismissed 1 of 1");
   });
 
-  it("return only once if the topic rejects another one", async () => {
+  it.runIf(runsAll)("return only once if the topic rejects another one", async () => {
     const topic = await terminal.topic();
     for (const data of ["small", "x".repeat(5000)]) await bury(topic, data, "1:1:-1");
     await terminal.admin.request("POST", `/admin/v2/persistent/public/default/${topic}/maxMessageSize`, { body: 1000 });

@@ -5,7 +5,7 @@ import { avroSchema } from "@pulsewire/client/avro";
 import type { Browser } from "playwright-core";
 import { beforeAll, expect, it } from "vitest";
 import { startWithControl } from "../../../packages/server/src/start/start-cluster.ts";
-import { forSuite } from "../../suite.ts";
+import { firstOf, forSuite } from "../../suite.ts";
 import { openPage } from "../open-page.ts";
 import { ConsolePage } from "./console-page.ts";
 
@@ -33,7 +33,7 @@ export function testActions(browser: () => Browser): void {
       retentionSizeInMB: -1,
     });
   });
-  for (const [name, check] of Object.entries(ACTIONS)) {
+  for (const [name, check] of firstOf(Object.entries(ACTIONS), 2)) {
     it(name, async () => {
       await using client = new PulsarClient({ serviceUrl: cluster().serviceUrl });
       await check({ view: new ConsolePage(await openPage(browser()), cluster()), client, admin: admin() });

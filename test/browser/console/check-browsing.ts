@@ -2,6 +2,7 @@
 import { type PulsarClient, stringSchema } from "@pulsewire/client";
 import type { PulsarAdmin } from "@pulsewire/client/admin";
 import { expect, it } from "vitest";
+import { runsAll } from "../../suite.ts";
 import type { ConsolePage } from "./console-page.ts";
 
 export interface Browsing {
@@ -49,7 +50,7 @@ export async function addDeadLetters(client: PulsarClient, topic: string): Promi
 }
 
 export function testBrowsing(open: () => Promise<Browsing>): void {
-  it("sorts topics by backlog and by rate", async () => {
+  it.runIf(runsAll)("sorts topics by backlog and by rate", async () => {
     const browsing = await open();
     const { view, client, namespace } = browsing;
     for (const [name, count] of Object.entries({ a: 1, b: 30, c: 4 })) await fill(browsing, `sorted-${name}`, count);
@@ -82,7 +83,7 @@ export function testBrowsing(open: () => Promise<Browsing>): void {
     await view.isAccessible("messages from an id");
   });
 
-  it("reads one partition, and starts at a time", async () => {
+  it.runIf(runsAll)("reads one partition, and starts at a time", async () => {
     const browsing = await open();
     const { view, admin, namespace } = browsing;
     await admin.topics.createPartitioned(`${namespace}/parts`, 2);
@@ -106,7 +107,7 @@ export function testBrowsing(open: () => Promise<Browsing>): void {
     }
   });
 
-  it("returns only the dead letters that match a filter", async () => {
+  it.runIf(runsAll)("returns only the dead letters that match a filter", async () => {
     const { view, client, namespace } = await open();
     const topic = `${namespace}/payments`;
     await addDeadLetters(client, topic);
@@ -128,7 +129,7 @@ export function testBrowsing(open: () => Promise<Browsing>): void {
     await view.shows("0 of 2 dead letters");
   });
 
-  it("skips all chunks of a message", async () => {
+  it.runIf(runsAll)("skips all chunks of a message", async () => {
     const browsing = await open();
     const { view, client, namespace } = browsing;
     const topic = `${namespace}/chunks`;
@@ -148,34 +149,37 @@ export function testBrowsing(open: () => Promise<Browsing>): void {
     expect((await consumer.receive()).text()).toBe("next");
   });
 
-  it("shows the keys that only the compacted ledger has, and counts them before a deletion", async () => {
-    const { view, client, admin, namespace } = await open();
-    const topic = `${namespace}/table`;
-    const producer = await client.createProducer({ topic, schema: stringSchema() });
-    for (const value of ["a is old", "b is kept", "a is new"]) await producer.send({ key: value.slice(0, 1), value });
-    await producer.close();
-    const path = `/admin/v2/persistent/${topic}`;
-    await admin.request("PUT", `${path}/compaction`);
-    await expect.poll(() => admin.request("GET", `${path}/compaction`), PATIENT).toMatchObject({ status: "SUCCESS" });
-    await view.open(`topic/messages?topic=${topic}`);
-    await view.shows("a is old");
-    await view.page.getByLabel("Start").selectOption("Compacted");
-    await expectFirstRow(view, /b is kept/);
-    await view.open("capacity");
-    await admin.topics.unload(topic);
-    const trim = (): Promise<unknown> =>
-      admin.request("POST", `${path}/trim`).then(() => admin.topics.internalStats(topic));
-    await expect.poll(trim, PATIENT).toMatchObject({ numberOfEntries: 0 });
-    await view.open(`topic/messages?topic=${topic}`);
-    await view.page
-      .getByRole("row", { name: /b is kept/ })
-      .getByRole("link")
-      .click();
-    await view.isAccessible("compacted messages");
-    await view.page.reload();
-    await view.shows("Edit and resend");
-    await view.open(`topic/settings?topic=${topic}`);
-    await view.page.getByRole("button", { name: /^Delete/ }).click();
-    await view.shows(/Lost for good: 2 entries of compacted data \(\d+ B\)\./);
-  });
+  it.runIf(runsAll)(
+    "shows the keys that only the compacted ledger has, and counts them before a deletion",
+    async () => {
+      const { view, client, admin, namespace } = await open();
+      const topic = `${namespace}/table`;
+      const producer = await client.createProducer({ topic, schema: stringSchema() });
+      for (const value of ["a is old", "b is kept", "a is new"]) await producer.send({ key: value.slice(0, 1), value });
+      await producer.close();
+      const path = `/admin/v2/persistent/${topic}`;
+      await admin.request("PUT", `${path}/compaction`);
+      await expect.poll(() => admin.request("GET", `${path}/compaction`), PATIENT).toMatchObject({ status: "SUCCESS" });
+      await view.open(`topic/messages?topic=${topic}`);
+      await view.shows("a is old");
+      await view.page.getByLabel("Start").selectOption("Compacted");
+      await expectFirstRow(view, /b is kept/);
+      await view.open("capacity");
+      await admin.topics.unload(topic);
+      const trim = (): Promise<unknown> =>
+        admin.request("POST", `${path}/trim`).then(() => admin.topics.internalStats(topic));
+      await expect.poll(trim, PATIENT).toMatchObject({ numberOfEntries: 0 });
+      await view.open(`topic/messages?topic=${topic}`);
+      await view.page
+        .getByRole("row", { name: /b is kept/ })
+        .getByRole("link")
+        .click();
+      await view.isAccessible("compacted messages");
+      await view.page.reload();
+      await view.shows("Edit and resend");
+      await view.open(`topic/settings?topic=${topic}`);
+      await view.page.getByRole("button", { name: /^Delete/ }).click();
+      await view.shows(/Lost for good: 2 entries of compacted data \(\d+ B\)\./);
+    },
+  );
 }

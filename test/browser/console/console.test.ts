@@ -9,7 +9,7 @@ import { controlledLabs } from "../../../packages/server/src/cli/controlled-labs
 import { startWithControl } from "../../../packages/server/src/start/start-cluster.ts";
 import { root } from "../../bundle.ts";
 import { outputOf } from "../../interop/process.ts";
-import { forSuite } from "../../suite.ts";
+import { forSuite, runsAll } from "../../suite.ts";
 import { launchChromium } from "../chromium.ts";
 import { openPage } from "../open-page.ts";
 import { checkAccess, checkManyTopics } from "./check-access.ts";
@@ -40,15 +40,17 @@ describe("the console", () => {
 
   it("lists and searches topics, and shows hostile names as text", async () => checkTopics(await open()));
   it("shows, filters and sends messages", async () => checkMessages(await open(), client()));
-  it("reads and sends Protobuf, and shows its schema", async () => checkProtobuf(await open(), client()));
-  it("sends, filters and edits decimals and times", async () => checkDecimals(await open(), client()));
+  it.runIf(runsAll)("reads and sends Protobuf, and shows its schema", async () =>
+    checkProtobuf(await open(), client()),
+  );
+  it.runIf(runsAll)("sends, filters and edits decimals and times", async () => checkDecimals(await open(), client()));
   it("returns a dead letter", async () => checkDeadLetters(await open(), client()));
-  it("groups dead letters by their cause", async () => checkCauses(await open(), client()));
-  it("plans capacity and runs a lab", async () => checkPlanning(await open()));
+  it.runIf(runsAll)("groups dead letters by their cause", async () => checkCauses(await open(), client()));
+  it.runIf(runsAll)("plans capacity and runs a lab", async () => checkPlanning(await open()));
   it("draws the cluster, and injects faults", async () => checkFaults(await open(), cluster()));
-  it("continues when the cluster is back", async () => checkReconnection(await open(), cluster()));
+  it.runIf(runsAll)("continues when the cluster is back", async () => checkReconnection(await open(), cluster()));
   it("asks for a token, and names a missing permission", () => checkAccess(browser()));
-  it("lists and searches 100,000 topics", () => checkManyTopics(browser()));
+  it.runIf(runsAll)("lists and searches 100,000 topics", () => checkManyTopics(browser()));
 });
 
 it("the console lists pitfalls as they occur, with hostile names as text", async () => {

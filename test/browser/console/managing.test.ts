@@ -11,7 +11,7 @@ import { startWithControl } from "../../../packages/server/src/start/start-clust
 import { root } from "../../bundle.ts";
 import { outputOf, type ServerAddress, startGateway } from "../../interop/process.ts";
 import { startRealBroker } from "../../interop/real-broker.ts";
-import { chosenServer, forSuite } from "../../suite.ts";
+import { chosenServer, forSuite, runsAll } from "../../suite.ts";
 import { launchChromium } from "../chromium.ts";
 import { openPage } from "../open-page.ts";
 import { authenticator, signIn } from "./check-access.ts";
@@ -132,7 +132,7 @@ describe("each form does what its preview and its command say", () => {
   it("deletes a tenant with its topics only if the cluster allows it", async () =>
     checkForcing(await openTwins(server())));
 
-  it("creates, grows and deletes a partitioned topic that has a consumer", async () => {
+  it.runIf(runsAll)("creates, grows and deletes a partitioned topic that has a consumer", async () => {
     const twins = await openTwins(server());
     const { view, dialog, tenant, admin } = twins;
     await twins.create();
@@ -163,7 +163,7 @@ describe("each form does what its preview and its command say", () => {
     await twins.confirm("Delete the topic with 4 partitions");
   });
 
-  it("sets and removes policies, and says where they come from and what they drop", async () => {
+  it.runIf(runsAll)("sets and removes policies, and says where they come from and what they drop", async () => {
     const twins = await openTwins(server());
     const { view, dialog, tenant, admin } = twins;
     const row = (title: string, text: RegExp): Promise<void> =>
@@ -274,27 +274,30 @@ describe("each form does what its preview and its command say", () => {
     expect((await admin.schemas.list(`${tenant}/n/t`))[1]?.data).toMatch(/Grün.*9223372036854775807/);
   });
 
-  it("maps the partition that it explains, and opens the message that a hung consumer holds", async () => {
-    const twins = await openTwins(server());
-    const { view, tenant, admin } = twins;
-    await twins.create();
-    const topic = `persistent://${tenant}/n/hung`;
-    await admin.topics.createPartitioned(topic, 2);
-    await using hung = await client().subscribe({ topic, subscription: "s", type: "Shared", consumerName: "worker" });
-    await fill(client(), `${topic}-partition-1`, 2);
-    const { messageId } = await hung.receive(30_000);
-    await view.open(`topic/subscriptions?topic=${tenant}/n/hung`);
-    await view.shows("Only partition 1 has a backlog");
-    expect(await view.page.getByLabel("Partition", { exact: true }).inputValue()).toBe("1");
-    await view.shows(`worker holds the oldest unacknowledged entry, ${messageId.ledgerId}:${messageId.entryId}.`);
-    await view.page.getByRole("link", { name: "Show message" }).click();
-    await view.page
-      .getByRole("region", { name: /^Message \d/ })
-      .getByText("a", { exact: true })
-      .waitFor();
-  });
+  it.runIf(runsAll)(
+    "maps the partition that it explains, and opens the message that a hung consumer holds",
+    async () => {
+      const twins = await openTwins(server());
+      const { view, tenant, admin } = twins;
+      await twins.create();
+      const topic = `persistent://${tenant}/n/hung`;
+      await admin.topics.createPartitioned(topic, 2);
+      await using hung = await client().subscribe({ topic, subscription: "s", type: "Shared", consumerName: "worker" });
+      await fill(client(), `${topic}-partition-1`, 2);
+      const { messageId } = await hung.receive(30_000);
+      await view.open(`topic/subscriptions?topic=${tenant}/n/hung`);
+      await view.shows("Only partition 1 has a backlog");
+      expect(await view.page.getByLabel("Partition", { exact: true }).inputValue()).toBe("1");
+      await view.shows(`worker holds the oldest unacknowledged entry, ${messageId.ledgerId}:${messageId.entryId}.`);
+      await view.page.getByRole("link", { name: "Show message" }).click();
+      await view.page
+        .getByRole("region", { name: /^Message \d/ })
+        .getByText("a", { exact: true })
+        .waitFor();
+    },
+  );
 
-  it("returns one dead letter of a batch, and later the others", async () => {
+  it.runIf(runsAll)("returns one dead letter of a batch, and later the others", async () => {
     const twins = await openTwins(server());
     const { view, tenant, admin } = twins;
     await twins.create();
@@ -325,20 +328,23 @@ describe("each form does what its preview and its command say", () => {
 });
 
 describe.runIf(SERVER === "ours")("the forms follow the cluster's settings", () => {
-  it("deletes a tenant with its topics if that is allowed, and edits no topic policies if they are off", async () => {
-    const settings = {
-      forceDeleteTenantAllowed: true,
-      forceDeleteNamespaceAllowed: true,
-      topicLevelPoliciesEnabled: false,
-    };
-    await using cluster = await startCluster({ settings: { ...settings, ttlDurationDefaultInSeconds: 120 } });
-    const twins = await openTwins(cluster);
-    await checkForcing(twins);
-    await twins.admin.topics.create("t");
-    await twins.view.open("topic/settings?topic=t");
-    await twins.view.shows("This cluster has no policies for single topics");
-    await twins.view.shows("2 minutes the broker's default");
-  });
+  it.runIf(runsAll)(
+    "deletes a tenant with its topics if that is allowed, and edits no topic policies if they are off",
+    async () => {
+      const settings = {
+        forceDeleteTenantAllowed: true,
+        forceDeleteNamespaceAllowed: true,
+        topicLevelPoliciesEnabled: false,
+      };
+      await using cluster = await startCluster({ settings: { ...settings, ttlDurationDefaultInSeconds: 120 } });
+      const twins = await openTwins(cluster);
+      await checkForcing(twins);
+      await twins.admin.topics.create("t");
+      await twins.view.open("topic/settings?topic=t");
+      await twins.view.shows("This cluster has no policies for single topics");
+      await twins.view.shows("2 minutes the broker's default");
+    },
+  );
 
   it("shows no token, and says what a role cannot do or know", async () => {
     const settings = { authorizationEnabled: true, superUserRoles: ["admin"] };
@@ -364,29 +370,32 @@ describe.runIf(SERVER === "ours")("the forms follow the cluster's settings", () 
     expect(await admin.subscriptions.list("t")).toEqual(["s"]);
   });
 
-  it("warns before a day passes, and tells delayed messages and batches from delivered ones", async () => {
-    await using cluster = await startWithControl({ controlPort: 0 });
-    await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
-    const twins = await openTwins(cluster);
-    const { view, admin } = twins;
-    await admin.namespaces.setPolicy("public/default", "messageTTL", 3600);
-    const consumer = await client.subscribe({ topic: "t", subscription: "s", type: "Shared" });
-    const delayed = await (await client.createProducer({ topic: "t" })).send({
-      data: "later",
-      deliverAfterMs: 600_000,
-    });
-    await fill(client, "t", 1);
-    const first = await consumer.receive();
-    await consumer.acknowledge(first);
-    await view.open(`topic/messages?topic=t&message=${delayed}`);
-    await view.shows("not delivered, because it is not due yet");
-    await view.shows(/delayed until \d{4}/);
-    await view.open(`topic/messages?topic=t&message=${first.messageId}`);
-    await view.shows("its batch of 3 messages is delivered, and at least one of them is not acknowledged");
-    await twins.click("+1 day");
-    await view.shows("drops up to 2 entries that consumers have not acknowledged");
-    await twins.click("Move the time");
-    await view.shows("s: acknowledged");
-    expect((await admin.topics.stats("t")).subscriptions.s?.msgBacklog).toBe(0);
-  });
+  it.runIf(runsAll)(
+    "warns before a day passes, and tells delayed messages and batches from delivered ones",
+    async () => {
+      await using cluster = await startWithControl({ controlPort: 0 });
+      await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+      const twins = await openTwins(cluster);
+      const { view, admin } = twins;
+      await admin.namespaces.setPolicy("public/default", "messageTTL", 3600);
+      const consumer = await client.subscribe({ topic: "t", subscription: "s", type: "Shared" });
+      const delayed = await (await client.createProducer({ topic: "t" })).send({
+        data: "later",
+        deliverAfterMs: 600_000,
+      });
+      await fill(client, "t", 1);
+      const first = await consumer.receive();
+      await consumer.acknowledge(first);
+      await view.open(`topic/messages?topic=t&message=${delayed}`);
+      await view.shows("not delivered, because it is not due yet");
+      await view.shows(/delayed until \d{4}/);
+      await view.open(`topic/messages?topic=t&message=${first.messageId}`);
+      await view.shows("its batch of 3 messages is delivered, and at least one of them is not acknowledged");
+      await twins.click("+1 day");
+      await view.shows("drops up to 2 entries that consumers have not acknowledged");
+      await twins.click("Move the time");
+      await view.shows("s: acknowledged");
+      expect((await admin.topics.stats("t")).subscriptions.s?.msgBacklog).toBe(0);
+    },
+  );
 });

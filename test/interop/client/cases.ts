@@ -1,6 +1,6 @@
 import { PulsarClient } from "@pulsewire/client";
 import { it } from "vitest";
-import { runsAll } from "../../suite.ts";
+import { sampleOf } from "../../suite.ts";
 import type { ServerAddress } from "../process.ts";
 import { CASE_SECONDS } from "../set-up.ts";
 import { ACKNOWLEDGING } from "./acknowledging-cases.ts";
@@ -84,11 +84,10 @@ async function createWithDeduplication(admin: Context["admin"], namespace: strin
  * @param sample Parts of the names of the cases that run without `TEST_ALL=1`. Default: all cases run.
  */
 export function testClient(server: () => ServerAddress, sample?: readonly string[]): void {
-  const isSampled = ({ name }: Case): boolean => sample?.some((part) => name.includes(part)) ?? true;
   const timeout = CASE_SECONDS * 1000;
   let runId: string | undefined;
   let deduplicated: Promise<string> | undefined;
-  for (const { name, run } of runsAll ? CASES : CASES.filter(isSampled)) {
+  for (const { name, run } of sample === undefined ? CASES : sampleOf(CASES, sample, (one) => one.name)) {
     it.concurrent(name, { timeout }, async ({ onTestFinished }) => {
       runId ??= `${Date.now() % 1_000_000_000}`;
       const { serviceUrl, adminUrl, isApache = false, version, isProxied = false } = server();

@@ -4,7 +4,7 @@ import { type Consumer, type Producer, PulsarClient, stringSchema } from "@pulse
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { it } from "vitest";
 import { root } from "../../bundle.ts";
-import { forSuite } from "../../suite.ts";
+import { forSuite, sampleOf } from "../../suite.ts";
 import { RandomNamespace, SEEDS } from "../../tools/move/random-namespace.ts";
 import { createUnusualTopics } from "../../tools/move/unusual-topics.ts";
 import { check, equal, numbers, sleep, take, texts, until } from "../client/kit.ts";
@@ -319,7 +319,7 @@ async function checkResources(target: PulsarAdmin): Promise<void> {
 
 export function testMoving(other: () => ServerAddress): void {
   const ours = forSuite(() => startOurServer());
-  for (const [name, runCase] of Object.entries(CASES)) {
+  for (const [name, runCase] of sampleOf(Object.entries(CASES), ["random namespace"], ([name]) => name)) {
     it(name, () => {
       const [server, { serviceUrl: targetUrl, adminUrl: targetAdminUrl }] = [ours(), other()];
       const source = new PulsarAdmin({ serviceUrl: server.adminUrl });

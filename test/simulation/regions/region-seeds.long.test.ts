@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
+import { firstOf } from "../../suite.ts";
 import { runRegionSeed } from "./run-region-seed.ts";
 
 /** Seeds that have found a bug or cover many cases. */
 const SEEDS = [1, 2, 5, 7];
 
-test.each(SEEDS)("seed %d: regions that part and meet again have all messages", async (seed) => {
+test.each(firstOf(SEEDS, 1))("seed %d: regions that part and meet again have all messages", async (seed) => {
   const { failures } = await runRegionSeed({ seed, seconds: 10 });
   expect(failures).toEqual([]);
 });

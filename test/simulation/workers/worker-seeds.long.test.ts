@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
+import { firstOf } from "../../suite.ts";
 import { runWorkerSeed } from "./run-worker-seed.ts";
 
 const SEEDS = Array.from({ length: 24 }, (_, i) => 1 + i);
 
-test.each(SEEDS)("seed %d gives the same run twice with a fleet of workers", async (seed) => {
+test.each(firstOf(SEEDS, 6))("seed %d gives the same run twice with a fleet of workers", async (seed) => {
   const first = await runWorkerSeed({ seed, seconds: 10 });
   const again = await runWorkerSeed({ seed, seconds: 10 });
   expect(first.failures).toEqual([]);

@@ -8,6 +8,7 @@ import { connectSides, type Sides } from "@pulsewire/tools/move/sides";
 import { readSourceTopic, type SourceTopic } from "@pulsewire/tools/move/source-topic";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
+import { firstOf, runsAll } from "../../suite.ts";
 import { addressesOf, range, type Side, send, startSide, take } from "./move-fixture.ts";
 import { compact, RandomNamespace, SEEDS, trim } from "./random-namespace.ts";
 import { createUnusualTopics } from "./unusual-topics.ts";
@@ -54,7 +55,7 @@ describe("a move", () => {
     },
   );
 
-  it.each(["Exclusive", "Shared", "Key_Shared"] as const)(
+  it.each(firstOf(["Exclusive", "Shared", "Key_Shared"] as const, 1))(
     "keeps individual acknowledgements if a topic allows only %s",
     async (type) => {
       await source.admin.topics.setPolicy(topic, "subscriptionTypesEnabled", [type]);
@@ -86,7 +87,7 @@ describe("a move", () => {
     expect(await take(await target.client.subscribe(billing), 5)).toEqual(range(3, 7));
   });
 
-  it("keeps the returned dead letters of a batch closed", async () => {
+  it.runIf(runsAll)("keeps the returned dead letters of a batch closed", async () => {
     // The letters get other positions in the target.
     await send(target, "other", 1, 1);
     await using producer = await source.client.createProducer({ topic: `${topic}-billing-DLQ` });
@@ -101,7 +102,7 @@ describe("a move", () => {
     expect((await (await target.client.subscribe(billing)).receive()).key).toBe("b");
   });
 
-  it("copies a compacted topic with an empty log again if it was deleted in the target", async () => {
+  it.runIf(runsAll)("copies a compacted topic with an empty log again if it was deleted in the target", async () => {
     await write(source, range(1, 3), "value");
     await source.admin.subscriptions.delete(topic, "billing");
     await compact(source, topic);
@@ -114,19 +115,22 @@ describe("a move", () => {
 });
 
 describe("the comparison", () => {
-  it("finds no difference in unusual topics, and in one that ends with an aborted transaction", async () => {
-    await createUnusualTopics(source, "public/unusual");
-    const { client } = source;
-    const producer = await client.createProducer({ topic });
-    for (const end of ["commit", "abort"] as const) {
-      const transaction = await client.newTransaction();
-      await producer.send({ data: end, transaction });
-      await transaction[end]();
-    }
-    await moved("--switch");
-  });
+  it.runIf(runsAll)(
+    "finds no difference in unusual topics, and in one that ends with an aborted transaction",
+    async () => {
+      await createUnusualTopics(source, "public/unusual");
+      const { client } = source;
+      const producer = await client.createProducer({ topic });
+      for (const end of ["commit", "abort"] as const) {
+        const transaction = await client.newTransaction();
+        await producer.send({ data: end, transaction });
+        await transaction[end]();
+      }
+      await moved("--switch");
+    },
+  );
 
-  it("blocks the switch until the target has its lost messages again", async () => {
+  it.runIf(runsAll)("blocks the switch until the target has its lost messages again", async () => {
     await send(source, topic, 1, 10);
     await moved();
     await target.admin.topics.truncate(topic);
@@ -141,14 +145,14 @@ describe("the comparison", () => {
     expect(await take(await target.client.subscribe(billing), 10)).toEqual(range(1, 10));
   });
 
-  it("names a message that is excluded from replication until it is acknowledged", async () => {
+  it.runIf(runsAll)("names a message that is excluded from replication until it is acknowledged", async () => {
     await (await source.client.createProducer({ topic })).send({ data: "1", disableReplication: true });
     expect(await move()).toEqual([1, expect.stringContaining("replication excludes 1 message")]);
     await source.admin.subscriptions.skipAll(topic, "billing");
     await moved();
   });
 
-  it("names messages of the target's own, and lets the user accept them", async () => {
+  it.runIf(runsAll)("names messages of the target's own, and lets the user accept them", async () => {
     await moved();
     await send(target, topic, 1, 2);
     expect(await move("--switch")).toEqual([1, expect.stringContaining("only the target has 2 messages")]);

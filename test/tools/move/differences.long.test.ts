@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
+import { runsAll } from "../../suite.ts";
 import { addressesOf, type Side, send, startSide, take } from "./move-fixture.ts";
 import { compact, trim } from "./random-namespace.ts";
 
@@ -40,7 +41,7 @@ async function blocked(text: string): Promise<void> {
 }
 
 describe("the policies of a move", () => {
-  it("limit the size and the delay only after older messages have arrived", async () => {
+  it.runIf(runsAll)("limit the size and the delay only after older messages have arrived", async () => {
     const producer = await source.client.createProducer({ topic });
     await producer.send("1".padEnd(5000));
     await producer.send({ data: "2", deliverAfterMs: HOUR_MS });
@@ -149,7 +150,7 @@ describe("a later run of a move", () => {
     await expect(target.admin.schemas.get(topic)).rejects.toMatchObject({ status: 404 });
   });
 
-  it("names a replaced schema until the topic is copied again", async () => {
+  it.runIf(runsAll)("names a replaced schema until the topic is copied again", async () => {
     await source.admin.schemas.post(topic, STRING);
     await moved();
     await source.admin.schemas.delete(topic);
@@ -159,18 +160,21 @@ describe("a later run of a move", () => {
     await moved("--switch");
   });
 
-  it("starts again with a topic that was created again, but not with one that was loaded again", async () => {
-    await send(source, topic, 1, 2);
-    await moved();
-    await source.admin.topics.unload(topic);
-    expect(await moved()).not.toContain("start again");
-    await source.admin.topics.delete(topic, { force: true });
-    await send(source, topic, 3, 3);
-    await moved("--switch");
-    expect(
-      await take(await target.client.subscribe({ topic, subscription: "new", initialPosition: "Earliest" }), 1),
-    ).toEqual([3]);
-  });
+  it.runIf(runsAll)(
+    "starts again with a topic that was created again, but not with one that was loaded again",
+    async () => {
+      await send(source, topic, 1, 2);
+      await moved();
+      await source.admin.topics.unload(topic);
+      expect(await moved()).not.toContain("start again");
+      await source.admin.topics.delete(topic, { force: true });
+      await send(source, topic, 3, 3);
+      await moved("--switch");
+      expect(
+        await take(await target.client.subscribe({ topic, subscription: "new", initialPosition: "Earliest" }), 1),
+      ).toEqual([3]);
+    },
+  );
 });
 
 describe("the result of a move", () => {
@@ -194,7 +198,7 @@ describe("the result of a move", () => {
     expect((await target.admin.topics.stats(topic)).subscriptions.billing?.msgBacklog).toBe(2);
   });
 
-  it("names a subscription with an open batch", async () => {
+  it.runIf(runsAll)("names a subscription with an open batch", async () => {
     const producer = await source.client.createProducer({ topic });
     await Promise.all(["1", "2", "3"].map((data) => producer.send(data)));
     expect(await moved("--json")).toMatch(/"leftOut".*within the batches that the subscription billing/s);
@@ -202,7 +206,7 @@ describe("the result of a move", () => {
     expect(await moved("--json")).not.toContain("leftOut");
   });
 
-  it("names a subscription that has not read the compacted ledger", async () => {
+  it.runIf(runsAll)("names a subscription that has not read the compacted ledger", async () => {
     await (await source.client.createProducer({ topic })).send({ key: "a", data: "1" });
     await source.admin.subscriptions.delete(topic, "billing");
     await compact(source, topic);

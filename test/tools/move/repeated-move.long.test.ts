@@ -6,6 +6,7 @@ import { connectSides } from "@pulsewire/tools/move/sides";
 import { finish, switchClients } from "@pulsewire/tools/move/switch-clients";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { killAll, runCli, spawnCli } from "../../../packages/server/src/cli/cli-fixture.ts";
+import { runsAll } from "../../suite.ts";
 import { addressesOf, range, type Side, send, startSide, take } from "./move-fixture.ts";
 
 const NAMESPACE = "public/default";
@@ -101,7 +102,7 @@ describe("a repeated move", () => {
     expect((await target.admin.subscriptions.list("old")).sort()).toEqual(["billing", "idle"]);
   });
 
-  it("copies all messages again if a topic was deleted in the target", async () => {
+  it.runIf(runsAll)("copies all messages again if a topic was deleted in the target", async () => {
     await send(source, "orders", 1, 10);
     await source.admin.subscriptions.create("orders", "billing", "earliest");
     expect((await move())[0]).toBe(0);
@@ -114,7 +115,7 @@ describe("a repeated move", () => {
     expect(await source.admin.topics.getPolicy("orders", "replication")).toBeUndefined();
   });
 
-  it("keeps a topic that was deleted in the source if the target has messages of its own", async () => {
+  it.runIf(runsAll)("keeps a topic that was deleted in the source if the target has messages of its own", async () => {
     for (const topic of ["orders", "old"]) await send(source, topic, 1, 5);
     expect((await move())[0]).toBe(0);
     await send(target, "orders", 6, 6);
@@ -124,7 +125,7 @@ describe("a repeated move", () => {
     expect(await entriesOf("orders")).toBe(6);
   });
 
-  it("adds partitions that a topic got in the source since the last run", async () => {
+  it.runIf(runsAll)("adds partitions that a topic got in the source since the last run", async () => {
     await source.admin.topics.createPartitioned("orders", 2);
     await source.client.subscribe({ topic: "orders", subscription: "billing" });
     expect((await move())[0]).toBe(0);
