@@ -1,4 +1,4 @@
-# Simulates seeds that no earlier run has used. A failure prints the command that replays it on the same commit.
+# Runs the tests that a pull request leaves out, and new seeds.
 name: nightly
 
 on:
@@ -10,6 +10,47 @@ permissions:
   contents: read
 
 jobs:
+  suites:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - TEST_ALL=1 .ci/run
+          # These take their seeds from the time of day, and print them.
+          - npm run test:faults && npm run test:crash && npm run test:differential
+          - npm run test:versions
+          - npm run test:profiles
+          - npm run test:cluster
+          - npm run test:broker-suite
+          - npm run test:explore
+          - npm run test:differential:mutations
+          - npx --no-install vitest run --mode full test/hostile
+          - npx --no-install vitest run --project mixed-real
+          - test/interop/real-pulsar/offload.sh install && npx --no-install vitest run --project offload
+    env:
+      CHROMIUM: /usr/bin/google-chrome
+      FIREFOX: firefox
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+      # Pulsar 5.0.1 uses the runner's own Java 21.
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+      - uses: mamba-org/setup-micromamba@v2
+      - name: Allow user namespaces
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - run: npm ci
+      - run: ${{ matrix.command }}
+
+  # Simulates seeds that no earlier run has used. A failure prints the command that replays it on the same commit.
   simulate:
     runs-on: ubuntu-latest
     timeout-minutes: 120

@@ -1,4 +1,4 @@
-# Runs all checks and tests for a pull request, and for a push to main.
+# Runs all checks and a fixed sample of the tests for a pull request, and for a push to main.
 name: pull request
 
 on:
@@ -32,7 +32,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      # Installs actionlint in .ci/run.
+      # .ci/run installs the newest Node, actionlint and other programs with it.
       - uses: mamba-org/setup-micromamba@v2
       - name: Allow the user namespaces in which the image is tested
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0

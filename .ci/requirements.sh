@@ -1,0 +1,69 @@
+# What `.ci/run` needs from the machine. Uses only Bash's own commands, because any program can be missing.
+
+has() { command -v "$1" >/dev/null; }
+
+# Prints the Debian packages whose programs are missing, one on each line.
+missing_packages() {
+  [ -x /usr/bin/chromium ] || [ -n "${CHROMIUM:-}" ] || echo chromium
+  [ "${TEST_ALL:-}" != 1 ] || [ -n "${FIREFOX:-}" ] || has firefox-esr || echo firefox-esr
+  python3 -c 'import ensurepip' 2>/dev/null || echo python3-venv
+  has javac || echo openjdk-17-jdk-headless
+  has mvn || echo maven
+  has go || echo golang-go
+  has script || echo bsdutils
+  PATH=$PATH:/usr/sbin has ip || echo iproute2
+  { has unshare && has flock && has setsid && has prlimit; } || echo util-linux
+  local program
+  for program in curl g++ git mount openssl zsh; do has $program || echo $program; done
+}
+
+can_become_root() {
+  [ "$EUID" -eq 0 ] || sudo -n true 2>/dev/null || { [ -t 0 ] && has sudo && sudo true; }
+}
+
+# Prints one line, with its remedy, for each thing that the machine lacks and that `.ci/run` cannot install.
+unmet_requirements() {
+  [[ $OSTYPE == linux* ]] || echo "This system is not Linux. Use a virtual machine with Debian 12, or run only npm test."
+  [[ ${TEST_ALL:-0} == [01] ]] || echo "TEST_ALL must be 0 or 1. Set it to 1 to run all cases, or unset it."
+
+  local program absent=()
+  for program in awk cat chmod cp env grep head mkdir mktemp nice rm sed tail tar tee touch wc xargs; do
+    has $program || absent+=("$program")
+  done
+  [ ${#absent[@]} -eq 0 ] || echo "Basic programs are missing: ${absent[*]}. Install them, or add their folders to PATH."
+
+  local version remedy="Install Node 20.19 or newer from https://nodejs.org, which includes npm and the headers."
+  if ! [[ $(node --version 2>/dev/null) =~ ^v([0-9]+)\.([0-9]+) ]]; then
+    echo "Node is missing. $remedy"
+  elif ((BASH_REMATCH[1] * 1000 + BASH_REMATCH[2] < 20019)); then
+    echo "Node ${BASH_REMATCH[0]#v} is too old. $remedy"
+  elif ! has npm; then
+    echo "npm is missing. $remedy"
+  elif [ ! -f "$(node -p 'path.join(fs.realpathSync(process.execPath), "../../include/node/node_api.h")')" ]; then
+    echo "Node's C headers are missing, which the official client's addon needs. $remedy"
+  fi
+
+  has micromamba ||
+    echo "micromamba is missing. Install it as https://mamba.readthedocs.io describes, and add its folder to PATH."
+  if [[ $(javac -version 2>&1) =~ javac\ ([0-9][0-9.]*) ]] && version=${BASH_REMATCH[1]} && ((${version%%.*} < 17)); then
+    echo "Java $version is too old. Install a JDK 17, and put it first in PATH."
+  fi
+  [ -z "${CHROMIUM:-}" ] || [ -x "$CHROMIUM" ] || echo "CHROMIUM names no program. Set it to the path of Chromium or Chrome."
+  [ -e .git ] || echo "This folder is not a git checkout, which the tests of the installation need. Use git clone."
+  if has unshare && ! unshare --map-root-user --net --mount --pid --mount-proc --fork "$BASH" -c : 2>/dev/null; then
+    echo "User namespaces are not allowed. On Ubuntu, run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0." \
+      "On Debian, run: sudo sysctl kernel.unprivileged_userns_clone=1. Start a container with --privileged."
+  fi
+
+  local packages=($(missing_packages))
+  [ ${#packages[@]} -gt 0 ] || return 0
+  if ! has apt-get; then
+    echo "Packages are missing, and so is apt-get. Install your system's equivalents of: ${packages[*]}"
+  elif ! can_become_root; then
+    echo "Packages are missing, and sudo is missing or needs a password. Run as root: apt-get install ${packages[*]}"
+  fi
+  if [[ $(. /etc/os-release 2>/dev/null && echo "${ID:-}") == ubuntu ]]; then
+    [[ ${packages[*]} != *chromium* ]] || echo "Ubuntu has Chromium only as a snap. Install Chrome, and set CHROMIUM to its path."
+    [[ ${packages[*]} != *firefox* ]] || echo "Ubuntu has no package firefox-esr. Install Firefox, and set FIREFOX to its path."
+  fi
+}
