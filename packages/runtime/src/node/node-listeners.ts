@@ -123,6 +123,8 @@ function withoutUpgrade(
   return socket;
 }
 
+const asksForWebSocket = ({ headers }: IncomingMessage): boolean => headers.upgrade?.toLowerCase() === "websocket";
+
 /** Opens an HTTP or HTTPS listener. `onUpgrade` must use or destroy each socket that it receives. */
 export function listenWeb(
   options: ListenOptions,
@@ -134,9 +136,11 @@ export function listenWeb(
       ? createHttpServer(onRequest)
       : loadHttps().createServer(tlsServerOptions(options.tls), onRequest);
   finishBeforeErrors(server);
+  // Node.js 26 consumes the body of a request to upgrade, so `withoutUpgrade` serves only versions that lack this callback.
+  Object.assign(server, { shouldUpgradeCallback: asksForWebSocket });
   const connected = options.tls === undefined ? "connection" : "secureConnection";
   server.on("upgrade", (request, socket, head) => {
-    if (request.headers.upgrade?.toLowerCase() === "websocket") onUpgrade(request, socket as Socket, head);
+    if (asksForWebSocket(request)) onUpgrade(request, socket as Socket, head);
     else server.emit(connected, withoutUpgrade(request, socket, head));
   });
   return open(server, options);
