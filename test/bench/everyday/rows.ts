@@ -31,7 +31,7 @@ export function countOf({ share = 1 }: Row, messages: number): number {
 
 /** The slowest rows have smaller rounds, so that the suite ends in a few minutes. */
 const SLOW = { share: 0.5 } as const;
-const KEYED = { ...SLOW, type: "Key_Shared", keyBatches: true } as const;
+const KEYED = { type: "Key_Shared", keyBatches: true } as const;
 const SERVICE = { ...KEYED, partitions: 8, compression: "LZ4" } as const;
 const TYPED_SERVICE = { ...SERVICE, value: "zod", way: "run", concurrency: 10 } as const;
 const ONE_AT_A_TIME = { window: 1, share: 1 / 30 } as const;

@@ -33,6 +33,8 @@ export class Batcher {
   readonly #parts: BatcherParts;
   readonly #batches: BatchContainer;
   #nextIndex = 0;
+  /** The time of the first message in the open batches, which counts for all of them. */
+  #openedMs = 0;
   /** The transaction and schema version of the open batch. */
   #transaction: Transaction | undefined;
   #schemaVersion: Uint8Array | undefined;
@@ -109,7 +111,8 @@ export class Batcher {
   #newSend(): PendingSend {
     const { clock, topic, partition, bucketSplits, timer } = this.#parts;
     timer.onCreated();
-    const send = new PendingSend(this.#nextIndex++, clock.monotonicMs(), topic, partition);
+    if (this.#batches.count === 0) this.#openedMs = clock.monotonicMs();
+    const send = new PendingSend(this.#nextIndex++, this.#openedMs, topic, partition);
     if (bucketSplits !== undefined) send.hashes = noHashes();
     return send;
   }
