@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { build, type Plugin } from "esbuild";
+import { embeddedZstd } from "../.build/plugins.mjs";
 
 export const root: string = join(import.meta.dirname, "..");
 
@@ -25,9 +26,10 @@ export async function bundle({ entry, outfile, plugins = [] }: BundleOptions): P
     format: "esm",
     target: "node20.19",
     conditions: ["source"],
-    // These load a native addon and a WebAssembly file from their folders.
-    external: ["classic-level", "@bokuweb/zstd-wasm"],
-    plugins: [...plugins],
+    // It loads a native addon from its folder.
+    external: ["classic-level"],
+    define: { __dirname: "import.meta.dirname" },
+    plugins: [...plugins, embeddedZstd],
     logLevel: "warning",
     // CommonJS dependencies load Node's modules with `require`.
     banner: {
