@@ -53,12 +53,11 @@ it("compares with the baseline's row and with its bytes", () => {
   expect(named(figures, "LZ4").find(({ section }) => section === "Now : baseline")?.value).toBe(0.25);
 });
 
-it("limits the 99th percentile of our pauses, and shows the longest", () => {
+it("limits the 99th percentile of our pauses while receiving, and shows the longest", () => {
   const pausesMs = [...Array<number>(98).fill(4), 21, 300];
   const figures = figuresOf([series("bytes", "now", [1], pausesMs), series("official", "peer", [1], pausesMs)]);
-  expect(figures.filter(isMissed).map(({ what, value }) => [what, value])).toEqual([
-    ["bytes", 21],
-    ["bytes", 21],
+  expect(figures.filter(isMissed).map(({ what, who, value }) => [what, who, value])).toEqual([
+    ["bytes", "receive, 99 %", 21],
   ]);
   expect(figures.find(({ who }) => who === "receive, longest")?.value).toBe(300);
 });

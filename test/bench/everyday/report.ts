@@ -74,8 +74,10 @@ function pauses(series: Series, phase: "send" | "receive"): Figure[] {
   if (sorted.length === 0) return [];
   const common = { section: "Pauses of the event loop", what: labelOf(series), unit: "ms", more: false };
   const percentile = sorted[Math.ceil(0.99 * sorted.length) - 1] as number;
+  // While it sends, the program's own loops decide how long the event loop waits.
+  const hasLimit = series.side === "now" && phase === "receive";
   return [
-    { ...common, who: `${phase}, 99 %`, value: percentile, ...(series.side === "now" && { target: PAUSE_MS_MAX }) },
+    { ...common, who: `${phase}, 99 %`, value: percentile, ...(hasLimit && { target: PAUSE_MS_MAX }) },
     { ...common, who: `${phase}, longest`, value: sorted.at(-1) as number },
   ];
 }
