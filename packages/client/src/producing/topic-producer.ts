@@ -47,7 +47,7 @@ export class TopicProducer implements Producer<unknown> {
     this.#partitions = partitions;
     this.#onClosed = onClosed;
     this.#stats = stats;
-    // A router and telemetry see the encoded message.
+    // A router and telemetry get the encoded message, so its bytes must not share a buffer with others.
     const texts = options.messageRouter || context.telemetry ? undefined : new SharedTexts();
     this.#values = new ValueWriter(options.schema, this.topic, options.key, texts);
     this.#key = options.key;

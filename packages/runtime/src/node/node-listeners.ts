@@ -136,7 +136,7 @@ export function listenWeb(
       ? createHttpServer(onRequest)
       : loadHttps().createServer(tlsServerOptions(options.tls), onRequest);
   finishBeforeErrors(server);
-  // Node.js 26 consumes the body of a request to upgrade, so `withoutUpgrade` serves only versions that lack this callback.
+  // Node.js 26 consumes the body of an upgrade request, which `withoutUpgrade` needs. Older versions ignore this callback.
   Object.assign(server, { shouldUpgradeCallback: asksForWebSocket });
   const connected = options.tls === undefined ? "connection" : "secureConnection";
   server.on("upgrade", (request, socket, head) => {

@@ -1,6 +1,6 @@
 import { system } from "./system-timers.ts";
 
-/** Time in ms that a receiver may use between two pauses. A client's `Turn` limits the time of its handlers besides. */
+/** Time in ms that a receiver may use between two pauses. The client's `Turn` has a separate limit for handlers. */
 const READING_MS = 3;
 
 /** The end of a connection. */

@@ -132,8 +132,8 @@ export interface Consumer<T = Uint8Array> extends AsyncDisposable, AsyncIterable
    * waiting `receive` or a `messageListener`.
    *
    * On Shared subscriptions, the client fetches only as many messages ahead as the handler processes in about a second.
-   * All partitions then share one `receiverQueueSize`, unless the handler has to wait for messages.
-   * The other messages stay available to other consumers.
+   * The other messages stay available to other consumers. The partitions divide `receiverQueueSize` among them, unless
+   * the handler has to wait for messages.
    *
    * @example
    * const stopping = new AbortController();
