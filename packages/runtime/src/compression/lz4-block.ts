@@ -1,6 +1,8 @@
 // LZ4's block format: sequences of a token, literals and a match of at least 4 bytes within the last 64 KiB.
+
+import { copyLiterals, copyMatch, hashBitsFor, read32 } from "./block-bytes.ts";
+
 const MIN_MATCH = 4;
-const HASH_BITS = 14;
 /**
  * Minimum distance between the start of the last match and the end of the block. The last 5 bytes are always literals.
  */
@@ -26,17 +28,15 @@ function writeSequence(out: Uint8Array, at: number, input: Uint8Array, from: num
   let o = at + 1;
   out[at] = Math.min(literals, 15) << 4;
   if (literals >= 15) o = writeLength(out, o, literals - 15);
-  out.set(input.subarray(from, to), o);
+  copyLiterals(out, o, input, from, to);
   return o + literals;
 }
-
-const read32 = (b: Uint8Array, i: number): number =>
-  (b[i] as number) | ((b[i + 1] as number) << 8) | ((b[i + 2] as number) << 16) | ((b[i + 3] as number) << 24);
 
 /** Compresses bytes to one LZ4 block, as Pulsar does. */
 export function lz4Compress(input: Uint8Array): Uint8Array {
   const out = new Uint8Array(lz4Bound(input.length));
-  const table = new Int32Array(1 << HASH_BITS).fill(-1);
+  const hashBits = hashBitsFor(input);
+  const table = new Int32Array(1 << hashBits).fill(-1);
   const matchLimit = input.length - MATCH_MARGIN;
   const end = input.length - LAST_LITERALS;
   let o = 0;
@@ -44,7 +44,7 @@ export function lz4Compress(input: Uint8Array): Uint8Array {
   let i = 0;
   while (i <= matchLimit) {
     const word = read32(input, i);
-    const hash = Math.imul(word, 0x9e3779b1) >>> (32 - HASH_BITS);
+    const hash = Math.imul(word, 0x9e3779b1) >>> (32 - hashBits);
     const candidate = table[hash] as number;
     table[hash] = i;
     if (candidate < 0 || i - candidate > WINDOW || read32(input, candidate) !== word) {
@@ -85,7 +85,7 @@ export function lz4Decompress(input: Uint8Array, uncompressedSize: number): Uint
       }
     }
     if (i + literals > input.length || o + literals > uncompressedSize) throw new RangeError(CORRUPT);
-    out.set(input.subarray(i, i + literals), o);
+    copyLiterals(out, o, input, i, i + literals);
     i += literals;
     o += literals;
     if (i === input.length) break;
@@ -100,10 +100,8 @@ export function lz4Decompress(input: Uint8Array, uncompressedSize: number): Uint
       }
     }
     length += MIN_MATCH;
-    const from = o - offset;
-    if (offset === 0 || from < 0 || o + length > uncompressedSize) throw new RangeError(CORRUPT);
-    if (offset >= length) out.copyWithin(o, from, from + length);
-    else for (let k = 0; k < length; k++) out[o + k] = out[from + k] as number;
+    if (offset === 0 || offset > o || o + length > uncompressedSize) throw new RangeError(CORRUPT);
+    copyMatch(out, o, offset, length);
     o += length;
   }
   if (o !== uncompressedSize) throw new RangeError(CORRUPT);

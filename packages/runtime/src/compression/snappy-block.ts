@@ -1,5 +1,7 @@
 // Snappy's raw block format: the uncompressed length as a varint, then literals and copies of earlier bytes.
-const HASH_BITS = 14;
+
+import { copyLiterals, copyMatch, hashBitsFor, read32 } from "./block-bytes.ts";
+
 const MIN_MATCH = 4;
 /** Number of bytes at the end that are always literals, so that matches can be compared four bytes at a time. */
 const MATCH_MARGIN = 15;
@@ -11,9 +13,6 @@ const CORRUPT = "corrupt Snappy block";
 function snappyBound(length: number): number {
   return 32 + length + Math.floor(length / 6);
 }
-
-const read32 = (b: Uint8Array, i: number): number =>
-  (b[i] as number) | ((b[i + 1] as number) << 8) | ((b[i + 2] as number) << 16) | ((b[i + 3] as number) << 24);
 
 function writeLength(out: Uint8Array, length: number): number {
   let o = 0;
@@ -35,7 +34,7 @@ function writeLiteral(out: Uint8Array, at: number, input: Uint8Array, from: numb
     out[o++] = (59 + bytes) << 2;
     for (let k = 0; k < bytes; k++) out[o++] = n >>> (8 * k);
   }
-  out.set(input.subarray(from, to), o);
+  copyLiterals(out, o, input, from, to);
   return o + length;
 }
 
@@ -63,14 +62,15 @@ function writeCopy(out: Uint8Array, at: number, offset: number, length: number):
 /** Compresses bytes to one raw Snappy block, as Pulsar does. */
 export function snappyCompress(input: Uint8Array): Uint8Array {
   const out = new Uint8Array(snappyBound(input.length));
-  const table = new Int32Array(1 << HASH_BITS).fill(-1);
+  const hashBits = hashBitsFor(input);
+  const table = new Int32Array(1 << hashBits).fill(-1);
   const matchLimit = input.length - MATCH_MARGIN;
   let o = writeLength(out, input.length);
   let anchor = 0;
   let i = 0;
   while (i <= matchLimit) {
     const word = read32(input, i);
-    const hash = Math.imul(word, 0x1e35a7bd) >>> (32 - HASH_BITS);
+    const hash = Math.imul(word, 0x1e35a7bd) >>> (32 - hashBits);
     const candidate = table[hash] as number;
     table[hash] = i;
     if (candidate < 0 || i - candidate > WINDOW || read32(input, candidate) !== word) {
@@ -115,13 +115,6 @@ function readNumber(input: Uint8Array, cursor: Cursor, bytes: number): number {
   return value;
 }
 
-function copyWithin(out: Uint8Array, at: number, offset: number, length: number): void {
-  const from = at - offset;
-  if (offset === 0 || from < 0 || at + length > out.length) throw new RangeError(CORRUPT);
-  if (offset >= length) out.copyWithin(at, from, from + length);
-  else for (let k = 0; k < length; k++) out[at + k] = out[from + k] as number;
-}
-
 /** Decompresses one raw Snappy block. Throws a `RangeError` unless it has exactly `uncompressedSize` bytes. */
 export function snappyDecompress(input: Uint8Array, uncompressedSize: number): Uint8Array {
   const cursor: Cursor = { at: 0 };
@@ -137,7 +130,7 @@ export function snappyDecompress(input: Uint8Array, uncompressedSize: number): U
       const length = (n < 60 ? n : readNumber(input, cursor, n - 59)) + 1;
       const end = cursor.at + length;
       if (end > input.length || o + length > out.length) throw new RangeError(CORRUPT);
-      out.set(input.subarray(cursor.at, end), o);
+      copyLiterals(out, o, input, cursor.at, end);
       cursor.at = end;
       o += length;
       continue;
@@ -145,7 +138,8 @@ export function snappyDecompress(input: Uint8Array, uncompressedSize: number): U
     const length = kind === 1 ? ((tag >>> 2) & 7) + 4 : (tag >>> 2) + 1;
     const high = kind === 1 ? (tag >>> 5) << 8 : 0;
     const offset = high + readNumber(input, cursor, kind === 3 ? 4 : kind);
-    copyWithin(out, o, offset, length);
+    if (offset === 0 || offset > o || o + length > out.length) throw new RangeError(CORRUPT);
+    copyMatch(out, o, offset, length);
     o += length;
   }
   if (o !== uncompressedSize) throw new RangeError(CORRUPT);
