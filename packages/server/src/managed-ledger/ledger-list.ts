@@ -34,9 +34,11 @@ export class LedgerList {
     return this.#sizeBytes;
   }
 
-  append(info: LedgerInfo & { createdMs: number }): LedgerSlot {
+  append({ ledgerId, entries, sizeBytes, createdMs, closedAtMs, offload }: LedgerInfo): LedgerSlot {
     const last = this.last;
-    const slot = { ...info, startRank: last === undefined ? 0 : last.startRank + last.entries };
+    const startRank = last === undefined ? 0 : last.startRank + last.entries;
+    // A spread would give each slot a shape of its own, and V8 would compile the path of a message again for each ledger.
+    const slot = { ledgerId, entries, sizeBytes, createdMs, closedAtMs, offload, startRank };
     this.#slots.push(slot);
     this.#sizeBytes += slot.sizeBytes;
     return slot;
