@@ -71,9 +71,9 @@ export class HandlerRun {
     this.#parts = parts;
     this.#options = options;
     const work: Work = {
-      ...parts,
       concurrency,
       orderedByKey,
+      ...parts,
       // On Exclusive and Failover subscriptions, the broker would also redeliver all other unacknowledged messages.
       keepsFailed: orderedByKey || !isShared(parts.options.type),
       failed: (attempt, error, expired) => this.#failed(attempt, error, expired),
@@ -85,7 +85,7 @@ export class HandlerRun {
     };
     const call = (attempt: Attempt): unknown =>
       statesOf(attempt.message).partition.processing(attempt.message, handler as MessageHandler<unknown>, attempt);
-    const plain = { ...work, call, succeeded: this.#succeeded };
+    const plain = { call, succeeded: this.#succeeded, ...work };
     this.workers = createWorkers?.(parts, handler, options, plain) ?? new Workers(parts.context, plain);
   }
 

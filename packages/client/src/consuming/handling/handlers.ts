@@ -82,7 +82,7 @@ export class Handlers {
   /** Processes messages with a handler. Resolves once the run has ended and all its handlers have finished. */
   async run(handler: Handler, options: ResolvedRunOptions, createWorkers?: CreateWorkers): Promise<void> {
     const { queue } = this.#parts.inbox;
-    const run = new HandlerRun({ ...this.#parts, queue, onProgress: this.onProgress }, handler, options, createWorkers);
+    const run = new HandlerRun({ queue, onProgress: this.onProgress, ...this.#parts }, handler, options, createWorkers);
     const ended = deferred<void>();
     this.#run = { run, ended: ended.promise };
     this.#use(run.workers);

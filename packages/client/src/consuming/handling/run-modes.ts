@@ -59,7 +59,7 @@ export const createWorkers: CreateWorkers = (parts, handler, { batches, transact
         hasFailures: () => batch.hasFailures,
       });
     const calls = transactionTimeoutMs === undefined ? { call: process, succeeded } : { call: inOne };
-    return new BatchWorkers(context, { ...work, ...limits, queue, onSplit, ...calls });
+    return new BatchWorkers(context, { onSplit, ...work, ...limits, queue, ...calls });
   }
 };
 

@@ -97,9 +97,9 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T, TopicToRea
     oneOf("subscriptionMode", o.subscriptionMode, ["Durable", "NonDurable"] as const, "Durable") === "Durable";
   const start = isDefined && durable ? "Earliest" : "Latest";
   return {
+    subscription,
     ...resolveTopicsPattern(o),
     topics: letters.retryPolicy === undefined ? topics : [...topics, letters.retryPolicy.retryLetterTopic],
-    subscription,
     type,
     durable,
     isReader: false,

@@ -110,7 +110,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       unfinishedChunks: own.unfinishedChunks,
     };
     this.#scope = scope;
-    const wire = new ConsumerWire({ ...scope, subscription: options.subscription, logger: context.logger });
+    const wire = new ConsumerWire({ subscription: options.subscription, logger: context.logger, ...scope });
     this.#wire = wire;
     const place = new ReadingPlace(options.durable, own.start);
     this.#place = place;
@@ -120,7 +120,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     const memory = new MemoryShare(context.receiveMemory);
     this.memory = memory;
     const limits = { queueSize, scales, memory, paused: sink.paused(), isLossy: !TopicName.parse(topic).persistent };
-    const permits = new Permits(wire, { ...limits, clock: context.runtime.clock, waiting: sink.waiting });
+    const permits = new Permits(wire, { clock: context.runtime.clock, waiting: sink.waiting, ...limits });
     this.permits = permits;
     const redelivery = new Redelivery(scope, { wire, acks, permits });
     this.redelivery = redelivery;

@@ -142,7 +142,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     });
     this.#batcher = batcher;
     const { memoryLimit, pace } = context;
-    this.#admission = new SendAdmission({ ...options, topic, clock, memoryLimit, batcher, pace });
+    this.#admission = new SendAdmission({ clock, memoryLimit, batcher, pace, ...options, topic });
     this.#attachment = this.#createAttachment();
   }
 

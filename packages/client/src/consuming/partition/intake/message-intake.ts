@@ -37,7 +37,7 @@ export class MessageIntake {
     this.#broken = new BrokenEntries(scope, parts);
     const values = valueReaderOf(context, options.schema, topic);
     const delivery = new MessageDelivery(scope, parts, this.#broken, values);
-    this.opener = new EntryOpener(scope, { ...parts, gate: this.#gate, values, delivery });
+    this.opener = new EntryOpener(scope, { gate: this.#gate, values, delivery, ...parts });
   }
 
   /**
