@@ -96,6 +96,20 @@ describe("interceptors of a consumer", () => {
     ]);
   });
 
+  it("get the same object on arrival as the application, with the data that they have set", async () => {
+    const { client, broker, settle } = await startFixture();
+    const arrived: unknown[] = [];
+    const onArrival: ConsumerInterceptor["onArrival"] = (_, message) => {
+      arrived.push(Object.assign(message, { data: new TextEncoder().encode("changed") }));
+    };
+    const consumer = await client.subscribe({ topic: "t", subscription: "s", interceptors: [{ onArrival }] });
+    broker.deliver({ entryId: 0, texts: ["a", "b"] });
+    await settle();
+    const message = await consumer.receive();
+    expect(message).toBe(arrived[0]);
+    expect(message.text()).toBe("changed");
+  });
+
   it("can replace a message, even for a message listener", async () => {
     const { client, broker, settle } = await startFixture();
     const got: string[] = [];

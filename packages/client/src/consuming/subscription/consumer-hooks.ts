@@ -41,7 +41,10 @@ export class ConsumerHooks {
     if (this.#watchesKeys && messages.length > 1) this.#checkKeys(messages);
     const chain = this.#interceptors;
     if (chain === undefined) return;
-    for (const message of messages) chain.notify("onArrival", (i) => i.onArrival?.(this.#consumer, message));
+    for (const message of messages) {
+      message.isKnown = true;
+      chain.notify("onArrival", (i) => i.onArrival?.(this.#consumer, message));
+    }
   }
 
   /** Warns once of a batch with several keys. Later batches are only sampled, because a check decodes all their keys. */

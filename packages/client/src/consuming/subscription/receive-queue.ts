@@ -134,6 +134,7 @@ export class ReceiveQueue {
         merged.push(next);
         queued.shift();
       }
+      message.isKnown = true;
       merged.push(message);
       this.#count(message, 1);
     }
@@ -149,7 +150,7 @@ export class ReceiveQueue {
 
   /** Removes and returns the next message, if any. The message still counts until `takeClaimed` or `unclaim`. */
   claim(): ReceivedMessage | undefined {
-    const message = this.#messages.shift();
+    const message = this.#messages.shift()?.renewed();
     if (message !== undefined) this.#claimed++;
     return message;
   }

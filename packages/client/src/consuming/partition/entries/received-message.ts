@@ -110,6 +110,8 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
   readonly batchIndex: number;
   /** What the owner's `MessageSink` has noted about this delivery. */
   note: unknown;
+  /** Whether the application or an interceptor may have this object, although it is in the receiver queue. */
+  isKnown: boolean;
   readonly #start: number;
   readonly #end: number;
   #data: Uint8Array | undefined;
@@ -124,6 +126,7 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
     this.size = size;
     this.heldBytes = batchIndex < 0 ? size + labelBytesOf(entry.metadata) : end - start;
     this.note = undefined;
+    this.isKnown = false;
     this.#start = start;
     this.#end = end;
   }
@@ -137,6 +140,15 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
     const entry = { ...this.entry, redeliveryCount, generation: owner.generation, metadata: copied(metadata) };
     entry.batch = compact(batch.subarray(this.#start, this.#end));
     return new ReceivedMessage(entry, this.batchIndex, 0, entry.batch.length, this.size);
+  }
+
+  /**
+   * Returns this delivery as a new object, unless something else refers to it. A message that has waited is in the old
+   * generation of the heap. Even as garbage, it would make the collector copy everything that the application reads from it.
+   */
+  renewed(): ReceivedMessage {
+    if (this.isKnown || this.note !== undefined) return this;
+    return new ReceivedMessage(this.entry, this.batchIndex, this.#start, this.#end, this.size);
   }
 
   /**
