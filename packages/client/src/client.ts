@@ -63,7 +63,7 @@ import type { ReaderOptions } from "./reading/reader-options.ts";
 import { openReader } from "./reading/topic-reader.ts";
 import { SEGMENT_SUPPORT } from "./scalable/segment-support.ts";
 import type { TableView } from "./table-view/table-view.ts";
-import { type TableViewOptions, tableViewReader } from "./table-view/table-view-options.ts";
+import type { TableViewOptions } from "./table-view/table-view-options.ts";
 import type { Transaction, TransactionOptions } from "./transactions/transaction.ts";
 
 /** An open producer or consumer. */
@@ -217,10 +217,9 @@ export class CoreClient implements AsyncDisposable {
 
   createTableView<T = Uint8Array>(options: TableViewOptions<T, TopicToRead<T>>): Promise<TableView<T>> {
     return this.#call(async () => {
-      const reader = await this.createReader(tableViewReader(options));
       const { runtime, logger } = this.#context;
       const { openTableView } = await loaded(runtime, import("./table-view/table-view.ts"));
-      return openTableView(reader, runtime.clock, logger);
+      return openTableView(options, (reader) => this.createReader(reader), runtime.clock, logger);
     });
   }
 

@@ -10,8 +10,11 @@ import {
 import type { Logger } from "../kit/logger.ts";
 import type { Message } from "../messages/message.ts";
 import { optionalFunction } from "../options/check-options.ts";
+import type { TopicToRead } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
+import type { ReaderOptions } from "../reading/reader-options.ts";
 import type { TopicReader } from "../reading/topic-reader.ts";
+import { type TableViewOptions, tableViewReader } from "./table-view-options.ts";
 
 /** Called with a key and its new value, or with `undefined` if the key has been removed. */
 export type TableViewListener<T> = (key: string, value: T | undefined) => void;
@@ -194,7 +197,13 @@ function keptValue<T>(message: Message<T>): T | undefined {
 }
 
 /** Creates a view and reads the whole topic. If that fails, closes the reader and rejects with a `PulsarError`. */
-export async function openTableView<T>(reader: Reader<T>, clock: Clock, logger: Logger): Promise<TableView<T>> {
+export async function openTableView<T>(
+  options: TableViewOptions<T, TopicToRead<T>>,
+  createReader: (options: ReaderOptions<T, TopicToRead<T>>) => Promise<Reader<T>>,
+  clock: Clock,
+  logger: Logger,
+): Promise<TableView<T>> {
+  const reader = await createReader(tableViewReader(options));
   const view = new TableView(reader, clock, logger);
   try {
     await view.start();

@@ -1,14 +1,12 @@
 // LZ4's block format: sequences of a token, literals and a match of at least 4 bytes within the last 64 KiB.
 
-import { copyLiterals, copyMatch, hashBitsFor, read32 } from "./block-bytes.ts";
+import { copyLiterals, copyMatch, findMatches, MIN_MATCH } from "./block-bytes.ts";
 
-const MIN_MATCH = 4;
 /**
  * Minimum distance between the start of the last match and the end of the block. The last 5 bytes are always literals.
  */
 const MATCH_MARGIN = 12;
 const LAST_LITERALS = 5;
-const WINDOW = 65535;
 
 /** Returns the maximum compressed size of `length` bytes. */
 export function lz4Bound(length: number): number {
@@ -35,36 +33,17 @@ function writeSequence(out: Uint8Array, at: number, input: Uint8Array, from: num
 /** Compresses bytes to one LZ4 block, as Pulsar does. */
 export function lz4Compress(input: Uint8Array): Uint8Array {
   const out = new Uint8Array(lz4Bound(input.length));
-  const hashBits = hashBitsFor(input);
-  const table = new Int32Array(1 << hashBits).fill(-1);
-  const matchLimit = input.length - MATCH_MARGIN;
-  const end = input.length - LAST_LITERALS;
+  const end = input.length;
   let o = 0;
-  let anchor = 0;
-  let i = 0;
-  while (i <= matchLimit) {
-    const word = read32(input, i);
-    const hash = Math.imul(word, 0x9e3779b1) >>> (32 - hashBits);
-    const candidate = table[hash] as number;
-    table[hash] = i;
-    if (candidate < 0 || i - candidate > WINDOW || read32(input, candidate) !== word) {
-      // Skip more bytes the longer no match is found, to process incompressible data faster.
-      i += 1 + ((i - anchor) >> 6);
-      continue;
-    }
-    let length = MIN_MATCH;
-    while (i + length < end && input[candidate + length] === input[i + length]) length++;
+  const anchor = findMatches(input, end - MATCH_MARGIN, end - LAST_LITERALS, (from, at, offset, length) => {
     const token = o;
-    o = writeSequence(out, o, input, anchor, i);
-    const offset = i - candidate;
+    o = writeSequence(out, o, input, from, at);
     out[o++] = offset & 255;
     out[o++] = offset >>> 8;
     out[token] = (out[token] as number) | Math.min(length - MIN_MATCH, 15);
     if (length - MIN_MATCH >= 15) o = writeLength(out, o, length - MIN_MATCH - 15);
-    i += length;
-    anchor = i;
-  }
-  o = writeSequence(out, o, input, anchor, input.length);
+  });
+  o = writeSequence(out, o, input, anchor, end);
   return out.slice(0, o);
 }
 

@@ -1,11 +1,9 @@
 // Snappy's raw block format: the uncompressed length as a varint, then literals and copies of earlier bytes.
 
-import { copyLiterals, copyMatch, hashBitsFor, read32 } from "./block-bytes.ts";
+import { copyLiterals, copyMatch, findMatches, MIN_MATCH } from "./block-bytes.ts";
 
-const MIN_MATCH = 4;
 /** Number of bytes at the end that are always literals, so that matches can be compared four bytes at a time. */
 const MATCH_MARGIN = 15;
-const WINDOW = 65_535;
 const COPY_MAX = 64;
 const CORRUPT = "corrupt Snappy block";
 
@@ -46,14 +44,12 @@ function writeCopy(out: Uint8Array, at: number, offset: number, length: number):
     const part = rest > COPY_MAX && rest < COPY_MAX + MIN_MATCH ? COPY_MAX - MIN_MATCH : Math.min(rest, COPY_MAX);
     if (part >= 4 && part < 12 && offset < 2048) {
       out[o++] = 1 | ((part - 4) << 2) | ((offset >>> 8) << 5);
+      out[o++] = offset & 255;
     } else {
       out[o++] = 2 | ((part - 1) << 2);
       out[o++] = offset & 255;
       out[o++] = offset >>> 8;
-      rest -= part;
-      continue;
     }
-    out[o++] = offset & 255;
     rest -= part;
   }
   return o;
@@ -62,29 +58,11 @@ function writeCopy(out: Uint8Array, at: number, offset: number, length: number):
 /** Compresses bytes to one raw Snappy block, as Pulsar does. */
 export function snappyCompress(input: Uint8Array): Uint8Array {
   const out = new Uint8Array(snappyBound(input.length));
-  const hashBits = hashBitsFor(input);
-  const table = new Int32Array(1 << hashBits).fill(-1);
-  const matchLimit = input.length - MATCH_MARGIN;
   let o = writeLength(out, input.length);
-  let anchor = 0;
-  let i = 0;
-  while (i <= matchLimit) {
-    const word = read32(input, i);
-    const hash = Math.imul(word, 0x1e35a7bd) >>> (32 - hashBits);
-    const candidate = table[hash] as number;
-    table[hash] = i;
-    if (candidate < 0 || i - candidate > WINDOW || read32(input, candidate) !== word) {
-      // Skip more bytes the longer no match is found, to process incompressible data faster.
-      i += 1 + ((i - anchor) >> 5);
-      continue;
-    }
-    let length = MIN_MATCH;
-    while (i + length < input.length && input[candidate + length] === input[i + length]) length++;
-    o = writeLiteral(out, o, input, anchor, i);
-    o = writeCopy(out, o, i - candidate, length);
-    i += length;
-    anchor = i;
-  }
+  const anchor = findMatches(input, input.length - MATCH_MARGIN, input.length, (from, at, offset, length) => {
+    o = writeLiteral(out, o, input, from, at);
+    o = writeCopy(out, o, offset, length);
+  });
   o = writeLiteral(out, o, input, anchor, input.length);
   return out.slice(0, o);
 }

@@ -1,7 +1,9 @@
-import type { Codec, CompressionName } from "../codec.ts";
+import type { Codec } from "../codec.ts";
 import { CodecUnavailableError, wrongSize } from "../compression/errors.ts";
 import { lz4Compress, lz4Decompress } from "../compression/lz4-block.ts";
+import { onDemand } from "../compression/on-demand.ts";
 import { platformCodec } from "../compression/platform-codec.ts";
+import { snappyCompress, snappyDecompress } from "../compression/snappy-block.ts";
 import { ZSTD_LEVEL, zstdEncoder } from "../compression/zstd-encoder.ts";
 import { createWebEncryption } from "./web-encryption.ts";
 
@@ -66,39 +68,22 @@ async function loadZstd(): Promise<(bytes: Uint8Array) => Uint8Array> {
   return (bytes) => zstd.compress(bytes, ZSTD_LEVEL);
 }
 
-/** Loads a module for the first message of its type, so that pages without one load faster. */
-function onDemand<M>(type: CompressionName, load: () => Promise<M>) {
-  let loaded: M | undefined;
-  return (use: (module: M) => Uint8Array): Uint8Array | Promise<Uint8Array> => {
-    if (loaded !== undefined) return use(loaded);
-    return load().then(
-      (module) => {
-        loaded = module;
-        return use(module);
-      },
-      (error) => Promise.reject(new CodecUnavailableError(type, error)),
-    );
-  };
-}
-
 /**
  * Creates the codec for browsers. Uses the compression streams of the platform, JavaScript, and, to compress with ZSTD,
  * WebAssembly.
  */
 export function createWebCodec(): Codec {
-  const withZstd = onDemand("ZSTD", () => import("../compression/zstd-frame.ts"));
-  const withSnappy = onDemand("SNAPPY", () => import("../compression/snappy-block.ts"));
   return platformCodec({
     encryption: createWebEncryption(),
     zlib: { compress: deflate, decompress: inflate },
     zstd: {
       compress: zstdEncoder(loadZstd),
-      decompress: (bytes, size) => withZstd((m) => m.zstdDecompress(bytes, size)),
+      decompress: onDemand(
+        async () => (await import("../compression/zstd-frame.ts")).zstdDecompress,
+        (cause) => new CodecUnavailableError("ZSTD", cause),
+      ),
     },
     lz4: { compress: lz4Compress, decompress: lz4Decompress },
-    snappy: {
-      compress: (bytes) => withSnappy((m) => m.snappyCompress(bytes)),
-      decompress: (bytes, size) => withSnappy((m) => m.snappyDecompress(bytes, size)),
-    },
+    snappy: { compress: snappyCompress, decompress: snappyDecompress },
   });
 }
