@@ -1,4 +1,4 @@
-// Writes the tables of docs/reference/errors.md from the docstrings of the client's error codes.
+// Writes the sections of docs/reference/errors.md from the docstrings of the client's error codes.
 //   npm run errors              updates the page
 //   npm run errors -- --check   fails if it is out of date
 import { readFileSync, writeFileSync } from "node:fs";
@@ -11,20 +11,17 @@ const MARKER = "<!-- npm run errors writes the rest of this page. -->\n";
 
 const source = readFileSync(join(folderOf("client"), "src", "errors", "error-codes.ts"), "utf8");
 
-function rowsOf(type) {
+function entriesOf(type) {
   const [members] = source.split(`export type ${type} =`)[1].split('";\n');
   return [...`${members}"`.matchAll(/(?:\/\*\*(.*?)\*\/)?\s*\| "(\w+)"/gs)].map(([, docstring = "", code]) => {
     const text = docstring.replace(/\s*\n\s*\*?\s*/g, " ").trim();
     const [, cause, retry, remedy] = /^(.+) @retry (yes|no|sometimes) @remedy (.+)$/.exec(text) ?? [];
     if (cause === undefined) throw new Error(`The code ${code} needs a docstring with its cause, @retry and @remedy`);
-    return `| \`${code}\` | ${cause} | ${retry} | ${remedy} |\n`;
+    return `\n### ${code}\n\n${cause} Retryable: ${retry}.\n\n**Remedy:** ${remedy}\n`;
   });
 }
 
-const sections = Object.entries(SECTIONS).map(
-  ([type, heading]) =>
-    `\n## ${heading}\n\n| code | cause | retry | remedy |\n|---|---|---|---|\n${rowsOf(type).join("")}`,
-);
+const sections = Object.entries(SECTIONS).map(([type, heading]) => `\n## ${heading}\n${entriesOf(type).join("")}`);
 const page = readFileSync(PAGE, "utf8");
 const text = page.split(MARKER)[0] + MARKER + sections.join("");
 if (!process.argv.includes("--check")) writeFileSync(PAGE, text);

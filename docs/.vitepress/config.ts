@@ -5,6 +5,7 @@ import { checkAnchors } from "./check-anchors.ts";
 import { longNames } from "./long-names.ts";
 import { mermaidBlocks } from "./mermaid-blocks.ts";
 import { repositoryLinks } from "./repository-links.ts";
+import { search } from "./search.ts";
 
 const docs = join(import.meta.dirname, "..");
 const apiSidebar = join(docs, "reference", "api", "typedoc-sidebar.json");
@@ -208,7 +209,7 @@ export default defineConfig({
   },
   buildEnd: ({ outDir }) => checkAnchors(outDir),
   themeConfig: {
-    search: { provider: "local" },
+    search: { provider: "local", options: search },
     outline: [2, 3],
     nav: [
       { text: "Start", link: "/start" },

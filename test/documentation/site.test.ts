@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { preview } from "vite";
-import { it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { launchChromium } from "../browser/chromium.ts";
 import { root } from "../bundle.ts";
 import { outputOf } from "../interop/process.ts";
@@ -29,6 +29,15 @@ async function open(path: string): Promise<Page> {
   return page;
 }
 
+const RESULTS = ".VPLocalSearchBox .result";
+
+async function search(words: string): Promise<Page> {
+  const page = await open("/");
+  await page.getByRole("button", { name: "Search" }).first().click();
+  await page.getByRole("searchbox").fill(words);
+  return page;
+}
+
 it("the home page leads to the first guide", async () => {
   const page = await open("/");
   await page.getByRole("link", { name: "Start in five minutes" }).first().click();
@@ -39,11 +48,26 @@ it.each([
   ["a guide", "dead letter", "Dead letters"],
   ["a class", "PulsarClient", "PulsarClient"],
 ])("search finds %s", async (_, words, title) => {
-  const page = await open("/");
-  await page.getByRole("button", { name: "Search" }).first().click();
-  await page.getByRole("searchbox").fill(words);
-  await page.locator(".VPLocalSearchBox .result").filter({ hasText: title }).first().click();
+  const page = await search(words);
+  await page.locator(RESULTS).filter({ hasText: title }).first().click();
   await page.getByRole("heading", { name: title }).first().waitFor();
+});
+
+it.each([
+  ["ConsumerBusy", "/reference/errors#consumerbusy"],
+  ["TopicNotFound", "/reference/errors#topicnotfound"],
+  ["IncompatibleSchema", "/reference/errors#incompatibleschema"],
+  ["MessageTooBig", "/reference/errors#messagetoobig"],
+  [
+    "TopicNotFound: the partitions of persistent://shop/prod/orders: Namespace not found",
+    "/reference/errors#topicnotfound",
+  ],
+  ["ECONNREFUSED", "/guides/troubleshooting#connecting"],
+  ["poison", "/guides/services#dead-letters"],
+  ["schema evolution", "/guides/schemas#change-a-schema"],
+])("the first result for %s is %s", async (words, address) => {
+  const page = await search(words);
+  expect(await page.locator(RESULTS).first().getAttribute("href")).toBe(address);
 });
 
 it("diagrams are drawn", async () => {

@@ -23,8 +23,9 @@ export type ClientErrorCode =
   /**
    * No server accepts the connection.
    * @retry sometimes
-   * @remedy Check the service URL. If the error names another host, the broker advertises an address that this
-   * machine cannot reach; set `listenerName`, or connect through a proxy.
+   * @remedy Check the service URL, and that the cluster is running. If the error names another host, the broker
+   * advertises an address that this machine cannot reach; set the client's `listenerName`, or connect through a
+   * proxy.
    */
   | "ConnectFailed"
   /**
@@ -72,20 +73,22 @@ export type ClientErrorCode =
   /**
    * Unconfirmed messages use all of the client's `memoryLimitBytes`.
    * @retry yes
-   * @remedy Await some sends before you start more, or set `blockIfQueueFull`. If this lasts, check
-   * `client.health()`.
+   * @remedy Await some sends before you start more, or set `blockIfQueueFull` in the options of `createProducer` or
+   * `defineTopic`. If this lasts, check `client.health()`.
    */
   | "MemoryBufferIsFull"
   /**
    * A message exceeds the broker's `maxMessageSize`, which is 5 MiB by default.
    * @retry no
-   * @remedy Set `chunkingEnabled` or `compressionType`, or store the content elsewhere and send a reference.
+   * @remedy Set `chunkingEnabled: true` or `compressionType` in the options of `createProducer` or `defineTopic`, or
+   * store the content elsewhere and send a reference.
    */
   | "MessageTooBig"
   /**
    * A producer has `maxPendingMessages` unconfirmed messages.
    * @retry yes
-   * @remedy Send with `defineTopic`, set `blockIfQueueFull` or `queueFullGraceMs`, or await some sends.
+   * @remedy Send with `defineTopic`, set `blockIfQueueFull` or `queueFullGraceMs` in the options of `createProducer`,
+   * or await some sends.
    */
   | "ProducerQueueIsFull"
   /**
@@ -195,7 +198,8 @@ export type ServerErrorName =
   /**
    * The topic's compatibility strategy rejects the schema, or the topic requires one.
    * @retry no
-   * @remedy Run `pulsewire schema check` to see which field differs.
+   * @remedy Make added fields optional or give them a default, and keep the required fields and their types. For any
+   * other change, use a new topic. `pulsewire schema get TOPIC` shows the topic's schema.
    */
   | "IncompatibleSchema"
   /**
@@ -261,7 +265,7 @@ export type ServerErrorName =
   /**
    * The subscription does not exist, and the broker does not create it.
    * @retry no
-   * @remedy Create it with the admin API.
+   * @remedy Check the name, or create it with `pulsewire admin topics create-subscription TOPIC --subscription NAME`.
    */
   | "SubscriptionNotFound"
   /**
@@ -273,7 +277,8 @@ export type ServerErrorName =
   /**
    * The topic or its namespace does not exist, and the broker does not create it.
    * @retry no
-   * @remedy Check the name, or create it with the admin API.
+   * @remedy Check the name. Create what is missing with `pulsewire admin tenants create TENANT`,
+   * `pulsewire admin namespaces create TENANT/NAMESPACE` and `pulsewire admin topics create TOPIC`.
    */
   | "TopicNotFound"
   /**
