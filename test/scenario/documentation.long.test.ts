@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { type PitfallCode, startCluster } from "@pulsewire/server";
+import { type Cluster, type PitfallCode, startCluster } from "@pulsewire/server";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { collectPitfalls } from "./watched-clusters.ts";
 
@@ -41,20 +41,16 @@ afterEach(() => {
 
 /** Returns the outputs that comments below a `console.log` promise. */
 function promisedOutputs(blocks: readonly string[]): string[] {
-  const lines = blocks.join("\n").split("\n");
-  return lines.flatMap((line, i) =>
-    line.startsWith("// ") && lines[i - 1]?.includes("console.log(") ? [line.slice("// ".length)] : [],
-  );
+  return [...blocks.join("\n").matchAll(/console\.log\(.*\n *\/\/ (.*)/g)].map((match) => match[1] as string);
 }
 
-/** Runs blocks against a new cluster and returns the lines they printed. */
-async function runBlocks(name: string, blocks: readonly string[]): Promise<readonly string[]> {
+/** Runs blocks against a cluster and returns the lines they printed. */
+async function runBlocks(name: string, blocks: readonly string[], cluster: Cluster): Promise<readonly string[]> {
   const printed: string[] = [];
   vi.spyOn(console, "log").mockImplementation((...values) => void printed.push(values.map(String).join(" ")));
   const file = join(import.meta.dirname, `.${name}.ts`);
   const data = mkdtempSync(join(tmpdir(), "pulsewire-documentation-"));
   left.push(file, data);
-  await using cluster = await startCluster({ pitfalls: true });
   // Examples use the reader's data folder and service URL.
   const text = moduleOf(blocks)
     .replace(/"\.\/(data(-\w+)?)"/g, (_, name: string) => JSON.stringify(join(data, name)))
@@ -70,7 +66,8 @@ describe("documentation examples", () => {
   it.each(PAGES)("%s runs without a pitfall", async (page) => {
     const blocks = blocksOf(page);
     const pitfalls = collectPitfalls();
-    const printed = await runBlocks(page.replaceAll("/", "-"), blocks);
+    await using cluster = await startCluster({ pitfalls: true });
+    const printed = await runBlocks(page.replaceAll("/", "-"), blocks, cluster);
     expect(printed.length).toBeGreaterThan(0);
     expect(printed).toEqual(expect.arrayContaining(promisedOutputs(blocks)));
     expect(pitfalls.filter(({ code }) => !SHOWN_PITFALLS[page]?.includes(code))).toEqual([]);
@@ -80,8 +77,23 @@ describe("documentation examples", () => {
     const blocks = blocksOf(page);
     expect(blocks).toHaveLength(1);
     const pitfalls = collectPitfalls();
-    await runBlocks(page.replaceAll("/", "-"), blocks);
+    await using cluster = await startCluster({ pitfalls: true });
+    await runBlocks(page.replaceAll("/", "-"), blocks, cluster);
     expect(pitfalls).toEqual([]);
+  });
+
+  it("of the reading paths run in order on one cluster", async () => {
+    const paths = /^1\. [\s\S]*?\n\n/m.exec(readFileSync(join(root, "docs/start.md"), "utf8"))?.[0] ?? "";
+    const guides = [...paths.matchAll(/\((guides\/\S+\.md)\)/g)].map(([, page]) => `docs/${page}`);
+    // The other pages start clusters of their own.
+    const pages = ["docs/start.md", ...guides].filter((page) => blocksOf(page).join().includes("localhost:6650"));
+    expect(pages).toContain("docs/guides/schemas.md");
+    await using cluster = await startCluster();
+    for (const page of pages) {
+      const blocks = blocksOf(page);
+      const printed = await runBlocks(`path-${page.replaceAll("/", "-")}`, blocks, cluster);
+      expect(printed, page).toEqual(expect.arrayContaining(promisedOutputs(blocks)));
+    }
   });
 
   it("that are copied from an example project are equal to its files", () => {
@@ -101,7 +113,12 @@ describe("documentation examples", () => {
       return /defineTopic\(|@EventPattern\(/.test(text) ? [] : (text.match(/deadLetterPolicy: \{[^}]*\}/g) ?? []);
     });
     expect(policies.length).toBeGreaterThan(0);
-    for (const policy of policies) expect(policy).toContain("initialSubscriptionName");
+    for (const policy of policies) expect(policy).toMatch(/initialSubscriptionName|keepLetters: true/);
+  });
+
+  it("do not consume the subscription that keeps dead letters", () => {
+    const consuming = PAGES.filter((page) => blocksOf(page).join().includes('subscription: "dead-letters"'));
+    expect(consuming).toEqual([]);
   });
 
   it("are all in a form that a test runs", () => {
