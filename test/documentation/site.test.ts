@@ -53,21 +53,33 @@ it.each([
   await page.getByRole("heading", { name: title }).first().waitFor();
 });
 
-it.each([
-  ["ConsumerBusy", "/reference/errors#consumerbusy"],
-  ["TopicNotFound", "/reference/errors#topicnotfound"],
-  ["IncompatibleSchema", "/reference/errors#incompatibleschema"],
-  ["MessageTooBig", "/reference/errors#messagetoobig"],
-  [
-    "TopicNotFound: the partitions of persistent://shop/prod/orders: Namespace not found",
-    "/reference/errors#topicnotfound",
-  ],
-  ["ECONNREFUSED", "/guides/troubleshooting#connecting"],
-  ["poison", "/guides/services#dead-letters"],
-  ["schema evolution", "/guides/schemas#change-a-schema"],
-])("the first result for %s is %s", async (words, address) => {
-  const page = await search(words);
-  expect(await page.locator(RESULTS).first().getAttribute("href")).toBe(address);
+it("search lists the explanation of an error or a problem first", async () => {
+  const answers = {
+    "TopicNotFound: the partitions of persistent://shop/prod/orders: Namespace not found":
+      "/reference/errors#topicnotfound",
+    ConsumerBusy: "/reference/errors#consumerbusy",
+    TopicNotFound: "/reference/errors#topicnotfound",
+    IncompatibleSchema: "/reference/errors#incompatibleschema",
+    MessageTooBig: "/reference/errors#messagetoobig",
+    ECONNREFUSED: "/guides/troubleshooting#connecting",
+    poison: "/guides/services#dead-letters",
+    "schema evolution": "/guides/schemas#change-a-schema",
+  };
+  const page = await search("");
+  const first = page.locator(RESULTS).first();
+  for (const [words, address] of Object.entries(answers)) {
+    await page.getByRole("searchbox").fill(words);
+    await first.and(page.locator(`[href="${address}"]`)).waitFor();
+  }
+});
+
+it.each(["/reference/errors", "/guides/troubleshooting"])("the remedies of %s fit on a phone", async (path) => {
+  const page = await open(path);
+  await page.setViewportSize({ width: 390, height: 844 });
+  const hiddenPixels = await page
+    .locator("html, table")
+    .evaluateAll((boxes) => boxes.map((box) => box.scrollWidth - box.clientWidth));
+  expect(Math.max(...hiddenPixels)).toBe(0);
 });
 
 it("diagrams are drawn", async () => {
