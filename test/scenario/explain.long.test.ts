@@ -12,8 +12,8 @@ beforeEach(async () => {
 });
 afterEach(() => t[Symbol.asyncDispose]());
 
-async function explain(topic = "t"): Promise<Explanation> {
-  const path = `/api/v1/explain/persistent/public/default/${topic}/s`;
+async function explain(topic = "t", subscription = "s"): Promise<Explanation> {
+  const path = `/api/v1/explain/persistent/public/default/${topic}/${subscription}`;
   const response = await fetch(new URL(path, t.cluster.adminUrl));
   const explanation = (await response.json()) as Explanation;
   expect(explanation.reason, JSON.stringify(explanation)).toBeDefined();
@@ -35,6 +35,20 @@ it("names a subscription without consumers", async () => {
   expect(await explain()).toMatchObject({
     reason: "NoConsumers",
     summary: "No consumer is connected to s. 1 entry (a message or a batch) waits.",
+  });
+});
+
+it("advises against a consumer for the subscription that keeps dead letters", async () => {
+  const consumer = await join({ deadLetterPolicy: { maxRedeliverCount: 1, keepLetters: true } });
+  await publish(1);
+  const running = consumer.run(() => Promise.reject(new Error("on purpose")), { onError: () => "deadLetter" });
+  await t.settle();
+  await consumer.close();
+  await running;
+  const [keeping] = await t.admin.subscriptions.list("t-s-DLQ");
+  expect(await explain("t-s-DLQ", keeping)).toMatchObject({
+    reason: "NoConsumers",
+    remedy: expect.stringContaining("keeps dead letters, and needs no consumer"),
   });
 });
 

@@ -26,12 +26,18 @@ function lastAcknowledgement({ lastAckedTimestamp = 0 }: ConsumerStatistics, now
   return `and last acknowledged one ${duration(nowMs - lastAckedTimestamp)} ago`;
 }
 
+/** The subscription that the client creates on a dead-letter topic. A consumer of it would let the broker delete the letters. */
+const KEEPS_LETTERS = "dead-letters";
+
 export const noConsumers: EarlyRule = ({ stats, subscription }) => {
   if (stats.consumers.length > 0) return undefined;
   return {
     reason: "NoConsumers",
     summary: `No consumer is connected to ${subscription}. ${waiting(stats.msgBacklog)}.`,
-    remedy: "Start a consumer of this subscription. If one should be running, check its log for connection errors.",
+    remedy:
+      subscription === KEEPS_LETTERS
+        ? "This subscription keeps dead letters, and needs no consumer. List them with the command pulsewire dead-letters, and clear this backlog once you need none of them."
+        : "Start a consumer of this subscription. If one should be running, check its log for connection errors.",
     evidence: { consumers: 0, msgBacklog: stats.msgBacklog },
   };
 };
