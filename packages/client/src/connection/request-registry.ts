@@ -17,10 +17,6 @@ export class RequestRegistry {
     this.#clock = clock;
   }
 
-  get size(): number {
-    return this.#pending.size;
-  }
-
   /** Registers a request and resolves with its response. Rejects with a `TimeoutError` after `timeoutMs`. */
   add(requestId: Int64, what: string, timeoutMs: number): Promise<Command> {
     const answer = deferred<Command>();

@@ -64,10 +64,6 @@ export class SendQueue {
     this.#owner = owner;
   }
 
-  get length(): number {
-    return this.#sends.length;
-  }
-
   push(send: PendingSend): void {
     this.#sends.push(send);
     if (this.#timer === undefined) this.#armTimeout();
