@@ -2,7 +2,8 @@ import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { Changes } from "@pulsewire/tools/move/changes";
 import { readStates, readTopics } from "@pulsewire/tools/move/inventory";
 import { Report } from "@pulsewire/tools/move/report";
-import { connectSides } from "@pulsewire/tools/move/sides";
+import { connectSides, type Sides } from "@pulsewire/tools/move/sides";
+import { completeSubscriptions } from "@pulsewire/tools/move/subscriptions";
 import { finish, switchClients } from "@pulsewire/tools/move/switch-clients";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { killAll, runCli, spawnCli } from "../../../packages/server/src/cli/cli-fixture.ts";
@@ -29,6 +30,15 @@ const cancel = (): Promise<[code: number, output: string]> =>
   runCli("move", "--admin-url", source.cluster.adminUrl, "--cancel");
 const entriesOf = async (topic: string): Promise<number> =>
   (await target.admin.topics.internalStats(topic)).numberOfEntries;
+
+function connect(): Promise<Sides> {
+  const options = {
+    adminUrl: source.cluster.adminUrl,
+    to: target.cluster.serviceUrl,
+    toAdminUrl: target.cluster.adminUrl,
+  };
+  return connectSides(options, createNodeRuntime(), new Report({}));
+}
 
 /** Starts to move the clients, and interrupts the command when it waits for a consumer. */
 async function interruptSwitch(): Promise<void> {
@@ -75,15 +85,7 @@ describe("a repeated move", () => {
   it("copies topics and subscriptions that were created shortly before the clients moved", async () => {
     await send(source, "old", 1, 10);
     expect((await move())[0]).toBe(0);
-    const [, adminUrl, , to, , toAdminUrl] = addressesOf(source, target) as [
-      string,
-      string,
-      string,
-      string,
-      string,
-      string,
-    ];
-    await using sides = await connectSides({ adminUrl, to, toAdminUrl }, createNodeRuntime(), new Report({}));
+    await using sides = await connect();
     const state = (await readStates(sides.source)).get(NAMESPACE);
     const namespaces = [{ name: NAMESPACE, state, topics: await readTopics(sides.source, NAMESPACE) }];
     await source.admin.topics.createPartitioned("fresh", 2);
@@ -100,6 +102,17 @@ describe("a repeated move", () => {
       expect((await take(consumer, 10)).sort((a, b) => a - b)).toEqual(range(1, 10));
     }
     expect((await target.admin.subscriptions.list("old")).sort()).toEqual(["billing", "idle"]);
+  });
+
+  it("creates a subscription after the switch only if it has a backlog and the target still has its topic", async () => {
+    await send(source, "orders", 1, 3);
+    expect((await move())[0]).toBe(0);
+    await source.admin.subscriptions.create("orders", "behind", "earliest");
+    await source.admin.subscriptions.create("orders", "done", "latest");
+    await using sides = await connect();
+    await completeSubscriptions(sides, new Changes(false, sides.report), [ORDERS, `${ORDERS}-deleted`]);
+    const { subscriptions } = await target.admin.topics.stats("orders");
+    expect([subscriptions.behind?.msgBacklog, subscriptions.done]).toEqual([3, undefined]);
   });
 
   it.runIf(runsAll)("copies all messages again if a topic was deleted in the target", async () => {
@@ -124,6 +137,82 @@ describe("a repeated move", () => {
     expect(await target.admin.topics.list(NAMESPACE)).toEqual([ORDERS]);
     expect(await entriesOf("orders")).toBe(6);
   });
+
+  it("removes what the source has deleted, but nothing that a used copy needs", async () => {
+    const retention = { retentionTimeInMinutes: 60, retentionSizeInMB: 10 };
+    for (const topic of ["old", "watched", "split"]) await source.admin.topics.createPartitioned(topic, 1);
+    for (const name of ["billing", "former"]) await source.admin.subscriptions.create("split", name);
+    await source.admin.subscriptions.create("orders", "billing");
+    for (const topic of ["orders", "split"]) await source.admin.topics.setPolicy(topic, "retention", retention);
+    await source.admin.topics.grant("split", "app", ["consume"]);
+    await source.admin.namespaces.grantOnSubscription(NAMESPACE, "billing", ["app", "former"]);
+    expect((await move())[0]).toBe(0);
+    await send(target, "orders", 1, 2);
+    await target.client.subscribe({ topic: "watched", subscription: "new" });
+    for (const topic of ["old", "watched"]) await source.admin.topics.deletePartitioned(topic, { force: true });
+    await source.admin.topics.delete("orders", { force: true });
+    await source.admin.topics.removePolicy("split", "retention");
+    await source.admin.subscriptions.delete("split", "former");
+    await source.admin.topics.revoke("split", "app");
+    await source.admin.namespaces.revokeOnSubscription(NAMESPACE, "billing", "former");
+    expect((await move())[0]).toBe(0);
+
+    const { topics, namespaces } = target.admin;
+    expect((await topics.listPartitioned(NAMESPACE)).sort()).toEqual(
+      ["split", "watched"].map((name) => `persistent://${NAMESPACE}/${name}`),
+    );
+    expect((await target.admin.subscriptions.list("split")).sort()).toEqual(["billing", "pulsewire-move"]);
+    expect([await topics.getPolicy("split", "retention"), await topics.permissions("split")]).toEqual([undefined, {}]);
+    expect((await namespaces.get(NAMESPACE)).auth_policies).toMatchObject({
+      subscription_auth_roles: { billing: ["app"] },
+    });
+    expect([
+      (await topics.stats("orders")).subscriptions.billing?.msgBacklog,
+      await topics.getPolicy("orders", "retention"),
+    ]).toEqual([2, retention]);
+  });
+
+  it("neither resets a subscription with consumers in the target, nor replaces their topic", async () => {
+    await source.admin.subscriptions.create("orders", "billing");
+    await send(source, "orders", 1, 3);
+    await using original = await source.client.subscribe({
+      topic: "orders",
+      subscription: "billing",
+      ackReceiptEnabled: true,
+    });
+    await original.receive(5000);
+    await take(original, 1);
+    expect((await move())[0]).toBe(0);
+    const early = await target.client.subscribe({ topic: "orders", subscription: "billing", ackReceiptEnabled: true });
+    expect(await take(early, 1)).toEqual([1]);
+    await take(original, 1);
+    await original.close();
+    await move();
+    expect((await target.admin.topics.stats("orders")).subscriptions.billing?.msgBacklog).toBe(1);
+
+    await source.admin.topics.delete("orders", { force: true });
+    await send(source, "orders", 4, 4);
+    expect(await move()).toEqual([1, expect.stringContaining("but its copy may be in use")]);
+    expect(await entriesOf("orders")).toBeGreaterThanOrEqual(3);
+  });
+
+  it.runIf(runsAll)(
+    "copies more than 1000 acknowledgements after a gap, and keeps a copy that is too long to examine",
+    async () => {
+      const consumer = await source.client.subscribe({ topic: "orders", subscription: "billing" });
+      await send(source, "orders", 1, 500);
+      await send(source, "orders", 501, 1003);
+      await consumer.receive(5000);
+      await take(consumer, 1001);
+      await consumer.close();
+      expect((await move())[0]).toBe(0);
+      const copy = await target.client.subscribe({ topic: "orders", subscription: "billing" });
+      expect(await take(copy, 2)).toEqual([1, 1003]);
+      await copy.close();
+      await source.admin.topics.delete("orders", { force: true });
+      expect(await move()).toEqual([0, expect.stringContaining(`keep the topic ${ORDERS} in the target`)]);
+    },
+  );
 
   it.runIf(runsAll)("adds partitions that a topic got in the source since the last run", async () => {
     await source.admin.topics.createPartitioned("orders", 2);
@@ -163,6 +252,19 @@ describe("a cancelled move", () => {
     expect((await move())[0]).toBe(0);
     expect([await entriesOf("own"), await entriesOf("plain")]).toEqual([10, 10]);
   });
+});
+
+it.runIf(runsAll)("cancels one namespace, while another one goes on to its target from the first message", async () => {
+  await source.admin.namespaces.create("public/other");
+  expect((await move())[0]).toBe(0);
+  await runCli("move", "--admin-url", source.cluster.adminUrl, "--cancel", "--namespaces", "public/other");
+  expect(await source.admin.namespaces.getPolicy("public/other", "replication")).toEqual(["standalone"]);
+  expect(await source.admin.brokers.dynamicConfiguration()).toEqual({ replicationStartAt: "earliest" });
+  await using third = await startSide("third");
+  expect(await runCli("move", ...addressesOf(source, third))).toEqual([
+    1,
+    expect.stringContaining(`${NAMESPACE} is already being copied`),
+  ]);
 });
 
 describe("the move command", () => {

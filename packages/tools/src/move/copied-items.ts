@@ -1,10 +1,12 @@
 import type { Changes } from "./changes.ts";
 import { type CopiedItem, type CreatedTenant, describeItem, removeItem } from "./copied-item.ts";
-import type { MovedNamespace } from "./inventory.ts";
+import { type MovedNamespace, storedTopics } from "./inventory.ts";
 import { writeState } from "./move-state.ts";
 import { ifExists } from "./requests.ts";
 import type { Sides } from "./sides.ts";
 import { isUnusedCopy } from "./unused-copy.ts";
+
+const PARTS_OF_TOPICS: readonly CopiedItem[0][] = ["schema", "property", "policy", "subscription"];
 
 /**
  * Remembers what the runs of a move have copied from a namespace. If something is deleted in the source, the next run also
@@ -21,7 +23,7 @@ export class CopiedItems {
   constructor(sides: Sides, { name, state, topics }: MovedNamespace) {
     this.#sides = sides;
     this.#namespace = name;
-    this.#owners = new Set([name, ...topics.map((topic) => topic.name)]);
+    this.#owners = new Set([name, ...topics.map((topic) => topic.name), ...storedTopics(topics)]);
     const items = state?.stage === "copying" ? state.items : [];
     this.#before = new Set(items.map((item) => JSON.stringify(item)));
     // Earlier versions stored all properties as one item. Its removal would also remove those of the target.
@@ -38,9 +40,12 @@ export class CopiedItems {
     if (isNew || this.has(item)) this.#now.add(JSON.stringify(item));
   }
 
-  /** Such an item is deleted with the copy of its topic, or stays with it. */
+  /**
+   * Such an item is deleted with the copy of its topic, or stays with it. A copy that is in use needs its subscriptions
+   * and policies to keep its messages.
+   */
   #belongsToDeletedTopic([kind, owner]: CopiedItem): boolean {
-    return (kind === "schema" || kind === "property") && !this.#owners.has(owner);
+    return PARTS_OF_TOPICS.includes(kind) && !this.#owners.has(owner);
   }
 
   /** Removes the items of some kinds that the source no longer has from the target, and stores the others. */
