@@ -125,12 +125,15 @@ describe("after the migration of a cluster", () => {
     const producer = await blue.client.createProducer({ topic: "orders" });
     await producer.send("in blue");
     const late = await consumer.receive(5000);
+    const transaction = await blue.client.newTransaction();
     await migrate(blue, green);
     await producer.send("in green");
     await blue.admin.subscriptions.skipAll("orders", "billing");
     const current = await consumer.receive(5000);
     expect([current.text(), `${current.messageId}`]).toEqual(["in green", `${late.messageId}`]);
     await consumer.acknowledge(late);
+    await consumer.acknowledgeCumulative(late);
+    await expect(consumer.acknowledge(late, { transaction })).rejects.toThrow("was migrated to another cluster");
     await consumer.close();
     expect((await green.admin.topics.stats("orders")).subscriptions.billing?.msgBacklog).toBe(1);
   });

@@ -2,7 +2,7 @@ import { createMemoryNetwork, type Network, NetworkError } from "@pulsewire/runt
 import { describe, expect, it } from "vitest";
 import { tokenAuthentication } from "../auth/authentication.ts";
 import { PulsarError } from "../errors/errors.ts";
-import { MessageId } from "../messages/message-id.ts";
+import { MessageId, messageIdOf } from "../messages/message-id.ts";
 import type { AdminOptions } from "./http/admin-options.ts";
 import { AdminError, PulsarAdmin } from "./index.ts";
 
@@ -339,4 +339,17 @@ describe("an admin client", () => {
     await admin.subscriptions.resetCursor("t", "s", MessageId.latest);
     expect(JSON.parse(asked[1]?.body as string)).toEqual({ ledgerId: 2 ** 53 - 1, entryId: 2 ** 53 - 1 });
   });
+});
+
+it("resets a subscription to a time, to a message, and to the first chunk of a large message", async () => {
+  const { admin, asked } = await cluster();
+  const large = messageIdOf({ ledgerId: 1, entryId: 4, firstChunkMessageId: { ledgerId: 1, entryId: 3 } }, undefined);
+  const ids = [MessageId.of({ ledgerId: 1, entryId: 2, batchIndex: 5 }), large];
+  for (const to of [77, new Date(78), ...ids]) await admin.subscriptions.resetCursor("t", "s", to);
+  expect(asked.map(({ path, body }) => [path.split("/s/")[1], body && JSON.parse(body)])).toEqual([
+    ["resetcursor/77", ""],
+    ["resetcursor/78", ""],
+    ["resetcursor", { ledgerId: 1, entryId: 2, partitionIndex: -1, batchIndex: 5 }],
+    ["resetcursor", { ledgerId: 1, entryId: 3, partitionIndex: -1, batchIndex: -1 }],
+  ]);
 });

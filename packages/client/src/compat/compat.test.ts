@@ -1,4 +1,4 @@
-import { CommandType } from "@pulsewire/protocol";
+import { CommandAckAckType, CommandType } from "@pulsewire/protocol";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { memoryRuntime } from "../testing/fixture.ts";
@@ -362,4 +362,39 @@ describe("the compatible API", () => {
     await client.close();
     expect(lookups).toEqual([""]);
   });
+});
+
+describe.each(["message", "id"])("a consumer of the compatible API that gets a %s", (kind) => {
+  async function received(): Promise<Started & { consumer: Pulsar.Consumer; message: Pulsar.Message }> {
+    const all = await start();
+    const consumer = await all.client.subscribe({ topic, subscription: "s", nAckRedeliverTimeoutMs: 100 });
+    all.broker.deliver({ entryId: 4, texts: ["a"] });
+    return { ...all, consumer, message: await consumer.receive() };
+  }
+
+  it("acknowledges cumulatively", async () => {
+    const { broker, consumer, message, advance } = await received();
+    if (kind === "id") await consumer.acknowledgeCumulativeId(message.getMessageId());
+    else await consumer.acknowledgeCumulative(message);
+    await advance(200);
+    const sent = { ackType: CommandAckAckType.Cumulative, messageId: [{ ledgerId: 1, entryId: 4 }] };
+    expect(broker.of(CommandType.ACK)).toMatchObject([sent]);
+  });
+
+  it("acknowledges negatively", async () => {
+    const { broker, consumer, message, advance } = await received();
+    if (kind === "id") consumer.negativeAcknowledgeId(message.getMessageId());
+    else consumer.negativeAcknowledge(message);
+    await advance(1000);
+    expect(broker.of(CommandType.REDELIVER_UNACKNOWLEDGED_MESSAGES)).toHaveLength(1);
+    expect(broker.of(CommandType.ACK)).toEqual([]);
+  });
+});
+
+it("a consumer of the compatible API seeks to an id", async () => {
+  const { client, broker } = await start();
+  const consumer = await client.subscribe({ topic, subscription: "s" });
+  broker.deliver({ entryId: 4, texts: ["a"] });
+  await consumer.seek((await consumer.receive()).getMessageId());
+  expect(broker.of(CommandType.SEEK)).toMatchObject([{ messageId: { ledgerId: 1, entryId: 4 } }]);
 });

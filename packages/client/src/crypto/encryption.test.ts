@@ -1,11 +1,13 @@
 import { generateKeyPairSync, webcrypto } from "node:crypto";
-import { CommandType, type MessageMetadata } from "@pulsewire/protocol";
+import { CommandType, encodeEntry, type MessageMetadata } from "@pulsewire/protocol";
 import { deferred } from "@pulsewire/runtime";
 import { createWebEncryption } from "@pulsewire/runtime/web";
 import { describe, expect, it } from "vitest";
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
 import type { Producer } from "../producing/options/producer.ts";
 import type { ProducerOptions } from "../producing/options/producer-options.ts";
+import { take } from "../testing/consumer-fixture.ts";
+import type { Sent } from "../testing/fake-broker.ts";
 import { type Fixture, outcome, startFixture } from "../testing/fixture.ts";
 import { type CryptoKeyReader, type EncryptionKeyInfo, fixedKeys } from "./crypto-key-reader.ts";
 
@@ -412,5 +414,30 @@ describe("a message that cannot be decrypted", () => {
     loop.broker.deliverEntry(0, entry.metadata as MessageMetadata, changed);
     await loop.settle();
     expect(consumer.queuedMessages).toBe(0);
+  });
+});
+
+describe("the letter of an encrypted batch", () => {
+  it.each([
+    ["has the keys", { cryptoKeyReader: readerOf("a") }, ["one"]],
+    ["lacks the keys", { cryptoFailureAction: "CONSUME" }, ["one", "two"]],
+  ] as const)("is readable only with the keys if its consumer %s", async (_, options, texts) => {
+    const { broker, clock, producer, subscribe, deliverSent } = await start({ compressionType: "LZ4" });
+    const failing = await subscribe({ ...options, retryEnable: true });
+    const consumerId = broker.of(CommandType.SUBSCRIBE)[0]?.consumerId ?? 0;
+    const properties = { card: "secret" };
+    await Promise.all([...["one", "two"].map((data) => producer.send({ data, properties })), producer.flush()]);
+    const { metadata, payload } = (broker.sent.splice(0)[0] as Sent).entry;
+    const body = { consumerId, messageId: { ledgerId: 1, entryId: 0 } };
+    broker.connection.send({ type: CommandType.MESSAGE, body }, encodeEntry(metadata as MessageMetadata, payload));
+    await failing.reconsumeLater(await failing.receive(), { delayMs: 0 });
+    await clock.advance(100);
+    const letter = (broker.sent[0] as Sent).entry;
+    expect(JSON.stringify(letter.metadata.properties) + Buffer.from(letter.payload)).not.toContain("secret");
+    const reader = await subscribe({ subscription: "other", cryptoKeyReader: readerOf("a") });
+    await deliverSent();
+    const messages = await take(reader, texts.length);
+    expect(messages.map((m) => [m.text(), m.properties.card])).toEqual(texts.map((text) => [text, "secret"]));
+    expect(reader.queuedMessages).toBe(0);
   });
 });

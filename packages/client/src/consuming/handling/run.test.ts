@@ -1,4 +1,4 @@
-import { CommandType } from "@pulsewire/protocol";
+import { CommandType, ServerError } from "@pulsewire/protocol";
 import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import type { Message } from "../../messages/message.ts";
@@ -362,5 +362,63 @@ describe("a message listener with messageListenerConcurrency", () => {
 
   it("needs a messageListener", async () => {
     expect(await outcome(start({ messageListenerConcurrency: 3 }))).toBe("InvalidConfiguration");
+  });
+});
+
+describe("a failed message of run stays unacknowledged", () => {
+  async function failed(decision: unknown, options: Partial<ConsumerOptions> = {}): Promise<WithConsumer> {
+    const onError = (): FailureDecision => decision as FailureDecision;
+    const f = await running({ negativeAckRedeliveryDelayMs: 1000, ...options }, (consumer) =>
+      consumer.run(raise, { onError }),
+    );
+    f.broker.refuse(CommandType.PRODUCER, ServerError.AuthorizationError);
+    f.broker.deliver({ consumerId: f.broker.of(CommandType.SUBSCRIBE)[0]?.consumerId ?? 0, entryId: 0, texts: ["a"] });
+    await f.settle();
+    await f.clock.advance(1000);
+    expect([acks(f), redelivered(f)]).toEqual([[], [[0]]]);
+    return f;
+  }
+
+  it.each([
+    ["deadLetter", "deadLetter needs a consumer with a deadLetterPolicy"],
+    ["reconsumeLater", "retryEnable"],
+    ["ack", "onError must return one of"],
+  ])("if onError returns %s, which the consumer cannot do", async (decision, reason) => {
+    const { lines } = await failed(decision);
+    expect(lines).toEqual([expect.stringMatching(`and so did onError: .*${reason}`)]);
+  });
+
+  it.each([
+    ["deadLetter", "dead-letter", { deadLetterPolicy: { maxRedeliverCount: 5 } }],
+    ["reconsumeLater", "retry", { retryEnable: true }],
+  ])("if the topic for %s rejects it", async (decision, topic, options) => {
+    const { lines } = await failed(decision, options);
+    expect(lines).toContainEqual(expect.stringContaining(`cannot store 1:0:-1 in the ${topic} topic`));
+  });
+});
+
+describe("run with receipts", () => {
+  it("logs an acknowledgement that the broker rejects, and continues", async () => {
+    const f = await running({ ackReceiptEnabled: true }, (consumer) => consumer.run(() => undefined));
+    f.broker.on(CommandType.ACK, ({ requestId, consumerId }, connection) => {
+      const body = { requestId, consumerId, error: ServerError.NotAllowedError, message: "on purpose" };
+      connection.send({ type: CommandType.ACK_RESPONSE, body });
+      return true;
+    });
+    deliver(f, ["a", "b"]);
+    await f.settle();
+    expect(f.lines).toEqual([0, 1].map((id) => expect.stringContaining(`cannot acknowledge 1:${id}:-1`)));
+  });
+
+  it("drops and reports the acknowledgements of a lost connection if it orders by key", async () => {
+    const f = await running({ ackReceiptEnabled: true, acknowledgmentGroupTimeMs: 5000 }, (consumer) =>
+      consumer.run(() => undefined, { orderedByKey: true }),
+    );
+    deliver(f, ["a"]);
+    await f.settle();
+    f.broker.connection.drop();
+    await f.clock.advance(10_000);
+    expect(acks(f)).toEqual([]);
+    expect(f.lines).toContainEqual(expect.stringMatching(/cannot acknowledge 1:0:-1: .*taken the message back/));
   });
 });

@@ -140,4 +140,36 @@ describe("a consumer", () => {
     const message = await other.receive();
     expect(await outcome(consumer.acknowledge(message))).toBe("InvalidConfiguration");
   });
+
+  it("acknowledges an id without a topic in the partition with its number", async () => {
+    const { broker, client, clock } = await start();
+    broker.on(CommandType.PARTITIONED_METADATA, ({ requestId }, connection) => {
+      connection.send({
+        type: CommandType.PARTITIONED_METADATA_RESPONSE,
+        body: { requestId, partitions: 3, response: 0 },
+      });
+      return true;
+    });
+    const consumer = await client.subscribe({ topic: "p", subscription: "s" });
+    await consumer.acknowledgeCumulative(MessageId.of({ ledgerId: 1, entryId: 4, partition: 1 }));
+    expect(await outcome(consumer.acknowledge(MessageId.of({ ledgerId: 1, entryId: 5 })))).toBe("InvalidConfiguration");
+    await clock.advance(100);
+    const second = broker.of(CommandType.SUBSCRIBE).find(({ topic }) => topic.endsWith("p-partition-1"));
+    expect(broker.of(CommandType.ACK).map(({ consumerId }) => consumerId)).toEqual([second?.consumerId]);
+  });
+
+  it("includes failed messages in a cumulative acknowledgement that has to spare a chunk", async () => {
+    const fixture = await start({ acknowledgmentGroupTimeMs: 0 });
+    const { broker, consumer, settle } = fixture;
+    const metadata = { uuid: "large", producerName: "other", chunkId: 0, numChunksFromMsg: 2, totalChunkMsgSize: 2 };
+    broker.deliver({ entryId: 0, texts: ["a"], metadata });
+    for (const entryId of [1, 2]) broker.deliver({ entryId, texts: ["small"] });
+    consumer.negativeAcknowledge(await consumer.receive());
+    await consumer.acknowledgeCumulative(await consumer.receive());
+    await settle();
+    expect(acks(fixture)).toEqual([
+      ["individual", "1"],
+      ["individual", "2"],
+    ]);
+  });
 });

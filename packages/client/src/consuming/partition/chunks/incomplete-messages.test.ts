@@ -124,6 +124,55 @@ describe("incomplete chunked messages", () => {
     expect(c.broker.of(CommandType.REDELIVER_UNACKNOWLEDGED_MESSAGES)).toEqual([]);
   });
 
+  it.each([
+    ["Exclusive", 0, [1]],
+    ["Shared", 60_000, [1]],
+    ["Shared", 0, []],
+  ] as const)(
+    "lose a chunk without its predecessor to automatic acknowledgement: %s, %d ms old",
+    async (type, ageMs, acked) => {
+      const c = await start({
+        type,
+        autoAckOldestChunkedMessageOnQueueFull: true,
+        expireTimeOfIncompleteChunkedMessageMs: 1000,
+      });
+      c.chunk(1, "de", { id: 1, of: 3, total: 7, publishTime: c.clock.now() - ageMs });
+      await c.settle();
+      expect(c.acked()).toEqual(acked);
+    },
+  );
+
+  it("are not read from the topic after their first chunks were acknowledged automatically", async () => {
+    const c = await start({
+      type: "Exclusive",
+      maxPendingChunkedMessage: 1,
+      autoAckOldestChunkedMessageOnQueueFull: true,
+    });
+    for (const n of [0, 1]) first(c, n, `p-${n}`);
+    last(c, 2, "p-0");
+    expect([await c.drain(), c.acked(), c.broker.of(CommandType.SUBSCRIBE).length]).toEqual([[], [0, 2], 1]);
+  });
+
+  it.each([
+    ["only a copy", [0, 1, 1], [], [2]],
+    ["the end of a message", [0, 0, 1], ["abcde"], []],
+  ])("acknowledge a single last chunk unless it is needed: %s", async (_, stored, texts, acked) => {
+    const c = await start();
+    const own = c.broker.of(CommandType.SUBSCRIBE)[0]?.consumerId;
+    c.broker.off(CommandType.SUBSCRIBE);
+    c.broker.on(CommandType.FLOW, ({ consumerId }) => {
+      if (consumerId === own) return false;
+      c.broker.off(CommandType.FLOW);
+      for (const [entryId, chunkId] of stored.entries()) {
+        const metadata = { uuid: "p-0", chunkId, numChunksFromMsg: 2, totalChunkMsgSize: 5 };
+        c.broker.deliver({ consumerId, entryId, texts: [chunkId === 0 ? "abc" : "de"], metadata });
+      }
+      return true;
+    });
+    last(c, 2, "p-0");
+    expect([await c.drain(), c.acked()]).toEqual([texts, acked]);
+  });
+
   it("never expire if the expiry time is 0", async () => {
     const c = await start({ expireTimeOfIncompleteChunkedMessageMs: 0 });
     first(c, 0, "p-0");

@@ -1,5 +1,5 @@
 import { memoryUsage } from "node:process";
-import { CommandType } from "@pulsewire/protocol";
+import { CommandAckValidationError, CommandType, CompressionType, encodeEntry } from "@pulsewire/protocol";
 import { CodecUnavailableError } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { type Fixture, startFixture } from "../../../testing/fixture.ts";
@@ -44,6 +44,43 @@ describe("an unreadable entry", () => {
     expect(c.refused()).toEqual([[3, 0]]);
     expect(c.consumer.queuedMessages).toBe(1);
     expect((await c.consumer.receive()).text()).toBe("b");
+  });
+
+  it.each([
+    [
+      "uncompressed",
+      CommandAckValidationError.DecompressionError,
+      { compression: CompressionType.ZLIB, uncompressedSize: 6 },
+    ],
+    ["split into messages", CommandAckValidationError.BatchDeSerializeError, { numMessagesInBatch: 1 }],
+  ])("is acknowledged with all its chunks if it cannot be %s", async (_, reason, metadata) => {
+    const c = await start();
+    const chunk = {
+      producerName: "p",
+      sequenceId: 0,
+      publishTime: 5,
+      uuid: "p-0",
+      numChunksFromMsg: 2,
+      totalChunkMsgSize: 6,
+    };
+    for (const chunkId of [0, 1])
+      c.broker.deliverEntry(chunkId, { ...chunk, chunkId, ...metadata }, Uint8Array.of(9, 9, 9));
+    c.broker.deliver({ entryId: 2, texts: ["b"] });
+    expect((await c.consumer.receive()).text()).toBe("b");
+    await c.settle();
+    expect(c.refused()).toEqual([[reason, 0, 1]]);
+  });
+
+  it("is acknowledged as damaged if its checksum is wrong and its metadata is unreadable", async () => {
+    const c = await start();
+    const entry = encodeEntry({ producerName: "p", sequenceId: 0, publishTime: 5 }, new Uint8Array(0)).fill(255, 10);
+    const body = {
+      consumerId: c.broker.of(CommandType.SUBSCRIBE)[0]?.consumerId ?? 0,
+      messageId: { ledgerId: 1, entryId: 7 },
+    };
+    c.broker.connection.send({ type: CommandType.MESSAGE, body }, entry);
+    await c.settle();
+    expect(c.refused()).toEqual([[CommandAckValidationError.ChecksumMismatch, 7]]);
   });
 
   it("does not use up permits if it claims an empty or negative batch", async () => {

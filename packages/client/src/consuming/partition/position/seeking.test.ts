@@ -106,4 +106,16 @@ describe("a seek", () => {
     await clock.advance(60_000);
     expect(await seeking).toBe("Timeout");
   });
+
+  it("with a function moves only the topics that get a position", async () => {
+    const { broker, client } = await start();
+    const consumer = await client.subscribe({ topics: ["a", "b", "c"], subscription: "s" });
+    await consumer.seek((topic) => ({ a: 77, c: MessageId.of({ ledgerId: 1, entryId: 4 }) })[topic.slice(-1)]);
+    const topics = new Map(broker.of(CommandType.SUBSCRIBE).map((s) => [s.consumerId, s.topic.slice(-1)]));
+    const seeks = broker.of(CommandType.SEEK);
+    expect(seeks.map((s) => [topics.get(s.consumerId), s.messagePublishTime, s.messageId?.entryId])).toEqual([
+      ["a", 77, undefined],
+      ["c", undefined, 4],
+    ]);
+  });
 });

@@ -151,6 +151,19 @@ describe("reconsumeLater", () => {
     );
   });
 
+  it("does not acknowledge the message if a seek has come in between", async () => {
+    const { broker, consumer, clock, next } = await start();
+    broker.autoReceipts = false;
+    const storing = consumer.reconsumeLater(await next(), { delayMs: 0 });
+    await clock.advance(100);
+    await consumer.seek(0);
+    const { producerId = 0, sequenceId } = broker.sent[0]?.body ?? {};
+    broker.connection.receipt(producerId, Number(sequenceId), 0);
+    await storing;
+    await clock.advance(200);
+    expect(broker.of(CommandType.ACK)).toEqual([]);
+  });
+
   it("stops the ack timeout while the message is being stored", async () => {
     const { broker, consumer, clock, next } = await start({ ackTimeoutMs: 1000 });
     broker.on(CommandType.PRODUCER, () => true);

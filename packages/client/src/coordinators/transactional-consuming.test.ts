@@ -1,0 +1,152 @@
+import { CommandType, ServerError, TxnAction } from "@pulsewire/protocol";
+import { deferred } from "@pulsewire/runtime";
+import { describe, expect, it } from "vitest";
+import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
+import type { Message } from "../messages/message.ts";
+import { acks, redelivered, start, take, type WithConsumer } from "../testing/consumer-fixture.ts";
+import { outcome } from "../testing/fixture.ts";
+import { coordinateTransactions } from "../testing/transaction-fixture.ts";
+
+async function coordinated(options: Partial<ConsumerOptions> = {}): Promise<WithConsumer> {
+  const f = await start({ acknowledgmentGroupTimeMs: 0, negativeAckRedeliveryDelayMs: 100, ...options });
+  coordinateTransactions(f.broker);
+  return f;
+}
+
+/** Receives a small message from entry 1, and a large one whose chunks are the entries 0 and 2. */
+async function smallAndLarge({ broker, consumer }: WithConsumer): Promise<[small: Message, large: Message]> {
+  const chunk = { uuid: "large", producerName: "other", numChunksFromMsg: 2, totalChunkMsgSize: 2 };
+  broker.deliver({ entryId: 0, texts: ["a"], metadata: { ...chunk, chunkId: 0 } });
+  broker.deliver({ entryId: 1, texts: ["small"] });
+  broker.deliver({ entryId: 2, texts: ["b"], metadata: { ...chunk, chunkId: 1 } });
+  return (await take(consumer, 2)) as [Message, Message];
+}
+
+const commits = ({ broker }: WithConsumer): number =>
+  broker.of(CommandType.END_TXN).filter(({ txnAction }) => txnAction === TxnAction.COMMIT).length;
+
+describe("an acknowledgement in a transaction", () => {
+  it("covers a batch up to its message if it is cumulative, and finishes the earlier messages", async () => {
+    const f = await coordinated();
+    f.broker.deliver({ entryId: 0, texts: ["a", "b", "c"] });
+    const [, b, c] = (await take(f.consumer, 3)) as [Message, Message, Message];
+    const transaction = await f.client.newTransaction();
+    for (const message of [b, c]) await f.consumer.acknowledgeCumulative(message, { transaction });
+    await transaction.commit();
+    expect(acks(f)).toEqual([
+      ["cumulative", "0/4"],
+      ["cumulative", "0"],
+    ]);
+    expect(await f.consumer.close({ drain: true })).toEqual({ drained: true });
+  });
+
+  it("ends the wait of an earlier failed message once it is cumulative and committed", async () => {
+    const f = await coordinated();
+    for (const entryId of [0, 1]) f.broker.deliver({ entryId, texts: ["x"] });
+    const [first, second] = (await take(f.consumer, 2)) as [Message, Message];
+    f.consumer.negativeAcknowledge(first);
+    const transaction = await f.client.newTransaction();
+    await f.consumer.acknowledgeCumulative(second, { transaction });
+    await transaction.commit();
+    await f.clock.advance(1000);
+    expect([redelivered(f), await f.drain()]).toEqual([[], []]);
+  });
+
+  it("spares the first chunk of a later message if it is cumulative", async () => {
+    const f = await coordinated();
+    const [small] = await smallAndLarge(f);
+    await f.consumer.acknowledgeCumulative(small, { transaction: await f.client.newTransaction() });
+    expect(acks(f)).toEqual([["individual", "1"]]);
+    expect(f.broker.of(CommandType.ACK)[0]?.txnidLeastBits).toBe(0);
+  });
+
+  it.each([
+    ["acknowledge", ["individual", "0", "2"]],
+    ["acknowledgeCumulative", ["cumulative", "2"]],
+  ] as const)("covers all chunks with %s, which need no protection after the commit", async (call, sent) => {
+    const f = await coordinated();
+    const [small, large] = await smallAndLarge(f);
+    const transaction = await f.client.newTransaction();
+    await f.consumer[call](large, { transaction });
+    await transaction.commit();
+    await f.consumer.acknowledgeCumulative(small);
+    await f.settle();
+    expect(acks(f)).toEqual([sent, ["cumulative", "1"]]);
+  });
+
+  it("leaves the decision to the broker if the commit has no known result", async () => {
+    const f = await coordinated({ type: "Shared" });
+    f.broker.deliver({ entryId: 3, texts: ["a"] });
+    const transaction = await f.client.newTransaction();
+    await f.consumer.acknowledge(await f.consumer.receive(), { transaction });
+    f.broker.on(CommandType.END_TXN, ({ requestId }, connection) => {
+      const body = { requestId, error: ServerError.NotAllowedError, message: "on purpose" };
+      connection.send({ type: CommandType.END_TXN_RESPONSE, body });
+      return true;
+    });
+    expect([await outcome(transaction.commit()), transaction.state]).toEqual(["NotAllowedError", "ERROR"]);
+    await f.clock.advance(1000);
+    expect([redelivered(f), await f.drain()]).toEqual([[[3]], []]);
+  });
+});
+
+describe("a handler with a transaction", () => {
+  it("commits nothing if it rejects its message without throwing", async () => {
+    const f = await coordinated({ type: "Shared" });
+    void f.consumer.run((message) => f.consumer.negativeAcknowledge(message), { transaction: true });
+    await f.settle();
+    f.broker.deliver({ entryId: 0, texts: ["a"] });
+    await f.settle();
+    expect([f.broker.of(CommandType.NEW_TXN).length, commits(f), acks(f)]).toEqual([2, 0, []]);
+  });
+
+  it("commits nothing if a Shared broker has taken its message back", async () => {
+    const f = await coordinated({ type: "Shared" });
+    const gate = deferred<void>();
+    void f.consumer.run(() => gate.promise, { transaction: true });
+    await f.settle();
+    f.broker.deliver({ entryId: 0, texts: ["a"] });
+    await f.settle();
+    f.broker.connection.drop();
+    await f.clock.advance(1000);
+    gate.resolve();
+    await f.clock.advance(1000);
+    expect([f.broker.of(CommandType.END_TXN).length, commits(f), acks(f)]).toEqual([2, 0, []]);
+  });
+
+  it("commits nothing if a lost connection may have stored one of its results twice", async () => {
+    const f = await coordinated();
+    const producer = await f.client.createProducer({ topic: "results", batchingEnabled: false });
+    f.broker.on(CommandType.SEND, ({ producerId }, connection) => {
+      f.broker.off(CommandType.SEND);
+      connection.send({ type: CommandType.CLOSE_PRODUCER, body: { producerId, requestId: 0 } });
+      return true;
+    });
+    void f.consumer.run((_, { transaction }) => producer.send({ data: "result", transaction }), { transaction: true });
+    await f.settle();
+    f.broker.deliver({ entryId: 0, texts: ["a"] });
+    await f.clock.advance(5000);
+    await f.settle();
+    // The first transaction only tests the coordinator, and the second one has sent the result twice.
+    expect(f.broker.sent.map(({ body }) => body.txnidLeastBits)).toEqual([1, 1, 2]);
+    expect([commits(f), f.broker.of(CommandType.ACK).map((ack) => ack.txnidLeastBits)]).toEqual([1, [2]]);
+  });
+
+  it("uses up no attempts while transactions cannot begin", async () => {
+    const f = await coordinated({ type: "Shared", deadLetterPolicy: { maxRedeliverCount: 1 } });
+    const attempts: number[] = [];
+    void f.consumer.run((_, { attempt }) => attempts.push(attempt), { transaction: true });
+    await f.settle();
+    f.broker.on(CommandType.NEW_TXN, ({ requestId }, connection) => {
+      const body = { requestId, error: ServerError.NotAllowedError, message: "on purpose" };
+      connection.send({ type: CommandType.NEW_TXN_RESPONSE, body });
+      return true;
+    });
+    f.broker.deliver({ entryId: 0, texts: ["a"] });
+    await f.clock.advance(10_000);
+    expect([attempts, acks(f), f.broker.sent]).toEqual([[], [], []]);
+    coordinateTransactions(f.broker);
+    await f.clock.advance(10_000);
+    expect([attempts, commits(f)]).toEqual([[1], 1]);
+  });
+});
