@@ -1,4 +1,12 @@
+import { generateKeyPairSync } from "node:crypto";
+import { fixedKeys, stringSchema } from "@pulsewire/client";
 import { murmur3Hash } from "@pulsewire/protocol";
+import type { Cluster } from "@pulsewire/workbench/cluster";
+import { sourceOf } from "@pulsewire/workbench/letters/letter";
+import { returnLetters } from "@pulsewire/workbench/letters/return-letters";
+import { stretchesOf } from "@pulsewire/workbench/letters/stretches";
+import { clearBacklog, countBacklog } from "@pulsewire/workbench/subscriptions/backlog";
+import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { describe, expect, it } from "vitest";
 import { runCli } from "../../packages/server/src/cli/cli-fixture.ts";
 import { runsAll } from "../suite.ts";
@@ -9,6 +17,7 @@ import { record, useScratch } from "./schema/schema-fixture.ts";
 const terminal = new Terminal();
 const scratch = useScratch();
 const run = (...args: string[]): Promise<[number, string]> => runCli(...args, "--admin-url", terminal.cluster.adminUrl);
+const workbench = (): Cluster => ({ admin: terminal.admin, client: async () => terminal.client });
 const textsOf = async (topic: string): Promise<string[]> => (await terminal.stored(topic)).map((one) => one.text());
 
 describe("a compacted topic whose log is deleted", () => {
@@ -89,6 +98,97 @@ describe("dead letters", () => {
     expect(await textsOf(topic)).toEqual(["imported"]);
   });
 
+  it("of the retry topic return to the topic, and those without a valid origin stay", async () => {
+    const topic = await terminal.topic();
+    await bury(topic, "retried", "1:1:-1", `${topic}-keep-RETRY`);
+    await terminal.produce({ topic: `${topic}-keep-DLQ` }, [{ data: "invalid", properties: { REAL_TOPIC: "a/b" } }]);
+    // All topics of the namespace share this one.
+    await terminal.produce({ topic: "keep-DLQ" }, [{ data: "unnamed" }]);
+    const [, output] = await run("dead-letters", topic, "keep", "--redrive", "--yes");
+    await terminal.admin.topics.delete("keep-DLQ", { force: true });
+    expect([output, await textsOf(topic)]).toEqual([expect.stringContaining("Left out 2 messages"), ["retried"]]);
+  });
+
+  it("stay if no subscription would keep their copies", async () => {
+    const topic = await terminal.topic(2);
+    await bury(topic, "first", "1:1:1");
+    const redrive = () => run("dead-letters", topic, "keep", "--redrive", "--yes");
+    await terminal.admin.subscriptions.delete(`${topic}-partition-1`, "keep");
+    expect(await redrive()).toEqual([1, expect.stringContaining("partition-1 has no subscription, so returned")]);
+    await terminal.admin.subscriptions.delete(`${topic}-partition-0`, "keep");
+    expect(await redrive()).toEqual([1, expect.stringContaining(`${topic} has no subscription keep. It has none`)]);
+    expect((await run("dead-letters", topic, "keep"))[1]).toContain("1 dead letter in");
+    expect(await textsOf(topic)).toEqual([]);
+  });
+
+  it("are never taken from the topic itself", async () => {
+    const topic = await terminal.topic();
+    await terminal.produce({ topic }, [{ data: "live" }]);
+    const answer = await run("dead-letters", topic, "keep", "--redrive", "--yes", "--dead-letter-topic", topic);
+    expect([answer, await textsOf(topic)]).toEqual([[1, expect.stringContaining("must differ")], ["live"]]);
+  });
+
+  it("that are encrypted can be dismissed, but do not return", async () => {
+    const topic = await terminal.topic();
+    const { publicKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
+    const cryptoKeyReader = fixedKeys({ publicKeys: { k: `${publicKey.export({ type: "spki", format: "pem" })}` } });
+    await terminal.produce({ topic: `${topic}-keep-DLQ`, encryptionKeys: ["k"], cryptoKeyReader }, [
+      { data: "secret" },
+    ]);
+    await bury(topic, "plain", "1:1:-1");
+    const change = (flag: string) => run("dead-letters", topic, "keep", flag, "--yes");
+    expect(await change("--redrive")).toEqual([1, expect.stringContaining("1 encrypted letter cannot be sent back")]);
+    expect(await change("--dismiss")).toEqual([0, expect.stringContaining("Dismissed 1 of 1")]);
+    expect(await textsOf(topic)).toEqual(["plain"]);
+  });
+
+  it("without a value return without one", async () => {
+    const topic = await terminal.topic();
+    await terminal.produce({ topic: `${topic}-keep-DLQ` }, [{ key: "k", data: null }]);
+    await run("dead-letters", topic, "keep", "--redrive", "--yes");
+    expect((await terminal.stored(topic)).map(({ key, hasNullValue }) => [key, hasNullValue])).toEqual([["k", true]]);
+  });
+
+  it.each(["", "1:1:7", "999999:1:0"])(
+    "stay if the original %j does not tell the version of their schema",
+    async (id) => {
+      const topic = await terminal.topic(1);
+      for (const names of [
+        ["fee", "amount"],
+        ["amount", "fee"],
+      ]) {
+        const schema = JSON.stringify({
+          type: "record",
+          name: "P",
+          fields: names.map((name) => ({ name, type: "int" })),
+        });
+        await terminal.admin.schemas.post(topic, { type: "AVRO", schema });
+      }
+      await bury(topic, "\u0002\u0004", id);
+      const answer = await run("dead-letters", topic, "keep", "--redrive", "--yes");
+      expect([answer, await textsOf(topic)]).toEqual([[1, expect.stringContaining("its original is deleted")], []]);
+    },
+  );
+
+  it("stay if their schema is deleted", async () => {
+    const topic = await terminal.topic();
+    await terminal.produce({ topic: `${topic}-keep-DLQ`, schema: stringSchema() }, [{ value: "typed" }]);
+    await terminal.admin.schemas.delete(`${topic}-keep-DLQ`, { force: true });
+    const answer = await run("dead-letters", topic, "keep", "--redrive", "--yes");
+    expect([answer, await textsOf(topic)]).toEqual([[1, expect.stringContaining("is not available")], []]);
+  });
+
+  it("stay if they have arrived after the count", async () => {
+    const topic = await terminal.topic();
+    const name = `persistent://public/default/${topic}-keep-DLQ`;
+    await bury(topic, "counted", "1:1:-1");
+    const stretches = await stretchesOf(workbench(), [name, `${name}-missing`]);
+    await bury(topic, "late", "1:2:-1");
+    await returnLetters(workbench(), { stretches, addressing: sourceOf, isWanted: () => true, dismisses: true });
+    const [, output] = await run("dead-letters", topic, "keep");
+    expect([output.includes("counted"), output.includes("late")]).toEqual([false, true]);
+  });
+
   it.each(["value.at < 2026-01-01", "not value.at > 2026-01-01"])("stay if %s meets only numbers", async (filter) => {
     const topic = await terminal.topic();
     await bury(topic, '{"at":1800000000000}', "1:1:-1");
@@ -99,6 +199,23 @@ describe("dead letters", () => {
     ]);
     expect((await run("dead-letters", topic, "keep"))[1]).toContain("1 dead letter in");
   });
+});
+
+it("clears the counted backlog of all partitions, and keeps later messages and other subscriptions", async () => {
+  const topic = await terminal.topic(2);
+  const cleared = "a/b %";
+  await terminal.admin.subscriptions.create(topic, cleared);
+  const sendToBoth = async (data: string): Promise<void> => {
+    for (const partition of [0, 1]) await terminal.produce({ topic: `${topic}-partition-${partition}` }, [{ data }]);
+  };
+  await sendToBoth("counted");
+  const backlog = await countBacklog(workbench(), parseTopic(topic) as TopicRef, 2, cleared);
+  await sendToBoth("late");
+  await clearBacklog(workbench(), cleared, backlog);
+  for (const partition of [0, 1]) {
+    const { subscriptions } = await terminal.admin.topics.stats(`${topic}-partition-${partition}`);
+    expect([subscriptions[cleared]?.msgBacklog, subscriptions.keep?.msgBacklog]).toEqual([1, 2]);
+  }
 });
 
 it("sends small and large messages with the chosen hash", async () => {

@@ -75,6 +75,17 @@ it("reads a missing topic without creating it, and a topic that is called create
   expect(await topics("create", "create")).toEqual([1, expect.stringContaining("already exists")]);
 });
 
+it("deletes a topic with a producer only with --force", async () => {
+  const topic = "persistent://public/default/single";
+  await topics("create", "other");
+  await client.createProducer({ topic });
+  expect(await topics("delete", topic, "--yes")).toEqual([1, expect.stringContaining("has 1 producer. Stop its")]);
+  expect(await topics("delete", topic, "--force")).toEqual([1, expect.stringContaining("It disconnects 1 producer")]);
+  await admin.namespaces.setPolicy("public/default", "autoTopicCreation", { allowAutoTopicCreation: false });
+  expect(await json("delete", topic, "--force", "--yes")).toEqual({ topic, partitions: 0 });
+  expect(await admin.topics.list("public/default")).toEqual(["persistent://public/default/other"]);
+});
+
 it("deletes a topic only after it has said what is lost", async () => {
   await createOrders();
   expect(await topics("delete", "orders")).toEqual([

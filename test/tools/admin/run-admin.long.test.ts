@@ -1,10 +1,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { Readable } from "node:stream";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { runAdmin } from "@pulsewire/tools/admin/run-admin";
 import { TABLE } from "@pulsewire/tools/admin/table";
-import { afterAll, expect, it } from "vitest";
+import { afterAll, expect, it, vi } from "vitest";
 import { createCertificate, runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
 import { startRunningCluster } from "../../../packages/server/src/cluster/running-cluster.ts";
 
@@ -33,6 +34,21 @@ async function admin(
 /** Answers with a list of what the request has. */
 const echo = ({ url, headers }: Request): Response => Response.json([url, headers.get("authorization")]);
 const never = (): Response => expect.unreachable();
+
+it.each([
+  ["maybe\nY\n", 0, ["POST /admin/v2/namespaces/a/b/clearBacklog"]],
+  ["no\n", 0, []],
+  ["", 1, []],
+])("clears the backlog of a namespace only if the answer %j is yes", async (typed, code, expected) => {
+  using _stdin = vi.spyOn(process, "stdin", "get").mockReturnValue(Readable.from([typed]) as never);
+  using _stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  const requests: string[] = [];
+  const answer = ({ method, url }: Request): Response => {
+    requests.push(`${method} ${new URL(url).pathname}`);
+    return new Response(null, { status: 204 });
+  };
+  expect([(await admin(["namespaces", "clear-backlog", "a/b"], { answer }))[0], requests]).toEqual([code, expected]);
+});
 
 it("runs as a command of pulsewire", async () => {
   await using cluster = await startRunningCluster();

@@ -63,6 +63,10 @@ it("stores a context that only its owner can read, and never prints its token", 
     1,
     expect.stringContaining("name of a context"),
   ]);
+  await context("add", "other", "--url", "pulsar://a");
+  expect(await context("remove", "other")).toEqual([1, expect.stringContaining("Add --yes")]);
+  await context("remove", "other", "--yes");
+  expect(await context("show")).toEqual([0, expect.stringContaining("prod")]);
   expect(await context("remove", "prod", "--yes")).toEqual([0, "Removed the context prod."]);
   expect(await context("list", "--json")).toEqual([0, "[]"]);
   expect(readdirSync(config)).toEqual(["contexts"]);
