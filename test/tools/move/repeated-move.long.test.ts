@@ -188,7 +188,11 @@ describe("a repeated move", () => {
     await take(original, 1);
     await original.close();
     await move();
-    expect((await target.admin.topics.stats("orders")).subscriptions.billing?.msgBacklog).toBe(1);
+    const { cursors } = await target.admin.topics.internalStats("orders");
+    expect(cursors.billing).toMatchObject({
+      markDeletePosition: expect.stringMatching(/:1$/),
+      individuallyDeletedMessages: "[]",
+    });
 
     await source.admin.topics.delete("orders", { force: true });
     await send(source, "orders", 4, 4);
