@@ -1,5 +1,6 @@
 import { CommandType, ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
+import { FakeBroker } from "../testing/fake-broker.ts";
 import { type Fixture, outcome, startFixture } from "../testing/fixture.ts";
 import { coordinateTransactions } from "../testing/transaction-fixture.ts";
 import type { Transaction } from "../transactions/transaction.ts";
@@ -141,6 +142,25 @@ describe("a transaction", () => {
     broker.deliver({ entryId: 7, texts: ["a"] });
     await settle();
     expect(broker.of(CommandType.ACK).map((ack) => ack.txnidLeastBits)).toEqual([0]);
+  });
+
+  it("does not send its unconfirmed messages to the cluster that their topic has migrated to", async () => {
+    const { client, broker, network, begin, clock } = await start();
+    const green = await FakeBroker.start(network, "green");
+    const producer = await client.createProducer({ topic: "t", batchingEnabled: false });
+    broker.autoReceipts = false;
+    const inside = outcome(producer.send({ data: "inside", transaction: await begin(60_000) }));
+    const outside = outcome(producer.send("outside"));
+    await clock.advance(10);
+    const resourceId = broker.of(CommandType.PRODUCER)[0]?.producerId ?? 0;
+    broker.connection.send({
+      type: CommandType.TOPIC_MIGRATED,
+      body: { resourceId, resourceType: 0, brokerServiceUrl: green.url },
+    });
+    broker.connection.send({ type: CommandType.CLOSE_PRODUCER, body: { producerId: resourceId, requestId: 0 } });
+    await clock.advance(1000);
+    expect([await inside, await outside]).toEqual(["InvalidTxnStatus", "resolved"]);
+    expect(green.sent.map(({ texts }) => texts)).toEqual([["outside"]]);
   });
 
   it("is aborted if disposed while open", async () => {

@@ -74,6 +74,22 @@ describe("an acknowledgement in a transaction", () => {
     expect(acks(f)).toEqual([sent, ["cumulative", "1"]]);
   });
 
+  it("stays with the first transaction if a second one conflicts with it", async () => {
+    const f = await coordinated({ type: "Shared" });
+    f.broker.deliver({ entryId: 3, texts: ["a"] });
+    const message = await f.consumer.receive();
+    const [first, second] = [await f.client.newTransaction(), await f.client.newTransaction()];
+    await f.consumer.acknowledge(message, { transaction: first });
+    f.broker.on(CommandType.ACK, ({ requestId, consumerId }, connection) => {
+      const body = { requestId, consumerId, error: ServerError.TransactionConflict, message: "on purpose" };
+      connection.send({ type: CommandType.ACK_RESPONSE, body });
+      return true;
+    });
+    expect(await outcome(f.consumer.acknowledge(message, { transaction: second }))).toBe("TransactionConflict");
+    await f.clock.advance(1000);
+    expect([redelivered(f), await f.drain()]).toEqual([[], []]);
+  });
+
   it("leaves the decision to the broker if the commit has no known result", async () => {
     const f = await coordinated({ type: "Shared" });
     f.broker.deliver({ entryId: 3, texts: ["a"] });
@@ -132,19 +148,19 @@ describe("a handler with a transaction", () => {
     expect([commits(f), f.broker.of(CommandType.ACK).map((ack) => ack.txnidLeastBits)]).toEqual([1, [2]]);
   });
 
-  it("uses up no attempts while transactions cannot begin", async () => {
+  it.each(["rejects", "ignores"])("uses up no attempts while the coordinator %s new transactions", async (what) => {
     const f = await coordinated({ type: "Shared", deadLetterPolicy: { maxRedeliverCount: 1 } });
     const attempts: number[] = [];
-    void f.consumer.run((_, { attempt }) => attempts.push(attempt), { transaction: true });
+    void f.consumer.run((_, { attempt }) => attempts.push(attempt), { transaction: { timeoutMs: 1000 } });
     await f.settle();
     f.broker.on(CommandType.NEW_TXN, ({ requestId }, connection) => {
       const body = { requestId, error: ServerError.NotAllowedError, message: "on purpose" };
-      connection.send({ type: CommandType.NEW_TXN_RESPONSE, body });
+      if (what === "rejects") connection.send({ type: CommandType.NEW_TXN_RESPONSE, body });
       return true;
     });
     f.broker.deliver({ entryId: 0, texts: ["a"] });
     await f.clock.advance(10_000);
-    expect([attempts, acks(f), f.broker.sent]).toEqual([[], [], []]);
+    expect([attempts, acks(f), redelivered(f), f.broker.sent]).toEqual([[], [], [], []]);
     coordinateTransactions(f.broker);
     await f.clock.advance(10_000);
     expect([attempts, commits(f)]).toEqual([[1], 1]);

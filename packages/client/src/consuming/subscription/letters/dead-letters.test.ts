@@ -148,6 +148,29 @@ describe("dead letters", () => {
     expect(acks(f)).toEqual([["individual", "8"]]);
   });
 
+  it("without a schema reach a topic that accepts only producers with its schema", async () => {
+    const f = await start(LAST_ATTEMPT);
+    f.broker.on(CommandType.GET_SCHEMA, ({ requestId }, connection) => {
+      const schema = { name: "", type: SchemaType.String, schemaData: new Uint8Array(0) };
+      connection.send({ type: CommandType.GET_SCHEMA_RESPONSE, body: { requestId, schema, schemaVersion: VERSION } });
+      return true;
+    });
+    f.broker.on(CommandType.PRODUCER, ({ requestId, schema }, connection) => {
+      if (schema?.type === SchemaType.String) return false;
+      connection.send({
+        type: CommandType.ERROR,
+        body: { requestId, error: ServerError.IncompatibleSchema, message: "no" },
+      });
+      return true;
+    });
+    f.broker.deliver({ entryId: 8, texts: ["a"], redeliveryCount: 1 });
+    f.consumer.negativeAcknowledge(await f.consumer.receive());
+    await f.clock.advance(100);
+    await f.settle();
+    await f.clock.advance(200);
+    expect([f.broker.sent.map(({ texts }) => texts), acks(f)]).toEqual([[["a"]], [["individual", "8"]]]);
+  });
+
   it("keep their schema if their topic fails for another reason", async () => {
     const f = await start(LAST_ATTEMPT);
     answerSchemas(f, undefined);
