@@ -10,9 +10,23 @@ import { search } from "./search.ts";
 const docs = join(import.meta.dirname, "..");
 const apiSidebar = join(docs, "reference", "api", "typedoc-sidebar.json");
 
-/** Returns the sidebar of the API reference, which typedoc writes before the site is built. */
-function apiPages(): DefaultTheme.SidebarItem[] {
-  return existsSync(apiSidebar) ? (JSON.parse(readFileSync(apiSidebar, "utf8")) as DefaultTheme.SidebarItem[]) : [];
+/**
+ * Returns the sidebars of the API reference, from the list that typedoc writes before the site is built. Each lists all
+ * entry points, but the exports of only one, because every page contains its whole sidebar.
+ */
+function apiSidebars(): DefaultTheme.SidebarMulti {
+  const entries: DefaultTheme.SidebarItem[] = existsSync(apiSidebar)
+    ? JSON.parse(readFileSync(apiSidebar, "utf8"))
+    : [];
+  const sidebarAt = (path: string): DefaultTheme.SidebarItem[] => [
+    { text: "All guides", link: "/start" },
+    {
+      text: "API",
+      items: entries.map(({ text, link, items }) => (link === path ? { text, link, items } : { text, link })),
+    },
+  ];
+  const paths = ["/reference/api/", ...entries.flatMap(({ link }) => link ?? [])];
+  return Object.fromEntries(paths.map((path) => [path, sidebarAt(path)]));
 }
 
 /** Creates sidebar entries from `[title, file name]` pairs. */
@@ -199,6 +213,8 @@ export default defineConfig({
   description: "Apache Pulsar for TypeScript: a client without a native addon, and a whole cluster for your tests",
   lang: "en",
   cleanUrls: true,
+  // Otherwise every page contains the data of all sidebars.
+  metaChunk: true,
   srcExclude: ["decisions/**", "README.md"],
   markdown: {
     config(md) {
@@ -216,13 +232,7 @@ export default defineConfig({
       { text: "Guides", link: "/guides/services", activeMatch: "/guides/" },
       { text: "API", link: "/reference/api/", activeMatch: "/reference/api/" },
     ],
-    sidebar: {
-      "/": sidebar,
-      "/reference/api/": [
-        { text: "All guides", link: "/start" },
-        { text: "API", items: apiPages() },
-      ],
-    },
+    sidebar: { "/": sidebar, ...apiSidebars() },
     footer: { message: "Apache License 2.0" },
   },
 });
