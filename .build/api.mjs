@@ -1,9 +1,10 @@
 // Writes the public types of the packages to files, so that a review shows how they change.
 // npm run api            writes packages/*/api/*.api.d.ts
-// npm run api -- --check fails if the files are outdated
+// npm run api -- --check fails if the files are outdated, or if a declaration has no docstring
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { packageDeclarations } from "./declarations.mjs";
+import { undocumentedIn } from "./docstrings.mjs";
 
 const root = resolve(import.meta.dirname, "..");
 const checking = process.argv.includes("--check");
@@ -19,15 +20,14 @@ function essence(text) {
     .join("\n");
 }
 
-async function surfaceOf(folder) {
-  const declared = await packageDeclarations(folder);
-  return new Map(declared.map(({ name, text }) => [`${name}.api.d.ts`, `${essence(text)}\n`]));
-}
-
 for (const name of ["client", "server"]) {
   const folder = join(root, "packages", name);
   const place = join(folder, "api");
-  const surface = await surfaceOf(folder);
+  const declared = await packageDeclarations(folder);
+  const undocumented = new Set(checking ? declared.flatMap(({ text }) => [...undocumentedIn(text)]) : []);
+  for (const found of [...undocumented].sort()) console.log(`@pulsewire/${name}: ${found} has no docstring`);
+  if (undocumented.size > 0) process.exitCode = 1;
+  const surface = new Map(declared.map((file) => [`${file.name}.api.d.ts`, `${essence(file.text)}\n`]));
   mkdirSync(place, { recursive: true });
   const old = new Map(readdirSync(place).map((file) => [file, readFileSync(join(place, file), "utf8")]));
   for (const file of new Set([...surface.keys(), ...old.keys()])) {

@@ -1,11 +1,5 @@
-// Lists every exported type, option, property and method of the packages that has no docstring.
-//   npm run check:docs
-import { readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+// Finds the exported types, options, properties and methods that have no docstring.
 import ts from "typescript";
-import { packageDeclarations } from "./declarations.mjs";
-
-const root = resolve(import.meta.dirname, "..");
 
 const isDocumented = (node) => ts.getJSDocCommentsAndTags(node).length > 0;
 
@@ -44,7 +38,8 @@ function typesIn(node) {
   return found;
 }
 
-function* undocumentedIn(text) {
+/** Yields the names of the declarations in the text of a `.d.ts` file that have no docstring. */
+export function* undocumentedIn(text) {
   const source = ts.createSourceFile("api.d.ts", text, ts.ScriptTarget.Latest, true);
   const documented = new Set();
   for (const statement of source.statements) {
@@ -57,19 +52,4 @@ function* undocumentedIn(text) {
     else if (!documented.has(name)) yield name;
     yield* undocumented(statement, name);
   }
-}
-
-let missing = 0;
-for (const name of process.argv.length > 2 ? process.argv.slice(2) : ["client", "server"]) {
-  const manifest = JSON.parse(readFileSync(join(root, "packages", name, "package.json"), "utf8"));
-  const names = new Set();
-  for (const { text } of await packageDeclarations(join(root, "packages", name))) {
-    for (const found of undocumentedIn(text)) names.add(found);
-  }
-  for (const found of [...names].sort()) console.log(`${manifest.name}: ${found} has no docstring`);
-  missing += names.size;
-}
-if (missing > 0) {
-  console.log(`${missing} public declarations have no docstring`);
-  process.exitCode = 1;
 }
