@@ -1,3 +1,5 @@
+import { createHash } from "node:crypto";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   configDefaults,
@@ -21,6 +23,19 @@ process.env.PULSEWIRE_CONFIG_DIR = join(import.meta.dirname, "node_modules", ".c
 /** `npm test` leaves out long tests and most saved seeds. `npm run test:long` runs them. */
 const LONG = ["test/hostile/**", "test/simulation/storage/**", "**/*.long.test.ts"];
 
+const BUNDLED_CLI = ["test/cli/bundled-program.ts"];
+
+/** Returns the folder for compiled modules. They contain resolved imports, so it changes with the entries of a package. */
+function moduleCache(): string {
+  const root = import.meta.dirname;
+  const hash = createHash("sha1");
+  for (const folder of ["protocol", ...readdirSync(join(root, "packages")).map((name) => `packages/${name}`)]) {
+    const manifest = join(root, folder, "package.json");
+    if (existsSync(manifest)) hash.update(readFileSync(manifest));
+  }
+  return join(root, ".cache", "vitest", hash.digest("hex"));
+}
+
 /** Fails a run in which `-t` matches no test. */
 const rejectEmptyRun: Reporter = {
   onTestRunEnd(modules) {
@@ -37,13 +52,14 @@ function ownTests(mode: string): TestUserConfig {
     "protocol/**/*.test.ts",
     "packages/*/src/**/*.test.ts",
     "test/*.test.ts",
-    "test/{scenario,simulation,hostile,releases,protobuf}/**/*.test.ts",
+    "test/{cli,scenario,simulation,hostile,releases,protobuf}/**/*.test.ts",
   ];
   const long = ["{protocol,packages,test}/**/*.long.test.ts", "test/{simulation,hostile}/**/*.test.ts"];
   return {
     include: mode === "long" ? long : all,
     // A server loads its routes for the first request. Compiling them must not count against the time limit of a call.
     setupFiles: mode === "test" ? [] : ["packages/server/src/admin/rest-apis.ts"],
+    globalSetup: mode === "test" ? [] : BUNDLED_CLI,
     reporters: ["default", rejectEmptyRun],
     exclude: mode === "test" ? [...configDefaults.exclude, ...LONG] : configDefaults.exclude,
     // Modules have no state, and loading them again for each file would take longer than the tests.
@@ -73,10 +89,10 @@ const SUITES: TestUserConfig = {
     project("examples", "examples/*"),
     project("packaging", "packaging/*"),
     project("image", "image/*", { maxConcurrency: 2, testTimeout: 90_000 }),
-    project("faults", "faults/*", { maxConcurrency: 6 }),
+    project("faults", "faults/*", { maxConcurrency: 6, globalSetup: BUNDLED_CLI }),
     project("production", "production/*", { testTimeout: 180_000 }),
-    project("leaks", "leaks/*"),
-    project("interop", "interop/*"),
+    project("leaks", "leaks/*", { globalSetup: BUNDLED_CLI }),
+    project("interop", "interop/*", { globalSetup: BUNDLED_CLI }),
     project("versions", "interop/versions/*"),
     project("frameworks", "interop/frameworks/*"),
     project("profiles", "interop/profiles/*"),
@@ -101,7 +117,10 @@ const namesProject = process.argv.some((argument) => /^--project(=|$)/.test(argu
 const config: ViteUserConfigFnObject = defineConfig(({ mode }) => ({
   resolve: { conditions },
   ssr: { resolve: { conditions } },
-  test: namesProject ? SUITES : ownTests(mode),
+  test: {
+    ...(namesProject ? SUITES : ownTests(mode)),
+    experimental: { fsModuleCache: true, fsModuleCachePath: moduleCache() },
+  },
 }));
 
 export default config;

@@ -1,4 +1,4 @@
-import { join } from "node:path";
+import { join, parse } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { embeddedZstd } from "../.build/plugins.mjs";
 
@@ -9,25 +9,38 @@ export interface BundleOptions {
   entry: string;
   outfile: string;
   plugins?: readonly Plugin[];
+  /** Packages that the bundle imports from `node_modules`. */
+  external?: readonly string[];
+  /** Writes the code that loads on demand to further files beside `outfile`. Default: one file. */
+  isSplit?: boolean;
 }
 
 /**
- * Bundles a program into one file, as it ships, so that it starts without the TypeScript loader.
+ * Bundles a program, as it ships, so that it starts without the TypeScript loader.
  * The file must be inside the repository, so that it finds external packages.
  * @returns Size of the bundle in bytes.
  */
-export async function bundle({ entry, outfile, plugins = [] }: BundleOptions): Promise<number> {
+export async function bundle({
+  entry,
+  outfile,
+  plugins = [],
+  external = [],
+  isSplit = false,
+}: BundleOptions): Promise<number> {
+  const { dir, name, ext } = parse(outfile);
   const { metafile } = await build({
-    entryPoints: [join(root, entry)],
-    outfile,
+    entryPoints: { [name]: join(root, entry) },
+    outdir: dir,
+    outExtension: { ".js": ext },
+    splitting: isSplit,
     bundle: true,
     metafile: true,
     platform: "node",
     format: "esm",
     target: "node20.19",
     conditions: ["source"],
-    // It loads a native addon from its folder.
-    external: ["classic-level"],
+    // classic-level loads a native addon from its folder.
+    external: ["classic-level", ...external],
     define: { __dirname: "import.meta.dirname" },
     plugins: [...plugins, embeddedZstd],
     logLevel: "warning",

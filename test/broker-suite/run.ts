@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Plugin } from "esbuild";
-import { bundle, root } from "../bundle.ts";
+import { root } from "../bundle.ts";
+import { bundleCli } from "../cli/bundled-program.ts";
 import { run } from "../interop/process.ts";
 import { exitCodeOf, readArguments, wholeArgument } from "../run-arguments.ts";
 import { Verdicts } from "./verdicts.ts";
@@ -31,16 +31,10 @@ const here = import.meta.dirname;
 const folder = join(root, ".cache", "broker-suite");
 const cases = values.cases ?? (values.sample ? "2" : undefined);
 
-/** Each test starts a server, which would have to parse these large packages. */
-const withoutCloudSdks: Plugin = {
-  name: "without-cloud-sdks",
-  setup: (build) => build.onResolve({ filter: /^@(aws-sdk|azure|google-cloud)\// }, () => ({ external: true })),
-};
-
 async function serverCommand(): Promise<string> {
   if (values.reference) return "reference";
   const outfile = join(folder, "server.mjs");
-  await bundle({ entry: "packages/server/src/cli.ts", outfile, plugins: [withoutCloudSdks] });
+  await bundleCli(outfile);
   return `${process.execPath} ${outfile}`;
 }
 

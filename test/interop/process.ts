@@ -1,6 +1,7 @@
 import type { ChildProcess } from "node:child_process";
 import { createInterface } from "node:readline";
 import { root } from "../bundle.ts";
+import { CLI_PROGRAM } from "../cli/program.ts";
 import { spawnBound } from "./bound-process.ts";
 
 export interface RunOptions {
@@ -86,7 +87,7 @@ export interface RunningServer extends ServerAddress {
   stop(): Promise<void>;
 }
 
-/** Starts our server from the sources and waits until it is ready. */
+/** Starts our server in its own process, and waits until it is ready. */
 export function startOurServer(flags: readonly string[] = []): Promise<RunningServer> {
   return start(flags);
 }
@@ -97,19 +98,7 @@ export function startGateway({ serviceUrl, adminUrl }: ServerAddress): Promise<R
 }
 
 async function start(command: readonly string[]): Promise<RunningServer> {
-  const entry = `${root}/packages/server/src/cli.ts`;
-  const args = [
-    "--conditions=source",
-    "--import",
-    "tsx",
-    entry,
-    ...command,
-    "--port",
-    "0",
-    "--http-port",
-    "0",
-    "--json",
-  ];
+  const args = [...CLI_PROGRAM, ...command, "--port", "0", "--http-port", "0", "--json"];
   const child = spawnBound(process.execPath, args, { cwd: root });
   const address = JSON.parse(await firstLine(child)) as ServerAddress & { webSocketUrl: string };
   const ended = new Promise<void>((resolve) => child.once("close", () => resolve()));

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { PulsarClient, tokenAuthentication } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { killAll, runCli, spawnCli } from "../../packages/server/src/cli/cli-fixture.ts";
+import { runCli } from "../../packages/server/src/cli/cli-fixture.ts";
 import { connectToCluster } from "../../packages/server/src/cli/connect-to-cluster.ts";
 import { startRunningCluster } from "../../packages/server/src/cluster/running-cluster.ts";
 import { launchChromium } from "../browser/chromium.ts";
@@ -15,6 +15,7 @@ import { addDeadLetters, testBrowsing } from "../browser/console/check-browsing.
 import { ConsolePage } from "../browser/console/console-page.ts";
 import { openPage } from "../browser/open-page.ts";
 import { root } from "../bundle.ts";
+import { killAll, spawnCli } from "../cli/spawn-cli.ts";
 import { outputOf } from "../interop/process.ts";
 import { forSuite } from "../suite.ts";
 import { type SecuredCluster, startSecuredCluster } from "./secured-cluster.ts";

@@ -1,13 +1,14 @@
 // Runs the command in real shells: the examples of its guide, and its completion.
 import { execFile, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify, stripVTControlCharacters } from "node:util";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { type Cluster, startCluster } from "@pulsewire/server";
-import { build } from "esbuild";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { CLI_COMMAND } from "../cli/program.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 let folder: string;
@@ -15,21 +16,8 @@ let cluster: Cluster;
 let env: NodeJS.ProcessEnv;
 
 beforeAll(async () => {
-  // Within node_modules, the bundle finds the libraries. It starts ten times as fast as the sources.
-  mkdirSync(join(root, "node_modules", ".cache"), { recursive: true });
-  folder = mkdtempSync(join(root, "node_modules", ".cache", "terminal-"));
-  await build({
-    entryPoints: [join(root, "packages/server/src/cli.ts")],
-    outdir: join(folder, "bundle"),
-    outExtension: { ".js": ".mjs" },
-    ...{ bundle: true, splitting: true, format: "esm", platform: "node", target: "node20", conditions: ["source"] },
-    external: ["classic-level", "@bokuweb/zstd-wasm", "@aws-sdk/*", "@azure/*", "@google-cloud/*"],
-    banner: {
-      js: 'import { createRequire as requireAt } from "node:module"; const require = requireAt(import.meta.url);',
-    },
-    logLevel: "error",
-  });
-  const program = `#!/bin/sh\nexec "${process.execPath}" "${folder}/bundle/cli.mjs" "$@"\n`;
+  folder = mkdtempSync(join(tmpdir(), "pulsewire-terminal-"));
+  const program = `#!/bin/sh\nexec ${CLI_COMMAND} "$@"\n`;
   writeFileSync(join(folder, "pulsewire"), program, { mode: 0o755 });
   cluster = await startCluster();
   const urls = { PULSEWIRE_URL: cluster.serviceUrl, PULSEWIRE_ADMIN_URL: cluster.adminUrl };

@@ -4,6 +4,7 @@ import { type Consumer, type Producer, PulsarClient, stringSchema } from "@pulse
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { it } from "vitest";
 import { root } from "../../bundle.ts";
+import { CLI_PROGRAM } from "../../cli/program.ts";
 import { forSuite, sampleOf } from "../../suite.ts";
 import { RandomNamespace, SEEDS } from "../../tools/move/random-namespace.ts";
 import { createUnusualTopics } from "../../tools/move/unusual-topics.ts";
@@ -33,9 +34,8 @@ async function move(
   ...flags: string[]
 ): Promise<void> {
   const addresses = ["--admin-url", server.adminUrl, "--to", targetUrl, "--to-admin-url", targetAdminUrl];
-  const program = ["--conditions=source", "--import", "tsx", `${root}/packages/server/src/cli.ts`];
   const lines: string[] = [];
-  const args = [...program, "move", ...addresses, "--namespaces", namespace, ...flags];
+  const args = [...CLI_PROGRAM, "move", ...addresses, "--namespaces", namespace, ...flags];
   const code = await run(process.execPath, args, {
     cwd: root,
     timeoutMs: 400_000,

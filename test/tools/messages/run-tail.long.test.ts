@@ -1,8 +1,8 @@
 import { execFile } from "node:child_process";
-import { join } from "node:path";
 import { Writable } from "node:stream";
 import { promisify } from "node:util";
 import { expect, it, vi } from "vitest";
+import { CLI_PROGRAM } from "../../cli/program.ts";
 import { Terminal } from "./messages-fixture.ts";
 
 const terminal = new Terminal();
@@ -108,14 +108,16 @@ it("reads no further than a slow reader takes", async () => {
 it.runIf(process.platform === "linux")("ends quietly when head has closed the pipe of an idle topic", async () => {
   const topic = await terminal.topic();
   await fill(topic, [2]);
-  const cli = [
+  const args = [
     process.execPath,
-    "--conditions=source",
-    "--import",
-    "tsx",
-    join(import.meta.dirname, "../../../packages/server/src/cli.ts"),
+    ...CLI_PROGRAM,
+    "tail",
+    topic,
+    "--from",
+    "earliest",
+    "--url",
+    terminal.cluster.serviceUrl,
   ];
-  const args = [...cli, "tail", topic, "--from", "earliest", "--url", terminal.cluster.serviceUrl];
   const result = await promisify(execFile)("bash", ["-o", "pipefail", "-c", '"$@" | head -1', "bash", ...args]);
   expect({ ...result }).toEqual({ stdout: "0\n", stderr: "" });
 });

@@ -6,7 +6,8 @@ import { connectSides, type Sides } from "@pulsewire/tools/move/sides";
 import { completeSubscriptions } from "@pulsewire/tools/move/subscriptions";
 import { finish, switchClients } from "@pulsewire/tools/move/switch-clients";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { killAll, runCli, spawnCli } from "../../../packages/server/src/cli/cli-fixture.ts";
+import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
+import { killAll, spawnCli } from "../../cli/spawn-cli.ts";
 import { runsAll } from "../../suite.ts";
 import { addressesOf, range, type Side, send, startSide, take } from "./move-fixture.ts";
 

@@ -1,7 +1,8 @@
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { killAll, runCli, spawnCli } from "../../../packages/server/src/cli/cli-fixture.ts";
+import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
 import { startRunningCluster } from "../../../packages/server/src/cluster/running-cluster.ts";
+import { killAll, spawnCli } from "../../cli/spawn-cli.ts";
 
 const { network } = createNodeRuntime();
 

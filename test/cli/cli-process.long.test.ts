@@ -4,7 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { createCertificate, killAll, runCli, runCliUntil, spawnCli } from "./cli-fixture.ts";
+import { createCertificate, runCli, runCliUntil } from "../../packages/server/src/cli/cli-fixture.ts";
+import { killAll, spawnCli } from "./spawn-cli.ts";
 
 afterEach(killAll);
 

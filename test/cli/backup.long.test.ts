@@ -3,7 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { MessageId, PulsarClient } from "@pulsewire/client";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { killAll, runCli, spawnCli } from "../cli-fixture.ts";
+import { runCli } from "../../packages/server/src/cli/cli-fixture.ts";
+import { killAll, spawnCli } from "./spawn-cli.ts";
 
 let root: string;
 beforeEach(() => {

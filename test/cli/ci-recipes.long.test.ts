@@ -8,12 +8,13 @@ import { promisify } from "node:util";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { parse } from "yaml";
+import { CLI_COMMAND } from "./program.ts";
 
 const run = promisify(execFile);
 /** Returns the code blocks of a guide in a language. */
 const blocksOf = (language: string, guide = "ci.md"): string[] =>
   [
-    ...readFileSync(join(import.meta.dirname, "../../../../docs/guides", guide), "utf8").matchAll(
+    ...readFileSync(join(import.meta.dirname, "../../docs/guides", guide), "utf8").matchAll(
       new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``, "g"),
     ),
   ].map(([, code]) => code as string);
@@ -29,14 +30,13 @@ async function freePort(): Promise<number> {
 }
 
 /**
- * Creates a project in which `npx --no-install pulsewire` runs the sources. The cluster uses free ports instead of the default ones.
+ * Creates a project in which `npx --no-install pulsewire` runs our command line. The cluster uses free ports instead of the default ones.
  * `npm test` connects to `PULSAR_URL`.
  */
 beforeEach(async () => {
   project = mkdtempSync(join(tmpdir(), "pulsewire-ci-"));
   ports = { binary: await freePort(), http: await freePort() };
-  const node = `exec "${process.execPath}" --conditions=source --import "${import.meta.resolve("tsx")}"`;
-  const program = `${node} "${join(import.meta.dirname, "../cli.ts")}"`;
+  const program = `exec ${CLI_COMMAND}`;
   mkdirSync(join(project, "node_modules/.bin"), { recursive: true });
   writeFileSync(
     join(project, "node_modules/.bin/pulsewire"),
@@ -71,7 +71,7 @@ afterEach(() => {
 
 async function shell(program: "sh" | "bash", script: string, url?: string): Promise<string> {
   const env = { ...process.env, PULSAR_URL: url?.replace("6650", String(ports.binary)) };
-  // The sources start more slowly than the published package, above all while other tests run.
+  // The server starts slowly while other tests run.
   const patient = script.replaceAll(/\b30\b/g, "150");
   return (await run(program, ["-e", "-c", patient], { cwd: project, env })).stdout;
 }
