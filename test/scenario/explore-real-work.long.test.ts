@@ -134,6 +134,8 @@ it("advances time only when the application has finished its work", async () => 
     const finished = consumer.receive().then(async (message) => {
       await sleep(20);
       void consumer.acknowledge(message);
+      // A loop has finished its work when it receives again.
+      void consumer.receive().catch(() => undefined);
       return t.time.now() - startMs;
     });
     await send(t, "orders", "a");

@@ -36,7 +36,7 @@ function billing(start: Start, isIdempotent: boolean, orders = (): string[] => [
   };
 }
 
-describe.each(firstOf(APPLICATIONS, 6))("$name", (application) => {
+describe.each(firstOf(APPLICATIONS, 4))("$name", (application) => {
   const { options, causes } = application;
 
   it("fails in its wrong form, and again in the replay", async () => {

@@ -1,6 +1,7 @@
 import { PulsarClient } from "@pulsewire/client";
 import { startCluster } from "@pulsewire/server";
 import { expect, test, vi } from "vitest";
+import { firstOf } from "../suite.ts";
 
 const MEGABYTE = new Uint8Array(1_000_000);
 
@@ -34,31 +35,36 @@ test.each(["Exclusive", "Shared"] as const)("one connection drains the backlogs 
   expect(logger.warn).not.toHaveBeenCalled();
 });
 
-test.each([
-  { type: "Key_Shared", cached: true, small: 0 },
-  { type: "Key_Shared", cached: false, small: 0 },
+const TAKEOVERS = [
   // Small messages make the average size of the entries misleading.
   { type: "Key_Shared", cached: false, small: 3000 },
   { type: "Shared", cached: true, small: 0 },
+  { type: "Key_Shared", cached: true, small: 0 },
+  { type: "Key_Shared", cached: false, small: 0 },
   { type: "Shared", cached: false, small: 3000 },
-] as const)("a consumer takes over 100 MB without losing its connection: %o", async ({ type, cached, small }) => {
-  await using cluster = await startCluster({ settings: { managedLedgerCacheSizeMB: cached ? 256 : 0 } });
-  const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
-  await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl, logger });
-  const producer = await client.createProducer({ topic: "replay", batchingEnabled: false });
-  for (let i = 0; i < small; i++) await producer.send("small");
-  const options = { topic: "replay", subscription: "s", type };
-  const leaving = await client.subscribe(options);
-  const payload = new Uint8Array(4_000_000);
-  const sent: string[] = [];
-  while (sent.length < 25) {
-    sent.push(String(await producer.send(payload)));
-    await leaving.receive();
-  }
-  const staying = await client.subscribe(options);
-  // The broker has the permits once it has answered a later request.
-  await staying.getLastMessageId();
-  await leaving.close();
-  for (const id of sent) expect(String((await staying.receive()).messageId)).toBe(id);
-  expect(logger.warn).not.toHaveBeenCalled();
-});
+] as const;
+
+test.each(firstOf(TAKEOVERS, 2))(
+  "a consumer takes over 100 MB without losing its connection: %o",
+  async ({ type, cached, small }) => {
+    await using cluster = await startCluster({ settings: { managedLedgerCacheSizeMB: cached ? 256 : 0 } });
+    const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
+    await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl, logger });
+    const producer = await client.createProducer({ topic: "replay", batchingEnabled: false });
+    for (let i = 0; i < small; i++) await producer.send("small");
+    const options = { topic: "replay", subscription: "s", type };
+    const leaving = await client.subscribe(options);
+    const payload = new Uint8Array(4_000_000);
+    const sent: string[] = [];
+    while (sent.length < 25) {
+      sent.push(String(await producer.send(payload)));
+      await leaving.receive();
+    }
+    const staying = await client.subscribe(options);
+    // The broker has the permits once it has answered a later request.
+    await staying.getLastMessageId();
+    await leaving.close();
+    for (const id of sent) expect(String((await staying.receive()).messageId)).toBe(id);
+    expect(logger.warn).not.toHaveBeenCalled();
+  },
+);

@@ -28,6 +28,12 @@ async function receive(consumer: Consumer, count: number): Promise<string[]> {
   return found;
 }
 
+async function expectNoMessage(t: TestCluster, consumer: Consumer): Promise<void> {
+  await t.time.advance(5000);
+  await t.settle();
+  await expect(consumer.receive(1)).rejects.toMatchObject({ code: "Timeout" });
+}
+
 describe("a shadow topic", () => {
   it("delivers the messages of its source with their ids to its own subscriptions", async () => {
     await using t = await start();
@@ -71,7 +77,7 @@ describe("a shadow topic", () => {
     await t.admin.topics.unload("shadow");
     const consumer = await subscribe(t);
     expect(await receive(consumer, 1)).toEqual([`a ${id}`]);
-    await expect(consumer.receive(5000)).rejects.toThrow();
+    await expectNoMessage(t, consumer);
     await t.admin.request("PUT", `${PATH}/source/shadowTopics`, { body: [SHADOW] });
     expect((await receive(consumer, 1))[0]).toMatch(/^b /);
   });
@@ -86,7 +92,7 @@ describe("a shadow topic", () => {
     await t.settle();
     await producer.send("b");
     await t.admin.topics.unload("shadow");
-    await expect(consumer.receive(5000)).rejects.toThrow();
+    await expectNoMessage(t, consumer);
     await t.admin.request("PUT", `${PATH}/source/shadowTopics`, { body: [SHADOW] });
     expect((await receive(consumer, 1))[0]).toMatch(/^b /);
   });

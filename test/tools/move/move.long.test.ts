@@ -1,6 +1,7 @@
 import { stringSchema } from "@pulsewire/client";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
+import { firstOf, runsAll } from "../../suite.ts";
 import { addressesOf, range, type Side, send, startSide, take } from "./move-fixture.ts";
 
 let source: Side;
@@ -247,35 +248,41 @@ describe("a move of a compacted topic", () => {
       .toMatchObject({ status: "SUCCESS" });
   });
 
-  it.each([true, false])("keeps the latest value of each key, if the source was trimmed: %s", async (isTrimmed) => {
-    if (isTrimmed) await trim(source);
-    await write([1], "third", false);
-    await write([2], "", false);
-    const table = await tableOf(source);
-    expect(Object.keys(table)).toHaveLength(1499);
-    for (const flags of [[], ["--switch"]]) {
-      expect((await move(...flags))[0]).toBe(0);
-      await trim(target);
-      expect(await tableOf(target)).toEqual(table);
-    }
-    expect((await target.admin.topics.stats(topic)).subscriptions.__compaction?.msgBacklog).toBe(0);
-  });
+  it.each(firstOf([true, false], 1))(
+    "keeps the latest value of each key, if the source was trimmed: %s",
+    async (isTrimmed) => {
+      if (isTrimmed) await trim(source);
+      await write([1], "third", false);
+      await write([2], "", false);
+      const table = await tableOf(source);
+      expect(Object.keys(table)).toHaveLength(1499);
+      for (const flags of [[], ["--switch"]]) {
+        expect((await move(...flags))[0]).toBe(0);
+        await trim(target);
+        expect(await tableOf(target)).toEqual(table);
+      }
+      expect((await target.admin.topics.stats(topic)).subscriptions.__compaction?.msgBacklog).toBe(0);
+    },
+  );
 
-  it("waits for the compacted messages of an empty log, also after a rejection and an unload", async () => {
-    await trim(source);
-    expect((await source.admin.topics.internalStats(topic)).numberOfEntries).toBe(0);
-    const rate = { dispatchThrottlingRateInMsg: 500, dispatchThrottlingRateInByte: -1, ratePeriodInSecond: 1 };
-    await source.admin.topics.setPolicy(topic, "replicatorDispatchRate", rate);
-    await source.admin.topics.setPolicy(topic, "deduplicationEnabled", true);
-    target.cluster.faults.failNextSend({ topic });
-    const moving = move();
-    await expect
-      .poll(async () => (await target.admin.topics.stats(topic)).msgInCounter, { timeout: 10_000 })
-      .toBeGreaterThan(600);
-    await source.admin.topics.unload(topic);
-    expect((await moving)[0]).toBe(0);
-    expect(await tableOf(target)).toEqual(await tableOf(source));
-  });
+  it.runIf(runsAll)(
+    "waits for the compacted messages of an empty log, also after a rejection and an unload",
+    async () => {
+      await trim(source);
+      expect((await source.admin.topics.internalStats(topic)).numberOfEntries).toBe(0);
+      const rate = { dispatchThrottlingRateInMsg: 500, dispatchThrottlingRateInByte: -1, ratePeriodInSecond: 1 };
+      await source.admin.topics.setPolicy(topic, "replicatorDispatchRate", rate);
+      await source.admin.topics.setPolicy(topic, "deduplicationEnabled", true);
+      target.cluster.faults.failNextSend({ topic });
+      const moving = move();
+      await expect
+        .poll(async () => (await target.admin.topics.stats(topic)).msgInCounter, { timeout: 10_000 })
+        .toBeGreaterThan(600);
+      await source.admin.topics.unload(topic);
+      expect((await moving)[0]).toBe(0);
+      expect(await tableOf(target)).toEqual(await tableOf(source));
+    },
+  );
 
   it("changes nothing if replication would drop old keys", async () => {
     await source.admin.namespaces.setPolicy("public/default", "messageTTL", 60);
