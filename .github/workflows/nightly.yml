@@ -29,6 +29,7 @@ jobs:
           - npx --no-install vitest run --mode full test/hostile
           - npx --no-install vitest run --project mixed-real
           - test/interop/real-pulsar/offload.sh install && npx --no-install vitest run --project offload
+          - test/interop/real-pulsar/setup.sh && PULSAR_ADMIN=test/interop/real-pulsar/bin/pulsar-admin npm run test:long -- documented-shell
     env:
       CHROMIUM: /usr/bin/google-chrome
       FIREFOX: firefox
