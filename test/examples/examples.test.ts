@@ -6,12 +6,16 @@ import { basename, join } from "node:path";
 import { beforeAll, it } from "vitest";
 import { root } from "../bundle.ts";
 import { outputOf } from "../interop/process.ts";
+import { sampleOf } from "../suite.ts";
 import { pack, tarballOf } from "../tarballs.ts";
 
 const examples = join(root, "examples");
 const names = readdirSync(examples, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map((entry) => entry.name);
+
+/** The projects whose code the guides show. Between them, they use Jest, vitest, node:test and Python. */
+const SAMPLE = ["nestjs", "service", "shared-cluster", "typed-topic"];
 
 /** Installs the example's dependencies, with the tarballs in place of the published packages. */
 async function install(folder: string): Promise<void> {
@@ -28,7 +32,7 @@ async function install(folder: string): Promise<void> {
 beforeAll(pack);
 
 // An example is a Node project with a test script, or a folder with a shell script `run.sh`.
-it.for(names)("examples/%s", async (name, { onTestFinished, signal }) => {
+it.for(sampleOf(names, SAMPLE))("examples/%s", async (name, { onTestFinished, signal }) => {
   const folder = mkdtempSync(join(tmpdir(), `pulsewire-example-${name}-`));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   cpSync(join(examples, name), folder, {

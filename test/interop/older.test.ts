@@ -1,13 +1,14 @@
 // Runs the cases of our client on older versions of Pulsar, with their default settings.
 import { describe } from "vitest";
-import { forSuite } from "../suite.ts";
+import { firstOf, forSuite } from "../suite.ts";
 import { testClient } from "./client/cases.ts";
 import { startVersion } from "./versions/start-version.ts";
 
 /** Parts of the names of the cases that run by default: those in which the versions differ. */
 const SAMPLE = ["transaction", "access modes", "deduplication", "missing topic", "pattern", "of a batch", "brokers"];
 
-describe.each(["3.2.3", "2.10.2"] as const)("%s", (version) => {
+// `profile.test.ts` always starts 3.2.3.
+describe.each(firstOf(["2.10.2", "3.2.3"] as const, 1))("%s", (version) => {
   const broker = forSuite(() => startVersion({ version }));
   testClient(broker, SAMPLE);
 });

@@ -2,7 +2,7 @@
 import { describe } from "vitest";
 import { testBehaviours } from "../explore/on-real-broker.ts";
 import { forSuite, runsAll } from "../suite.ts";
-import { testClient, WEB_SOCKET_SAMPLE } from "./client/cases.ts";
+import { testClient } from "./client/cases.ts";
 import { testDeadLetters } from "./dead-letters/cases.ts";
 import { testExchange } from "./exchange/cases.ts";
 import { testMoving } from "./moving/cases.ts";
@@ -13,6 +13,15 @@ import { testProtobuf } from "./protobuf/cases.ts";
 import { startRealBroker } from "./real-broker.ts";
 import { testRegistry } from "./registry/cases.ts";
 import { testReplication } from "./replication/cases.ts";
+
+/** Parts of the names of the cases that run through the gateway by default. It passes on all commands alike. */
+const GATEWAY_SAMPLE = [
+  "connect and look up",
+  "chunks: seek",
+  "chunks: with deduplication",
+  "seek by",
+  "consume, transform",
+];
 
 const broker = forSuite(() => startRealBroker());
 
@@ -30,7 +39,7 @@ describe("gateway", () => {
   const gateway = forSuite(() => startGateway(broker()));
   testClient(
     () => ({ serviceUrl: gateway().webSocketUrl, adminUrl: gateway().adminUrl, isApache: true }),
-    WEB_SOCKET_SAMPLE,
+    GATEWAY_SAMPLE,
   );
 });
 describe("replication", () => testReplication(broker));

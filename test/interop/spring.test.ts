@@ -1,3 +1,6 @@
+import { describe } from "vitest";
+import { runsAll } from "../suite.ts";
 import { testFramework } from "./frameworks/framework.ts";
 
-testFramework("spring", 21);
+// `java.test.ts` always runs the client that Spring uses.
+describe.runIf(runsAll)("Spring Boot", () => void testFramework("spring", 21));

@@ -96,8 +96,8 @@ export function testTarballs(): void {
 export function testGit(): void {
   const url = (): string => `git+${pathToFileURL(copyRepository()).href}`;
   describe("npm", () => testCombined(url));
-  if (runsAll) it("npx runs the repository, as in the recipe for a CI service", () => runRecipe(url()));
-  for (const [name, manager] of Object.entries(runsAll ? MANAGERS : {})) {
+  it("npx runs the repository, as in the recipe for a CI service", () => runRecipe(url()));
+  for (const [name, manager] of Object.entries(MANAGERS)) {
     const { git } = manager;
     if (git === undefined) continue;
     it(`${name} installs the repository, and the README's example runs`, () =>
@@ -127,7 +127,7 @@ function testCombined(url: () => string): void {
     await outputOf(process.execPath, ["entries.mjs"], folder);
     await outputOf(process.execPath, ["node_modules/vitest/vitest.mjs", "run"], folder);
   });
-  it("the types of all entries compile", () => compileIn(folder, "pulsewire/", runsAll ? undefined : ["nodenext"]));
+  it("the types of all entries compile", () => compileIn(folder, "pulsewire/"));
   testApplications(() => folder, "pulsewire/");
   it("no class exists twice in a project that also has the separate packages", async () => {
     // Unpack the tarballs, because npm would build the git dependency again.

@@ -7,7 +7,7 @@ import { startCluster } from "@pulsewire/server";
 import { afterAll, beforeAll, describe, it } from "vitest";
 import { root } from "../bundle.ts";
 import { outputOf } from "../interop/process.ts";
-import { forSuite } from "../suite.ts";
+import { forSuite, runsAll } from "../suite.ts";
 import { pack, tarballOf } from "../tarballs.ts";
 import { testApplications } from "./applications.ts";
 import { servePages, testBundlers } from "./bundlers.ts";
@@ -63,5 +63,6 @@ testTarballs();
 describe("in place of pulsar-client", testDropIn);
 testPeers();
 testNest();
-describe("git", testGit);
+// The package manager installs the build tools and builds the packages again.
+describe.runIf(runsAll)("git", testGit);
 testClone();
