@@ -23,7 +23,7 @@ pulsar-admin() { ${realAdmin === undefined ? "pulsewire admin" : `"${realAdmin}"
 start() {
   local log=$(mktemp -p .)
   ${CLI_COMMAND} "$@" >"$log" 2>&1 &
-  until grep -q 'http://.*:[0-9]' "$log"; do kill -0 $! || { cat "$log"; exit 1; }; sleep 0.05; done
+  until grep -q 'Ctrl-C' "$log"; do kill -0 $! || { cat "$log"; exit 1; }; sleep 0.05; done
   cat "$log"
 }
 stop() { kill $!; wait $!; }

@@ -68,16 +68,18 @@ export const SESSIONS: Readonly<Record<string, Session>> = {
     steps: [
       TOKENS,
       `${OTHER} ${WITH_TOKENS}`,
+      // The cancelled move has a source without topics, so it leaves nothing in the target.
+      "start",
+      1,
+      3,
+      "stop",
       BACKLOG,
       "start --seed seed.yaml",
       0,
-      1,
-      3,
-      `pulsewire topics delete orders --yes --force ${AT_OTHER} --token-file admin.token`,
       2,
       read("orders", `${AT_OTHER} --token-file admin.token`),
     ],
-    prints: [`All clients use pulsar://${OTHER_HOST}:6650`, "42 apples"],
+    prints: ["is no longer copied", `All clients use pulsar://${OTHER_HOST}:6650`, "42 apples"],
   },
   "docs/guides/schema-types.md": {
     steps: [
