@@ -51,6 +51,14 @@ type ReaderStart = {
     startMessageFromRollbackDurationMs: number;
 };
 type ReaderOptions<T = Uint8Array, Topic = string> = ReaderSettings<T, Topic> & ReaderStart;
+interface TableViewOptions<T = Uint8Array, Topic = string> extends ConsumerPayloadOptions {
+    topic: Topic;
+    schema?: Schema<never, T> | undefined;
+    subscriptionRolePrefix?: string | undefined;
+    receiverQueueSize?: number | undefined;
+    readCompacted?: boolean | undefined;
+    autoUpdatePartitionsIntervalMs?: number | undefined;
+}
 type TableViewListener<T> = (key: string, value: T | undefined) => void;
 declare class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[string, T]> {
     #private;
@@ -69,14 +77,6 @@ declare class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[st
     refresh(): Promise<void>;
     close(): Promise<void>;
     [Symbol.asyncDispose](): Promise<void>;
-}
-interface TableViewOptions<T = Uint8Array, Topic = string> extends ConsumerPayloadOptions {
-    topic: Topic;
-    schema?: Schema<never, T> | undefined;
-    subscriptionRolePrefix?: string | undefined;
-    receiverQueueSize?: number | undefined;
-    readCompacted?: boolean | undefined;
-    autoUpdatePartitionsIntervalMs?: number | undefined;
 }
 declare function tokenFileAuthentication(path: string): Authentication;
 interface TlsAuthenticationOptions {
