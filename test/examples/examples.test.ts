@@ -14,8 +14,8 @@ const names = readdirSync(examples, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map((entry) => entry.name);
 
-/** The projects whose code the guides show. Between them, they use Jest, vitest, node:test and Python. */
-const SAMPLE = ["nestjs", "service", "shared-cluster", "typed-topic"];
+/** The projects whose files the guides copy. Between them, they use Jest, vitest, node:test and Python. */
+const SAMPLE = ["nestjs", "shared-cluster", "typed-topic"];
 
 /** Installs the example's dependencies, with the tarballs in place of the published packages. */
 async function install(folder: string): Promise<void> {
