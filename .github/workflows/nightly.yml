@@ -20,6 +20,7 @@ jobs:
           - TEST_ALL=1 .ci/run
           # These take their seeds from the time of day, and print them.
           - npm run test:faults && npm run test:crash && npm run test:differential
+          - micromamba create -qy -p /tmp/node -c conda-forge nodejs && PATH=/tmp/node/bin:$PATH npm run test:long
           - npm run test:versions
           - npm run test:profiles
           - npm run test:cluster

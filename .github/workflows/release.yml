@@ -31,6 +31,7 @@ jobs:
       - run: npm run check
       - run: npm test
       - run: npm run test:packaging
+      - run: TEST_ALL=1 npm run test:packaging -- -t "^git "
       - uses: changesets/action@v1
         with:
           version: npm run version

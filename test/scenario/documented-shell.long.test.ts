@@ -68,7 +68,7 @@ describe.runIf(hasNamespaces)("the shell blocks", { timeout: 300_000 }, () => {
     const blocks = blocksOf(page);
     const session: Session = SESSIONS[page] ?? { steps: blocks.map((_, i) => i) };
     const { steps, prints = [], needsRealAdmin = false } = session;
-    expect(blocks.filter((_, i) => !steps.includes(i))).toEqual([]);
+    expect(new Set(steps.filter((step) => typeof step === "number"))).toEqual(new Set(blocks.keys()));
     skip(needsRealAdmin && realAdmin === undefined);
     // labs.long.test.ts always runs every lab, and the overview shows the command.
     skip(!runsAll && /^docs\/labs\/(?!overview)/.test(page));

@@ -48,7 +48,7 @@ it("advises against a consumer for the subscription that keeps dead letters", as
   const [keeping] = await t.admin.subscriptions.list("t-s-DLQ");
   expect(await explain("t-s-DLQ", keeping)).toMatchObject({
     reason: "NoConsumers",
-    remedy: expect.stringContaining("keeps dead letters, and needs no consumer"),
+    remedy: expect.stringContaining("only keeps dead letters, it needs no consumer"),
   });
 });
 

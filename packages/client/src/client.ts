@@ -167,7 +167,7 @@ export class CoreClient implements AsyncDisposable {
     return this.#call(() => {
       const resolved = resolveProducerOptions(producerOptionsOf(options), this.#context.runtime.codec.compressions);
       const key = isDefinition(options.topic) ? options.topic.key : undefined;
-      return this.#track(this.#openProducer({ key, ...resolved }));
+      return this.#track(this.#openProducer(Object.assign(resolved, { key })));
     });
   }
 

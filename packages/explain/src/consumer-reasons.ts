@@ -36,7 +36,7 @@ export const noConsumers: EarlyRule = ({ stats, subscription }) => {
     summary: `No consumer is connected to ${subscription}. ${waiting(stats.msgBacklog)}.`,
     remedy:
       subscription === KEEPS_LETTERS
-        ? "This subscription keeps dead letters, and needs no consumer. List them with the command pulsewire dead-letters, and clear this backlog once you need none of them."
+        ? "If this subscription only keeps dead letters, it needs no consumer: list them with the command pulsewire dead-letters. Otherwise, start a consumer."
         : "Start a consumer of this subscription. If one should be running, check its log for connection errors.",
     evidence: { consumers: 0, msgBacklog: stats.msgBacklog },
   };

@@ -164,7 +164,7 @@ export class Sender {
   #add(name: string, definition: Definition): Shared {
     const { clock, codec } = this.#context.runtime;
     const resolved = resolveProducerOptions(producerOptionsOf({ topic: definition }), codec.compressions);
-    const options = needsValues(definition) ? { key: definition.key, ...resolved } : resolved;
+    const options = needsValues(definition) ? Object.assign(resolved, { key: definition.key }) : resolved;
     const producer = new KeptProducer(() => this.#open(options), options.accessMode !== "Shared");
     const shared = { definition, options, producer, idleChecks: 0, waiting: undefined };
     this.#shared.set(name, (this.#shared.get(name) ?? new Set<Shared>()).add(shared));

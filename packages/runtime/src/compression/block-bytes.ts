@@ -1,4 +1,4 @@
-// What LZ4 and Snappy have in common.
+// Finds and copies matches for LZ4 and Snappy.
 
 export const MIN_MATCH = 4;
 /** Maximum distance between a match and the earlier bytes. */

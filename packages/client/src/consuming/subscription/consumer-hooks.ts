@@ -42,7 +42,7 @@ export class ConsumerHooks {
     const chain = this.#interceptors;
     if (chain === undefined) return;
     for (const message of messages) {
-      message.isKnown = true;
+      message.keepsIdentity = true;
       chain.notify("onArrival", (i) => i.onArrival?.(this.#consumer, message));
     }
   }

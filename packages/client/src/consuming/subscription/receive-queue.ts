@@ -134,7 +134,7 @@ export class ReceiveQueue {
         merged.push(next);
         queued.shift();
       }
-      message.isKnown = true;
+      message.keepsIdentity = true;
       merged.push(message);
       this.#count(message, 1);
     }

@@ -110,8 +110,8 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
   readonly batchIndex: number;
   /** What the owner's `MessageSink` has noted about this delivery. */
   note: unknown;
-  /** Whether the application or an interceptor may have this object, although it is in the receiver queue. */
-  isKnown: boolean;
+  /** Set this before you store or change a queued message, unless it has a note. See `renewed`. */
+  keepsIdentity: boolean;
   readonly #start: number;
   readonly #end: number;
   #data: Uint8Array | undefined;
@@ -126,7 +126,7 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
     this.size = size;
     this.heldBytes = batchIndex < 0 ? size + labelBytesOf(entry.metadata) : end - start;
     this.note = undefined;
-    this.isKnown = false;
+    this.keepsIdentity = false;
     this.#start = start;
     this.#end = end;
   }
@@ -144,10 +144,10 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
 
   /**
    * Returns this delivery as a new object, unless something else refers to it. A message that has waited is in the old
-   * generation of the heap. Even as garbage, it would make the collector copy everything that the application reads from it.
+   * generation of the heap, and would keep the data that it decodes alive until a major collection.
    */
   renewed(): ReceivedMessage {
-    if (this.isKnown || this.note !== undefined) return this;
+    if (this.keepsIdentity || this.note !== undefined) return this;
     return new ReceivedMessage(this.entry, this.batchIndex, this.#start, this.#end, this.size);
   }
 
