@@ -180,7 +180,9 @@ export const PAYLOADS: readonly Case[] = [
         return equal(texts(await take(consumer, 1)), ["small"], "stored messages");
       }
       await producer.send({ data: `a-${noise(35 * KIB, 1)}`, sequenceId: 5 });
-      await producer.send({ data: `b-${noise(35 * KIB, 2)}`, sequenceId: 5 });
+      const duplicate = producer.send({ data: `b-${noise(35 * KIB, 2)}`, sequenceId: 5 });
+      // With the protocol of Pulsar 2.10, the client cannot tell a duplicate from a lost chunk.
+      await (limits.isPulsar2 ? rejects(duplicate, ["Unsupported"], "a duplicate") : duplicate);
       await producer.send({ data: `c-${noise(35 * KIB, 3)}`, sequenceId: 6 });
       equal(
         texts(await take(consumer, 2)).map((text) => text.slice(0, 2)),
