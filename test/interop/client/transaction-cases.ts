@@ -129,7 +129,13 @@ export const TRANSACTIONS: readonly Case[] = [
       const t = topic("txn-timeout");
       const consumer = await client.subscribe({ topic: t, subscription: "s" });
       const producer = await client.createProducer({ topic: t });
-      const transaction = await client.newTransaction({ timeoutMs: 1500 });
+      // Pulsar holds a topic's first message in a transaction until its buffer is ready, which can take seconds. If the
+      // transaction expires meanwhile, the message follows the abort, and blocks all later ones.
+      const first = await client.newTransaction();
+      await producer.send({ data: "first", transaction: first });
+      await first.commit();
+      equal(texts(await take(consumer, 1)), ["first"], "the committed message");
+      const transaction = await client.newTransaction({ timeoutMs: 3000 });
       await producer.send({ data: "never", transaction });
       await producer.send("after");
       await until("the transaction to expire", 20_000, () => transaction.state === "TIMED_OUT");
