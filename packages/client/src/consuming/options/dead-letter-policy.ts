@@ -17,9 +17,9 @@ export interface DeadLetterPolicy {
   initialSubscriptionName?: string;
   /**
    * Creates a subscription on the dead-letter topic before the first letter, because Pulsar deletes messages that have
-   * neither a subscription nor a retention. So that it keeps the letters, read them with another subscription and
-   * `initialPosition: "Earliest"`. Needs the permission to consume that topic. Default true for a topic from
-   * `defineTopic`, otherwise false. Pulsewire only.
+   * neither a subscription nor a retention. That subscription keeps the letters. Read them with another one, and set
+   * `initialPosition: "Earliest"`. This option needs the permission to consume the dead-letter topic. Default true for a
+   * topic from `defineTopic`, otherwise false. Pulsewire only.
    */
   keepLetters?: boolean;
   /**

@@ -110,7 +110,7 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
   readonly batchIndex: number;
   /** What the owner's `MessageSink` has noted about this delivery. */
   note: unknown;
-  /** Set this before you store or change a queued message, unless it has a note. See `renewed`. */
+  /** Keeps `renewed` from replacing this object. Code that stores or changes a queued message must set this or `note`. */
   keepsIdentity: boolean;
   readonly #start: number;
   readonly #end: number;
