@@ -1,4 +1,3 @@
-import { memoryUsage } from "node:process";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -11,6 +10,7 @@ import {
   type FrameDecoder,
   type FrameDecoderOptions,
 } from "./index.ts";
+import { retainedBytes } from "./memory-fixture.ts";
 import type { Command } from "./messages.ts";
 
 function concat(...parts: Uint8Array[]): Uint8Array {
@@ -89,12 +89,12 @@ describe("a frame decoder", () => {
     const { decoder: d } = decoder();
     d.push(Uint8Array.of(0, 0x4f, 0, 0));
     const byte = Uint8Array.of(1);
-    const before = memoryUsage();
+    const before = retainedBytes();
     for (let i = 0; i < 500_000; i++) d.push(byte);
-    const after = memoryUsage();
+    const after = retainedBytes();
     expect(d.bufferedBytes).toBe(500_004);
     // A view of each byte would need at least 50 MB.
-    expect(after.heapUsed + after.arrayBuffers - before.heapUsed - before.arrayBuffers).toBeLessThan(20e6);
+    expect(after - before).toBeLessThan(20e6);
   });
 
   it.each([

@@ -1,16 +1,12 @@
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
 import { PulsarClient } from "@pulsewire/client";
 import { startCluster } from "@pulsewire/server";
 import { expect, test } from "vitest";
+import { collectGarbage } from "../../protocol/src/memory-fixture.ts";
 import { isFull } from "./full-size.ts";
 
 const MIB = 1024 * 1024;
 const MESSAGES = isFull ? 15 : 8;
 const MESSAGE_BYTES = (isFull ? 100 : 2) * MIB;
-
-setFlagsFromString("--expose-gc");
-const collectGarbage = runInNewContext("gc") as () => void;
 
 /** Returns the memory used by payloads, in bytes. */
 function payloadBytes(): number {

@@ -5,6 +5,7 @@ import { CommandType, encodeEntry, encodeFrame } from "@pulsewire/protocol";
 import { type Cluster, startCluster } from "@pulsewire/server";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { retainedBytes } from "../../protocol/src/memory-fixture.ts";
 import { RawConnection } from "./raw-connection.ts";
 
 let cluster: Cluster;
@@ -83,12 +84,12 @@ describe("a server that receives hostile frames", () => {
   });
 
   it("allocates no memory for a hundred connections that announce 5 MB and send nothing", async () => {
-    const before = process.memoryUsage().rss;
+    const before = retainedBytes();
     const connections = await Promise.all(Array.from({ length: 100 }, () => RawConnection.greeted(cluster.serviceUrl)));
     for (const connection of connections) connection.bytes(Uint8Array.of(0, 0x50, 0, 0, 0, 0, 0, 40, 8, 6));
     await neighbourWorks();
     // Buffering 100 x 5 MB would need 500 MB.
-    expect(process.memoryUsage().rss - before).toBeLessThan(50e6);
+    expect(retainedBytes() - before).toBeLessThan(50e6);
     for (const connection of connections) connection.destroy();
   });
 

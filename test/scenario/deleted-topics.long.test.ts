@@ -1,12 +1,9 @@
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
 import { TopicName } from "@pulsewire/protocol";
 import { expect, test } from "vitest";
 import { LimitsFixture } from "../../packages/server/src/broker/limits/limits-fixture.ts";
+import { collectGarbage } from "../../protocol/src/memory-fixture.ts";
 
 test.each(["deleted", "unloaded"])("the ledger of a topic that is %s does not stay in memory", async (how) => {
-  setFlagsFromString("--expose-gc");
-  const collect = runInNewContext("gc") as () => void;
   await using fixture = await LimitsFixture.start();
   const { client, cluster, runtime } = fixture;
   await client.producer("t", 1);
@@ -18,7 +15,7 @@ test.each(["deleted", "unloaded"])("the ledger of a topic that is %s does not st
   await (how === "deleted" ? cluster.admin.deleteTopic(name, true) : cluster.admin.unloadTopic(name));
   await runtime.clock.advance(600_000);
   const isCollected = (): boolean => {
-    collect();
+    collectGarbage();
     return ledger.deref() === undefined;
   };
   await expect.poll(isCollected).toBe(true);
