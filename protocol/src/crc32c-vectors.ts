@@ -115,8 +115,8 @@ const UPDATE = [
   ...get(STATE),
 ];
 
-/** Returns the internal state of the checksum after a message of 4 to `VECTORS_BYTES_MAX` bytes. */
-export type UpdateState = (message: Uint8Array, state: number) => number;
+/** Returns the internal state of the checksum after the bytes from `start` on: at least 4, of at most `VECTORS_BYTES_MAX`. */
+export type UpdateState = (bytes: Uint8Array, start: number, state: number) => number;
 
 /**
  * Returns `undefined` if the platform does not support WebAssembly with vectors.
@@ -127,9 +127,9 @@ export function createVectors(tables: Int32Array): UpdateState | undefined {
   if (instance === undefined) return undefined;
   new Int32Array(instance.memory.buffer).set(tables);
   const memory = new Uint8Array(instance.memory.buffer);
-  return (message, state) => {
-    const address = END - message.length;
-    memory.set(message, address);
-    return instance.update(address, state);
+  return (bytes, start, state) => {
+    const address = END - bytes.length;
+    memory.set(bytes, address);
+    return instance.update(address + start, state);
   };
 }

@@ -45,6 +45,15 @@ describe("CRC-32C", () => {
     expect(crc32c(all, 1000, all.length, before)).toBe(bitwise(all));
   });
 
+  it("ignores the bytes before a message that ends with its array", () => {
+    const all = Uint8Array.from({ length: 1700 }, (_, i) => (i * 29 + (i >> 4) + 1) & 255);
+    for (const start of [1, 6, 15, 16, 17, 300, 1024, 1025]) {
+      for (let end = start; end < start + 600; end++) {
+        expect(crc32c(all.subarray(0, end), start)).toBe(bitwise(all.subarray(start, end)));
+      }
+    }
+  });
+
   it("does not depend on earlier messages", () => {
     const long = new Uint8Array(5000).fill(255);
     const short = Uint8Array.from({ length: 300 }, (_, i) => i & 255);

@@ -24,7 +24,11 @@ const LITTLE_ENDIAN: boolean = new Uint8Array(Uint32Array.of(1).buffer)[0] === 1
 /** For shorter messages, creating a view of words costs more than it saves. */
 const WORDS_FROM_BYTES = 256;
 /** For shorter messages, copying them to the memory of WebAssembly costs more than it saves. */
-const VECTORS_FROM_BYTES = 256;
+const VECTORS_FROM_BYTES = 32;
+/** A program with only shorter messages does not load WebAssembly. */
+const LOADING_FROM_BYTES = 256;
+/** Copying this many bytes before a message costs less than creating a view without them. */
+const SKIPPED_BYTES_MAX = 1024;
 
 /** Processes eight bytes per step, without a view of words. */
 function updateBytes(state: number, bytes: Uint8Array, start: number, end: number): number {
@@ -105,15 +109,17 @@ export function loadVectors(): Promise<void> {
 }
 
 function updateVectors(update: UpdateState, crc: number, bytes: Uint8Array, start: number, end: number): number {
-  if (end - start === bytes.length && end <= VECTORS_BYTES_MAX) return ~update(bytes, ~crc) >>> 0;
+  if (end === bytes.length && start <= SKIPPED_BYTES_MAX && end <= VECTORS_BYTES_MAX) {
+    return ~update(bytes, start, ~crc) >>> 0;
+  }
   let state = ~crc;
   let from = start;
   for (; end - from > VECTORS_BYTES_MAX; from += VECTORS_BYTES_MAX) {
-    state = update(bytes.subarray(from, from + VECTORS_BYTES_MAX), state);
+    state = update(bytes.subarray(from, from + VECTORS_BYTES_MAX), 0, state);
   }
   // The last part can be too short for vectors.
   if (end - from < VECTORS_FROM_BYTES) return updateTable(~state, bytes, from, end);
-  return ~update(bytes.subarray(from, end), state) >>> 0;
+  return ~update(bytes.subarray(from, end), 0, state) >>> 0;
 }
 
 /**
@@ -123,6 +129,6 @@ function updateVectors(update: UpdateState, crc: number, bytes: Uint8Array, star
 export function crc32c(bytes: Uint8Array, start = 0, end: number = bytes.length, crc = 0): number {
   if (end - start < VECTORS_FROM_BYTES) return updateTable(crc, bytes, start, end);
   if (vectors !== undefined) return updateVectors(vectors, crc, bytes, start, end);
-  if (loading === undefined) void loadVectors();
+  if (end - start >= LOADING_FROM_BYTES) void loadVectors();
   return updateTable(crc, bytes, start, end);
 }

@@ -1,5 +1,5 @@
 import { crc32c } from "./crc32c.ts";
-import { MAGIC_BROKER_ENTRY_METADATA, MAGIC_CHECKSUM } from "./frame-encoder.ts";
+import { MAGIC_BROKER_ENTRY_METADATA, MAGIC_CHECKSUM, readUint32 } from "./frame-encoder.ts";
 import {
   type BrokerEntryMetadata,
   type Decoded,
@@ -20,7 +20,6 @@ export interface ParsedEntry {
 }
 
 const uint16 = (b: Uint8Array, o: number): number => ((b[o] as number) << 8) | (b[o + 1] as number);
-const uint32 = (b: Uint8Array, o: number): number => ((uint16(b, o) << 16) | uint16(b, o + 2)) >>> 0;
 
 function hasMagic(entry: Uint8Array, offset: number, magic: number): boolean {
   return entry.length >= offset + 6 && uint16(entry, offset) === magic;
@@ -28,14 +27,14 @@ function hasMagic(entry: Uint8Array, offset: number, magic: number): boolean {
 
 /** Returns the offset of the checksum, which follows the broker's entry metadata if present. */
 export function checksumOffset(entry: Uint8Array): number {
-  return hasMagic(entry, 0, MAGIC_BROKER_ENTRY_METADATA) ? 6 + uint32(entry, 2) : 0;
+  return hasMagic(entry, 0, MAGIC_BROKER_ENTRY_METADATA) ? 6 + readUint32(entry, 2) : 0;
 }
 
 /** Returns whether the checksum of an entry is correct or missing. */
 export function verifyChecksum(entry: Uint8Array): boolean {
   const offset = checksumOffset(entry);
   if (!hasMagic(entry, offset, MAGIC_CHECKSUM)) return true;
-  return uint32(entry, offset + 2) === crc32c(entry, offset + 6);
+  return readUint32(entry, offset + 2) === crc32c(entry, offset + 6);
 }
 
 /**
@@ -83,5 +82,5 @@ export function seekMetadata(entry: Uint8Array, reader: Reader): number {
   const offset = hasMagic(entry, checksumAt, MAGIC_CHECKSUM) ? checksumAt + 6 : checksumAt;
   if (entry.length < offset + 4) throw new ProtocolError("Truncated", "the entry has no metadata");
   reader.pos = offset + 4;
-  return endOf(reader, uint32(entry, offset));
+  return endOf(reader, readUint32(entry, offset));
 }

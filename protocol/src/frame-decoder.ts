@@ -1,4 +1,5 @@
 import { type BrokerCommand, type Command, decodeBrokerCommand, decodeCommand } from "../gen/pulsar-api.ts";
+import { readUint32 } from "./frame-encoder.ts";
 import { FRAME_PADDING, MAX_MESSAGE_SIZE_DEFAULT } from "./limits.ts";
 import { PartialFrame } from "./partial-frame.ts";
 import { Reader } from "./protobufjs.ts";
@@ -16,16 +17,6 @@ export interface FrameSink<C = Command> {
 export interface FrameDecoderOptions {
   /** Maximum `totalSize` of a frame, in bytes. Default: 5 MiB plus 10 KiB, as in Pulsar. */
   frameSizeBytesMax?: number;
-}
-
-function readUint32(bytes: Uint8Array, offset: number): number {
-  return (
-    (((bytes[offset] as number) << 24) |
-      ((bytes[offset + 1] as number) << 16) |
-      ((bytes[offset + 2] as number) << 8) |
-      (bytes[offset + 3] as number)) >>>
-    0
-  );
 }
 
 /** Decodes a stream of bytes with any commands. */

@@ -14,6 +14,17 @@ export const MAGIC_CHECKSUM = 0x0e01;
 /** Precedes the broker's entry metadata. */
 export const MAGIC_BROKER_ENTRY_METADATA = 0x0e02;
 
+/** Reads a 32-bit number in big-endian order. */
+export function readUint32(bytes: Uint8Array, offset: number): number {
+  return (
+    (((bytes[offset] as number) << 24) |
+      ((bytes[offset + 1] as number) << 16) |
+      ((bytes[offset + 2] as number) << 8) |
+      (bytes[offset + 3] as number)) >>>
+    0
+  );
+}
+
 /** Writes a 32-bit number in big-endian order. */
 export function writeUint32(bytes: Uint8Array, offset: number, value: number): void {
   bytes[offset] = value >>> 24;
@@ -71,10 +82,17 @@ export function encodeEntry(metadata: MessageMetadata, payload: Uint8Array): Uin
  * buffer, so that a sender writes two buffers per frame.
  */
 export function encodeMessageFrame(command: ClientCommand, metadata: MessageMetadata, payload: Uint8Array): Uint8Array {
-  return writeMessageFrame(Writer.create(), command, metadata, payload).finish(true);
+  return withChecksum(writeMessageFrame(Writer.create(), command, metadata, payload).finish(true), payload);
 }
 
-/** Appends the bytes of `encodeMessageFrame` to a writer. */
+/** Fills in the checksum of a frame that `writeMessageFrame` has written. */
+export function withChecksum(frame: Uint8Array, payload: Uint8Array): Uint8Array {
+  const entry = 8 + readUint32(frame, 4);
+  writeUint32(frame, entry + 2, crc32c(payload, 0, payload.length, crc32c(frame, entry + 6)));
+  return frame;
+}
+
+/** Appends the bytes of `encodeMessageFrame` to a writer, without the value of the checksum. */
 export function writeMessageFrame(
   writer: Writer,
   command: ClientCommand,
@@ -89,6 +107,5 @@ export function writeMessageFrame(
   buf[entry] = MAGIC_CHECKSUM >>> 8;
   buf[entry + 1] = MAGIC_CHECKSUM & 255;
   writeUint32(buf, entry + 6, end - entry - 10);
-  writeUint32(buf, entry + 2, crc32c(payload, 0, payload.length, crc32c(buf, entry + 6, end)));
   return writer;
 }

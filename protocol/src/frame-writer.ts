@@ -1,5 +1,5 @@
 import { type ClientCommand, type Command, encodeCommand, type MessageMetadata } from "../gen/pulsar-api.ts";
-import { writeMessageFrame, writeUint32 } from "./frame-encoder.ts";
+import { withChecksum, writeMessageFrame, writeUint32 } from "./frame-encoder.ts";
 import { Writer } from "./protobufjs.ts";
 
 const BUFFER_BYTES = 2048;
@@ -48,6 +48,6 @@ export class MessageFrameWriter extends SharedBuffer {
   encode(command: ClientCommand, metadata: MessageMetadata, payload: Uint8Array): Uint8Array {
     const start = this.writer.pos;
     writeMessageFrame(this.writer, command, metadata, payload);
-    return this.take(start);
+    return withChecksum(this.take(start), payload);
   }
 }

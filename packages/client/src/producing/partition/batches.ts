@@ -118,7 +118,7 @@ export class DefaultBatches implements BatchContainer {
 }
 
 interface Collected {
-  readonly batch: OpenBatch;
+  readonly send: PendingSend;
   readonly messages: { message: ProducerMessage; payload: Uint8Array }[];
 }
 
@@ -161,18 +161,18 @@ export class KeyedBatches implements BatchContainer {
     if (this.#ownIds) this.#assign(message);
     let collected = this.#byKey.get(key);
     if (collected === undefined) {
-      collected = { batch: new OpenBatch(this.#newSend(), 0), messages: [] };
+      collected = { send: this.#newSend(), messages: [{ message, payload }] };
       this.#byKey.set(key, collected);
-    }
-    collected.messages.push({ message, payload });
+    } else collected.messages.push({ message, payload });
     this.count++;
     this.sizeBytes += payload.length + sizeBound(message);
-    return collected.batch.send.next();
+    return collected.send.next();
   }
 
   take(): PendingSend[] {
     const sends: PendingSend[] = [];
-    for (const { batch, messages } of this.#byKey.values()) {
+    for (const { send, messages } of this.#byKey.values()) {
+      const batch = new OpenBatch(send, 0);
       for (const { message, payload } of messages) batch.add(message, payload, this.#assign(message));
       sends.push(batch.finish());
     }

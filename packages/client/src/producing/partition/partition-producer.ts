@@ -291,9 +291,9 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
   // ---- called by the connection
 
   onSendReceipt(receipt: CommandSendReceipt): void {
-    const { ledgerId, entryId } = receipt.messageId ?? { ledgerId: -1, entryId: -1 };
+    const { messageId } = receipt;
     // The receipt for a duplicate has no position.
-    if (ledgerId >= 0) this.#lastStored = { ledgerId, entryId };
+    if (messageId !== undefined && messageId.ledgerId >= 0) this.#lastStored = messageId;
     this.#queue.onReceipt(receipt);
   }
 
