@@ -291,9 +291,9 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
   // ---- called by the connection
 
   onSendReceipt(receipt: CommandSendReceipt): void {
-    const { messageId } = receipt;
+    const { ledgerId, entryId } = receipt.messageId ?? { ledgerId: -1, entryId: -1 };
     // The receipt for a duplicate has no position.
-    if (messageId !== undefined && messageId.ledgerId >= 0) this.#lastStored = messageId;
+    if (ledgerId >= 0) this.#lastStored = { ledgerId, entryId };
     this.#queue.onReceipt(receipt);
   }
 
