@@ -8,7 +8,6 @@ import {
   encodeFrame,
 } from "@pulsewire/protocol";
 import { afterEach, describe, expect, it } from "vitest";
-import { retainedBytes } from "../../protocol/src/memory-fixture.ts";
 
 /** The responses of a malicious server. */
 interface Harm {
@@ -87,14 +86,14 @@ const codeOf = (promise: Promise<unknown>): Promise<string> =>
 describe("a malicious server", () => {
   it.each([3_000_000, 2 ** 31 - 1, 10_001])("cannot make a client open %d partitions", async (partitions) => {
     const client = await clientOf({ partitions, topics: ["persistent://public/default/t-partition-0"] });
-    const before = retainedBytes();
+    const before = process.memoryUsage().heapUsed;
     const attempts = [
       client.createProducer({ topic: "t" }),
       client.subscribe({ topic: "t", subscription: "s" }),
       client.getPartitionsForTopic("t"),
     ];
     expect(await Promise.all(attempts.map(codeOf))).toEqual(Array(3).fill("TooManyPartitions"));
-    expect(retainedBytes() - before).toBeLessThan(50_000_000);
+    expect(process.memoryUsage().heapUsed - before).toBeLessThan(50_000_000);
   });
 
   it("cannot make a consumer with a topic pattern subscribe to more topics than allowed", async () => {
