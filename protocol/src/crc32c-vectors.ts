@@ -115,7 +115,10 @@ const UPDATE = [
   ...get(STATE),
 ];
 
-/** Returns the internal state of the checksum after the bytes from `start` on: at least 4, of at most `VECTORS_BYTES_MAX`. */
+/**
+ * Returns the internal state of the checksum after the bytes from `start` to the end. It needs at least four of them.
+ * The whole array must fit into `VECTORS_BYTES_MAX`.
+ */
 export type UpdateState = (bytes: Uint8Array, start: number, state: number) => number;
 
 /**

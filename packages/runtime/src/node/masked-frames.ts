@@ -56,7 +56,7 @@ export class MaskedFrames {
   }
 }
 
-/** Stores the key in the first word, and masks the others. Optimized code creates no objects for these numbers. */
+/** Stores the key in the first word, and masks the others. V8 allocates no BigInts once it has optimized this. */
 function mask(words: BigInt64Array, key: bigint): void {
   words[0] = key;
   for (let i = 1; i < words.length; i++) words[i] = (words[i] as bigint) ^ key;

@@ -161,6 +161,7 @@ export class KeyedBatches implements BatchContainer {
     if (this.#ownIds) this.#assign(message);
     let collected = this.#byKey.get(key);
     if (collected === undefined) {
+      // Most keys get one message, and `push` would reserve room for many in an empty array.
       collected = { send: this.#newSend(), messages: [{ message, payload }] };
       this.#byKey.set(key, collected);
     } else collected.messages.push({ message, payload });
