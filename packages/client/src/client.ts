@@ -245,9 +245,13 @@ export class CoreClient implements AsyncDisposable {
   async #beginTransaction(timeoutMs: number): Promise<CoordinatedTransaction> {
     const loading = import("./coordinators/transaction-coordinators.ts");
     const { TransactionCoordinators } = await loaded(this.#context.runtime, loading);
-    this.#coordinators ??= new TransactionCoordinators(this.#context);
-    const id = await this.#coordinators.begin(timeoutMs);
-    return new CoordinatedTransaction(this.#coordinators, this.#context.runtime.clock, id, timeoutMs);
+    if (this.#coordinators?.areLeft !== false) this.#coordinators = new TransactionCoordinators(this.#context);
+    const coordinators = this.#coordinators;
+    const id = await coordinators.begin(timeoutMs).catch((error: unknown) => {
+      if (!coordinators.areLeft) throw error;
+    });
+    if (id === undefined) return this.#beginTransaction(timeoutMs);
+    return new CoordinatedTransaction(coordinators, this.#context.runtime.clock, id, timeoutMs);
   }
 
   health(): ClientHealth {

@@ -4,7 +4,9 @@ import type { ServiceUrl } from "./service-url.ts";
 
 /** The cluster that a client uses, with its credentials and certificates. A service URL provider can change them. */
 export class CurrentService {
-  readonly #listeners = new Set<() => void>();
+  /** The number of times that the URL has changed. Ids from before such a switch have no meaning after it. */
+  switches = 0;
+  readonly #listeners = new Set<(isSwitch: boolean) => void>();
   #serviceUrl: ServiceUrl;
   #authentication: BoundAuthentication | undefined;
   #tls: ClientTlsOptions | undefined;
@@ -32,7 +34,7 @@ export class CurrentService {
   }
 
   /** Calls a listener after each change. Returns a function that removes it. */
-  onChange(listener: () => void): () => void {
+  onChange(listener: (isSwitch: boolean) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
@@ -42,9 +44,11 @@ export class CurrentService {
     authentication: BoundAuthentication | undefined,
     tls: ClientTlsOptions | undefined,
   ): void {
+    const isSwitch = serviceUrl.text !== this.#serviceUrl.text;
+    if (isSwitch) this.switches++;
     this.#serviceUrl = serviceUrl;
     this.#authentication = authentication;
     this.#tls = tls;
-    for (const listener of [...this.#listeners]) listener();
+    for (const listener of [...this.#listeners]) listener(isSwitch);
   }
 }

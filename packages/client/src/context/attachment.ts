@@ -35,6 +35,8 @@ export interface AttachTarget {
   isFinal(error: PulsarError, everAttached: boolean): boolean;
   /** Called once if the target was attached before and cannot be attached again. */
   onFailed(error: PulsarError): void;
+  /** Called when the client has switched to another cluster, before the target attaches there. */
+  onSwitched?(): void;
 }
 
 type State =
@@ -118,7 +120,7 @@ export class Attachment {
     // Return the existing result if the attachment ended before it was started.
     if (this.ended) return this.#first.promise;
     const stops = [
-      this.#context.service.onChange(() => this.#onServiceChanged()),
+      this.#context.service.onChange((isSwitch) => this.#onServiceChanged(isSwitch)),
       // Stop retrying once the client is closed.
       this.#context.waits.onEnd(() => this.end()),
     ];
@@ -198,7 +200,8 @@ export class Attachment {
   }
 
   /** Attaches again after the client has moved to another cluster. Its old connections have already ended. */
-  #onServiceChanged(): void {
+  #onServiceChanged(isSwitch: boolean): void {
+    if (isSwitch) this.#target.onSwitched?.();
     this.#generation++;
     this.#assignedBrokerUrl = undefined;
     this.#startUrl = undefined;

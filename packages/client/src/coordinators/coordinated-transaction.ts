@@ -1,5 +1,5 @@
 import type { Clock, Timer } from "@pulsewire/runtime";
-import { InvalidConfigurationError, PulsarError, toPulsarError } from "../errors/errors.ts";
+import { InvalidConfigurationError, PulsarError, switchedError, toPulsarError } from "../errors/errors.ts";
 import { checkOptions, wholeNumber } from "../options/check-options.ts";
 import type { Transaction, TransactionOptions, TransactionState } from "../transactions/transaction.ts";
 import type { TransactionId } from "../transactions/transaction-id.ts";
@@ -113,6 +113,11 @@ export class CoordinatedTransaction implements Transaction {
     return this.#take(() => this.#join(`${topic} ${subscription}`, join).then(send), false);
   }
 
+  /** Rejects with the error of an operation that cannot start, and makes `commit` fail. */
+  fail(error: PulsarError): Promise<never> {
+    return this.#take(() => Promise.reject(error), false);
+  }
+
   /** Records that a message is sent again, although the broker may have stored it. */
   onRepeated(): void {
     this.mayHaveDuplicates = true;
@@ -146,6 +151,7 @@ export class CoordinatedTransaction implements Transaction {
   #take<T>(start: () => Promise<T>, isAwaited: boolean): Promise<T> {
     try {
       if (!isAwaited || this.#state !== "COMMITTING") this.#throwIfNotOpen();
+      if (this.#coordinators.areLeft) throw switchedError();
     } catch (error) {
       return Promise.reject(error);
     }

@@ -2,7 +2,7 @@ import { type ClientCommand, type Command, CommandType, TxnAction } from "@pulse
 import type { Connection } from "../connection/connection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { retrying } from "../context/retry.ts";
-import { PulsarError, toPulsarError } from "../errors/errors.ts";
+import { PulsarError, switchedError, toPulsarError } from "../errors/errors.ts";
 import { bits } from "../transactions/transaction-bits.ts";
 import { TransactionId } from "../transactions/transaction-id.ts";
 
@@ -28,6 +28,7 @@ export class TransactionCoordinators {
   readonly #context: ClientContext;
   readonly #slot: number;
   readonly #links = new Map<number, Link>();
+  readonly #switches: number;
   #count = 0;
   #next: number;
 
@@ -35,6 +36,12 @@ export class TransactionCoordinators {
     this.#context = context;
     this.#slot = context.pool.newSlot();
     this.#next = context.runtime.random.integer(1024);
+    this.#switches = context.service.switches;
+  }
+
+  /** Whether the client has switched to another cluster, whose transactions can have the same ids. */
+  get areLeft(): boolean {
+    return this.#switches !== this.#context.service.switches;
   }
 
   /** Starts a transaction at the next coordinator in turn. Rejects with a `PulsarError`. */
@@ -86,7 +93,9 @@ export class TransactionCoordinators {
   async #request(tcId: number, what: string, make: (requestId: number) => ClientCommand): Promise<Command> {
     return retrying(this.#context, async () => {
       try {
-        return await (await this.#connected(tcId)).request(what, make);
+        const connection = await this.#connected(tcId);
+        if (this.areLeft) throw switchedError();
+        return await connection.request(what, make);
       } catch (error) {
         throw this.#movedOr(tcId, toPulsarError(error));
       }

@@ -175,3 +175,11 @@ export function connectionLost(detail: string): ConnectionError {
 export function consumerClosed(name: string): AlreadyClosedError {
   return new AlreadyClosedError(`the consumer of ${name} is closed`);
 }
+
+/** Returns the error for a transaction, or a message in one, that belongs to the cluster that the client has left. */
+export function switchedError(): PulsarError {
+  return new PulsarError(
+    "InvalidTxnStatus",
+    "the client has switched to another cluster, which has its own transactions and message ids",
+  );
+}

@@ -59,6 +59,7 @@ export class MessageId {
   readonly #batchSize: number;
   readonly #topic: string | undefined;
   readonly #chunks: readonly ChunkPlace[] | undefined;
+  #life: number | undefined;
 
   /** Creates an id without checking its parts. Use `MessageId.of` instead. */
   constructor(
@@ -95,6 +96,16 @@ export class MessageId {
    */
   get chunks(): readonly ChunkPlace[] | undefined {
     return this.#chunks;
+  }
+
+  /** @internal Tells a consumer whether it has received the message before it moved to another cluster. */
+  get life(): number | undefined {
+    return this.#life;
+  }
+
+  /** @internal */
+  set life(life: number) {
+    this.#life = life;
   }
 
   /** Creates an id from its parts. Throws `InvalidConfigurationError` for numbers that no message can have. */

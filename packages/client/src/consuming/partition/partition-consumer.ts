@@ -80,7 +80,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   /** Whether the broker sends messages to this consumer. Only one consumer of a Failover subscription is active. */
   active = false;
   generation = 0;
-  migrations = 0;
+  life: number;
+  isMigrated = false;
   /** Whether the application has received a message. */
   #used = false;
 
@@ -96,6 +97,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.partition = partition;
     this.options = options;
     this.#own = own;
+    this.life = context.service.switches;
     const telemetry = context.telemetry?.consumer({ topic, subscription: options.subscription });
     const scope = {
       context,
@@ -365,7 +367,13 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   }
 
   onMigrated(): void {
-    this.migrations++;
+    this.isMigrated = true;
+    this.#changeCluster();
+  }
+
+  /** Drops everything that refers to the ids of the previous cluster. */
+  #changeCluster(): void {
+    this.life++;
     this.onMoved(false);
     this.delivered.clear();
     this.#place.onMigrated(this.#attachment.everAttached);
@@ -410,6 +418,11 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       subscription: options.subscription,
       attach: (connection) => this.#attach(connection),
       isFinal: (error, everAttached) => this.#isFinal(error, everAttached),
+      onSwitched: () => {
+        this.isMigrated = false;
+        this.acks.dropAfterLoss(false);
+        this.#changeCluster();
+      },
       onFailed: (error) => {
         this.#endWith(error);
         sink.onFailed(this, error);

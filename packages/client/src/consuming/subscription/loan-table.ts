@@ -7,7 +7,7 @@ const ENTRIES_MAX = 100_000;
 
 /** The open messages of an entry, by their batch index. A message without a batch has the index 0. */
 interface Row extends ChunkPlace {
-  readonly batchSize: number;
+  batchSize: number;
   readonly loans: (Loan | undefined)[];
   /** One bit for each unsettled message, 16 in each number. */
   readonly bits: number[];
@@ -137,6 +137,8 @@ export class LoanTable {
       this.#ledgers.set(ledgerId, (this.#ledgers.get(ledgerId) ?? new Map<number, Row>()).set(entryId, row));
       this.#rowCount++;
     }
+    // An empty row can be that of another cluster's entry.
+    if (row.size === 0) row.batchSize = place.batchSize;
     this.#last = row;
     if (last !== undefined) this.#closeIfEmpty(last);
     return row;

@@ -1,7 +1,6 @@
 import type { ClientContext } from "../../context/client-context.ts";
 import { ackTimeoutMsOf } from "../options/redelivery-backoff.ts";
 import { isShared } from "../options/subscription-type.ts";
-import { UNCONFIRMED } from "../partition/acknowledging/ack-tracker.ts";
 import { DelayQueue } from "../partition/acknowledging/delay-queue.ts";
 import { type AckPlace, comparePlaces, placeKey } from "../partition/entries/places.ts";
 import { ReceivedMessage } from "../partition/entries/received-message.ts";
@@ -54,12 +53,14 @@ export class Loans {
   isDraining = false;
   /** The memory of the messages that wait outside the receiver queue. */
   heldBytes = 0;
+  readonly #firstLife: number;
 
   /** `onDue` is called with the messages whose timers have expired. */
   constructor(partition: PartitionConsumer, parts: MessageParts, onDue: (due: readonly Loan[]) => void) {
     const { options, redelivery } = partition;
     this.partition = partition;
     this.parts = parts;
+    this.#firstLife = partition.life;
     this.table = new LoanTable(redelivery.isPossible);
     this.timers = new DelayQueue(parts.context.runtime.clock, onDue);
     this.isShared = isShared(options.type);
@@ -193,7 +194,6 @@ export class Loans {
   }
 
   acknowledge(target: AckPlace): Promise<void> {
-    if (this.isOfOldCluster(target)) return UNCONFIRMED;
     const { acknowledger, delivered } = this.partition;
     const place = delivered.complete(target);
     const sent = acknowledger.acknowledge(place);
@@ -239,11 +239,17 @@ export class Loans {
   }
 
   /**
-   * Returns whether a message was delivered before its topic was migrated to another cluster. The subscription had no
-   * backlog left then, and the message's id may belong to another message now.
+   * Returns whether a message was delivered before a migration or a failover, so that its id may belong to another message
+   * now. A stored id does not name its cluster. After such a change, it counts only while the application has its message.
    */
   isOfOldCluster(target: AckPlace): boolean {
-    return target instanceof ReceivedMessage && target.entry.migrations !== this.partition.migrations;
+    const { life, options } = this.partition;
+    if (life === 0) return false;
+    if (target.life !== undefined) return target.life !== life;
+    if (life === this.#firstLife || !options.durable) return false;
+    return (
+      !this.table.isUnsettled(target) && (this.table.get(target) ?? this.history.get(target))?.failure === undefined
+    );
   }
 
   *queued(): Generator<ReceivedMessage> {

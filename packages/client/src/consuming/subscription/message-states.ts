@@ -1,5 +1,6 @@
 import type { UnsettledMessage } from "@pulsewire/runtime";
-import type { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
+import { type CoordinatedTransaction, migratedError } from "../../coordinators/coordinated-transaction.ts";
+import { switchedError } from "../../errors/errors.ts";
 import { UNCONFIRMED } from "../partition/acknowledging/ack-tracker.ts";
 import { type AckPlace, compareEntries, comparePlaces } from "../partition/entries/places.ts";
 import { type MessageSink, ReceivedMessage } from "../partition/entries/received-message.ts";
@@ -309,6 +310,7 @@ export class MessageStates implements MessageSink {
 
   acknowledge(target: AckPlace): Promise<void> {
     const loans = this.#loans;
+    if (loans.isOfOldCluster(target)) return this.#dropOld();
     const running = target instanceof ReceivedMessage ? undefined : loans.table.get(target);
     const delivery = running?.isInProgress ? running.place : target;
     const isVoid = delivery instanceof ReceivedMessage && delivery.entry.generation < this.#acknowledgesFrom;
@@ -320,7 +322,7 @@ export class MessageStates implements MessageSink {
   }
 
   acknowledgeCumulative(target: AckPlace): Promise<void> {
-    if (this.#loans.isOfOldCluster(target)) return UNCONFIRMED;
+    if (this.#loans.isOfOldCluster(target)) return this.#dropOld();
     const { acknowledger, delivered, options } = this.partition;
     const place = delivered.complete(target);
     const skips = this.#skipsMessages(place);
@@ -334,6 +336,8 @@ export class MessageStates implements MessageSink {
 
   /** Acknowledges a message as part of a transaction. Rejects with the broker's error, which fails the attempt. */
   async acknowledgeIn(transaction: CoordinatedTransaction, target: AckPlace, cumulative: boolean): Promise<void> {
+    if (this.#loans.isOfOldCluster(target))
+      return transaction.fail(this.partition.isMigrated ? migratedError(this.partition.topic) : switchedError());
     const place = this.partition.delivered.complete(target);
     const pending: Pending = { transaction, cumulative, rewinds: cumulative, cause: "aborted" };
     this.partition.redelivery.followsAborts = true;
@@ -388,6 +392,7 @@ export class MessageStates implements MessageSink {
     store: (cause: LetterCause) => Promise<void>,
     cumulative: boolean,
   ): Promise<void> {
+    if (this.#loans.isOfOldCluster(message)) return store({ reason: REASONS.negative, attempts: 1 });
     const loan = this.#loans.find(message) ?? this.#loans.open(message, "application");
     try {
       this.failures.forward(loan);
@@ -397,8 +402,13 @@ export class MessageStates implements MessageSink {
       throw error;
     }
     // After a seek, an acknowledgement would apply to the new delivery of the message.
-    if (loan.stage === "released" && message.entry.generation < this.#validFrom) return;
+    if (loan.isOver && message.entry.generation < this.#validFrom) return;
     await (cumulative ? this.acknowledgeCumulative(message) : this.#loans.acknowledge(message));
+  }
+
+  /** Returns the result of an acknowledgement for another cluster. A migration leaves no backlog there. */
+  #dropOld(): Promise<void> {
+    return this.partition.isMigrated ? UNCONFIRMED : this.partition.acks.drop();
   }
 
   /** Returns whether a delivery goes to the receiver queue. Rejects duplicates, and holds a retry that is not due. */

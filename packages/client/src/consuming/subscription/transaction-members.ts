@@ -44,8 +44,7 @@ export class TransactionMembers {
   #join(target: AckPlace, pending: Pending): Loan | undefined {
     const loans = this.#loans;
     const found = loans.find(target);
-    if (found?.stage === "transaction" || found?.stage === "forwarding" || loans.isOfOldCluster(target))
-      return undefined;
+    if (found?.stage === "transaction" || found?.stage === "forwarding") return undefined;
     if (found === undefined && !pending.rewinds && !loans.table.isUnsettled(target)) return undefined;
     const loan = found ?? loans.open(target, "application");
     if (found === undefined && target instanceof ReceivedMessage) loan.generation = target.entry.generation;

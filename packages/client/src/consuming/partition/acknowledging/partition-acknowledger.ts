@@ -1,4 +1,5 @@
 import { migratedError } from "../../../coordinators/coordinated-transaction.ts";
+import { switchedError } from "../../../errors/errors.ts";
 import type { TransactionId } from "../../../transactions/transaction-id.ts";
 import type { AckPlace } from "../entries/places.ts";
 import type { ConsumerWire } from "../wire/consumer-wire.ts";
@@ -56,8 +57,10 @@ export class PartitionAcknowledger {
   async acknowledgeIn(transaction: TransactionId, place: AckPlace, cumulative: boolean): Promise<void> {
     const { topic, consumer } = this.#scope;
     const { wire, acks } = this.#parts;
+    const { life } = consumer;
     await consumer.whenAttached();
-    if (consumer.migrations > 0) throw migratedError(topic);
+    if (consumer.isMigrated) throw migratedError(topic);
+    if (consumer.life !== life) throw switchedError();
     // After an abort, the broker redelivers the messages whose acknowledgements it has not received.
     acks.flush();
     await wire.acknowledgeIn(transaction, place, cumulative);

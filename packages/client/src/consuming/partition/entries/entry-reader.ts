@@ -188,7 +188,7 @@ export function messagesOf(
   const context: EntryContext = {
     owner: origin.owner,
     generation: origin.owner.generation,
-    migrations: origin.owner.migrations,
+    life: origin.owner.life,
     topic: origin.topic,
     partition: origin.partition,
     ledgerId,

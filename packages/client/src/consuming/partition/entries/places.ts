@@ -8,6 +8,8 @@ export interface EntryPlace extends ChunkPlace {
 
 /** The position of a message. */
 export interface AckPlace extends EntryPlace {
+  /** The `life` of the partition that has delivered the message, if that is known. */
+  readonly life?: number | undefined;
   /** -1 for a message without a batch. */
   readonly batchIndex: number;
   readonly batchSize: number;

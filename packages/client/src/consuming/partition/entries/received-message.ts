@@ -46,8 +46,8 @@ export interface MessageOwner {
    * are no longer wanted.
    */
   readonly generation: number;
-  /** Incremented when the topic is migrated to another cluster, where the ids of earlier messages have no meaning. */
-  readonly migrations: number;
+  /** Incremented by a migration or a failover. The ids of earlier messages have no meaning on the other cluster. */
+  readonly life: number;
   /** The name of the partitioned or scalable topic, or of the topic itself. */
   readonly base: string;
   /** Resolves with the key that a message was encrypted with. Rejects with code `CryptoError`. */
@@ -65,8 +65,8 @@ export interface EntryContext {
   readonly owner: MessageOwner;
   /** The owner's generation when it received the entry. */
   readonly generation: number;
-  /** The owner's number of migrations when it received the entry. */
-  readonly migrations: number;
+  /** The owner's `life` when it received the entry. */
+  readonly life: number;
   readonly topic: string;
   readonly partition: number;
   readonly ledgerId: number;
@@ -195,8 +195,13 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
     if (this.#messageId === undefined) {
       const { ledgerId, entryId, partition, batchSize, topic, chunks } = this.entry;
       this.#messageId = new MessageId(ledgerId, entryId, partition, this.batchIndex, batchSize, topic, chunks);
+      this.#messageId.life = this.life;
     }
     return this.#messageId;
+  }
+
+  get life(): number {
+    return this.entry.life;
   }
 
   get ledgerId(): number {

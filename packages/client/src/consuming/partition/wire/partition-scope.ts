@@ -47,6 +47,8 @@ export interface SegmentEnd {
 
 /** The methods of a partition's consumer that its parts can call. */
 export interface PartitionControl extends MessageOwner {
+  /** Whether the topic has left the cluster that the client uses for transactions. */
+  readonly isMigrated: boolean;
   /** Resolves when the consumer is attached to its broker. Rejects with a `PulsarError` if the consumer has ended. */
   whenAttached(): Promise<void>;
   /** Closes the broker's consumer and subscribes again. Never rejects. */
