@@ -5,6 +5,7 @@ import { toBase64 } from "@pulsewire/runtime";
 import type { Enum, NamespaceBase, ReflectionObject, Service, Type } from "protobufjs";
 import { defaultText } from "./protobuf-defaults.ts";
 import type { ProtobufNativeDefinition } from "./registered-type.ts";
+import { correctTypeNames, isEnum, isService, isType, mapEntryName, typeNamed } from "./type-names.ts";
 
 interface FieldProto {
   typeName?: string;
@@ -47,9 +48,6 @@ const WELL_KNOWN_FILES: readonly (readonly [RegExp, string])[] = [
   [/^(Double|Float|U?Int\d\d|Bool|String|Bytes)Value$/, "wrappers"],
 ];
 
-export const isType = (object: ReflectionObject | null): object is Type => object !== null && "oneofsArray" in object;
-const isEnum = (object: ReflectionObject): object is Enum => "valuesById" in object;
-const isService = (object: ReflectionObject): object is Service => "methodsArray" in object;
 const outermost = (object: Declaration): Declaration => (isType(object.parent) ? outermost(object.parent) : object);
 const packageOf = ({ parent }: Declaration): string => parent?.fullName.slice(1) ?? "";
 
@@ -61,6 +59,7 @@ export function nativeDefinition(
   type: Type,
   rootFile: { name?: string; syntax?: string | undefined } = {},
 ): ProtobufNativeDefinition {
+  correctTypeNames(type.root);
   const { file: headers, $type } = (type.root.resolveAll() as unknown as Root).toDescriptor("proto3");
   const top = outermost(type);
   const syntax = (of: Declaration): string => (of.parent === top.parent && rootFile.syntax) || syntaxOf(of);
@@ -180,12 +179,13 @@ function repaired(type: Type, proto: MessageProto): MessageProto {
     let holder = described;
     if (field.map) {
       const entry = proto.nestedType[next++] as MessageProto;
-      entry.name = `${field.name.replace(/(?:^|_+)(.?)/g, (_, first: string) => first.toUpperCase())}Entry`;
+      entry.name = mapEntryName(field);
       described.typeName = entry.name;
       holder = entry.field[1] as FieldProto;
     }
     const { resolvedType } = field;
-    if (resolvedType && lookUp(type, holder.typeName ?? "") !== resolvedType) holder.typeName = resolvedType.fullName;
+    if (resolvedType && typeNamed(type, holder.typeName ?? "") !== resolvedType)
+      holder.typeName = resolvedType.fullName;
     return described;
   });
   for (const nested of type.nestedArray.filter(isType)) repaired(nested, proto.nestedType[next++] as MessageProto);
@@ -196,12 +196,4 @@ function repaired(type: Type, proto: MessageProto): MessageProto {
 function removeFeatures(descriptor: object): void {
   Reflect.deleteProperty(descriptor, "features");
   for (const part of Object.values(descriptor)) if (typeof part === "object" && part !== null) removeFeatures(part);
-}
-
-/** Resolves a relative name as Protobuf does: the innermost scope that has its first part decides. */
-function lookUp(scope: NamespaceBase | null, name: string): unknown {
-  const parts = name.split(".");
-  if (scope === null) return undefined;
-  if (scope.nested?.[parts[0] as string] === undefined) return lookUp(scope.parent, name);
-  return parts.reduce<unknown>((found, part) => (found as NamespaceBase | undefined)?.nested?.[part], scope);
 }

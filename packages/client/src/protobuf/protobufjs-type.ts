@@ -11,10 +11,11 @@ import {
   WIRE,
   wireTypeOf,
 } from "./message-type.ts";
-import { isType, nativeDefinition } from "./native-definition.ts";
+import { nativeDefinition } from "./native-definition.ts";
 import { defaultText } from "./protobuf-defaults.ts";
 import { protobufBytes } from "./protobuf-value.ts";
 import type { Naming, ProtobufNativeDefinition } from "./registered-type.ts";
+import { correctTypeNames, isType } from "./type-names.ts";
 
 /** protobufjs has no public member for these features, and its older versions lack them. */
 interface Featured {
@@ -23,6 +24,7 @@ interface Featured {
 
 /** Returns the model of a type. Throws if the type of a field is missing. */
 export function protobufjsType(main: Type, known: Map<Type | Enum, ValueType> = new Map()): MessageType {
+  if (known.size === 0) correctTypeNames(main.root);
   try {
     // This first applies the syntax of each file to its fields.
     main.root.resolveAll();

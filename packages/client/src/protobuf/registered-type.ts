@@ -189,7 +189,9 @@ class Linker {
     const { typeName, number } = proto;
     const features = inherited(scope.features, proto);
     const entryName = typeName.startsWith(".") ? typeName.slice(1) : within(scope.name, shortName(typeName));
-    const entry = proto.label === FieldDescriptorProto_Label.REPEATED ? this.#mapEntries.get(entryName) : undefined;
+    // A message of another scope can have the name of a map's entry.
+    const canBeMap = proto.label === FieldDescriptorProto_Label.REPEATED && `..${entryName}`.endsWith(`.${typeName}`);
+    const entry = canBeMap ? this.#mapEntries.get(entryName) : undefined;
     const partOfEntry = (part: number): ValueType =>
       this.#typeOf(
         entry?.field.find((field) => field.number === part),

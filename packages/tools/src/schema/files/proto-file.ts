@@ -1,6 +1,7 @@
 import { realpathSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join, resolve } from "node:path";
+import { correctTypeNames } from "@pulsewire/client/protobuf-names";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import protobuf, { type Root, type Type } from "protobufjs";
 import { readUserFile } from "../../files/user-file.ts";
@@ -40,6 +41,7 @@ export function readProtoFile(path: string, include: readonly string[]): ProtoFi
       else pending.push({ path: found, ...parseInto(root, found, name) });
     }
   }
+  reported(path, () => correctTypeNames(root));
   reported(path, () => root.resolveAll());
   return { root, messages };
 }

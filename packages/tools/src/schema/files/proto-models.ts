@@ -1,3 +1,4 @@
+import { correctTypeNames } from "@pulsewire/client/protobuf-names";
 import { jsonIn, textMember } from "@pulsewire/workbench/schemas/json";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import protobuf, { type Field, type Root, type Type } from "protobufjs";
@@ -27,10 +28,41 @@ export class ProtoModels {
       throw new UsageError('a PROTOBUF_NATIVE definition must have "fileDescriptorSet" and "rootMessageTypeName"');
     }
     return reported("invalid PROTOBUF_NATIVE definition", () => {
-      const root = this.#roots.get(set) ?? Roots.fromDescriptor(FileDescriptorSet.decode(Buffer.from(set, "base64")));
+      const root = this.#roots.get(set) ?? rootOf(set);
       this.#roots.set(set, root);
       return modelOf(root.lookupType(`.${name.replace(/^\./, "")}`), this.#models, documented?.root);
     });
+  }
+}
+
+interface MessageProto {
+  name: string;
+  field: { typeName: string }[];
+  nestedType: MessageProto[];
+  options: { mapEntry?: boolean } | null;
+}
+
+function rootOf(base64: string): Root {
+  const set = FileDescriptorSet.decode(Buffer.from(base64, "base64"));
+  for (const file of (set as unknown as { file: { package: string; messageType: MessageProto[] }[] }).file) {
+    for (const message of file.messageType) renameEntries(message, file.package && `.${file.package}`);
+  }
+  const root = Roots.fromDescriptor(set);
+  correctTypeNames(root);
+  return root;
+}
+
+/** Gives the entries of maps names that no message has, because protobufjs finds them by their last part alone. */
+function renameEntries({ name, field, nestedType }: MessageProto, scope: string): void {
+  for (const nested of nestedType) {
+    renameEntries(nested, `${scope}.${name}`);
+    if (!nested.options?.mapEntry) continue;
+    const map = field.find(
+      ({ typeName }) => typeName === nested.name || typeName === `${scope}.${name}.${nested.name}`,
+    );
+    if (map === undefined) continue;
+    nested.name += "__";
+    map.typeName = nested.name;
   }
 }
 
