@@ -46,6 +46,8 @@ export interface DiskMetadata extends MetadataService {
   failure(): Error | undefined;
   /** Returns all stored records as they are now. Later changes do not affect the result. */
   records(): MetadataRecords;
+  /** Makes a sequence continue above `last`. The change is durable with the next write. */
+  skipSequence(key: string, last: number): void;
   /** Waits for pending writes and closes the database. All sessions must already be closed. */
   close(): Promise<void>;
 }
@@ -105,7 +107,12 @@ async function openWhole(options: DiskMetadataOptions): Promise<DiskMetadata> {
     await log.close();
     await level.close();
   };
-  return Object.assign(metadata, { close, failure: () => log.failure, records: () => level.iterator() });
+  const skipSequence = (key: string, last: number): void => {
+    if (state.nextSequence(key) >= last) return;
+    state.restoreSequence(key, last + 1);
+    log.numbered(key, last + 1);
+  };
+  return Object.assign(metadata, { close, skipSequence, failure: () => log.failure, records: () => level.iterator() });
 }
 
 async function checkFormat(level: MetadataLevel): Promise<void> {

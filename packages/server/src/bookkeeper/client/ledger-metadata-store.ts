@@ -5,7 +5,8 @@ import { decodeLedgerMetadata, encodeLedgerMetadata, type LedgerMetadata } from 
 
 export { ledgerKey } from "../wire/ledger-key.ts";
 
-const ID_KEY = "/ledgers/idgen";
+/** The sequence of ledger ids. */
+export const LEDGER_ID_KEY = "/ledgers/idgen";
 
 /** A ledger's metadata with its version in the metadata store. */
 export interface VersionedLedgerMetadata {
@@ -23,7 +24,7 @@ export class LedgerMetadataStore {
   }
 
   async nextLedgerId(): Promise<number> {
-    return this.#try(() => this.#store.nextSequence(ID_KEY));
+    return this.#try(() => this.#store.nextSequence(LEDGER_ID_KEY));
   }
 
   /** @param others Keys to write in the same transaction. The ledger is only created if they have their versions. */

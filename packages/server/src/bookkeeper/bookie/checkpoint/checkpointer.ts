@@ -46,8 +46,10 @@ interface Frozen {
   deletedLedgers: ReadonlySet<number>;
   ledgers: LedgerSnapshot[];
   limboByDefault: boolean;
-  /** The journal position up to which this state contains all records. */
-  cut: Promise<JournalMark>;
+  /** The journal position up to which this state contains all records. Undefined keeps the previous position. */
+  cut: Promise<JournalMark> | undefined;
+  /** The call of `snapshot` that waits for this state. */
+  request: Deferred<StorageSnapshot> | undefined;
 }
 
 interface CompactionRequest {
@@ -71,7 +73,8 @@ export class Checkpointer {
   #journal: CheckpointedJournal;
   #active = new WriteCache();
   #deletedLedgers = new Set<number>();
-  #frozen: Frozen | undefined;
+  /** The states to write, oldest first. Only a snapshot freezes one while another is waiting. */
+  readonly #frozen: Frozen[] = [];
   #last: Checkpoint;
   #sequence: number;
   #mark: JournalMark;
@@ -79,8 +82,6 @@ export class Checkpointer {
   #next: Promise<void> | undefined;
   /** What the next task does after its checkpoint. Covers all calls of `compact` that wait for it. */
   #wantedCompaction: CompactionRequest | undefined;
-  /** Calls of `snapshot` that wait for the next checkpoint. */
-  readonly #requests: Pick<Deferred<StorageSnapshot>, "resolve" | "reject">[] = [];
 
   constructor(options: CheckpointerOptions) {
     this.#options = options;
@@ -101,12 +102,12 @@ export class Checkpointer {
    * frozen.
    */
   resumed(): void {
-    if (this.#frozen !== undefined) this.#frozen.cut = Promise.resolve(this.#mark);
+    for (const frozen of this.#frozen) frozen.cut = undefined;
   }
 
   /** Memory used by entries that are only in the journal. */
   get cachedBytes(): number {
-    return this.#active.bytes + (this.#frozen?.cache.bytes ?? 0);
+    return this.#frozen.reduce((sum, { cache }) => sum + cache.bytes, this.#active.bytes);
   }
 
   /** Whether the active cache is large enough for a checkpoint and no checkpoint is running. */
@@ -125,18 +126,20 @@ export class Checkpointer {
   }
 
   cached(ledgerId: number, entryId: number): LedgerEntry | undefined {
-    return this.#active.get(ledgerId, entryId) ?? this.#frozen?.cache.get(ledgerId, entryId);
+    let entry = this.#active.get(ledgerId, entryId);
+    for (let i = this.#frozen.length - 1; i >= 0; i--) entry ??= this.#frozen[i]?.cache.get(ledgerId, entryId);
+    return entry;
   }
 
   deleteLedger(ledgerId: number): void {
     this.#active.deleteLedger(ledgerId);
-    this.#frozen?.cache.deleteLedger(ledgerId);
+    for (const { cache } of this.#frozen) cache.deleteLedger(ledgerId);
     this.#deletedLedgers.add(ledgerId);
   }
 
   /** Returns whether a ledger was deleted and may still be in the index. */
   isDeleted(ledgerId: number): boolean {
-    return this.#deletedLedgers.has(ledgerId) || this.#frozen?.deletedLedgers.has(ledgerId) === true;
+    return this.#deletedLedgers.has(ledgerId) || this.#frozen.some((frozen) => frozen.deletedLedgers.has(ledgerId));
   }
 
   /** Moves all cached entries to the entry logs. Rejects if the disk fails, but keeps the entries. */
@@ -172,13 +175,18 @@ export class Checkpointer {
     if (compaction.damage !== undefined) throw compaction.damage;
   }
 
-  /** Writes a checkpoint and returns it. The snapshot contains all entries that were added before the call. */
+  /**
+   * Writes a checkpoint and returns it. It has exactly the entries and fences of the moment of the call, even if another
+   * checkpoint is running. The caller must not delete ledgers until the promise settles.
+   */
   snapshot(): Promise<StorageSnapshot> {
-    const { promise, resolve, reject } = deferred<StorageSnapshot>();
-    this.#requests.push({ resolve, reject });
-    // The request is rejected by the failed checkpoint, or by this one if it ended before the request was seen.
-    this.checkpoint().catch(reject);
-    return promise;
+    const request = deferred<StorageSnapshot>();
+    const frozen = this.#freeze(request);
+    this.checkpoint().catch((error: unknown) => {
+      frozen.request = undefined;
+      request.reject(error);
+    });
+    return request.promise;
   }
 
   async close(): Promise<void> {
@@ -214,17 +222,9 @@ export class Checkpointer {
   }
 
   async #flush(always = false): Promise<void> {
-    // Write the state of a failed checkpoint first.
-    if (this.#frozen !== undefined) await this.#write(this.#frozen, true);
-    const requests = this.#requests.splice(0);
-    this.#frozen = this.#freeze();
-    try {
-      await this.#write(this.#frozen, always || requests.length > 0);
-    } catch (error) {
-      for (const { reject } of requests) reject(error);
-      throw error;
-    }
-    for (const { resolve } of requests) resolve(this.#takeSnapshot());
+    // Write the states of snapshots and of a failed checkpoint first.
+    while (this.#frozen[0] !== undefined) await this.#write(this.#frozen[0], true);
+    await this.#write(this.#freeze(), always);
   }
 
   #takeSnapshot(): StorageSnapshot {
@@ -237,7 +237,7 @@ export class Checkpointer {
     return { checkpoint: this.#last, index, release: close };
   }
 
-  #freeze(): Frozen {
+  #freeze(request?: Frozen["request"]): Frozen {
     const { table } = this.#options;
     const frozen: Frozen = {
       cache: this.#active,
@@ -245,21 +245,26 @@ export class Checkpointer {
       ledgers: table.snapshot(),
       limboByDefault: table.limboByDefault,
       cut: this.#journal.cut(),
+      request,
     };
+    // The journal can fail before this state has its turn. `#write` reports the failure then.
+    frozen.cut?.catch(() => undefined);
+    this.#frozen.push(frozen);
     this.#active = new WriteCache();
     this.#deletedLedgers = new Set();
     return frozen;
   }
 
   async #write(frozen: Frozen, always: boolean): Promise<void> {
-    const mark = await frozen.cut;
+    const mark = (await frozen.cut) ?? this.#mark;
     const unchanged = mark.fileId === this.#mark.fileId && mark.offset === this.#mark.offset;
     const store = (): Promise<void> => this.#store(frozen, mark);
     if ((always || !unchanged) && !(await this.#ifSpace(frozen.cache.bytes, store))) {
       await this.#deleteDeadLogs(frozen);
       if (!(await this.#ifSpace(frozen.cache.bytes, store))) throw new NoSpaceError(frozen.cache.bytes);
     }
-    this.#frozen = undefined;
+    this.#frozen.shift();
+    frozen.request?.resolve(this.#takeSnapshot());
   }
 
   /** Runs a task that writes up to `bytes`, if the disk has space for them. Returns whether it ran. */
@@ -282,7 +287,10 @@ export class Checkpointer {
    */
   async #deleteDeadLogs(frozen: Frozen): Promise<void> {
     const { logs } = this.#options;
-    const deletedLedgers = new Set([...frozen.deletedLedgers, ...this.#deletedLedgers]);
+    const deletedLedgers = new Set([
+      ...this.#frozen.flatMap((state) => [...state.deletedLedgers]),
+      ...this.#deletedLedgers,
+    ]);
     logs.forgetLedgers(deletedLedgers);
     await logs.sealIfSparse(Number.EPSILON);
     if (logs.hasRemovable) await this.#store({ ...frozen, cache: new WriteCache(), deletedLedgers }, this.#mark);

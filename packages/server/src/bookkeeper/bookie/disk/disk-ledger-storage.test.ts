@@ -391,3 +391,32 @@ it("concurrent reads of the entries of one run read it from the disk once", asyn
   expect(texts).toEqual(textsFrom(1, 0, 49));
   expect(disk.reads).toHaveLength(1);
 });
+
+describe("a snapshot", () => {
+  it.each(["checkpoint", "compact"] as const)("has the state of its call while %s is running", async (task) => {
+    const fixture = await StorageFixture.open();
+    const { storage } = fixture;
+    await add(storage, entriesOf(1, 0, 1));
+    const running = [storage[task](0.5), add(storage, entriesOf(1, 2, 3))];
+    const taking = storage.snapshot();
+    const later = [add(storage, entriesOf(1, 4, 5)), add(storage, entriesOf(2, 0, 0)), storage.fence(1)];
+    expect(await Promise.all([0, 2, 4].map((entryId) => textAt(storage, 1, entryId)))).toEqual(["1:0", "1:2", "1:4"]);
+    const { checkpoint, release } = await taking;
+    // One ledger without a fence, whose four entries have three bytes each.
+    expect(checkpoint.ledgers).toEqual([[1, 0, 2, 12]]);
+    await Promise.all([...running, ...later, release(), storage.checkpoint()]);
+    expect(await textsOf(await fixture.crash(), 1, 0, 5)).toEqual(textsFrom(1, 0, 5));
+  });
+
+  it("is rejected if the disk fails, and loses no entry", async () => {
+    const disk = new CountingDisk();
+    const fixture = await StorageFixture.open({}, disk);
+    disk.failing = "checkpoint";
+    for (const entryId of [0, 1]) {
+      await add(fixture.storage, [entryOf(1, entryId)]);
+      await expect(fixture.storage.snapshot()).rejects.toThrow("on fire");
+    }
+    disk.failing = undefined;
+    expect(await textsOf(await fixture.restart(), 1, 0, 1)).toEqual(textsFrom(1, 0, 1));
+  });
+});

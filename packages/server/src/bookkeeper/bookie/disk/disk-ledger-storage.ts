@@ -219,7 +219,7 @@ export class DiskLedgerStorage implements LedgerStorage {
     };
   }
 
-  /** Returns the state of the storage for a backup. Rejects if the storage is closed or cannot write. */
+  /** Returns the state at the moment of the call, for a backup. Rejects if the storage is closed or cannot write. */
   async snapshot(): Promise<StorageSnapshot> {
     if (this.#closing !== undefined) throw new StorageError("Closed", "the storage is closed");
     return this.#checkpointer.snapshot();

@@ -16,11 +16,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { MessageId, PulsarClient } from "@pulsewire/client";
 import { crc32c } from "@pulsewire/protocol";
-import { createNodeRuntime } from "@pulsewire/runtime/node";
+import { createNodeDisk, createNodeRuntime } from "@pulsewire/runtime/node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { type RunningCluster, startRunningCluster } from "../../running-cluster.ts";
 import { listing } from "../data-folder-fixture.ts";
+import { filesIn, readManifest, writeManifest } from "./manifest.ts";
 import { restoreBackup } from "./restore-backup.ts";
+import { foldersOf } from "./write-backup.ts";
 
 const { clock, random } = createNodeRuntime();
 let root: string;
@@ -116,6 +118,29 @@ describe("a backup of a running cluster", () => {
       await textsOf(cluster, "done");
     }
   });
+});
+
+it("a restored cluster does not reuse the ids of ledgers that only the bookies of its backup know", async () => {
+  const later = join(root, "later");
+  const send = async (cluster: RunningCluster, topic: string): Promise<number> => {
+    await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+    return (await client.send(topic, topic)).ledgerId;
+  };
+  await using cluster = await startRunningCluster({ dataDir });
+  await cluster.backUp(backup);
+  await send(cluster, "bonuses");
+  const usedId = await send(cluster, "salaries");
+  await cluster.backUp(later);
+  // Earlier versions could capture the bookies later than the metadata.
+  rmSync(join(backup, "data/bookies"), { recursive: true });
+  renameSync(join(later, "data/bookies"), join(backup, "data/bookies"));
+  const disk = createNodeDisk(backup);
+  const files = await filesIn(createNodeDisk(join(backup, "data")), foldersOf([0, 1, 2].map((place) => ({ place }))));
+  await writeManifest(disk, { ...(await readManifest(disk, backup)), files });
+  await restoreBackup({ from: backup, to: restored, clock, random });
+  await using copy = await open(restored);
+  expect(await send(copy, "news")).toBeGreaterThan(usedId);
+  expect(await textsOf(copy, "news")).toEqual(["news"]);
 });
 
 describe("a backup is rejected", () => {

@@ -1,7 +1,9 @@
 import type { Clock, Disk, Random } from "@pulsewire/runtime";
 import { createNodeDisk, createReadOnlyDisk, hasSpecialFile, isInside, removeAll } from "@pulsewire/runtime/node";
+import { readCheckpoint } from "../../../bookkeeper/bookie/checkpoint/checkpoint.ts";
 import { readCookie, writeCookie } from "../../../bookkeeper/bookie/disk/cookie.ts";
 import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
+import { LEDGER_ID_KEY } from "../../../bookkeeper/client/ledger-metadata-store.ts";
 import { openDiskMetadata } from "../../../metadata/disk-metadata-store.ts";
 import { checkDataFormat, FORMAT_FILE, incompleteRestore, RESTORE_FILE } from "../data-format.ts";
 import { openLevel } from "../level-database.ts";
@@ -39,7 +41,7 @@ export async function restoreBackup({ from, to, clock, random }: RestoreOptions)
   try {
     // Copy the file that identifies a data directory last. Without it, a server rejects the directory.
     for (const file of files) if (file.path !== FORMAT_FILE) await restoreFile(source, target, file, from);
-    await renameInstance(target, to, { clock, random });
+    await beginInstance(target, to, { clock, random });
     for (const folder of foldersOf(files)) await target.syncFolder(folder);
     for (const file of files) if (file.path === FORMAT_FILE) await restoreFile(source, target, file, from);
     await target.remove(RESTORE_FILE);
@@ -91,24 +93,36 @@ function foldersOf(files: readonly BackedUpFile[]): Set<string> {
   return new Set(files.map(({ path }) => path.slice(0, Math.max(0, path.lastIndexOf("/")))));
 }
 
-/** Gives the metadata and all bookies a new instance id. */
-async function renameInstance(
+/** Gives the metadata and all bookies a new instance id, and reserves the ids of all stored ledgers. */
+async function beginInstance(
   disk: Disk,
   path: string,
   { clock, random }: Pick<RestoreOptions, "clock" | "random">,
 ): Promise<void> {
   const instance = createInstanceId(random);
+  const places = (await disk.list("bookies")).filter((name) => /^\d+$/.test(name));
   const metadata = await openDiskMetadata({ clock, level: await openLevel<string>(`${path}/metadata`, "utf8") });
   try {
+    // In backups of earlier versions, the bookies can contain ledgers that are newer than the metadata.
+    metadata.skipSequence(LEDGER_ID_KEY, await lastLedgerIdOf(path, places));
     const session = metadata.session();
     await session.put(INSTANCE_KEY, new TextEncoder().encode(instance));
     await session.close();
   } finally {
     await metadata.close();
   }
-  for (const place of await disk.list("bookies")) {
-    if (!/^\d+$/.test(place)) continue;
+  for (const place of places) {
     const file = `bookies/${place}/VERSION`;
     await writeCookie(disk, file, { ...(await readCookie(disk, file, path)), instance });
   }
+}
+
+/** Returns the highest id of a ledger that a bookie has stored, fenced or deleted, or -1. */
+async function lastLedgerIdOf(path: string, places: readonly string[]): Promise<number> {
+  let last = -1;
+  for (const place of places) {
+    const checkpoint = await readCheckpoint(createReadOnlyDisk(`${path}/bookies/${place}`));
+    for (const [ledgerId] of checkpoint?.ledgers ?? []) last = Math.max(last, ledgerId);
+  }
+  return last;
 }

@@ -48,9 +48,9 @@ const SYNC: { sync: boolean } = { sync: true };
 /**
  * Copies the data of a running cluster. The backup contains everything that was confirmed before the call.
  *
- * The metadata is read first, and then the bookies. So the bookies contain at least the ledgers in the metadata,
- * because the deletion of ledgers is postponed in between. Afterwards, the cluster continues normally while the files
- * are copied. The bookies only append to these files, and keep them until the backup is complete.
+ * The metadata and all bookies are captured at one instant, so the backup is what a crash could have left. The cluster
+ * continues while the files are copied. The bookies only append to these files, and keep them until the backup is
+ * complete.
  *
  * Rejects with a `StorageError` if the backup cannot be written, and then deletes the files that it has written.
  */
@@ -99,6 +99,7 @@ interface Snapshots {
 
 async function takeSnapshots({ metadata, bookies }: BackupOptions): Promise<Snapshots> {
   const resumeDeletions = bookies.map(({ storage }) => storage.postponeDeletions());
+  // Do not await anything between these two lines. The parts would otherwise belong to different moments.
   const records = metadata.records();
   const taking = await Promise.allSettled(bookies.map(({ storage }) => storage.snapshot()));
   for (const resume of resumeDeletions) resume();
