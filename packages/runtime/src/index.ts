@@ -11,6 +11,7 @@ export { decodeExactText, decodeText } from "./kit/decode-text.ts";
 export { type Deferred, deferred } from "./kit/deferred.ts";
 export { escapeControls } from "./kit/escape-controls.ts";
 export { Heap } from "./kit/heap.ts";
+export { isDate, isRegExp, isThenable, shareIdentity } from "./kit/identity.ts";
 export { isBytes } from "./kit/is-bytes.ts";
 export { looksSecret } from "./kit/looks-secret.ts";
 export { hasFakeTimers, microtask } from "./kit/microtask.ts";

@@ -3,6 +3,7 @@ import {
   type Channel,
   type ConnectOptions,
   type HttpHandlers,
+  isThenable,
   type Listener,
   type ListenOptions,
   type Network,
@@ -194,7 +195,7 @@ function acceptorOf(endpoint: Endpoint, address: Streamed): ((channel: Channel) 
   if (address.transport !== "websocket") return endpoint.accept;
   const answer = endpoint.handlers?.upgrade?.(new URL(address.url), new Headers(address.headers), "simulated");
   // Only the JSON API answers later, and simulated clients do not use it.
-  if (answer === undefined || answer instanceof Promise || "refusal" in answer) return undefined;
+  if (answer === undefined || isThenable(answer) || "refusal" in answer) return undefined;
   return (channel) => answer.accept(channel);
 }
 

@@ -1,4 +1,4 @@
-import type { ClientRuntime } from "@pulsewire/runtime";
+import { type ClientRuntime, isThenable } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, reasonOf, TimeoutError } from "../errors/errors.ts";
 import { Waits } from "../kit/waits.ts";
 import { checkSecretOptions, describe, describeSecret } from "../options/check-options.ts";
@@ -105,7 +105,7 @@ export function bindAuthentication(
   const ask = async <T>(give: () => T | Promise<T>): Promise<T> => {
     try {
       const given = give();
-      return given instanceof Promise ? await waits.bounded(given, timeoutMs, late) : given;
+      return isThenable(given) ? await waits.bounded(given, timeoutMs, late) : given;
     } catch (error) {
       throw error instanceof PulsarError ? error : credentialsFailed(methodName, error);
     }

@@ -1,4 +1,4 @@
-import { type ClientRuntime, type Network, NetworkError } from "@pulsewire/runtime";
+import { type ClientRuntime, type Network, NetworkError, shareIdentity } from "@pulsewire/runtime";
 import type { Authentication } from "../auth/authentication.ts";
 import { tlsAuthentication } from "../auth/authentication-files.ts";
 import { oauth2Authentication } from "../auth/oauth2-authentication.ts";
@@ -19,6 +19,10 @@ function parameters<T extends object>(params: T): T {
 
 /** Authenticates with a TLS client certificate. */
 export class AuthenticationTls {
+  static {
+    shareIdentity(AuthenticationTls, "compat.AuthenticationTls");
+  }
+
   /** @internal */
   readonly credentials: Credentials;
 
@@ -37,6 +41,10 @@ export class AuthenticationTls {
 
 /** Authenticates with a token (JWT). */
 export class AuthenticationToken {
+  static {
+    shareIdentity(AuthenticationToken, "compat.AuthenticationToken");
+  }
+
   /** @internal */
   readonly credentials: Credentials;
 
@@ -56,6 +64,10 @@ export class AuthenticationToken {
 
 /** Authenticates with a user name and a password. */
 export class AuthenticationBasic {
+  static {
+    shareIdentity(AuthenticationBasic, "compat.AuthenticationBasic");
+  }
+
   /** @internal */
   readonly credentials: Credentials;
 
@@ -92,6 +104,10 @@ export interface Oauth2Params {
 
 /** Authenticates with OAuth 2.0 client credentials. */
 export class AuthenticationOauth2 {
+  static {
+    shareIdentity(AuthenticationOauth2, "compat.AuthenticationOauth2");
+  }
+
   /** @internal */
   readonly credentials: Credentials;
 

@@ -2,7 +2,7 @@
 // so the objects of this API keep their state in a hidden property. It contains a function, because a proxy that wraps
 // nested objects would break the private fields of the state.
 
-const INNER = Symbol("inner");
+const INNER = Symbol.for("pulsewire.compat.inner");
 
 /** Gives an object its state. */
 export function setInner<T>(owner: object, state: T): void {

@@ -1,9 +1,14 @@
+import { shareIdentity } from "@pulsewire/runtime";
 import { type ChunkPlace, MessageId as CoreMessageId } from "../messages/message-id.ts";
 import { innerOf, setInner } from "./inner.ts";
 import { type Buffer, bufferOf, isBuffer } from "./platform.ts";
 
 /** The official client's `MessageId`. */
 export class MessageId {
+  static {
+    shareIdentity(MessageId, "compat.MessageId");
+  }
+
   /** Returns the position before the first message of a topic. */
   static earliest(): MessageId {
     return wrapId(CoreMessageId.earliest);

@@ -1,3 +1,4 @@
+import { shareIdentity } from "@pulsewire/runtime";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
 import type { Message as CoreMessage } from "../messages/message.ts";
 import type { MessageId as CoreMessageId } from "../messages/message-id.ts";
@@ -44,6 +45,10 @@ const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
 
 /** The official client's `Message`. */
 export class Message {
+  static {
+    shareIdentity(Message, "compat.Message");
+  }
+
   /** Returns the full name of the topic or partition. */
   getTopicName(): string {
     return receivedOf(this)?.topic ?? "";

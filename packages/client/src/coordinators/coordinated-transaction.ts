@@ -1,4 +1,4 @@
-import type { Clock, Timer } from "@pulsewire/runtime";
+import { type Clock, shareIdentity, type Timer } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, switchedError, toPulsarError } from "../errors/errors.ts";
 import { checkOptions, wholeNumber } from "../options/check-options.ts";
 import type { Transaction, TransactionOptions, TransactionState } from "../transactions/transaction.ts";
@@ -10,6 +10,10 @@ export type TransactionOutcome = "committed" | "aborted" | "unknown";
 
 /** A transaction that is managed by one of the cluster's transaction coordinators. */
 export class CoordinatedTransaction implements Transaction {
+  static {
+    shareIdentity(CoordinatedTransaction, "CoordinatedTransaction");
+  }
+
   readonly id: TransactionId;
   /** Whether a consumer commits the transaction, once it has added the messages of its handler. */
   isOfConsumer = false;

@@ -1,5 +1,5 @@
 import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
-import type { DataKey, Encryption } from "@pulsewire/runtime";
+import { type DataKey, type Encryption, isThenable } from "@pulsewire/runtime";
 import { PulsarError, reasonOf, TimeoutError } from "../errors/errors.ts";
 import type { Waits } from "../kit/waits.ts";
 import { type CryptoKeyReader, checkKeyInfo, type EncryptionKeyInfo } from "./crypto-key-reader.ts";
@@ -36,9 +36,7 @@ export class EntryDecryptor {
    */
   decrypt(metadata: Decoded<MessageMetadata>, payload: Uint8Array): Uint8Array | Promise<Uint8Array> {
     const key = this.dataKeyOf(metadata);
-    return key instanceof Promise
-      ? key.then((k) => this.#open(k, metadata, payload))
-      : this.#open(key, metadata, payload);
+    return isThenable(key) ? key.then((k) => this.#open(k, metadata, payload)) : this.#open(key, metadata, payload);
   }
 
   /** Returns the key that an entry is encrypted with. Throws or rejects with code `CryptoError`. */
@@ -61,7 +59,7 @@ export class EntryDecryptor {
     };
     try {
       const opened = key.decrypt(metadata.encryptionParam ?? new Uint8Array(0), payload);
-      return opened instanceof Promise ? opened.catch(failed) : opened;
+      return isThenable(opened) ? opened.catch(failed) : opened;
     } catch (error) {
       return failed(error);
     }
@@ -94,7 +92,7 @@ export class EntryDecryptor {
 
   async #ask(answer: EncryptionKeyInfo | Promise<EncryptionKeyInfo>): Promise<EncryptionKeyInfo> {
     const { waits, timeoutMs } = this.#options;
-    if (!(answer instanceof Promise)) return answer;
+    if (!isThenable(answer)) return answer;
     return waits.bounded(
       answer,
       timeoutMs,

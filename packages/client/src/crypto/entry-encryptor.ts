@@ -1,5 +1,5 @@
 import type { EncryptionKeys, MessageMetadata } from "@pulsewire/protocol";
-import type { Clock, DataKey, Encryption } from "@pulsewire/runtime";
+import { type Clock, type DataKey, type Encryption, isThenable } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
 import { AlreadyClosedError, PulsarError, reasonOf, TimeoutError } from "../errors/errors.ts";
 import { loadEncryption } from "../kit/loaded.ts";
@@ -128,7 +128,7 @@ export function sealerOf(
       for (const piece of pieces) {
         const seal: Seal = { keys, param: randomBytes(IV_BYTES) };
         const bytes = dataKey.encrypt(seal.param, piece);
-        if (bytes instanceof Promise) later.push(bytes.then((done) => ({ bytes: done, seal })));
+        if (isThenable(bytes)) later.push(bytes.then((done) => ({ bytes: done, seal })));
         else sealed.push({ bytes, seal });
       }
       return later.length > 0 ? Promise.all(later) : sealed;

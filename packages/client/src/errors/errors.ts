@@ -1,5 +1,5 @@
 import { ProtocolError, SERVER_ERRORS, serverErrorName } from "@pulsewire/protocol";
-import { NetworkError, ReachError } from "@pulsewire/runtime";
+import { NetworkError, ReachError, shareIdentity } from "@pulsewire/runtime";
 import type { ClientErrorCode, ServerErrorName } from "./error-codes.ts";
 
 /** Every code of a `PulsarError`: the client's own codes, and the names of the broker's errors. */
@@ -25,6 +25,10 @@ export interface PulsarErrorOptions extends ErrorOptions {
  * }
  */
 export class PulsarError extends Error {
+  static {
+    shareIdentity(PulsarError, "PulsarError");
+  }
+
   /** The `name` of these errors, also in a minified bundle. */
   static override readonly name: string = "PulsarError";
 
@@ -47,6 +51,10 @@ export class PulsarError extends Error {
 
 /** Thrown for an invalid option or argument. */
 export class InvalidConfigurationError extends PulsarError {
+  static {
+    shareIdentity(InvalidConfigurationError, "InvalidConfigurationError");
+  }
+
   /** The `name` of these errors, also in a minified bundle. */
   static override readonly name: string = "InvalidConfigurationError";
 
@@ -58,12 +66,20 @@ export class InvalidConfigurationError extends PulsarError {
 
 /** Thrown when a connection could not be opened or has ended. */
 export class ConnectionError extends PulsarError {
+  static {
+    shareIdentity(ConnectionError, "ConnectionError");
+  }
+
   /** The `name` of these errors, also in a minified bundle. */
   static override readonly name: string = "ConnectionError";
 }
 
 /** Thrown when an operation exceeds its time limit. */
 export class TimeoutError extends PulsarError {
+  static {
+    shareIdentity(TimeoutError, "TimeoutError");
+  }
+
   /** The `name` of these errors, also in a minified bundle. */
   static override readonly name: string = "TimeoutError";
 
@@ -78,12 +94,20 @@ export class TimeoutError extends PulsarError {
  * a received payload, and `SchemaUnavailable` if the schema could not be loaded.
  */
 export class SchemaError extends PulsarError {
+  static {
+    shareIdentity(SchemaError, "SchemaError");
+  }
+
   /** The `name` of these errors, also in a minified bundle. */
   static override readonly name: string = "SchemaError";
 }
 
 /** Thrown when an operation is called on a closed client, producer, consumer or reader. */
 export class AlreadyClosedError extends PulsarError {
+  static {
+    shareIdentity(AlreadyClosedError, "AlreadyClosedError");
+  }
+
   /** The `name` of these errors, also in a minified bundle. */
   static override readonly name: string = "AlreadyClosedError";
 
@@ -95,6 +119,10 @@ export class AlreadyClosedError extends PulsarError {
 
 /** Thrown when the broker rejects a request. `code` and `serverError` contain the name of the broker's error. */
 export class ServerResponseError extends PulsarError {
+  static {
+    shareIdentity(ServerResponseError, "ServerResponseError");
+  }
+
   /** The `name` of these errors, also in a minified bundle. */
   static override readonly name: string = "ServerResponseError";
 

@@ -1,5 +1,4 @@
-/** Marks these errors also for another copy of this package, such as its CommonJS build. */
-const FINAL = Symbol.for("pulsewire.FinalError");
+import { shareIdentity } from "@pulsewire/runtime";
 
 /**
  * An error of the application that another attempt cannot fix. If a handler throws it, the message moves to the
@@ -13,6 +12,10 @@ const FINAL = Symbol.for("pulsewire.FinalError");
  * });
  */
 export class FinalError extends Error {
+  static {
+    shareIdentity(FinalError, "FinalError");
+  }
+
   /** The `name` of these errors, also in a minified bundle. */
   static override readonly name: string = "FinalError";
 
@@ -20,10 +23,5 @@ export class FinalError extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options);
     this.name = new.target.name;
-    Object.defineProperty(this, FINAL, { value: true });
   }
-}
-
-export function isFinalError(error: unknown): boolean {
-  return typeof error === "object" && error !== null && FINAL in error;
 }

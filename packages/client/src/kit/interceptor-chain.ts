@@ -1,3 +1,4 @@
+import { isThenable } from "@pulsewire/runtime";
 import { InvalidConfigurationError, textOf } from "../errors/errors.ts";
 import { describe, knownFunctions } from "../options/check-options.ts";
 import type { Logger } from "./logger.ts";
@@ -32,7 +33,7 @@ export class InterceptorChain<I extends object> {
   #guarded<R>(hook: string, call: () => R): R | undefined {
     try {
       const result = call();
-      if (result instanceof Promise) result.catch((error: unknown) => this.#failed(hook, error));
+      if (isThenable(result)) result.then(undefined, (error: unknown) => this.#failed(hook, error));
       return result;
     } catch (error) {
       this.#failed(hook, error);

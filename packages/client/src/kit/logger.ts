@@ -1,3 +1,5 @@
+import { isThenable } from "@pulsewire/runtime";
+
 /** Receives the client's log messages. `console` and pino loggers have this interface. */
 export interface Logger {
   /** Logs details of normal operation. */
@@ -38,7 +40,7 @@ export function guardedLogger(logger: Logger): Logger {
     (text: string): void => {
       try {
         const result: unknown = logger[level](text);
-        if (result instanceof Promise) result.catch(ignoreFailure);
+        if (isThenable(result)) result.then(undefined, ignoreFailure);
       } catch {
         // Ignore an error of the logger, because there is no other place to report it.
       }

@@ -6,6 +6,7 @@ import {
   type MessageIdData,
   serializeMessageId,
 } from "@pulsewire/protocol";
+import { shareIdentity } from "@pulsewire/runtime";
 import { InvalidConfigurationError, toPulsarError } from "../errors/errors.ts";
 import { describe, text } from "../options/check-options.ts";
 
@@ -42,6 +43,10 @@ export interface MessageIdFields {
  * const id = MessageId.fromBytes(stored);
  */
 export class MessageId {
+  static {
+    shareIdentity(MessageId, "MessageId");
+  }
+
   /** The position before the first message of a topic. */
   static readonly earliest: MessageId = new MessageId(EARLIEST.ledgerId, EARLIEST.entryId, -1, -1, 0, undefined);
   /** The position after the last message of a topic. */

@@ -1,4 +1,5 @@
 import { BaseRpcContext } from "@nestjs/microservices";
+import { shareIdentity } from "@pulsewire/runtime";
 import type { Consumer } from "../consuming/options/consumer.ts";
 import type { HandlerContext, TransactionContext } from "../consuming/options/run-options.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
@@ -13,6 +14,10 @@ import type { Transaction } from "../transactions/transaction.ts";
 export class PulsarContext<T = unknown> extends BaseRpcContext<
   [message: Message<T>, consumer: Consumer<T>, pattern: unknown, attempt: HandlerContext & Partial<TransactionContext>]
 > {
+  static {
+    shareIdentity(PulsarContext, "PulsarContext");
+  }
+
   /** Returns the message, with its key, properties and id. */
   getMessage(): Message<T> {
     return this.args[0];

@@ -1,3 +1,4 @@
+import { shareIdentity } from "@pulsewire/runtime";
 import type { SendOptions } from "../messages/producer-message.ts";
 
 /** The fields of a message beside its value, and the time limit of a request. */
@@ -13,6 +14,10 @@ export interface PulsarRecordOptions extends SendOptions {
  * client.emit("reminders", new PulsarRecord({ id: 7 }, { key: "customer-7", deliverAfterMs: 60_000 }));
  */
 export class PulsarRecord<T = unknown> {
+  static {
+    shareIdentity(PulsarRecord, "PulsarRecord");
+  }
+
   /** The payload. */
   readonly data: T;
   /** The other fields of the message. */

@@ -6,6 +6,7 @@ import {
   type MessageHandler,
   Server,
 } from "@nestjs/microservices";
+import { shareIdentity } from "@pulsewire/runtime";
 import type { Observable } from "rxjs";
 import type { Consumer } from "../consuming/options/consumer.ts";
 import { resolveRunOptions } from "../consuming/options/run-options.ts";
@@ -50,6 +51,10 @@ export interface ServerPulsarOptions extends PulsarTransportOptions, PulsarHandl
  * const app = await NestFactory.createMicroservice(AppModule, { strategy });
  */
 export class ServerPulsar extends Server implements CustomTransportStrategy {
+  static {
+    shareIdentity(ServerPulsar, "ServerPulsar");
+  }
+
   /** Is `PULSAR_TRANSPORT`, unless the application sets another id to tell two servers apart. */
   override transportId: symbol = PULSAR_TRANSPORT;
   /** Tells Nest that the transport itself logs the failures of event handlers. */

@@ -14,12 +14,12 @@ const getter: TextMapGetter<Readonly<Record<string, string>>> = {
   get: (carrier, key) => (Object.hasOwn(carrier, key) ? carrier[key] : undefined),
 };
 
-/** The span of each message that was received with telemetry. */
-const spans = new WeakMap<Message<unknown>, Span>();
+/** The hidden property with the span of a message. Every copy of the package can read it. */
+const SPAN = Symbol.for("pulsewire.span");
 
 /** Stores the span for work on a message. */
 export function setSpanOf(message: Message<unknown>, span: Span): void {
-  spans.set(message, span);
+  Object.defineProperty(message, SPAN, { value: span, configurable: true });
 }
 
 /** Returns the context in which a message was sent. */
@@ -37,7 +37,7 @@ export function sentContextOf(message: Message<unknown>): Context {
  * await context.with(contextOf(message), () => handle(message));
  */
 export function contextOf(message: Message<unknown>): Context {
-  const span = spans.get(message);
+  const span: Span | undefined = Reflect.get(message, SPAN);
   const sent = sentContextOf(message);
   return span === undefined ? sent : trace.setSpan(sent, span);
 }

@@ -1,7 +1,8 @@
+import { isThenable } from "@pulsewire/runtime";
 import { from, type Observable, type ObservableInput, type Subscriber, Subscription } from "rxjs";
 import type { Attempt } from "../consuming/handling/attempt.ts";
 import type { Handlers } from "../consuming/handling/handlers.ts";
-import { isThenable, type Workers } from "../consuming/handling/workers.ts";
+import type { Workers } from "../consuming/handling/workers.ts";
 import { UNCONFIRMED } from "../consuming/partition/acknowledging/ack-tracker.ts";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
 import type { Loan } from "../consuming/subscription/loan.ts";

@@ -1,3 +1,4 @@
+import { shareIdentity } from "@pulsewire/runtime";
 import type { Handlers } from "../consuming/handling/handlers.ts";
 import { putBack } from "../consuming/handling/scheduler.ts";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
@@ -18,6 +19,10 @@ export interface DeliverySource<T> {
  * released. Once `maxInFlight` deliveries are in flight, the observable pauses and the receiver queue fills up.
  */
 export class Delivery<T = Uint8Array> {
+  static {
+    shareIdentity(Delivery, "Delivery");
+  }
+
   /** The received message. */
   readonly message: Message<T>;
   /** @internal The consumer or reader. */

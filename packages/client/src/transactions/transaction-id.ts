@@ -1,5 +1,11 @@
+import { shareIdentity } from "@pulsewire/runtime";
+
 /** The id of a transaction. */
 export class TransactionId {
+  static {
+    shareIdentity(TransactionId, "TransactionId");
+  }
+
   /** Identifies the transaction coordinator. */
   readonly mostSigBits: number;
   /** Identifies the transaction at its coordinator. */

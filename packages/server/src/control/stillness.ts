@@ -1,4 +1,13 @@
-import type { Clock, Codec, Listener, Network, ServerRuntime, Traffic, UnsettledMessage } from "@pulsewire/runtime";
+import {
+  type Clock,
+  type Codec,
+  isThenable,
+  type Listener,
+  type Network,
+  type ServerRuntime,
+  type Traffic,
+  type UnsettledMessage,
+} from "@pulsewire/runtime";
 
 /**
  * Number of turns of the event loop without any work after which a cluster is still. A client needs more than one turn
@@ -207,7 +216,7 @@ export class Stillness implements Disposable {
 
   #codec(codec: Codec): Codec {
     const counted = <T>(result: T | Promise<T>): T | Promise<T> => {
-      if (!(result instanceof Promise)) return result;
+      if (!isThenable(result)) return result;
       this.#coding++;
       return result.finally(() => this.#coding--);
     };

@@ -1,4 +1,4 @@
-import { decodeExactText } from "@pulsewire/runtime";
+import { decodeExactText, isThenable } from "@pulsewire/runtime";
 import type { LineEncoder } from "@pulsewire/workbench/messages/line-encoder";
 import { parseLine } from "@pulsewire/workbench/messages/line-parser";
 import type { OutgoingMessage } from "@pulsewire/workbench/messages/outgoing";
@@ -79,7 +79,7 @@ export class Sending {
       }
       for (const line of parseLine(requireText(text), this.#onUnknown)) {
         const encoded = encoder.encode(line);
-        const sending = this.#send(encoded instanceof Promise ? await encoded : encoded);
+        const sending = this.#send(isThenable(encoded) ? await encoded : encoded);
         if (sending !== undefined) await sending;
       }
     }

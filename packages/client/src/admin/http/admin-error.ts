@@ -1,4 +1,4 @@
-import { rejectionOf } from "@pulsewire/runtime";
+import { rejectionOf, shareIdentity } from "@pulsewire/runtime";
 import { PulsarError, type PulsarErrorCode } from "../../errors/errors.ts";
 
 /** HTTP statuses after which the same request can succeed later. The cluster is busy, starting, or moving the topic. */
@@ -12,6 +12,10 @@ function codeOf(status: number): PulsarErrorCode {
 
 /** Thrown when the cluster rejects a request. `status` and `reason` come from its response. */
 export class AdminError extends PulsarError {
+  static {
+    shareIdentity(AdminError, "AdminError");
+  }
+
   /** The `name` of these errors, also in a minified bundle. */
   static override readonly name: string = "AdminError";
 

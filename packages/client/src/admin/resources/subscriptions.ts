@@ -1,4 +1,5 @@
 import { partitionIndexOf } from "@pulsewire/protocol";
+import { isDate } from "@pulsewire/runtime";
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { MessageId } from "../../messages/message-id.ts";
 import { wholeNumber } from "../../options/check-options.ts";
@@ -117,7 +118,7 @@ export class Subscriptions {
     options?: RequestOptions,
   ): Promise<void> {
     const path = `${pathOf(topic, subscription)}/resetcursor`;
-    if (typeof to === "number" || to instanceof Date) {
+    if (typeof to === "number" || isDate(to)) {
       return this.#http.done("POST", `${path}/${wholeNumber("time", timeOf(to), 0)}`, options);
     }
     return this.#http.done("POST", path, { ...options, body: positionJson(to) });

@@ -1,4 +1,5 @@
 import { decodeName } from "@pulsewire/protocol";
+import { isDate } from "@pulsewire/runtime";
 import type { MessageId } from "../../messages/message-id.ts";
 import { textRecord, wholeNumber } from "../../options/check-options.ts";
 import { type AdminHttp, flagged, type RequestOptions } from "../http/admin-http.ts";
@@ -268,7 +269,7 @@ export class Topics {
 }
 
 export function timeOf(time: Date | number): number {
-  return time instanceof Date ? time.getTime() : time;
+  return isDate(time) ? time.getTime() : time;
 }
 
 function pathOf(topic: string): string {

@@ -1,4 +1,4 @@
-import type { Timer } from "@pulsewire/runtime";
+import { isThenable, type Timer } from "@pulsewire/runtime";
 import type { Attempt } from "./attempt.ts";
 import { named } from "./awaiting-calls.ts";
 import { Scheduler, type Work } from "./scheduler.ts";
@@ -145,10 +145,4 @@ export class Workers extends Scheduler<MessageWork> {
     this.#busy--;
     this.finish(attempt);
   }
-}
-
-/** Returns whether a value is a promise of any library. */
-export function isThenable(value: unknown): value is PromiseLike<unknown> {
-  if (value instanceof Promise) return true;
-  return typeof value === "object" && value !== null && "then" in value && typeof value.then === "function";
 }

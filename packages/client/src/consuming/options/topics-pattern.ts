@@ -1,4 +1,5 @@
 import { CommandGetTopicsOfNamespaceMode, TopicName, withoutPartition } from "@pulsewire/protocol";
+import { isRegExp } from "@pulsewire/runtime";
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { parseTopic } from "../../messages/parse-topic.ts";
 import { describe } from "../../options/check-options.ts";
@@ -69,7 +70,7 @@ export function resolvePattern(pattern: unknown, mode: SubscriptionTopicsMode): 
   // Validate it by parsing a topic name in that namespace.
   parseTopic(`persistent://${namespace}/t`);
   const local = short ? whole : parts.slice(2).join("/");
-  const flags = pattern instanceof RegExp ? pattern.flags.replace(/[gy]/g, "") : "";
+  const flags = isRegExp(pattern) ? pattern.flags.replace(/[gy]/g, "") : "";
   const expression = compile(`^${escaped(namespace)}/(?:${local})$`, flags, whole);
   // Send only simple expressions to the broker, because its regular expressions have a different syntax and no flags.
   const plain = flags === "" && /^[-\w.*+?:=]*$/.test(local);
@@ -98,7 +99,7 @@ function checkDomain(domain: string | undefined, mode: SubscriptionTopicsMode, w
 
 function textOf(pattern: unknown): string {
   // Remove the backslashes that a RegExp's source has before slashes.
-  const text = pattern instanceof RegExp ? pattern.source.replace(/\\\//g, "/") : pattern;
+  const text = isRegExp(pattern) ? pattern.source.replace(/\\\//g, "/") : pattern;
   if (typeof text === "string" && text !== "") return text.replace(/^\^/, "");
   throw new InvalidConfigurationError(`topicsPattern must be a RegExp or a string, not ${describe(pattern)}`);
 }

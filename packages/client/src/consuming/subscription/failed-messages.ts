@@ -1,4 +1,4 @@
-import { isFinalError } from "../../errors/final-error.ts";
+import { FinalError } from "../../errors/final-error.ts";
 import { negativeAckDelayMs } from "../options/redelivery-backoff.ts";
 import { type AckPlace, compareEntries, comparePlaces, entryKey, placeOf } from "../partition/entries/places.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
@@ -42,7 +42,7 @@ export class FailedMessages {
     const { deadLetterPolicy, retryPolicy } = this.#loans.partition.options;
     const policy = retryPolicy ?? deadLetterPolicy;
     if (policy === undefined) return;
-    const isFinal = isFinalError(error) || message.entry.values?.isUndecodable(message, error) === true;
+    const isFinal = error instanceof FinalError || message.entry.values?.isUndecodable(message, error) === true;
     loan.verdict = { isFinal, reason: saysWhy(policy, message) ? reasonFor(error, policy.reason ?? true) : undefined };
   }
 

@@ -1,4 +1,4 @@
-import { type Clock, type Messenger, type NodeId, Serial } from "@pulsewire/runtime";
+import { type Clock, isThenable, type Messenger, type NodeId, Serial } from "@pulsewire/runtime";
 import { MetadataError, type MetadataStore } from "../../metadata/metadata-store.ts";
 import { Registration } from "../../metadata/registration.ts";
 import { AVAILABLE_BOOKIES_KEY, READONLY_BOOKIES_KEY } from "../wire/bookie-registration.ts";
@@ -274,7 +274,7 @@ export class Bookie implements AsyncDisposable {
     const entries: (LedgerEntry | undefined)[] = [];
     for (const entryId of request.entryIds) {
       const found = this.storage.read(ledgerId, entryId);
-      const entry = found instanceof Promise ? await found : found;
+      const entry = isThenable(found) ? await found : found;
       if (entry === "StorageFailed") return { type: "entries", requestId, code: entry, entries: [] };
       entries.push(typeof entry === "string" ? undefined : entry);
       if (typeof entry !== "string") this.stats.readBytes += entry.payload.length;

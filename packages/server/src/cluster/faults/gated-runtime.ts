@@ -1,14 +1,15 @@
-import type {
-  Channel,
-  Clock,
-  HttpHandlers,
-  Messenger,
-  Network,
-  NodeId,
-  ServerRuntime,
-  Timer,
-  TimerOptions,
-  WebSocketAnswer,
+import {
+  type Channel,
+  type Clock,
+  type HttpHandlers,
+  isThenable,
+  type Messenger,
+  type Network,
+  type NodeId,
+  type ServerRuntime,
+  type Timer,
+  type TimerOptions,
+  type WebSocketAnswer,
 } from "@pulsewire/runtime";
 import type { FaultLinks } from "./fault-links.ts";
 import type { NodeGate } from "./node-gate.ts";
@@ -168,7 +169,7 @@ function gatedHandlers(
     fetch: answering,
     upgrade: (...request) => {
       const answer = upgrade(...request);
-      return answer instanceof Promise ? answer.then(gated) : gated(answer);
+      return isThenable(answer) ? answer.then(gated) : gated(answer);
     },
   };
 }

@@ -8,7 +8,7 @@ import {
   parseEntry,
   verifyChecksum,
 } from "@pulsewire/protocol";
-import { type Codec, CodecUnavailableError, type CompressionName } from "@pulsewire/runtime";
+import { type Codec, CodecUnavailableError, type CompressionName, isThenable } from "@pulsewire/runtime";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { hasBit } from "./ack-set.ts";
 import { BatchReader } from "./batch-reader.ts";
@@ -130,7 +130,7 @@ export function uncompress(
   };
   try {
     const bytes = codec.decompress(name, payload, size);
-    return bytes instanceof Promise ? bytes.catch(fail) : bytes;
+    return isThenable(bytes) ? bytes.catch(fail) : bytes;
   } catch (error) {
     return fail(error);
   }

@@ -1,5 +1,5 @@
 import { CommandAckValidationError, type Decoded, type MessageMetadata } from "@pulsewire/protocol";
-import { type Codec, CodecUnavailableError, type DataKey, pause, Ring } from "@pulsewire/runtime";
+import { type Codec, CodecUnavailableError, type DataKey, isThenable, pause, Ring } from "@pulsewire/runtime";
 import type { CryptoKeyReader } from "../../../crypto/crypto-key-reader.ts";
 import type { EntryDecryptor } from "../../../crypto/entry-decryptor.ts";
 import { PulsarError } from "../../../errors/errors.ts";
@@ -130,7 +130,7 @@ export class EntryOpener {
         return;
       }
       const opened = this.#open(entry);
-      if (opened instanceof Promise) void this.#takeLater(entry, opened);
+      if (isThenable(opened)) void this.#takeLater(entry, opened);
       else this.#deliver(entry, opened);
     } catch (error) {
       this.#parts.delivery.onFailed(entry, error);
@@ -173,7 +173,7 @@ export class EntryOpener {
     } catch (error) {
       return this.#undecryptable(entry, error);
     }
-    if (!(plain instanceof Promise)) return this.#assemble(entry, plain);
+    if (!isThenable(plain)) return this.#assemble(entry, plain);
     return plain.then(
       // Drop the chunk if `clear` was called in the meantime, so that it does not mix with later chunks.
       (bytes) => (this.#current === entry ? this.#assemble(entry, bytes) : undefined),
@@ -198,7 +198,7 @@ export class EntryOpener {
     const open = (whole: Opened | undefined): Opened | undefined | Promise<Opened> =>
       whole && this.#uncompress(whole.entry, whole.payload);
     const assembled = this.#chunks.add(entry, payload);
-    return assembled instanceof Promise ? assembled.then(open) : open(assembled);
+    return isThenable(assembled) ? assembled.then(open) : open(assembled);
   }
 
   #uncompress(entry: ReceivedEntry, payload: Uint8Array): Opened | Promise<Opened> {
@@ -211,7 +211,7 @@ export class EntryOpener {
 
   #inflate(entry: ReceivedEntry, payload: Uint8Array, compressed: Compressed): Opened | Promise<Opened> {
     const bytes = uncompress(entry, payload, compressed, this.#codec);
-    if (!(bytes instanceof Promise)) return { entry, payload: bytes };
+    if (!isThenable(bytes)) return { entry, payload: bytes };
     const clearings = this.#clearings;
     return bytes.then(
       (done) => ({ entry, payload: done }),

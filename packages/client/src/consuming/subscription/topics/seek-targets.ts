@@ -1,3 +1,4 @@
+import { isDate } from "@pulsewire/runtime";
 import { InvalidConfigurationError } from "../../../errors/errors.ts";
 import { MessageId } from "../../../messages/message-id.ts";
 import { describe } from "../../../options/check-options.ts";
@@ -51,8 +52,7 @@ export function startOfSegment(
 /** Returns the start position for a seek. Throws `InvalidConfigurationError` if `position` is invalid. */
 function seekStart(position: SeekPosition, inclusive: boolean): StartPosition {
   if (position instanceof MessageId) return { kind: "id", id: position, inclusive };
-  const timestampMs =
-    typeof position === "number" ? position : position instanceof Date ? position.getTime() : Number.NaN;
+  const timestampMs = typeof position === "number" ? position : isDate(position) ? position.getTime() : Number.NaN;
   if (Number.isSafeInteger(timestampMs) && timestampMs >= 0) return { kind: "time", timestampMs };
   throw new InvalidConfigurationError(
     `seek accepts a MessageId, a Date or a number of ms since 1970, not ${describe(position)}`,

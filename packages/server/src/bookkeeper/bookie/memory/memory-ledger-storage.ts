@@ -1,3 +1,4 @@
+import { isThenable } from "@pulsewire/runtime";
 import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import type { ResultCode } from "../../wire/result-code.ts";
 import type { AddListener, LedgerStorage } from "../ledger-storage.ts";
@@ -59,7 +60,7 @@ export class MemoryLedgerStorage implements LedgerStorage {
       const entries = new Map(shared);
       for (const [entryId, reference] of own.entries()) {
         const entry = this.#pool.get(reference);
-        if (entry instanceof Promise) reads.push(this.#readInto(entries, entryId, reference, entry));
+        if (isThenable(entry)) reads.push(this.#readInto(entries, entryId, reference, entry));
         else entries.set(entryId, entry);
       }
       ledgers.set(ledgerId, { ...state, entries });
@@ -130,7 +131,7 @@ export class MemoryLedgerStorage implements LedgerStorage {
     const reference = ledger?.entries.get(entryId);
     if (reference !== undefined) {
       const entry = this.#pool.get(reference);
-      return entry instanceof Promise ? entry.then((read) => read ?? "StorageFailed") : entry;
+      return isThenable(entry) ? entry.then((read) => read ?? "StorageFailed") : entry;
     }
     const shared = ledger?.shared?.get(entryId);
     if (shared !== undefined) return shared;

@@ -9,7 +9,7 @@ import {
   type ParsedEntry,
   parseEntry,
 } from "@pulsewire/protocol";
-import type { Clock } from "@pulsewire/runtime";
+import { type Clock, isThenable } from "@pulsewire/runtime";
 import {
   comparePositions,
   type Entry,
@@ -213,7 +213,7 @@ export class ReplicationStream {
       return undefined;
     }
     const remote = this.#options.schemas.versionOf(parsed.metadata.schemaVersion);
-    if (!(remote instanceof Promise)) return this.#deliver(entry, parsed, remote);
+    if (!isThenable(remote)) return this.#deliver(entry, parsed, remote);
     return remote.then((version) => (this.#isStopped ? undefined : this.#deliver(entry, parsed, version)));
   }
 
