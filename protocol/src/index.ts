@@ -46,4 +46,4 @@ export {
 } from "./reserved-names.ts";
 export { segmentHashText, segmentName } from "./segment-name.ts";
 export { SERVER_ERRORS, type ServerErrorInfo, serverErrorName } from "./server-error.ts";
-export { partitionIndexOf, type TopicDomain, TopicName, withoutPartition } from "./topic-name.ts";
+export { PENDING_ACK_SUFFIX, partitionIndexOf, type TopicDomain, TopicName, withoutPartition } from "./topic-name.ts";

@@ -152,3 +152,9 @@ function checkEntity(name: string, text: string): void {
 function invalid(text: string, why: string): ProtocolError {
   return new ProtocolError("InvalidName", `"${text}" is not a topic name: ${why}`);
 }
+
+/**
+ * Pulsar creates a log named `<topic>-<subscription>` with this suffix before it accepts the first acknowledgement in a
+ * transaction, and keeps it as long as the subscription.
+ */
+export const PENDING_ACK_SUFFIX = "__transaction_pending_ack";

@@ -7,9 +7,10 @@ import { hasRoute, profileOf } from "../../../packages/server/src/broker/setting
 import { resolveOptions } from "../../../packages/server/src/cluster/options/resolved-options.ts";
 import { forSuite } from "../../suite.ts";
 import { testClient } from "../client/cases.ts";
-import { startOurServer } from "../process.ts";
+import { type ServerAddress, startOurServer } from "../process.ts";
 import type { Version } from "../real-broker.ts";
 import { startVersion } from "../versions/start-version.ts";
+import { BATCH_OBSERVATIONS } from "./batch-observations.ts";
 import { factsOf } from "./facts.ts";
 import { OBSERVATIONS, Subject } from "./observations.ts";
 
@@ -66,12 +67,23 @@ export function compareProfile(version: Version): void {
     expect.soft(wrong).toEqual([]);
   });
 
-  it.each(Object.keys(OBSERVATIONS).map((name, i) => [name, i] as const))("agrees on %s", async (name, i) => {
-    const observe = async (server: { serviceUrl: string; adminUrl: string }): Promise<unknown> => {
-      using subject = new Subject(server, `observed-${i}`);
-      return await OBSERVATIONS[name]?.(subject);
+  compareObservations(OBSERVATIONS, ours, real);
+}
+
+/** Declares the tests that compare a profile with the real broker of its version, both with transactions. */
+export function compareBatches(version: Version, real: () => ServerAddress): void {
+  const settings = { transactionCoordinatorEnabled: true, systemTopicEnabled: true };
+  const ours = forSuite(() => startCluster({ pulsarVersion: version, settings }));
+  compareObservations(BATCH_OBSERVATIONS, ours, real);
+}
+
+function compareObservations(observations: typeof OBSERVATIONS, ...servers: (() => ServerAddress)[]): void {
+  it.each(Object.keys(observations).map((name, i) => [name, i] as const))("agrees on %s", async (name, i) => {
+    const observe = async (server: () => ServerAddress): Promise<unknown> => {
+      using subject = new Subject(server(), `observed-${i}`);
+      return await observations[name]?.(subject);
     };
-    const [here, there] = await Promise.all([observe(ours()), observe(real())]);
+    const [here, there] = await Promise.all(servers.map(observe));
     expect(here).toEqual(there);
   });
 }

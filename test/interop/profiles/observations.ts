@@ -9,20 +9,20 @@ const { Shared, Failover, Key_Shared } = CommandSubscribeSubType;
 /** A server with a topic of its own for one observation. */
 export class Subject implements Disposable {
   readonly topic: string;
-  readonly #serviceUrl: string;
+  readonly serviceUrl: string;
   readonly #adminUrl: string;
   readonly #clients: ProtocolClient[] = [];
   #producer: ProtocolClient | undefined;
   #sequenceId = 0;
 
   constructor({ serviceUrl, adminUrl }: { serviceUrl: string; adminUrl: string }, topic: string) {
-    this.#serviceUrl = serviceUrl;
+    this.serviceUrl = serviceUrl;
     this.#adminUrl = adminUrl;
     this.topic = `persistent://public/default/${topic}`;
   }
 
   async connect() {
-    const client = await ProtocolClient.open(createNodeRuntime(), this.#serviceUrl);
+    const client = await ProtocolClient.open(createNodeRuntime(), this.serviceUrl);
     this.#clients.push(client);
     client.send(CommandType.CONNECT, { clientVersion: "test", protocolVersion: 21 });
     return { client, connected: await client.next(CommandType.CONNECTED) };

@@ -1,9 +1,16 @@
 // Compares each profile of our server with the real broker of its version.
 import { describe } from "vitest";
+import { forSuite } from "../../suite.ts";
 import { VERSIONS } from "../real-broker.ts";
-import { compareProfile, testClientOnProfile } from "./compare.ts";
+import { startVersion } from "../versions/start-version.ts";
+import { compareBatches, compareProfile, testClientOnProfile } from "./compare.ts";
 
 describe.each(VERSIONS)("%s", (version) => {
   describe("the profile", () => compareProfile(version));
+  // Later versions have batch indexes by default.
+  describe.runIf(version < "4.1")("the profile with transactions", () => {
+    const real = forSuite(() => startVersion({ version }));
+    compareBatches(version, real);
+  });
   testClientOnProfile(version);
 });

@@ -19,6 +19,7 @@ const DEFAULTS: ManagedLedgerSettings = {
   cursorPersistIntervalMs: 1_000,
   cursorFlushMs: 0,
   batchAcks: "stored",
+  combinesBatchAcks: true,
   cursorMaxEntriesPerLedger: 50_000,
   cursorRolloverMs: 14_400_000,
   offload: OFFLOAD_DEFAULTS,

@@ -216,6 +216,8 @@ export interface ManagedCursor extends EntrySource {
    */
   acknowledge(position: Position, ackSet?: AckSet, batchSize?: number, kept?: BatchAcks): AcknowledgeOutcome;
   isAcknowledged(position: Position): boolean;
+  /** Returns whether all parts of a batch are acknowledged, but not the batch. See `combinesBatchAcks`. */
+  hasAllParts(position: Position): boolean;
   /**
    * Returns the first unacknowledged position at or after a position, or the position after the last entry. Skips ranges
    * of acknowledged entries at once.
@@ -326,6 +328,8 @@ export interface ManagedLedgerOptions {
   cursorFlushMs?: number;
   /** Default: `stored`. */
   batchAcks?: BatchAcks;
+  /** Whether a batch is acknowledged once all its parts are. Default: true. */
+  combinesBatchAcks?: boolean;
   /**
    * Number of entries at which a cursor gets a new ledger (`managedLedgerCursorMaxEntriesPerLedger`). Default: 50,000.
    */

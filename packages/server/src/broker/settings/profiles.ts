@@ -12,6 +12,13 @@ export type PulsarVersion = (typeof PULSAR_VERSIONS)[number];
 /** The text that is hashed for a point on the ring of classic Key_Shared subscriptions. */
 export type RingPoints = "name and point" | "name, separator and point" | "name, number of the name and point";
 
+/**
+ * What a broker with transactions, but without `acknowledgmentAtBatchIndexLevelEnabled`, does with the acknowledged parts
+ * of a batch. Pulsar notes them to detect conflicts, and keeps the batch in the backlog even if they add up to all of it.
+ * Its versions differ in whether a redelivery leaves them out or repeats them.
+ */
+export type BatchParts = "combined" | "left out" | "repeated";
+
 /** How a version of Pulsar behaves with its default settings. */
 export interface Profile {
   /** The release that the profile was taken from. */
@@ -28,6 +35,7 @@ export interface Profile {
   readonly storesAcksLate: boolean;
   /** Whether a topic that loads has forgotten which messages of a partly acknowledged batch were acknowledged. */
   readonly forgetsBatchAcks: boolean;
+  readonly batchParts: BatchParts;
   /** Whether the REST API answers a misspelt or incompatible schema with status 500. */
   readonly failsOnWrongSchemas: boolean;
   /** Whether transactions only work with `systemTopicEnabled`. */
@@ -69,6 +77,7 @@ const OWN: Profile = {
   missingRoutes: [],
   storesAcksLate: false,
   forgetsBatchAcks: false,
+  batchParts: "combined",
   failsOnWrongSchemas: false,
   transactionsNeedSystemTopics: false,
   fencesProducers: true,
@@ -94,6 +103,7 @@ const PULSAR: Profile = {
   },
   storesAcksLate: true,
   forgetsBatchAcks: true,
+  batchParts: "left out",
   failsOnWrongSchemas: true,
 };
 
@@ -226,6 +236,7 @@ const V2_10: Profile = {
     "/admin/v3/transactions/positionStatsInPendingAck",
     "/admin/v3/transactions/transactionCoordinator/replicas",
   ],
+  batchParts: "repeated",
   transactionsNeedSystemTopics: true,
   fencesProducers: false,
   failsOverInJoiningOrder: true,
@@ -245,6 +256,16 @@ const PROFILES: Readonly<Record<PulsarVersion, Profile>> = {
 
 export function profileOf({ pulsarVersion }: { readonly pulsarVersion: PulsarVersion }): Profile {
   return PROFILES[pulsarVersion];
+}
+
+/** Returns what a broker with these settings does with the parts of a batch that it remembers. */
+export function batchPartsOf(settings: {
+  readonly pulsarVersion: PulsarVersion;
+  readonly transactionCoordinatorEnabled: boolean;
+  readonly acknowledgmentAtBatchIndexLevelEnabled: boolean;
+}): BatchParts {
+  const onlyNotes = settings.transactionCoordinatorEnabled && !settings.acknowledgmentAtBatchIndexLevelEnabled;
+  return onlyNotes ? profileOf(settings).batchParts : "combined";
 }
 
 /** Returns whether the admin REST API of a profile has a route. */

@@ -175,11 +175,9 @@ export class DispatchedConsumer implements AttachedConsumer {
   #acknowledgeOne(position: Position, ackSet: AckRequest["ackSet"]): void {
     const owner = this.#holderOf(position);
     const pending = owner.pendingAcks.get(position);
-    const { cursor, context } = this.subscription;
-    // If a transaction holds other messages of the batch, its abort must not bring these back.
-    const isHeld =
-      ackSet !== undefined && this.individual && context.transactions?.unheld(position, undefined) !== undefined;
-    const outcome = cursor.acknowledge(position, ackSet, pending?.batchSize, isHeld ? "until closed" : undefined);
+    const { cursor } = this.subscription;
+    const kept = ackSet !== undefined && this.#notesPartsOf(position) ? "until closed" : undefined;
+    const outcome = cursor.acknowledge(position, ackSet, pending?.batchSize, kept);
     this.subscription.entries.acknowledged?.(position, ackSet, false);
     this.#dispatcher.resetRedeliveryCount?.(position);
     this.#messagesAcked += outcome.messages;
@@ -187,9 +185,16 @@ export class DispatchedConsumer implements AttachedConsumer {
       if (outcome.completed) this.#dispatcher.acknowledged(position, NO_HASH, 0, true);
       return;
     }
-    const done = outcome.completed || cursor.isAcknowledged(position);
+    const done = outcome.completed || cursor.isAcknowledged(position) || cursor.hasAllParts(position);
     const messages = done ? pending.messages : Math.min(outcome.messages, pending.messages);
     owner.settle(position, pending, messages, done);
+  }
+
+  /** Returns whether the acknowledged part of a batch is remembered even without batch indexes. */
+  #notesPartsOf(position: Position): boolean {
+    const { batchParts = "combined", transactions } = this.subscription.context;
+    // If a transaction holds other messages of the batch, its abort must not bring these back.
+    return this.individual && (batchParts !== "combined" || transactions?.unheld(position, undefined) !== undefined);
   }
 
   settle(position: Position, pending: PendingAck, messages: number, done: boolean): void {

@@ -5,7 +5,7 @@ import type { AckSet } from "../../managed-ledger/managed-ledger.ts";
 import type { Destination } from "../addresses/broker-urls.ts";
 import type { DispatchLimit, DispatchThrottling } from "../limits/dispatch-pacing.ts";
 import type { ClusterUrls } from "../policies/cluster-migration.ts";
-import type { Profile } from "../settings/profiles.ts";
+import type { BatchParts, Profile } from "../settings/profiles.ts";
 import type { ConsumerTimes } from "./consumer-times.ts";
 import type { SubscriptionTransactions, TransactionAcks } from "./subscription-transactions.ts";
 import type { TransactionId } from "./transaction-id.ts";
@@ -272,6 +272,8 @@ export interface SubscriptionContext {
   failoverRule?: FailoverRule;
   /** Whether the messages of a consumer that leaves count as redelivered. Default: false. */
   countsLeaving?: boolean;
+  /** Default: `combined`. */
+  batchParts?: BatchParts;
   /** Set if Key_Shared subscriptions have their classic form. */
   classicKeys?: ClassicKeys | undefined;
   /** Milliseconds that a delayed message can arrive before its time. Default: 0. */

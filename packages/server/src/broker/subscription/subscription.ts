@@ -203,13 +203,17 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
       this.cursor.acknowledge(entry);
       this.context.onAcknowledged?.(this);
     }
-    return hidden || transactions?.holdsAll(entry, this.cursor.ackSetOf(entry)) === true;
+    if (hidden) return true;
+    const isTaken =
+      this.cursor.hasAllParts(entry) || transactions?.holdsAll(entry, this.cursor.ackSetOf(entry)) === true;
+    return isTaken && (this.context.batchParts !== "repeated" || entry.messageCount === 1);
   }
 
   ackSetOf(entry: Entry): AckSet | undefined {
     const ackSet = this.cursor.ackSetOf(entry);
     const { transactions } = this.context;
-    return transactions === undefined ? ackSet : transactions.unheld(entry, ackSet);
+    const left = transactions === undefined ? ackSet : transactions.unheld(entry, ackSet);
+    return left === undefined || this.context.batchParts === "repeated" ? undefined : left;
   }
 
   /** Returns the consumer that has received an entry but not acknowledged it, if any. */

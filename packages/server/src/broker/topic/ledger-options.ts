@@ -6,7 +6,7 @@ import { offloadTargetOf } from "../policies/offload-policies.ts";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
 import { INDEX_INTERCEPTOR, TIMESTAMP_INTERCEPTOR } from "../settings/entry-settings.ts";
 import { READ_PRIORITY_POLICIES } from "../settings/offload-settings.ts";
-import { profileOf } from "../settings/profiles.ts";
+import { batchPartsOf, profileOf } from "../settings/profiles.ts";
 
 const MEGABYTE = 1024 * 1024;
 const MINUTE_MS = 60_000;
@@ -31,6 +31,7 @@ export function ledgerOptionsOf(settings: BrokerSettings, policies: EffectivePol
     cursorPersistIntervalMs: rate > 0 ? 1000 / rate : 0,
     cursorFlushMs: storesAcksLate ? Math.min(settings.managedLedgerCursorPositionFlushSeconds * 1000, INT_MAX) : 0,
     batchAcks: settings.acknowledgmentAtBatchIndexLevelEnabled ? keptBatchAcks : "ignored",
+    combinesBatchAcks: batchPartsOf(settings) === "combined",
     cursorMaxEntriesPerLedger: settings.managedLedgerCursorMaxEntriesPerLedger,
     cursorRolloverMs: settings.managedLedgerCursorRolloverTimeInSeconds * 1000,
     offload: offloadOptionsOf(settings, policies),

@@ -18,10 +18,12 @@ export class AckState {
   /** Those of the partial acknowledgements that are stored although `batchAcks` says otherwise. */
   readonly #kept = new PartialAcks();
   readonly #batchAcks: BatchAcks;
+  readonly #combines: boolean;
   #markDeleted: Position;
 
-  constructor(list: LedgerList, markDeleted: Position, batchAcks: BatchAcks) {
-    this.#batchAcks = batchAcks;
+  constructor(list: LedgerList, markDeleted: Position, settings: { batchAcks: BatchAcks; combinesBatchAcks: boolean }) {
+    this.#batchAcks = settings.batchAcks;
+    this.#combines = settings.combinesBatchAcks;
     this.#list = list;
     this.#markDeleted = markDeleted;
   }
@@ -56,6 +58,10 @@ export class AckState {
     return this.#acked.nextAbsent(ledgerId, from);
   }
 
+  hasAllParts(position: Position): boolean {
+    return this.#partial.left(position) === 0;
+  }
+
   ackSetOf(position: Position): AckSet | undefined {
     return this.#partial.get(position);
   }
@@ -73,9 +79,10 @@ export class AckState {
       if (this.#batchAcks === "ignored" && kept === "ignored") return NOTHING;
       if (this.#batchAcks !== "stored" && kept === "stored") this.#kept.acknowledge(position, ackSet, batchSize);
       const outcome = this.#partial.acknowledge(position, ackSet, batchSize);
-      if (outcome.left > 0) return { completed: false, messages: outcome.messages };
+      if (outcome.left > 0 || !this.#combines) return { completed: false, messages: outcome.messages };
       messages = outcome.messages;
-    } else this.#partial.delete(position);
+    }
+    this.#partial.delete(position);
     this.#kept.delete(position);
     this.#complete(ledgerId, entryId);
     return { completed: true, messages };
@@ -126,6 +133,8 @@ export class AckState {
     this.#acked.dropUpTo(this.#markDeleted);
     this.#partial.dropUpTo(this.#markDeleted);
     this.#absorb();
+    // The record can be from a time when the parts were not combined.
+    if (this.#combines) for (const record of partial) if (this.hasAllParts(record)) this.acknowledge(record);
   }
 
   #complete(ledgerId: number, entryId: number): void {

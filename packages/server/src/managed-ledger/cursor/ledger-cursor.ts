@@ -24,7 +24,8 @@ export interface CursorHost {
   readonly clock: Clock;
   readonly cursorTimers: SharedTimers;
   readonly list: LedgerList;
-  readonly cursorSettings: Pick<ManagedLedgerSettings, "maxRangesToPersist" | "batchAcks"> & PersistPacing;
+  readonly cursorSettings: Pick<ManagedLedgerSettings, "maxRangesToPersist" | "batchAcks" | "combinesBatchAcks"> &
+    PersistPacing;
   cached(ledgerId: number, entryId: number): Entry | undefined;
   readEntries(ledgerId: number, first: number, last: number): Promise<Entry[]>;
   /** Called when a durable cursor has left a ledger, or is at the last entry of a closed one. */
@@ -79,7 +80,7 @@ export class LedgerCursor implements ManagedCursor {
     this.durable = store !== undefined;
     this.storage = store;
     this.#host = host;
-    this.#acks = new AckState(host.list, record.markDeleted, host.cursorSettings.batchAcks);
+    this.#acks = new AckState(host.list, record.markDeleted, host.cursorSettings);
     this.#acks.restore(record);
     this.#properties = record.properties;
     this.#lastActiveMs = record.lastActiveMs;
@@ -186,12 +187,16 @@ export class LedgerCursor implements ManagedCursor {
     const before = this.markDeleted;
     const size = batchSize ?? (ackSet && this.#host.cached(position.ledgerId, position.entryId)?.messageCount);
     const outcome = this.#acks.acknowledge(position, ackSet, size, kept);
-    if (outcome.messages > 0) this.#afterAcknowledge(before);
+    if (outcome.completed || outcome.messages > 0) this.#afterAcknowledge(before);
     return outcome;
   }
 
   isAcknowledged({ ledgerId, entryId }: Position): boolean {
     return this.#acks.has(ledgerId, entryId);
+  }
+
+  hasAllParts(position: Position): boolean {
+    return this.#acks.hasAllParts(position);
   }
 
   ackSetOf(position: Position): AckSet | undefined {

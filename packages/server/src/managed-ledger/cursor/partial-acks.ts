@@ -36,8 +36,7 @@ export class PartialAcks {
   /**
    * Acknowledges the messages whose bits are 0 in `ackSet`.
    * @param batchSize Number of messages in the batch. Default: the number of bits in the ack set.
-   * @returns The number of newly acknowledged messages, and the number left. A batch is removed when all its messages
-   *   are acknowledged.
+   * @returns The number of newly acknowledged messages, and the number left.
    */
   acknowledge(position: Position, ackSet: AckSet, batchSize?: number): { messages: number; left: number } {
     const before = this.#words(position) ?? allOf(batchSize ?? ackSet.length * 64);
@@ -50,8 +49,7 @@ export class PartialAcks {
     }
     const left = bitsIn(after);
     const messages = bitsIn(before) - left;
-    if (left === 0) this.delete(position);
-    else this.#set(position, after);
+    this.#set(position, after);
     return { messages, left };
   }
 

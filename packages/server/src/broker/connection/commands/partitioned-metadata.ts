@@ -1,19 +1,23 @@
 // PARTITIONED_METADATA, all versions. Answered by PARTITIONED_METADATA_RESPONSE with the number of partitions, which is
 // 0 for a topic without partitions. Creates a missing partitioned topic if the policies allow it and the client does
 // not forbid it. Errors: TopicNotFound for a missing tenant, namespace or topic.
+// Gaps: only the broker that serves a topic finds the logs of its pending acknowledgements. See `PendingAcks.hasUsed`.
 import {
   type CommandPartitionedTopicMetadata,
   type CommandPartitionedTopicMetadataResponse,
   CommandPartitionedTopicMetadataResponseLookupType,
   CommandType,
+  PENDING_ACK_SUFFIX,
   ServerError,
   type TopicName,
 } from "@pulsewire/protocol";
 import { topicResource } from "../../auth/authorizer.ts";
 import { BrokerError } from "../../broker-error.ts";
 import { ASSIGN_TOPIC } from "../../features/transactions/coordinators.ts";
+import { TopicTransactions } from "../../features/transactions/topic-transactions.ts";
 import { profileOf } from "../../settings/profiles.ts";
 import { autoCreatedPartitions } from "../../topic/auto-creation.ts";
+import { PersistentTopic } from "../../topic/persistent-topic.ts";
 import { toBrokerError } from "../../topic/to-broker-error.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
 import type { BrokerContext } from "../broker-context.ts";
@@ -56,8 +60,19 @@ async function partitionsOf(broker: BrokerContext, topic: TopicName, mayCreate: 
     throw new BrokerError(ServerError.TopicNotFound, "Namespace not found");
   if (mayCreate) return autoCreatedPartitions(broker, topic);
   const partitions = await partitionedTopics.partitions(topic);
-  if (partitions > 0 || (await broker.topics.exists(topic))) return partitions;
+  if (partitions > 0 || isPendingAckLog(broker, topic.toString()) || (await broker.topics.exists(topic)))
+    return partitions;
   throw new BrokerError(ServerError.TopicNotFound, `Topic ${topic} does not exist`);
+}
+
+/** Returns whether Pulsar would have a log of pending acknowledgements with this name, which it reports as a topic. */
+function isPendingAckLog({ topics }: BrokerContext, name: string): boolean {
+  if (!name.endsWith(PENDING_ACK_SUFFIX)) return false;
+  return [...name.matchAll(/-/g)].some(({ index }) => {
+    const topic = topics.get(name.slice(0, index));
+    const subscription = name.slice(index + 1, -PENDING_ACK_SUFFIX.length);
+    return topic instanceof PersistentTopic && topic.features.get(TopicTransactions)?.acks.hasUsed(subscription);
+  });
 }
 
 function respond(connection: BrokerConnection, body: CommandPartitionedTopicMetadataResponse): void {

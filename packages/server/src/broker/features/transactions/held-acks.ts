@@ -21,12 +21,17 @@ type AcknowledgedCursor = Pick<ManagedCursor, "isAcknowledged" | "ackSetOf" | "m
 export class HeldAcks {
   readonly #label: string;
   readonly #cursor: AcknowledgedCursor;
+  readonly #combinesParts: boolean;
   readonly #entries = new PositionMap<HeldAck[]>();
   readonly #transactions = new Map<string, TransactionAcks>();
   #cumulative: { readonly transaction: string; readonly ack: HeldAck } | undefined;
 
-  /** @param label The topic and subscription, for the messages of errors. */
-  constructor(label: string, cursor: AcknowledgedCursor) {
+  /**
+   * @param label The topic and subscription, for the messages of errors.
+   * @param combinesParts If false, the acknowledged part of a batch looks like one that an open transaction holds.
+   */
+  constructor(label: string, cursor: AcknowledgedCursor, combinesParts: boolean) {
+    this.#combinesParts = combinesParts;
     this.#label = label;
     this.#cursor = cursor;
   }
@@ -43,12 +48,12 @@ export class HeldAcks {
     const what = `try to ack ${kind}:${formatPosition(position)} (${set})`;
     const acked = this.#cursor.ackSetOf(position);
     const isAcked = ackSet !== undefined && acked !== undefined && overlap(ackSet, acked, batchSize);
-    if (isAcked || this.#cursor.isAcknowledged(position))
+    if ((isAcked && this.#combinesParts) || this.#cursor.isAcknowledged(position))
       throw this.#conflict(transaction, `${what} already acked before.`);
     const taken = this.#entries.get(position)?.some((other) => {
       return ackSet === undefined || other.ackSet === undefined || overlap(ackSet, other.ackSet, batchSize);
     });
-    if (taken) throw this.#conflict(transaction, `${what} in pending ack status.`);
+    if (taken || isAcked) throw this.#conflict(transaction, `${what} in pending ack status.`);
   }
 
   /** Holds an acknowledgement. Returns the number of messages in it. */

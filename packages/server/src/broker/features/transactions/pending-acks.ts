@@ -43,6 +43,8 @@ function pairs(words: readonly number[]): AckSet {
 
 /** The cursor of the log, with Pulsar's name. */
 const CURSOR = "__pending_ack_state";
+/** The value of the cursor's property for each subscription that a transaction has used. */
+const USED = "used";
 
 /** A subscription that transactions can acknowledge messages on. */
 export interface AcknowledgedSubscription {
@@ -56,6 +58,8 @@ export interface AcknowledgedSubscription {
 export interface PendingAcksOptions {
   topic: TopicName;
   clock: Clock;
+  /** Whether a batch is acknowledged once all its parts are. */
+  combinesParts: boolean;
   /** Opens the log. Returns undefined if it is missing and `create` is false. */
   openLog(create: boolean): Promise<ManagedLedger | undefined>;
   subscription(name: string): AcknowledgedSubscription | undefined;
@@ -93,6 +97,11 @@ export class PendingAcks {
     return this.#held.get(subscription);
   }
 
+  /** Returns whether a transaction has used a subscription. With `combinesParts`, an unload can forget that. */
+  hasUsed(subscription: string): boolean {
+    return this.#held.has(subscription) || this.#ledger?.cursors.get(CURSOR)?.properties[subscription] === USED;
+  }
+
   /** Restores the acknowledgements of open transactions. */
   async recover(): Promise<void> {
     const ledger = await this.#options.openLog(false);
@@ -116,6 +125,14 @@ export class PendingAcks {
     }
     if (isFirst) this.#joined(id, subscription);
     await this.#write(log, { subscription, transaction, individual: acks.map(storedAck) });
+    if (!this.#options.combinesParts) await this.#storeUse(subscription, USED);
+  }
+
+  async #storeUse(subscription: string, value: typeof USED | undefined): Promise<void> {
+    const cursor = this.#ledger?.cursors.get(CURSOR);
+    const { [subscription]: stored, ...others } = cursor?.properties ?? {};
+    if (stored !== value)
+      await cursor?.setProperties(value === undefined ? others : { ...others, [subscription]: value });
   }
 
   async holdCumulative(subscription: string, id: TransactionId, ack: HeldAck): Promise<void> {
@@ -153,11 +170,12 @@ export class PendingAcks {
   /** Forgets the acknowledgements of a deleted subscription, so that a new one with its name does not get them. */
   async subscriptionDeleted(subscription: string): Promise<void> {
     const held = this.#held.get(subscription);
-    if (held === undefined) return;
+    if (!this.hasUsed(subscription)) return;
     this.#held.delete(subscription);
     const log = await this.#opened();
-    const ended = [...held.transactions.keys()];
+    const ended = [...(held?.transactions.keys() ?? [])];
     await Promise.all(ended.map((transaction) => this.#write(log, { subscription, transaction, ended: true })));
+    await this.#storeUse(subscription, undefined);
   }
 
   /** Closes the log. */
@@ -227,7 +245,7 @@ export class PendingAcks {
     const found = this.#held.get(subscription);
     const target = this.#options.subscription(subscription);
     if (found !== undefined || target === undefined) return found;
-    const held = new HeldAcks(`[${this.#options.topic}][${subscription}]`, target.cursor);
+    const held = new HeldAcks(`[${this.#options.topic}][${subscription}]`, target.cursor, this.#options.combinesParts);
     this.#held.set(subscription, held);
     return held;
   }

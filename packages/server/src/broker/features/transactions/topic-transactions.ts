@@ -2,7 +2,8 @@ import { ServerError } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/runtime";
 import type { Entry, Position } from "../../../managed-ledger/position.ts";
 import { BrokerError } from "../../broker-error.ts";
-import type { TransactionSettings } from "../../settings/transaction-settings.ts";
+import type { BrokerSettings } from "../../settings/broker-settings.ts";
+import { batchPartsOf } from "../../settings/profiles.ts";
 import type { SubscriptionTransactions } from "../../subscription/subscription-transactions.ts";
 import { formatTransactionId, type TransactionAction, type TransactionId } from "../../subscription/transaction-id.ts";
 import { PersistentTopic } from "../../topic/persistent-topic.ts";
@@ -60,7 +61,7 @@ export interface TopicTransactionContext {
 
 export interface TopicTransactionsOptions {
   clock: Clock;
-  settings: TransactionSettings;
+  settings: BrokerSettings;
   context: TopicTransactionContext;
 }
 
@@ -112,6 +113,7 @@ export class TopicTransactions implements TopicFeature, TransactionHooks {
     this.acks = new PendingAcks({
       topic: topic.name,
       clock,
+      combinesParts: batchPartsOf(settings) === "combined",
       openLog: async (create) => {
         // The cursor of the messages also shows that the topic has a log of acknowledgements.
         if (create) await this.prepare();

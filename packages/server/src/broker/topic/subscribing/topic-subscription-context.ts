@@ -7,7 +7,7 @@ import type { DispatchLimit } from "../../limits/dispatch-pacing.ts";
 import type { TopicRateLimits } from "../../limits/topic-rate-limits.ts";
 import type { ClusterUrls } from "../../policies/cluster-migration.ts";
 import type { BrokerSettings } from "../../settings/broker-settings.ts";
-import { profileOf } from "../../settings/profiles.ts";
+import { type BatchParts, batchPartsOf, profileOf } from "../../settings/profiles.ts";
 import type { ClassicKeys, FailoverRule, Subscription, SubscriptionContext } from "../../subscription/contracts.ts";
 import type { SubscriptionTransactions } from "../../subscription/subscription-transactions.ts";
 import type { AttachedFeatures } from "../attached-features.ts";
@@ -97,6 +97,10 @@ export class TopicSubscriptionContext implements SubscriptionContext {
   get failoverRule(): FailoverRule {
     if (this.#settings.activeConsumerFailoverConsistentHashing) return "always by hash";
     return profileOf(this.#settings).failsOverInJoiningOrder ? "oldest unless partitioned" : "partitions in turn";
+  }
+
+  get batchParts(): BatchParts {
+    return batchPartsOf(this.#settings);
   }
 
   get countsLeaving(): boolean {
