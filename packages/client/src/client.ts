@@ -131,6 +131,7 @@ export class CoreClient implements AsyncDisposable {
       memoryLimit,
       spareBuffers: runtime.createSpareBuffers?.(o.memoryLimitBytes),
       receiveMemory: new MemoryLimit(o.memoryLimitBytes),
+      unfinishedBatches: new Map(),
       chunkMemory: new MemoryLimit(o.memoryLimitBytes),
       operationTimeoutMs: o.operationTimeoutMs,
       maxPartitions: o.maxPartitions,

@@ -10,6 +10,12 @@ import type { FailurePace } from "./failure-pace.ts";
 import type { MemoryLimit } from "./memory-limit.ts";
 import type { Turn } from "./turn.ts";
 
+/** The finished messages of a batch. */
+export interface BatchProgress {
+  readonly complete: boolean;
+  acknowledge(index: number): void;
+}
+
 /** The objects and settings shared by all producers and consumers of a client. */
 export interface ClientContext {
   readonly runtime: ClientRuntime;
@@ -27,6 +33,8 @@ export interface ClientContext {
   readonly receiveMemory: MemoryLimit;
   /** Counts incomplete chunked messages. Separate from `receiveMemory`, so that full queues never drop chunks. */
   readonly chunkMemory: MemoryLimit;
+  /** The batches of which consumers have finished a part. Only for brokers that may not combine the parts. */
+  readonly unfinishedBatches: Map<string, BatchProgress>;
   readonly operationTimeoutMs: number;
   /** Maximum number of partitions of a topic, and of topics that match a pattern. */
   readonly maxPartitions: number;

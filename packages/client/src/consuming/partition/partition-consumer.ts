@@ -21,6 +21,7 @@ import { DeliveredEntries } from "./acknowledging/delivered-entries.ts";
 import { OpenChunks } from "./acknowledging/open-chunks.ts";
 import { PartitionAcknowledger } from "./acknowledging/partition-acknowledger.ts";
 import { Redelivery } from "./acknowledging/redelivery.ts";
+import { SplitBatches } from "./acknowledging/split-batches.ts";
 import type { MessageSink, ReceivedMessage } from "./entries/received-message.ts";
 import { MessageIntake } from "./intake/message-intake.ts";
 import { ReadingPlace } from "./position/reading-place.ts";
@@ -116,7 +117,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.#wire = wire;
     const place = new ReadingPlace(options.durable, own.start);
     this.#place = place;
-    const acks = this.#createAckTracker();
+    const splitBatches = new SplitBatches(scope, wire);
+    const acks = this.#createAckTracker(splitBatches);
     this.acks = acks;
     const scales = options.autoScaledReceiverQueueSizeEnabled;
     const memory = new MemoryShare(context.receiveMemory);
@@ -132,8 +134,17 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.#seeker = seeker;
     const delivered = this.delivered;
     const openChunks = this.#openChunks;
-    this.acknowledger = new PartitionAcknowledger(scope, { wire, acks, delivered, openChunks });
-    const intake = new MessageIntake(scope, { wire, acks, permits, place, redelivery, delivered, openChunks });
+    this.acknowledger = new PartitionAcknowledger(scope, { wire, acks, delivered, openChunks, splitBatches });
+    const intake = new MessageIntake(scope, {
+      wire,
+      acks,
+      permits,
+      place,
+      redelivery,
+      delivered,
+      openChunks,
+      splitBatches,
+    });
     this.#intake = intake;
     const isLive = (): boolean => this.isLive;
     this.end = new TopicEnd(scope, { wire, acks, place, seeker, intake, isLive, permits });
@@ -397,7 +408,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
 
   // ---- attaching
 
-  #createAckTracker(): AckTracker {
+  #createAckTracker(splitBatches: SplitBatches): AckTracker {
     const { context, options, topic, consumerId } = this.#scope;
     return new AckTracker({
       clock: context.runtime.clock,
@@ -407,6 +418,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       groupSize: options.maxAcknowledgmentGroupSize,
       batchIndexAckEnabled: options.batchIndexAckEnabled,
       receiptEnabled: options.ackReceiptEnabled,
+      splitBatches,
       connection: () => this.#wire.connection,
     });
   }

@@ -5,6 +5,7 @@ import { ConnectionError, connectionLost, consumerClosed, PulsarError } from "..
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { AckSet } from "../entries/ack-set.ts";
 import { type AckPlace, compareEntries, entryKey } from "../entries/places.ts";
+import type { SplitBatches } from "./split-batches.ts";
 
 export interface AckTrackerOptions {
   readonly clock: Clock;
@@ -18,6 +19,7 @@ export interface AckTrackerOptions {
   readonly batchIndexAckEnabled: boolean;
   /** Whether the broker confirms acknowledgements. */
   readonly receiptEnabled: boolean;
+  readonly splitBatches?: SplitBatches;
   connection(): Connection | undefined;
 }
 
@@ -100,7 +102,7 @@ export class AckTracker {
    * acknowledgements that still apply, if any.
    *
    * A message that is left out is not necessarily acknowledged: an open transaction can hold it, and abort later. So
-   * only this client's own acknowledgements complete a batch. The broker combines them with the others.
+   * it completes the batch only with a proof of `SplitBatches`.
    */
   onDelivered(place: ChunkPlace, batchSize: number, known: readonly Bits64[]): AckSet | undefined {
     if (this.#batches.size === 0 && known.length === 0) return undefined;
@@ -112,6 +114,11 @@ export class AckTracker {
     this.#returned.delete(set);
     set.isOld = false;
     set.delivered = known.length === 0 ? undefined : known;
+    set.isLeftOutFinal = this.#options.splitBatches?.isFinal(known) === true;
+    if (set.isFinished) {
+      this.#finish(set);
+      void this.#collected();
+    }
     return set;
   }
 
@@ -267,19 +274,28 @@ export class AckTracker {
     const set = this.#setOf(ledgerId, entryId, Math.max(batchSize, batchIndex + 1));
     const before = set.dirty;
     set.acknowledge(batchIndex);
-    if (set.complete) {
-      this.#forget(set);
-      this.#individual.push({ ledgerId, entryId });
+    if (set.isFinished) {
+      this.#finish(set);
       return true;
     }
     if (set.delivered !== undefined && set.isRestAcknowledged) {
       this.#forget(set);
+      this.#options.splitBatches?.onUnproven();
       if (!before || !this.#options.batchIndexAckEnabled) this.#partial.push(set);
       return true;
     }
     if (!this.#options.batchIndexAckEnabled || before === set.dirty) return false;
     this.#partial.push(set);
     return true;
+  }
+
+  /** Acknowledges a batch as a whole. */
+  #finish(set: AckSet): void {
+    this.#forget(set);
+    // Its parts need not be sent any more.
+    set.acknowledgeAll();
+    if (set.ofClient !== undefined) this.#options.splitBatches?.onFinished(set);
+    this.#individual.push({ ledgerId: set.ledgerId, entryId: set.entryId });
   }
 
   #setOf(ledgerId: number, entryId: number, batchSize: number): AckSet {
@@ -290,6 +306,7 @@ export class AckTracker {
     let set = this.#batches.get(key);
     if (set === undefined) {
       set = new AckSet(ledgerId, entryId, batchSize);
+      set.ofClient = this.#options.splitBatches?.progressOf(set, batchSize);
       this.#batches.set(key, set);
     }
     this.#last = set;

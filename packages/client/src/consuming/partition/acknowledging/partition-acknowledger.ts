@@ -7,12 +7,14 @@ import type { PartitionScope } from "../wire/partition-scope.ts";
 import type { AckTracker } from "./ack-tracker.ts";
 import type { DeliveredEntries } from "./delivered-entries.ts";
 import type { OpenChunks } from "./open-chunks.ts";
+import type { SplitBatches } from "./split-batches.ts";
 
 export interface PartitionAcknowledgerParts {
   readonly wire: ConsumerWire;
   readonly acks: AckTracker;
   readonly delivered: DeliveredEntries;
   readonly openChunks: OpenChunks;
+  readonly splitBatches: SplitBatches;
 }
 
 /** Sends the acknowledgements of one partition, and counts them. */
@@ -56,7 +58,8 @@ export class PartitionAcknowledger {
   /** Acknowledges a message as part of a transaction. Rejects with the broker's error. */
   async acknowledgeIn(transaction: TransactionId, place: AckPlace, cumulative: boolean): Promise<void> {
     const { topic, consumer } = this.#scope;
-    const { wire, acks } = this.#parts;
+    const { wire, acks, splitBatches } = this.#parts;
+    splitBatches.onTransaction();
     const { life } = consumer;
     await consumer.whenAttached();
     if (consumer.isMigrated) throw migratedError(topic);

@@ -1,4 +1,5 @@
 import type { Bits64 } from "@pulsewire/protocol";
+import type { BatchProgress } from "../../../context/client-context.ts";
 
 /** The unacknowledged messages of a batch, as one bit each. */
 export class AckSet {
@@ -13,6 +14,10 @@ export class AckSet {
   isOld = false;
   /** The messages that the broker has delivered, if it has left out others. */
   delivered: readonly Bits64[] | undefined;
+  /** Whether the messages that the broker has left out are certainly acknowledged. */
+  isLeftOutFinal = false;
+  /** Also counts the acknowledgements of earlier attachments, and of the client's other consumers. */
+  ofClient: BatchProgress | undefined;
 
   /** Creates the set of a batch without acknowledgements. */
   constructor(ledgerId: number, entryId: number, batchSize: number) {
@@ -36,6 +41,11 @@ export class AckSet {
     );
   }
 
+  /** Whether all messages are known to be finished, including those that the broker has left out. */
+  get isFinished(): boolean {
+    return this.complete || ((this.isLeftOutFinal || this.ofClient?.complete === true) && this.isRestAcknowledged);
+  }
+
   get complete(): boolean {
     return this.#remaining === 0;
   }
@@ -47,6 +57,12 @@ export class AckSet {
     this.#words[index >> 5] = word & ~bit;
     this.#remaining--;
     this.dirty = true;
+    this.ofClient?.acknowledge(index);
+  }
+
+  acknowledgeAll(): void {
+    this.#words.fill(0);
+    this.#remaining = 0;
   }
 
   /** Acknowledges all messages up to and including this one. */

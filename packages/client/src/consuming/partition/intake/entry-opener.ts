@@ -5,6 +5,7 @@ import type { EntryDecryptor } from "../../../crypto/entry-decryptor.ts";
 import { PulsarError } from "../../../errors/errors.ts";
 import { loadEncryption, loaded } from "../../../kit/loaded.ts";
 import type { ConsumerCryptoFailureAction } from "../../options/payload-options.ts";
+import type { SplitBatches } from "../acknowledging/split-batches.ts";
 import { ChunkAssembler, type ChunkAssemblerParts } from "../chunks/chunk-assembler.ts";
 import { isChunk } from "../chunks/chunk-role.ts";
 import {
@@ -25,6 +26,7 @@ import type { UncompressGate } from "./uncompress-gate.ts";
 const LOAD_AGAIN_MS = 2000;
 
 export interface EntryOpenerParts extends ChunkAssemblerParts {
+  readonly splitBatches: SplitBatches;
   readonly gate: UncompressGate;
   /** Set if the consumer has a schema. */
   readonly values: ValueReader | undefined;
@@ -94,6 +96,7 @@ export class EntryOpener {
   }
 
   push(entry: ReceivedEntry): void {
+    this.#parts.splitBatches.onArrived(entry.command.ackSet);
     if (this.#current === undefined) this.#take(entry);
     else {
       this.#waiting.push(entry);
@@ -121,11 +124,13 @@ export class EntryOpener {
 
   #take(entry: ReceivedEntry): void {
     try {
-      const ready = this.#parts.values?.prepare(entry.parsed.metadata);
+      const schema = this.#parts.values?.prepare(entry.parsed.metadata);
+      const proof = this.#parts.splitBatches.prepare(entry.command.ackSet);
+      const ready = proof === undefined ? schema : Promise.all([schema, proof]);
       if (ready !== undefined) {
         void this.#takeLater(
           entry,
-          ready.then(() => this.#open(entry)),
+          ready.then(() => (this.#current === entry ? this.#open(entry) : undefined)),
         );
         return;
       }

@@ -10,11 +10,11 @@ import {
 import { valueReaderOf } from "../entries/value-reader.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 import { BrokenEntries, type BrokenEntriesParts } from "./broken-entries.ts";
-import { EntryOpener } from "./entry-opener.ts";
+import { EntryOpener, type EntryOpenerParts } from "./entry-opener.ts";
 import { MessageDelivery, type MessageDeliveryParts } from "./message-delivery.ts";
 import { UncompressGate } from "./uncompress-gate.ts";
 
-export type MessageIntakeParts = BrokenEntriesParts & MessageDeliveryParts;
+export type MessageIntakeParts = BrokenEntriesParts & MessageDeliveryParts & Pick<EntryOpenerParts, "splitBatches">;
 
 /**
  * Turns the entries that the broker pushes for one partition into messages for the application, in order:

@@ -1,0 +1,131 @@
+import { CommandType, encodeName, PENDING_ACK_SUFFIX } from "@pulsewire/protocol";
+import { canAskWithoutCreating, storesBatchIndexes } from "../../../connection/broker-abilities.ts";
+import type { Connection } from "../../../connection/connection.ts";
+import type { BatchProgress } from "../../../context/client-context.ts";
+import { toPulsarError } from "../../../errors/errors.ts";
+import type { ChunkPlace } from "../../../messages/message-id.ts";
+import { AckSet } from "../entries/ack-set.ts";
+import { entryKey } from "../entries/places.ts";
+import type { ConsumerWire } from "../wire/consumer-wire.ts";
+import type { PartitionScope } from "../wire/partition-scope.ts";
+
+/** Maximum number of unfinished batches that a client remembers. */
+const BATCHES_MAX = 10_000;
+
+/**
+ * Finds out whether the messages that a broker has left out of a batch are finished.
+ *
+ * By default, Pulsar up to 4.0 keeps a batch in the backlog until a consumer acknowledges all of it. With transactions
+ * enabled, it still leaves acknowledged messages out of a redelivery. Messages of an open transaction look the same,
+ * and would be lost if it aborted after their batch was acknowledged. There are two proofs that this cannot happen: no
+ * transaction has ever used the subscription, or this client has finished those messages itself.
+ */
+export class SplitBatches {
+  readonly #scope: PartitionScope;
+  readonly #wire: ConsumerWire;
+  /** The number of deliveries that have lacked messages. */
+  #arrivals = 0;
+  /** How many of these had arrived when the subscription was last known to have no transactions. */
+  #provenArrivals = 0;
+  /** The number of each such delivery, by its ack set. */
+  readonly #numbers = new WeakMap<object, number>();
+  /** Whether a transaction has used the subscription, or the role cannot ask for that. */
+  #hasNoProof = false;
+  #hasWarned = false;
+
+  constructor(scope: PartitionScope, wire: ConsumerWire) {
+    this.#scope = scope;
+    this.#wire = wire;
+  }
+
+  /** The connection, if its broker may need the acknowledgement of a whole batch. */
+  get #connection(): Connection | undefined {
+    const { connection } = this.#wire;
+    return connection === undefined || !this.#scope.options.durable || storesBatchIndexes(connection)
+      ? undefined
+      : connection;
+  }
+
+  /** Records a delivery, so that one question to the broker covers all that have arrived. */
+  onArrived(ackSet: readonly unknown[] | undefined): void {
+    if (ackSet !== undefined && ackSet.length > 0) this.#numbers.set(ackSet, ++this.#arrivals);
+  }
+
+  /** Records that this consumer acknowledges in a transaction. */
+  onTransaction(): void {
+    this.#hasNoProof = true;
+  }
+
+  /** Returns a promise if `isFinal` needs an answer of the broker for this delivery. It never rejects. */
+  prepare(ackSet: readonly unknown[] | undefined): Promise<void> | undefined {
+    if (ackSet === undefined || ackSet.length === 0 || this.#hasNoProof || this.isFinal(ackSet)) return undefined;
+    const connection = this.#connection;
+    // A slash would make the name of the log that of another namespace.
+    if (connection === undefined || this.#scope.options.subscription.includes("/")) return undefined;
+    return canAskWithoutCreating(connection) ? this.#ask(connection) : undefined;
+  }
+
+  /** Returns whether the messages that a delivery lacks were certainly acknowledged outside transactions. */
+  isFinal(ackSet: readonly unknown[]): boolean {
+    return (this.#numbers.get(ackSet) ?? Number.POSITIVE_INFINITY) <= this.#provenArrivals;
+  }
+
+  /** Returns what the client's consumers of this subscription have finished of a batch, if the broker may need that. */
+  progressOf(place: ChunkPlace, batchSize: number): BatchProgress | undefined {
+    if (batchSize < 2 || this.#connection === undefined || this.#scope.consumer.isMigrated) return undefined;
+    const { unfinishedBatches } = this.#scope.context;
+    const key = this.#keyOf(place);
+    const progress = unfinishedBatches.get(key) ?? new AckSet(place.ledgerId, place.entryId, batchSize);
+    unfinishedBatches.set(key, progress);
+    if (unfinishedBatches.size > BATCHES_MAX) unfinishedBatches.delete(unfinishedBatches.keys().next().value as string);
+    return progress;
+  }
+
+  /** Forgets a batch that has been acknowledged as a whole. */
+  onFinished(place: ChunkPlace): void {
+    this.#scope.context.unfinishedBatches.delete(this.#keyOf(place));
+  }
+
+  /** Called when the consumer has finished its part of a batch, and has no proof for the other part. */
+  onUnproven(): void {
+    if (this.#hasWarned || this.#connection === undefined) return;
+    this.#hasWarned = true;
+    const { context, topic, options } = this.#scope;
+    context.logger.warn(
+      `${topic}: several consumers of ${options.subscription} have each finished a part of a batch. This version of ` +
+        "Pulsar keeps such a batch in the backlog, unless its brokers have acknowledgmentAtBatchIndexLevelEnabled=true",
+    );
+  }
+
+  #keyOf(place: ChunkPlace): string {
+    const { context, topic, options } = this.#scope;
+    return `${context.service.switches} ${entryKey(place)} ${topic}\n${options.subscription}`;
+  }
+
+  /** Asks the topic's own broker, because the metadata cache of another one can be behind. */
+  async #ask(connection: Connection): Promise<void> {
+    const { topic, options } = this.#scope;
+    const arrivals = this.#arrivals;
+    // Ask for both spellings of the subscription, so that the answer does not depend on whether the broker encodes it.
+    const names = [...new Set([options.subscription, encodeName(options.subscription)])];
+    const missing = await Promise.all(
+      names.map((name) => this.#isMissing(connection, `${topic}-${name}${PENDING_ACK_SUFFIX}`)),
+    );
+    if (missing.every(Boolean)) this.#provenArrivals = Math.max(this.#provenArrivals, arrivals);
+  }
+
+  async #isMissing(connection: Connection, topic: string): Promise<boolean> {
+    try {
+      await connection.request(`the partitions of ${topic}`, (requestId) => ({
+        type: CommandType.PARTITIONED_METADATA,
+        body: { topic, requestId, metadataAutoCreationEnabled: false },
+      }));
+      this.#hasNoProof = true;
+      return false;
+    } catch (error) {
+      const { code } = toPulsarError(error);
+      this.#hasNoProof ||= code === "AuthorizationError";
+      return code === "TopicNotFound";
+    }
+  }
+}
