@@ -4,6 +4,7 @@ const { join } = require("node:path");
 const layers = require("./.build/layers.cjs");
 
 const server = "^packages/server/src";
+const jsonApi = `${server}/listeners/json-websocket/`;
 const tools = "^packages/tools/src";
 
 /** Tests and their helpers can import everything. */
@@ -126,8 +127,22 @@ module.exports = {
       name: "server-must-not-import-client",
       severity: "error",
       // The testing kit and the labs include a client, and regions are connected by clients.
-      from: { path: server, pathNot: [`${server}/cli`, `${server}/(testing|regions|labs)/`, ...tests] },
+      from: { path: server, pathNot: [`${server}/cli`, `${server}/(testing|regions|labs)/`, jsonApi, ...tests] },
       to: { path: "^packages/client/" },
+    },
+    {
+      name: "json-api-uses-the-embedded-client",
+      comment: "The server contains only this entry. The others need the client's package, which is optional.",
+      severity: "error",
+      from: { path: jsonApi, pathNot: tests },
+      to: { path: "^packages/client/", pathNot: "/src/embedded\\.ts$", dependencyTypesNot: ["type-only"] },
+    },
+    {
+      name: "json-api-loads-on-demand",
+      comment: "It contains the client, which would slow down every start.",
+      severity: "error",
+      from: { path: server, pathNot: [jsonApi, ...tests] },
+      to: { path: jsonApi, dynamic: false },
     },
     {
       name: "simulator-only-in-tests",

@@ -2,7 +2,7 @@ import { type ClientRuntime, deferred } from "@pulsewire/runtime";
 import { type Authentication, type BoundAuthentication, bindAuthentication } from "./auth/authentication.ts";
 import type { ClientHealth } from "./client-health.ts";
 import { type PulsarClientOptions, resolveClientOptions } from "./client-options.ts";
-import { ConnectionPool } from "./connection/connection-pool.ts";
+import { ConnectionPool, type PoolOptions } from "./connection/connection-pool.ts";
 import { CurrentService } from "./connection/current-service.ts";
 import type { Disconnection } from "./connection/disconnection.ts";
 import { isTls } from "./connection/service-url.ts";
@@ -98,7 +98,7 @@ export class CoreClient implements AsyncDisposable {
   #closing: Promise<void> | undefined;
 
   /** Creates a client on a runtime. Throws a `PulsarError` for an invalid option. */
-  constructor(options: PulsarClientOptions, runtime: ClientRuntime) {
+  constructor(options: PulsarClientOptions, runtime: ClientRuntime, identity?: PoolOptions["identity"]) {
     const o = resolveClientOptions(options);
     const { clock, network } = runtime;
     const waits = new Waits(clock);
@@ -111,7 +111,7 @@ export class CoreClient implements AsyncDisposable {
     const { serviceUrlProvider, logger } = o;
     const first = serviceUrlProvider?.initial.authentication ?? o.authentication;
     const service = new CurrentService(o.serviceUrl, bind(first), checkTls(serviceUrlProvider?.initial.tls) ?? o.tls);
-    const pool = new ConnectionPool({ ...o, service, clock, network });
+    const pool = new ConnectionPool({ ...o, service, clock, network, identity });
     serviceUrlProvider?.start(new ServiceSwitch({ ...o, runtime, logger, pool, service, bind }));
     this.#serviceUrlProvider = serviceUrlProvider;
     const memoryLimit = new MemoryLimit(o.memoryLimitBytes);

@@ -13,6 +13,8 @@ export interface OpenOptions extends ConnectionOptions {
   readonly connectionTimeoutMs: number;
   /** Whether the connection replicates the entries of another cluster. Default: false. */
   readonly replicates?: boolean;
+  /** What CONNECT says about the program for which the server runs this client. */
+  readonly identity?: { readonly clientVersion: string; readonly originalPrincipal: string | undefined } | undefined;
   /** Ends the attempt when aborted. */
   readonly signal?: AbortSignal;
 }
@@ -90,13 +92,14 @@ async function withCertificate(
 
 function connectCommand(
   target: Target,
-  { service: { authentication }, replicates }: OpenOptions,
+  { service: { authentication }, replicates, identity }: OpenOptions,
   authData: Uint8Array | undefined,
 ): ClientCommand {
   return {
     type: CommandType.CONNECT,
     body: {
       clientVersion: CLIENT_VERSION,
+      ...identity,
       protocolVersion: PROTOCOL_VERSION,
       authMethodName: authentication?.methodName ?? "none",
       authData,

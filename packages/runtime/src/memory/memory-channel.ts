@@ -46,6 +46,10 @@ export class MemoryChannel implements Channel {
     return [client, server];
   }
 
+  get closed(): boolean {
+    return this.#closed;
+  }
+
   get queuedBytes(): number {
     return this.#peer.#inboxBytes;
   }

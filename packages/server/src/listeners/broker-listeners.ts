@@ -52,6 +52,7 @@ export type BrokerHttpHandler = (
 export interface BrokerListenersOptions {
   network: Network;
   codec: Codec;
+  random: ServerRuntime["random"];
   readFile: ServerRuntime["readFile"];
   options: ListenerOptions;
   /**
@@ -212,7 +213,8 @@ export class BrokerListeners {
     if (broker === undefined) return { status: 503, refusal: "the broker is starting" };
     // Load the JSON API on demand, because most clusters do not need it.
     const { openJsonWebSocket } = await import("./json-websocket/json-websocket.ts");
-    return openJsonWebSocket(broker, this.#options.codec, url, headers, { remoteAddress, peerCertificate });
+    const { codec, random } = this.#options;
+    return openJsonWebSocket(url, headers, { broker, codec, random, remoteAddress, peerCertificate });
   };
 
   /** Returns the web console, or `undefined` for other requests. */

@@ -38,7 +38,8 @@ export class EntryEncoder {
     const { compression } = this.#options.wire.source;
     queue.push(send);
     try {
-      const body = compression === "NONE" ? send.payload : codec.compress(compression, send.payload);
+      const isFinal = compression === "NONE" || ownSealer(send)?.content !== undefined;
+      const body = isFinal ? send.payload : codec.compress(compression, send.payload);
       if (body instanceof Promise) this.#later(send, body);
       else this.#checkSize(send, body);
     } catch (error) {

@@ -70,6 +70,7 @@ export async function startBrokerNode(node: BrokerNodeOptions): Promise<BrokerNo
   const listeners = await BrokerListeners.open({
     network: runtime.network,
     codec: runtime.codec,
+    random: runtime.random,
     readFile: runtime.readFile,
     options,
     first: index === 0,

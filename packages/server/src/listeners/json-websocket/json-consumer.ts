@@ -1,266 +1,172 @@
-import {
-  type CommandMessage,
-  type CommandSubscribe,
-  CommandSubscribeInitialPosition,
-  CommandSubscribeSubType,
-  EARLIEST,
-  LATEST,
-  type MessageIdData,
-  TopicName,
-} from "@pulsewire/protocol";
-import type { AdminContext } from "../../admin/admin-context.ts";
-import type { BrokerClients } from "./broker-clients.ts";
-import { DeadLetters } from "./dead-letters.ts";
-import { encryptionContextOf, idOf, idText, messageJson } from "./json-message.ts";
+import type { ConnectionChange, Consumer, ConsumerOptions, Message, MessageId, Reader } from "@pulsewire/client";
+import { type CoreClient, messageIdOf } from "@pulsewire/client/embedded";
+import { EARLIEST, LATEST } from "@pulsewire/protocol";
+import { DeliveryWindow } from "./delivery-window.ts";
+import { idOf, messageJson } from "./json-message.ts";
 import { type JsonRequest, UpgradeError } from "./json-request.ts";
 import { JsonSession, type JsonSessionOptions } from "./json-session.ts";
-import { type DecodedMessage, MessageDecoder } from "./message-decoder.ts";
-import { PartitionConsumer } from "./partition-consumer.ts";
-import { acknowledgementOf, Unacknowledged } from "./unacknowledged.ts";
 
-/** Maximum number of messages that a client can receive before it acknowledges the first one. */
+/** Maximum number of messages that the peer can receive before it acknowledges the first one. */
 const QUEUE_MAX = 1000;
+/** Maximum number of waiting calls of `receive`. Each takes memory while the session is idle. */
+const RECEIVES_MAX = 32;
 
-type Context = Pick<AdminContext, "codec" | "settings">;
-
-interface ConsumerOptions extends JsonSessionOptions {
-  context: Context;
-  request: JsonRequest;
-  topics: readonly TopicName[];
-  /** The start of a reader. Undefined for a consumer. */
-  start: MessageIdData | undefined;
-  receiverQueueSize: number;
-  ackTimeoutMs: number;
-  negativeAckDelayMs: number;
-  /** What happens with encrypted messages. */
-  cryptoFailureAction: "FAIL" | "DISCARD" | "CONSUME";
-  subscribe: Omit<CommandSubscribe, "topic" | "requestId" | "consumerId">;
-  deadLetters: DeadLetters | undefined;
-}
-
-/** Sends the messages of a subscription or a reader to a client as JSON. */
+/** Sends the messages of a consumer or a reader to the peer as JSON, and passes its answers on. */
 export class JsonConsumer extends JsonSession {
-  readonly #options: ConsumerOptions;
-  readonly #partitions: readonly PartitionConsumer[];
-  readonly #unacknowledged: Unacknowledged;
+  readonly #request: JsonRequest;
   readonly #pullMode: boolean;
-  /** Messages that the client has requested in pull mode but not received. */
+  readonly #windowSize: number;
+  readonly #window: DeliveryWindow;
+  #consumer: Consumer | undefined;
+  #reader: Reader | undefined;
+  /** Messages that the peer has requested in pull mode but not received. */
   #requested = 0;
-  /** Messages that the client has not requested yet. Each partition can send as many as the client has requested. */
-  readonly #held: DecodedMessage[] = [];
-  /** Partitions whose end the client has reached. */
-  readonly #ended = new Set<number>();
-  /** Resolves when the previous messages are sent, so that decompression keeps their order. */
-  #previous: Promise<void> = Promise.resolve();
-  #opened = false;
-  #early: (() => void)[] = [];
+  #receives = 0;
+  #isInBatch = false;
+  #hasUnsubscribed = false;
 
-  private constructor(options: ConsumerOptions) {
+  constructor(request: JsonRequest, options: JsonSessionOptions) {
     super(options);
-    this.#options = options;
-    this.#pullMode = options.request.query.flag("pullMode");
-    this.#unacknowledged = new Unacknowledged(options.clock, options.ackTimeoutMs, (entries) => {
-      this.#partitionOf(entries[0])?.redeliver(entries);
-      this.#allow(entries[0], 1);
-    });
-    this.#partitions = options.topics.map((topic, i) => this.#partition(topic, i));
+    const { query } = request;
+    this.#request = request;
+    this.#pullMode = query.flag("pullMode");
+    this.#windowSize = Math.min(query.integer("receiverQueueSize", QUEUE_MAX), QUEUE_MAX) || 1;
+    this.#window = new DeliveryWindow(options.broker.clock, query.integer("ackTimeoutMillis", 0), () => this.proceed());
   }
 
-  /** Subscribes to all partitions. Rejects with a `BrokerError` or an `UpgradeError`. */
-  static async open(
-    request: JsonRequest,
-    options: JsonSessionOptions & { context: Context; clients: BrokerClients; remoteAddress: string },
-  ): Promise<JsonConsumer> {
-    const { query, topic, kind } = request;
-    const start = kind === "reader" ? startOf(query.text("messageId")) : undefined;
-    const parsed = {
-      receiverQueueSize: Math.min(query.integer("receiverQueueSize", QUEUE_MAX), QUEUE_MAX) || 1,
-      ackTimeoutMs: query.integer("ackTimeoutMillis", 0),
-      negativeAckDelayMs: query.integer("negativeAckRedeliveryDelay", 60_000),
-      cryptoFailureAction: query.choice(
-        "cryptoFailureAction",
-        { FAIL: "FAIL", DISCARD: "DISCARD", CONSUME: "CONSUME" } as const,
-        "FAIL",
-      ),
-      subscribe: subscribeOf(request, options.remoteAddress),
-      deadLetters: DeadLetters.of(request, options),
+  protected async attach(client: CoreClient): Promise<void> {
+    const { kind, topic, query } = this.#request;
+    // Without a receiver queue, the client fetches a message for each `receive`, and leaves the rest to other consumers.
+    const fetchesOnDemand = topic.persistent && (this.#pullMode || this.#windowSize <= RECEIVES_MAX);
+    const common = {
+      topic: topic.toString(),
+      receiverQueueSize: fetchesOnDemand ? 0 : this.#windowSize,
+      cryptoFailureAction: query.choice("cryptoFailureAction", ["FAIL", "DISCARD", "CONSUME"]),
     };
-    const count = await options.clients.partitionsOf(topic);
-    if (kind === "reader" && count > 0) {
-      throw new UpgradeError(400, "Invalid query params: a reader needs a topic without partitions, or one partition");
+    if (kind === "consumer") {
+      this.#consumer = await client.subscribe({ ...common, ...subscriptionOf(this.#request) });
+      return;
     }
-    const topics = count === 0 ? [topic] : Array.from({ length: count }, (_, i) => TopicName.parse(topic.partition(i)));
-    const consumer = new JsonConsumer({ ...options, ...parsed, request, topics, start });
-    await Promise.all(consumer.#partitions.map((partition) => partition.open()));
-    return consumer;
+    const readerName = query.text("readerName");
+    const startMessageId = startOf(query.text("messageId"));
+    this.#reader = await client.createReader({ ...common, startMessageId, ...(readerName && { readerName }) });
   }
 
-  protected started(): void {
-    this.#opened = true;
-    for (const deliver of this.#early.splice(0)) deliver();
+  protected override proceed(): void {
+    while (this.isWritable && !this.#hasUnsubscribed && this.#receives < Math.min(this.#room, RECEIVES_MAX)) {
+      this.#receives++;
+      (this.#consumer?.receive() ?? this.#reader?.readNext())?.then(this.#deliver).catch(this.#onEnded);
+    }
   }
 
   protected receive(text: string): void {
     try {
       this.#handle(JSON.parse(text) as Record<string, unknown>);
+      this.proceed();
     } catch (error) {
-      this.fail((error as Error).message);
+      this.fail(error);
     }
   }
 
-  protected released(): void {
-    this.#early = [];
-    this.#unacknowledged.close();
-    this.#options.deadLetters?.close();
-    for (const partition of this.#partitions) partition.close();
+  protected override onConnectionChange(change: ConnectionChange): void {
+    // The consumer itself deals with failures of its producer of dead letters.
+    if (change.subscription === undefined) return;
+    super.onConnectionChange(change);
+    // The broker delivers a consumer's unacknowledged messages again.
+    if (change.state === "disconnected" && this.#consumer !== undefined) this.#window.clear(change.topic);
+    if (change.state === "connected") this.proceed();
   }
+
+  override abandon(): void {
+    this.#window.clear();
+    super.abandon();
+  }
+
+  /** The number of messages that the peer can get now. */
+  get #room(): number {
+    if (this.#pullMode) return this.#requested;
+    const finishesBatch = this.#isInBatch && (this.#consumer ?? this.#reader)?.queuedMessages !== 0;
+    return Math.max(this.#windowSize - this.#window.size, finishesBatch ? 1 : 0);
+  }
+
+  readonly #deliver = (message: Message): void => {
+    if (!this.isOpen) return;
+    const { messageId } = message;
+    this.#receives--;
+    if (this.#pullMode) this.#requested--;
+    this.#isInBatch = messageId.batchIndex + 1 < messageId.batchSize;
+    this.#window.add(messageId);
+    this.send(messageJson(message));
+    this.proceed();
+  };
+
+  readonly #onEnded = (error: unknown): void => {
+    if (!this.#hasUnsubscribed) this.fail(error);
+  };
 
   #handle({ type, messageId, permitMessages }: Record<string, unknown>): void {
     switch (type) {
-      case "isEndOfTopic":
-        this.send(JSON.stringify({ endOfTopic: this.#ended.size === this.#partitions.length }));
+      case "isEndOfTopic": {
+        const source = this.#consumer ?? this.#reader;
+        this.send(JSON.stringify({ endOfTopic: source?.hasReachedEndOfTopic && source.queuedMessages === 0 }));
         return;
+      }
       case "permit":
-        this.#permit(Number(permitMessages));
+        this.#requested += permitsOf(permitMessages);
         return;
-      case "negativeAcknowledge":
-        this.#unacknowledged.redeliverLater(idOf(messageId), this.#options.negativeAckDelayMs);
+      case "unsubscribe":
+        if (this.#consumer === undefined) throw new TypeError("a reader has no subscription");
+        this.#hasUnsubscribed = true;
+        this.#consumer.unsubscribe().catch((error: unknown) => this.fail(error));
         return;
-      default:
-        this.#acknowledge(idOf(messageId));
+      case "negativeAcknowledge": {
+        const id = this.#window.remove(idOf(messageId));
+        if (id !== undefined) this.#consumer?.negativeAcknowledge(id);
+        return;
+      }
+      default: {
+        const id = idOf(messageId);
+        const known = this.#window.remove(id);
+        // The API has no answer to an acknowledgement. After a failed one, the message comes again.
+        this.#consumer?.acknowledge(known ?? id).catch(() => undefined);
+      }
     }
-  }
-
-  #permit(messages: number): void {
-    if (!Number.isSafeInteger(messages) || messages < 1)
-      throw new TypeError("permitMessages must be a positive integer");
-    if (!this.#pullMode) return;
-    this.#requested += messages;
-    const held = this.#held.splice(0, messages);
-    for (const message of held) this.#sendMessage(message);
-    for (const partition of this.#partitions) partition.flow(messages - held.length);
-  }
-
-  #acknowledge(id: MessageIdData): void {
-    const known = this.#unacknowledged.remove(id);
-    this.#partitionOf(id)?.acknowledge(acknowledgementsOf(id, known));
-    if (known !== undefined) this.#allow(id, 1);
-  }
-
-  /** Allows more messages, unless the client requests them itself. */
-  #allow(id: MessageIdData | undefined, messages: number): void {
-    if (!this.#pullMode) this.#partitionOf(id)?.flow(messages);
-  }
-
-  /** Allows other messages instead of those that the client does not receive. */
-  #returnPermits(id: MessageIdData, messages: number): void {
-    if (messages > 0) this.#partitionOf(id)?.flow(messages);
-  }
-
-  #partitionOf(id: MessageIdData | undefined): PartitionConsumer | undefined {
-    return this.#partitions[this.#partitions.length === 1 ? 0 : (id?.partition ?? 0)];
-  }
-
-  #partition(topic: TopicName, index: number): PartitionConsumer {
-    const { clients, clock, context, subscribe, receiverQueueSize } = this.#options;
-    const decoder = new MessageDecoder(context, topic);
-    let start = this.#options.start;
-    return new PartitionConsumer({
-      clients,
-      clock,
-      topic,
-      consumerId: index,
-      subscribe: () => ({ ...subscribe, startMessageId: start }),
-      permits: () => (this.#pullMode ? this.#requested : receiverQueueSize),
-      onMessage: (command, entry) => {
-        // A reader continues after the last message when it connects again.
-        if (start !== undefined) start = command.messageId;
-        this.#previous = this.#previous.then(() => this.#deliver(decoder, command, entry));
-      },
-      onEndOfTopic: () => this.#ended.add(index),
-      onLost: () => {
-        this.#unacknowledged.clear(topic.partitionIndex);
-        // The broker delivers these messages again.
-        const others = this.#held.filter(({ id }) => this.#partitionOf(id) !== this.#partitions[index]);
-        this.#held.splice(0, this.#held.length, ...others);
-      },
-      onFailed: this.failed,
-    });
-  }
-
-  async #deliver(decoder: MessageDecoder, command: CommandMessage, entry: Uint8Array): Promise<void> {
-    try {
-      const { messages, permits, damaged } = await decoder.decode(command, entry);
-      if (damaged) this.#partitionOf(command.messageId)?.acknowledge([command.messageId]);
-      const wanted = messages.filter(({ id }) => !this.#isBeforeStart(id));
-      this.#returnPermits(command.messageId, permits - wanted.length);
-      for (const message of wanted) await this.#sendOrDiscard(message);
-    } catch (error) {
-      this.fail((error as Error).message);
-    }
-  }
-
-  /** The broker sends the whole batch of the message that a reader starts after. */
-  #isBeforeStart({ ledgerId, entryId, batchIndex = -1 }: MessageIdData): boolean {
-    const { start } = this.#options;
-    return start?.ledgerId === ledgerId && start.entryId === entryId && batchIndex <= (start.batchIndex ?? -1);
-  }
-
-  async #sendOrDiscard(decoded: DecodedMessage): Promise<void> {
-    const { cryptoFailureAction, deadLetters } = this.#options;
-    const { id, message } = decoded;
-    if (message.isEncrypted && cryptoFailureAction === "FAIL") return;
-    const isDiscarded = message.isEncrypted && cryptoFailureAction === "DISCARD";
-    if (isDiscarded || (await deadLetters?.take(decoded))) {
-      this.#partitionOf(id)?.acknowledge(acknowledgementsOf(id, decoded.entries));
-      this.#returnPermits(id, 1);
-      return;
-    }
-    if (this.#pullMode && this.#requested === 0) this.#held.push(decoded);
-    else this.#sendMessage(decoded);
-  }
-
-  #sendMessage(decoded: DecodedMessage): void {
-    const { id, message, metadata, redeliveryCount } = decoded;
-    this.#unacknowledged.add(decoded);
-    if (this.#pullMode) this.#requested--;
-    const text = messageJson(idText(id), message, redeliveryCount, encryptionContextOf(metadata));
-    if (this.#opened) this.send(text);
-    else this.#early.push(() => this.send(text));
   }
 }
 
-/** Returns the acknowledgements of a message. A chunked message consists of several entries. */
-function acknowledgementsOf(id: MessageIdData, entries: readonly MessageIdData[] = []): readonly MessageIdData[] {
-  return entries.length > 1 ? entries : [acknowledgementOf(id)];
+function permitsOf(value: unknown): number {
+  const messages = Number(value);
+  if (Number.isSafeInteger(messages) && messages >= 1) return messages;
+  throw new TypeError("permitMessages must be a positive integer");
 }
 
-function subscribeOf({ kind, subscription, query }: JsonRequest, address: string): ConsumerOptions["subscribe"] {
-  if (kind === "reader") {
-    return {
-      // The address is unique among the open connections, so several readers do not exclude each other.
-      subscription: `reader-${address}`,
-      subType: CommandSubscribeSubType.Exclusive,
-      durable: false,
-      consumerName: query.text("readerName"),
-    };
-  }
-  const { Exclusive, Shared, Failover, Key_Shared } = CommandSubscribeSubType;
-  const { Latest, Earliest } = CommandSubscribeInitialPosition;
+function subscriptionOf({ topic, subscription, query }: JsonRequest): ConsumerOptions {
+  const type = query.choice("subscriptionType", ["Exclusive", "Shared", "Failover", "Key_Shared"]);
+  const consumerName = query.text("consumerName");
+  const ackTimeoutMs = query.integer("ackTimeoutMillis", 0);
+  const redeliveries = query.integer("maxRedeliverCount", 0);
+  const letters = query.text("deadLetterTopic");
+  // The broker counts no redeliveries on the other types, so Pulsar ignores the parameters there.
+  const hasLetters = (type === "Shared" || type === "Key_Shared") && (redeliveries > 0 || letters !== undefined);
+  const deadLetterTopic = letters ?? `${topic}-${subscription}-DLQ`;
   return {
     subscription,
-    subType: query.choice("subscriptionType", { Exclusive, Shared, Failover, Key_Shared }, Exclusive),
-    durable: query.choice("subscriptionMode", { Durable: true, NonDurable: false }, true),
-    initialPosition: query.choice("subscriptionInitialPosition", { Latest, Earliest }, Latest),
-    consumerName: query.text("consumerName"),
+    type,
+    subscriptionMode: query.choice("subscriptionMode", ["Durable", "NonDurable"]),
+    initialPosition: query.choice("subscriptionInitialPosition", ["Latest", "Earliest"]),
     priorityLevel: query.integer("priorityLevel", 0),
+    negativeAckRedeliveryDelayMs: query.integer("negativeAckRedeliveryDelay", 60_000),
+    acknowledgmentGroupTimeMs: 0,
+    ...(consumerName && { consumerName }),
+    // Unlike the option `ackTimeoutMs`, a backoff can be shorter than a second.
+    ...(ackTimeoutMs > 0 && { ackTimeoutRedeliveryBackoff: () => ackTimeoutMs }),
+    ...(hasLetters && { deadLetterPolicy: { maxRedeliverCount: redeliveries || 1, deadLetterTopic } }),
   };
 }
 
 /** Returns the start of a reader: `earliest`, `latest`, or the id of the message before the first one. */
-function startOf(text = "latest"): MessageIdData {
-  if (text === "earliest") return EARLIEST;
-  if (text === "latest") return LATEST;
+function startOf(text = "latest"): MessageId {
+  if (text === "earliest" || text === "latest") return messageIdOf(text === "latest" ? LATEST : EARLIEST, undefined);
   try {
     return idOf(text);
   } catch (cause) {

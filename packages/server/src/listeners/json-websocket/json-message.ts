@@ -1,5 +1,6 @@
+import type { Message, MessageId, ProducerMessage } from "@pulsewire/client";
+import { messageIdOf, verbatim } from "@pulsewire/client/embedded";
 import {
-  type Decoded,
   deserializeMessageId,
   isBatchSize,
   type MessageIdData,
@@ -7,21 +8,24 @@ import {
   serializeMessageId,
 } from "@pulsewire/protocol";
 import { fromAnyBase64, toBase64 } from "@pulsewire/runtime";
-import type { StoredMessage } from "../../stored-messages/stored-message.ts";
+import { encryptionJson } from "./json-encryption.ts";
 
 /** Returns a message id as text, in the format of the JSON API. */
-export function idText(id: MessageIdData): string {
-  return toBase64(serializeMessageId({ ...id, batchSize: id.batchSize ?? 0 }));
+export function idText({ ledgerId, entryId, partition = -1, batchIndex = -1, batchSize = 0 }: MessageIdData): string {
+  const id: MessageIdData = { ledgerId, entryId, batchSize };
+  if (partition >= 0) id.partition = partition;
+  if (batchIndex >= 0) id.batchIndex = batchIndex;
+  return toBase64(serializeMessageId(id));
 }
 
 /** Parses the text of a message id. Throws an error for other text, and for an id that no message can have. */
-export function idOf(text: unknown): Decoded<MessageIdData> {
+export function idOf(text: unknown): MessageId {
   if (typeof text !== "string") throw new TypeError("messageId is missing");
   const id = deserializeMessageId(fromAnyBase64(text));
   // The text of a message without a batch contains 0.
   if (id.batchSize && !isBatchSize(id.batchSize))
     throw new TypeError(`messageId has an invalid batch size: ${id.batchSize}`);
-  return id;
+  return messageIdOf(id, undefined);
 }
 
 /** Returns a time like Java: without zeros at the end of the fraction. Undefined if JavaScript has no such date. */
@@ -31,103 +35,55 @@ function timeText(ms: number): string | undefined {
 }
 
 /** Returns a message as a consumer receives it. */
-export function messageJson(
-  id: string,
-  { data, properties, publishTimeMs, eventTimeMs, key }: StoredMessage,
-  redeliveryCount: number,
-  encryptionContext: unknown,
-): string {
+export function messageJson(message: Message): string {
+  const { eventTime, encryptionContext } = message;
   return JSON.stringify({
-    messageId: id,
-    payload: toBase64(data),
-    properties,
-    publishTime: timeText(publishTimeMs),
-    redeliveryCount,
-    eventTime: eventTimeMs === undefined ? undefined : timeText(eventTimeMs),
-    encryptionContext,
-    key,
+    messageId: idText(message.messageId),
+    payload: toBase64(message.data),
+    properties: message.properties,
+    publishTime: timeText(message.publishTime),
+    redeliveryCount: message.redeliveryCount,
+    eventTime: eventTime === 0 ? undefined : timeText(eventTime),
+    encryptionContext: encryptionContext && encryptionJson(encryptionContext),
+    key: message.key,
   });
 }
 
-/** Describes how a payload is encrypted, so that the client can decrypt it. */
-export function encryptionContextOf(metadata: Decoded<MessageMetadata>): unknown {
-  const { encryptionKeys, encryptionParam, encryptionAlgo, compression, uncompressedSize, numMessagesInBatch } =
-    metadata;
-  if (encryptionKeys.length === 0) return undefined;
-  const keys = encryptionKeys.map(({ key, value, metadata: own = [] }) => [
-    key,
-    { keyValue: toBase64(value), metadata: Object.fromEntries(own.map((entry) => [entry.key, entry.value])) },
-  ]);
-  return {
-    keys: Object.fromEntries(keys),
-    param: toBase64(encryptionParam ?? new Uint8Array(0)),
-    algorithm: encryptionAlgo,
-    compressionType: compression ?? 0,
-    uncompressedMessageSize: uncompressedSize ?? 0,
-    batchSize: numMessagesInBatch,
-  };
-}
-
-type Metadata = Omit<MessageMetadata, "producerName">;
-
-/** The fields of a published message, except for its payload. Throws a `TypeError` for an invalid field. */
-export function metadataOf(message: Readonly<Record<string, unknown>>, nowMs: number): Metadata {
+/** Returns the message that the peer wants to publish. Throws a `TypeError` for an invalid field. */
+export function messageOf(
+  message: Readonly<Record<string, unknown>>,
+  data: Uint8Array,
+  encryption: Partial<MessageMetadata> | undefined,
+): ProducerMessage {
   const { key, properties, replicationClusters, disableReplication, eventTime } = message;
-  const integer = (name: string): number | undefined => {
+  const integer = (name: string): number => {
     const value = message[name];
-    if (value === undefined || value === null) return undefined;
+    if (value === undefined || value === null) return -1;
     if (!Number.isSafeInteger(Number(value))) throw new TypeError(`${name} must be an integer`);
     return Number(value);
   };
+  const sequenceId = integer("sequenceId");
+  const deliverAt = integer("deliverAt");
   const deliverAfterMs = integer("deliverAfterMs");
-  return {
-    // -1 continues after the previous message.
-    sequenceId: integer("sequenceId") ?? -1,
-    publishTime: nowMs,
-    properties: Object.entries(properties ?? {}).map(([name, value]) => ({ key: name, value: String(value) })),
-    partitionKey: key === undefined || key === null ? undefined : String(key),
-    eventTime: eventTime === undefined || eventTime === null ? undefined : timeOf(String(eventTime)),
-    deliverAtTime: integer("deliverAt") || (deliverAfterMs && nowMs + deliverAfterMs) || undefined,
-    replicateTo:
-      disableReplication === true ? ["__local__"] : Array.isArray(replicationClusters) ? replicationClusters : [],
-    ...encryptionOf(message.encryptionContext),
+  const eventTimeMs = eventTime === undefined || eventTime === null ? 0 : timeOf(String(eventTime));
+  const sent: ProducerMessage = {
+    data,
+    properties: Object.fromEntries(Object.entries(properties ?? {}).map(([name, value]) => [name, String(value)])),
   };
+  if (key !== undefined && key !== null) sent.key = String(key);
+  if (sequenceId >= 0) sent.sequenceId = sequenceId;
+  if (deliverAt > 0) sent.deliverAt = deliverAt;
+  else if (deliverAfterMs > 0) sent.deliverAfterMs = deliverAfterMs;
+  if (disableReplication === true) sent.disableReplication = true;
+  else if (Array.isArray(replicationClusters)) sent.replicationClusters = replicationClusters;
+  if (eventTimeMs > 0) sent.eventTime = eventTimeMs;
+  // This API accepts times before 1970, which the client's own field does not.
+  if (eventTimeMs < 0) return verbatim(sent, { eventTime: eventTimeMs, ...encryption });
+  return encryption === undefined ? sent : verbatim(sent, encryption);
 }
 
 function timeOf(text: string): number {
   const ms = Date.parse(text);
   if (Number.isNaN(ms)) throw new TypeError(`eventTime must be a time such as 2026-01-01T00:00:00Z, not ${text}`);
   return ms;
-}
-
-/** Returns the metadata of a payload that the client has encrypted itself. */
-function encryptionOf(context: unknown): Partial<Metadata> {
-  if (typeof context !== "object" || context === null) return {};
-  const {
-    keys = {},
-    param = "",
-    algorithm,
-    compressionType,
-    uncompressedMessageSize,
-    batchSize,
-  } = context as {
-    keys?: Readonly<Record<string, { keyValue?: string; metadata?: Readonly<Record<string, string>> }>>;
-    param?: string;
-    algorithm?: string;
-    compressionType?: MessageMetadata["compression"];
-    uncompressedMessageSize?: number;
-    batchSize?: number;
-  };
-  return {
-    encryptionKeys: Object.entries(keys).map(([key, { keyValue = "", metadata = {} }]) => ({
-      key,
-      value: fromAnyBase64(keyValue),
-      metadata: Object.entries(metadata).map(([name, value]) => ({ key: name, value })),
-    })),
-    encryptionParam: fromAnyBase64(param),
-    encryptionAlgo: algorithm,
-    compression: compressionType,
-    uncompressedSize: uncompressedMessageSize,
-    numMessagesInBatch: batchSize,
-  };
 }

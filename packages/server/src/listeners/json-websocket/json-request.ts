@@ -77,11 +77,10 @@ export class QueryOptions {
     throw new UpgradeError(400, `Invalid query params: ${name} must be an integer of at least ${min}, not ${text}`);
   }
 
-  /** Returns the value for one of several names. */
-  choice<T>(name: string, values: Readonly<Record<string, T>>, byDefault: T): T {
-    const text = this.#query.get(name);
-    if (text === null) return byDefault;
-    if (Object.hasOwn(values, text)) return values[text] as T;
+  /** Returns one of several values. The first one is the default. */
+  choice<const T extends string>(name: string, values: readonly [T, ...T[]]): T {
+    const text = this.#query.get(name) ?? values[0];
+    if (values.includes(text as T)) return text as T;
     throw new UpgradeError(400, `Invalid query params: Invalid ${name} ${text}`);
   }
 }

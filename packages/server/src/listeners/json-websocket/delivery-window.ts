@@ -1,0 +1,45 @@
+import type { MessageId } from "@pulsewire/client";
+import type { Clock, Timer } from "@pulsewire/runtime";
+
+/** Counts the messages that the peer has received but not answered. It only limits how many more are sent. */
+export class DeliveryWindow {
+  readonly #clock: Clock;
+  readonly #timeoutMs: number;
+  readonly #onTimeout: () => void;
+  readonly #places = new Map<string, { id: MessageId; timer: Timer | undefined }>();
+
+  /** @param timeoutMs Time after which a message no longer counts. 0 means never. */
+  constructor(clock: Clock, timeoutMs: number, onTimeout: () => void) {
+    this.#clock = clock;
+    this.#timeoutMs = timeoutMs;
+    this.#onTimeout = onTimeout;
+  }
+
+  get size(): number {
+    return this.#places.size;
+  }
+
+  add(id: MessageId): void {
+    this.remove(id);
+    const expire = (): void => {
+      this.remove(id);
+      this.#onTimeout();
+    };
+    const timer = this.#timeoutMs === 0 ? undefined : this.#clock.setTimer(this.#timeoutMs, expire);
+    this.#places.set(id.toString(), { id, timer });
+  }
+
+  /** Returns the id as it was added, with its topic and chunks, or undefined if the message does not count. */
+  remove(id: MessageId): MessageId | undefined {
+    const key = id.toString();
+    const place = this.#places.get(key);
+    place?.timer?.cancel();
+    this.#places.delete(key);
+    return place?.id;
+  }
+
+  /** Removes the messages of a topic or partition. Default: all. */
+  clear(topic?: string): void {
+    for (const { id } of this.#places.values()) if (topic === undefined || id.topic === topic) this.remove(id);
+  }
+}
