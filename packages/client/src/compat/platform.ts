@@ -19,14 +19,6 @@ export function copyOf(bytes: Uint8Array): Buffer {
   return copy;
 }
 
-/** Returns a copy that the application never sees. Small ones share their memory, which is much faster. */
-export function pooledCopyOf(view: ArrayBufferView): Buffer {
-  const bytes = isBytes(view) ? view : new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
-  const copy = Buffer.allocUnsafe(bytes.length);
-  copy.set(bytes);
-  return copy;
-}
-
 export function isBuffer(value: unknown): value is Uint8Array {
   return isBytes(value);
 }

@@ -1,6 +1,7 @@
+import { isBytes } from "@pulsewire/runtime";
 import { type ProducerMessage as CoreProducerMessage, EVENT_TIME_MAX } from "../messages/producer-message.ts";
 import type { Edition } from "./edition.ts";
-import { type Buffer, pooledCopyOf } from "./platform.ts";
+import type { Buffer } from "./platform.ts";
 import { accepted, flagIn, numberFrom, type OnIgnored, propertiesIn, stringIn, stringsIn } from "./values.ts";
 
 /** How payloads are compressed. */
@@ -34,8 +35,7 @@ export interface ProducerMessage {
 }
 
 const FIELDS = {
-  // The official client copies the bytes, so programs can reuse a buffer before its send resolves.
-  data: (value: unknown) => (ArrayBuffer.isView(value) ? pooledCopyOf(value) : undefined),
+  data: bytesIn,
   properties: propertiesIn,
   eventTimestamp: numberFrom(0, EVENT_TIME_MAX),
   sequenceId: numberFrom(0),
@@ -63,6 +63,11 @@ export function coreMessage(message: ProducerMessage, edition: Edition, onIgnore
     replicationClusters: isLocal ? undefined : m.replicationClusters,
     disableReplication: isLocal ? true : undefined,
   } as CoreProducerMessage;
+}
+
+function bytesIn(value: unknown): Uint8Array | undefined {
+  if (isBytes(value)) return value;
+  return ArrayBuffer.isView(value) ? new Uint8Array(value.buffer, value.byteOffset, value.byteLength) : undefined;
 }
 
 /** The official client ends a key at its first NUL character, which changes the key's partition. */

@@ -22,7 +22,8 @@ export class Producer {
     try {
       const { core, session, onIgnored } = stateOf(this);
       // Let the producer reject a missing message, so that a loop of such calls yields like any other.
-      const sending = core.send(message && coreMessage(message, session.edition, onIgnored));
+      const isMissing = message === undefined || message === null;
+      const sending = core.send(isMissing ? message : coreMessage(message, session.edition, onIgnored));
       return settled(session.hold, "Failed to send message", sending, wrapId);
     } catch (error) {
       return Promise.reject(failure("Failed to send message", error));

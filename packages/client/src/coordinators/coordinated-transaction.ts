@@ -89,12 +89,12 @@ export class CoordinatedTransaction implements Transaction {
     return `transaction ${this.id}`;
   }
 
-  /** Sends a message as part of the transaction, after registering the topic with the coordinator. */
-  produce<T>(topic: string, send: () => Promise<T>): Promise<T> {
-    return this.#take(() => this.join(topic).then(send), this.#later > 0);
+  /** Registers the topic of a message with the coordinator. `send` is called at once, and has to wait for `joined`. */
+  produce<T>(topic: string, send: (joined: Promise<void>) => Promise<T>): Promise<T> {
+    return this.#take(() => send(this.join(topic)), this.#later > 0);
   }
 
-  /** Accepts a message whose producer has yet to open. `commit` waits for it, and `produce` then still takes it. */
+  /** Accepts a message that has to wait before it is routed. `commit` waits for it, and `produce` then still takes it. */
   produceLater<T>(send: () => Promise<T>): Promise<T> {
     return this.#take(() => {
       const sent = send();

@@ -40,7 +40,7 @@ describe("a transaction", () => {
     expect(broker.of(CommandType.ADD_PARTITION_TO_TXN).map(({ partitions }) => partitions)).toEqual([names]);
   });
 
-  it("uses a partition that another message has opened while the coordinator was answering", async () => {
+  it("keeps later messages behind one that waits for the coordinator, and opens their partition once", async () => {
     const { client, broker, begin, clock } = await start();
     const lazy = { lazyStartPartitionedProducers: true, messageRouter: () => 1 };
     const producer = await client.createProducer({ topic: "lazy", ...lazy });
@@ -53,10 +53,10 @@ describe("a transaction", () => {
     const inTransaction = producer.send({ data: "b", transaction });
     const outside = producer.send("a");
     await clock.advance(10);
-    await outside;
     for (const answer of answers) answer();
     await clock.advance(10);
-    await inTransaction;
+    await Promise.all([inTransaction, outside]);
+    expect(broker.sent.flatMap((s) => s.texts)).toEqual(["b", "a"]);
     const opened = broker.of(CommandType.PRODUCER).filter(({ topic }) => topic.endsWith("-partition-1"));
     expect([answers.length, opened.length]).toEqual([1, 1]);
   });
@@ -81,8 +81,9 @@ describe("a transaction", () => {
     const entries = broker.sent.map((s) => [s.texts, s.body.txnidLeastBits !== undefined]);
     expect(entries).toEqual([
       [["first"], true],
-      [["a", "c"], false],
+      [["a"], false],
       [["b"], true],
+      [["c"], false],
     ]);
   });
 

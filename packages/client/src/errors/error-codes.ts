@@ -174,7 +174,7 @@ export type ServerErrorName =
   /**
    * A message was damaged on its way to the broker.
    * @retry yes
-   * @remedy Send it again. Do not change a payload before its `send` has settled.
+   * @remedy Send it again.
    */
   | "ChecksumError"
   /**

@@ -1,5 +1,6 @@
 import { isBytes, toBase64 } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
+import { copyOfBytes, type Snapshot, snapshotOf } from "../kit/snapshot.ts";
 import { suggestion } from "../options/check-options.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { Transaction } from "../transactions/transaction.ts";
@@ -14,7 +15,7 @@ export interface ProducerMessage<T = Uint8Array> {
   value?: T;
   /**
    * The payload. A string is sent as UTF-8. `null` sends a message without a value, such as a tombstone on a compacted
-   * topic. Do not change the bytes before `send` resolves.
+   * topic.
    */
   data?: Uint8Array | string | null;
   /** Metadata for the application. */
@@ -97,6 +98,41 @@ const FIELDS: Readonly<Record<keyof VersionedMessage, true>> = {
   schema: true,
   schemaVersion: true,
 };
+
+/**
+ * Returns a message that shares only `value` and `data` with the application's. Leaves everything invalid as it is, for
+ * `checkMessage` to reject.
+ */
+export function copyOfMessage<T>(message: ProducerMessage<T>): ProducerMessage<T> {
+  if (typeof message !== "object" || message === null) return message;
+  const isLiteral = Object.getPrototypeOf(message) === Object.prototype;
+  if (!isLiteral && (Array.isArray(message) || !isPlain(message))) return message;
+  // A spread would get a hidden class of its own as soon as a field is added.
+  const copy: ProducerMessage<T> = Object.assign({}, message);
+  if (!isLiteral) {
+    for (const field in FIELDS) if (field in message) Reflect.set(copy, field, Reflect.get(message, field));
+  }
+  const { properties, key, orderingKey, replicationClusters } = copy;
+  if (typeof properties === "object" && properties !== null) copy.properties = { ...properties };
+  if (typeof key === "object" && isBytes(key)) copy.key = copyOfBytes(key);
+  if (typeof orderingKey === "object" && isBytes(orderingKey)) copy.orderingKey = copyOfBytes(orderingKey);
+  if (Array.isArray(replicationClusters)) copy.replicationClusters = [...replicationClusters];
+  return copy;
+}
+
+/** Copies the bytes of a result of `copyOfMessage`. Call this function before the message waits for anything. */
+export function keepData(message: ProducerMessage<unknown>): void {
+  if (isBytes(message?.data)) message.data = copyOfBytes(message.data);
+}
+
+/** Remembers a message that has to wait before its value can be encoded. */
+export function snapshotOfMessage<T>(message: ProducerMessage<T>): Snapshot<ProducerMessage<T>> {
+  const copy = copyOfMessage(message);
+  keepData(copy);
+  if (copy?.value === undefined) return () => copy;
+  const value = snapshotOf(copy.value);
+  return () => Object.assign(copy, { value: value() });
+}
 
 /**
  * Throws for a number, an array or an object with a misspelled field. They would otherwise be sent as empty messages.

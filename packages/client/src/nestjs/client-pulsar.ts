@@ -10,8 +10,10 @@ import { isBytes, randomUuid } from "@pulsewire/runtime";
 import { lastValueFrom, type Observable } from "rxjs";
 import { AlreadyClosedError, ConnectionError, InvalidConfigurationError, TimeoutError } from "../errors/errors.ts";
 import type { PulsarClient, PulsarError } from "../index.ts";
+import { type Snapshot, snapshotOf } from "../kit/snapshot.ts";
 import type { Message } from "../messages/message.ts";
 import type { MessageId } from "../messages/message-id.ts";
+import { copyOfMessage } from "../messages/producer-message.ts";
 import { checkOptions, describe, optionalText, wholeNumber } from "../options/check-options.ts";
 import { isDefinition } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
@@ -128,12 +130,34 @@ export class ClientPulsar extends ClientProxy {
 
   /** Sends an event, also if nothing subscribes to the result. Logs a failure. */
   override emit<TResult = MessageId, TInput = unknown>(pattern: unknown, data: TInput): Observable<TResult> {
-    const result = super.emit<TResult, TInput>(pattern, data);
+    const result = super.emit.call(this.#remembering(data), pattern, data) as Observable<TResult>;
     const ended: Promise<unknown> = lastValueFrom(result)
       .catch((error: unknown) => this.#connection.report("cannot send an event", error))
       .finally(() => this.#emitting.delete(ended));
     this.#emitting.add(ended);
     return result;
+  }
+
+  /** Sends a request for each subscriber of the result, and emits its replies. */
+  // biome-ignore lint/suspicious/noExplicitAny: Nest declares these defaults.
+  override send<TResult = any, TInput = any>(pattern: unknown, data: TInput): Observable<TResult> {
+    return super.send.call(this.#remembering(data), pattern, data) as Observable<TResult>;
+  }
+
+  /**
+   * Returns a view of this object for one call of Nest's `emit` or `send`. They pass the packet on only after `connect`,
+   * and the view then restores the data of the call.
+   */
+  #remembering(given: unknown): this {
+    const data = snapshotOfData(given);
+    const restored = (packet: ReadPacket): ReadPacket => Object.assign(packet, { data: data() });
+    const get = (_: this, name: string | symbol): unknown => {
+      const member: unknown = Reflect.get(this, name);
+      if (typeof member !== "function") return member;
+      if (name !== "dispatchEvent" && name !== "publish") return member.bind(this);
+      return (packet: ReadPacket, ...rest: unknown[]) => member.call(this, restored(packet), ...rest);
+    };
+    return new Proxy(this, { get });
   }
 
   /** Waits until all events are stored, and closes. Requests that still wait fail with code `AlreadyClosed`. */
@@ -161,11 +185,12 @@ export class ClientPulsar extends ClientProxy {
       callback({ err: new TimeoutError(`the request to ${name} was not answered within ${timeoutMs} ms`) });
     });
     this.#pending.set(correlationId, { callback, replies: 0 });
+    const data = snapshotOfData(packet.data);
     this.#replies ??= this.#receiveReplies();
     this.#replies
       .then(() => {
         const request = { correlationId, replyTopic: this.#replyTopic, expiresAt };
-        return this.#pending.has(correlationId) ? this.#send(packet, request) : undefined;
+        return this.#pending.has(correlationId) ? this.#send({ ...packet, data: data() }, request) : undefined;
       })
       .catch((err: unknown) => callback({ err }));
     return () => {
@@ -267,6 +292,13 @@ export class ClientPulsar extends ClientProxy {
 
 function recordOf({ data }: ReadPacket): PulsarRecord {
   return data instanceof PulsarRecord ? data : new PulsarRecord(data);
+}
+
+function snapshotOfData(data: unknown): Snapshot<unknown> {
+  if (!(data instanceof PulsarRecord)) return snapshotOf(data);
+  const value = snapshotOf(data.data);
+  const options = copyOfMessage(data.options);
+  return () => new PulsarRecord(value(), options);
 }
 
 function closedError(): AlreadyClosedError {

@@ -24,11 +24,11 @@ export class KeptProducer {
     this.#isExclusive = isExclusive;
   }
 
-  /** Whether a message would go to an open producer at once. */
-  get isReady(): boolean {
-    if (this.#opening !== undefined || this.#producer === undefined) return false;
-    const { ended } = this.#producer;
-    return ended === undefined || (this.#isExclusive && ended.code === "ProducerFenced");
+  /** The open producer, if a message can go to it at once. */
+  get ready(): TopicProducer | undefined {
+    if (this.#opening !== undefined) return undefined;
+    const ended = this.#producer?.ended;
+    return ended === undefined || (this.#isExclusive && ended.code === "ProducerFenced") ? this.#producer : undefined;
   }
 
   /** Whether no producer is open or being opened. */
@@ -41,8 +41,15 @@ export class KeptProducer {
     return this.isUnused || (this.#opening === undefined && !this.#isExclusive && this.#producer?.isIdle === true);
   }
 
+  /** Sends a message that nothing changes any more. */
   send(message: ProducerMessage<unknown>): Promise<MessageId> {
-    return this.isReady ? (this.#producer as TopicProducer).send(message) : this.#sendOnceOpen(message);
+    return this.use((producer) => producer.send(message));
+  }
+
+  /** Calls `send` with the open producer. Rejects if it cannot open. */
+  use(send: (producer: TopicProducer) => Promise<MessageId>): Promise<MessageId> {
+    const { ready } = this;
+    return ready === undefined ? this.#useOnceOpen(send) : send(ready);
   }
 
   /** Resolves once the waiting messages are with the producer, with false if it could not open. */
@@ -64,7 +71,7 @@ export class KeptProducer {
     return this.release();
   }
 
-  async #sendOnceOpen(message: ProducerMessage<unknown>): Promise<MessageId> {
+  async #useOnceOpen(send: (producer: TopicProducer) => Promise<MessageId>): Promise<MessageId> {
     this.#opening ??= this.#replace();
     this.#waiting++;
     let producer: TopicProducer;
@@ -74,7 +81,7 @@ export class KeptProducer {
       // Later messages wait too until this is the last one, because they would overtake it.
       if (--this.#waiting === 0) this.#opening = undefined;
     }
-    return await producer.send(message);
+    return await send(producer);
   }
 
   async #replace(): Promise<TopicProducer> {

@@ -20,18 +20,12 @@ export async function openProducer(
   openSegments: OpenSegments,
   onClosed: (producer: TopicProducer) => void,
 ): Promise<TopicProducer> {
-  const options = await bindSchema(context, asked);
+  // An automatic schema adapts to the topic's schema.
+  const registered = asked.schema?.bind && (await fetchSchema(context, asked.topic.toString()));
+  const options = asked.schema?.bind ? { ...asked, schema: asked.schema.bind(registered) } : asked;
   const stats = new ProducerStatsRecorder(context.runtime.clock.monotonicMs());
   const partitions = options.topic.scalable
     ? await openSegments(context, options, stats)
     : await TopicPartitions.open(context, options, stats);
-  return new TopicProducer(context, options, partitions, stats, onClosed);
-}
-
-/** Replaces an automatic schema with the topic's schema. */
-async function bindSchema(context: ClientContext, options: ResolvedProducerOptions): Promise<ResolvedProducerOptions> {
-  const bind = options.schema?.bind;
-  if (bind === undefined) return options;
-  const registered = await fetchSchema(context, options.topic.toString());
-  return { ...options, schema: bind(registered) };
+  return new TopicProducer(context, options, partitions, stats, registered, onClosed);
 }

@@ -78,11 +78,11 @@ describe("partitions that start lazily", () => {
     expect(await outcome(producer.send({ data: "c", key: "1" }))).toBe("resolved");
   });
 
-  it("reject waiting messages when the producer is closed", async () => {
+  it("reject waiting messages if they do not open soon after the producer is closed", async () => {
     const { producer, broker, client, clock } = await start(3, lazy);
     broker.on(CommandType.PRODUCER, () => true);
     const waiting = outcome(producer.send({ data: "a", key: "1" }));
-    await producer.close();
+    await Promise.all([producer.close(), clock.advance(3000)]);
     expect(await waiting).toBe("AlreadyClosed");
     expect(client.pendingBytes).toBe(0);
     await client.close();

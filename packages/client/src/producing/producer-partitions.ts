@@ -8,6 +8,7 @@ import type { SchemaInfo } from "../schema/schema-info.ts";
 export interface MessageTarget {
   /** The full name of the partition or segment. */
   readonly topic: string;
+  /** Takes a result of `ValueWriter.write`. The application can change the given bytes as soon as this method returns. */
   send(message: ProducerMessage): Promise<MessageId>;
   /**
    * Keeps the place of a message that is sent later, when the topic has been added to its transaction. Partitions do not

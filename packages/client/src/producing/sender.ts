@@ -1,13 +1,20 @@
-import { deferred, isBytes, type Timer } from "@pulsewire/runtime";
+import { isBytes, type Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
 import { checkTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
 import { AlreadyClosedError, InvalidConfigurationError, PulsarError, SchemaError } from "../errors/errors.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { parseTopic } from "../messages/parse-topic.ts";
-import { checkMessage, type ProducerMessage, payloadOf, type SendOptions } from "../messages/producer-message.ts";
+import {
+  checkMessage,
+  type ProducerMessage,
+  payloadOf,
+  type SendOptions,
+  snapshotOfMessage,
+} from "../messages/producer-message.ts";
 import { describe } from "../options/check-options.ts";
 import { KeptProducer } from "./kept-producer.ts";
+import { KeyTurns } from "./key-turns.ts";
 import { type ResolvedProducerOptions, resolveProducerOptions } from "./options/producer-options.ts";
 import {
   defineTopic,
@@ -17,38 +24,47 @@ import {
   producerOptionsOf,
   type TopicDefinition,
 } from "./options/topic-definition.ts";
+import { beforeClosing, SendLine } from "./send-line.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 import { ValueWriter } from "./value-writer.ts";
 
 /** Number of checks for idle producers within the idle time. */
 const CHECKS = 4;
-/** Maximum time in ms for which `close` waits for a producer to open. The broker may be unreachable. */
-const OPENING_MS_MAX = 3000;
 
 type Definition = TopicDefinition<never, unknown>;
 
-/** The messages that wait for a producer to open. */
-interface Waiting {
-  readonly sinceMs: number;
-  bytes: number;
+/** The producers of one topic. It has several if its definitions differ in their schemas or options. */
+interface Topic {
+  readonly producers: Set<Shared>;
+  readonly keys: KeyTurns;
+  /** Resolves once the first producer has settled the messages that it has sent alone, whose keys are unknown. */
+  sentAlone: Promise<unknown> | undefined;
 }
 
 /** A producer that all equivalent definitions of a topic share. */
 interface Shared {
-  readonly definition: Definition;
+  readonly topic: Topic;
+  /** The definition whose schema opens the producer. */
+  definition: Definition;
   readonly options: ResolvedProducerOptions;
   readonly producer: KeptProducer;
+  /** The messages that wait for the turn of their key, and those behind them. */
+  readonly line: SendLine;
   /** The number of checks since the latest message. */
   idleChecks: number;
-  waiting: Waiting | undefined;
+  /** The number of messages that have not reached the producer. */
+  waiting: number;
+  /** The time since which none of them has moved on. */
+  stalledSinceMs: number;
 }
 
 /** How the values of one definition reach their producer. */
 interface Route {
+  readonly definition: Definition;
   readonly shared: Shared;
-  /** `undefined` if only the producer can encode the values. */
-  readonly writer: ValueWriter | undefined;
-  readonly hasSchema: boolean;
+  writer: ValueWriter;
+  /** The producer that has created `writer`, if any. */
+  writesFor: TopicProducer | undefined;
 }
 
 export type OpenProducer = (options: ResolvedProducerOptions) => Promise<TopicProducer>;
@@ -58,8 +74,8 @@ export class Sender {
   readonly #context: ClientContext;
   readonly #open: OpenProducer;
   readonly #idleMs: number;
-  /** The producers, by the full name of their topic. */
-  readonly #shared = new Map<string, Set<Shared>>();
+  /** By their full names. */
+  readonly #topics = new Map<string, Topic>();
   readonly #byName = new Map<string, Route>();
   #byDefinition = new WeakMap<Definition, Route>();
   #ticker: Timer | undefined;
@@ -82,16 +98,17 @@ export class Sender {
       if (this.#isClosed) throw new AlreadyClosedError("the client is closed");
       const route =
         (typeof topic === "string" ? this.#byName.get(topic) : this.#byDefinition.get(topic)) ?? this.#route(topic);
-      const { shared, writer, hasSchema } = route;
+      const { shared } = route;
+      const hasSchema = route.definition.schema !== undefined;
       if (!hasSchema && value !== undefined && typeof value !== "string" && !isBytes(value)) {
         const detail = `${shared.options.topic}: without a schema, send takes a string or a Uint8Array, not ${describe(value)}`;
         throw new SchemaError("SchemaEncoding", `${detail}; use defineTopic with jsonSchema`);
       }
       const given = messageOf(hasSchema || typeof value !== "string" ? value : payloadOf({ data: value }), options);
-      // Encode the value now, because the caller can change it while the producer opens.
-      const message = writer === undefined ? given : writer.write(given);
       shared.idleChecks = 0;
-      return shared.producer.isReady ? shared.producer.send(message) : this.#sendLater(shared, message);
+      const { ready } = shared.producer;
+      const isNext = ready !== undefined && shared.waiting === 0 && shared.topic.producers.size === 1;
+      return isNext ? ready.sendWith(writerOf(route, ready), given) : this.#sendInTurn(route, given);
     } catch (error) {
       return this.#context.pace.reject(error);
     }
@@ -99,48 +116,80 @@ export class Sender {
 
   /** Resolves once no message waits for its producer, with false if one of the producers could not open. */
   async whenOpen(): Promise<boolean> {
-    const opened = await Promise.all(this.#all().map(({ producer }) => producer.whenOpen()));
+    const opened = await Promise.all(
+      this.#all().map(({ line, producer }) => line.enter(undefined, () => producer.whenOpen())),
+    );
     return !opened.includes(false);
   }
 
-  /** Gives the producers that are being opened a short time to take their messages, and then closes all producers. */
+  /** Waits for as long as waiting messages keep reaching their producers, and then closes all producers. */
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#ticker?.cancel();
-    const late = deferred<void>();
-    const timer = this.#context.runtime.clock.setTimer(OPENING_MS_MAX, late.resolve, { keepAlive: true });
-    await Promise.race([this.whenOpen(), late.promise]);
-    timer.cancel();
+    const waiting = (): number => this.#all().reduce((sum, shared) => sum + shared.waiting, 0);
+    for (let before = Number.POSITIVE_INFINITY; waiting() > 0 && waiting() < before; ) {
+      before = waiting();
+      await beforeClosing(this.#context.runtime.clock, this.whenOpen());
+    }
     await Promise.allSettled(this.#all().map(({ producer }) => producer.close()));
   }
 
-  /** Lets a message wait for its producer. As in a producer, only a short burst can exceed the memory limit. */
-  #sendLater(shared: Shared, message: ProducerMessage<unknown>): Promise<MessageId> {
-    const { memoryLimit, runtime, pace } = this.#context;
-    const { queueFullGraceMs, blockIfQueueFull, topic } = shared.options;
+  /** Takes a message now, and sends it once its producer is open and its key has its turn. */
+  #sendInTurn(route: Route, given: ProducerMessage<unknown>): Promise<MessageId> {
+    const { shared, definition } = route;
+    const { ready } = shared.producer;
+    const writer = ready === undefined ? route.writer : writerOf(route, ready);
+    // Interceptors get the value and the open producer, and a schema can need the topic's schema.
+    const canWrite = definition.options.interceptors === undefined && (ready || definition.schema?.bind === undefined);
+    const message = canWrite ? writer.write(given) : given;
     checkMessage(message as ProducerMessage);
-    const nowMs = runtime.clock.monotonicMs();
-    const isBurst = blockIfQueueFull || nowMs - (shared.waiting?.sinceMs ?? nowMs) <= queueFullGraceMs;
-    if (!isBurst && !memoryLimit.hasRoomFor(this.#waitingBytes)) {
-      const detail = `messages that wait for the producer of ${topic} use all of the client's memoryLimitBytes; await sends`;
-      throw new PulsarError("MemoryBufferIsFull", detail, { retryable: true });
-    }
-    const send = (): Promise<MessageId> => shared.producer.send(message);
+    const key = (canWrite ? message.key : writer.keyOf(given)) ?? message.orderingKey;
+    const taken = snapshotOfMessage(message);
+    const bytes = (message.data ?? (isBytes(message.value) ? message.value : "")).length;
+    this.#checkRoom(shared);
+    if (shared.producer.isUnused) shared.definition = definition;
+    const send = (): Promise<MessageId> =>
+      shared.topic.keys.take(key, shared, (turn) =>
+        this.#wait(shared, turn, bytes, (producer) => producer.sendWith(writerOf(route, producer), taken())),
+      );
     const sent = checkTransaction(message.transaction)?.produceLater(send) ?? send();
-    const bytes = message.data?.length ?? 0;
-    shared.waiting ??= this.#startWaiting(shared, nowMs);
-    shared.waiting.bytes += bytes;
-    this.#waitingBytes += bytes;
-    return sent.catch((error: unknown) => pace.reject(forCaller(error)));
+    return sent.catch((error: unknown) => this.#context.pace.reject(forCaller(error)));
   }
 
-  #startWaiting(shared: Shared, sinceMs: number): Waiting {
-    const waiting = { sinceMs, bytes: 0 };
-    void shared.producer.whenOpen().then(() => {
-      this.#waitingBytes -= waiting.bytes;
-      shared.waiting = undefined;
-    });
-    return waiting;
+  /** As in a producer, only a short burst of waiting messages can exceed the memory limit. */
+  #checkRoom({ options, waiting, stalledSinceMs }: Shared): void {
+    const { memoryLimit, runtime } = this.#context;
+    const isBurst = waiting === 0 || runtime.clock.monotonicMs() - stalledSinceMs <= options.queueFullGraceMs;
+    if (isBurst || options.blockIfQueueFull || memoryLimit.hasRoomFor(this.#waitingBytes)) return;
+    const detail = `messages that wait for the producer of ${options.topic} use all of the client's memoryLimitBytes; await sends`;
+    throw new PulsarError("MemoryBufferIsFull", detail, { retryable: true });
+  }
+
+  /** Counts a message until it reaches its producer or fails. */
+  #wait(
+    shared: Shared,
+    turn: Promise<void> | undefined,
+    bytes: number,
+    send: (producer: TopicProducer) => Promise<MessageId>,
+  ): Promise<MessageId> {
+    const { clock } = this.#context.runtime;
+    if (shared.waiting++ === 0) shared.stalledSinceMs = clock.monotonicMs();
+    this.#waitingBytes += bytes;
+    let isWaiting = true;
+    const leave = (): void => {
+      if (!isWaiting) return;
+      isWaiting = false;
+      if (--shared.waiting > 0) shared.stalledSinceMs = clock.monotonicMs();
+      this.#waitingBytes -= bytes;
+    };
+    const sent = shared.line.enter(turn, () =>
+      shared.producer.use((producer) => {
+        leave();
+        return send(producer);
+      }),
+    );
+    sent.catch(leave);
+    return sent;
   }
 
   #route(topic: string | Definition): Route {
@@ -152,10 +201,9 @@ export class Sender {
     const definition: Definition = typeof topic === "string" ? defineTopic(topic) : topic;
     const { schema, key } = definition;
     const name = parseTopic(definition.name).toString();
-    const others = [...(this.#shared.get(name) ?? [])];
+    const others = [...(this.#topics.get(name)?.producers ?? [])];
     const shared = others.find((other) => sharesProducer(other.definition, definition)) ?? this.#add(name, definition);
-    const writer = needsValues(definition) ? undefined : new ValueWriter(schema, name, key);
-    const route = { shared, writer, hasSchema: schema !== undefined };
+    const route = { definition, shared, writer: new ValueWriter(schema, name, { key }), writesFor: undefined };
     if (typeof topic === "string") this.#byName.set(topic, route);
     else this.#byDefinition.set(topic, route);
     return route;
@@ -163,37 +211,44 @@ export class Sender {
 
   #add(name: string, definition: Definition): Shared {
     const { clock, codec } = this.#context.runtime;
-    const resolved = resolveProducerOptions(producerOptionsOf({ topic: definition }), codec.compressions);
-    const options = needsValues(definition) ? Object.assign(resolved, { key: definition.key }) : resolved;
-    const producer = new KeptProducer(() => this.#open(options), options.accessMode !== "Shared");
-    const shared = { definition, options, producer, idleChecks: 0, waiting: undefined };
-    this.#shared.set(name, (this.#shared.get(name) ?? new Set<Shared>()).add(shared));
+    const options = resolveProducerOptions(producerOptionsOf({ topic: definition }), codec.compressions);
+    const open = (): Promise<TopicProducer> =>
+      this.#open(Object.assign(options, { schema: shared.definition.schema, key: shared.definition.key }));
+    const producer = new KeptProducer(open, options.accessMode !== "Shared");
+    const topic: Topic = this.#topics.get(name) ?? { producers: new Set(), keys: new KeyTurns(), sentAlone: undefined };
+    const [first, second] = topic.producers;
+    if (first && !second) topic.sentAlone = Promise.allSettled([first.producer.ready?.flush()]);
+    const line = new SendLine();
+    void line.enter(topic.sentAlone, () => undefined);
+    const shared: Shared = { topic, definition, options, producer, line, idleChecks: 0, waiting: 0, stalledSinceMs: 0 };
+    topic.producers.add(shared);
+    this.#topics.set(name, topic);
     if (this.#idleMs > 0) this.#ticker ??= clock.setTicker(Math.ceil(this.#idleMs / CHECKS), this.#closeIdle);
     return shared;
   }
 
   readonly #closeIdle = (): void => {
     for (const shared of this.#all()) {
-      if (++shared.idleChecks > CHECKS && shared.producer.isIdle) void this.#remove(shared);
+      if (++shared.idleChecks > CHECKS && shared.waiting === 0 && shared.producer.isIdle) void this.#remove(shared);
     }
   };
 
   async #remove(shared: Shared): Promise<void> {
     await shared.producer.release();
     const name = shared.options.topic.toString();
-    const ofTopic = this.#shared.get(name);
+    const { producers } = shared.topic;
     // A message can have arrived while the producer was closing.
-    if (shared.idleChecks <= CHECKS || ofTopic?.delete(shared) !== true) return;
-    if (ofTopic.size === 0) this.#shared.delete(name);
+    if (shared.idleChecks <= CHECKS || !producers.delete(shared)) return;
+    if (producers.size === 0) this.#topics.delete(name);
     this.#byName.clear();
     this.#byDefinition = new WeakMap();
-    if (this.#shared.size > 0) return;
+    if (this.#topics.size > 0) return;
     this.#ticker?.cancel();
     this.#ticker = undefined;
   }
 
   #all(): Shared[] {
-    return [...this.#shared.values()].flatMap((ofTopic) => [...ofTopic]);
+    return [...this.#topics.values()].flatMap(({ producers }) => [...producers]);
   }
 }
 
@@ -211,14 +266,16 @@ function messageOf(value: unknown, options: SendOptions | undefined): ProducerMe
   return { value, ...options };
 }
 
-/** Returns whether the producer has to get values instead of payloads. */
-function needsValues({ schema, options }: Definition): boolean {
-  return schema?.bind !== undefined || options.interceptors !== undefined;
+function writerOf(route: Route, producer: TopicProducer): ValueWriter {
+  if (route.writesFor !== producer) {
+    route.writer = producer.writerOf(route.definition.schema, route.definition.key);
+    route.writesFor = producer;
+  }
+  return route.writer;
 }
 
 /** Returns whether two definitions of a topic need the same producer. An application can define a topic for each send. */
 function sharesProducer(a: Definition, b: Definition): boolean {
-  if (!isSameOption(a.options, b.options)) return false;
-  if (needsValues(a) || needsValues(b)) return a.schema === b.schema && a.key === b.key;
-  return isSameSchema(a.schema, b.schema);
+  const adaptsAlike = (a.schema?.bind === undefined) === (b.schema?.bind === undefined);
+  return adaptsAlike && isSameOption(a.options, b.options) && isSameSchema(a.schema, b.schema);
 }

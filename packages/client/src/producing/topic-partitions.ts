@@ -4,7 +4,7 @@ import type { ClientContext } from "../context/client-context.ts";
 import { retrying } from "../context/retry.ts";
 import type { PulsarError } from "../errors/errors.ts";
 import type { MessageId } from "../messages/message-id.ts";
-import type { ProducerMessage } from "../messages/producer-message.ts";
+import { keepData, type ProducerMessage } from "../messages/producer-message.ts";
 import type { ProducerStatsRecorder } from "../observability/producer-stats.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 import { createRouter, type Router } from "./message-router.ts";
@@ -12,6 +12,7 @@ import type { ResolvedProducerOptions } from "./options/producer-options.ts";
 import { BatchTimer } from "./partition/batch-timer.ts";
 import { PartitionProducer } from "./partition/partition-producer.ts";
 import type { MessageTarget, ProducerPartitions } from "./producer-partitions.ts";
+import { beforeClosing } from "./send-line.ts";
 
 /** A partition that is being opened. */
 interface Opening {
@@ -137,7 +138,7 @@ export class TopicPartitions implements ProducerPartitions {
   }
 
   async flush(): Promise<void> {
-    await Promise.allSettled([...this.#opening.values()].map(({ opened }) => opened));
+    await this.#whenOpened();
     const results = await Promise.allSettled(this.#partitions.map((p) => p.flush()));
     for (const result of results) if (result.status === "rejected") throw result.reason;
   }
@@ -145,7 +146,12 @@ export class TopicPartitions implements ProducerPartitions {
   async close(): Promise<void> {
     this.#closed = true;
     this.#ticker?.cancel();
+    if (this.#opening.size > 0) await beforeClosing(this.#context.runtime.clock, this.#whenOpened());
     await Promise.all(this.#partitions.map((p) => p.close()));
+  }
+
+  #whenOpened(): Promise<unknown> {
+    return Promise.allSettled([...this.#opening.values()].map(({ opened }) => opened));
   }
 
   /** Opens a partition for its first message. Messages that arrive in the meantime stay in order. */
@@ -154,6 +160,7 @@ export class TopicPartitions implements ProducerPartitions {
     // Another message can have opened the partition while this one joined its transaction.
     if (partition.opened && !this.#opening.has(index)) return partition.send(message);
     const opening = this.#opening.get(index) ?? this.#startOpening(index, partition);
+    keepData(message);
     opening.waiting++;
     return opening.opened.then(() => {
       opening.waiting--;

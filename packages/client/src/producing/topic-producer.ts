@@ -1,37 +1,48 @@
-import { deferred, isBytes } from "@pulsewire/runtime";
+import { isBytes } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { checkTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
-import { type PulsarError, toPulsarError } from "../errors/errors.ts";
+import { AlreadyClosedError, type PulsarError, toPulsarError } from "../errors/errors.ts";
 import { chainOf, type InterceptorChain } from "../kit/interceptor-chain.ts";
 import type { MessageId } from "../messages/message-id.ts";
-import type { ProducerMessage, VersionedMessage } from "../messages/producer-message.ts";
+import { keepData, type ProducerMessage } from "../messages/producer-message.ts";
 import type { ProducerStats, ProducerStatsRecorder } from "../observability/producer-stats.ts";
-import { checkSchema } from "../schema/check-schema.ts";
 import type { Schema } from "../schema/schema.ts";
+import type { SchemaInfo } from "../schema/schema-info.ts";
 import type { Producer } from "./options/producer.ts";
 import type { ProducerInterceptor } from "./options/producer-interceptor.ts";
 import type { KeyOf, ResolvedProducerOptions } from "./options/producer-options.ts";
+import { isSameSchema } from "./options/topic-definition.ts";
 import { MessageSchemas } from "./partition/message-schemas.ts";
 import type { MessageTarget, ProducerPartitions } from "./producer-partitions.ts";
-import { SharedTexts } from "./shared-texts.ts";
+import { beforeClosing, SendLine } from "./send-line.ts";
 import { ValueWriter } from "./value-writer.ts";
 
-/** Sends messages to one topic. Encodes their values, and passes them to the partition or segment of each. */
+/**
+ * Sends messages to one topic. Every way of sending ends here, and each message takes these steps in the order of the calls:
+ *
+ *     interceptors → ValueWriter → its own schema is registered → it is routed → it joins its transaction → partition
+ *
+ * The first two happen during the call. A message that waits for a later one gets its own bytes with `keepData`.
+ */
 export class TopicProducer implements Producer<unknown> {
   readonly topic: string;
   readonly #context: ClientContext;
   readonly #partitions: ProducerPartitions;
   readonly #values: ValueWriter;
-  readonly #key: KeyOf | undefined;
-  /** Set after the first message with its own schema. */
-  #schemas: MessageSchemas | undefined;
+  readonly #schema: Schema<never, unknown> | undefined;
+  /** The schema that the topic had when the producer opened. Only known if the producer's schema adapts to it. */
+  readonly #registered: SchemaInfo | undefined;
+  readonly #keepsText: boolean;
+  readonly #schemas: MessageSchemas;
   readonly #interceptors: InterceptorChain<ProducerInterceptor> | undefined;
   readonly #stats: ProducerStatsRecorder;
   readonly #onClosed: (producer: TopicProducer) => void;
-  /** Messages that wait until the topic has been added to their transaction. */
-  readonly #joining = new Set<Promise<void>>();
+  /** Messages that wait until their own schema is registered, and those behind them. */
+  readonly #registering = new SendLine();
+  /** Messages that wait until the topic has been added to their transaction, and those behind them. */
+  readonly #joining = new SendLine();
   #closing: Promise<void> | undefined;
 
   constructor(
@@ -39,6 +50,7 @@ export class TopicProducer implements Producer<unknown> {
     options: ResolvedProducerOptions,
     partitions: ProducerPartitions,
     stats: ProducerStatsRecorder,
+    registered: SchemaInfo | undefined,
     onClosed: (producer: TopicProducer) => void,
   ) {
     this.topic = options.topic.toString();
@@ -47,10 +59,12 @@ export class TopicProducer implements Producer<unknown> {
     this.#partitions = partitions;
     this.#onClosed = onClosed;
     this.#stats = stats;
-    // A router and telemetry get the encoded message, so its bytes must not share a buffer with others.
-    const texts = options.messageRouter || context.telemetry ? undefined : new SharedTexts();
-    this.#values = new ValueWriter(options.schema, this.topic, options.key, texts);
-    this.#key = options.key;
+    this.#schema = options.schema;
+    this.#registered = registered;
+    this.#schemas = new MessageSchemas((info) => partitions.registerSchema(info));
+    // A router and telemetry get the encoded message, and expect bytes.
+    this.#keepsText = !options.messageRouter && !context.telemetry;
+    this.#values = new ValueWriter(options.schema, this.topic, { key: options.key, keepsText: this.#keepsText });
     partitions.follow((count) =>
       this.#interceptors?.notify("onPartitionsChange", (i) => i.onPartitionsChange?.(this.topic, count)),
     );
@@ -80,7 +94,11 @@ export class TopicProducer implements Producer<unknown> {
 
   /** Whether no message is on its way. */
   get isIdle(): boolean {
-    return this.#partitions.pendingMessages === 0 && this.#joining.size === 0;
+    return this.#partitions.pendingMessages === 0 && !this.#hasWaiting;
+  }
+
+  get #hasWaiting(): boolean {
+    return !this.#registering.isEmpty || !this.#joining.isEmpty;
   }
 
   stats(): ProducerStats {
@@ -92,8 +110,19 @@ export class TopicProducer implements Producer<unknown> {
   }
 
   send(message: ProducerMessage<unknown> | Uint8Array | string): Promise<MessageId> {
+    return this.sendWith(this.#values, message);
+  }
+
+  /** Returns the writer for one of the definitions that share this producer. Throws if its schema cannot adapt. */
+  writerOf(given: Schema<never, unknown> | undefined, key: KeyOf | undefined): ValueWriter {
+    const schema = given?.bind?.(this.#registered) ?? given;
+    const namesSchema = !isSameSchema(schema, this.#schema);
+    return new ValueWriter(schema, this.topic, { key, keepsText: this.#keepsText, namesSchema });
+  }
+
+  sendWith(writer: ValueWriter, message: ProducerMessage<unknown> | Uint8Array | string): Promise<MessageId> {
     const chain = this.#interceptors;
-    return chain === undefined ? this.#send(message) : this.#sendIntercepted(message, chain);
+    return chain === undefined ? this.#send(writer, message) : this.#sendIntercepted(writer, message, chain);
   }
 
   /** The maximum number of pending messages of a partition. */
@@ -106,70 +135,58 @@ export class TopicProducer implements Producer<unknown> {
     return this.#partitions.whenRoom();
   }
 
-  /** Sends a message with its own schema, or a message that waits behind one. */
-  async #sendVersioned(
-    message: ProducerMessage<unknown> | Uint8Array | string,
-    schemas: MessageSchemas,
-  ): Promise<MessageId> {
-    const schema = checkSchema((message as Partial<ProducerMessage<unknown>> | undefined | null)?.schema);
-    const rejection = this.#partitions.watchRejections();
-    return schemas.send(schema, () => {
-      // Reject this message too if its partition has timed out in the meantime. A timeout rejects all messages sent so
-      // far.
-      const rejected = rejection();
-      return rejected === undefined ? this.#route(message) : Promise.reject(rejected);
-    });
-  }
-
-  #send(message: ProducerMessage<unknown> | Uint8Array | string): Promise<MessageId> {
-    const own = (message as Partial<ProducerMessage<unknown>> | undefined | null)?.schema;
-    if (own !== undefined) this.#schemas ??= this.#createSchemas();
-    const schemas = this.#schemas;
-    if (schemas === undefined) return this.#route(message);
-    const unknown = own !== undefined && schemas.versionOf(own as Schema<never, unknown>) === undefined;
-    if (!unknown && schemas.waiting === undefined) return this.#route(message);
-    return this.#sendVersioned(message, schemas).catch(this.#context.pace.reject);
-  }
-
-  /** Kept out of `#send`, because V8 allocates the context of a closure on each call, even if its branch is skipped. */
-  #createSchemas(): MessageSchemas {
-    return new MessageSchemas((info) => this.#partitions.registerSchema(info));
-  }
-
-  #route(message: ProducerMessage<unknown> | Uint8Array | string): Promise<MessageId> {
+  #send(writer: ValueWriter, given: ProducerMessage<unknown> | Uint8Array | string): Promise<MessageId> {
     try {
-      const whole = this.#encodeValue(message);
-      const target = this.#partitions.route(whole);
-      return whole?.transaction === undefined ? target.send(whole) : this.#sendIn(whole, target);
+      const message = writer.write(given);
+      if (this.#closing !== undefined) {
+        throw forCaller(this.ended ?? new AlreadyClosedError(`the producer of ${this.topic} is closed`));
+      }
+      const registered = this.#schemas.register(message?.schema);
+      if (registered === undefined && this.#registering.isEmpty) return this.#route(message);
+      return this.#routeLater(message, registered).catch(this.#context.pace.reject);
     } catch (error) {
       return this.#context.pace.reject(error);
     }
   }
 
-  /** Sends a message as part of its transaction. */
-  #sendIn(message: ProducerMessage, target: MessageTarget): Promise<MessageId> {
-    const transaction = checkTransaction(message.transaction);
-    if (transaction === undefined) return target.send(message);
+  /** Kept out of `#send`, because V8 allocates the context of a closure on each call, even if its branch is skipped. */
+  #routeLater(message: ProducerMessage, registered: Promise<void> | undefined): Promise<MessageId> {
+    keepData(message);
+    const rejection = this.#partitions.watchRejections();
+    const send = (): Promise<MessageId> =>
+      this.#registering.enter(registered, () => {
+        // Reject this message too if its partition has timed out in the meantime. A timeout rejects all messages sent so
+        // far.
+        const rejected = rejection();
+        return rejected === undefined ? this.#route(message) : Promise.reject(rejected);
+      });
+    return checkTransaction(message?.transaction)?.produceLater(send) ?? send();
+  }
+
+  #route(message: ProducerMessage): Promise<MessageId> {
+    if (message?.schema !== undefined) {
+      Object.assign(message, { schemaVersion: this.#schemas.versionOf(message.schema) });
+    }
+    const target = this.#partitions.route(message);
+    if (message?.transaction === undefined && this.#joining.isEmpty) return target.send(message);
+    return this.#sendOnceJoined(message, target);
+  }
+
+  /** Sends a message as part of its transaction, or a message that waits behind such a one. */
+  #sendOnceJoined(message: ProducerMessage, target: MessageTarget): Promise<MessageId> {
+    const transaction = checkTransaction(message?.transaction);
+    keepData(message);
     target.reserve?.();
-    const joined = deferred<void>();
-    this.#joining.add(joined.promise);
-    const done = (): void => {
-      this.#joining.delete(joined.promise);
-      joined.resolve();
-    };
-    const sent = transaction.produce(target.topic, () => {
-      done();
-      return target.send(message);
-    });
-    // Also stop waiting for a message that is rejected before it is sent.
-    sent.catch(() => {
-      done();
+    const send = (joined?: Promise<void>): Promise<MessageId> =>
+      this.#joining.enter(joined, () => target.send(message));
+    return (transaction?.produce(target.topic, send) ?? send()).catch((error: unknown) => {
       target.cancel?.();
+      return this.#context.pace.reject(error);
     });
-    return sent.catch(this.#context.pace.reject);
   }
 
   #sendIntercepted(
+    writer: ValueWriter,
     message: ProducerMessage<unknown> | Uint8Array | string,
     chain: InterceptorChain<ProducerInterceptor>,
   ): Promise<MessageId> {
@@ -181,7 +198,7 @@ export class TopicProducer implements Producer<unknown> {
       chain.notify("onSendAcknowledgement", (i) => {
         if (picks(i, changed)) i.onSendAcknowledgement?.(this, changed, id, error);
       });
-    return this.#send(changed === given ? message : (changed as ProducerMessage<unknown>)).then(
+    return this.#send(writer, changed === given ? message : (changed as ProducerMessage<unknown>)).then(
       (id) => {
         report(id, undefined);
         return id;
@@ -193,26 +210,14 @@ export class TopicProducer implements Producer<unknown> {
     );
   }
 
-  /** Encodes the value of a message. Returns anything that is not a message unchanged. */
-  #encodeValue(message: ProducerMessage<unknown> | Uint8Array | string): ProducerMessage {
-    if (typeof message === "string" || isBytes(message)) return this.#values.writeBare(message);
-    const { schema } = (message ?? {}) as Partial<ProducerMessage<unknown>>;
-    if (schema !== undefined) return this.#encodedBy(schema as Schema<never, unknown>, message);
-    if (message?.value === undefined) return this.#values.writeRaw(message as ProducerMessage);
-    return this.#values.write(message);
-  }
-
-  #encodedBy(schema: Schema<never, unknown>, message: ProducerMessage<unknown>): VersionedMessage {
-    const { schema: _, ...rest } = message;
-    const writer = new ValueWriter(schema, this.topic, this.#key);
-    const encoded = writer.writeRaw(writer.write(rest as ProducerMessage<unknown>));
-    return Object.assign(encoded, { schemaVersion: this.#schemas?.versionOf(schema) });
+  async #whenRouted(): Promise<void> {
+    await this.#registering.whenLeft();
+    await this.#joining.whenLeft();
   }
 
   flush(): Promise<void> {
     return this.#context.pace.run(async () => {
-      await this.#schemas?.waiting;
-      await Promise.all(this.#joining);
+      await this.#whenRouted();
       await this.#partitions.flush();
       // A producer that has ended has nothing to wait for.
       if (!this.isConnected) await this.#context.pace.wait();
@@ -229,6 +234,7 @@ export class TopicProducer implements Producer<unknown> {
   }
 
   async #close(): Promise<void> {
+    if (this.#hasWaiting && this.isConnected) await beforeClosing(this.#context.runtime.clock, this.#whenRouted());
     await this.#partitions.close();
     this.#interceptors?.notify("close", (i) => i.close?.());
     this.#onClosed(this);

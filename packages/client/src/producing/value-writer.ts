@@ -1,60 +1,88 @@
 import { isBytes } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, reasonOf, SchemaError, textOf } from "../errors/errors.ts";
+import { copyOfBytes } from "../kit/snapshot.ts";
 import { textWriterOf } from "../kit/text-codec.ts";
-import { type ProducerMessage, payloadOf } from "../messages/producer-message.ts";
+import { copyOfMessage, type ProducerMessage, payloadOf } from "../messages/producer-message.ts";
 import { describe } from "../options/check-options.ts";
+import { checkSchema } from "../schema/check-schema.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { KeyOf } from "./options/producer-options.ts";
 import { isSameOption } from "./options/topic-definition.ts";
-import type { SharedTexts } from "./shared-texts.ts";
 
-/** Encodes the values of messages, and adds their keys. */
+/** How a `ValueWriter` encodes. */
+export interface ValueWriterOptions {
+  readonly key?: KeyOf | undefined;
+  /** Whether JSON stays a string, which a partition encodes faster. Default false. */
+  readonly keepsText?: boolean;
+  /** Whether the messages name the schema, because their producer has registered another one. Default false. */
+  readonly namesSchema?: boolean;
+}
+
+/** Takes the messages of the application: copies their fields, encodes their values, and adds their keys. */
 export class ValueWriter {
   readonly #schema: Schema<never, unknown> | undefined;
   readonly #topic: string;
   readonly #key: KeyOf | undefined;
-  readonly #texts: SharedTexts | undefined;
+  readonly #keepsText: boolean;
+  readonly #namesSchema: boolean;
 
-  constructor(schema: Schema<never, unknown> | undefined, topic: string, key?: KeyOf, texts?: SharedTexts) {
-    this.#texts = texts;
-    this.#key = key;
+  constructor(schema: Schema<never, unknown> | undefined, topic: string, options: ValueWriterOptions = {}) {
     this.#schema = schema;
     this.#topic = topic;
+    this.#key = options.key;
+    this.#keepsText = options.keepsText ?? false;
+    this.#namesSchema = options.namesSchema ?? false;
   }
 
   /**
-   * Returns the message with its encoded value. Throws a `SchemaError` if the value does not match the schema, and
+   * Returns a new message with the encoded value. Only its `data` can still belong to the application; see `keepData`.
+   * Returns anything that is not a message unchanged. Throws a `SchemaError` if the value does not match the schema, and
    * another `PulsarError` for an invalid message.
    */
-  write(message: ProducerMessage<unknown>): ProducerMessage {
-    const { value, ...rest } = message;
-    if (value === undefined) return rest;
-    const schema = this.#schema;
-    if (rest.data !== undefined)
+  write(given: ProducerMessage<unknown> | Uint8Array | string): ProducerMessage {
+    if (typeof given === "string" || isBytes(given)) return this.#writeBare(given);
+    const message = copyOfMessage(given) as ProducerMessage;
+    const schema = checkSchema(message?.schema) ?? this.#schema;
+    if (this.#namesSchema) Object.assign(message, { schema });
+    const value: unknown = message?.value;
+    if (value === undefined) return this.#writeRaw(message);
+    if (message.data !== undefined)
       throw new PulsarError("InvalidMessage", "a message can have either value or data, not both");
-    // With `{ ...rest, data }`, Node 20 creates a hidden class for each message, which triples the cost of a send.
-    rest.data = schema === undefined ? plainBytes(value, this.#topic) : this.#encode(schema, value);
-    if (this.#key !== undefined) {
-      rest.key = this.#keyOf(value, rest.key);
-      return rest;
+    (message as { value?: unknown }).value = undefined;
+    message.data = schema === undefined ? plainBytes(value, this.#topic) : this.#encode(schema, value);
+    const key = this.#key === undefined ? this.#keyOfSchema(schema, value, message) : this.#keyOf(value, message.key);
+    if (key !== undefined) message.key = isBytes(key) ? copyOfBytes(key) : key;
+    return message;
+  }
+
+  /** Returns the key that `write` would give a message, without encoding its value. */
+  keyOf({ value, key }: ProducerMessage<unknown>): string | Uint8Array | undefined {
+    try {
+      return this.#key === undefined ? (this.#schema?.keyOf?.(value as never) ?? key) : this.#keyOf(value, key);
+    } catch {
+      // `write` reports the error, unless an interceptor corrects the message first.
+      return key;
     }
+  }
+
+  #keyOfSchema(
+    schema: Schema<never, unknown> | undefined,
+    value: unknown,
+    message: ProducerMessage,
+  ): Uint8Array | undefined {
     const key = schema?.keyOf?.(value as never);
-    if (key === undefined) return rest;
-    if (rest.key !== undefined) {
-      throw new PulsarError(
-        "InvalidMessage",
-        `${this.#topic}: the schema sets the key of the message; remove key from the message`,
-      );
-    }
-    rest.key = key;
-    return rest;
+    if (key === undefined || message.key === undefined) return key;
+    throw new PulsarError(
+      "InvalidMessage",
+      `${this.#topic}: the schema sets the key of the message; remove key from the message`,
+    );
   }
 
   /**
    * Returns the message for a string or bytes that were passed directly to `send`. They become the value if the schema
    * accepts their type, and otherwise the payload.
    */
-  writeBare(value: string | Uint8Array): ProducerMessage {
+  #writeBare(value: string | Uint8Array): ProducerMessage {
     const type = this.#schema?.info?.type;
     if (this.#key !== undefined && (type === "STRING" ? typeof value === "string" : this.#schema === undefined)) {
       return this.write({ value: type === "STRING" ? value : payloadOf({ data: value }) });
@@ -66,12 +94,12 @@ export class ValueWriter {
     }
     // Let the schema reject half of a surrogate pair, which UTF-8 cannot store.
     if (type === "STRING" && (typeof value !== "string" || !/\p{Surrogate}/u.test(value)))
-      return this.writeRaw({ data: value });
+      return this.#writeRaw({ data: value });
     return this.write({ value });
   }
 
   /** Returns a message without a value unchanged. Throws a `PulsarError` if it lacks the key that the topic needs. */
-  writeRaw(message: ProducerMessage): ProducerMessage {
+  #writeRaw(message: ProducerMessage): ProducerMessage {
     if (this.#key === undefined || message?.data === undefined || message.key !== undefined) return message;
     throw new PulsarError(
       "InvalidMessage",
@@ -96,10 +124,10 @@ export class ValueWriter {
     throw new PulsarError("InvalidMessage", `${this.#topic}: the message's key contradicts the definition; remove it`);
   }
 
-  #encode(schema: Schema<never, unknown>, value: unknown): Uint8Array | null {
+  #encode(schema: Schema<never, unknown>, value: unknown): Uint8Array | string | null {
     try {
       const write = textWriterOf(schema.encode);
-      return write && this.#texts ? this.#texts.encode(write(value as never)) : schema.encode(value as never);
+      return write && this.#keepsText ? write(value as never) : schema.encode(value as never);
     } catch (error) {
       if (error instanceof SchemaError) throw error;
       const type = schema.info?.type ?? "BYTES";

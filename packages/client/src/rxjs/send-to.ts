@@ -1,7 +1,9 @@
+import { isBytes } from "@pulsewire/runtime";
 import { Observable, type OperatorFunction, type Subscriber, type Subscription } from "rxjs";
 import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
+import { copyOfBytes, type Snapshot } from "../kit/snapshot.ts";
 import type { MessageId } from "../messages/message-id.ts";
-import type { BareMessage, ProducerMessage } from "../messages/producer-message.ts";
+import { type BareMessage, type ProducerMessage, snapshotOfMessage } from "../messages/producer-message.ts";
 import { checkOptions, wholeNumber } from "../options/check-options.ts";
 import type { Producer } from "../producing/options/producer.ts";
 import type { TopicProducer } from "../producing/topic-producer.ts";
@@ -53,12 +55,19 @@ export function sendTo<T = Uint8Array>(
     new Observable((subscriber) => new Sending(producer, maxInFlight, maxBuffered, subscriber).start(source));
 }
 
+/** The source can change a message as soon as it has emitted it. */
+function snapshotOfSendable<T>(message: Sendable<T>): Snapshot<Sendable<T>> {
+  if (!isBytes(message)) return snapshotOfMessage(message as ProducerMessage<T>);
+  const copy = copyOfBytes(message) as Sendable<T>;
+  return () => copy;
+}
+
 class Sending<T> {
   readonly #producer: Producer<T>;
   readonly #maxInFlight: number;
   readonly #maxBuffered: number;
   readonly #to: Subscriber<MessageId>;
-  #waiting: Sendable<T>[] = [];
+  #waiting: Snapshot<Sendable<T>>[] = [];
   /** Index of the next waiting message. All messages before it have been sent. */
   #next = 0;
   #inFlight = 0;
@@ -94,7 +103,11 @@ class Sending<T> {
       this.#to.error(new PulsarError("ProducerQueueIsFull", detail, { retryable: true }));
       return;
     }
-    this.#waiting.push(message);
+    try {
+      this.#waiting.push(snapshotOfSendable(message));
+    } catch (error) {
+      this.#to.error(error);
+    }
   }
 
   #send(message: Sendable<T>): void {
@@ -133,7 +146,7 @@ class Sending<T> {
   };
 
   #take(): Sendable<T> {
-    const message = this.#waiting[this.#next++] as Sendable<T>;
+    const message = (this.#waiting[this.#next++] as Snapshot<Sendable<T>>)();
     if (this.#next > 1024 && this.#next * 2 > this.#waiting.length) {
       this.#waiting = this.#waiting.slice(this.#next);
       this.#next = 0;

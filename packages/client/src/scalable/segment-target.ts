@@ -1,5 +1,5 @@
 import type { MessageId } from "../messages/message-id.ts";
-import type { ProducerMessage } from "../messages/producer-message.ts";
+import { keepData, type ProducerMessage } from "../messages/producer-message.ts";
 import type { MessageTarget } from "../producing/producer-partitions.ts";
 import type { SegmentSender } from "./segment-sender.ts";
 
@@ -22,6 +22,7 @@ export class SegmentTarget implements MessageTarget {
   }
 
   send(message: ProducerMessage): Promise<MessageId> {
+    keepData(message);
     return this.#accept(this, message);
   }
 

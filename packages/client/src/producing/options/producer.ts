@@ -28,7 +28,7 @@ export interface Producer<T = Uint8Array> extends AsyncDisposable {
   stats(): ProducerStats;
   /**
    * Sends a message and resolves with its id once the broker has stored it. Messages to one partition are stored in the
-   * order of the calls.
+   * order of the calls. The message is sent as it is during the call, so you can reuse its objects and bytes at once.
    *
    * Rejects with a `PulsarError`. Its code is `Timeout`, `MessageTooBig`, `ProducerQueueIsFull`, `MemoryBufferIsFull`,
    * `AlreadyClosed`, or the broker's error.

@@ -162,7 +162,9 @@ export function isSameOption(a: unknown, b: unknown): boolean {
 }
 
 function isData(value: unknown): value is Record<string, unknown> {
-  return Array.isArray(value) || (value instanceof Object && Object.getPrototypeOf(value) === Object.prototype);
+  if (typeof value !== "object" || value === null) return false;
+  // Each realm, such as a sandbox of Jest, has its own `Object.prototype`.
+  return Array.isArray(value) || Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null;
 }
 
 function contradiction({ name }: TopicDefinition<never, unknown>, option: string): InvalidConfigurationError {

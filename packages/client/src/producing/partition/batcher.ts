@@ -8,6 +8,7 @@ import { sizeBound } from "./batch-writer.ts";
 import { type BatchContainer, DefaultBatches, fillSingle, KeyedBatches } from "./batches.ts";
 import type { EntryEncoder } from "./entry-encoder.ts";
 import { bucketOf, noHashes } from "./entry-hashes.ts";
+import type { PayloadPool } from "./payload-pool.ts";
 import { PendingSend } from "./pending-send.ts";
 import type { ProducerWire } from "./producer-wire.ts";
 import type { SequenceIds } from "./sequence-ids.ts";
@@ -24,6 +25,7 @@ export interface BatcherParts {
   readonly wire: ProducerWire;
   readonly sequenceIds: SequenceIds;
   readonly spares: SpareBuffers | undefined;
+  readonly payloads: PayloadPool;
   /** The next stage. */
   readonly encoder: EntryEncoder;
 }
@@ -54,12 +56,15 @@ export class Batcher {
     return this.#batches.count > 0;
   }
 
-  /** Adds a message to a batch, or sends it alone. Resolves with its id once the broker has stored it. */
-  add(message: ProducerMessage, payload: Uint8Array): Promise<MessageId> {
-    const { options, wire, sequenceIds, timer, runtime, topic } = this.#parts;
+  /**
+   * Adds a message to a batch, or sends it alone. Resolves with its id once the broker has stored it.
+   * @param isKept Whether the payload is the result of `PayloadPool.keep`.
+   */
+  add(message: ProducerMessage, payload: Uint8Array, isKept: boolean): Promise<MessageId> {
+    const { options, wire, sequenceIds, timer, runtime, topic, payloads } = this.#parts;
     if (!options.batchingEnabled || !batchable(message)) {
       this.flush();
-      return this.#sendAlone(message, payload);
+      return this.#sendAlone(message, payload, isKept);
     }
     const batches = this.#batches;
     // Start a new batch if the transaction or schema version changes. All messages of a batch share both.
@@ -73,14 +78,14 @@ export class Batcher {
     // Send a message alone if its sequence id does not rise. A broker that deduplicates would drop its whole batch.
     if (sequenceIds.orderOf(message) !== "rising") {
       this.flush();
-      return this.#sendAlone(message, payload);
+      return this.#sendAlone(message, payload, isKept);
     }
     // Count the key and properties too, so that a message that is too large because of them is sent alone. Otherwise
     // the whole batch would fail with it.
     const plain = message.properties === undefined && message.key === undefined && message.orderingKey === undefined;
     const ownBytes = plain ? payload.length : payload.length + sizeBound(message);
     if (batches.count > 0 && batches.sizeBytes + ownBytes > batchingMaxBytes) this.flush();
-    const id = batches.add(message, payload);
+    const id = batches.add(message, isKept || batches.copiesNext ? payload : payloads.keep(message, payload));
     if (batches.count >= options.batchingMaxMessages || batches.sizeBytes >= batchingMaxBytes) this.flush();
     else if (batches.count === 1) timer.add(this);
     return id;
@@ -98,12 +103,12 @@ export class Batcher {
     return this.#batches.take();
   }
 
-  #sendAlone(message: ProducerMessage, payload: Uint8Array): Promise<MessageId> {
-    const { sequenceIds, encoder } = this.#parts;
+  #sendAlone(message: ProducerMessage, payload: Uint8Array, isKept: boolean): Promise<MessageId> {
+    const { sequenceIds, encoder, payloads } = this.#parts;
     const send = this.#newSend();
     const id = send.next();
     send.order = sequenceIds.orderOf(message);
-    fillSingle(send, message, payload, sequenceIds.assign(message));
+    fillSingle(send, message, isKept ? payload : payloads.keep(message, payload), sequenceIds.assign(message));
     encoder.send(send);
     return id;
   }

@@ -16,6 +16,8 @@ export interface BatchContainer {
   readonly count: number;
   /** The approximate size of the entries in bytes. */
   readonly sizeBytes: number;
+  /** Whether the next `add` writes its payload into a batch at once, instead of holding it. */
+  readonly copiesNext: boolean;
   /** Returns whether a message can be added without breaking the order of sequence ids across entries. */
   accepts(message: ProducerMessage): boolean;
   /** Resolves with the message's id once its entry is stored. */
@@ -97,6 +99,10 @@ export class DefaultBatches implements BatchContainer {
     return this.#open === undefined ? 0 : this.#open.sizeBytes;
   }
 
+  get copiesNext(): boolean {
+    return this.#open !== undefined;
+  }
+
   accepts(): boolean {
     return true;
   }
@@ -140,6 +146,7 @@ export class KeyedBatches implements BatchContainer {
   #byKey = new Map<string, Collected>();
   /** Whether the collected messages have their own sequence ids. */
   #ownIds = false;
+  readonly copiesNext = false;
   count = 0;
   sizeBytes = 0;
 

@@ -7,25 +7,15 @@ import { type SchemaInfo, schemaMessage } from "../../schema/schema-info.ts";
 /** Registers a schema with the topic if necessary. Resolves with its version. */
 export type RegisterSchema = (info: SchemaInfo) => Promise<Uint8Array>;
 
-/**
- * Registers the schemas of messages with their own schema. Later messages wait while a schema is being registered, so
- * that messages stay in order.
- */
+/** Registers the schemas of messages with their own schema. */
 export class MessageSchemas {
   readonly #register: RegisterSchema;
-  readonly #versions = new Map<Schema<never, unknown>, Uint8Array>();
-  /** Resolves when the last waiting message has been sent. */
-  #turn: Promise<void> | undefined;
+  readonly #versions = new WeakMap<Schema<never, unknown>, Uint8Array>();
+  /** The latest registration. They take turns, because each version is compared with the one before. Never rejects. */
+  #latest: Promise<unknown> = Promise.resolve();
 
   constructor(register: RegisterSchema) {
     this.#register = register;
-  }
-
-  /**
-   * Resolves once all waiting messages have been sent or rejected. `undefined` if no message is waiting. Never rejects.
-   */
-  get waiting(): Promise<void> | undefined {
-    return this.#turn;
   }
 
   /** Returns the version of a registered schema. */
@@ -34,32 +24,17 @@ export class MessageSchemas {
   }
 
   /**
-   * Waits for earlier messages, registers the schema if necessary, and sends the message. Rejects with the registry's
-   * error, such as `IncompatibleSchema`. A failure does not affect later messages.
+   * Registers a schema, or returns `undefined` if that is not necessary. Rejects with the registry's error, such as
+   * `IncompatibleSchema`.
    */
-  async send<R>(schema: Schema<never, unknown> | undefined, send: () => Promise<R>): Promise<R> {
-    const started = this.#inTurn(schema, send);
-    const done = (): void => {
-      if (this.#turn === turn) this.#turn = undefined;
-    };
-    const turn: Promise<void> = started.then(done, done);
-    this.#turn = turn;
-    return (await started).sent;
-  }
-
-  /**
-   * Runs `send` after all earlier messages have been sent. Returns its promise inside an object, so that later messages
-   * do not wait until this one is stored.
-   */
-  async #inTurn<R>(
-    schema: Schema<never, unknown> | undefined,
-    send: () => Promise<R>,
-  ): Promise<{ readonly sent: Promise<R> }> {
-    if (this.#turn !== undefined) await this.#turn;
-    if (schema?.info !== undefined && !this.#versions.has(schema)) {
-      this.#versions.set(schema, await this.#register(schema.info));
-    }
-    return { sent: send() };
+  register(schema: Schema<never, unknown> | undefined): Promise<void> | undefined {
+    if (schema?.info === undefined || this.#versions.has(schema)) return undefined;
+    const { info } = schema;
+    const registered = this.#latest.then(async () => {
+      if (!this.#versions.has(schema)) this.#versions.set(schema, await this.#register(info));
+    });
+    this.#latest = Promise.allSettled([registered]);
+    return registered;
   }
 }
 

@@ -17,7 +17,7 @@ import {
 } from "../../errors/errors.ts";
 import { loaded } from "../../kit/loaded.ts";
 import type { MessageId } from "../../messages/message-id.ts";
-import { checkMessage, type ProducerMessage, payloadOf } from "../../messages/producer-message.ts";
+import { checkMessage, type ProducerMessage } from "../../messages/producer-message.ts";
 import type { ProducerStatsRecorder } from "../../observability/producer-stats.ts";
 import type { ProducerTelemetry } from "../../observability/telemetry.ts";
 import type { SchemaInfo } from "../../schema/schema-info.ts";
@@ -26,6 +26,7 @@ import type { BatchTimer } from "./batch-timer.ts";
 import { Batcher } from "./batcher.ts";
 import { EntryEncoder } from "./entry-encoder.ts";
 import { registerSchema } from "./message-schemas.ts";
+import { PayloadPool } from "./payload-pool.ts";
 import type { PendingSend } from "./pending-send.ts";
 import { FINAL_FOR_PRODUCER, ProducerRegistration } from "./producer-registration.ts";
 import { ProducerWire } from "./producer-wire.ts";
@@ -90,6 +91,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
   readonly #queue: SendQueue;
   readonly #wire: ProducerWire;
   readonly #sequenceIds = new SequenceIds();
+  readonly #payloads = new PayloadPool();
   #state: State = { kind: "live" };
   #opened = false;
   /** Whether the topic was migrated to another cluster. */
@@ -126,6 +128,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     const encoder = new EntryEncoder({ topic, codec, options, wire, queue });
     this.#encoder = encoder;
     const sequenceIds = this.#sequenceIds;
+    const payloads = this.#payloads;
     this.#timer = own.timer;
     const batcher = new Batcher({
       clock,
@@ -138,11 +141,12 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
       wire,
       sequenceIds,
       spares: context.spareBuffers,
+      payloads,
       encoder,
     });
     this.#batcher = batcher;
     const { memoryLimit, pace } = context;
-    this.#admission = new SendAdmission({ clock, memoryLimit, batcher, pace, ...options, topic });
+    this.#admission = new SendAdmission({ clock, memoryLimit, batcher, payloads, pace, ...options, topic });
     this.#attachment = this.#createAttachment();
   }
 
@@ -242,7 +246,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     let payload: Uint8Array;
     try {
       checkMessage(message);
-      payload = payloadOf(message);
+      payload = this.#payloads.payloadOf(message);
     } catch (error) {
       return this.#context.pace.reject(error);
     }

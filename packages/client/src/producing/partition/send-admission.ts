@@ -8,6 +8,7 @@ import type { ProducerMessage } from "../../messages/producer-message.ts";
 import type { Amount } from "../../observability/telemetry.ts";
 import type { Batcher } from "./batcher.ts";
 import { BurstWatch } from "./burst-watch.ts";
+import type { PayloadPool } from "./payload-pool.ts";
 
 /** A send that waits for room, or a flush that waits for earlier sends. */
 type Waiting =
@@ -26,6 +27,7 @@ export interface SendAdmissionOptions {
   readonly blockIfQueueFull: boolean;
   readonly queueFullGraceMs: number;
   readonly sendTimeoutMs: number;
+  readonly payloads: PayloadPool;
   /** The next stage. */
   readonly batcher: Batcher;
 }
@@ -67,7 +69,7 @@ export class SendAdmission implements MemoryWaiter {
       // Try again after the open batches have been sent. A batch that fails immediately makes room.
       refusal = this.#reserve(payload.length);
     }
-    if (refusal === undefined) return this.#options.batcher.add(message, payload);
+    if (refusal === undefined) return this.#options.batcher.add(message, payload, false);
     if (this.#options.blockIfQueueFull || this.#burst?.isStalled === false) return this.#wait(message, payload);
     const { topic, maxPendingMessages } = this.#options;
     return this.#options.pace.reject(refusalError(refusal, topic, maxPendingMessages));
@@ -146,7 +148,8 @@ export class SendAdmission implements MemoryWaiter {
     return undefined;
   }
 
-  #wait(message: ProducerMessage, payload: Uint8Array): Promise<MessageId> {
+  #wait(message: ProducerMessage, given: Uint8Array): Promise<MessageId> {
+    const payload = this.#options.payloads.keep(message, given);
     const id = deferred<MessageId>();
     this.#waiting.push({ kind: "send", message, payload, id, sinceMs: this.#burst?.onWait() ?? 0 });
     this.#options.memoryLimit.notify(this);
@@ -189,7 +192,7 @@ export class SendAdmission implements MemoryWaiter {
         return;
       }
       this.#waiting.shift();
-      this.#options.batcher.add(next.message, next.payload).then(next.id.resolve, next.id.reject);
+      this.#options.batcher.add(next.message, next.payload, true).then(next.id.resolve, next.id.reject);
     }
   }
 }

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
-import { jsonSchema } from "../schema/json-schema.ts";
-import { start } from "../testing/producer-fixture.ts";
-import { SharedTexts } from "./shared-texts.ts";
+import { jsonSchema } from "../../schema/json-schema.ts";
+import { start } from "../../testing/producer-fixture.ts";
+import { PayloadPool } from "./payload-pool.ts";
 
 it.each(["a", "é", "€", "😀", "\ud800"])("texts of %j stay whole across the ends of buffers", (unit) => {
-  const shared = new SharedTexts();
-  const texts = [...Array(300).keys(), 2047, 2048, 2049, 9000].map((count) => `${unit.repeat(count)}.`);
-  const encoded = texts.map((text) => shared.encode(text));
+  const pool = new PayloadPool();
+  const texts = [...Array(300).keys(), 4094, 4095, 4096, 9000].map((count) => `${unit.repeat(count)}.`);
+  const encoded = texts.map((data) => pool.payloadOf({ data }));
   expect(encoded.map((bytes) => Buffer.from(bytes).toString("hex"))).toEqual(
     texts.map((text) => Buffer.from(text).toString("hex")),
   );

@@ -1,0 +1,28 @@
+import { expect, it } from "vitest";
+import { snapshotOf } from "./snapshot.ts";
+
+class Order {
+  at = new Date(1);
+  lines = new Map([["a", [1]]]);
+  tags = new Set(["new"]);
+  bytes = Buffer.of(1);
+  link = new URL("https://example.com/");
+}
+
+it("restores changed parts with their classes, and keeps unchanged ones", () => {
+  const order = new Order();
+  const snapshot = snapshotOf(order);
+  expect(snapshot()).toBe(order);
+  order.at.setTime(2);
+  order.lines.get("a")?.push(2);
+  order.tags.clear();
+  Object.assign(order, { added: order.bytes.fill(2) });
+  expect(snapshot()).toStrictEqual(new Order());
+  expect(snapshot().link).toBe(order.link);
+});
+
+it("leaves a value that contains itself for the schema to reject", () => {
+  const list: unknown[] = [];
+  list.push(list);
+  expect(snapshotOf(list)()).toBe(list);
+});

@@ -1,0 +1,80 @@
+import { isBytes } from "@pulsewire/runtime";
+
+/** Returns a value as it was: the value itself if it is unchanged, and otherwise a copy. Use the result at once. */
+export type Snapshot<T> = () => T;
+
+/** How to take one kind of object apart, and to build another one from the parts. */
+interface Kind<T> {
+  partsOf(value: T): unknown[];
+  build(parts: unknown[], original: T): T;
+}
+
+const LIST: Kind<unknown[]> = { partsOf: (list) => [...list], build: (parts) => parts };
+const DATE: Kind<Date> = { partsOf: (date) => [date.getTime()], build: ([ms]) => new Date(ms as number) };
+const SET: Kind<Set<unknown>> = { partsOf: (set) => [...set], build: (parts) => new Set(parts) };
+const MAP: Kind<Map<unknown, unknown>> = { partsOf: (map) => [...map].flat(), build: (parts) => new Map(pairs(parts)) };
+const RECORD: Kind<Record<string, unknown>> = {
+  partsOf(record) {
+    const parts: unknown[] = [];
+    for (const name of Object.keys(record)) parts.push(name, record[name]);
+    return parts;
+  },
+  build: (parts, original) => Object.setPrototypeOf(Object.fromEntries(pairs(parts)), Object.getPrototypeOf(original)),
+};
+const KINDS: Readonly<Record<string, Kind<object>>> = {
+  "[object Array]": LIST,
+  "[object Date]": DATE,
+  "[object Set]": SET,
+  "[object Map]": MAP,
+};
+
+function pairs(parts: readonly unknown[]): [unknown, unknown][] {
+  return Array.from({ length: parts.length / 2 }, (_, index) => [parts[2 * index], parts[2 * index + 1]]);
+}
+
+/** Returns a copy of the same class. The `slice` of a Buffer would share its memory. */
+export function copyOfBytes(bytes: Uint8Array): Uint8Array {
+  return bytes.length === 0 ? bytes : Uint8Array.prototype.slice.call(bytes);
+}
+
+/**
+ * Remembers a value that cannot be encoded yet. Unlike `structuredClone`, it keeps classes, and unchanged objects keep
+ * their private fields. It cannot see a change of a private field.
+ */
+export function snapshotOf<T>(value: T): Snapshot<T> {
+  const states: States = new Map();
+  remember(value, states);
+  return () => recall(value, states, new Map()) as T;
+}
+
+/** The parts of each object in a value. */
+type States = Map<unknown, unknown[] | Uint8Array>;
+
+function kindOf(value: object): Kind<object> {
+  return KINDS[Object.prototype.toString.call(value)] ?? RECORD;
+}
+
+function remember(value: unknown, states: States): void {
+  if (typeof value !== "object" || value === null || states.has(value)) return;
+  const parts = isBytes(value) ? copyOfBytes(value) : kindOf(value).partsOf(value);
+  states.set(value, parts);
+  if (Array.isArray(parts)) for (const part of parts) remember(part, states);
+}
+
+function recall(value: unknown, states: States, recalled: Map<unknown, unknown>): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  if (recalled.has(value)) return recalled.get(value);
+  const state = states.get(value) ?? [];
+  if (!Array.isArray(state)) return isSame(state, value as Uint8Array) ? value : state;
+  // A reference back to this object ends here.
+  recalled.set(value, value);
+  const kind = kindOf(value);
+  const parts = state.map((part) => recall(part, states, recalled));
+  if (!isSame(parts, kind.partsOf(value))) recalled.set(value, kind.build(parts, value));
+  return recalled.get(value);
+}
+
+function isSame(a: ArrayLike<unknown>, b: ArrayLike<unknown>): boolean {
+  for (let index = 0; index < a.length; index++) if (!Object.is(a[index], b[index])) return false;
+  return a.length === b.length;
+}

@@ -1,0 +1,50 @@
+import { type Deferred, deferred } from "@pulsewire/runtime";
+import type { PulsarError } from "../errors/errors.ts";
+import { wireKey } from "../messages/producer-message.ts";
+
+/** Consecutive messages of one key that have the same producer. */
+interface Turn {
+  readonly producer: object;
+  /** Resolves once the turn before has ended, with the error of an outage, if any. */
+  readonly start: Promise<PulsarError | undefined> | undefined;
+  readonly end: Deferred<PulsarError | undefined>;
+  pending: number;
+}
+
+/**
+ * Keeps the order of keys on a topic with several producers. A broker orders only the messages of one producer, so a
+ * message waits until the other producers have stored the earlier messages of its key.
+ */
+export class KeyTurns {
+  readonly #latest = new Map<string, Turn>();
+
+  /**
+   * Calls `send` at once, with the promise that the message has to wait for, if any. That promise rejects if the earlier
+   * messages have timed out, as a producer's later messages do. Otherwise, the time limits of all turns would add up.
+   */
+  take<T>(
+    key: string | Uint8Array | undefined,
+    producer: object,
+    send: (ready: Promise<void> | undefined) => Promise<T>,
+  ): Promise<T> {
+    if (key === undefined) return send(undefined);
+    const { text } = wireKey(key);
+    const before = this.#latest.get(text);
+    const turn: Turn =
+      before?.producer === producer ? before : { producer, start: before?.end.promise, end: deferred(), pending: 0 };
+    this.#latest.set(text, turn);
+    turn.pending++;
+    const leave = (error?: PulsarError): void => {
+      if (--turn.pending > 0) return;
+      if (this.#latest.get(text) === turn) this.#latest.delete(text);
+      turn.end.resolve(isOutage(error) ? error : undefined);
+    };
+    const sent = send(turn.start?.then((outage) => outage && Promise.reject(outage)));
+    sent.then(() => leave(), leave);
+    return sent;
+  }
+}
+
+function isOutage(error: PulsarError | undefined): boolean {
+  return error?.code === "Timeout" || error?.name === "ConnectionError";
+}

@@ -1,0 +1,49 @@
+import { type ProducerMessage, payloadOf } from "../../messages/producer-message.ts";
+
+const utf8 = new TextEncoder();
+const BUFFER_BYTES_MAX = 16_384;
+/** UTF-8 needs at most three bytes for each UTF-16 unit, so a text of this length also fits into a new buffer. */
+const POOLED_LENGTH_MAX = 4096;
+
+/**
+ * Holds the payloads that a partition keeps after a call. Short ones share a buffer, because allocating one takes longer
+ * than filling it. The application must not get these bytes, because it could transfer their buffer.
+ */
+export class PayloadPool {
+  #bytes: Uint8Array = new Uint8Array(0);
+  #used = 0;
+
+  /** Returns the payload of a message, which can be the application's bytes. Throws a `PulsarError` for invalid data. */
+  payloadOf(message: ProducerMessage): Uint8Array {
+    const { data } = message;
+    if (typeof data !== "string" || data.length > POOLED_LENGTH_MAX) return payloadOf(message);
+    this.#makeRoom(data.length * 3);
+    return this.#take(utf8.encodeInto(data, this.#bytes.subarray(this.#used)).written);
+  }
+
+  /** Returns the payload in bytes that the application cannot change. The message releases the application's bytes. */
+  keep(message: ProducerMessage, payload: Uint8Array): Uint8Array {
+    const kept = payload === message.data ? this.#copy(payload) : payload;
+    if (message.data) message.data = kept;
+    return kept;
+  }
+
+  #copy(payload: Uint8Array): Uint8Array {
+    if (payload.length > POOLED_LENGTH_MAX) return new Uint8Array(payload);
+    this.#makeRoom(payload.length);
+    if (payload.length > 0) this.#bytes.set(payload, this.#used);
+    return this.#take(payload.length);
+  }
+
+  /** The buffers start small, because a client can have thousands of partitions with few messages. */
+  #makeRoom(bytes: number): void {
+    if (this.#used + bytes <= this.#bytes.length) return;
+    this.#bytes = new Uint8Array(Math.min(BUFFER_BYTES_MAX, this.#bytes.length * 2 + bytes));
+    this.#used = 0;
+  }
+
+  #take(bytes: number): Uint8Array {
+    this.#used += bytes;
+    return this.#bytes.subarray(this.#used - bytes, this.#used);
+  }
+}

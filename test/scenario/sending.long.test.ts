@@ -1,0 +1,170 @@
+import {
+  autoProduceSchema,
+  bytesSchema,
+  defineTopic,
+  jsonSchema,
+  keyValueSchema,
+  type Producer,
+  type ProducerMessage,
+  type ProducerOptions,
+  type PulsarClient,
+  type Schema,
+  stringSchema,
+} from "@pulsewire/client";
+import { avroSchema } from "@pulsewire/client/avro";
+import Pulsar from "@pulsewire/client/compat";
+import { ClientPulsar, PulsarRecord } from "@pulsewire/client/nestjs";
+import { sendTo } from "@pulsewire/client/rxjs";
+import { lastValueFrom, Subject } from "rxjs";
+import { describe, expect, it } from "vitest";
+import { z } from "zod";
+import { Order, orders, range, startService } from "./service-fixture.ts";
+
+const start = () => startService({}, { clock: "real", network: "memory" });
+// With a capital letter, JSON depends on the dialect of the topic.
+const definition = {
+  type: "record",
+  name: "R",
+  fields: [{ name: "allStates", type: { type: "array", items: "int" } }],
+};
+
+/** A schema, a new value, and the list of numbers inside a value. */
+type Kind = [schema: () => Schema<unknown>, create: () => unknown, listOf: (value: never) => number[] | Uint8Array];
+const RECORD = [() => ({ allStates: [0] }), (value: { allStates: number[] }) => value.allStates] as const;
+const BYTES = [() => Buffer.of(0), (bytes: Uint8Array) => bytes] as const;
+const KINDS: Record<string, Kind> = {
+  bytes: [bytesSchema, ...BYTES],
+  "automatic bytes": [autoProduceSchema, ...BYTES],
+  "defined JSON": [() => jsonSchema({ definition }), ...RECORD],
+  "validated JSON": [() => jsonSchema(z.object({ allStates: z.array(z.number()) })), ...RECORD],
+  Avro: [() => avroSchema(definition), ...RECORD],
+  pairs: [
+    () => keyValueSchema(stringSchema(), jsonSchema({ definition })),
+    () => ({ key: "k", value: { allStates: [0] } }),
+    (pair: { value: { allStates: number[] } }) => pair.value.allStates,
+  ],
+};
+
+type Send = (message: ProducerMessage<unknown>) => Promise<unknown>;
+type Way = (client: PulsarClient, schema: () => Schema<unknown>) => Promise<{ send: Send; end(): Promise<unknown> }>;
+
+const producing =
+  (options: Partial<ProducerOptions<unknown>>): Way =>
+  async (client, schema) => {
+    const producer = await client.createProducer({ topic: "t", schema: schema(), ...options });
+    return { send: (message) => producer.send(message), end: () => producer.close() };
+  };
+const defining =
+  (...options: object[]): Way =>
+  async (client, schema) => {
+    let calls = 0;
+    const topic = () => defineTopic("t", { schema: schema(), ...options[calls++ % options.length] });
+    return { send: ({ value, ...fields }) => client.send(topic(), value, fields), end: () => client.close() };
+  };
+const WAYS: Record<string, Way> = {
+  "a producer": producing({}),
+  "a producer without batches": producing({ batchingEnabled: false, compressionType: "ZLIB" }),
+  "a lazy partition": producing({ lazyStartPartitionedProducers: true }),
+  "a full queue": producing({ maxPendingMessages: 1, blockIfQueueFull: true }),
+  "client.send": defining({}),
+  "client.send with interceptors": defining({ interceptors: [{ beforeSend: () => undefined }] }),
+  "client.send with two definitions": defining({}, { compressionType: "LZ4" }),
+  async "a message with its own schema"(client, schema) {
+    const { send, end } = await producing({})(client, schema);
+    return { send: (message) => send({ ...message, schema: schema() }), end };
+  },
+  async "a transaction for every second message"(client, schema) {
+    const { send, end } = await producing({})(client, schema);
+    const transaction = await client.newTransaction();
+    let calls = 0;
+    return {
+      send: (message) => send(calls++ % 2 ? message : { ...message, transaction, schema: schema() }),
+      end: () => Promise.all([end(), transaction.commit()]),
+    };
+  },
+  async sendTo(client, schema) {
+    const producer: Producer<unknown> = await client.createProducer({ topic: "t", schema: schema() });
+    const source = new Subject<ProducerMessage<unknown>>();
+    const sent = lastValueFrom(source.pipe(sendTo(producer, { maxInFlight: 1 })));
+    return { send: async (message) => source.next(message), end: () => Promise.all([source.complete(), sent]) };
+  },
+  async NestJS(client, schema) {
+    const proxy = new ClientPulsar({ client });
+    const topic = defineTopic("t", { schema: schema() });
+    return {
+      send: ({ value, ...fields }) => lastValueFrom(proxy.emit(topic, new PulsarRecord(value, fields))),
+      end: () => proxy.close(),
+    };
+  },
+};
+
+describe.each(Object.entries(WAYS))("%s", (_, open) => {
+  it.each(Object.entries(KINDS))("stores %s as at the calls, in their order, before it ends", async (_, kind) => {
+    const [schema, create, listOf] = kind;
+    const { t, client } = await start();
+    await t.admin.topics.createPartitioned("t", 2);
+    const { send, end } = await open(client, schema);
+    const message = { value: create(), key: "a", properties: { n: "0" } };
+    const sends = range(6).map((n) => {
+      const sent = send(message);
+      listOf(message.value as never)[0] = n + 1;
+      message.properties.n = `${n + 1}`;
+      return sent;
+    });
+    message.key = "changed";
+    await Promise.all([...sends, end()]);
+    const stored = await t.messages("t-partition-1", { schema: schema() });
+    expect(stored.map(({ key, properties, value }) => [key, properties.n, listOf(value as never)[0]])).toEqual(
+      range(6).map((n) => ["a", `${n}`, n]),
+    );
+  });
+});
+
+it.each(Object.entries(KINDS))("equal definitions with %s share a producer, and keep their keys", async (_, kind) => {
+  const [schema, create] = kind;
+  const { t, client, publishers } = await start();
+  for (const key of "abc") await client.send(defineTopic("t", { schema: schema(), key: () => key }), create());
+  expect(await publishers("t")).toBe(1);
+  expect((await t.messages("t")).map(({ key }) => key)).toEqual([..."abc"]);
+});
+
+describe("different definitions of a topic", () => {
+  const noted = defineTopic("orders", {
+    schema: jsonSchema(Order.extend({ note: z.string().optional() })),
+    key: ({ customer }) => customer,
+  });
+
+  it("keep the order of a key, also after messages that the first one has sent alone", async () => {
+    const { t, client } = await start();
+    const slow = defineTopic("orders", { schema: orders.schema, key: () => "c", batchingMaxPublishDelayMs: 200 });
+    await client.send(slow, { customer: "c", amount: 0 });
+    await Promise.all([
+      ...[slow, noted, orders, noted].map((topic, n) => client.send(topic, { customer: "c", amount: n + 1 })),
+      expect(client.send("orders", new Uint8Array(6e6), { key: "c" })).rejects.toMatchObject({ code: "MessageTooBig" }),
+      client.send("orders", '{"customer":"c","amount":5}', { key: "c" }),
+      client.send(orders, { customer: "c", amount: 6 }),
+    ]);
+    expect((await t.messages(orders)).map(({ value }) => value.amount)).toEqual(range(7));
+  });
+
+  it("reject all waiting messages of a key after one timeout", async () => {
+    const { t, client } = await startService();
+    const send = (amount: number) => client.send(amount % 2 ? noted : orders, { customer: "c", amount });
+    await Promise.all(range(2).map(send));
+    using _paused = t.cluster.faults.broker(0).pause();
+    const codes = Promise.all(range(6).map((n) => send(n).catch(({ code }) => code)));
+    await t.time.advance(32_000);
+    expect(await codes).toEqual(Array(6).fill("Timeout"));
+    expect(client.pendingBytes).toBe(0);
+  });
+});
+
+it("compat takes reused bytes at the call, and sends an empty message for a number", async () => {
+  const { t } = await startService({}, { clock: "real", network: "ports" });
+  const client = new Pulsar.Client({ serviceUrl: t.serviceUrl });
+  const producer = await client.createProducer({ topic: "t" });
+  const data = Buffer.alloc(1);
+  await Promise.all([...[..."abc"].map((text) => producer.send({ data: data.fill(text) })), producer.send(0 as never)]);
+  await client.close();
+  expect((await t.messages("t")).map((message) => message.text())).toEqual(["a", "b", "c", ""]);
+});
