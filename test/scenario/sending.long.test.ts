@@ -1,3 +1,4 @@
+import { runInNewContext } from "node:vm";
 import {
   autoProduceSchema,
   bytesSchema,
@@ -10,6 +11,7 @@ import {
   type PulsarClient,
   type Schema,
   stringSchema,
+  timestampSchema,
 } from "@pulsewire/client";
 import { avroSchema } from "@pulsewire/client/avro";
 import Pulsar from "@pulsewire/client/compat";
@@ -167,4 +169,15 @@ it("compat takes reused bytes at the call, and sends an empty message for a numb
   await Promise.all([...[..."abc"].map((text) => producer.send({ data: data.fill(text) })), producer.send(0 as never)]);
   await client.close();
   expect((await t.messages("t")).map((message) => message.text())).toEqual(["a", "b", "c", ""]);
+});
+
+it("dates, options and promises of another realm count like its own", async () => {
+  const { t, client, publishers } = await start();
+  const times = () => defineTopic("t", { schema: timestampSchema(), properties: runInNewContext('({ a: "b" })') });
+  for (const _ of range(2)) await client.send(times(), runInNewContext("new Date(5)"));
+  expect(await t.messages(times())).toMatchObject([{ value: new Date(5) }, { value: new Date(5) }]);
+  expect(await publishers("t")).toBe(1);
+  const validate = () => runInNewContext("Promise.resolve({ issues: [] })");
+  const schema = jsonSchema({ "~standard": { version: 1, vendor: "own", validate } }, { definition: false });
+  expect(() => schema.encode({})).toThrow("the validator is asynchronous");
 });

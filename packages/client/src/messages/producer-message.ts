@@ -165,7 +165,7 @@ function checkFields(message: ProducerMessage): void {
 }
 
 function isPlain(value: object): boolean {
-  return !ArrayBuffer.isView(value) && !(value instanceof ArrayBuffer);
+  return !ArrayBuffer.isView(value) && Object.prototype.toString.call(value) !== "[object ArrayBuffer]";
 }
 
 /** Throws for a field that no broker would accept. Checks only the fields that are set. */

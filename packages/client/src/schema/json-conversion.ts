@@ -29,7 +29,7 @@ import {
   typeUnder,
   type ValueForms,
 } from "@pulsewire/avro";
-import { fromBase64, isBytes, toBase64 } from "@pulsewire/runtime";
+import { fromBase64, isBytes, isDate, toBase64 } from "@pulsewire/runtime";
 import { differences } from "./differences.ts";
 import { beanName, fieldLike, isBigNumber } from "./java-json.ts";
 
@@ -137,7 +137,7 @@ export class JsonConversion {
     // Each language has its own forms of a time, but all of them have digits.
     const isWord = typeof value === "string" && timeTypeOf(type) !== undefined && !/\d/.test(value);
     if (direction === "relay") return isClass || (logicalType !== undefined && !isWord);
-    if (direction !== "validated" || value instanceof Date || isBytes(value)) return false;
+    if (direction !== "validated" || isDate(value) || isBytes(value)) return false;
     return isClass || (logicalType !== undefined && dialect === "java");
   }
 
@@ -317,7 +317,7 @@ export function timeUnitOf(type: AvroType | undefined): [ms: bigint, per: bigint
 function jsonForm(type: AvroType | undefined, value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (isBytes(value)) return type?.kind === "fixed" ? value : toBase64(value);
-  if (value instanceof Date) {
+  if (isDate(value)) {
     if (Number.isNaN(value.getTime())) return value;
     if (type?.kind !== "long" && type?.kind !== "int") return value.toISOString();
     const [ms, per] = timeUnitOf(type);

@@ -1,3 +1,4 @@
+import { isThenable } from "@pulsewire/runtime";
 /**
  * A validator with the interface of Standard Schema (https://standardschema.dev), as in zod, valibot and arktype. If it
  * also supports Standard JSON Schema, the topic's schema is derived from it.
@@ -69,8 +70,8 @@ export interface StandardPathSegment {
 export function validate(validator: StandardValidator, value: unknown): StandardResult<unknown> {
   const result = validator["~standard"].validate(value);
   // Copy the issues, because arktype returns them in a subclass of Array.
-  if (!(result instanceof Promise)) return result.issues === undefined ? result : { issues: [...result.issues] };
-  result.catch(ignoreFailure);
+  if (!isThenable(result)) return result.issues === undefined ? result : { issues: [...result.issues] };
+  result.then(undefined, ignoreFailure);
   throw new TypeError("the validator is asynchronous; use a synchronous validator for a schema");
 }
 

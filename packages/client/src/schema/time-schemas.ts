@@ -1,4 +1,5 @@
 import { dayText, epochDay, nanoOfDay, SECOND_NANOS, splitDateTime, timeText } from "@pulsewire/avro";
+import { isDate } from "@pulsewire/runtime";
 import { describe } from "../options/check-options.ts";
 import { fixedSize, primitive } from "./primitive-schema.ts";
 import type { Schema } from "./schema.ts";
@@ -10,7 +11,7 @@ function millisecondsSchema(type: SchemaTypeName, name: string): Schema<Date> {
     name,
     fixedSize(type, 8, {
       check(value: Date): Date {
-        if (value instanceof Date && !Number.isNaN(value.getTime())) return value;
+        if (isDate(value) && !Number.isNaN(value.getTime())) return value;
         throw new TypeError(`${type} must be a valid Date, not ${describe(value)}`);
       },
       write: (view, value) => view.setBigInt64(0, BigInt(value.getTime())),

@@ -11,7 +11,7 @@ import {
   typesAt,
   valueText,
 } from "@pulsewire/avro";
-import { isBytes } from "@pulsewire/runtime";
+import { isBytes, isDate } from "@pulsewire/runtime";
 import { differences, type Path, partAt } from "./differences.ts";
 import type { ForeignJson } from "./foreign-json.ts";
 import { dateOfInstant, fieldLike } from "./java-json.ts";
@@ -156,8 +156,8 @@ export class ValidatedJson {
       const [given, result] = [partAt(restored.given, path), partAt(restored.value, path)];
       if (typeof given === "object" ? !Array.isArray(given) : typeof given !== "number") continue;
       const forms = [...this.#formsOf(given, path, readings)];
-      const form = forms.find((form) => (result instanceof Date ? form instanceof Date : typeof form === "bigint"));
-      if (form !== undefined && (result instanceof Date || typeof result === "bigint")) edit.set(path, form);
+      const form = forms.find((form) => (isDate(result) ? isDate(form) : typeof form === "bigint"));
+      if (form !== undefined && (isDate(result) || typeof result === "bigint")) edit.set(path, form);
     }
     const corrected = edit.value === restored.given ? restored : this.#search(edit.value, readings);
     return corrected.issues === undefined ? corrected : restored;
@@ -290,10 +290,7 @@ function coercedNulls(given: unknown, validated: unknown, path: PropertyKey[] = 
     if (before === after) continue;
     path.push(key);
     if (before !== null) coercedNulls(before, after, path, found);
-    else if (
-      !Array.isArray(given) &&
-      [0, 0n, false, "null"].includes((after instanceof Date ? +after : after) as number)
-    ) {
+    else if (!Array.isArray(given) && [0, 0n, false, "null"].includes((isDate(after) ? +after : after) as number)) {
       found.push([...path]);
     }
     path.pop();
