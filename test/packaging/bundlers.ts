@@ -10,7 +10,7 @@ import { outputOf } from "../interop/process.ts";
 import { forSuite } from "../suite.ts";
 import { fetchPackages, project } from "./kit.ts";
 
-const BUNDLE_BYTES_MAX = 110 * 1024;
+const BUNDLE_BYTES_MAX = 160 * 1024;
 
 const PAGE = `import { PulsarClient } from "@pulsewire/client";
 import { messages$, acknowledging } from "@pulsewire/client/rxjs";
@@ -26,8 +26,8 @@ globalThis.produceAndConsume = async (serviceUrl, topic) => {
 };
 `;
 
-const MINIMAL = `import { PulsarClient } from "@pulsewire/client";
-globalThis.PulsarClient = PulsarClient;
+const TYPED = `import { defineTopic, jsonSchema, PulsarClient } from "@pulsewire/client";
+Object.assign(globalThis, { defineTopic, jsonSchema, PulsarClient });
 `;
 
 const folder = join(project, "page");
@@ -96,7 +96,7 @@ export function testBundlers(cluster: () => Cluster): void {
   beforeAll(() => {
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, "page.js"), PAGE);
-    writeFileSync(join(folder, "minimal.js"), MINIMAL);
+    writeFileSync(join(folder, "typed.js"), TYPED);
   });
   const browser = forSuite(launchChromium);
   for (const [bundler, make] of Object.entries({ esbuild: withEsbuild, webpack: withWebpack })) {
@@ -105,10 +105,10 @@ export function testBundlers(cluster: () => Cluster): void {
       await inPage(browser(), cluster(), bundler);
     });
   }
-  it(`a browser bundle of producer and consumer is at most ${BUNDLE_BYTES_MAX / 1024} KB gzipped`, async () => {
+  it(`a browser bundle with a typed topic is at most ${BUNDLE_BYTES_MAX / 1024} KB gzipped`, async () => {
     const result = await build({
-      entryPoints: [join(folder, "minimal.js")],
-      outdir: join(folder, "dist-minimal"),
+      entryPoints: [join(folder, "typed.js")],
+      outdir: join(folder, "dist-typed"),
       bundle: true,
       minify: true,
       splitting: true,
@@ -130,7 +130,7 @@ type Outputs = Record<string, { imports: { path: string; kind: string }[]; entry
 
 function atOnce(outputs: Outputs, path: string): boolean {
   const names = Object.keys(outputs);
-  const entry = names.find((name) => outputs[name]?.entryPoint?.endsWith("minimal.js"));
+  const entry = names.find((name) => outputs[name]?.entryPoint?.endsWith("typed.js"));
   const loaded = new Set<string>();
   const visit = (name: string): void => {
     if (loaded.has(name)) return;

@@ -25,6 +25,7 @@ async function loadCopy() {
     external: ["rxjs"],
     define: { "import.meta.url": JSON.stringify(import.meta.url) },
     plugins: [embeddedZstd],
+    logLevel: "error",
   });
   const module = { exports: {} };
   new Function("module", "require", outputFiles[0].text)(module, createRequire(import.meta.url));

@@ -27,7 +27,7 @@ import { MemoryLimit } from "./context/memory-limit.ts";
 import { retrying } from "./context/retry.ts";
 import { Turn } from "./context/turn.ts";
 import { CoordinatedTransaction, resolveTransactionTimeout } from "./coordinators/coordinated-transaction.ts";
-import type { TransactionCoordinators } from "./coordinators/transaction-coordinators.ts";
+import { TransactionCoordinators } from "./coordinators/transaction-coordinators.ts";
 import { forCaller, forCallerOf } from "./errors/caller-errors.ts";
 import { AlreadyClosedError } from "./errors/errors.ts";
 import { ServiceSwitch } from "./failover/service-switch.ts";
@@ -62,7 +62,7 @@ import type { Reader } from "./reading/reader.ts";
 import type { ReaderOptions } from "./reading/reader-options.ts";
 import { openReader } from "./reading/topic-reader.ts";
 import { SEGMENT_SUPPORT } from "./scalable/segment-support.ts";
-import type { TableView } from "./table-view/table-view.ts";
+import { openTableView, type TableView } from "./table-view/table-view.ts";
 import type { TableViewOptions } from "./table-view/table-view-options.ts";
 import type { Transaction, TransactionOptions } from "./transactions/transaction.ts";
 
@@ -219,7 +219,6 @@ export class CoreClient implements AsyncDisposable {
   createTableView<T = Uint8Array>(options: TableViewOptions<T, TopicToRead<T>>): Promise<TableView<T>> {
     return this.#call(async () => {
       const { runtime, logger } = this.#context;
-      const { openTableView } = await loaded(runtime, import("./table-view/table-view.ts"));
       return openTableView(options, (reader) => this.createReader(reader), runtime.clock, logger);
     });
   }
@@ -244,8 +243,6 @@ export class CoreClient implements AsyncDisposable {
   }
 
   async #beginTransaction(timeoutMs: number): Promise<CoordinatedTransaction> {
-    const loading = import("./coordinators/transaction-coordinators.ts");
-    const { TransactionCoordinators } = await loaded(this.#context.runtime, loading);
     if (this.#coordinators?.areLeft !== false) this.#coordinators = new TransactionCoordinators(this.#context);
     const coordinators = this.#coordinators;
     const id = await coordinators.begin(timeoutMs).catch((error: unknown) => {

@@ -3,8 +3,7 @@ import type { Connection } from "../connection/connection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { retrying } from "../context/retry.ts";
 import { PulsarError, switchedError, toPulsarError } from "../errors/errors.ts";
-import { bits } from "../transactions/transaction-bits.ts";
-import { TransactionId } from "../transactions/transaction-id.ts";
+import { bits, TransactionId } from "../transactions/transaction-id.ts";
 
 /**
  * The topic that assigns transaction coordinators to brokers. Each partition belongs to one coordinator, which runs on

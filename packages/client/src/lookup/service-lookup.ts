@@ -5,10 +5,10 @@ import type { ConnectionPool } from "../connection/connection-pool.ts";
 import type { CurrentService } from "../connection/current-service.ts";
 import type { Target } from "../connection/open-connection.ts";
 import { isHttp, parseServiceUrl, type ServiceUrl } from "../connection/service-url.ts";
-import { loaded } from "../kit/loaded.ts";
 import type { LookupType, Telemetry } from "../observability/telemetry.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 import type { FirstContact } from "./first-contact.ts";
+import { HttpLookup } from "./http-lookup.ts";
 import type { Lookup } from "./lookup.ts";
 import { LookupService } from "./lookup-service.ts";
 import { checkPartitions } from "./partition-limit.ts";
@@ -99,29 +99,6 @@ export class ServiceLookup implements Lookup {
     const { tls, authentication } = this.#service;
     const options = { ...this.#options, serviceUrl, tls };
     if (!isHttp(serviceUrl)) return new LookupService(this.#pool, options);
-    return onDemandLookup(async () => {
-      const { HttpLookup } = await loaded(this.#runtime, import("./http-lookup.ts"));
-      return new HttpLookup({ ...options, network: this.#runtime.network, authentication });
-    });
+    return new HttpLookup({ ...options, network: this.#runtime.network, authentication });
   }
-}
-
-/** Returns a lookup whose implementation is created for the first request, and again if that has failed. */
-function onDemandLookup(create: () => Promise<Lookup>): Lookup {
-  let created: Promise<Lookup> | undefined;
-  const lookup = (): Promise<Lookup> => {
-    created ??= create().catch((error: unknown) => {
-      created = undefined;
-      throw error;
-    });
-    return created;
-  };
-  return {
-    findBroker: async (topic) => (await lookup()).findBroker(topic),
-    assignedBroker: async (url) => (await lookup()).assignedBroker(url),
-    partitionCount: async (topic, autoCreate) => (await lookup()).partitionCount(topic, autoCreate),
-    getSchema: async (topic, version) => (await lookup()).getSchema(topic, version),
-    serviceConnection: async () => (await lookup()).serviceConnection(),
-    topicsOfNamespace: async (query) => (await lookup()).topicsOfNamespace(query),
-  };
 }

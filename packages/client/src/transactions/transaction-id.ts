@@ -22,3 +22,8 @@ export class TransactionId {
     return `(${this.mostSigBits},${this.leastSigBits})`;
   }
 }
+
+/** Returns a transaction's id in the form of the protocol. */
+export function bits(id: TransactionId): { txnidMostBits: number; txnidLeastBits: number } {
+  return { txnidMostBits: id.mostSigBits, txnidLeastBits: id.leastSigBits };
+}

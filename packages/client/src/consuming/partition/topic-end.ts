@@ -2,7 +2,6 @@ import type { Decoded, MessageIdData, MessageMetadata } from "@pulsewire/protoco
 import { murmur3Hash } from "@pulsewire/protocol";
 import { type Deferred, deferred, fromBase64 } from "@pulsewire/runtime";
 import { TimeoutError } from "../../errors/errors.ts";
-import { loaded } from "../../kit/loaded.ts";
 import type { ChunkPlace, MessageId } from "../../messages/message-id.ts";
 import type { StickyPolicy } from "../options/key-shared-policy.ts";
 import type { AckTracker } from "./acknowledging/ack-tracker.ts";
@@ -11,6 +10,7 @@ import type { MessageIntake } from "./intake/message-intake.ts";
 import type { ReadingPlace } from "./position/reading-place.ts";
 import type { Seeker } from "./position/seeker.ts";
 import type { ConsumerWire } from "./wire/consumer-wire.ts";
+import { scanEntries } from "./wire/entry-scan.ts";
 import type { PartitionScope } from "./wire/partition-scope.ts";
 import type { Permits } from "./wire/permits.ts";
 
@@ -184,7 +184,6 @@ export class TopicEnd {
     }
     const { generation } = this.#scope.consumer;
     const scan = async (): Promise<void> => {
-      const { scanEntries } = await loaded(context.runtime, import("./wire/entry-scan.ts"));
       const isFound = await scanEntries(this.#scope, connection, {
         after: place.passed ?? (options.readCompacted ? undefined : markDelete),
         until: last,

@@ -1,5 +1,4 @@
 import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
-import { loaded } from "../../../kit/loaded.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { isShared } from "../../options/subscription-type.ts";
 import { DelayQueue } from "../acknowledging/delay-queue.ts";
@@ -7,6 +6,7 @@ import { compareEntries, isAmong } from "../entries/places.ts";
 import type { ConsumerWire } from "../wire/consumer-wire.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 import { type ChunkOrigin, isSentAlone, succeeds } from "./chunk-role.ts";
+import { isGivenUp } from "./stored-chunks.ts";
 
 /** Maximum number of messages to remember. */
 const MESSAGES_MAX = 1000;
@@ -110,7 +110,6 @@ export class AbandonedChunks {
     const { origin, places } = message;
     message.isChecking = true;
     try {
-      const { isGivenUp } = await loaded(context.runtime, import("./stored-chunks.ts"));
       const { last: until } = await this.#wire.lastMessageId();
       const from = places.toSorted(compareEntries).at(-1) as ChunkPlace;
       const isOver = await isGivenUp(this.#scope, connection, { origin, from, until });

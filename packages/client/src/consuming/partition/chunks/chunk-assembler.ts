@@ -1,5 +1,4 @@
 import type { Decoded, MessageMetadata, ParsedEntry } from "@pulsewire/protocol";
-import { loaded } from "../../../kit/loaded.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { isSegment } from "../../../messages/parse-topic.ts";
 import { isShared } from "../../options/subscription-type.ts";
@@ -13,7 +12,7 @@ import { chunkRole } from "./chunk-role.ts";
 import { EarlyChunks } from "./early-chunks.ts";
 import { type IncompleteMessage, IncompleteMessages } from "./incomplete-messages.ts";
 import { PendingChunks, type PendingChunksParts } from "./pending-chunks.ts";
-import type { StoredChunk } from "./stored-chunks.ts";
+import { earlierChunks, type StoredChunk } from "./stored-chunks.ts";
 
 export interface ChunkAssemblerParts extends PendingChunksParts {
   readonly redelivery: Redelivery;
@@ -111,13 +110,12 @@ export class ChunkAssembler {
 
   /** Reads the chunks before a last chunk from the topic. See `earlierChunks`. */
   async #readEarlier(last: StoredChunk): Promise<Pick<IncompleteMessage, "places" | "parts"> | "copy" | undefined> {
-    const { context, options } = this.#scope;
+    const { options } = this.#scope;
     const { connection } = this.#parts.wire;
     const { uuid = "", totalChunkMsgSize = 0 } = last.entry.metadata;
     const isDiscarded = options.autoAckOldestChunkedMessageOnQueueFull && this.#incomplete.wasDropped(uuid);
     if (connection === undefined || isDiscarded || !this.#parts.redelivery.isPossible) return undefined;
     try {
-      const { earlierChunks } = await loaded(context.runtime, import("./stored-chunks.ts"));
       const first = this.#incomplete.firstOf(uuid);
       const chunks = await earlierChunks(this.#scope, connection, last, first);
       if (chunks === undefined || chunks === "copy") return chunks;

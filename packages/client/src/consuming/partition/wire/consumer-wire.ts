@@ -11,8 +11,7 @@ import type { ConsumerHandler } from "../../../connection/handlers.ts";
 import { connectionLost, PulsarError, toPulsarError } from "../../../errors/errors.ts";
 import type { Logger } from "../../../kit/logger.ts";
 import { type MessageId, messageIdOf } from "../../../messages/message-id.ts";
-import { bits } from "../../../transactions/transaction-bits.ts";
-import type { TransactionId } from "../../../transactions/transaction-id.ts";
+import { bits, type TransactionId } from "../../../transactions/transaction-id.ts";
 import { AckSet } from "../entries/ack-set.ts";
 import type { AckPlace } from "../entries/places.ts";
 

@@ -7,7 +7,7 @@ import type { TopicProducer } from "../../../producing/topic-producer.ts";
 import type { SchemaInfo } from "../../../schema/schema-info.ts";
 import type { ReceivedMessage } from "../../partition/entries/received-message.ts";
 import { schemaOrigin } from "../../partition/entries/schema-origin.ts";
-import type { LetterSchema, LetterSchemas, SendLetter } from "./letter-schemas.ts";
+import { type LetterSchema, LetterSchemas, type SendLetter } from "./letter-schemas.ts";
 
 /** What distinguishes the producers of retry and dead-letter topics. */
 export interface LetterProducerOptions {
@@ -28,12 +28,13 @@ export class LetterProducers {
   readonly #ownSchema: SchemaInfo | undefined;
   readonly #context: ClientContext;
   readonly #producers = new Map<string, KeptProducer>();
-  #schemas: LetterSchemas | undefined;
+  readonly #schemas: LetterSchemas;
 
   constructor(open: OpenLetterProducer, ownSchema: SchemaInfo | undefined, context: ClientContext) {
     this.#open = open;
     this.#ownSchema = ownSchema;
     this.#context = context;
+    this.#schemas = new LetterSchemas(context, ownSchema);
   }
 
   /** Stores a message with the schema it was written with. */
@@ -53,8 +54,6 @@ export class LetterProducers {
       // With `schemaValidationEnforced`, a topic that has a schema accepts only producers with a schema.
       if (toPulsarError(error).code !== "IncompatibleSchema") throw error;
     }
-    const { LetterSchemas } = await loaded(this.#context.runtime, import("./letter-schemas.ts"));
-    this.#schemas ??= new LetterSchemas(this.#context, this.#ownSchema);
     await this.#schemas.store(stored, origin, send);
   }
 

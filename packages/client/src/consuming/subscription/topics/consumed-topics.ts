@@ -3,11 +3,11 @@ import type { Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../../../context/client-context.ts";
 import { retrying } from "../../../context/retry.ts";
 import { toPulsarError } from "../../../errors/errors.ts";
-import { loaded } from "../../../kit/loaded.ts";
 import { isScalable } from "../../../messages/parse-topic.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
 import { isOwnLetterTopic } from "../../options/letter-options.ts";
-import type { TopicDiscovery, TopicDiscoveryOptions } from "./topic-discovery.ts";
+import type { TopicsPattern } from "../../options/topics-pattern.ts";
+import { TopicDiscovery } from "./topic-discovery.ts";
 import type { Partition, SegmentSourceOptions, SegmentSupport, TopicSource } from "./topic-source.ts";
 
 /** Resolves with the source of a consumer's topics. */
@@ -23,9 +23,7 @@ export async function topicSource(
     return segments.withSegments({ ...open, context, options }, regular);
   }
   if (topicsPattern === undefined) return new ListedTopics(context, options);
-  const { TopicDiscovery } = await loaded(context.runtime, import("./topic-discovery.ts"));
-  const discovery = { context, pattern: topicsPattern, everyMs: options.patternAutoDiscoveryPeriodMs };
-  return new MatchingTopics(context, options, (onTopics) => new TopicDiscovery({ ...discovery, onTopics }));
+  return new MatchingTopics(context, options, topicsPattern);
 }
 
 /** Topics given by name. The number of their partitions can increase. */
@@ -62,14 +60,11 @@ class MatchingTopics implements TopicSource {
   readonly #discovery: TopicDiscovery;
   #check: () => void = () => undefined;
 
-  constructor(
-    context: ClientContext,
-    options: ResolvedConsumerOptions,
-    discover: (onTopics: TopicDiscoveryOptions["onTopics"]) => TopicDiscovery,
-  ) {
+  constructor(context: ClientContext, options: ResolvedConsumerOptions, pattern: TopicsPattern) {
     this.#context = context;
     this.#options = options;
-    this.#discovery = discover(() => this.#check());
+    const everyMs = options.patternAutoDiscoveryPeriodMs;
+    this.#discovery = new TopicDiscovery({ context, pattern, everyMs, onTopics: () => this.#check() });
   }
 
   async find(first: boolean): Promise<Partition[]> {
