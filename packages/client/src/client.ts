@@ -7,7 +7,7 @@ import { CurrentService } from "./connection/current-service.ts";
 import type { Disconnection } from "./connection/disconnection.ts";
 import { isTls } from "./connection/service-url.ts";
 import { CLOSING_MS, within } from "./consuming/draining.ts";
-import { awaitingCalls } from "./consuming/handling/awaiting-calls.ts";
+import { awaitingCalls } from "./consuming/engine/awaiting-calls.ts";
 import { openConsumer } from "./consuming/open-consumer.ts";
 import {
   type CloseOptions,

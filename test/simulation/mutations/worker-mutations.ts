@@ -1,7 +1,7 @@
 import type { Mutation } from "./mutation.ts";
 
-const STATES = "consuming/subscription/message-states.ts";
-const LOANS = "consuming/subscription/loans.ts";
+const STATES = "consuming/engine/message-states.ts";
+const LOANS = "consuming/engine/loans.ts";
 
 /** Returns a defect in one file of the client. */
 function defect(name: string, breaks: string, [file, from, to]: readonly [string, string, string]): Mutation {
@@ -22,7 +22,7 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
     "",
   ]),
   defect("ignore the operator", "a skipped or expired message is retried forever", [
-    "consuming/subscription/subscription-watch.ts",
+    "consuming/engine/subscription-watch.ts",
     "this.#release(position.markDelete);",
     ";",
   ]),
@@ -57,7 +57,7 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
     "Math.ceil(Infinity /",
   ]),
   defect("let one key fill the queue", "the messages behind a failing one use all permits", [
-    "consuming/handling/scheduler.ts",
+    "consuming/engine/scheduler.ts",
     "statesOf(later.message as ReceivedMessage).holdBack(later);",
     "",
   ]),

@@ -1,12 +1,12 @@
 import { isThenable } from "@pulsewire/runtime";
 import { from, type Observable, type ObservableInput, type Subscriber, Subscription } from "rxjs";
-import type { Attempt } from "../consuming/handling/attempt.ts";
-import type { Handlers } from "../consuming/handling/handlers.ts";
-import type { Workers } from "../consuming/handling/workers.ts";
+import type { Handlers } from "../consuming/engine/handlers.ts";
+import type { Loan } from "../consuming/engine/loan.ts";
+import type { Attempt } from "../consuming/engine/loan-attempt.ts";
+import { statesOf } from "../consuming/engine/message-states.ts";
+import type { Workers } from "../consuming/engine/workers.ts";
 import { UNCONFIRMED } from "../consuming/partition/acknowledging/ack-tracker.ts";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
-import type { Loan } from "../consuming/subscription/loan.ts";
-import { statesOf } from "../consuming/subscription/message-states.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import { describe } from "../options/check-options.ts";

@@ -1,6 +1,6 @@
 import { shareIdentity } from "@pulsewire/runtime";
-import type { Handlers } from "../consuming/handling/handlers.ts";
-import { putBack } from "../consuming/handling/scheduler.ts";
+import type { Handlers } from "../consuming/engine/handlers.ts";
+import { putBack } from "../consuming/engine/scheduler.ts";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
 import type { Message } from "../messages/message.ts";
 

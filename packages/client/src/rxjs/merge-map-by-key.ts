@@ -6,8 +6,8 @@ import {
   type Subscriber,
   type Subscription,
 } from "rxjs";
+import { statesOf } from "../consuming/engine/message-states.ts";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
-import { statesOf } from "../consuming/subscription/message-states.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { KeyLanes, type LaneValue } from "../kit/key-lanes.ts";
 import { checkOptions, optionalFunction, wholeNumber } from "../options/check-options.ts";

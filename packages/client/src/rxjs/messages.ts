@@ -1,5 +1,5 @@
 import { Observable, type Subscriber } from "rxjs";
-import type { Handlers } from "../consuming/handling/handlers.ts";
+import type { Handlers } from "../consuming/engine/handlers.ts";
 import type { Consumer, ReceiveOptions } from "../consuming/options/consumer.ts";
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
 import type { SubscriptionConsumer } from "../consuming/subscription-consumer.ts";

@@ -3,6 +3,11 @@ import type { ClientContext } from "../../context/client-context.ts";
 import type { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
 import { InvalidConfigurationError, TimeoutError, textOf } from "../../errors/errors.ts";
 import { describe } from "../../options/check-options.ts";
+import type { ConsumerAcknowledger } from "../engine/consumer-acknowledger.ts";
+import type { Attempt } from "../engine/loan-attempt.ts";
+import { statesOf } from "../engine/message-states.ts";
+import { putBack, type Scheduler, type Work } from "../engine/scheduler.ts";
+import { type MessageWork, Workers } from "../engine/workers.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { type ReconsumeOptions, resolveReconsume, retriesDisabled } from "../options/reconsume-options.ts";
 import { ackTimeoutMsOf, negativeAckDelayMs } from "../options/redelivery-backoff.ts";
@@ -16,12 +21,7 @@ import type {
 import { isShared } from "../options/subscription-type.ts";
 import { UNCONFIRMED } from "../partition/acknowledging/ack-tracker.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
-import type { ConsumerAcknowledger } from "../subscription/consumer-acknowledger.ts";
 import type { ConsumerHooks } from "../subscription/consumer-hooks.ts";
-import { statesOf } from "../subscription/message-states.ts";
-import type { Attempt } from "./attempt.ts";
-import { putBack, type Scheduler, type Work } from "./scheduler.ts";
-import { type MessageWork, Workers } from "./workers.ts";
 
 const ACTIONS: readonly FailureAction[] = [
   "negativeAcknowledge",

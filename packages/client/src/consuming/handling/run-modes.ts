@@ -2,15 +2,15 @@
 import { deferred } from "@pulsewire/runtime";
 import type { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
 import { textOf } from "../../errors/errors.ts";
+import type { BatchCall } from "../engine/batch-call.ts";
+import { BatchWorkers } from "../engine/batch-workers.ts";
+import { inTransaction, type TransactionalCall } from "../engine/in-transaction.ts";
+import type { Attempt } from "../engine/loan-attempt.ts";
+import { statesOf } from "../engine/message-states.ts";
+import { putBack, type Scheduler } from "../engine/scheduler.ts";
+import { Workers } from "../engine/workers.ts";
 import type { BatchHandler } from "../options/run-options.ts";
-import { statesOf } from "../subscription/message-states.ts";
-import type { Attempt } from "./attempt.ts";
-import type { BatchCall } from "./batch-call.ts";
-import { BatchWorkers } from "./batch-workers.ts";
 import type { BeginTransaction, CreateWorkers, HandlerRunParts } from "./handler-run.ts";
-import { inTransaction, type TransactionalCall } from "./in-transaction.ts";
-import { putBack, type Scheduler } from "./scheduler.ts";
-import { Workers } from "./workers.ts";
 
 /** Time in ms before the messages of a transaction that could not begin start again. */
 const BEGIN_AGAIN_MS = 1000;

@@ -5,12 +5,12 @@ import { type Logger, warnAloud } from "../../kit/logger.ts";
 import { type Message, orderKeyOf } from "../../messages/message.ts";
 import { MessageId } from "../../messages/message-id.ts";
 import { isSegment, wholeTopic } from "../../messages/parse-topic.ts";
+import type { FailureCause, Loan } from "../engine/loan.ts";
 import type { Consumer } from "../options/consumer.ts";
 import type { ConsumerInterceptor } from "../options/consumer-interceptor.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { ConsumedPartition } from "../partition/wire/partition-scope.ts";
-import type { FailureCause, Loan } from "./loan.ts";
 
 /** The first so many batches are checked for mixed keys, and then one in `SAMPLED_BATCHES`. */
 const CHECKED_BATCHES = 1000;

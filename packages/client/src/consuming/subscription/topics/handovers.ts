@@ -1,6 +1,6 @@
 import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
+import type { MessageStates } from "../../engine/message-states.ts";
 import type { PartitionConsumer } from "../../partition/partition-consumer.ts";
-import type { MessageStates } from "../message-states.ts";
 
 /** Maximum time in ms that another consumer waits for the application to finish its messages. */
 const FINISH_MS = 30_000;

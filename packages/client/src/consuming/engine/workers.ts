@@ -1,6 +1,6 @@
 import { isThenable, type Timer } from "@pulsewire/runtime";
-import type { Attempt } from "./attempt.ts";
 import { named } from "./awaiting-calls.ts";
+import type { Attempt } from "./loan-attempt.ts";
 import { Scheduler, type Work } from "./scheduler.ts";
 
 /** What workers do with each single message. */

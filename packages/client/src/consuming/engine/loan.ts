@@ -2,7 +2,7 @@ import type { CoordinatedTransaction } from "../../coordinators/coordinated-tran
 import type { Lane, LaneNode } from "../../kit/key-lanes.ts";
 import type { AckPlace } from "../partition/entries/places.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
-import type { Reason } from "./letters/letter-reason.ts";
+import type { Reason } from "../subscription/letters/letter-reason.ts";
 
 /** Where a borrowed message is. `TRANSITIONS` describes each stage. */
 export type Stage =

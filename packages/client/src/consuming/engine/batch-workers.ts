@@ -2,11 +2,11 @@ import { deferred, type Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../../context/client-context.ts";
 import { orderKeyOf } from "../../messages/message.ts";
 import type { BatchLimits } from "../options/run-options.ts";
-import { statesOf } from "../subscription/message-states.ts";
 import type { ReceiveQueue } from "../subscription/receive-queue.ts";
-import type { Attempt } from "./attempt.ts";
 import { named } from "./awaiting-calls.ts";
 import { BatchCall } from "./batch-call.ts";
+import type { Attempt } from "./loan-attempt.ts";
+import { statesOf } from "./message-states.ts";
 import { putBack, Scheduler, type Work } from "./scheduler.ts";
 
 /** What workers do with each batch. */

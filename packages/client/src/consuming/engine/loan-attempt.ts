@@ -1,8 +1,8 @@
 import type { HandlerContext } from "../options/run-options.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { retriesOf } from "../subscription/letters/letter.ts";
-import type { Loan } from "../subscription/loan.ts";
-import { statesOf } from "../subscription/message-states.ts";
+import type { Loan } from "./loan.ts";
+import { statesOf } from "./message-states.ts";
 
 /** One call of the application's code for a message. */
 export class Attempt implements HandlerContext {

@@ -1,7 +1,7 @@
 import type { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
 import type { Transaction } from "../../transactions/transaction.ts";
-import { statesOf } from "../subscription/message-states.ts";
-import type { Attempt } from "./attempt.ts";
+import type { Attempt } from "./loan-attempt.ts";
+import { statesOf } from "./message-states.ts";
 
 /** A call of a handler that gets a transaction. */
 export interface TransactionalCall {

@@ -2,7 +2,7 @@ import { InvalidConfigurationError } from "../../errors/errors.ts";
 import type { Message } from "../../messages/message.ts";
 import type { BatchContext } from "../options/run-options.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
-import type { Attempt } from "./attempt.ts";
+import type { Attempt } from "./loan-attempt.ts";
 
 /** One call of the application's code for several messages. */
 export class BatchCall implements BatchContext {

@@ -9,8 +9,8 @@ import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { type ReconsumeOptions, resolveReconsume, retriesDisabled } from "../options/reconsume-options.ts";
 import { isShared } from "../options/subscription-type.ts";
 import { ReceivedMessage } from "../partition/entries/received-message.ts";
-import type { ConsumerHooks } from "./consumer-hooks.ts";
-import type { Letters } from "./letters/letters.ts";
+import type { ConsumerHooks } from "../subscription/consumer-hooks.ts";
+import type { Letters } from "../subscription/letters/letters.ts";
 import type { MessageStates } from "./message-states.ts";
 
 /** A message to acknowledge, or its id. */

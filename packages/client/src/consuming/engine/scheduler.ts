@@ -3,10 +3,10 @@ import { KeyLanes } from "../../kit/key-lanes.ts";
 import { orderKeyOf } from "../../messages/message.ts";
 import { comparePlaces } from "../partition/entries/places.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
-import type { Loan, Pending, Processor } from "../subscription/loan.ts";
-import { statesOf } from "../subscription/message-states.ts";
 import type { ReceiveQueue } from "../subscription/receive-queue.ts";
-import { Attempt } from "./attempt.ts";
+import type { Loan, Pending, Processor } from "./loan.ts";
+import { Attempt } from "./loan-attempt.ts";
+import { statesOf } from "./message-states.ts";
 
 /**
  * Maximum time in ms for which later messages of a key wait for a transaction that a handler has left open. The

@@ -1,13 +1,13 @@
 import { type Deferred, deferred } from "@pulsewire/runtime";
 import { AlreadyClosedError, InvalidConfigurationError, type PulsarError, textOf } from "../../errors/errors.ts";
+import { type CreateWorkers, type Handler, HandlerRun, type HandlerRunParts } from "../handling/handler-run.ts";
 import type { Consumer } from "../options/consumer.ts";
 import type { MessageListener } from "../options/consumer-options.ts";
 import { ackTimeoutMsOf } from "../options/redelivery-backoff.ts";
 import type { ResolvedRunOptions } from "../options/run-options.ts";
 import type { Inbox } from "../subscription/inbox.ts";
-import { statesOf } from "../subscription/message-states.ts";
-import type { Attempt } from "./attempt.ts";
-import { type CreateWorkers, type Handler, HandlerRun, type HandlerRunParts } from "./handler-run.ts";
+import type { Attempt } from "./loan-attempt.ts";
+import { statesOf } from "./message-states.ts";
 import type { Scheduler } from "./scheduler.ts";
 import { type MessageWork, Workers } from "./workers.ts";
 

@@ -5,11 +5,11 @@ import { DelayQueue } from "../partition/acknowledging/delay-queue.ts";
 import { type AckPlace, comparePlaces, placeKey } from "../partition/entries/places.ts";
 import { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { PartitionConsumer } from "../partition/partition-consumer.ts";
+import type { ConsumerHooks } from "../subscription/consumer-hooks.ts";
+import type { Inbox } from "../subscription/inbox.ts";
+import type { Letters } from "../subscription/letters/letters.ts";
 import { ClaimedLoans } from "./claimed-loans.ts";
-import type { ConsumerHooks } from "./consumer-hooks.ts";
 import { DeliveryHistory } from "./delivery-history.ts";
-import type { Inbox } from "./inbox.ts";
-import type { Letters } from "./letters/letters.ts";
 import { Loan, type Stage, TRANSITIONS } from "./loan.ts";
 import { LoanTable } from "./loan-table.ts";
 
