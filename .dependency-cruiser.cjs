@@ -5,6 +5,7 @@ const layers = require("./.build/layers.cjs");
 
 const server = "^packages/server/src";
 const jsonApi = `${server}/listeners/json-websocket/`;
+const consuming = "^packages/client/src/consuming";
 const tools = "^packages/tools/src";
 
 /** Tests and their helpers can import everything. */
@@ -42,6 +43,20 @@ module.exports = {
       severity: "error",
       from: {},
       to: { circular: true },
+    },
+    {
+      name: "the-engine-is-closed",
+      comment: "Only the engine knows loans and their stages. Use the verbs of engine/way-in.ts.",
+      severity: "error",
+      from: { pathNot: `${consuming}/engine/` },
+      to: { path: `${consuming}/engine/`, pathNot: "/(way-in|consumer-engine|awaiting-calls)\\.ts$" },
+    },
+    {
+      name: "ways-in-only-translate",
+      comment: "A way in uses the public interfaces and engine/way-in.ts.",
+      severity: "error",
+      from: { path: [`${consuming}/handling/`, "^packages/client/src/(rxjs|nestjs|compat)/", server], pathNot: tests },
+      to: { path: `${consuming}/`, pathNot: `${consuming}/(options/|handling/|engine/way-in\\.ts$)` },
     },
     {
       name: "protocol-is-pure",

@@ -26,7 +26,7 @@ module.exports = {
     "errors",
   ],
   "packages/client/src/admin": [".", "resources", "policies", "http"],
-  "packages/client/src/consuming": [".", "handling", "subscription", "partition", "options"],
+  "packages/client/src/consuming": [".", "handling", "engine", "subscription", "partition", "options"],
   "packages/client/src/consuming/subscription": ["topics", ".", "letters"],
   "packages/client/src/consuming/partition": [".", "intake", "chunks position", "acknowledging", "wire", "entries"],
   "packages/client/src/producing": [".", "partition", "options"],

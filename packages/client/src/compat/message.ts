@@ -1,5 +1,5 @@
 import { shareIdentity } from "@pulsewire/runtime";
-import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
+import { sharedPayloadOf } from "../consuming/engine/way-in.ts";
 import type { Message as CoreMessage } from "../messages/message.ts";
 import type { MessageId as CoreMessageId } from "../messages/message-id.ts";
 import { type ProducerMessage as CoreProducerMessage, payloadOf, wireKey } from "../messages/producer-message.ts";
@@ -63,7 +63,7 @@ export class Message {
   getData(): Buffer {
     const { kind, message } = heldBy(this);
     // `data` of a received message would be another copy.
-    return copyOf(kind === "received" ? (message as ReceivedMessage).payload : payloadOf(message));
+    return copyOf(kind === "received" ? sharedPayloadOf(message) : payloadOf(message));
   }
 
   /** Returns the id of the message. */

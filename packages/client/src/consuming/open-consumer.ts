@@ -1,8 +1,8 @@
 import { Backoff, type Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
+import type { BeginTransaction } from "../coordinators/coordinated-transaction.ts";
 import { type PulsarError, TimeoutError, toPulsarError } from "../errors/errors.ts";
 import { MessageId } from "../messages/message-id.ts";
-import type { BeginTransaction } from "./handling/handler-run.ts";
 import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
 import { PartitionConsumer, type SubscriptionSink } from "./partition/partition-consumer.ts";
 import type { StartPosition } from "./partition/position/start-position.ts";

@@ -1,6 +1,7 @@
 import { deferred } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
+import type { BeginTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
 import {
   AlreadyClosedError,
@@ -9,7 +10,6 @@ import {
   type PulsarError,
   toPulsarError,
 } from "../errors/errors.ts";
-import { loaded } from "../kit/loaded.ts";
 import type { Message } from "../messages/message.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { BlockedKey } from "../observability/blocked-key.ts";
@@ -17,10 +17,8 @@ import { type ConsumerStats, ConsumerStatsRecorder } from "../observability/cons
 import { checkOptions, isStrayArgument, trueOrFalse } from "../options/check-options.ts";
 import { CLOSING_MS, Draining, within } from "./draining.ts";
 import { awaitingCalls } from "./engine/awaiting-calls.ts";
-import { ConsumerAcknowledger } from "./engine/consumer-acknowledger.ts";
-import { Handlers } from "./engine/handlers.ts";
-import { MessageStates } from "./engine/message-states.ts";
-import type { BeginTransaction, Handler } from "./handling/handler-run.ts";
+import { ConsumerEngine } from "./engine/consumer-engine.ts";
+import { type Handler, runHandler, startListener } from "./handling/handler-work.ts";
 import { messagesUntilClosed } from "./handling/messages-until-closed.ts";
 import { resolveBatchPolicy } from "./options/batch-receive-policy.ts";
 import { type CloseOptions, type CloseResult, type DrainOptions, resolveDrainMs } from "./options/close-options.ts";
@@ -68,16 +66,15 @@ type State =
 /** Consumes the topics and partitions of one subscription, with one `PartitionConsumer` for each. */
 export class SubscriptionConsumer implements Consumer<unknown> {
   readonly subscription: string;
-  readonly handlers: Handlers;
+  readonly handlers: ConsumerEngine["handlers"];
   readonly #context: ClientContext;
   readonly #options: ResolvedConsumerOptions;
   readonly #parts: SubscriptionConsumerParts;
   readonly #partitions: ConsumerPartitions;
   readonly #hooks: ConsumerHooks;
   readonly #inbox: Inbox;
-  readonly #acknowledger: ConsumerAcknowledger;
+  readonly #engine: ConsumerEngine;
   readonly #stats = new ConsumerStatsRecorder();
-  readonly #endObservation: (() => void) | undefined;
   #state: State = { kind: "live" };
   #paused: boolean;
   /** Whether a handler that awaits `close` has left its message unsettled. */
@@ -98,26 +95,20 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     this.#hooks = hooks;
     const inbox = new Inbox(context, { subscription, hooks, source });
     this.#inbox = inbox;
-    const statesOf = (target: Message<unknown> | MessageId, call: string): MessageStates =>
-      this.#ownerOf(target, call).messages as MessageStates;
-    const { pace } = context;
-    const acknowledger = new ConsumerAcknowledger({ options, hooks, letters: parts.letters, pace, statesOf });
-    this.#acknowledger = acknowledger;
-    const onIdle = (): void => source.demand();
-    this.handlers = new Handlers({
+    this.#engine = new ConsumerEngine({
       context,
       options,
-      consumer: this,
       inbox,
       hooks,
-      acknowledger,
-      onIdle,
+      letters: parts.letters,
       beginTransaction: parts.beginTransaction,
+      partitions: source,
+      ownerOf: (target, call) => this.#ownerOf(target, call),
+      onIdle: () => source.demand(),
+      onSettled: this.#onSettled,
     });
-    this.#endObservation = context.runtime.observeUnsettled?.(
-      () => this.#states().flatMap((s) => s.listUnsettled()),
-      options.subscription,
-    );
+    this.handlers = this.#engine.handlers;
+    startListener(this.handlers, this, options);
     this.#stats.begin(context.runtime.clock.monotonicMs());
   }
 
@@ -127,7 +118,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       await this.#partitions.openFirst();
     } catch (error) {
       this.#state = { kind: "closed", closing: Promise.resolve({ drained: false }) };
-      this.#endReceiving(toPulsarError(error));
+      this.#engine.end(toPulsarError(error));
       await this.#partitions.stopFollowing();
       throw error;
     }
@@ -152,7 +143,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   blockedKeys(): BlockedKey[] {
-    return this.#states().flatMap(({ watch }) => watch.blockedKeys());
+    return this.#engine.blockedKeys();
   }
 
   get isReader(): boolean {
@@ -215,8 +206,6 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   #run(call: "run" | "runBatches", handler: Handler, options: RunBatchesOptions<unknown>): Promise<void> {
     return this.#call(async () => {
       const resolved = resolveRunOptions(call, handler, options, this.#options);
-      const isPlain = resolved.batches === undefined && resolved.transactionTimeoutMs === undefined;
-      const modes = isPlain ? undefined : await loaded(this.#context.runtime, import("./handling/run-modes.ts"));
       if (resolved.transactionTimeoutMs !== undefined) await this.#tryTransaction(resolved.transactionTimeoutMs);
       // A run that has just been stopped finishes its handlers first.
       while (this.handlers.stopping !== undefined) await this.handlers.stopping;
@@ -224,7 +213,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       this.handlers.throwIfReceiving();
       if (resolved.signal?.aborted === true) return this.#context.pace.wait();
       this.#partitions.followWorkers(resolved.concurrency * (resolved.batches?.maxMessages ?? 1));
-      await this.handlers.run(handler, resolved, modes?.createWorkers);
+      await runHandler(this.handlers, handler, resolved);
       if (this.#state.kind === "live") await this.#partitions.confirmAcknowledgements();
     });
   }
@@ -261,28 +250,27 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     message: Message<unknown> | MessageId | readonly (Message<unknown> | MessageId)[],
     options?: AcknowledgeOptions,
   ): Promise<void> {
-    return this.#acknowledger.acknowledge(message, options);
+    return this.#engine.acknowledger.acknowledge(message, options);
   }
 
   acknowledgeCumulative(message: Message<unknown> | MessageId, options?: AcknowledgeOptions): Promise<void> {
-    return this.#acknowledger.acknowledgeCumulative(message, options);
+    return this.#engine.acknowledger.acknowledgeCumulative(message, options);
   }
 
   negativeAcknowledge(message: Message<unknown> | MessageId): void {
-    const states = this.#ownerOf(message, "negativeAcknowledge").messages as MessageStates;
-    states.negativeAcknowledge(message as MessageId | ReceivedMessage);
+    this.#engine.acknowledger.negativeAcknowledge(message);
   }
 
   async reconsumeLater(message: Message<unknown>, options: ReconsumeOptions = {}): Promise<void> {
-    await this.#acknowledger.reconsumeLater(message, options, false).catch(this.#context.pace.reject);
+    await this.#engine.acknowledger.reconsumeLater(message, options, false).catch(this.#context.pace.reject);
   }
 
   async reconsumeLaterCumulative(message: Message<unknown>, options: ReconsumeOptions = {}): Promise<void> {
-    await this.#acknowledger.reconsumeLater(message, options, true).catch(this.#context.pace.reject);
+    await this.#engine.acknowledger.reconsumeLater(message, options, true).catch(this.#context.pace.reject);
   }
 
   redeliverUnacknowledgedMessages(): void {
-    for (const states of this.#states()) states.redeliverUnacknowledged();
+    this.#engine.redeliverUnacknowledged();
   }
 
   pause(options?: PauseOptions): void {
@@ -386,12 +374,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       {
         clock: this.#context.runtime.clock,
         whenFinished: () => this.handlers.whenFinished(),
-        isIdle: () => this.handlers.running === 0 && this.#states().every((states) => states.unsettled === 0),
-        remaining: () =>
-          this.#states().reduce(
-            (sum, { reserved }) => sum + reserved,
-            this.handlers.isReceiving ? this.queuedMessages : 0,
-          ),
+        isIdle: () => this.handlers.running === 0 && this.#engine.unsettled === 0,
+        remaining: () => this.#engine.reserved + (this.handlers.isReceiving ? this.queuedMessages : 0),
         confirm: () => partitions.confirmAcknowledgements(),
         onSlow: () => this.#warnOfSlowHandlers(),
       },
@@ -401,7 +385,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     this.#state = { kind: "draining", draining, closing: closing.promise };
     this.pause();
     for (const partition of partitions) partition.acks.resendLost();
-    for (const states of this.#states()) states.drain(states.partition.repeatsBatches);
+    this.#engine.drain();
     this.#inbox.queue.endWhenEmpty(consumerClosed(this.subscription));
     // A batch no longer waits for more messages.
     this.#inbox.workers?.wake();
@@ -421,7 +405,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   async #closeAfter(draining: Draining): Promise<CloseResult> {
     const outcome = await draining.run();
     if (outcome === "late") {
-      const unsettled = this.#states().reduce((sum, states) => sum + states.unsettled, 0);
+      const { unsettled } = this.#engine;
       this.#context.logger.warn(
         `${this.subscription}: closing the consumer although ${unsettled} messages are not finished`,
       );
@@ -431,23 +415,13 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   /** Ends the consumer. Waits at most `finishMs` for messages that are being processed. */
   #end(finishMs: number, drained: boolean): Promise<CloseResult> {
-    this.#endReceiving(consumerClosed(this.subscription));
+    this.#engine.end(consumerClosed(this.subscription));
     const finished = this.handlers.whenSettled(finishMs);
     const closing = this.#close(finished).then(() => ({
       drained: drained && [...this.#partitions].every(({ acks }) => !acks.mayHaveLost),
     }));
     this.#state = { kind: finished === undefined ? "closed" : "finishing", closing };
     return closing;
-  }
-
-  #endReceiving(error: PulsarError): void {
-    this.#inbox.end(error);
-    this.handlers.end(error);
-    this.#endObservation?.();
-  }
-
-  #states(): MessageStates[] {
-    return [...this.#partitions].map(({ messages }) => messages as MessageStates);
   }
 
   readonly #onSettled = (): void => {
@@ -485,10 +459,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   #createSink(): SubscriptionSink {
     return {
       stats: this.#stats,
-      messagesOf: (partition) => {
-        const [context, inbox, hooks, { letters }] = [this.#context, this.#inbox, this.#hooks, this.#parts];
-        return new MessageStates(partition, { context, inbox, hooks, letters, onSettled: this.#onSettled });
-      },
+      messagesOf: (partition) => this.#engine.messagesOf(partition),
       waiting: () => this.#inbox.waiting,
       awaited: () => this.#inbox.queue.length === 0 && this.#inbox.waiting > 0,
       paused: () => this.#paused,
@@ -509,7 +480,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   /** Ends the consumer, because it can receive no more messages. */
   #fail(error: PulsarError): void {
-    this.#endReceiving(error);
+    this.#engine.end(error);
     void this.#partitions.stopFollowing();
   }
 

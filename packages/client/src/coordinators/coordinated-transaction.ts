@@ -8,6 +8,8 @@ import type { TransactionCoordinators } from "./transaction-coordinators.ts";
 /** How a transaction has ended. `unknown` means that the coordinator has not confirmed the commit or the abort. */
 export type TransactionOutcome = "committed" | "aborted" | "unknown";
 
+export type BeginTransaction = (timeoutMs: number) => Promise<CoordinatedTransaction>;
+
 /** A transaction that is managed by one of the cluster's transaction coordinators. */
 export class CoordinatedTransaction implements Transaction {
   static {

@@ -93,12 +93,20 @@ export interface SendTelemetry {
   ended(id: MessageId | undefined, error?: unknown, seconds?: number): void;
 }
 
+/**
+ * @internal How an attempt has ended. `returned` counts neither as a success nor as a failure. Of the failures, `negative`
+ * includes errors, and `requested` is `redeliverUnacknowledgedMessages`.
+ */
+export type AttemptOutcome = "succeeded" | "returned" | "negative" | "timeout" | "aborted" | "requested";
+
 /** Receives events of the consumer of one topic or partition. */
 export interface ConsumerTelemetry {
   /** Called when messages arrive from the broker. */
   received(messages: number, bytes: number): void;
   /** Called when the application receives a message. */
   taken(message: Message<unknown>): void;
+  /** @internal See `AttemptObserver.ended`. */
+  attemptEnded?(place: MessagePlace, outcome: AttemptOutcome, cumulative: boolean): void;
   /** Runs the application's code for a message and returns its result. */
   processing<R>(message: Message<unknown>, run: () => R): R;
   /** Called when the application acknowledges a message or, with `cumulative`, all messages up to it. */

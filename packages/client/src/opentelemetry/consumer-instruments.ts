@@ -1,6 +1,6 @@
 import { type Attributes, context, type Span, SpanKind, SpanStatusCode, type Tracer } from "@opentelemetry/api";
 import type { Message } from "../messages/message.ts";
-import type { ConsumerTelemetry, MessagePlace } from "../observability/telemetry.ts";
+import type { AttemptOutcome, ConsumerTelemetry, MessagePlace } from "../observability/telemetry.ts";
 import type { Instruments } from "./instruments.ts";
 import { contextOf, sentContextOf, setSpanOf } from "./message-context.ts";
 import { spanAttributes, topicAttributes } from "./topic-attributes.ts";
@@ -74,6 +74,11 @@ export class ConsumerInstruments implements ConsumerTelemetry {
 
   processing<R>(message: Message<unknown>, run: () => R): R {
     return context.with(contextOf(message), run);
+  }
+
+  attemptEnded(place: MessagePlace, outcome: AttemptOutcome): void {
+    // A failed message that moves to the retry topic is acknowledged next, which must not look like a success.
+    if (outcome === "negative") this.#endWhere(place, false, "negatively acknowledged");
   }
 
   acknowledged(place: MessagePlace, cumulative: boolean): void {

@@ -17,7 +17,7 @@ export interface AcknowledgingOptions<T = Uint8Array> {
   order?: "none" | "key";
   /**
    * Called for each failed message, after its negative acknowledgement, and for each acknowledgement that the broker
-   * has rejected. Default: failed messages are redelivered without a report.
+   * has rejected. Default: the client logs each failure, unless `stopOnError` is set.
    */
   onError?: (error: unknown, message: Message<T>) => void;
   /** Whether the first error ends the stream, after the negative acknowledgement. Default false. */
@@ -57,9 +57,10 @@ export function acknowledging<Out, T = Uint8Array>(
     if (stopOnError) throw error;
   };
   const orderedByKey = oneOf("order", options.order, ["none", "key"] as const, "none") === "key";
+  const reportsErrors = stopOnError || onError !== undefined;
   return (source) =>
     new Observable((subscriber) => {
-      const work = new DeliveryWork({ project, failed, concurrency, orderedByKey }, subscriber);
+      const work = new DeliveryWork({ project, failed, reportsErrors, concurrency, orderedByKey }, subscriber);
       const observer = {
         next: (delivery: Delivery<T>) => work.add(delivery),
         error: (error: unknown) => subscriber.error(error),

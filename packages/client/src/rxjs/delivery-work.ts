@@ -1,12 +1,6 @@
 import { isThenable } from "@pulsewire/runtime";
 import { from, type Observable, type ObservableInput, type Subscriber, Subscription } from "rxjs";
-import type { Handlers } from "../consuming/engine/handlers.ts";
-import type { Loan } from "../consuming/engine/loan.ts";
-import type { Attempt } from "../consuming/engine/loan-attempt.ts";
-import { statesOf } from "../consuming/engine/message-states.ts";
-import type { Workers } from "../consuming/engine/workers.ts";
-import { UNCONFIRMED } from "../consuming/partition/acknowledging/ack-tracker.ts";
-import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
+import { type Attempt, type Engine, engineOf, type Operator } from "../consuming/engine/way-in.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import { describe } from "../options/check-options.ts";
@@ -23,6 +17,8 @@ export interface Processing<Out, T> {
   readonly project: (message: Message<T>, delivery: Delivery<T>) => Work<Out>;
   /** Reports a failure. Throws if the failure has to end the stream. */
   readonly failed: (error: unknown, message: Message<T>) => void;
+  /** Whether `failed` passes errors on to the application. */
+  readonly reportsErrors: boolean;
   readonly concurrency: number;
   readonly orderedByKey: boolean;
 }
@@ -36,15 +32,11 @@ interface Running {
 export class DeliveryWork<Out, T> {
   readonly #processing: Processing<Out, T>;
   readonly #to: Subscriber<Out>;
-  /** The source of each partition, because a stream can merge several consumers. */
-  readonly #sources = new WeakMap<object, DeliverySource<T>>();
-  readonly #handlers: Handlers[] = [];
+  /** The source of each consumer, because a stream can merge several. */
+  readonly #sources = new WeakMap<Engine, DeliverySource<T>>();
   readonly #observed = new Map<Attempt, Running>();
-  /** Created for the first delivery, which brings its consumer. */
-  #workers: Workers | undefined;
-  /** The partition and the source of the latest delivery. */
-  #lastOwner: object | undefined;
-  #lastSource: DeliverySource<T> | undefined;
+  /** Created for the first delivery, which brings its engine. */
+  #operator: Operator | undefined;
   #isComplete = false;
 
   constructor(processing: Processing<Out, T>, to: Subscriber<Out>) {
@@ -53,14 +45,12 @@ export class DeliveryWork<Out, T> {
   }
 
   add(delivery: Delivery<T>): void {
-    const workers = this.#workers ?? this.#start(delivery.source);
-    const message = delivery.message as Message<unknown> as ReceivedMessage;
-    const { owner } = message.entry;
-    if (owner !== this.#lastOwner || delivery.source !== this.#lastSource) this.#use(owner, delivery.source, workers);
-    const loan = statesOf(message).reserve(message, workers);
-    if (loan?.stage === "reserved") loan.reservation = delivery;
-    else delivery.release();
-    workers.wake();
+    const engine = engineOf(delivery.message);
+    this.#operator ??= this.#start(engine);
+    const known = this.#sources.get(engine);
+    if (known === undefined) engine.join(this.#operator);
+    if (known !== delivery.source) this.#sources.set(engine, delivery.source);
+    this.#operator.offer(delivery.message, delivery);
   }
 
   /** Called when the source has no more deliveries. */
@@ -71,82 +61,58 @@ export class DeliveryWork<Out, T> {
 
   /** Returns the unprocessed messages to their consumers. A pending promise continues. */
   stop(): void {
-    const interrupted = [...this.#observed.keys()].filter((attempt) => attempt.decides);
+    const interrupted = [...this.#observed.keys()];
     for (const running of [...this.#observed.values()]) running.interrupt();
-    this.#workers?.stop(interrupted.map(({ message }) => message));
+    this.#operator?.stop(interrupted);
   }
 
-  #use(owner: object, source: DeliverySource<T>, workers: Workers): void {
-    this.#lastOwner = owner;
-    this.#lastSource = source;
-    this.#sources.set(owner, source);
-    if (this.#handlers.includes(source.handlers)) return;
-    this.#handlers.push(source.handlers);
-    source.handlers.addOperator(workers);
-  }
-
-  #start(source: DeliverySource<T>): Workers {
-    const { concurrency, orderedByKey } = this.#processing;
-    this.#workers = source.handlers.createWorkers({
-      concurrency,
-      orderedByKey,
-      keepsFailed: orderedByKey,
-      call: (attempt) => this.#process(attempt),
-      onProgress: () => {
-        for (const handlers of this.#handlers) handlers.onProgress();
-      },
-      failed: (_attempt, error) => void this.#to.error(error),
-      onIdle: () => this.#completeIfDone(),
-      onUnreserved: (loan) => {
-        if (loan.attempt === undefined) this.#take(loan)?.release();
-      },
-    });
-    return this.#workers;
+  #start(engine: Engine): Operator {
+    const { concurrency, orderedByKey, reportsErrors } = this.#processing;
+    const handler = (message: Message<unknown>, attempt: Attempt): Promise<void> =>
+      this.#process(attempt, this.#deliveryOf(message as Message<T>, attempt));
+    const onIdle = (): void => this.#completeIfDone();
+    return engine.startOperator({ way: "acknowledging", concurrency, orderedByKey, reportsErrors, handler }, onIdle);
   }
 
   #completeIfDone(): void {
-    if (this.#isComplete && this.#workers?.isEmpty !== false) this.#to.complete();
+    if (this.#isComplete && this.#operator?.isEmpty !== false) this.#to.complete();
   }
 
-  /** Processes and settles a message. Rejects if the stream has to end. */
-  async #process(attempt: Attempt): Promise<void> {
-    const delivery = this.#deliveryOf(attempt);
+  /** Processes and settles a message. Never rejects. */
+  async #process(attempt: Attempt, delivery: Delivery<T>): Promise<void> {
+    attempt.settleThrough(delivery);
     try {
       const result = this.#processing.project(delivery.message, delivery);
       const isPromise = isThenable(result);
       const out = isPromise ? await result : undefined;
       if (!isPromise && result !== undefined && !(await this.#observe(attempt, delivery, result))) return;
-      // The application can settle a delivery after its ack timeout too, like any other message.
-      if (!delivery.isSettled && (attempt.acknowledges || statesOf(attempt.message).failures.overdue.has(attempt))) {
-        const sent = delivery.acknowledge();
-        if (sent !== UNCONFIRMED) await sent;
-      }
+      const confirmed = attempt.succeed();
+      if (confirmed !== undefined) await confirmed;
       // Emit after the acknowledgement, so that a subscriber can unsubscribe as soon as it gets the value.
       if (isPromise) this.#to.next(out as Out);
     } catch (error) {
-      attempt.onError(error);
-      if (!delivery.isSettled && attempt.fails) delivery.negativeAcknowledge();
-      this.#processing.failed(error, delivery.message);
+      const settled = attempt.fail(error);
+      if (settled !== undefined) await settled;
+      this.#report(error, delivery.message);
     } finally {
       delivery.release();
     }
   }
 
-  /** Returns the delivery from the source for a first attempt, and a new one for each retry. */
-  #deliveryOf({ loan, message }: Attempt): Delivery<T> {
-    const first = this.#take(loan);
-    if (first !== undefined && (first.message as Message<unknown>) === message) return first;
-    const source = this.#sources.get(message.entry.owner) as DeliverySource<T>;
-    const again = new Delivery(message as Message<unknown> as Message<T>, source);
-    first?.release();
-    return again;
+  #report(error: unknown, message: Message<T>): void {
+    try {
+      this.#processing.failed(error, message);
+    } catch (ending) {
+      this.#to.error(ending);
+    }
   }
 
-  /** Removes and returns the delivery of a message that waits for its first attempt. */
-  #take(loan: Loan): Delivery<T> | undefined {
-    const delivery = loan.reservation as Delivery<T> | undefined;
-    loan.reservation = undefined;
-    return delivery;
+  /** Returns the delivery from the source for a first attempt, and a new one for each retry. */
+  #deliveryOf(message: Message<T>, { reservation }: Attempt): Delivery<T> {
+    if (reservation instanceof Delivery && reservation.message === message) return reservation;
+    const again = new Delivery(message, this.#sources.get(engineOf(message)) as DeliverySource<T>);
+    reservation?.release();
+    return again;
   }
 
   /** Emits the values of an observable immediately. Resolves with false if the subscriber interrupts it. */

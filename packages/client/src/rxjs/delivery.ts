@@ -1,7 +1,5 @@
 import { shareIdentity } from "@pulsewire/runtime";
-import type { Handlers } from "../consuming/engine/handlers.ts";
-import { putBack } from "../consuming/engine/scheduler.ts";
-import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
+import { engineOf } from "../consuming/engine/way-in.ts";
 import type { Message } from "../messages/message.ts";
 
 /** The consumer or reader of a delivery. */
@@ -10,8 +8,6 @@ export interface DeliverySource<T> {
   negativeAcknowledge(message: Message<T>): void;
   /** Called when a delivery starts or ends to be in flight. */
   onFlight(change: 1 | -1): void;
-  /** @internal */
-  readonly handlers: Handlers;
 }
 
 /**
@@ -62,7 +58,7 @@ export class Delivery<T = Uint8Array> {
   putBack(): void {
     if (this.#settled) return;
     this.release();
-    putBack([this.message as Message<unknown> as ReceivedMessage]);
+    engineOf(this.message).giveBack(this.message);
   }
 
   /**

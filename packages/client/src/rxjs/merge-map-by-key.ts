@@ -6,8 +6,7 @@ import {
   type Subscriber,
   type Subscription,
 } from "rxjs";
-import { statesOf } from "../consuming/engine/message-states.ts";
-import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
+import { engineOf } from "../consuming/engine/way-in.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { KeyLanes, type LaneValue } from "../kit/key-lanes.ts";
 import { checkOptions, optionalFunction, wholeNumber } from "../options/check-options.ts";
@@ -61,15 +60,13 @@ interface Item<In> extends LaneValue<Item<In>> {
 
 /** Stops the ack timeout of a delivery while it waits, or starts it again. */
 function pauseTimeout(value: unknown, isPaused: boolean): void {
-  const message = value instanceof Delivery ? (value.message as unknown as ReceivedMessage) : undefined;
-  if (message !== undefined) statesOf(message).pauseTimeout(message, isPaused);
+  if (value instanceof Delivery) engineOf(value.message).pauseTimeout(value.message, isPaused);
 }
 
 /** Ends an open delivery if the broker has taken its message back, or is about to. Returns whether it has done so. */
 function dropIfReturned(value: unknown): boolean {
   if (!(value instanceof Delivery) || value.isSettled) return false;
-  const message = value.message as unknown as ReceivedMessage;
-  if (!statesOf(message).mayStart(message)) value.release();
+  if (!engineOf(value.message).mayStart(value.message)) value.release();
   return value.isSettled;
 }
 

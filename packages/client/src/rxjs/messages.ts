@@ -1,14 +1,12 @@
 import { Observable, type Subscriber } from "rxjs";
-import type { Handlers } from "../consuming/engine/handlers.ts";
+import type { Engine } from "../consuming/engine/way-in.ts";
 import type { Consumer, ReceiveOptions } from "../consuming/options/consumer.ts";
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
-import type { SubscriptionConsumer } from "../consuming/subscription-consumer.ts";
 import { AlreadyClosedError, InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import { checkOptions, describe, wholeNumber } from "../options/check-options.ts";
 import type { TopicToRead } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
-import type { TopicReader } from "../reading/topic-reader.ts";
 import { Delivery, type DeliverySource } from "./delivery.ts";
 
 /** An object that can subscribe, such as a `PulsarClient`. */
@@ -25,13 +23,13 @@ export interface MessagesOptions {
 
 const IN_FLIGHT_MAX = 1000;
 
-/** The source of the messages. */
+/** The source of the messages. The client's consumers have the optional members, which are not public. */
 interface Source<T> {
   receive(options: ReceiveOptions): Promise<Message<T>>;
   poll?(): Message<T> | undefined;
   acknowledge(message: Message<T>): Promise<void>;
   negativeAcknowledge(message: Message<T>): void;
-  readonly handlers: Handlers;
+  readonly handlers?: Engine;
   /** Set if the consumer is already closing or draining. */
   readonly leaving?: Promise<unknown> | undefined;
   close(): Promise<void>;
@@ -66,7 +64,7 @@ export function messages$<T>(
   if (typeof source !== "object" || source === null) throw notASource(source);
   if ("subscribe" in source) {
     const maxInFlight = inFlightOf(third);
-    const open = async (): Promise<Source<T>> => consumerSource(await source.subscribe(second as ConsumerOptions<T>));
+    const open = (): Promise<Source<T>> => source.subscribe(second as ConsumerOptions<T>);
     return new Observable((subscriber) => run(open, true, maxInFlight, subscriber));
   }
   const given = sourceOf(source);
@@ -80,24 +78,14 @@ function inFlightOf(options: MessagesOptions | undefined): number {
 }
 
 function sourceOf<T>(source: Consumer<T> | Reader<T>): Source<T> {
-  if ("receive" in source) return consumerSource(source);
+  if ("receive" in source) return source;
   if (!("readNext" in source)) throw notASource(source);
-  const { consumer } = source as unknown as TopicReader;
   return {
     receive: (options) => source.readNext(options),
     acknowledge: () => Promise.resolve(),
     negativeAcknowledge: () => undefined,
-    handlers: consumer.handlers,
     close: () => source.close(),
   };
-}
-
-/**
- * Returns the source for a consumer. Uses `handlers`, which every consumer of the client has, but which is not part of
- * its public interface.
- */
-function consumerSource<T>(consumer: Consumer<T>): Source<T> {
-  return consumer as unknown as SubscriptionConsumer as Source<T>;
 }
 
 function notASource(source: unknown): InvalidConfigurationError {
@@ -125,7 +113,7 @@ function run<T>(
       to.error(error);
       return;
     }
-    if (owned) source.handlers.awaitsOperators = true;
+    if (owned && source.handlers !== undefined) source.handlers.awaitsOperators = true;
     const end = await pump.run(source);
     // Close the consumer first, so that a subscriber that retries can subscribe again. `close` would end a drain.
     if (owned) await (source.leaving ?? source.close());
@@ -164,7 +152,6 @@ class Pump<T> {
     const deliverySource: DeliverySource<T> = {
       acknowledge: (message) => source.acknowledge(message),
       negativeAcknowledge: (message) => source.negativeAcknowledge(message),
-      handlers: source.handlers,
       onFlight: (change) => {
         this.#inFlight += change;
         if (change < 0) this.#wake();

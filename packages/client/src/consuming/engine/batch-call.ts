@@ -2,25 +2,25 @@ import { InvalidConfigurationError } from "../../errors/errors.ts";
 import type { Message } from "../../messages/message.ts";
 import type { BatchContext } from "../options/run-options.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
-import type { Attempt } from "./loan-attempt.ts";
+import type { LoanAttempt } from "./loan-attempt.ts";
 
 /** One call of the application's code for several messages. */
 export class BatchCall implements BatchContext {
   readonly signal: AbortSignal;
   // Private, because applications log this object.
-  readonly #attempts: readonly Attempt[];
-  readonly #failures = new Map<Attempt, unknown>();
-  #byMessage: Map<Message<unknown>, Attempt> | undefined;
+  readonly #attempts: readonly LoanAttempt[];
+  readonly #failures = new Map<LoanAttempt, unknown>();
+  #byMessage: Map<Message<unknown>, LoanAttempt> | undefined;
   #hasEnded = false;
 
-  constructor(attempts: readonly Attempt[]) {
+  constructor(attempts: readonly LoanAttempt[]) {
     const controller = new AbortController();
     for (const attempt of attempts) attempt.useSignalOf(controller);
     this.signal = controller.signal;
     this.#attempts = attempts;
   }
 
-  get attempts(): readonly Attempt[] {
+  get attempts(): readonly LoanAttempt[] {
     return this.#attempts;
   }
 
@@ -47,12 +47,12 @@ export class BatchCall implements BatchContext {
   };
 
   /** Returns the errors of the messages that the handler has failed. */
-  end(): ReadonlyMap<Attempt, unknown> {
+  end(): ReadonlyMap<LoanAttempt, unknown> {
     this.#hasEnded = true;
     return this.#failures;
   }
 
-  #find(message: Message<unknown>, call: string): Attempt {
+  #find(message: Message<unknown>, call: string): LoanAttempt {
     this.#byMessage ??= new Map(this.#attempts.map((attempt) => [attempt.message, attempt]));
     const attempt = this.#byMessage.get(message);
     if (attempt === undefined) throw new InvalidConfigurationError(`${call} needs one of the messages of this batch`);

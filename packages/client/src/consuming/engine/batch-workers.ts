@@ -1,31 +1,21 @@
 import { deferred, type Timer } from "@pulsewire/runtime";
-import type { ClientContext } from "../../context/client-context.ts";
 import { orderKeyOf } from "../../messages/message.ts";
-import type { BatchLimits } from "../options/run-options.ts";
 import type { ReceiveQueue } from "../subscription/receive-queue.ts";
 import { named } from "./awaiting-calls.ts";
 import { BatchCall } from "./batch-call.ts";
-import type { Attempt } from "./loan-attempt.ts";
-import { statesOf } from "./message-states.ts";
-import { putBack, Scheduler, type Work } from "./scheduler.ts";
-
-/** What workers do with each batch. */
-export interface BatchWork extends Work, BatchLimits {
-  readonly queue: ReceiveQueue;
-  /** Called before a batch that has failed as a whole is processed in halves. */
-  onSplit(attempts: readonly Attempt[], error: unknown): void;
-  /** Calls the application's code. Without `succeeded`, the messages that it has not settled return to the queue. */
-  call(call: BatchCall): unknown;
-}
+import type { LoanAttempt } from "./loan-attempt.ts";
+import { putBack, statesOf } from "./message-states.ts";
+import { Scheduler, type WorkerParts } from "./scheduler.ts";
+import type { BatchWork } from "./way-in.ts";
 
 /** The messages that one worker has started together. */
 interface Batch {
   readonly name: string;
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly LoanAttempt[];
   /** The attempts behind one of their key that has not succeeded. Their messages have to follow it again. */
-  readonly blocked: Set<Attempt>;
+  readonly blocked: Set<LoanAttempt>;
   /** Created when the first message does not succeed. */
-  successors?: Map<Attempt, Attempt>;
+  successors?: Map<LoanAttempt, LoanAttempt>;
   /** Whether the handler waits for the consumer to close, so that closing must not wait for it. */
   isExcused: boolean;
 }
@@ -41,7 +31,7 @@ interface Thrown {
 /** How a call has ended. */
 interface Outcome {
   /** The errors that the handler has passed to `fail`. */
-  readonly failures: ReadonlyMap<Attempt, unknown>;
+  readonly failures: ReadonlyMap<LoanAttempt, unknown>;
   readonly thrown: Thrown | undefined;
 }
 
@@ -51,42 +41,44 @@ interface Outcome {
  */
 export class BatchWorkers extends Scheduler<BatchWork> {
   readonly #batches = new Set<Batch>();
+  readonly #queue: ReceiveQueue;
   readonly #id: string;
   #started = 0;
   /** Set while a free worker waits for more messages. */
   #timer: Timer | undefined;
   #isDue = false;
-  #calling: readonly Attempt[] = [];
+  #calling: readonly LoanAttempt[] = [];
   #isReporting = false;
 
-  constructor(context: ClientContext, work: BatchWork) {
-    super(context, work);
-    this.#id = context.runtime.random.bytes(6).join("_");
+  constructor(parts: WorkerParts & { readonly queue: ReceiveQueue }, work: BatchWork) {
+    super(parts, work);
+    this.#queue = parts.queue;
+    this.#id = parts.context.runtime.random.bytes(6).join("_");
   }
 
   /** The number of messages that the next batch lacks, but at least 1 while a worker is free. */
   get idle(): number {
-    const { concurrency, maxMessages, queue } = this.work;
-    return this.isOpen && this.#batches.size < concurrency ? Math.max(1, maxMessages - queue.length) : 0;
+    const { concurrency, batches } = this.work;
+    return this.isOpen && this.#batches.size < concurrency ? Math.max(1, batches.maxMessages - this.#queue.length) : 0;
   }
 
-  running(): Attempt[] {
+  running(): LoanAttempt[] {
     return [...this.#batches].flatMap(({ attempts, isExcused }) => (isExcused ? [] : attempts));
   }
 
-  get calling(): readonly Attempt[] {
+  get calling(): readonly LoanAttempt[] {
     return this.#calling;
   }
 
-  stopWaitingFor(calls: string): Attempt[] {
+  stopWaitingFor(calls: string): LoanAttempt[] {
     const waiting = [...this.#batches].filter(({ name }) => calls.includes(name));
     for (const batch of waiting) batch.isExcused = true;
     return waiting.flatMap(({ attempts }) => attempts);
   }
 
-  override stop(...interrupted: Parameters<Scheduler["stop"]>): void {
+  override stop(...args: Parameters<Scheduler["stop"]>): void {
     this.#timer?.cancel();
-    super.stop(...interrupted);
+    super.stop(...args);
   }
 
   /** Reports once for all messages that end together, because each report looks at all running ones. */
@@ -103,23 +95,24 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     this.isFilling = true;
     let isYielding = false;
     while (this.idle > 0 && this.#isReady()) {
-      isYielding = this.context.turn.yields(this.wake);
+      isYielding = this.parts.context.turn.yields(this.wake);
       if (isYielding || !this.#start()) break;
     }
     this.isFilling = false;
     if (this.idle === 0 || isYielding) return;
-    this.work.onIdle();
-    this.work.queue.fetch(this.work.maxMessages);
+    this.parts.onIdle();
+    this.#queue.fetch(this.work.batches.maxMessages);
   }
 
   /** Returns whether a batch should start now. Otherwise, starts the wait for more messages. */
   #isReady(): boolean {
-    const { queue, maxMessages, maxBytes, maxWaitMs } = this.work;
+    const queue = this.#queue;
+    const { maxMessages, maxBytes, maxWaitMs } = this.work.batches;
     const waiting = Math.max(queue.length, this.lanes.waitingCount);
     if (waiting === 0) return false;
     if (this.#isDue || maxWaitMs === 0 || waiting >= maxMessages || queue.bytes >= maxBytes || queue.isEnding)
       return true;
-    this.#timer ??= this.context.runtime.clock.setTimer(maxWaitMs, this.#onDue, { collects: true });
+    this.#timer ??= this.parts.context.runtime.clock.setTimer(maxWaitMs, this.#onDue, { collects: true });
     return false;
   }
 
@@ -131,11 +124,11 @@ export class BatchWorkers extends Scheduler<BatchWork> {
 
   /** Starts a batch. Returns false if all messages have to wait for their keys or their delays. */
   #start(): boolean {
-    const { maxMessages, maxBytes, concurrency } = this.work;
+    const { maxMessages, maxBytes } = this.work.batches;
     this.#timer?.cancel();
     this.#timer = undefined;
     this.#isDue = false;
-    const attempts: Attempt[] = [];
+    const attempts: LoanAttempt[] = [];
     for (let bytes = 0; attempts.length < maxMessages && bytes < maxBytes; ) {
       const attempt = this.startNext(true);
       if (attempt === undefined) break;
@@ -143,7 +136,8 @@ export class BatchWorkers extends Scheduler<BatchWork> {
       attempts.push(attempt);
     }
     if (attempts.length === 0) return false;
-    const keys = this.orderedByKey && concurrency > 1 ? attempts.map(({ message }) => orderKeyOf(message)) : [];
+    const keys =
+      this.orderedByKey && this.work.concurrency > 1 ? attempts.map(({ message }) => orderKeyOf(message)) : [];
     const release = this.lanes.hold(keys);
     const name = `batch_${this.#id}_${this.#started++}_`;
     const batch: Batch = { name, attempts, blocked: new Set(), isExcused: false };
@@ -159,13 +153,13 @@ export class BatchWorkers extends Scheduler<BatchWork> {
   }
 
   /** Calls the handler for a part of a batch, and ends all its attempts. Never rejects. */
-  async #process(batch: Batch, attempts: readonly Attempt[]): Promise<void> {
+  async #process(batch: Batch, attempts: readonly LoanAttempt[]): Promise<void> {
     const call = new BatchCall(attempts);
     const thrown = await this.#call(call);
     const failures = call.end();
     // After an error, or if the transaction was not committed, the other messages need another call.
-    const repeats = thrown === undefined ? this.work.succeeded === undefined : !thrown.isAlone;
-    const isOpen = (attempt: Attempt): boolean => attempt.acknowledges && !failures.has(attempt);
+    const repeats = thrown === undefined ? this.transactions !== undefined : !thrown.isAlone;
+    const isOpen = (attempt: LoanAttempt): boolean => attempt.acknowledges && !failures.has(attempt);
     const open = repeats ? attempts.filter(isOpen) : [];
     await this.#settle(batch, repeats ? attempts.filter((attempt) => !isOpen(attempt)) : attempts, {
       failures,
@@ -173,11 +167,11 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     });
     if (thrown === undefined && open.length === attempts.length) return this.#giveBack(batch, open);
     const splits = thrown !== undefined && failures.size === 0;
-    if (splits && attempts === batch.attempts && open.length > 0) this.work.onSplit(open, thrown.error);
+    if (splits && attempts === batch.attempts) open[0]?.observer.split(open[0].message, open.length, thrown.error);
     const middle = splits ? open.length >> 1 : 0;
     for (const part of [open.slice(0, middle), open.slice(middle)].filter(({ length }) => length > 0)) {
       // A handler that fails without any I/O would otherwise block the event loop.
-      await this.context.pace.wait();
+      await this.parts.context.pace.wait();
       const wanted = this.#stillWanted(batch, part);
       if (wanted.length > 0) await this.#process(batch, wanted);
     }
@@ -185,18 +179,17 @@ export class BatchWorkers extends Scheduler<BatchWork> {
 
   /** Calls the handler within its time limit. Resolves with its error, if any. */
   async #call(call: BatchCall): Promise<Thrown | undefined> {
-    const { limit } = this.work;
-    const first = call.attempts[0] as Attempt;
-    const limitMs = limit?.msOf(first);
+    const first = call.attempts[0] as LoanAttempt;
+    const { limitMs } = first;
     const late = deferred<never>();
     let isExpired = false;
     const onLate = (): void => {
-      const error = limit?.errorOf(first, limitMs as number);
+      const error = first.timeoutError(limitMs as number);
       isExpired = true;
       late.reject(error);
       first.abort(error);
     };
-    const timer = limitMs === undefined ? undefined : this.context.runtime.clock.setTimer(limitMs, onLate);
+    const timer = limitMs === undefined ? undefined : this.parts.context.runtime.clock.setTimer(limitMs, onLate);
     try {
       const result = this.#callNow(call);
       await (timer === undefined ? result : Promise.race([result, late.promise]));
@@ -211,15 +204,26 @@ export class BatchWorkers extends Scheduler<BatchWork> {
   #callNow(call: BatchCall): unknown {
     this.#calling = call.attempts;
     try {
-      return this.work.call(call);
+      if (this.transactions === undefined) return this.#handle(call);
+      return this.transactions.run({
+        attempts: call.attempts,
+        signal: call.signal,
+        handle: (transaction) => this.#handle(Object.assign(call, { transaction })),
+        hasFailures: () => call.hasFailures,
+      });
     } finally {
       this.#calling = [];
     }
   }
 
+  #handle(call: BatchCall): unknown {
+    const { handler } = this.work;
+    return this.parts.context.telemetry === undefined ? handler(call.messages(), call) : traced(call, handler);
+  }
+
   /** Ends attempts in their order. Returns those to the receiver queue that follow a failed one of their key. */
-  async #settle(batch: Batch, attempts: readonly Attempt[], { failures, thrown }: Outcome): Promise<void> {
-    const returned: Attempt[] = [];
+  async #settle(batch: Batch, attempts: readonly LoanAttempt[], { failures, thrown }: Outcome): Promise<void> {
+    const returned: LoanAttempt[] = [];
     for (const attempt of attempts) {
       const isNamed = failures.size > 0 && failures.has(attempt);
       // An error is that of a message if it was alone, or if its transaction has failed.
@@ -229,9 +233,9 @@ export class BatchWorkers extends Scheduler<BatchWork> {
         returned.push(attempt);
         continue;
       }
-      if (isNamed) await this.work.failed(attempt, failures.get(attempt), false);
-      else if (isBlamed) await this.work.failed(attempt, thrown.error, thrown.isExpired);
-      else this.work.succeeded?.(attempt);
+      if (isNamed) await attempt.fail(failures.get(attempt));
+      else if (isBlamed) await attempt.fail(thrown.error, thrown.isExpired);
+      else if (this.transactions === undefined) this.awaitReceipt(attempt.message, attempt.succeed());
       this.finish(attempt);
       const { stage } = attempt.loan;
       const isDone = (wasOpen && !isBlamed) || stage === "acknowledged" || stage === "transaction";
@@ -242,9 +246,9 @@ export class BatchWorkers extends Scheduler<BatchWork> {
   }
 
   /** Returns the attempts that can have another call, and ends the others. */
-  #stillWanted(batch: Batch, attempts: readonly Attempt[]): Attempt[] {
-    const wanted: Attempt[] = [];
-    const returned: Attempt[] = [];
+  #stillWanted(batch: Batch, attempts: readonly LoanAttempt[]): LoanAttempt[] {
+    const wanted: LoanAttempt[] = [];
+    const returned: LoanAttempt[] = [];
     for (const attempt of attempts) {
       const { acknowledges, message } = attempt;
       const isWanted =
@@ -256,7 +260,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     return wanted;
   }
 
-  #giveBack(batch: Batch, attempts: readonly Attempt[]): void {
+  #giveBack(batch: Batch, attempts: readonly LoanAttempt[]): void {
     const open = attempts.filter(({ acknowledges }) => acknowledges);
     for (const attempt of open) this.#blockAfter(batch, attempt);
     putBack(open.map(({ message }) => message));
@@ -264,7 +268,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
   }
 
   /** Makes the later messages of a key follow one that has not succeeded. */
-  #blockAfter(batch: Batch, attempt: Attempt): void {
+  #blockAfter(batch: Batch, attempt: LoanAttempt): void {
     if (!this.orderedByKey) return;
     batch.successors ??= successorsOf(batch.attempts);
     const { successors, blocked } = batch;
@@ -273,9 +277,9 @@ export class BatchWorkers extends Scheduler<BatchWork> {
 }
 
 /** Returns the next attempt with the same key for each attempt that has one. */
-function successorsOf(attempts: readonly Attempt[]): Map<Attempt, Attempt> {
-  const successors = new Map<Attempt, Attempt>();
-  const latest = new Map<string, Attempt>();
+function successorsOf(attempts: readonly LoanAttempt[]): Map<LoanAttempt, LoanAttempt> {
+  const successors = new Map<LoanAttempt, LoanAttempt>();
+  const latest = new Map<string, LoanAttempt>();
   for (const attempt of attempts) {
     const key = orderKeyOf(attempt.message);
     if (key === undefined) continue;
@@ -284,4 +288,18 @@ function successorsOf(attempts: readonly Attempt[]): Map<Attempt, Attempt> {
     latest.set(key, attempt);
   }
   return successors;
+}
+
+/** Calls a handler, and reports the call as the processing of each of its messages. */
+async function traced(call: BatchCall, handler: BatchWork["handler"]): Promise<void> {
+  const done = deferred<unknown>();
+  void Promise.allSettled(
+    call.attempts.map(({ observer, message }) => observer.processing(message, () => done.promise, undefined)),
+  );
+  try {
+    done.resolve(await handler(call.messages(), call));
+  } catch (error) {
+    done.reject(error);
+    throw error;
+  }
 }

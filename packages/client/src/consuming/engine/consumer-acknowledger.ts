@@ -10,7 +10,6 @@ import { type ReconsumeOptions, resolveReconsume, retriesDisabled } from "../opt
 import { isShared } from "../options/subscription-type.ts";
 import { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { ConsumerHooks } from "../subscription/consumer-hooks.ts";
-import type { Letters } from "../subscription/letters/letters.ts";
 import type { MessageStates } from "./message-states.ts";
 
 /** A message to acknowledge, or its id. */
@@ -21,7 +20,6 @@ const OPTIONS: Readonly<Record<keyof AcknowledgeOptions, true>> = { transaction:
 export interface ConsumerAcknowledgerParts {
   readonly options: ResolvedConsumerOptions;
   readonly hooks: ConsumerHooks;
-  readonly letters: Letters;
   readonly pace: FailurePace;
   /**
    * Returns the states of a message's partition. Throws a `PulsarError` if the message belongs to another consumer.
@@ -51,7 +49,7 @@ export class ConsumerAcknowledger {
   async reconsumeLater(message: Message<unknown>, options: ReconsumeOptions, cumulative: boolean): Promise<void> {
     const error = cumulative ? this.#cumulativeError() : undefined;
     if (error !== undefined) throw error;
-    const { letters, statesOf } = this.#parts;
+    const { statesOf } = this.#parts;
     if (this.#parts.options.retryPolicy === undefined) throw retriesDisabled();
     if (!(message instanceof ReceivedMessage)) {
       throw new InvalidConfigurationError(
@@ -59,17 +57,11 @@ export class ConsumerAcknowledger {
       );
     }
     const resolved = resolveReconsume(options);
-    await statesOf(message, "reconsumeLater").forward(
-      message,
-      (cause) => letters.sendRetry(message, cause, resolved),
-      cumulative,
-    );
+    await statesOf(message, "reconsumeLater").reconsumeLater(message, resolved, cumulative);
   }
 
-  /** Moves a message to the dead-letter topic. If it cannot be stored, rejects, and the message is redelivered. */
-  async deadLetter(message: ReceivedMessage): Promise<void> {
-    const { letters, statesOf } = this.#parts;
-    await statesOf(message, "deadLetter").forward(message, (cause) => letters.sendDead(message, cause), false);
+  negativeAcknowledge(target: Target): void {
+    this.#parts.statesOf(target, "negativeAcknowledge").negativeAcknowledge(target as MessageId | ReceivedMessage);
   }
 
   /**

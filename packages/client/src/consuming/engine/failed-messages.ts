@@ -54,6 +54,7 @@ export class FailedMessages {
     const keeper = processor?.keepsFailed === true ? processor : undefined;
     const waits = verdict?.isFinal !== true && (cause === "negative" || (cause === "aborted" && options.delaysAborted));
     const delayMs = waits ? Math.min(negativeAckDelayMs(options, failuresOf(loan)), delayMsMax) : 0;
+    loans.endAttempt(loan, cause);
     loan.failures++;
     loan.failure = { cause, keeper, dueMs: this.#nowMs() + delayMs, verdict };
     loan.verdict = undefined;
@@ -77,6 +78,11 @@ export class FailedMessages {
     this.wait(loan, "waiting", delayMs);
     const isUrgent = this.isExhausted(loan) ? keeper !== undefined || loans.isDraining : keeper?.isStopped === true;
     return !waits || isUrgent ? [loan] : [];
+  }
+
+  /** Records a failed attempt whose message is about to be acknowledged. */
+  onDropped(loan: Loan): void {
+    this.#loans.endAttempt(loan, "negative");
   }
 
   /** Records that the application has settled a message itself. The return of an overdue attempt is then no success. */
@@ -145,6 +151,7 @@ export class FailedMessages {
 
   /** Marks a message that is about to be stored in another topic. */
   forward(loan: Loan): void {
+    this.#loans.endAttempt(loan, "negative");
     this.onDecided(loan.place);
     this.#loans.unqueue(loan);
     this.#loans.unsettle(loan.place);
@@ -192,9 +199,7 @@ export class FailedMessages {
       });
       if (loan.stage === "forwarding") await loans.acknowledge(message);
     } catch (error) {
-      loans.parts.context.logger.warn(
-        `${message.topic}: cannot send ${message.messageId} to the dead-letter topic, so it is tried again: ${String(error)}`,
-      );
+      loans.partition.observer.deadLetterFailed(message, error);
       if (loan.stage !== "forwarding") return;
       loans.settle(message);
       if (loans.isStale(loan)) return loans.enter(loan, "released");
@@ -225,7 +230,12 @@ export class FailedMessages {
       loans.openUnsettled(loan.place);
       for (const other of loans.table.all(loan.place)) returned.add(other);
     }
-    loans.parts.hooks.redelivering(loans.partition, [...returned]);
+    const failedBy = (...causes: FailureCause[]): AckPlace[] =>
+      [...returned].flatMap(({ awaitsDelay, failure, place }) =>
+        awaitsDelay && failure && causes.includes(failure.cause) ? [place] : [],
+      );
+    loans.parts.hooks.redelivering("onNegativeAcksSend", loans.partition, failedBy("negative", "aborted"));
+    loans.parts.hooks.redelivering("onAckTimeoutSend", loans.partition, failedBy("timeout"));
     for (const loan of returned) loan.generation = undefined;
     loans.releaseHeld(() => true, [...returned]);
     loans.partition.redelivery.request(places);

@@ -1,30 +1,26 @@
 import { type Deferred, deferred } from "@pulsewire/runtime";
-import { AlreadyClosedError, InvalidConfigurationError, type PulsarError, textOf } from "../../errors/errors.ts";
-import { type CreateWorkers, type Handler, HandlerRun, type HandlerRunParts } from "../handling/handler-run.ts";
-import type { Consumer } from "../options/consumer.ts";
-import type { MessageListener } from "../options/consumer-options.ts";
-import { ackTimeoutMsOf } from "../options/redelivery-backoff.ts";
-import type { ResolvedRunOptions } from "../options/run-options.ts";
+import { AlreadyClosedError, InvalidConfigurationError, type PulsarError } from "../../errors/errors.ts";
+import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { Inbox } from "../subscription/inbox.ts";
-import type { Attempt } from "./loan-attempt.ts";
+import { BatchWorkers } from "./batch-workers.ts";
+import type { LoanAttempt } from "./loan-attempt.ts";
 import { statesOf } from "./message-states.ts";
-import type { Scheduler } from "./scheduler.ts";
-import { type MessageWork, Workers } from "./workers.ts";
+import type { Scheduler, WorkerParts } from "./scheduler.ts";
+import type { BatchWork, Engine, MessageWork, Operator, WorkFailure } from "./way-in.ts";
+import { Workers } from "./workers.ts";
 
-export interface HandlersParts extends Omit<HandlerRunParts, "queue" | "onProgress"> {
-  readonly consumer: Consumer<unknown>;
+export interface HandlersParts extends Omit<WorkerParts, "queue"> {
   readonly inbox: Inbox;
 }
 
 /** Resolves when no running attempt matches a predicate. */
 interface Waiter {
-  matters(attempt: Attempt): boolean;
+  matters(attempt: LoanAttempt): boolean;
   readonly done: Deferred<void>;
 }
 
-/** The application's code that a consumer calls: its message listener, or the handler of `run`. */
-export class Handlers {
-  /** Whether closing also waits for the promises that RxJS operators have started. */
+/** The application's code that a consumer calls: its message listener or the handler of `run`, and RxJS operators. */
+export class Handlers implements Engine {
   awaitsOperators = false;
   readonly #parts: HandlersParts;
   readonly #waiters = new Set<Waiter>();
@@ -33,12 +29,13 @@ export class Handlers {
   readonly #endObservation: (() => void) | undefined;
   #workers: Scheduler | undefined;
   #isPaused = false;
-  #run: { readonly run: HandlerRun; readonly ended: Promise<unknown> } | undefined;
+  /** Resolves once the latest workers have stopped and finished. */
+  #ended: Promise<void> | undefined;
   /** Number of `for await` loops of the application that are processing a message. */
   #busyLoops = 0;
 
   constructor(parts: HandlersParts) {
-    const { context, options } = parts;
+    const { context } = parts;
     this.#parts = parts;
     this.#endObservation = context.runtime.observeWork?.(
       (withOperators = false) =>
@@ -46,7 +43,6 @@ export class Handlers {
         context.turn.isOver ||
         (withOperators && [...this.#operators].some((workers) => workers.running().length > 0)),
     );
-    if (options.messageListener !== undefined) this.#use(this.#listen(options.messageListener));
   }
 
   /** The number of running handlers, without those that wait for the consumer to close. */
@@ -61,12 +57,12 @@ export class Handlers {
 
   /** Resolves once a run that has been stopped has ended. `undefined` if there is no such run. */
   get stopping(): Promise<unknown> | undefined {
-    return this.#workers?.isStopped === true ? this.#run?.ended : undefined;
+    return this.#workers?.isStopped === true ? this.#ended : undefined;
   }
 
   /** Returns the error for a call that cannot receive messages, because a handler or listener receives all of them. */
   receivedElsewhere(): PulsarError {
-    if (this.#run !== undefined) {
+    if (this.#workers?.work.way === "run") {
       return new InvalidConfigurationError("this consumer is already running a handler, which receives all messages");
     }
     return new InvalidConfigurationError("this consumer has a messageListener, which receives all messages");
@@ -79,28 +75,46 @@ export class Handlers {
     throw new InvalidConfigurationError("run cannot start while a receive of this consumer is waiting for a message");
   }
 
-  /** Processes messages with a handler. Resolves once the run has ended and all its handlers have finished. */
-  async run(handler: Handler, options: ResolvedRunOptions, createWorkers?: CreateWorkers): Promise<void> {
-    const { queue } = this.#parts.inbox;
-    const run = new HandlerRun({ queue, onProgress: this.onProgress, ...this.#parts }, handler, options, createWorkers);
+  async start(work: MessageWork | BatchWork): Promise<WorkFailure | undefined> {
+    const parts = { queue: this.#parts.inbox.queue, ...this.#parts };
+    const workers = work.batches === undefined ? new Workers(parts, work) : new BatchWorkers(parts, work);
     const ended = deferred<void>();
-    this.#run = { run, ended: ended.promise };
-    this.#use(run.workers);
+    const stop = (): void => workers.stop();
+    this.#ended = ended.promise;
+    workers.progressListeners.push(this.#onProgress);
+    this.#use(workers);
+    work.signal?.addEventListener("abort", stop, { once: true });
     try {
-      await run.run(() => this.whenFinished());
+      workers.wake();
+      await workers.stopped.promise;
+      await this.whenFinished();
+      await Promise.all(workers.unconfirmed);
+      return workers.failure;
     } finally {
-      this.#run = undefined;
+      work.signal?.removeEventListener("abort", stop);
       this.#use(undefined);
       ended.resolve();
     }
   }
 
-  createWorkers(work: MessageWork): Workers {
-    return new Workers(this.#parts.context, work);
+  startOperator(work: MessageWork, onIdle: () => void): Operator {
+    return new Workers({ queue: undefined, ...this.#parts, onIdle }, work);
   }
 
-  /** Adds the workers of an RxJS operator, which have to call `onProgress`. */
-  addOperator(workers: Workers): void {
+  giveBack(message: ReceivedMessage): void {
+    statesOf(message).putBack([message]);
+  }
+
+  mayStart(message: ReceivedMessage): boolean {
+    return statesOf(message).mayStart(message);
+  }
+
+  pauseTimeout(message: ReceivedMessage, isPaused: boolean): void {
+    statesOf(message).pauseTimeout(message, isPaused);
+  }
+
+  join(workers: Workers): void {
+    workers.progressListeners.push(this.#onProgress);
     for (const earlier of this.#operators) {
       if (!earlier.isStopped) continue;
       workers.follow(earlier);
@@ -127,8 +141,7 @@ export class Handlers {
 
   /** Starts no more messages. A closed consumer ends a run normally. */
   end(error: PulsarError): void {
-    if (this.#run !== undefined) this.#run.run.stop(error.code === "AlreadyClosed" ? undefined : { error });
-    else this.#workers?.stop();
+    this.#workers?.stop([], error.code === "AlreadyClosed" ? undefined : { error });
     this.#endObservation?.();
   }
 
@@ -139,7 +152,7 @@ export class Handlers {
   stopWaitingFor(calls: string): boolean {
     const attempts = [this.#workers, ...this.#operators].flatMap((workers) => workers?.stopWaitingFor(calls) ?? []);
     const unsettled = attempts.filter(({ message }) => statesOf(message).abandon(message));
-    this.onProgress();
+    this.#onProgress();
     return unsettled.length > 0;
   }
 
@@ -156,11 +169,11 @@ export class Handlers {
   whenSettled(timeoutMs: number): Promise<void> | undefined {
     const { logger, runtime } = this.#parts.context;
     const callers = new Set(this.#workers?.calling);
-    const isUnsettled = (attempt: Attempt): boolean =>
+    const isUnsettled = (attempt: LoanAttempt): boolean =>
       !callers.has(attempt) && (attempt.decides || attempt.loan.stage === "forwarding");
     const settled = this.#when(isUnsettled);
     if (settled === undefined) return undefined;
-    const what = this.#parts.options.messageListener === undefined ? "the handler" : "the message listener";
+    const what = this.#workers?.work.way === "listener" ? "the message listener" : "the handler";
     const timer = runtime.clock.setTimer(timeoutMs, () => {
       for (const attempt of this.#attempts().filter(isUnsettled)) {
         const { topic, messageId } = attempt.message;
@@ -174,7 +187,7 @@ export class Handlers {
     return settled.finally(() => timer.cancel());
   }
 
-  #attempts(): Attempt[] {
+  #attempts(): LoanAttempt[] {
     const operators = this.awaitsOperators ? [...this.#operators].filter((workers) => workers.isStopped) : [];
     return [this.#workers, ...operators].flatMap((workers) => workers?.running() ?? []);
   }
@@ -186,7 +199,7 @@ export class Handlers {
     return done.promise;
   }
 
-  readonly onProgress = (): void => {
+  readonly #onProgress = (): void => {
     if (this.#waiters.size === 0) return;
     const running = this.#attempts();
     for (const waiter of this.#waiters) {
@@ -200,28 +213,5 @@ export class Handlers {
     if (workers !== undefined) workers.isPaused = this.#isPaused;
     this.#workers = workers;
     this.#parts.inbox.workers = workers;
-  }
-
-  #listen(listener: MessageListener<unknown>): Workers {
-    const { context, options, consumer, inbox, onIdle } = this.#parts;
-    const { messageListenerConcurrency: concurrency, messageListenerOrdered: orderedByKey } = options;
-    return new Workers(context, {
-      concurrency,
-      orderedByKey,
-      keepsFailed: orderedByKey,
-      queue: inbox.queue,
-      call: ({ message }) => statesOf(message).partition.processing(message, listener, consumer),
-      failed: (attempt, error) => {
-        const { message, fails, loan } = attempt;
-        attempt.onError(error);
-        context.logger.error(
-          `${message.topic}: the message listener failed for ${message.messageId}: ${textOf(error)}`,
-        );
-        if (fails) statesOf(message).negativeAcknowledge(message, ackTimeoutMsOf(options, loan.failures));
-        return undefined;
-      },
-      onIdle,
-      onProgress: this.onProgress,
-    });
   }
 }

@@ -1,8 +1,10 @@
 import type { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
 import type { Lane, LaneNode } from "../../kit/key-lanes.ts";
+import type { AttemptOutcome } from "../../observability/telemetry.ts";
 import type { AckPlace } from "../partition/entries/places.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { Reason } from "../subscription/letters/letter-reason.ts";
+import type { Reservation } from "./way-in.ts";
 
 /** Where a borrowed message is. `TRANSITIONS` describes each stage. */
 export type Stage =
@@ -49,8 +51,7 @@ export const TRANSITIONS: Readonly<Record<Stage, readonly Stage[]>> = {
   released: [],
 };
 
-/** Why an attempt has failed. `negative` includes errors, and `requested` is `redeliverUnacknowledgedMessages`. */
-export type FailureCause = "negative" | "timeout" | "aborted" | "requested";
+export type FailureCause = Exclude<AttemptOutcome, "succeeded" | "returned">;
 
 export interface Failure {
   cause: FailureCause;
@@ -127,11 +128,14 @@ export class Loan {
   /** See `LaneValue`. */
   waitsAt: LaneNode<Loan> | undefined;
   runsIn: Lane<Loan> | undefined;
-  /** The `Delivery` of a reserved message, which its RxJS operator keeps here. */
-  reservation: unknown;
+  /** Set while the message is reserved. */
+  reservation: Reservation | undefined;
+  /** Whether an attempt has started whose outcome the observer has yet to learn. */
+  awaitsOutcome: boolean;
 
   constructor(stage: Stage, place: AckPlace, generation: number) {
     this.stage = stage;
+    this.awaitsOutcome = stage === "application";
     this.place = place;
     this.generation = generation;
   }
@@ -160,6 +164,12 @@ export class Loan {
   /** Whether the broker has delivered the message again since the current attempt began. */
   get isRepeated(): boolean {
     return this.message !== undefined && this.message !== this.place;
+  }
+
+  takeReservation(): Reservation | undefined {
+    const { reservation } = this;
+    this.reservation = undefined;
+    return reservation;
   }
 
   /** Makes a delivery the one for the next attempt. */

@@ -1,4 +1,5 @@
 import type { ClientContext } from "../../context/client-context.ts";
+import type { AttemptOutcome } from "../../observability/telemetry.ts";
 import { ackTimeoutMsOf } from "../options/redelivery-backoff.ts";
 import { isShared } from "../options/subscription-type.ts";
 import { DelayQueue } from "../partition/acknowledging/delay-queue.ts";
@@ -12,12 +13,14 @@ import { ClaimedLoans } from "./claimed-loans.ts";
 import { DeliveryHistory } from "./delivery-history.ts";
 import { Loan, type Stage, TRANSITIONS } from "./loan.ts";
 import { LoanTable } from "./loan-table.ts";
+import type { Engine } from "./way-in.ts";
 
 /** The approximate memory of a waiting message besides its payload, in bytes. */
 const LOAN_BYTES = 1024;
 
 export interface MessageParts {
   readonly context: ClientContext;
+  readonly engine: Engine;
   readonly inbox: Inbox;
   readonly hooks: ConsumerHooks;
   readonly letters: Letters;
@@ -104,6 +107,10 @@ export class Loans {
     const previous = loan.stage;
     if (!TRANSITIONS[previous].includes(stage)) throw new Error(`a message cannot go from ${previous} to ${stage}`);
     loan.stage = stage;
+    if (stage === "application") loan.awaitsOutcome = true;
+    else if (stage === "acknowledged") this.endAttempt(loan, "succeeded");
+    else if (stage !== "reserved" && !loan.isInProgress) this.endAttempt(loan, "returned");
+    if (previous === "reserved") loan.takeReservation()?.release();
     if (stage === "claimed") this.claimed.add(loan);
     else if (previous === "claimed") this.claimed.delete(loan);
     if (this.timers.size > 0) this.timers.delete(loan);
@@ -114,6 +121,13 @@ export class Loans {
     loan.processor?.onChanged(loan);
     if (this.rewinding.size === 0 || stage === "waiting" || stage === "aborted" || stage === "forwarding") return;
     if (this.rewinding.delete(loan) && this.rewinding.size === 0) this.partition.redelivery.rewind();
+  }
+
+  /** Reports the outcome of a message's current attempt, unless it already has one. */
+  endAttempt(loan: Loan, outcome: AttemptOutcome): void {
+    if (!loan.awaitsOutcome) return;
+    loan.awaitsOutcome = false;
+    this.partition.observer.ended(loan.place, outcome);
   }
 
   /** Starts the ack timeout of a message, if it has one. */
@@ -142,6 +156,7 @@ export class Loans {
   leaveToApplication(loan: Loan): void {
     const timeoutMs = this.timers.has(loan) ? ackTimeoutMsOf(this.partition.options, loan.failures) : undefined;
     if (loan.place instanceof ReceivedMessage) loan.place.note = undefined;
+    if (this.#isOpen(loan.place)) loan.awaitsOutcome = false;
     this.enter(loan, "released");
     if (timeoutMs && this.table.isUnsettled(loan.place)) this.timers.add(placeKey(loan.place), timeoutMs, loan);
   }
@@ -209,7 +224,7 @@ export class Loans {
     if (loan !== undefined) {
       this.unqueue(loan);
       this.enter(loan, "acknowledged");
-    }
+    } else if (this.#isOpen(place)) this.partition.observer.ended(place, "succeeded");
     this.settle(place);
   }
 
@@ -219,7 +234,13 @@ export class Loans {
       const isUnstarted = loan.failure === undefined && loan.awaitsWorker;
       if (!isUnstarted && !loan.isOver && comparePlaces(loan.place, place) <= 0) this.acknowledged(loan.place, loan);
     }
+    this.partition.observer.ended(place, "succeeded", true);
     this.parts.onSettled();
+  }
+
+  /** Returns whether the application may still have a message. Only a durable subscription keeps track of that. */
+  #isOpen(place: AckPlace): boolean {
+    return !this.partition.options.durable || this.table.isUnsettled(place);
   }
 
   /** Returns the loan of a message, if it has one. */

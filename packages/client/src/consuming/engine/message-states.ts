@@ -1,10 +1,12 @@
 import type { UnsettledMessage } from "@pulsewire/runtime";
 import { type CoordinatedTransaction, migratedError } from "../../coordinators/coordinated-transaction.ts";
 import { switchedError } from "../../errors/errors.ts";
+import type { ReconsumeOptions } from "../options/reconsume-options.ts";
 import { UNCONFIRMED } from "../partition/acknowledging/ack-tracker.ts";
 import { type AckPlace, compareEntries, comparePlaces } from "../partition/entries/places.ts";
-import { type MessageSink, ReceivedMessage } from "../partition/entries/received-message.ts";
+import { type MessageOwner, type MessageSink, ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { PartitionConsumer } from "../partition/partition-consumer.ts";
+import type { ConsumerHooks } from "../subscription/consumer-hooks.ts";
 import { retryDelayMs } from "../subscription/letters/letter.ts";
 import type { LetterCause } from "../subscription/letters/letter-reason.ts";
 import { DeliveryHistory } from "./delivery-history.ts";
@@ -13,10 +15,22 @@ import { Loan, type Pending, type Processor } from "./loan.ts";
 import { Loans, type MessageParts } from "./loans.ts";
 import { SubscriptionWatch } from "./subscription-watch.ts";
 import { TransactionMembers } from "./transaction-members.ts";
+import type { Engine, Reservation } from "./way-in.ts";
 
 /** Returns the states of the messages of a message's partition. */
 export function statesOf(message: ReceivedMessage): MessageStates {
-  return message.entry.owner.messages as MessageStates;
+  return statesIn(message.entry.owner);
+}
+
+export function statesIn(partition: MessageOwner): MessageStates {
+  return partition.messages as MessageStates;
+}
+
+/** Returns unprocessed messages to their consumers. */
+export function putBack(messages: readonly ReceivedMessage[]): void {
+  for (const states of new Set(messages.map(statesOf))) {
+    states.putBack(messages.filter((message) => statesOf(message) === states));
+  }
 }
 
 /**
@@ -25,6 +39,9 @@ export function statesOf(message: ReceivedMessage): MessageStates {
  */
 export class MessageStates implements MessageSink {
   readonly partition: PartitionConsumer;
+  /** See `engineOf`. */
+  readonly engine: Engine;
+  readonly hooks: ConsumerHooks;
   readonly watch: SubscriptionWatch;
   readonly failures: FailedMessages;
   readonly #parts: MessageParts;
@@ -41,6 +58,8 @@ export class MessageStates implements MessageSink {
 
   constructor(partition: PartitionConsumer, parts: MessageParts) {
     this.partition = partition;
+    this.engine = parts.engine;
+    this.hooks = parts.hooks;
     this.#parts = parts;
     this.#loans = new Loans(partition, parts, (due) => this.failures.onDue(due));
     this.watch = new SubscriptionWatch(this.#loans);
@@ -48,12 +67,11 @@ export class MessageStates implements MessageSink {
     this.#transactions = new TransactionMembers(this.#loans, this.failures);
   }
 
-  /** The number of messages that the application has received but not settled. */
   get unsettled(): number {
     return this.#loans.table.unsettled;
   }
 
-  /** Lists these messages for a test cluster. */
+  /** Lists the unsettled messages for a test cluster. */
   listUnsettled(): UnsettledMessage[] {
     const { table, timesOut } = this.#loans;
     const { topic, options } = this.partition;
@@ -168,6 +186,7 @@ export class MessageStates implements MessageSink {
   /** Records a message that leaves the receiver queue for the application. */
   taken(message: ReceivedMessage): void {
     const loans = this.#loans;
+    this.partition.observer.started(message);
     this.partition.taken(message);
     message.entry.started.count++;
     loans.unsettle(message);
@@ -190,10 +209,10 @@ export class MessageStates implements MessageSink {
     return loan;
   }
 
-  /** Assigns a received message to a processor that starts it later. Returns `undefined` if it needs no attempt. */
-  reserve(message: ReceivedMessage, processor: Processor): Loan | undefined {
+  /** Assigns a received message to a processor that starts it later. Releases the reservation if it cannot wait in it. */
+  reserve(message: ReceivedMessage, processor: Processor, reservation: Reservation): void {
     const loans = this.#loans;
-    if (!this.mayStart(message)) return undefined;
+    if (!this.mayStart(message)) return void reservation.release();
     const found = (message.note as Loan | undefined) ?? loans.open(message, "application");
     // Several operators of a shared observable get the same delivery, and each of them processes it.
     const isTaken = found.stage !== "application" || found.attempt !== undefined;
@@ -205,7 +224,15 @@ export class MessageStates implements MessageSink {
     }
     if (processor.keepsFailed && this.failures.remainingMs(loan) > 0) this.#resumeDelay(loan, "waiting");
     else loans.enter(loan, "reserved");
-    return loan;
+    if (loan.stage === "reserved") loan.reservation = reservation;
+    else reservation.release();
+  }
+
+  /** Assigns the message of a running attempt to another processor. */
+  reassign(loan: Loan, message: ReceivedMessage, processor: Processor): void {
+    loan.processor = processor;
+    // A commit with an unknown outcome drops the copy of a message that had no order.
+    loan.message ??= message;
   }
 
   /** Returns whether an operator can start to process a received message. Otherwise, leaves the message to the broker. */
@@ -213,7 +240,10 @@ export class MessageStates implements MessageSink {
     if (message.entry.generation < this.#validFrom) return false;
     const isWanted = !this.#loans.isDraining || (message.batchSize > 1 && this.partition.repeatsBatches);
     if (isWanted && !this.#loans.isStale(message.entry)) return true;
-    if (this.#loans.find(message)?.attempt === undefined) this.#loans.settle(message);
+    const loan = this.#loans.find(message);
+    if (loan === undefined && this.#loans.table.isUnsettled(message))
+      this.partition.observer.ended(message, "returned");
+    if (loan?.attempt === undefined) this.#loans.settle(message);
     return false;
   }
 
@@ -246,7 +276,7 @@ export class MessageStates implements MessageSink {
     this.#loans.unsettle(message);
     this.#loans.enter(loan, "application");
     if (stage === "reserved") return message;
-    this.partition.retried(message);
+    this.partition.observer.started(message);
     return inbox.consumed(message);
   }
 
@@ -360,7 +390,7 @@ export class MessageStates implements MessageSink {
       this.failures.delayAborted(place);
       return;
     }
-    this.partition.acknowledger.onNegative(place);
+    this.partition.observer.negativelyAcknowledged(place);
     const loan = loans.find(target) ?? loans.open(isMessage ? target : place, "application");
     if (isMessage) target.note ??= loan;
     if (loan.stage === "transaction") loan.pending = { ...(loan.pending as Pending), cause: "negative" };
@@ -386,8 +416,16 @@ export class MessageStates implements MessageSink {
     else this.partition.redelivery.all();
   }
 
+  deadLetter(message: ReceivedMessage): Promise<void> {
+    return this.#forward(message, (cause) => this.#parts.letters.sendDead(message, cause), false);
+  }
+
+  reconsumeLater(message: ReceivedMessage, options: Required<ReconsumeOptions>, cumulative: boolean): Promise<void> {
+    return this.#forward(message, (cause) => this.#parts.letters.sendRetry(message, cause, options), cumulative);
+  }
+
   /** Stores a message in another topic, and then acknowledges it. If it cannot be stored, fails it and rejects. */
-  async forward(
+  async #forward(
     message: ReceivedMessage,
     store: (cause: LetterCause) => Promise<void>,
     cumulative: boolean,

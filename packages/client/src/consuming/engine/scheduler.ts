@@ -1,12 +1,19 @@
+import { type Deferred, deferred } from "@pulsewire/runtime";
 import type { ClientContext } from "../../context/client-context.ts";
+import type { BeginTransaction } from "../../coordinators/coordinated-transaction.ts";
+import { textOf } from "../../errors/errors.ts";
 import { KeyLanes } from "../../kit/key-lanes.ts";
 import { orderKeyOf } from "../../messages/message.ts";
+import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { comparePlaces } from "../partition/entries/places.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { ReceiveQueue } from "../subscription/receive-queue.ts";
+import { keepsFailed, WAYS } from "./failure-policy.ts";
+import { HandlerTransactions } from "./handler-transactions.ts";
 import type { Loan, Pending, Processor } from "./loan.ts";
-import { Attempt } from "./loan-attempt.ts";
-import { statesOf } from "./message-states.ts";
+import { type AttemptOwner, LoanAttempt } from "./loan-attempt.ts";
+import { putBack, statesOf } from "./message-states.ts";
+import type { Work, WorkFailure } from "./way-in.ts";
 
 /**
  * Maximum time in ms for which later messages of a key wait for a transaction that a handler has left open. The
@@ -14,39 +21,39 @@ import { statesOf } from "./message-states.ts";
  */
 const OPEN_TRANSACTION_MS_MAX = 5000;
 
-/** What workers do with each message. */
-export interface Work extends Pick<Processor, "keepsFailed" | "orderedByKey"> {
-  /** Maximum number of calls of the application's code at the same time. */
-  readonly concurrency: number;
-  /** The source of the messages. Without it, the workers get them through `MessageStates.reserve`. */
-  readonly queue?: ReceiveQueue;
-  succeeded?(attempt: Attempt): void;
-  /** Never rejects. `expired` tells whether the attempt has exceeded its time limit. */
-  failed(attempt: Attempt, error: unknown, expired: boolean): Promise<void> | undefined;
-  /** Set if the work has a time limit of its own, which replaces the ack timeout. */
-  readonly limit?: { msOf(attempt: Attempt): number | undefined; errorOf(attempt: Attempt, ms: number): unknown };
-  /** Called when a message that was reserved is in another stage. */
-  onUnreserved?(loan: Loan): void;
+/** What workers need of their consumer. */
+export interface WorkerParts {
+  readonly context: ClientContext;
+  readonly options: ResolvedConsumerOptions;
+  readonly beginTransaction: BeginTransaction | undefined;
+  /** The source of the messages. An operator has none. */
+  readonly queue: ReceiveQueue | undefined;
   /** Called when a worker waits for a message. */
   onIdle(): void;
-  /** Called when an attempt has ended or settled its message. */
-  onProgress(): void;
 }
 
 /** Decides which message starts next, in the order of its key if required. Subclasses call the application's code. */
-export abstract class Scheduler<W extends Work = Work> implements Processor {
+export abstract class Scheduler<W extends Work = Work> implements Processor, AttemptOwner {
   readonly keepsFailed: boolean;
   readonly orderedByKey: boolean;
   readonly limitsTime: boolean;
   isStopped = false;
   isPaused = false;
-  protected readonly context: ClientContext;
-  protected readonly work: W;
+  readonly work: W;
+  readonly stopped: Deferred<void> = deferred();
+  failure: WorkFailure | undefined;
+  /** Acknowledgements that the broker has to confirm. They never reject. */
+  readonly unconfirmed: Set<Promise<void>> = new Set();
+  /** Each is called when an attempt has ended or settled its message. */
+  readonly progressListeners: (() => void)[] = [];
+  protected readonly parts: WorkerParts;
+  /** Set if each call has a transaction. */
+  protected readonly transactions: HandlerTransactions | undefined;
   /** The messages that wait for a worker, or that hold back their key. */
   protected readonly lanes: KeyLanes<Loan> = new KeyLanes((loan) => loan.awaitsWorker && loan.attempt === undefined);
   protected isFilling = false;
   /** Runs a function in the async context in which the workers were started. */
-  readonly #inContext: (run: () => void) => void;
+  protected readonly inContext: (run: () => void) => void;
   /**
    * Whether the application collects the messages of several attempts in one transaction. The latest transaction that a
    * handler has left open shows this: it had several messages, or the application committed it later.
@@ -57,23 +64,26 @@ export abstract class Scheduler<W extends Work = Work> implements Processor {
   #prefersRetry = false;
   #isWaking = false;
 
-  constructor(context: ClientContext, work: W) {
-    this.context = context;
+  constructor(parts: WorkerParts, work: W) {
+    this.parts = parts;
     this.work = work;
-    this.keepsFailed = work.keepsFailed;
+    this.keepsFailed = keepsFailed(work, parts.options);
     this.orderedByKey = work.orderedByKey;
-    this.limitsTime = work.limit !== undefined;
-    this.#inContext = context.runtime.captureContext?.() ?? ((run) => run());
+    this.limitsTime = WAYS[work.way].limitsTime;
+    this.inContext = parts.context.runtime.captureContext?.() ?? ((run) => run());
+    const { transactionTimeoutMs } = work;
+    this.transactions =
+      transactionTimeoutMs === undefined ? undefined : new HandlerTransactions(parts, transactionTimeoutMs, this);
   }
 
   /** The number of messages that could start now. */
   abstract get idle(): number;
   /** The attempts whose code is running synchronously. */
-  abstract get calling(): readonly Attempt[];
+  abstract get calling(): readonly LoanAttempt[];
   /** Returns the attempts in progress, without those that wait for the consumer to close. */
-  abstract running(): Attempt[];
+  abstract running(): LoanAttempt[];
   /** Records and returns the attempts that are among the calls that wait for the consumer to close. */
-  abstract stopWaitingFor(calls: string): Attempt[];
+  abstract stopWaitingFor(calls: string): LoanAttempt[];
   /** Starts as many messages as possible, while `isFilling` is set. */
   protected abstract fill(): void;
 
@@ -88,7 +98,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor {
 
   /** Starts as many messages as possible. */
   readonly wake = (): void => {
-    if (!this.isFilling && this.idle > 0) this.#inContext(this.#fill);
+    if (!this.isFilling && this.idle > 0) this.inContext(this.#fill);
   };
 
   readonly #fill = (): void => this.fill();
@@ -97,18 +107,28 @@ export abstract class Scheduler<W extends Work = Work> implements Processor {
   follow(stopped: Scheduler): void {
     for (const { loan, message, decides } of this.work.orderedByKey ? stopped.running() : []) {
       if (!decides) continue;
-      loan.processor = this;
-      // A commit with an unknown outcome drops the copy of a message that had no order.
-      loan.message ??= message;
+      statesOf(message).reassign(loan, message, this);
       this.#addToLane(loan);
     }
   }
 
   /** Starts no more messages. Returns those that wait, and those in `interrupted`, to the receiver queue. */
-  stop(interrupted: readonly ReceivedMessage[] = []): void {
+  stop(interrupted: readonly LoanAttempt[] = [], failure?: WorkFailure): void {
+    this.failure ??= failure;
     this.isStopped = true;
     const waiting = this.lanes.waiting().flatMap(({ message }) => message ?? []);
-    putBack([...interrupted, ...waiting]);
+    putBack([...interrupted.flatMap(({ decides, message }) => (decides ? [message] : [])), ...waiting]);
+    this.stopped.resolve();
+  }
+
+  /** Only logs an error, because the broker then redelivers the message. */
+  awaitReceipt(message: ReceivedMessage, sent: Promise<void> | undefined): void {
+    if (sent === undefined) return;
+    const confirmed = sent.catch((error: unknown) => {
+      this.parts.context.logger.warn(`${message.topic}: cannot acknowledge ${message.messageId}: ${textOf(error)}`);
+    });
+    this.unconfirmed.add(confirmed);
+    void confirmed.then(() => this.unconfirmed.delete(confirmed));
   }
 
   onChanged(loan: Loan): void {
@@ -120,14 +140,13 @@ export abstract class Scheduler<W extends Work = Work> implements Processor {
       if (waits) this.#addToLane(loan);
       else if (stage !== "transaction") lanes.delete(loan);
       if (loan.attempt === undefined) lanes.finished(loan);
-      if (loan.stage !== "reserved") this.work.onUnreserved?.(loan);
       this.#wakeSoon();
     }
     this.onProgress();
   }
 
   protected onProgress(): void {
-    this.work.onProgress();
+    for (const listener of this.progressListeners) listener();
   }
 
   /** Makes a message wait in the lane of its key. */
@@ -154,8 +173,8 @@ export abstract class Scheduler<W extends Work = Work> implements Processor {
   }
 
   /** Starts the next message, if any. With `sharesKeys`, it does not hold back later ones of its key. */
-  protected startNext(sharesKeys = false): Attempt | undefined {
-    const { queue } = this.work;
+  protected startNext(sharesKeys = false): LoanAttempt | undefined {
+    const { queue } = this.parts;
     this.#prefersRetry = !this.#prefersRetry && !this.orderedByKey;
     let loan = this.#prefersRetry ? this.lanes.next() : undefined;
     // With order by key, this claims all messages. They still count as part of the queue, so that no more are fetched.
@@ -167,10 +186,10 @@ export abstract class Scheduler<W extends Work = Work> implements Processor {
     loan ??= this.lanes.next();
     if (loan === undefined) return undefined;
     if (sharesKeys) this.lanes.finished(loan);
-    return new Attempt(loan);
+    return new LoanAttempt(loan, this);
   }
 
-  protected finish(attempt: Attempt): void {
+  protected finish(attempt: LoanAttempt): void {
     const { loan, message } = attempt;
     if (this.orderedByKey && loan.stage === "transaction" && loan.attempt === attempt) this.#holdKey(loan);
     statesOf(message).finish(loan, attempt);
@@ -188,7 +207,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor {
     if (isLeftOpen() && this.#leftOpen === transaction) this.#collects = true;
     else if (isLeftOpen()) {
       this.#leftOpen = transaction;
-      const timer = this.context.runtime.clock.setTimer(OPEN_TRANSACTION_MS_MAX, () => {
+      const timer = this.parts.context.runtime.clock.setTimer(OPEN_TRANSACTION_MS_MAX, () => {
         if (isLeftOpen()) this.lanes.delete(loan);
         this.wake();
       });
@@ -206,11 +225,4 @@ export abstract class Scheduler<W extends Work = Work> implements Processor {
 function precedes(loan: Loan, other: Loan): boolean {
   if (loan.message?.entry.owner !== other.message?.entry.owner) return loan.attempt !== undefined;
   return comparePlaces(loan.place, other.place) < 0;
-}
-
-/** Returns unprocessed messages to their consumers. */
-export function putBack(messages: readonly ReceivedMessage[]): void {
-  for (const states of new Set(messages.map(statesOf))) {
-    states.putBack(messages.filter((message) => statesOf(message) === states));
-  }
 }

@@ -69,7 +69,9 @@ export class TransactionMembers {
       const { stage, pending, attempt } = loan;
       const isReplaced = stage === "transaction" && pending?.transaction === transaction && pending.cumulative;
       const isIdle = attempt === undefined && (stage === "application" || isReplaced);
-      if (isIdle && comparePlaces(loan.place, place) < 0) this.#loans.leaveToApplication(loan);
+      if (!isIdle || comparePlaces(loan.place, place) >= 0) continue;
+      loan.awaitsOutcome = false;
+      this.#loans.leaveToApplication(loan);
     }
     this.#loans.parts.onSettled();
   }

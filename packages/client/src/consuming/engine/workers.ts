@@ -1,19 +1,19 @@
 import { isThenable, type Timer } from "@pulsewire/runtime";
+import type { Message } from "../../messages/message.ts";
+import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { named } from "./awaiting-calls.ts";
-import type { Attempt } from "./loan-attempt.ts";
-import { Scheduler, type Work } from "./scheduler.ts";
-
-/** What workers do with each single message. */
-export interface MessageWork extends Work {
-  /** Calls the application's code. */
-  call(attempt: Attempt): unknown;
-}
+import { WAYS } from "./failure-policy.ts";
+import type { HandlerTransactions } from "./handler-transactions.ts";
+import type { LoanAttempt } from "./loan-attempt.ts";
+import { putBack, statesOf } from "./message-states.ts";
+import { Scheduler } from "./scheduler.ts";
+import type { MessageWork, Operator, Reservation } from "./way-in.ts";
 
 /** Awaits one handler's promise at a time. */
 interface Worker {
   readonly name: string;
   loop(): Promise<void>;
-  attempt: Attempt | undefined;
+  attempt: LoanAttempt | undefined;
   result: unknown;
   timer: Timer | undefined;
   isExpired: boolean;
@@ -25,34 +25,40 @@ interface Worker {
  * Calls the application's code for each message, several at the same time. Message listeners, `consumer.run` and the RxJS
  * operators all use it.
  */
-export class Workers extends Scheduler<MessageWork> {
+export class Workers extends Scheduler<MessageWork> implements Operator {
+  readonly #acknowledges = WAYS[this.work.way].acknowledges;
   readonly #workers = new Set<Worker>();
   readonly #free: Worker[] = [];
   #busy = 0;
-  #calling: Attempt | undefined;
+  #calling: LoanAttempt | undefined;
 
   get idle(): number {
     return this.isOpen ? this.work.concurrency - this.#busy : 0;
   }
 
-  get calling(): readonly Attempt[] {
+  get calling(): readonly LoanAttempt[] {
     return this.#calling === undefined ? [] : [this.#calling];
   }
 
-  /** Whether no message is in progress or waits for an attempt. */
   get isEmpty(): boolean {
     return this.#busy === 0 && this.lanes.isEmpty;
   }
 
-  running(): Attempt[] {
+  offer(offered: Message<unknown>, reservation: Reservation): void {
+    const message = offered as ReceivedMessage;
+    statesOf(message).reserve(message, this, reservation);
+    this.wake();
+  }
+
+  running(): LoanAttempt[] {
     const attempts = [...this.#workers].flatMap(({ attempt, isExcused }) => (attempt && !isExcused ? [attempt] : []));
     return [...attempts, ...this.calling];
   }
 
-  stopWaitingFor(calls: string): Attempt[] {
+  stopWaitingFor(calls: string): LoanAttempt[] {
     const waiting = [...this.#workers].filter(({ attempt, name }) => attempt !== undefined && calls.includes(name));
     for (const worker of waiting) worker.isExcused = true;
-    return waiting.map(({ attempt }) => attempt as Attempt);
+    return waiting.map(({ attempt }) => attempt as LoanAttempt);
   }
 
   /** Starts messages in a loop, because handlers can be synchronous. Reuses `worker` for the first that is not. */
@@ -60,7 +66,7 @@ export class Workers extends Scheduler<MessageWork> {
     this.isFilling = true;
     let isYielding = false;
     while (this.idle > 0) {
-      isYielding = this.context.turn.yields(this.wake);
+      isYielding = this.parts.context.turn.yields(this.wake);
       const attempt = isYielding ? undefined : this.startNext();
       if (attempt === undefined) break;
       this.#busy++;
@@ -70,14 +76,15 @@ export class Workers extends Scheduler<MessageWork> {
       else this.#launch(attempt, result, false);
     }
     this.isFilling = false;
-    if (this.idle > 0 && !isYielding) this.work.onIdle();
+    if (this.idle > 0 && !isYielding) this.parts.onIdle();
   }
 
   /** Calls the application's code. Returns `undefined` if it has succeeded synchronously. */
-  #call(attempt: Attempt): PromiseLike<unknown> | undefined {
+  #call(attempt: LoanAttempt): PromiseLike<unknown> | undefined {
     this.#calling = attempt;
     try {
-      const result = this.work.call(attempt);
+      const result =
+        this.transactions === undefined ? this.#handle(attempt) : this.#handleIn(this.transactions, attempt);
       return isThenable(result) ? result : undefined;
     } catch (error) {
       return Promise.reject(error);
@@ -86,20 +93,32 @@ export class Workers extends Scheduler<MessageWork> {
     }
   }
 
-  #launch(attempt: Attempt, result: unknown, isExpired: boolean): void {
+  #handle(attempt: LoanAttempt): unknown {
+    return attempt.observer.processing(attempt.message, this.work.handler, attempt);
+  }
+
+  #handleIn(transactions: HandlerTransactions, attempt: LoanAttempt): Promise<void> {
+    return transactions.run({
+      attempts: [attempt],
+      signal: attempt.signal,
+      handle: (transaction) => this.#handle(Object.assign(attempt, { transaction })),
+    });
+  }
+
+  #launch(attempt: LoanAttempt, result: unknown, isExpired: boolean): void {
     const worker = this.#free.pop() ?? this.#createWorker();
     worker.isExpired = isExpired;
     this.#assign(worker, attempt, result);
     void worker.loop();
   }
 
-  #assign(worker: Worker, attempt: Attempt, result: unknown): void {
+  #assign(worker: Worker, attempt: LoanAttempt, result: unknown): void {
     worker.attempt = attempt;
     worker.result = result;
-    const limitMs = worker.isExpired ? undefined : this.work.limit?.msOf(attempt);
+    const limitMs = this.limitsTime && !worker.isExpired ? attempt.limitMs : undefined;
     if (limitMs === undefined) return;
-    worker.timer = this.context.runtime.clock.setTimer(limitMs, () => {
-      const error = this.work.limit?.errorOf(attempt, limitMs);
+    worker.timer = this.parts.context.runtime.clock.setTimer(limitMs, () => {
+      const error = attempt.timeoutError(limitMs);
       // The worker still waits for the handler, and ignores its result.
       worker.attempt = undefined;
       this.#workers.delete(worker);
@@ -109,7 +128,7 @@ export class Workers extends Scheduler<MessageWork> {
   }
 
   #createWorker(): Worker {
-    const name = `worker_${this.context.runtime.random.bytes(6).join("_")}_`;
+    const name = `worker_${this.parts.context.runtime.random.bytes(6).join("_")}_`;
     const loop = async (): Promise<void> => {
       for (let { attempt } = worker; attempt !== undefined; { attempt } = worker) {
         let failure: { readonly error: unknown } | undefined;
@@ -120,7 +139,7 @@ export class Workers extends Scheduler<MessageWork> {
         }
         if (worker.attempt !== attempt) return;
         worker.timer?.cancel();
-        if (failure !== undefined) await this.work.failed(attempt, failure.error, worker.isExpired);
+        if (failure !== undefined) await attempt.fail(failure.error, worker.isExpired);
         worker.attempt = worker.result = worker.timer = undefined;
         worker.isExpired = worker.isExcused = false;
         this.isFilling = true;
@@ -136,12 +155,14 @@ export class Workers extends Scheduler<MessageWork> {
     return worker;
   }
 
-  #succeeded(attempt: Attempt): void {
-    this.work.succeeded?.(attempt);
+  #succeeded(attempt: LoanAttempt): void {
+    // A message that its transaction has not acknowledged needs another call.
+    if (this.transactions !== undefined) putBack(attempt.acknowledges ? [attempt.message] : []);
+    else if (this.#acknowledges) this.awaitReceipt(attempt.message, attempt.succeed());
     this.#finish(attempt);
   }
 
-  #finish(attempt: Attempt): void {
+  #finish(attempt: LoanAttempt): void {
     this.#busy--;
     this.finish(attempt);
   }

@@ -14,6 +14,7 @@ import {
   toPulsarError,
 } from "../../errors/errors.ts";
 import type { ChunkPlace, MessageId } from "../../messages/message-id.ts";
+import { AttemptObserver } from "../../observability/attempt-observer.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { isShared } from "../options/subscription-type.ts";
 import { AckTracker } from "./acknowledging/ack-tracker.ts";
@@ -64,6 +65,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   readonly end: TopicEnd;
   readonly redelivery: Redelivery;
   readonly messages: MessageSink;
+  readonly observer: AttemptObserver;
   readonly memory: MemoryShare;
   readonly recentStrings: string[] = [];
   readonly options: ResolvedConsumerOptions;
@@ -100,6 +102,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.#own = own;
     this.life = context.service.switches;
     const telemetry = context.telemetry?.consumer({ topic, subscription: options.subscription });
+    this.observer = new AttemptObserver(context.logger, sink.stats, telemetry);
     const scope = {
       context,
       options,
@@ -198,13 +201,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   taken(message: ReceivedMessage): void {
     this.#used = true;
     this.#place.onTaken(message);
-    this.#scope.telemetry?.taken(message);
     this.permits.onReleased(1);
-  }
-
-  /** Records a message that the application gets again without the receiver queue. */
-  retried(message: ReceivedMessage): void {
-    this.#scope.telemetry?.taken(message);
   }
 
   /** Records a message that is back in the receiver queue. */
@@ -221,11 +218,6 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
 
   dataKeyOf(message: ReceivedMessage): Promise<DataKey> {
     return this.#intake.opener.dataKeyOf(message.entry.metadata);
-  }
-
-  processing<C>(message: ReceivedMessage, run: (message: ReceivedMessage, context: C) => unknown, context: C): unknown {
-    const { telemetry } = this.#scope;
-    return telemetry === undefined ? run(message, context) : telemetry.processing(message, () => run(message, context));
   }
 
   demand(): void {

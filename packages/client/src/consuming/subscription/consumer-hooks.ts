@@ -5,10 +5,10 @@ import { type Logger, warnAloud } from "../../kit/logger.ts";
 import { type Message, orderKeyOf } from "../../messages/message.ts";
 import { MessageId } from "../../messages/message-id.ts";
 import { isSegment, wholeTopic } from "../../messages/parse-topic.ts";
-import type { FailureCause, Loan } from "../engine/loan.ts";
 import type { Consumer } from "../options/consumer.ts";
 import type { ConsumerInterceptor } from "../options/consumer-interceptor.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
+import type { AckPlace } from "../partition/entries/places.ts";
 import { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { ConsumedPartition } from "../partition/wire/partition-scope.ts";
 
@@ -105,15 +105,13 @@ export class ConsumerHooks {
   }
 
   /** Notifies the interceptors before the client requests redelivery of messages. */
-  redelivering({ partition, topic }: ConsumedPartition, loans: readonly Loan[]): void {
-    const notify = (hook: "onNegativeAcksSend" | "onAckTimeoutSend", ...causes: FailureCause[]): void => {
-      const ids = loans
-        .filter(({ awaitsDelay, failure }) => awaitsDelay && failure && causes.includes(failure.cause))
-        .map(({ place: p }) => new MessageId(p.ledgerId, p.entryId, partition, p.batchIndex, p.batchSize, topic));
-      if (ids.length > 0) this.#interceptors?.notify(hook, (i) => i[hook]?.(this.#consumer, ids));
-    };
-    notify("onNegativeAcksSend", "negative", "aborted");
-    notify("onAckTimeoutSend", "timeout");
+  redelivering(
+    hook: "onNegativeAcksSend" | "onAckTimeoutSend",
+    { partition, topic }: ConsumedPartition,
+    places: readonly AckPlace[],
+  ): void {
+    const ids = places.map((p) => new MessageId(p.ledgerId, p.entryId, partition, p.batchIndex, p.batchSize, topic));
+    if (ids.length > 0) this.#interceptors?.notify(hook, (i) => i[hook]?.(this.#consumer, ids));
   }
 
   /**

@@ -17,7 +17,7 @@ export interface PartitionAcknowledgerParts {
   readonly splitBatches: SplitBatches;
 }
 
-/** Sends the acknowledgements of one partition, and counts them. */
+/** Sends the acknowledgements of one partition, and reports them. */
 export class PartitionAcknowledger {
   readonly #scope: PartitionScope;
   readonly #parts: PartitionAcknowledgerParts;
@@ -34,7 +34,7 @@ export class PartitionAcknowledger {
 
   acknowledge(place: AckPlace): Promise<void> {
     const { acks, delivered, openChunks } = this.#parts;
-    this.#count(place, false);
+    this.#scope.consumer.observer.acknowledged(place, false);
     if (place.chunks === undefined) return acks.acknowledge(place);
     openChunks.close(place.chunks);
     // Postpone the acknowledgement of a stored id until the message is delivered. The id contains only the first and
@@ -50,7 +50,7 @@ export class PartitionAcknowledger {
   }
 
   acknowledgeCumulative(place: AckPlace): Promise<void> {
-    this.#count(place, true);
+    this.#scope.consumer.observer.acknowledged(place, true);
     this.#parts.openChunks.closeUpTo(place);
     return this.#parts.acks.acknowledgeCumulative(place);
   }
@@ -67,7 +67,7 @@ export class PartitionAcknowledger {
     // After an abort, the broker redelivers the messages whose acknowledgements it has not received.
     acks.flush();
     await wire.acknowledgeIn(transaction, place, cumulative);
-    this.#count(place, cumulative);
+    this.#scope.consumer.observer.acknowledged(place, cumulative);
   }
 
   /** Records that a transaction has acknowledged a message for good. */
@@ -76,16 +76,5 @@ export class PartitionAcknowledger {
     if (cumulative) openChunks.closeUpTo(place);
     else if (place.chunks !== undefined) openChunks.close(place.chunks);
     else acks.onCommitted(place);
-  }
-
-  /** Counts a negative acknowledgement. */
-  onNegative(place: AckPlace): void {
-    this.#scope.sink.stats.negativelyAcknowledged++;
-    this.#scope.telemetry?.negativelyAcknowledged(place);
-  }
-
-  #count(place: AckPlace, cumulative: boolean): void {
-    this.#scope.sink.stats.acknowledged++;
-    this.#scope.telemetry?.acknowledged(place, cumulative);
   }
 }

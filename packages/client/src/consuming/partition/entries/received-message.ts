@@ -19,12 +19,16 @@ import type { ValueReader } from "./value-reader.ts";
 
 /** Receives the messages of one partition, and keeps them from then on. */
 export interface MessageSink {
+  /** The number of messages that the application has received but not settled. */
+  readonly unsettled: number;
+  /** Drops the messages that the application has not started. `finishesBatches` keeps the started batches. */
+  drain(finishesBatches: boolean): void;
   /** Accepts the messages of one entry. */
   deliver(messages: readonly ReceivedMessage[]): void;
   /** Removes the messages in the receiver queue for which `picked` returns true. Returns their number. */
   discard(picked: (message: ReceivedMessage) => boolean): number;
   /** Returns the messages in the receiver queue. */
-  queued(): Iterable<ReceivedMessage>;
+  queued(): Generator<ReceivedMessage>;
   /** Records a message that leaves the receiver queue for the application. */
   taken(message: ReceivedMessage): void;
   /** Called when the consumer is detached or inactive. `isOrderly` tells whether its connection is still open. */

@@ -2,6 +2,7 @@ import type { Connection } from "../../../connection/connection.ts";
 import type { ClientContext } from "../../../context/client-context.ts";
 import type { PulsarError } from "../../../errors/errors.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
+import type { AttemptObserver } from "../../../observability/attempt-observer.ts";
 import type { ConsumerStatsRecorder } from "../../../observability/consumer-stats.ts";
 import type { ConsumerTelemetry } from "../../../observability/telemetry.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
@@ -47,6 +48,7 @@ export interface SegmentEnd {
 
 /** The methods of a partition's consumer that its parts can call. */
 export interface PartitionControl extends MessageOwner {
+  readonly observer: AttemptObserver;
   /** Whether the topic has left the cluster that the client uses for transactions. */
   readonly isMigrated: boolean;
   /** Resolves when the consumer is attached to its broker. Rejects with a `PulsarError` if the consumer has ended. */

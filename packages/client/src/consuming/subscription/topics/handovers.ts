@@ -1,5 +1,4 @@
 import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
-import type { MessageStates } from "../../engine/message-states.ts";
 import type { PartitionConsumer } from "../../partition/partition-consumer.ts";
 
 /** Maximum time in ms that another consumer waits for the application to finish its messages. */
@@ -40,7 +39,7 @@ export class Handovers {
     this.#leaving.add(partition);
     partition.pause();
     // Let the application finish the batches that it has started, because the broker may redeliver only whole ones.
-    const states = partition.messages as MessageStates;
+    const states = partition.messages;
     states.drain(true);
     const late = deferred<"late">();
     const timer = this.#clock.setTimer(FINISH_MS, () => late.resolve("late"));

@@ -1,0 +1,73 @@
+import type { PulsarError } from "../../errors/errors.ts";
+import type { BlockedKey } from "../../observability/blocked-key.ts";
+import type { MessageSink } from "../partition/entries/received-message.ts";
+import type { PartitionConsumer } from "../partition/partition-consumer.ts";
+import { ConsumerAcknowledger, type Target } from "./consumer-acknowledger.ts";
+import { Handlers, type HandlersParts } from "./handlers.ts";
+import type { MessageParts } from "./loans.ts";
+import { MessageStates, statesIn } from "./message-states.ts";
+
+export interface ConsumerEngineParts extends HandlersParts, Omit<MessageParts, "engine"> {
+  readonly partitions: Iterable<PartitionConsumer>;
+  /** Returns the partition of a message. Throws a `PulsarError`, which names `call`, if the consumer has none for it. */
+  ownerOf(target: Target, call: string): PartitionConsumer;
+}
+
+/** Composes the engine of one consumer, and applies what concerns all its partitions. */
+export class ConsumerEngine {
+  readonly handlers: Handlers;
+  readonly acknowledger: ConsumerAcknowledger;
+  readonly #parts: ConsumerEngineParts;
+  readonly #endObservation: (() => void) | undefined;
+
+  constructor(parts: ConsumerEngineParts) {
+    const { context, options, hooks, ownerOf } = parts;
+    this.#parts = parts;
+    this.handlers = new Handlers(parts);
+    const statesOf = (target: Target, call: string): MessageStates => statesIn(ownerOf(target, call));
+    this.acknowledger = new ConsumerAcknowledger({ options, hooks, pace: context.pace, statesOf });
+    this.#endObservation = context.runtime.observeUnsettled?.(
+      () => this.#states().flatMap((states) => states.listUnsettled()),
+      options.subscription,
+    );
+  }
+
+  /** The number of messages that the application has received but not settled. */
+  get unsettled(): number {
+    return this.#states().reduce((sum, { unsettled }) => sum + unsettled, 0);
+  }
+
+  /** The number of messages that wait in RxJS operators. */
+  get reserved(): number {
+    return this.#states().reduce((sum, { reserved }) => sum + reserved, 0);
+  }
+
+  /** Returns the receiver of the messages of a new partition. */
+  messagesOf(partition: PartitionConsumer): MessageSink {
+    return new MessageStates(partition, { engine: this.handlers, ...this.#parts });
+  }
+
+  blockedKeys(): BlockedKey[] {
+    return this.#states().flatMap(({ watch }) => watch.blockedKeys());
+  }
+
+  redeliverUnacknowledged(): void {
+    for (const states of this.#states()) states.redeliverUnacknowledged();
+  }
+
+  /** Drops the messages that the application does not have to finish before the consumer closes. */
+  drain(): void {
+    for (const states of this.#states()) states.drain(states.partition.repeatsBatches);
+  }
+
+  /** Starts no more messages, and rejects all receives. */
+  end(error: PulsarError): void {
+    this.#parts.inbox.end(error);
+    this.handlers.end(error);
+    this.#endObservation?.();
+  }
+
+  #states(): MessageStates[] {
+    return Array.from(this.#parts.partitions, statesIn);
+  }
+}

@@ -1,0 +1,150 @@
+import { InvalidConfigurationError } from "../../errors/errors.ts";
+import { describe } from "../../options/check-options.ts";
+import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
+import { type ReconsumeOptions, resolveReconsume, retriesDisabled } from "../options/reconsume-options.ts";
+import { ackTimeoutMsOf, negativeAckDelayMs } from "../options/redelivery-backoff.ts";
+import type { FailureAction, FailureDecision } from "../options/run-options.ts";
+import { isShared } from "../options/subscription-type.ts";
+import type { Way, Work } from "./way-in.ts";
+
+interface WayRules {
+  /** Whether the workers acknowledge a message when its call returns. */
+  readonly acknowledges: boolean;
+  /** Whether the workers end a call at its time limit. Otherwise, the ack timeout fails the message while the call goes on. */
+  readonly limitsTime: boolean;
+  /** Whether a failed message goes to the retry topic by default, if there is one. */
+  readonly usesRetryTopic: boolean;
+  /** Whether a retry uses a copy if the broker cannot be relied on to redeliver just that message. */
+  readonly prefersCopies: boolean;
+  /** Whether a failed message returns after the ack timeout at the latest. */
+  readonly retriesAtAckTimeout: boolean;
+}
+
+/** Where the ways of consuming differ. Programs rely on each of these differences. */
+export const WAYS: Readonly<Record<Way, WayRules>> = {
+  run: {
+    acknowledges: true,
+    limitsTime: true,
+    usesRetryTopic: true,
+    prefersCopies: true,
+    retriesAtAckTimeout: false,
+  },
+  listener: {
+    acknowledges: false,
+    limitsTime: false,
+    usesRetryTopic: false,
+    prefersCopies: false,
+    retriesAtAckTimeout: true,
+  },
+  // The operator calls `succeed` itself, because it emits its value after the acknowledgement.
+  acknowledging: {
+    acknowledges: false,
+    limitsTime: false,
+    usesRetryTopic: false,
+    prefersCopies: false,
+    retriesAtAckTimeout: false,
+  },
+};
+
+/** Returns whether failed messages wait in their workers for the next attempt. */
+export function keepsFailed({ way, orderedByKey }: Work, { type, durable }: ResolvedConsumerOptions): boolean {
+  // On Exclusive and Failover subscriptions, the broker would also redeliver all other unacknowledged messages.
+  return orderedByKey || (WAYS[way].prefersCopies && !(isShared(type) && durable));
+}
+
+/** What the application's `onError` has asked for. `reconsume` is set if it chose the options of `reconsumeLater`. */
+export interface Choice {
+  readonly action: FailureAction;
+  readonly reconsume?: ReconsumeOptions;
+}
+
+/** What is known about a failed attempt. */
+export interface FailedAttempt {
+  /**
+   * - `unstarted`: the application's code was not called, because its transaction could not begin.
+   * - `open`: nothing has settled the message.
+   * - `transaction`: an open transaction has acknowledged it. `aborted`: that transaction has failed.
+   * - `settled`: the application, a timeout or a seek has already decided about it.
+   */
+  readonly state: "unstarted" | "open" | "transaction" | "aborted" | "settled";
+  /** 1 for the first attempt. */
+  readonly attempt: number;
+  /** The number of earlier failures since the message came from its topic or from the retry topic. */
+  readonly failures: number;
+  /** Whether another attempt is useless. */
+  readonly isFinal: boolean;
+  /** Whether the call has exceeded the ack timeout. */
+  readonly isAckTimeout: boolean;
+  readonly choice: Choice | undefined;
+}
+
+/** What happens to the message. `negativeAcknowledge` and `timeOut` lead to the dead-letter topic after the last attempt. */
+export type Consequence =
+  | { readonly action: "nothing" | "giveBack" | "stop" | "acknowledge" | "deadLetter" | "timeOut" }
+  | { readonly action: "negativeAcknowledge"; readonly delayMsMax: number | undefined; readonly isFinal: boolean }
+  | { readonly action: "reconsumeLater"; readonly reconsume: ReconsumeOptions };
+
+/** Decides what a failed attempt means, for every way of consuming. */
+export function consequenceOf(failed: FailedAttempt, work: Work, options: ResolvedConsumerOptions): Consequence {
+  const { state, choice } = failed;
+  const way = WAYS[work.way];
+  // An unreachable coordinator must not use up the attempts of a message.
+  if (state === "unstarted") return { action: "giveBack" };
+  // After an abort, a Shared broker redelivers the message by itself. A retry letter would be a second copy.
+  const isRedelivered = state === "aborted" && isShared(options.type);
+  const hasRetryTopic = way.usesRetryTopic && options.retryPolicy !== undefined && !work.orderedByKey;
+  const action =
+    choice?.action ?? (hasRetryTopic && !isRedelivered && !failed.isFinal ? "reconsumeLater" : "negativeAcknowledge");
+  if (action === "stop") return { action };
+  if (state === "settled") return { action: "nothing" };
+  const negative: Consequence = {
+    action: "negativeAcknowledge",
+    delayMsMax: way.retriesAtAckTimeout ? ackTimeoutMsOf(options, failed.failures) : undefined,
+    isFinal: failed.isFinal && choice?.action !== "negativeAcknowledge",
+  };
+  // The failure takes effect unless the transaction commits.
+  if (state === "transaction") return negative;
+  if (action === "negativeAcknowledge") return failed.isAckTimeout ? { action: "timeOut" } : negative;
+  if (action !== "reconsumeLater") return { action };
+  return {
+    action,
+    reconsume: choice?.reconsume ?? { delayMs: Math.round(negativeAckDelayMs(options, failed.attempt - 1)) },
+  };
+}
+
+const ACTIONS: readonly FailureAction[] = [
+  "negativeAcknowledge",
+  "reconsumeLater",
+  "deadLetter",
+  "acknowledge",
+  "stop",
+];
+
+/**
+ * Returns the choice of the application's `onError`, or `undefined` for the default. Throws
+ * `InvalidConfigurationError` if the value is unknown, or if the consumer lacks the option that the action needs.
+ */
+export function choiceOf(
+  value: FailureDecision,
+  { retryPolicy, deadLetterPolicy }: ResolvedConsumerOptions,
+): Choice | undefined {
+  if (value === undefined) return undefined;
+  const choice = read(value);
+  if (choice.action === "reconsumeLater" && retryPolicy === undefined) throw retriesDisabled();
+  if (choice.action === "deadLetter" && (retryPolicy ?? deadLetterPolicy) === undefined) {
+    throw new InvalidConfigurationError("deadLetter needs a consumer with a deadLetterPolicy or retryEnable: true");
+  }
+  return choice;
+}
+
+function read(value: Exclude<FailureDecision, undefined>): Choice {
+  if (typeof value === "object" && value !== null && "reconsumeLater" in value) {
+    resolveReconsume(value.reconsumeLater);
+    return { action: "reconsumeLater", reconsume: value.reconsumeLater };
+  }
+  const action = ACTIONS.find((known) => known === value);
+  if (action !== undefined) return { action };
+  throw new InvalidConfigurationError(
+    `onError must return one of ${ACTIONS.join(", ")}, { reconsumeLater: options } or undefined, not ${describe(value)}`,
+  );
+}

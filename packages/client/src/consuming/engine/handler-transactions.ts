@@ -1,0 +1,104 @@
+import type { ClientContext } from "../../context/client-context.ts";
+import type { BeginTransaction, CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
+import { textOf } from "../../errors/errors.ts";
+import type { Transaction } from "../../transactions/transaction.ts";
+import type { LoanAttempt } from "./loan-attempt.ts";
+import { statesOf } from "./message-states.ts";
+
+/** Time in ms before the messages of a transaction that could not begin start again. */
+const BEGIN_AGAIN_MS = 1000;
+
+interface TransactionParts {
+  readonly context: ClientContext;
+  readonly options: { readonly subscription: string };
+  readonly beginTransaction: BeginTransaction | undefined;
+}
+
+/** The state of the workers, which can change while a transaction begins. */
+interface WorkersState {
+  readonly isPaused: boolean;
+  readonly isStopped: boolean;
+}
+
+/** A call of a handler that gets a transaction. */
+interface TransactionalCall {
+  readonly attempts: readonly LoanAttempt[];
+  /** Aborted once the result of the handler no longer counts. */
+  readonly signal: AbortSignal;
+  handle(transaction: Transaction): unknown;
+  /** Returns whether the handler has failed one of its messages without throwing. */
+  hasFailures?(): boolean;
+}
+
+/** Gives each call of a handler its own transaction. */
+export class HandlerTransactions {
+  readonly #parts: TransactionParts;
+  readonly #timeoutMs: number;
+  readonly #workers: WorkersState;
+
+  constructor(parts: TransactionParts, timeoutMs: number, workers: WorkersState) {
+    this.#parts = parts;
+    this.#timeoutMs = timeoutMs;
+    this.#workers = workers;
+  }
+
+  /**
+   * Calls a handler in a new transaction. If it succeeds for all messages, acknowledges them in the transaction and commits.
+   * Otherwise, aborts, and leaves the messages unsettled. Rejects with the error of the handler or of the transaction.
+   *
+   * The messages join the transaction last. Until then, an abort does not make the broker deliver them again.
+   */
+  async run(call: TransactionalCall): Promise<void> {
+    const { attempts, signal } = call;
+    for (const attempt of attempts) attempt.awaitsTransaction = true;
+    const transaction = await this.#begin();
+    if (transaction === undefined) return;
+    transaction.isOfConsumer = true;
+    const abort = async (): Promise<void> => {
+      // Ignore a failure. The coordinator aborts the transaction at its timeout, and the first error says more.
+      if (transaction.state === "OPEN") await transaction.abort().catch(() => undefined);
+    };
+    signal.addEventListener("abort", abort);
+    try {
+      signal.throwIfAborted();
+      if (this.#workers.isPaused || !attempts.every(({ message }) => statesOf(message).mayStart(message))) return;
+      for (const attempt of attempts) {
+        attempt.awaitsTransaction = false;
+        statesOf(attempt.message).manage(attempt.loan, transaction);
+      }
+      await call.handle(transaction);
+      if (call.hasFailures?.() === true || attempts.some(hasFailed)) return;
+      // A send that the handler has not awaited can still fail.
+      await transaction.flush();
+      signal.throwIfAborted();
+      // Without deduplication, a lost connection can store a message twice. A new transaction avoids that.
+      if (transaction.mayHaveDuplicates) return;
+      // A conflict with another consumer would count as a failure of all these messages.
+      if (attempts.some(({ message }) => statesOf(message).mayHaveMoved(message))) return;
+      const open = attempts.filter(({ acknowledges }) => acknowledges);
+      await Promise.all(open.map(({ message }) => statesOf(message).acknowledgeIn(transaction, message, false)));
+      await transaction.commitNow();
+    } finally {
+      signal.removeEventListener("abort", abort);
+      await abort();
+    }
+  }
+
+  /** Resolves with `undefined` if the transaction cannot begin. */
+  async #begin(): Promise<CoordinatedTransaction | undefined> {
+    const { beginTransaction, context, options } = this.#parts;
+    try {
+      return await (beginTransaction as BeginTransaction)(this.#timeoutMs);
+    } catch (error) {
+      if (this.#workers.isStopped) return undefined;
+      context.logger.error(`${options.subscription}: cannot start a transaction, retrying: ${textOf(error)}`);
+      await context.waits.pause(BEGIN_AGAIN_MS).catch(() => undefined);
+      return undefined;
+    }
+  }
+}
+
+/** Returns whether the handler has rejected a message itself, or a seek has taken it away. */
+function hasFailed({ acknowledges, loan: { stage } }: LoanAttempt): boolean {
+  return !acknowledges && stage !== "transaction" && stage !== "acknowledged";
+}
