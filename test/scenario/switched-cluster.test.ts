@@ -82,3 +82,20 @@ it("keeps acknowledgements if the URL stays the same", async () => {
   await consumer.acknowledge(old);
   expect(await backlogOf(east)).toBe(0);
 });
+
+it("sends no message of a transaction to the other cluster, wherever it waits", async () => {
+  const { east, west, client, switchTo } = await start();
+  const producer = await client.createProducer({ topic: "out", maxPendingMessages: 1, blockIfQueueFull: true });
+  const transaction = await client.newTransaction();
+  const send = () => producer.send({ data: "old", transaction }).catch(({ message }) => message);
+  await send();
+  using _paused = east.cluster.faults.broker(0).pause();
+  const sends = [send(), send()];
+  await new Promise(setImmediate);
+  sends.push(send());
+  const plain = producer.send("plain");
+  switchTo(west);
+  expect(await Promise.all(sends)).toEqual(Array(3).fill(expect.stringContaining("switched to another cluster")));
+  await plain;
+  expect((await west.messages("out")).map((message) => message.text())).toEqual(["plain"]);
+});

@@ -46,6 +46,11 @@ export class CoordinatedTransaction implements Transaction {
     return this.#state;
   }
 
+  /** Whether the client has switched away from the cluster of this transaction. */
+  get isLeft(): boolean {
+    return this.#coordinators.areLeft;
+  }
+
   async commit(): Promise<void> {
     if (!this.isOfConsumer) return this.commitNow();
     throw new InvalidConfigurationError(
@@ -157,7 +162,7 @@ export class CoordinatedTransaction implements Transaction {
   #take<T>(start: () => Promise<T>, isAwaited: boolean): Promise<T> {
     try {
       if (!isAwaited || this.#state !== "COMMITTING") this.#throwIfNotOpen();
-      if (this.#coordinators.areLeft) throw switchedError();
+      if (this.isLeft) throw switchedError();
     } catch (error) {
       return Promise.reject(error);
     }

@@ -1,5 +1,6 @@
 import { FRAME_PADDING } from "@pulsewire/protocol";
 import type { Codec } from "@pulsewire/runtime";
+import { isThenable } from "@pulsewire/runtime";
 import type { Sealed, Sealer } from "../../crypto/entry-encryptor.ts";
 import { PulsarError, toPulsarError } from "../../errors/errors.ts";
 import type { ResolvedProducerOptions } from "../options/producer-options.ts";
@@ -40,7 +41,7 @@ export class EntryEncoder {
     try {
       const isFinal = compression === "NONE" || ownSealer(send)?.content !== undefined;
       const body = isFinal ? send.payload : codec.compress(compression, send.payload);
-      if (body instanceof Promise) this.#later(send, body);
+      if (isThenable(body)) this.#later(send, body);
       else this.#checkSize(send, body);
     } catch (error) {
       queue.drop(send, toPulsarError(error));

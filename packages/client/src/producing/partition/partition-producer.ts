@@ -4,7 +4,7 @@ import type { Detachment, ProducerHandler } from "../../connection/handlers.ts";
 import { Attachment } from "../../context/attachment.ts";
 import type { ClientContext } from "../../context/client-context.ts";
 import { retrying } from "../../context/retry.ts";
-import { migratedError } from "../../coordinators/coordinated-transaction.ts";
+import { checkTransaction, migratedError } from "../../coordinators/coordinated-transaction.ts";
 import type { EntryEncryptor } from "../../crypto/entry-encryptor.ts";
 import { forCaller } from "../../errors/caller-errors.ts";
 import {
@@ -13,6 +13,7 @@ import {
   connectionLost,
   type PulsarError,
   ServerResponseError,
+  switchedError,
   toPulsarError,
 } from "../../errors/errors.ts";
 import { loaded } from "../../kit/loaded.ts";
@@ -246,6 +247,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     let payload: Uint8Array;
     try {
       checkMessage(message);
+      if (checkTransaction(message.transaction)?.isLeft) throw switchedError();
       payload = this.#payloads.payloadOf(message);
     } catch (error) {
       return this.#context.pace.reject(error);
@@ -325,14 +327,21 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     this.#queue.disconnect();
     if (detachment.migratedToUrl !== undefined) {
       this.#migrated = true;
-      this.#queue.rejectTransactions(migratedError(this.topic));
-      this.#queue.restartChunks();
-      this.#registration.onMigrated();
+      this.#changeCluster(migratedError(this.topic));
     }
     if (this.#state.kind === "closing") {
       const detail = `the connection ended while the producer of ${this.topic} was closing`;
       this.#endWith(new AlreadyClosedError(detail));
     } else this.#attachment.detached(detachment);
+  }
+
+  /** Forgets what only the previous cluster knows. Another transaction can have the same id in the next one. */
+  #changeCluster(ofTransactions: PulsarError): void {
+    this.#admission.rejectTransactions(ofTransactions);
+    this.#batcher.flush();
+    this.#queue.rejectTransactions(ofTransactions);
+    this.#queue.restartChunks();
+    this.#registration.onMigrated();
   }
 
   // ---- called by the queue
@@ -370,6 +379,10 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
       topic: this.topic,
       attach: (connection) => this.#attach(connection),
       isFinal: (error, everAttached) => this.#isFinal(error, everAttached),
+      onSwitched: () => {
+        this.#migrated = false;
+        this.#changeCluster(switchedError());
+      },
       onFailed: (error) => this.#endWith(error),
     });
   }

@@ -132,6 +132,17 @@ export class SendAdmission implements MemoryWaiter {
     };
   }
 
+  /** Rejects the waiting sends that are part of a transaction. */
+  rejectTransactions(error: PulsarError): void {
+    const all = [...this.#waiting];
+    this.#waiting.clear();
+    for (const waiting of all) {
+      if (waiting.kind === "send" && waiting.message.transaction !== undefined) waiting.id.resolve(failure(error));
+      else this.#waiting.push(waiting);
+    }
+    this.#admitWaiting();
+  }
+
   get #full(): boolean {
     return this.#pendingMessages >= this.#options.maxPendingMessages || this.#options.memoryLimit.isFull;
   }
