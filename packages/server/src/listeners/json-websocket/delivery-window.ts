@@ -1,6 +1,9 @@
 import type { MessageId } from "@pulsewire/client";
 import type { Clock, Timer } from "@pulsewire/runtime";
 
+/** Lets the consumer request a message again before a later one takes its place. */
+const GRACE_MS = 100;
+
 /** Counts the messages that the peer has received but not answered. It only limits how many more are sent. */
 export class DeliveryWindow {
   readonly #clock: Clock;
@@ -8,7 +11,7 @@ export class DeliveryWindow {
   readonly #onTimeout: () => void;
   readonly #places = new Map<string, { id: MessageId; timer: Timer | undefined }>();
 
-  /** @param timeoutMs Time after which a message no longer counts. 0 means never. */
+  /** @param timeoutMs The acknowledgement timeout, or 0. A message stops counting then, also if it never returns. */
   constructor(clock: Clock, timeoutMs: number, onTimeout: () => void) {
     this.#clock = clock;
     this.#timeoutMs = timeoutMs;
@@ -21,12 +24,15 @@ export class DeliveryWindow {
 
   add(id: MessageId): void {
     this.remove(id);
-    const expire = (): void => {
-      this.remove(id);
-      this.#onTimeout();
-    };
-    const timer = this.#timeoutMs === 0 ? undefined : this.#clock.setTimer(this.#timeoutMs, expire);
+    const timer =
+      this.#timeoutMs === 0 ? undefined : this.#clock.setTimer(this.#timeoutMs + GRACE_MS, () => this.expire([id]));
     this.#places.set(id.toString(), { id, timer });
+  }
+
+  /** Frees the places of messages that have timed out. */
+  expire(ids: readonly MessageId[]): void {
+    for (const id of ids) this.remove(id);
+    this.#clock.soon(this.#onTimeout);
   }
 
   /** Returns the id as it was added, with its topic and chunks, or undefined if the message does not count. */

@@ -1,4 +1,12 @@
-import type { ConnectionChange, Consumer, ConsumerOptions, Message, MessageId, Reader } from "@pulsewire/client";
+import type {
+  ConnectionChange,
+  Consumer,
+  ConsumerInterceptor,
+  ConsumerOptions,
+  Message,
+  MessageId,
+  Reader,
+} from "@pulsewire/client";
 import { type CoreClient, messageIdOf } from "@pulsewire/client/embedded";
 import { EARLIEST, LATEST } from "@pulsewire/protocol";
 import { DeliveryWindow } from "./delivery-window.ts";
@@ -44,7 +52,8 @@ export class JsonConsumer extends JsonSession {
       cryptoFailureAction: query.choice("cryptoFailureAction", ["FAIL", "DISCARD", "CONSUME"]),
     };
     if (kind === "consumer") {
-      this.#consumer = await client.subscribe({ ...common, ...subscriptionOf(this.#request) });
+      const interceptors: ConsumerInterceptor[] = [{ onAckTimeoutSend: (_, ids) => this.#window.expire(ids) }];
+      this.#consumer = await client.subscribe({ ...common, interceptors, ...subscriptionOf(this.#request) });
       return;
     }
     const readerName = query.text("readerName");

@@ -53,8 +53,7 @@ export function encryptionOf(
   if (typeof context === "object" && context !== null)
     return metadataOf(context, keysOf((context as EncryptionJson).keys));
   if (producerKeys === undefined) return undefined;
-  if (typeof param !== "string") throw new TypeError("encryptionParam is missing");
-  return metadataOf({ ...message, param }, producerKeys);
+  return metadataOf({ ...message, param: String(param ?? "") }, producerKeys);
 }
 
 function keysOf(keys: EncryptionJson["keys"] = {}): DataKeys {
@@ -74,7 +73,7 @@ function metadataOf(json: EncryptionJson, encryptionKeys: DataKeys): Partial<Mes
     encryptionParam: fromAnyBase64(json.param ?? ""),
     encryptionAlgo: json.algorithm,
     compression,
-    uncompressedSize: json.uncompressedMessageSize ?? undefined,
+    ...(json.uncompressedMessageSize && { uncompressedSize: json.uncompressedMessageSize }),
     numMessagesInBatch: json.batchSize ?? undefined,
   };
 }

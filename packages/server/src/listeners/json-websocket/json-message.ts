@@ -78,8 +78,8 @@ export function messageOf(
   else if (Array.isArray(replicationClusters)) sent.replicationClusters = replicationClusters;
   if (eventTimeMs > 0) sent.eventTime = eventTimeMs;
   // This API accepts times before 1970, which the client's own field does not.
-  if (eventTimeMs < 0) return verbatim(sent, { eventTime: eventTimeMs, ...encryption });
-  return encryption === undefined ? sent : verbatim(sent, encryption);
+  const metadata = eventTimeMs < 0 ? { eventTime: eventTimeMs, ...encryption } : encryption;
+  return metadata === undefined ? sent : verbatim(sent, { uncompressedSize: data.length, ...metadata });
 }
 
 function timeOf(text: string): number {

@@ -1,3 +1,4 @@
+import { PulsarAdmin } from "@pulsewire/client/admin";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { type ClientOptions, WebSocket } from "ws";
 import { createTestRuntime, type TestRuntime } from "../../broker/connection/protocol-client-fixture.ts";
@@ -17,6 +18,10 @@ export class JsonFixture implements AsyncDisposable {
   static async start(settings: Record<string, unknown> = {}, brokers = 1): Promise<JsonFixture> {
     const runtime = { ...createTestRuntime(), network: createNodeRuntime().network };
     return new JsonFixture(runtime, await startRunningCluster({ runtime, settings, brokers }));
+  }
+
+  get admin(): PulsarAdmin {
+    return new PulsarAdmin({ serviceUrl: this.cluster.adminUrl });
   }
 
   /** Opens a WebSocket at `/ws/v2/<path>`. Rejects with the status and body of a rejected upgrade. */
@@ -97,6 +102,13 @@ export class JsonSocket {
   /** Resolves when the server has sent a ping. */
   whenPinged(): Promise<void> {
     return new Promise((resolve) => this.#socket.once("ping", () => resolve()));
+  }
+
+  /** Resolves when the server has handled the earlier messages of a consumer. Rejects if it delivers one first. */
+  async whenHandled(): Promise<void> {
+    this.send({ type: "isEndOfTopic" });
+    const answer = await this.next();
+    if (!("endOfTopic" in answer)) throw new Error(`unexpected message ${JSON.stringify(answer)}`);
   }
 
   get pending(): number {

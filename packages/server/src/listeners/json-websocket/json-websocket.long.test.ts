@@ -2,7 +2,7 @@ import { CommandType, encodeBatch } from "@pulsewire/protocol";
 import apacheMd5 from "apache-md5";
 import { describe, expect, it } from "vitest";
 import { ProtocolClient } from "../../broker/connection/protocol-client-fixture.ts";
-import { idText } from "./json-message.ts";
+import { idOf, idText } from "./json-message.ts";
 import { JsonFixture, type JsonSocket } from "./json-websocket-fixture.ts";
 
 const TOPIC = "persistent/public/default/t";
@@ -104,7 +104,73 @@ describe("a JSON producer", () => {
   });
 });
 
+describe("an encrypted payload", () => {
+  const keys = { k: { keyValue: b64("key"), metadata: { a: "b" } } };
+  const sizes = { uncompressedMessageSize: 9, batchSize: 3 };
+  const encryptionContext = { keys, param: b64("iv"), compressionType: 2, ...sizes };
+  const query = `encryptionKeys=${encodeURIComponent(b64(JSON.stringify(keys)))}`;
+
+  it.each([
+    ["message", "", { encryptionContext }],
+    ["query", query, { encryptionParam: b64("iv"), compressionType: "ZLIB", ...sizes }],
+  ])("passes through unchanged with its keys in the %s", async (_, options, fields) => {
+    await using fixture = await JsonFixture.start();
+    const consumer = await fixture.open(`consumer/${TOPIC}/s?cryptoFailureAction=CONSUME`);
+    const producer = await fixture.open(`producer/${TOPIC}?compressionType=LZ4&${options}`);
+    const message = { payload: b64("secret"), eventTime: "1960-01-01T00:00:00Z" };
+    producer.send({ ...message, ...fields });
+    expect(await consumer.next()).toMatchObject({ ...message, encryptionContext });
+  });
+});
+
 describe("a JSON consumer", () => {
+  it("acknowledges a batch on a broker without batch indexes", async () => {
+    await using fixture = await JsonFixture.start({ acknowledgmentAtBatchIndexLevelEnabled: false });
+    const consumer = await fixture.open(`consumer/${TOPIC}/s?subscriptionType=Shared`);
+    await publishBatch(fixture, "xyz");
+    for (const _ of "xyz") consumer.send(await consumer.next());
+    await consumer.whenHandled();
+    expect((await fixture.admin.topics.stats("t")).subscriptions.s?.msgBacklog).toBe(0);
+  });
+
+  it.each(["pullMode=true", "receiverQueueSize=1"])(
+    "leaves other messages to other consumers with %s",
+    async (query) => {
+      await using fixture = await JsonFixture.start();
+      const slow = await fixture.open(`consumer/${TOPIC}/s?subscriptionType=Shared&${query}`);
+      slow.send({ type: "permit", permitMessages: 1 });
+      await publish(await fixture.open(`producer/${TOPIC}`), ..."abc");
+      expect(await receive(slow, 1)).toEqual(["a"]);
+      expect(await receive(await fixture.open(`consumer/${TOPIC}/s?subscriptionType=Shared`), 2)).toEqual(["b", "c"]);
+    },
+  );
+
+  it("continues with a full queue after an unload, a timeout and a dead letter", async () => {
+    await using fixture = await JsonFixture.start();
+    const query = "subscriptionType=Shared&receiverQueueSize=1&ackTimeoutMillis=20000&maxRedeliverCount=1";
+    await fixture.admin.topics.createPartitioned("t-s-DLQ", 2);
+    const dead = await fixture.open(`consumer/${TOPIC}-s-DLQ/s`);
+    const consumer = await fixture.open(`consumer/${TOPIC}/s?${query}`);
+    await publish(await fixture.open(`producer/${TOPIC}`), "a", "b");
+    const texts = await receive(consumer, 1);
+    await fixture.admin.topics.unload("t");
+    for (const ms of [1000, 20_000, 21_000]) {
+      await fixture.runtime.clock.advance(ms);
+      texts.push(...(await receive(consumer, 1)));
+    }
+    expect(texts).toEqual([..."aaab"]);
+    expect(await dead.next()).toMatchObject({ payload: b64("a"), properties: { REAL_SUBSCRIPTION: "s" } });
+  });
+
+  it("deletes its subscription", async () => {
+    await using fixture = await JsonFixture.start();
+    const consumer = await fixture.open(`consumer/${TOPIC}/s`);
+    consumer.send({ type: "unsubscribe" });
+    await consumer.whenHandled();
+    await fixture.runtime.clock.advance(1000);
+    expect((await fixture.admin.topics.stats("t")).subscriptions).toEqual({});
+  });
+
   it("gets messages again after a negative acknowledgement, and not after an acknowledgement", async () => {
     await using fixture = await JsonFixture.start();
     const producer = await fixture.open(`producer/${TOPIC}`);
@@ -282,6 +348,18 @@ describe("a JSON consumer", () => {
 });
 
 describe("a JSON reader", () => {
+  it("does not repeat its last batch after an unload", async () => {
+    await using fixture = await JsonFixture.start();
+    await fixture.open(`consumer/${TOPIC}/keep`);
+    const reader = await fixture.open(`reader/${TOPIC}`);
+    await publishBatch(fixture, "xy");
+    expect(await receive(reader, 2)).toEqual(["x", "y"]);
+    await fixture.admin.topics.unload("t");
+    await fixture.runtime.clock.advance(1000);
+    await publishBatch(fixture, "z");
+    expect(await receive(reader, 1)).toEqual(["z"]);
+  });
+
   it("starts at the given position", async () => {
     await using fixture = await JsonFixture.start();
     const producer = await fixture.open(`producer/${TOPIC}`);
@@ -297,6 +375,18 @@ describe("a JSON reader", () => {
 });
 
 describe("a partitioned topic", () => {
+  it("can grow while producers, consumers and readers are connected to several brokers", async () => {
+    await using fixture = await JsonFixture.start({}, 3);
+    await fixture.admin.topics.createPartitioned("t", 2);
+    const receivers = [await fixture.open(`consumer/${TOPIC}/s`), await fixture.open(`reader/${TOPIC}`)];
+    const producer = await fixture.open(`producer/${TOPIC}`);
+    await fixture.admin.request("POST", `/admin/v2/${TOPIC}/partitions`, { body: 4 });
+    await fixture.runtime.clock.advance(61_000);
+    const ids = await publish(producer, ..."abcd");
+    expect(ids.map((id) => idOf(id).partition).sort()).toEqual([0, 1, 2, 3]);
+    for (const receiver of receivers) expect((await receive(receiver, 4)).sort()).toEqual([..."abcd"]);
+  });
+
   it("distributes messages by key, and delivers and acknowledges those of all partitions", async () => {
     await using fixture = await JsonFixture.start();
     const { partitionedTopics } = fixture.cluster.admin.resources;
@@ -324,6 +414,7 @@ describe("the upgrade", () => {
     ["producer/persistent/nope/x/t", /^404 .*Namespace not found/],
     [`consumer/${TOPIC}/s?subscriptionType=Nope`, /^400 Invalid query params: Invalid subscriptionType Nope/],
     [`consumer/${TOPIC}/s?receiverQueueSize=x`, /^400 Invalid query params: receiverQueueSize must be an integer/],
+    [`producer/${TOPIC}?encryptionKeys=name`, /^400 Invalid query params: encryptionKeys must be/],
     ["producer/wrong/public/default/t", /^500 Invalid domain/],
     ["producer/persistent/public", /^500 Invalid topic name format/],
     [`consumer/${TOPIC}`, /^400 Invalid query params/],
@@ -337,25 +428,37 @@ describe("the upgrade", () => {
   it("is rejected for a second exclusive consumer, and for a producer name in use", async () => {
     await using fixture = await JsonFixture.start();
     await fixture.open(`consumer/${TOPIC}/s`);
-    expect(await fixture.refusal(`consumer/${TOPIC}/s`)).toMatch(/^409 .*Exclusive consumer is already connected/);
+    expect(await fixture.refusal(`consumer/${TOPIC}/s`)).toMatch(
+      /^409 Failed to create producer\/consumer: Exclusive consumer is already connected/,
+    );
     await fixture.open(`producer/${TOPIC}?producerName=p`);
     expect(await fixture.refusal(`producer/${TOPIC}?producerName=p`)).toMatch(/^409 .*'p' is already connected/);
   });
 
   it("needs the same credentials and permissions as every other client", async () => {
     const hash = apacheMd5("secret", "$apr1$wcTgWxjF$");
-    const users = `reader:${hash}\nadmin:${hash}`;
+    const users = `reader:${hash}\nadmin:${hash}\nproxy:${hash}`;
     await using fixture = await JsonFixture.start({
       authenticationEnabled: true,
       authenticationProviders: "org.apache.pulsar.broker.authentication.AuthenticationProviderBasic",
       basicAuthConf: `data:;base64,${btoa(users)}`,
       authorizationEnabled: true,
-      superUserRoles: "admin",
+      superUserRoles: "admin,proxy",
+      proxyRoles: "proxy",
     });
-    const as = (role: string): object => ({ headers: { authorization: `Basic ${btoa(`${role}:secret`)}` } });
+    const as = (role: string, headers = {}): object => ({
+      headers: { ...headers, authorization: `Basic ${btoa(`${role}:secret`)}` },
+    });
     expect(await fixture.refusal(`producer/${TOPIC}`)).toMatch(/^401 /);
     expect(await fixture.refusal(`producer/${TOPIC}`, as("reader"))).toMatch(/^403 /);
     await fixture.open(`producer/${TOPIC}`, as("admin"));
+    const through = (role: string): object => as("proxy", { "x-original-principal": role });
+    expect(await fixture.refusal(`consumer/${TOPIC}/s`, through("reader"))).toMatch(/^403 /);
+    await fixture.open(`consumer/${TOPIC}/s`, through("admin"));
+    const [topic] = fixture.cluster.brokers[0]?.topics.loaded.values() ?? [];
+    expect(topic?.stats().subscriptions.get("s")?.consumers).toMatchObject([
+      { clientVersion: "WebSocket", address: expect.stringMatching(/127\.0\.0\.1:\d+$/) },
+    ]);
   });
 
   it("is not available if webSocketServiceEnabled is false", async () => {
