@@ -88,8 +88,8 @@ export const TRANSACTION_MUTATIONS: readonly Mutation[] = [
     edits: [
       {
         file: `${TRANSACTIONS}/held-acks.ts`,
-        from: "if (isAcked || this.#cursor.isAcknowledged(position))",
-        to: "if (this.#cursor.isAcknowledged(position))",
+        from: "const acked = this.#cursor.ackSetOf(position);",
+        to: "const acked = undefined;",
       },
     ],
   },
