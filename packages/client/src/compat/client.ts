@@ -120,7 +120,8 @@ function openClient(config: ClientConfig, given: ClientRuntime | undefined, edit
   const ofTest = given ?? c.runtime ?? sharedRuntime(c.serviceUrl);
   const runtime = ofTest ?? createNodeClientRuntime();
   const hold = new ProcessHold(ofTest === undefined ? runtime.clock : undefined);
-  const threads = edition.listenersTakeTurns ? (c.messageListenerThreads ?? 1) : undefined;
+  const { messageListenerThreads: usual } = edition.defaults;
+  const threads = usual === undefined ? undefined : (c.messageListenerThreads ?? usual);
   const listeners = new Listeners({ clock: runtime.clock, logger, hold, threads });
   const session = { edition, logger, hold, listeners };
   const core = new SessionClient(session, {

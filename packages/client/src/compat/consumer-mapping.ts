@@ -1,5 +1,6 @@
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
 import type { KeySharedPolicy as CoreKeySharedPolicy } from "../consuming/options/key-shared-policy.ts";
+import { DEFAULTS } from "../options/defaults.ts";
 import type { ReaderOptions } from "../reading/reader-options.ts";
 import type { ConsumerConfig, ReaderConfig } from "./config.ts";
 import { FileKeyReader } from "./crypto-key-reader.ts";
@@ -99,7 +100,7 @@ export function consumerOptions(config: ConsumerConfig, onIgnored: OnIgnored): C
     ...topics,
     subscription,
     ackTimeoutMs,
-    batchIndexAckEnabled: c.batchIndexAckEnabled ?? false,
+    batchIndexAckEnabled: c.batchIndexAckEnabled ?? DEFAULTS.compat.batchIndexAckEnabled,
     ...present({
       type: c.subscriptionType,
       initialPosition: c.subscriptionInitialPosition,

@@ -1,9 +1,10 @@
+import { DEFAULTS, type Defaults } from "../options/defaults.ts";
+
 /** What differs between the two packages that have this API. */
 export interface Edition {
-  /** Whether keys go to the official client's partitions even if no `hashingScheme` is named. */
+  /** Whether keys end at their first NUL, so that they go to the official client's partitions. */
   readonly routesOfficially: boolean;
-  /** Whether the listeners of a client take turns, limited by `messageListenerThreads`. */
-  readonly listenersTakeTurns: boolean;
+  readonly defaults: Defaults;
   /** Whether an invalid `authentication` is ignored and an invalid time of a seek is converted, instead of failing. */
   readonly isLenient: boolean;
   /** Whether `getPartitionsForTopic` can create a missing topic. */
@@ -15,7 +16,7 @@ export interface Edition {
 /** `@pulsewire/client/compat` keeps the behaviour that its programs already rely on. */
 export const COMPAT: Edition = {
   routesOfficially: false,
-  listenersTakeTurns: false,
+  defaults: DEFAULTS.compat,
   isLenient: false,
   lookupCreatesTopics: false,
   initialSequenceIdMin: -1,
@@ -24,7 +25,7 @@ export const COMPAT: Edition = {
 /** `@pulsewire/pulsar-client` runs programs that were written for the official client. */
 export const DROP_IN: Edition = {
   routesOfficially: true,
-  listenersTakeTurns: true,
+  defaults: DEFAULTS.dropIn,
   isLenient: true,
   lookupCreatesTopics: true,
   initialSequenceIdMin: 0,

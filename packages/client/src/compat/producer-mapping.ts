@@ -65,31 +65,24 @@ const OPTIONS = {
 
 type Options = Accepted<typeof OPTIONS>;
 
-/**
- * The thread of the official client empties its queue during a burst of sends. Here the sends wait instead, unless the
- * broker confirms nothing for this long.
- */
-const QUEUE_FULL_GRACE_MS = 1000;
-
 /** Converts the official client's options. Throws the errors of the official client. */
 export function producerOptions(config: ProducerConfig, edition: Edition, onIgnored: OnIgnored): ProducerOptions {
   const c = accepted(OPTIONS, config, onIgnored);
   const { topic } = c;
   if (topic === undefined)
     throw new Error("Topic is required and must be specified as a string when creating producer");
-  const hasBoostHash = edition.routesOfficially && !isScalable(topic);
   return {
     topic,
-    queueFullGraceMs: QUEUE_FULL_GRACE_MS,
-    batchingMaxPublishDelayMs: c.batchingMaxPublishDelayMs ?? 10,
+    ...edition.defaults.producer,
     ...present({
+      batchingMaxPublishDelayMs: c.batchingMaxPublishDelayMs,
       producerName: c.producerName,
       sendTimeoutMs: c.sendTimeoutMs,
       initialSequenceId: numberFrom(edition.initialSequenceIdMin)(c.initialSequenceId),
       maxPendingMessages: c.maxPendingMessages,
       maxPendingMessagesAcrossPartitions: c.maxPendingMessagesAcrossPartitions,
       blockIfQueueFull: c.blockIfQueueFull,
-      hashingScheme: c.hashingScheme ?? (hasBoostHash ? ("BoostHash" as const) : undefined),
+      hashingScheme: c.hashingScheme ?? (isScalable(topic) ? undefined : edition.defaults.hashingScheme),
       compressionType: c.compressionType,
       // A batch cannot be split into chunks.
       batchingEnabled: c.chunkingEnabled === true ? false : c.batchingEnabled,

@@ -4,6 +4,7 @@ import type { RunOptions } from "../consuming/options/run-options.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { parseTopic } from "../messages/parse-topic.ts";
 import { optionalFunction } from "../options/check-options.ts";
+import { DEFAULTS } from "../options/defaults.ts";
 import { isSameOption, type TopicDefinition } from "../producing/options/topic-definition.ts";
 import type { TransactionOptions } from "../transactions/transaction.ts";
 import { unexplained } from "./explained-error.ts";
@@ -84,9 +85,10 @@ function definedIn(options: PulsarHandlerOptions): [string, unknown][] {
 }
 
 function routeOf(topic: TopicDefinition<unknown>, handlers: Route["handlers"], defaults: PulsarHandlerOptions): Route {
+  const { type, typeWithKey = type, requestConcurrency = 1 } = DEFAULTS.nestjs;
   const usual: PulsarHandlerOptions = handlers[0].isEventHandler
-    ? { type: topic.key === undefined ? "Shared" : "Key_Shared" }
-    : { type: "Shared", concurrency: 100 };
+    ? { type: topic.key === undefined ? type : typeWithKey }
+    : { type, concurrency: requestConcurrency };
   const layers = [usual, defaults, ...handlers.map(({ options }) => options)];
   const options: PulsarHandlerOptions = Object.fromEntries(layers.flatMap(definedIn));
   const reserved = RESERVED.find((name) => name in options);

@@ -1,6 +1,7 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { parseTopic } from "../../messages/parse-topic.ts";
 import { describe, knownOptions, optionalText, trueOrFalse, wholeNumber } from "../../options/check-options.ts";
+import type { Defaults } from "../../options/defaults.ts";
 import type { ConsumerOptions, ResolvedConsumerOptions } from "./consumer-options.ts";
 import { type DeadLetterPolicy, deadLetterTopic, retryLetterTopic } from "./dead-letter-policy.ts";
 import { isShared, type SubscriptionType } from "./subscription-type.ts";
@@ -23,14 +24,13 @@ interface LetterOwner {
   readonly type: SubscriptionType;
   readonly topics: readonly string[];
   readonly subscription: string;
-  /** Whether one of the topics has a definition. */
-  readonly isDefined: boolean;
+  readonly defaults: Defaults;
 }
 
 /** Returns the policies for dead letters and retries. Throws `InvalidConfigurationError` for an invalid option. */
 export function resolveLetters(
   o: ConsumerOptions<unknown>,
-  { type, topics, subscription, isDefined }: LetterOwner,
+  { type, topics, subscription, defaults }: LetterOwner,
 ): Pick<ResolvedConsumerOptions, "deadLetterPolicy" | "retryPolicy"> {
   const retryEnable = trueOrFalse("retryEnable", o.retryEnable, false);
   const given = checkPolicy(o.deadLetterPolicy);
@@ -44,7 +44,7 @@ export function resolveLetters(
     if (given?.retryLetterTopic !== undefined) {
       throw new InvalidConfigurationError("deadLetterPolicy.retryLetterTopic needs the option retryEnable: true");
     }
-    return { deadLetterPolicy: given && { ...given, ...resolveKeeping(given, isDefined) }, retryPolicy: undefined };
+    return { deadLetterPolicy: given && { ...given, ...resolveKeeping(given, defaults) }, retryPolicy: undefined };
   }
   const [first] = topics;
   const named = (name: string | undefined, make: typeof retryLetterTopic, option: string): string => {
@@ -56,7 +56,7 @@ export function resolveLetters(
   };
   const retryPolicy = {
     ...given,
-    ...resolveKeeping(given ?? {}, isDefined),
+    ...resolveKeeping(given ?? {}, defaults),
     maxRedeliverCount: given?.maxRedeliverCount ?? RETRIES_DEFAULT,
     retryLetterTopic: named(given?.retryLetterTopic, retryLetterTopic, "retryLetterTopic"),
     deadLetterTopic: named(given?.deadLetterTopic, deadLetterTopic, "deadLetterTopic"),
@@ -65,8 +65,8 @@ export function resolveLetters(
 }
 
 /** Returns what the dead-letter topic keeps: the letters, and their reasons. */
-function resolveKeeping(policy: Partial<DeadLetterPolicy>, isDefined: boolean): Partial<DeadLetterPolicy> {
-  const { keepLetters, initialSubscriptionName, reason = isDefined } = policy;
+function resolveKeeping(policy: Partial<DeadLetterPolicy>, defaults: Defaults): Partial<DeadLetterPolicy> {
+  const { keepLetters, initialSubscriptionName, reason = defaults.deadLetterPolicy.reason } = policy;
   if (typeof reason !== "boolean" && typeof reason !== "function") {
     throw new InvalidConfigurationError(
       `deadLetterPolicy.reason must be true, false or a function, not ${describe(reason)}`,
@@ -75,7 +75,7 @@ function resolveKeeping(policy: Partial<DeadLetterPolicy>, isDefined: boolean): 
   if (keepLetters === false && initialSubscriptionName !== undefined) {
     throw new InvalidConfigurationError("deadLetterPolicy.initialSubscriptionName contradicts keepLetters: false");
   }
-  const keeps = trueOrFalse("deadLetterPolicy.keepLetters", keepLetters, isDefined);
+  const keeps = trueOrFalse("deadLetterPolicy.keepLetters", keepLetters, defaults.deadLetterPolicy.keepLetters);
   return {
     ...(keeps && { initialSubscriptionName: initialSubscriptionName ?? KEEPING_SUBSCRIPTION }),
     ...(reason && { reason }),

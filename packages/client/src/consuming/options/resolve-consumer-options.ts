@@ -12,6 +12,7 @@ import {
   trueOrFalse,
   wholeNumber,
 } from "../../options/check-options.ts";
+import { DEFAULTS, type Defaults } from "../../options/defaults.ts";
 import {
   isDefinition,
   isSameSchema,
@@ -89,13 +90,13 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T, TopicToRea
   knownOptions("a consumer", o, CONSUMER_OPTIONS);
   const subscription = text("subscription", o.subscription);
   const topics = resolveTopics(o);
-  const type = resolveType(o, topics);
   const definitions = (o.topics ?? [o.topic as unknown]).filter(isDefinition);
-  const isDefined = definitions.length > 0;
-  const letters = resolveLetters(o, { type, topics, subscription, isDefined });
+  const defaults = definitions.length > 0 ? DEFAULTS.definition : DEFAULTS.name;
+  const type = resolveType(o, topics, defaults);
+  const letters = resolveLetters(o, { type, topics, subscription, defaults });
   const durable =
     oneOf("subscriptionMode", o.subscriptionMode, ["Durable", "NonDurable"] as const, "Durable") === "Durable";
-  const start = isDefined && durable ? "Earliest" : "Latest";
+  const start = durable ? defaults.initialPosition : "Latest";
   return {
     subscription,
     ...resolveTopicsPattern(o),
@@ -106,7 +107,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T, TopicToRea
     initialPosition: oneOf("initialPosition", o.initialPosition, ["Latest", "Earliest"] as const, start),
     consumerName: optionalText("consumerName", o.consumerName),
     ...resolveQueue(o),
-    ...resolveAcknowledging(o),
+    ...resolveAcknowledging(o, defaults),
     ...resolveRedelivery(o),
     ...letters,
     ...resolveConsumerPayload(o),
@@ -163,9 +164,9 @@ function resolveSchemas(
 const NOT_FOR_STREAMS = ["deadLetterPolicy", "retryEnable", "keySharedPolicy", "subscriptionMode"] as const;
 
 /** Returns the type of the subscription. Throws if a scalable topic does not support it. */
-function resolveType(o: ConsumerOptions<unknown>, topics: readonly string[]): SubscriptionType {
+function resolveType(o: ConsumerOptions<unknown>, topics: readonly string[], defaults: Defaults): SubscriptionType {
   const scalable = topics.find(isScalable);
-  const type = oneOf("type", o.type, TYPES, scalable === undefined ? "Exclusive" : "Key_Shared");
+  const type = oneOf("type", o.type, TYPES, scalable === undefined ? defaults.type : "Key_Shared");
   if (scalable === undefined || type === "Shared") return type;
   if (type !== "Key_Shared") {
     throw new InvalidConfigurationError(
@@ -230,12 +231,15 @@ type Acknowledging =
   | "ackReceiptEnabled"
   | "batchIndexAckEnabled";
 
-function resolveAcknowledging(o: ConsumerOptions<unknown>): Pick<ResolvedConsumerOptions, Acknowledging> {
+function resolveAcknowledging(
+  o: ConsumerOptions<unknown>,
+  defaults: Defaults,
+): Pick<ResolvedConsumerOptions, Acknowledging> {
   return {
     acknowledgmentGroupTimeMs: wholeNumber("acknowledgmentGroupTimeMs", o.acknowledgmentGroupTimeMs, 100),
     maxAcknowledgmentGroupSize: wholeNumber("maxAcknowledgmentGroupSize", o.maxAcknowledgmentGroupSize, 1000, 1),
     ackReceiptEnabled: trueOrFalse("ackReceiptEnabled", o.ackReceiptEnabled, false),
-    batchIndexAckEnabled: trueOrFalse("batchIndexAckEnabled", o.batchIndexAckEnabled, true),
+    batchIndexAckEnabled: trueOrFalse("batchIndexAckEnabled", o.batchIndexAckEnabled, defaults.batchIndexAckEnabled),
   };
 }
 

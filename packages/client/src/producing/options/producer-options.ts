@@ -14,6 +14,7 @@ import {
   trueOrFalse,
   wholeNumber,
 } from "../../options/check-options.ts";
+import { DEFAULTS } from "../../options/defaults.ts";
 import { checkSchema } from "../../schema/check-schema.ts";
 import type { Schema } from "../../schema/schema.ts";
 import {
@@ -233,15 +234,20 @@ export function resolveProducerOptions<T>(
     producerName: optionalText("producerName", o.producerName),
     properties: textRecord("properties", o.properties),
     sendTimeoutMs: wholeNumber("sendTimeoutMs", o.sendTimeoutMs, 30_000),
-    maxPendingMessages: wholeNumber("maxPendingMessages", o.maxPendingMessages, 1000, 1),
+    maxPendingMessages: wholeNumber(
+      "maxPendingMessages",
+      o.maxPendingMessages,
+      DEFAULTS.name.producer.maxPendingMessages,
+      1,
+    ),
     maxPendingMessagesAcrossPartitions: wholeNumber(
       "maxPendingMessagesAcrossPartitions",
       o.maxPendingMessagesAcrossPartitions,
-      50_000,
+      DEFAULTS.name.producer.maxPendingMessagesAcrossPartitions,
       1,
     ),
     blockIfQueueFull: trueOrFalse("blockIfQueueFull", o.blockIfQueueFull, false),
-    queueFullGraceMs: wholeNumber("queueFullGraceMs", o.queueFullGraceMs, 0),
+    queueFullGraceMs: wholeNumber("queueFullGraceMs", o.queueFullGraceMs, DEFAULTS.name.producer.queueFullGraceMs),
     ...resolveBatching(o),
     ...resolvePayloadOptions(o, compressions),
     ...resolveRouting(o),
@@ -284,7 +290,12 @@ function resolveBatching(o: ProducerOptions): Pick<ResolvedProducerOptions, Batc
     batchingMaxMessages: wholeNumber("batchingMaxMessages", o.batchingMaxMessages, 1000, 1),
     batchingMaxBytes: wholeNumber("batchingMaxBytes", o.batchingMaxBytes, 128 * 1024, 1),
     batchingMaxPublishDelayMs: delayMs === undefined ? undefined : wholeNumber("batchingMaxPublishDelayMs", delayMs, 1),
-    batchingType: oneOf("batchingType", o.batchingType, ["Default", "KeyBased"] as const, "Default"),
+    batchingType: oneOf(
+      "batchingType",
+      o.batchingType,
+      ["Default", "KeyBased"] as const,
+      DEFAULTS.name.producer.batchingType,
+    ),
   };
 }
 
@@ -301,6 +312,6 @@ function resolveRouting(o: ProducerOptions): Pick<ResolvedProducerOptions, Routi
   return {
     messageRoutingMode,
     messageRouter,
-    hashingScheme: oneOf("hashingScheme", o.hashingScheme, hashes, "JavaStringHash"),
+    hashingScheme: oneOf("hashingScheme", o.hashingScheme, hashes, DEFAULTS.name.hashingScheme),
   };
 }

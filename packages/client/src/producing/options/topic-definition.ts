@@ -3,6 +3,7 @@ import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { parseTopic } from "../../messages/parse-topic.ts";
 import type { BareMessage } from "../../messages/producer-message.ts";
 import { describe, knownOptions, optionalFunction } from "../../options/check-options.ts";
+import { DEFAULTS } from "../../options/defaults.ts";
 import { checkSchema } from "../../schema/check-schema.ts";
 import type { Schema } from "../../schema/schema.ts";
 import { COMPRESSIONS } from "./payload-options.ts";
@@ -55,13 +56,6 @@ export type TopicToWrite<T> = string | TopicDefinition<T, unknown>;
 export type TopicToRead<T> = string | TopicDefinition<never, T>;
 /** A value for a topic whose values have type `T`. The conditional type keeps a wrong value from widening `T`. */
 export type ValueToSend<T> = [T | BareMessage<T>][T extends unknown ? 0 : never];
-
-const DEFAULTS: TopicProducerOptions = {
-  batchingType: "KeyBased",
-  maxPendingMessages: 100_000,
-  maxPendingMessagesAcrossPartitions: 100_000,
-  queueFullGraceMs: 5000,
-};
 
 /**
  * Defines a topic once for all its producers, consumers, readers and table views. Does not connect, and does not create
@@ -125,7 +119,7 @@ export function nameOf<Other>(topic: TopicDefinition<never, unknown> | Other): s
 export function producerOptionsOf<T>(options: ProducerOptions<T, TopicToWrite<T>>): ProducerOptions<T> {
   const definition: unknown = options?.topic;
   if (!isDefinition(definition)) return options as ProducerOptions<T>;
-  const joined: Record<string, unknown> = { ...DEFAULTS };
+  const joined: Record<string, unknown> = { ...DEFAULTS.definition.producer };
   const defined: Record<string, unknown> = { ...definition.options };
   for (const [name, value] of [...Object.entries(defined), ...Object.entries(options)]) {
     if (value === undefined) continue;
