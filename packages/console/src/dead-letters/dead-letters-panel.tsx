@@ -1,3 +1,4 @@
+import { LETTER } from "@pulsewire/protocol/letters";
 import type { WatchedFilter } from "@pulsewire/workbench/filter/watched-filter";
 import { isFromHere, type Letter, sourceOf } from "@pulsewire/workbench/letters/letter";
 import {
@@ -209,7 +210,7 @@ function Letters({ topic, letters, chosen, toggle }: LettersProps): ReactNode {
           );
         },
       },
-      { title: "Subscription", isExtra: true, cell: ({ properties }) => properties.REAL_SUBSCRIPTION ?? "–" },
+      { title: "Subscription", isExtra: true, cell: ({ properties }) => properties[LETTER.subscription] ?? "–" },
       ...(letters.some((letter) => errorTextOf(letter) !== undefined) ? [ERROR_COLUMN] : []),
       { title: "Key", cell: ({ key }) => <span className="mono key">{key ?? ""}</span> },
       {

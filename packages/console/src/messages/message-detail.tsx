@@ -1,3 +1,4 @@
+import { LETTER } from "@pulsewire/protocol/letters";
 import { originOf } from "@pulsewire/workbench/letters/find-letter";
 import { readMessage } from "@pulsewire/workbench/messages/read-message";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
@@ -108,7 +109,7 @@ function Fact({ title, children }: { title: string; children: ReactNode }): Reac
 
 /** Leads from a dead letter to the message that it is a copy of. */
 function Origin({ message }: { message: SeenMessage }): ReactNode {
-  const { REAL_TOPIC: topic = "" } = message.properties;
+  const { [LETTER.topic]: topic = "" } = message.properties;
   const id = originOf(message);
   const source = topic === "" ? undefined : parseTopic(topic);
   if (id === undefined || source === undefined) return null;

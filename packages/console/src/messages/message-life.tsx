@@ -1,4 +1,5 @@
 import type { InternalStats } from "@pulsewire/client/admin";
+import { deadLetterTopic } from "@pulsewire/protocol/letters";
 import { findLetter } from "@pulsewire/workbench/letters/find-letter";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import { CONSOLE_SUBSCRIPTION } from "@pulsewire/workbench/topics/own-subscriptions";
@@ -98,7 +99,7 @@ function Step(props: StepProps): ReactNode {
 
 /** Returns where a subscription has moved a message that its consumers could not process, if it has. */
 function useLetter(topic: TopicRef, message: SeenMessage, subscription: string, isDone: boolean): ReactNode {
-  const name = `${topic.name}-${subscription}-DLQ`;
+  const name = deadLetterTopic(topic.name, subscription);
   const [listed] = useTopicsOf(isDone ? [topic.namespace] : []);
   const exists = listed?.data?.some((candidate) => candidate.name === name) === true;
   const { data } = useAnswer(["letter", name, message.id], (cluster) => findLetter(cluster, name, message), {

@@ -1,3 +1,4 @@
+import { deadLetterTopic } from "@pulsewire/protocol/letters";
 import type { ServerRuntime } from "@pulsewire/runtime";
 import { isLetterTopic } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
@@ -28,7 +29,7 @@ export function runDeadLetters(
     const places = await findLetters(cluster, origin, { given, needsOrigin: options.redrive === true });
     if (places.letterTopics.length === 0) {
       const advice = isLetterTopic(origin.topic) ? USAGE : "Name another topic with --dead-letter-topic";
-      note(`${origin.topic.name}-${subscription}-DLQ does not exist. ${advice}.`);
+      note(`${deadLetterTopic(origin.topic.name, subscription)} does not exist. ${advice}.`);
     }
     const search = new LetterSearch(cluster, places);
     const letters = search.letters(selection, options.count);

@@ -1,5 +1,6 @@
 import { AdminError, type PulsarAdmin, type TopicStats } from "@pulsewire/client/admin";
 import { ExplainError, type Explanation, explain } from "@pulsewire/explain";
+import { DEAD_LETTER_SUFFIX } from "@pulsewire/protocol/letters";
 import { type Clock, pause } from "@pulsewire/runtime";
 import type { Cluster } from "@pulsewire/workbench/cluster";
 import { isLetterTopicOf } from "@pulsewire/workbench/letters/letter-topics";
@@ -55,7 +56,9 @@ export async function readDetails(
   const summary = summaryOf(parts, meter);
   const subscriptions = bySubscription(parts.parts);
   const names = subscriptions.size === 0 ? [] : await cluster.admin.topics.list(topic.namespace).catch(unlessRejected);
-  const letterTopics = listTopics([...new Set(names?.map(wholeName))], []).filter(({ name }) => name.endsWith("-DLQ"));
+  const letterTopics = listTopics([...new Set(names?.map(wholeName))], []).filter(({ name }) =>
+    name.endsWith(DEAD_LETTER_SUFFIX),
+  );
   const all = [...subscriptions].map(([name, stats]) => ({
     name,
     deadLetterTopics: letterTopics

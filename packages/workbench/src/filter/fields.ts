@@ -1,4 +1,5 @@
 import { LogicalValue } from "@pulsewire/avro";
+import { LETTER } from "@pulsewire/protocol/letters";
 import { causeOf } from "../messages/letter-reason.ts";
 import { type SeenMessage, textOf } from "../messages/seen-message.ts";
 import { JsonMeanings } from "./json-meanings.ts";
@@ -17,10 +18,10 @@ const FIELDS: Readonly<Record<string, Field>> = {
   producer: (m) => m.producerName,
   partition: (m) => (m.partition < 0 ? undefined : m.partition),
   schema: (m) => m.schemaVersion,
-  "letter.error": (m) => m.properties.DEAD_LETTER_ERROR,
-  "letter.message": (m) => m.properties.DEAD_LETTER_MESSAGE,
-  "letter.attempts": (m) => m.properties.DEAD_LETTER_ATTEMPTS,
-  "letter.consumer": (m) => m.properties.DEAD_LETTER_CONSUMER,
+  "letter.error": (m) => m.properties[LETTER.error],
+  "letter.message": (m) => m.properties[LETTER.errorMessage],
+  "letter.attempts": (m) => m.properties[LETTER.attempts],
+  "letter.consumer": (m) => m.properties[LETTER.consumer],
   "letter.cause": causeOf,
 };
 

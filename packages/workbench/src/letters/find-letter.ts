@@ -1,3 +1,4 @@
+import { LETTER } from "@pulsewire/protocol/letters";
 import type { Cluster } from "../cluster.ts";
 import { type SeenMessage, seenMessage, withWriter } from "../messages/seen-message.ts";
 import { CONSOLE_SUBSCRIPTION } from "../topics/own-subscriptions.ts";
@@ -7,7 +8,7 @@ const SEARCHED_MAX = 5000;
 
 /** Returns the id that a dead letter contains if it is a copy of another message. */
 export function originOf({ properties }: Pick<SeenMessage, "properties">): string | undefined {
-  return properties.ORIGIN_MESSAGE_ID ?? properties.ORIGIN_MESSAGE_IDY_TIME;
+  return properties[LETTER.originId] ?? properties[LETTER.oldOriginId];
 }
 
 /** Returns whether a dead letter is the copy of a message. Some clients leave out the index in the batch. */

@@ -1,3 +1,4 @@
+import { DEAD_LETTER_SUFFIX, deadLetterTopic, LETTER, retryLetterTopic } from "@pulsewire/protocol/letters";
 import type { SeenMessage } from "../messages/seen-message.ts";
 import { parseTopic, type TopicRef, wholeName } from "../topics/topic-name.ts";
 
@@ -12,7 +13,7 @@ export interface Origin {
 
 /** Returns whether a topic has one of the names that clients give to the dead-letter topic of a subscription. */
 export function isLetterTopicOf({ name }: TopicRef, origin: Origin): boolean {
-  const suffix = `-${origin.subscription}-DLQ`;
+  const suffix = deadLetterTopic("", origin.subscription);
   // Java's and C++'s clients have one for each partition, unless retries are enabled.
   const isOwn = name.endsWith(suffix) && wholeName(name.slice(0, -suffix.length)) === wholeName(origin.topic.name);
   return isOwn || name === sharedNameOf(origin);
@@ -20,7 +21,7 @@ export function isLetterTopicOf({ name }: TopicRef, origin: Origin): boolean {
 
 /** Before Pulsar 2.8, all topics of a namespace shared this one. Java's and Go's clients still use it if it exists. */
 function sharedNameOf({ topic, subscription }: Origin): string {
-  return `persistent://${topic.namespace}/${subscription}-DLQ`;
+  return `persistent://${topic.namespace}/${subscription}${DEAD_LETTER_SUFFIX}`;
 }
 
 /**
@@ -33,13 +34,13 @@ export function sourceWithin(origin: Origin, message: SeenMessage): TopicRef | u
 
 function namedSource(origin: Origin, message: SeenMessage): TopicRef | undefined {
   const { topic, subscription } = origin;
-  const { REAL_TOPIC: named = "", REAL_SUBSCRIPTION: failed = subscription } = message.properties;
+  const { [LETTER.topic]: named = "", [LETTER.subscription]: failed = subscription } = message.properties;
   if (failed !== subscription) return undefined;
   const whole = wholeName(topic.name);
   // Older clients do not name the topic in a letter.
   if (named === "") return wholeName(message.topic) === sharedNameOf(origin) ? undefined : topic;
   const source = parseTopic(named);
   if (source === undefined) return undefined;
-  if (wholeName(source.name) === `${whole}-${subscription}-RETRY`) return topic;
+  if (wholeName(source.name) === retryLetterTopic(whole, subscription)) return topic;
   return source.name === topic.name || wholeName(source.name) === topic.name ? source : undefined;
 }

@@ -1,4 +1,5 @@
 import type { MessageId } from "@pulsewire/client";
+import { LETTER } from "@pulsewire/protocol/letters";
 import type { SeenMessage } from "../messages/seen-message.ts";
 import { parseTopic, type TopicRef } from "../topics/topic-name.ts";
 import { originOf } from "./find-letter.ts";
@@ -16,7 +17,7 @@ export type Addressing = (message: SeenMessage) => TopicRef | undefined;
 
 /** Returns the topic that a letter came from, or undefined if it does not say so. */
 export function sourceOf(letter: SeenMessage): TopicRef | undefined {
-  const { REAL_TOPIC: name = "" } = letter.properties;
+  const { [LETTER.topic]: name = "" } = letter.properties;
   return name === "" || originOf(letter) === undefined ? undefined : parseTopic(name);
 }
 

@@ -1,3 +1,4 @@
+import { LETTER } from "@pulsewire/protocol/letters";
 import type { Cluster } from "../cluster.ts";
 import { type CauseGroup, Causes } from "../messages/letter-reason.ts";
 import { parseTopic, partitionNames, type TopicRef, wholeName } from "../topics/topic-name.ts";
@@ -29,7 +30,7 @@ export function addToGroups(groups: Map<string, LetterGroup>, letter: Letter): s
   const source = parseTopic(wholeName(letter.source.name)) ?? letter.source;
   const name = wholeName(letter.topic);
   const rest = name.startsWith(source.name) ? name.slice(source.name.length) : "";
-  const subscription = letter.properties.REAL_SUBSCRIPTION ?? /^(?:-partition-\d+)?-(.+)-DLQ$/s.exec(rest)?.[1];
+  const subscription = letter.properties[LETTER.subscription] ?? /^(?:-partition-\d+)?-(.+)-DLQ$/s.exec(rest)?.[1];
   const key = JSON.stringify([source.name, subscription]);
   groups.set(key, { source, subscription, letters: (groups.get(key)?.letters ?? 0) + 1 });
   return key;

@@ -1,3 +1,4 @@
+import { withoutLetterProperties } from "@pulsewire/protocol/letters";
 import type { Cluster } from "../cluster.ts";
 import { copyOf, type OutgoingMessage, sendAll } from "../messages/outgoing.ts";
 import { parseTopic, type TopicRef } from "../topics/topic-name.ts";
@@ -6,10 +7,6 @@ import { type Addressing, type Letter, originalPartition } from "./letter.ts";
 import { LetterSchemas } from "./letter-schemas.ts";
 import { ReturnedLetters } from "./returned-letters.ts";
 import { lettersIn, type Stretch, stretchesOf } from "./stretches.ts";
-
-/** Properties that describe why a message is a dead letter. The returned message does not have them. */
-const LETTER_PROPERTIES =
-  /^(REAL_TOPIC|REAL_SUBSCRIPTION|RETRY_TOPIC|ORIGIN_MESSAGE_ID|ORIGIN_MESSAGE_IDY_TIME|RECONSUMETIMES|DELAY_TIME|EXCEPTION|DEAD_LETTER_(ERROR|MESSAGE|ATTEMPTS|TIME|CONSUMER))$/;
 
 /** Number and total size of the letters that are sent before they are acknowledged. */
 const GROUP_MAX = 500;
@@ -153,8 +150,8 @@ class Copies {
 
   async #originalOf(letter: Letter): Promise<OutgoingMessage> {
     const copy = copyOf(letter);
-    const own = Object.entries(letter.properties).filter(([name]) => !LETTER_PROPERTIES.test(name));
+    const own = withoutLetterProperties(letter.properties);
     const schema = copy.schema === null ? await this.#schemas.of(letter) : copy.schema;
-    return { ...copy, schema, properties: Object.fromEntries(own) };
+    return { ...copy, schema, properties: own };
   }
 }

@@ -1,3 +1,4 @@
+import { LETTER } from "@pulsewire/protocol/letters";
 import type { SeenMessage } from "./seen-message.ts";
 
 /** Maximum length of a cause, and maximum number of causes to tell apart. Any producer can write these properties. */
@@ -11,7 +12,7 @@ type WithProperties = Pick<SeenMessage, "properties">;
 
 /** Returns the error that has made a message a dead letter, or `undefined` if the letter does not say it. */
 export function errorTextOf({ properties }: WithProperties): string | undefined {
-  const { DEAD_LETTER_ERROR: name, DEAD_LETTER_MESSAGE: text } = properties;
+  const { [LETTER.error]: name, [LETTER.errorMessage]: text } = properties;
   return name !== undefined && text ? `${name}: ${text}` : name;
 }
 

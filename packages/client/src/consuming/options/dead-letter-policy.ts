@@ -39,13 +39,3 @@ export type RetryPolicy = Required<
   Pick<DeadLetterPolicy, "maxRedeliverCount" | "retryLetterTopic" | "deadLetterTopic">
 > &
   DeadLetterPolicy;
-
-/** Returns the default name of a dead-letter topic, as in Pulsar's clients. */
-export function deadLetterTopic(topic: string, subscription: string): string {
-  return `${topic}-${subscription}-DLQ`;
-}
-
-/** Returns the default name of a retry topic, as in Pulsar's clients. */
-export function retryLetterTopic(topic: string, subscription: string): string {
-  return `${topic}-${subscription}-RETRY`;
-}

@@ -1,9 +1,10 @@
+import { deadLetterTopic, retryLetterTopic } from "@pulsewire/protocol/letters";
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { parseTopic } from "../../messages/parse-topic.ts";
 import { describe, knownOptions, optionalText, trueOrFalse, wholeNumber } from "../../options/check-options.ts";
 import type { Defaults } from "../../options/defaults.ts";
 import type { ConsumerOptions, ResolvedConsumerOptions } from "./consumer-options.ts";
-import { type DeadLetterPolicy, deadLetterTopic, retryLetterTopic } from "./dead-letter-policy.ts";
+import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
 import { isShared, type SubscriptionType } from "./subscription-type.ts";
 
 /** Default number of retries, as in Pulsar's clients. */

@@ -1,4 +1,5 @@
 import { COMPACTION_CURSOR } from "@pulsewire/protocol";
+import { DEAD_LETTER_SUFFIX, LETTER } from "@pulsewire/protocol/letters";
 import { PersistentTopic } from "../../broker/topic/persistent-topic.ts";
 import { isLetter, type SeenMessage } from "../seen/seen.ts";
 import type { Rule, RuleContext } from "./rule.ts";
@@ -18,11 +19,11 @@ export function deadLettersNotKept({ report }: RuleContext): Rule {
   return {
     producer(seen, { topic }) {
       if (!(topic instanceof PersistentTopic)) return undefined;
-      const hasUsualName = seen.topic.name.endsWith("-DLQ");
+      const hasUsualName = seen.topic.name.endsWith(DEAD_LETTER_SUFFIX);
       // A handler can pass the properties of a retried message on to its result.
       const isDead = ({ metadata }: SeenMessage): boolean =>
         isLetter(metadata) &&
-        (TELLING_NAME.test(topic.name.localName) || !metadata.properties.some(({ key }) => key === "RECONSUMETIMES"));
+        (TELLING_NAME.test(topic.name.localName) || !metadata.properties.some(({ key }) => key === LETTER.retries));
       return {
         read(messages) {
           if (!(hasUsualName || messages.some(isDead)) || keepsMessages(topic)) return;

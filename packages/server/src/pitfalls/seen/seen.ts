@@ -2,6 +2,7 @@
 // and to no loaded topic.
 
 import type { BatchedMessage, CommandSubscribe } from "@pulsewire/protocol";
+import { LETTER } from "@pulsewire/protocol/letters";
 
 /** A topic with all its partitions. A topic that is deleted and created again is another one. */
 export interface SeenTopic {
@@ -51,5 +52,5 @@ export interface SeenMessage {
 
 /** Returns whether a client library has copied a message to a retry or dead-letter topic. */
 export function isLetter({ properties }: Pick<SeenMessage["metadata"], "properties">): boolean {
-  return properties.some(({ key }) => key === "REAL_TOPIC");
+  return properties.some(({ key }) => key === LETTER.topic);
 }

@@ -13,6 +13,7 @@ import { shortTextBytes } from "../../../kit/short-text.ts";
 import { type EncryptionContext, encryptionContextOf } from "../../../messages/encryption-context.ts";
 import type { Message } from "../../../messages/message.ts";
 import { type ChunkPlace, MessageId } from "../../../messages/message-id.ts";
+import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
 import type { AckPlace } from "./places.ts";
 import { asJson, type ShownMessage, shortened, shown } from "./shown-message.ts";
 import type { ValueReader } from "./value-reader.ts";
@@ -43,6 +44,7 @@ export interface MessageSink {
 
 /** The consumer of the partition that delivered a message. */
 export interface MessageOwner {
+  readonly options: ResolvedConsumerOptions;
   readonly topic: string;
   readonly partition: number;
   /**

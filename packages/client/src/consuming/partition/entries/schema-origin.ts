@@ -1,10 +1,5 @@
 import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
-
-/**
- * Property of a retry or dead letter whose topic has rejected its schema. It names the schema in the original topic, as in
- * `2@persistent://public/default/orders`.
- */
-export const REAL_SCHEMA = "REAL_SCHEMA";
+import { REAL_SCHEMA } from "@pulsewire/protocol/letters";
 
 /** The schema that an entry was written with. */
 export interface SchemaOrigin {

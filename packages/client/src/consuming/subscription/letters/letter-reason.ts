@@ -1,3 +1,4 @@
+import { LETTER } from "@pulsewire/protocol/letters";
 import { textOf } from "../../../errors/errors.ts";
 import type { DeadLetterPolicy } from "../../options/dead-letter-policy.ts";
 import type { ReceivedMessage } from "../../partition/entries/received-message.ts";
@@ -58,11 +59,11 @@ export function reasonProperties(
   nowMs: number,
 ): Record<string, string> {
   return {
-    DEAD_LETTER_ERROR: reason.name,
-    DEAD_LETTER_MESSAGE: reason.text ?? "",
-    DEAD_LETTER_ATTEMPTS: String(attempts),
-    DEAD_LETTER_TIME: new Date(nowMs).toISOString(),
-    DEAD_LETTER_CONSUMER: consumerName,
+    [LETTER.error]: reason.name,
+    [LETTER.errorMessage]: reason.text ?? "",
+    [LETTER.attempts]: String(attempts),
+    [LETTER.time]: new Date(nowMs).toISOString(),
+    [LETTER.consumer]: consumerName,
   };
 }
 

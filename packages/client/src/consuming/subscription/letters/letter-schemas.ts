@@ -1,10 +1,11 @@
+import { REAL_SCHEMA } from "@pulsewire/protocol/letters";
 import type { ClientContext } from "../../../context/client-context.ts";
 import { fetchSchema } from "../../../context/retry.ts";
 import { toPulsarError } from "../../../errors/errors.ts";
 import type { ProducerMessage } from "../../../messages/producer-message.ts";
 import type { Schema } from "../../../schema/schema.ts";
 import type { SchemaInfo } from "../../../schema/schema-info.ts";
-import { REAL_SCHEMA, type SchemaOrigin } from "../../partition/entries/schema-origin.ts";
+import type { SchemaOrigin } from "../../partition/entries/schema-origin.ts";
 
 /** A schema for bytes that are already encoded. */
 export type LetterSchema = Schema<Uint8Array, unknown>;

@@ -1,48 +1,58 @@
+import { LETTER, withoutLetterProperties } from "@pulsewire/protocol/letters";
 import { wholeTopic } from "../../../messages/parse-topic.ts";
-import type { ProducerMessage } from "../../../messages/producer-message.ts";
+import { EVENT_TIME_MAX, type ProducerMessage } from "../../../messages/producer-message.ts";
 import type { ReceivedMessage } from "../../partition/entries/received-message.ts";
-
-/** Property with the number of retries through the retry topic. */
-export const RECONSUME_TIMES = "RECONSUMETIMES";
-/** Property with the delay in ms before the retry. */
-export const DELAY_TIME = "DELAY_TIME";
-const REAL_TOPIC = "REAL_TOPIC";
-const REAL_SUBSCRIPTION = "REAL_SUBSCRIPTION";
-const ORIGIN_MESSAGE_ID = "ORIGIN_MESSAGE_ID";
-/** The property for the original message id in older clients. */
-const ORIGIN_MESSAGE_ID_OLD = "ORIGIN_MESSAGE_IDY_TIME";
 
 /**
  * Returns the message to store in a retry or dead-letter topic. It contains all fields from the original producer, and
- * the topic and id of the original message. A message from a retry topic already has this information and keeps it.
+ * the topic and id of the original message. A message from the consumer's retry topic already has this information and keeps it.
  */
 export function letterOf(
   message: ReceivedMessage,
   subscription: string,
   extra: Readonly<Record<string, string>> = {},
 ): ProducerMessage {
-  const { key, keyBytes, orderingKey, eventTime } = message;
-  const originId = message.properties[ORIGIN_MESSAGE_ID] ?? message.messageId.toString();
+  const { key, keyBytes, orderingKey, eventTime, properties } = message;
+  const isRetry = isOwnRetry(message);
+  const isForwarded = LETTER.topic in properties || LETTER.retries in properties;
+  const originId = (isRetry ? properties[LETTER.originId] : undefined) ?? message.messageId.toString();
+  const origin = {
+    [LETTER.topic]: wholeTopic(message.topic),
+    [LETTER.subscription]: subscription,
+    [LETTER.originId]: originId,
+    [LETTER.oldOriginId]: originId,
+  };
   const sent = message.hasBase64EncodedKey ? keyBytes : key;
   return {
     data: message.hasNullValue ? null : message.payload,
     properties: {
-      [REAL_TOPIC]: wholeTopic(message.topic),
-      [REAL_SUBSCRIPTION]: subscription,
-      [ORIGIN_MESSAGE_ID]: originId,
-      [ORIGIN_MESSAGE_ID_OLD]: originId,
-      ...message.properties,
+      ...(isRetry
+        ? { ...origin, ...properties }
+        : { ...(isForwarded ? withoutLetterProperties(properties) : properties), ...origin }),
       ...extra,
     },
     ...(sent === undefined ? {} : { key: sent }),
     ...(orderingKey === undefined ? {} : { orderingKey }),
-    ...(eventTime === 0 ? {} : { eventTime }),
+    // Other clients can send an event time that a producer rejects.
+    ...(eventTime > 0 && eventTime <= EVENT_TIME_MAX ? { eventTime } : {}),
   };
+}
+
+/**
+ * Returns whether the properties of a letter describe this subscription's attempts. An application can pass them on to
+ * any message that it sends.
+ */
+function isOwnRetry(message: ReceivedMessage): boolean {
+  const { base, options } = message.entry.owner;
+  if (base !== options.retryPolicy?.retryLetterTopic) return false;
+  const { [LETTER.subscription]: subscription = options.subscription, [LETTER.topic]: topic } = message.properties;
+  // Subscriptions that share a retry topic restart a count only once. Otherwise, they would exchange letters forever.
+  return subscription === options.subscription || topic === base;
 }
 
 /** Returns the number of retries of a message through the retry topic. */
 export function retriesOf(message: ReceivedMessage): number {
-  const times = Number(message.properties[RECONSUME_TIMES] ?? 0);
+  const times = isOwnRetry(message) ? Number(message.properties[LETTER.retries]) : 0;
   return Number.isSafeInteger(times) && times > 0 ? times : 0;
 }
 

@@ -1,9 +1,10 @@
+import { deadLetterTopic, LETTER } from "@pulsewire/protocol/letters";
 import type { Clock } from "@pulsewire/runtime";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
-import { deadLetterTopic, type RetryPolicy } from "../../options/dead-letter-policy.ts";
+import type { RetryPolicy } from "../../options/dead-letter-policy.ts";
 import type { ReconsumeOptions } from "../../options/reconsume-options.ts";
 import type { ReceivedMessage } from "../../partition/entries/received-message.ts";
-import { DELAY_TIME, letterOf, RECONSUME_TIMES, retriesOf } from "./letter.ts";
+import { letterOf, retriesOf } from "./letter.ts";
 import type { LetterProducers } from "./letter-producers.ts";
 import { type LetterCause, reasonProperties, saysWhy } from "./letter-reason.ts";
 
@@ -40,7 +41,7 @@ export class Letters {
   ): Promise<void> {
     const { maxRedeliverCount, retryLetterTopic } = this.#options.retryPolicy as RetryPolicy;
     const times = retriesOf(message) + 1;
-    const extra = { ...properties, [DELAY_TIME]: String(delayMs), [RECONSUME_TIMES]: String(times) };
+    const extra = { ...properties, [LETTER.delayMs]: String(delayMs), [LETTER.retries]: String(times) };
     if (times > maxRedeliverCount) return this.sendDead(message, cause, extra);
     const letter = letterOf(message, this.#options.subscription, extra);
     return this.#producers.send(

@@ -1,0 +1,45 @@
+// How Pulsar's clients name retry and dead-letter topics, and what they add to the messages there.
+
+/** The names of the properties of a retry letter or a dead letter. */
+export const LETTER = {
+  topic: "REAL_TOPIC",
+  subscription: "REAL_SUBSCRIPTION",
+  originId: "ORIGIN_MESSAGE_ID",
+  /** The original message id in older clients. */
+  oldOriginId: "ORIGIN_MESSAGE_IDY_TIME",
+  /** The number of retries through the retry topic. */
+  retries: "RECONSUMETIMES",
+  delayMs: "DELAY_TIME",
+  // Only Pulsewire says why a message is a dead letter.
+  error: "DEAD_LETTER_ERROR",
+  errorMessage: "DEAD_LETTER_MESSAGE",
+  attempts: "DEAD_LETTER_ATTEMPTS",
+  time: "DEAD_LETTER_TIME",
+  consumer: "DEAD_LETTER_CONSUMER",
+} as const;
+
+/**
+ * Property of a letter whose topic has rejected its schema. It names the schema in the original topic, as in
+ * `2@persistent://public/default/orders`. It describes the payload, so it stays with it.
+ */
+export const REAL_SCHEMA = "REAL_SCHEMA";
+
+export const DEAD_LETTER_SUFFIX = "-DLQ";
+
+/** Other clients also write the last two. */
+const NAMES: ReadonlySet<string> = new Set([...Object.values(LETTER), "RETRY_TOPIC", "EXCEPTION"]);
+
+/** Returns the properties that a message had before it became a letter. */
+export function withoutLetterProperties(properties: Readonly<Record<string, string>>): Record<string, string> {
+  return Object.fromEntries(Object.entries(properties).filter(([name]) => !NAMES.has(name)));
+}
+
+/** Returns the default name of a dead-letter topic. */
+export function deadLetterTopic(topic: string, subscription: string): string {
+  return `${topic}-${subscription}${DEAD_LETTER_SUFFIX}`;
+}
+
+/** Returns the default name of a retry topic. */
+export function retryLetterTopic(topic: string, subscription: string): string {
+  return `${topic}-${subscription}-RETRY`;
+}
