@@ -56,10 +56,12 @@ export interface SubscriptionConsumerParts {
 
 /**
  * The state of the consumer. `draining` means that the application finishes its messages first. `finishing` means that
- * the consumer is being closed, but handlers can still acknowledge their messages.
+ * the consumer is being closed, but handlers can still acknowledge their messages. `failed` means that the broker has
+ * ended it, and that the application has yet to close it.
  */
 type State =
   | { kind: "live" }
+  | { kind: "failed"; error: PulsarError }
   | { kind: "draining"; closing: Promise<CloseResult>; draining: Draining }
   | { kind: "finishing" | "closed"; closing: Promise<CloseResult> };
 
@@ -168,7 +170,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   /** Resolves once the consumer has left its subscription, if it is about to. Never rejects. */
   get leaving(): Promise<unknown> | undefined {
-    return this.#state.kind === "live" ? this.#unsubscribing : this.#state.closing.catch(() => undefined);
+    return "closing" in this.#state ? this.#state.closing.catch(() => undefined) : this.#unsubscribing;
   }
 
   receive(options: number | ReceiveOptions = NO_OPTIONS): Promise<ReceivedMessage> {
@@ -209,6 +211,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       if (resolved.transactionTimeoutMs !== undefined) await this.#tryTransaction(resolved.transactionTimeoutMs);
       // A run that has just been stopped finishes its handlers first.
       while (this.handlers.stopping !== undefined) await this.handlers.stopping;
+      if (this.#state.kind === "failed") throw this.#endedError();
       if (this.#state.kind !== "live") return this.#context.pace.wait();
       this.handlers.throwIfReceiving();
       if (resolved.signal?.aborted === true) return this.#context.pace.wait();
@@ -319,7 +322,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   /** Like `hasMessageAvailable`, but ignores the messages that were published after the first call with `marks`. */
   async hasMessageBefore(marks: EndMarks): Promise<boolean> {
     const available = await this.#call(() => this.#partitions.hasMessageAvailable(marks));
-    if (this.#state.kind !== "live") throw consumerClosed(this.subscription);
+    if (this.#state.kind !== "live") throw this.#endedError();
     return available;
   }
 
@@ -356,7 +359,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   #beginClosing(drainMs: number | undefined): Promise<CloseResult> {
     const state = this.#state;
-    if (state.kind === "live") {
+    if (state.kind === "live" || state.kind === "failed") {
       return drainMs === undefined ? this.#end(this.#context.operationTimeoutMs, false) : this.#startDraining(drainMs);
     }
     if (state.kind === "draining" && drainMs === undefined) state.draining.stop();
@@ -480,6 +483,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   /** Ends the consumer, because it can receive no more messages. */
   #fail(error: PulsarError): void {
+    if (this.#state.kind === "live") this.#state = { kind: "failed", error };
     this.#engine.end(error);
     void this.#partitions.stopFollowing();
   }
@@ -489,9 +493,14 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     return this.#partitions.ownerOf(target, call);
   }
 
-  /** Runs a call of the application. Rejects with `AlreadyClosedError` if the consumer is closed. */
+  /** Returns why the consumer is no longer live. */
+  #endedError(): unknown {
+    return this.#state.kind === "failed" ? forCaller(this.#state.error) : consumerClosed(this.subscription);
+  }
+
+  /** Runs a call of the application. Rejects with the reason if the consumer has ended. */
   #call<T>(call: () => Promise<T>): Promise<T> {
     const { pace } = this.#context;
-    return this.#state.kind === "live" ? pace.run(call) : pace.reject(consumerClosed(this.subscription));
+    return this.#state.kind === "live" ? pace.run(call) : pace.reject(this.#endedError());
   }
 }

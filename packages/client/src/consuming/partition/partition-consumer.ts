@@ -495,7 +495,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     if (this.#state.kind === "ended") return;
     this.#state = { kind: "ended", error };
     this.#scope.telemetry?.closed();
-    this.acks.close();
+    this.acks.close(error);
     this.#wire.release();
     this.#attachment.end();
     this.end.reset();

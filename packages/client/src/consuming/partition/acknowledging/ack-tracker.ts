@@ -53,7 +53,8 @@ export class AckTracker {
   #cumulative: MessageIdData | undefined;
   #group: Deferred<void> | undefined;
   #timer: Timer | undefined;
-  #closed = false;
+  /** Why the consumer has ended, once it has. */
+  #closed: PulsarError | undefined;
   /** Whether acknowledgements that are lost with their connection are sent again. */
   #resends = false;
   /** Groups that have been sent, but not confirmed. Only used if `#resends` is set. */
@@ -81,7 +82,7 @@ export class AckTracker {
    * acknowledgement.
    */
   acknowledge(place: AckPlace): Promise<void> {
-    if (this.#closed) return optional(Promise.reject(consumerClosed(this.#options.topic)));
+    if (this.#closed) return optional(Promise.reject(this.#closed));
     const { ledgerId, entryId, batchIndex } = place;
     if (place.chunks !== undefined) this.#individual.push(...place.chunks.map((c) => ({ ...c })));
     else if (batchIndex < 0) this.#individual.push({ ledgerId, entryId });
@@ -91,7 +92,7 @@ export class AckTracker {
 
   /** Acknowledges all messages up to and including this one. */
   acknowledgeCumulative(place: AckPlace): Promise<void> {
-    if (this.#closed) return optional(Promise.reject(consumerClosed(this.#options.topic)));
+    if (this.#closed) return optional(Promise.reject(this.#closed));
     const next = this.#cumulativeId(place);
     if (this.#cumulative === undefined || isLater(next, this.#cumulative)) this.#cumulative = next;
     return this.#collected();
@@ -255,10 +256,10 @@ export class AckTracker {
   }
 
   /** Sends all collected acknowledgements. Without a connection, they are lost and their promises reject. */
-  close(): void {
+  close(reason: PulsarError = consumerClosed(this.#options.topic)): void {
     if (this.#closed) return;
     this.flush();
-    this.#closed = true;
+    this.#closed = reason;
     this.#group?.reject(
       new PulsarError(
         "AlreadyClosed",
