@@ -181,9 +181,12 @@ export class FailedMessages {
     // The broker has sent the next delivery, or does so for an abort. It would count a request as another failure.
     const isDelivered = loan.isInProgress ? loan.isRepeated && loan.attempt === undefined : true;
     if (isDelivered || loan.pending !== undefined || this.isExhausted(loan)) return true;
-    if (keeper === undefined) return false;
-    // The broker would deliver it after later messages of its key, not at all, or with all unacknowledged messages.
-    return keeper.orderedByKey || !comesAgain || heldBytes < SPARE_COPIES * partition.memory.fairBytes;
+    // A non-durable subscription forgets the message with its connection.
+    if (!comesAgain) return true;
+    // Such a broker never completes a batch whose parts the transactions of several consumers have acknowledged.
+    if (keeper === undefined) return loan.managed !== undefined && loan.place.batchSize > 1 && partition.repeatsBatches;
+    // The broker would deliver it after later messages of its key, or with all unacknowledged messages.
+    return keeper.orderedByKey || heldBytes < SPARE_COPIES * partition.memory.fairBytes;
   }
 
   /** Moves a message that has failed too often to the dead-letter topic. Never rejects. */

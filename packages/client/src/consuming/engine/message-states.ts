@@ -412,8 +412,14 @@ export class MessageStates implements MessageSink {
       loan.failure = { cause: "requested", dueMs: Number.NEGATIVE_INFINITY, keeper: undefined };
       return [loan];
     });
-    if (isCounted) this.failures.retry(due);
-    else this.partition.redelivery.all();
+    if (!comesAgain)
+      loans.releaseHeld(
+        (loan) => loan.generation === this.partition.generation && !this.failures.isExhausted(loan),
+        due,
+      );
+    if (!isCounted) this.partition.redelivery.all();
+    // A non-durable subscription may no longer have the failed messages of an earlier attachment.
+    if (isCounted || !comesAgain) this.failures.retry(due);
   }
 
   deadLetter(message: ReceivedMessage): Promise<void> {

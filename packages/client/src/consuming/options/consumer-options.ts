@@ -78,7 +78,7 @@ export interface ConsumerOptions<T = Uint8Array, Topic = string> extends Consume
   type?: SubscriptionType;
   /**
    * `NonDurable` deletes the subscription when the consumer disconnects. After a reconnection, the consumer continues
-   * after the last message it received. Default `Durable`.
+   * after the last message it received, and still retries its failed messages. Default `Durable`.
    */
   subscriptionMode?: SubscriptionMode;
   /**

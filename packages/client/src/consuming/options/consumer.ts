@@ -180,7 +180,8 @@ export interface Consumer<T = Uint8Array> extends AsyncDisposable, AsyncIterable
   /**
    * Requests redelivery of a message, after `negativeAckRedeliveryDelayMs` or `negativeAckRedeliveryBackoff`. On Exclusive
    * and Failover subscriptions, all other unacknowledged messages of the partition are delivered again too. On the other
-   * types, the failed messages of a batch return together, when the last one is due.
+   * types, the failed messages of a batch return together, when the last one is due. On a non-durable subscription, only
+   * the failed message returns, to this consumer.
    */
   negativeAcknowledge(message: Message<unknown> | MessageId): void;
   /**
