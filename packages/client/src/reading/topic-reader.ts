@@ -45,7 +45,11 @@ export class TopicReader implements Reader<unknown> {
   }
 
   async #read(receive: Promise<ReceivedMessage>): Promise<Message<unknown>> {
-    const message = await receive;
+    return this.onRead(await receive);
+  }
+
+  /** Records a message that the application is about to get, and returns it. */
+  onRead(message: ReceivedMessage): Message<unknown> {
     // Acknowledge the message only to update the position in the broker's statistics. The reader does not depend on it.
     // Within a batch, this would take time in proportion to the size of the batch for each message.
     if (message.batchIndex + 1 >= message.batchSize || this.queuedMessages === 0) {
@@ -100,9 +104,10 @@ export async function openReader<T>(
   onClosed: (consumer: SubscriptionConsumer) => void,
 ): Promise<TopicReader> {
   let reader: TopicReader | undefined;
-  const { consumer: resolved, start } = resolveReaderOptions(context, options, (message, consumer) =>
-    options.readerListener?.(message as Message<T>, readerOf(consumer as SubscriptionConsumer) as Reader<T>),
-  );
+  const { consumer: resolved, start } = resolveReaderOptions(context, options, (message, consumer) => {
+    const own = readerOf(consumer as SubscriptionConsumer);
+    return options.readerListener?.(own.onRead(message as ReceivedMessage) as Message<T>, own as Reader<T>);
+  });
   const readerOf = (consumer: SubscriptionConsumer): TopicReader => {
     reader ??= new TopicReader(resolved.topics[0] as string, consumer);
     return reader;
