@@ -109,7 +109,12 @@ function outgoing(): Pick<Network, "connect" | "fetch"> {
 
 function captureContext(): (run: () => void) => void {
   const resource = new AsyncResource("Pulsewire");
-  return (run) => resource.runInAsyncScope(run);
+  return (run) => resource.runInAsyncScope(inOwnScope, undefined, run);
+}
+
+/** Before Node 24, `enterWith` changes the current resource. With a shared one, a call would affect all later ones. */
+function inOwnScope(run: () => void): void {
+  new AsyncResource("Pulsewire").runInAsyncScope(run);
 }
 
 export { watchingAgent } from "./watching-agent.ts";

@@ -218,7 +218,9 @@ export class BatchWorkers extends Scheduler<BatchWork> {
 
   #handle(call: BatchCall): unknown {
     const { handler } = this.work;
-    return this.parts.context.telemetry === undefined ? handler(call.messages(), call) : traced(call, handler);
+    return this.isolated(() =>
+      this.parts.context.telemetry === undefined ? handler(call.messages(), call) : traced(call, handler),
+    );
   }
 
   /** Ends attempts in their order. Returns those to the receiver queue that follow a failed one of their key. */

@@ -53,7 +53,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   protected readonly lanes: KeyLanes<Loan> = new KeyLanes((loan) => loan.awaitsWorker && loan.attempt === undefined);
   protected isFilling = false;
   /** Runs a function in the async context in which the workers were started. */
-  protected readonly inContext: (run: () => void) => void;
+  readonly #inContext: (run: () => void) => void;
   /**
    * Whether the application collects the messages of several attempts in one transaction. The latest transaction that a
    * handler has left open shows this: it had several messages, or the application committed it later.
@@ -70,7 +70,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     this.keepsFailed = keepsFailed(work, parts.options);
     this.orderedByKey = work.orderedByKey;
     this.limitsTime = WAYS[work.way].limitsTime;
-    this.inContext = parts.context.runtime.captureContext?.() ?? ((run) => run());
+    this.#inContext = parts.context.runtime.captureContext?.() ?? ((run) => run());
     const { transactionTimeoutMs } = work;
     this.transactions =
       transactionTimeoutMs === undefined ? undefined : new HandlerTransactions(parts, transactionTimeoutMs, this);
@@ -98,7 +98,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
 
   /** Starts as many messages as possible. */
   readonly wake = (): void => {
-    if (!this.isFilling && this.idle > 0) this.inContext(this.#fill);
+    if (!this.isFilling && this.idle > 0) this.#inContext(this.#fill);
   };
 
   readonly #fill = (): void => this.fill();
@@ -143,6 +143,15 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
       this.#wakeSoon();
     }
     this.onProgress();
+  }
+
+  /** Calls the application's code in a scope of its own, so that a change of the async context ends with the call. */
+  protected isolated(call: () => unknown): unknown {
+    let result: unknown;
+    this.#inContext(() => {
+      result = call();
+    });
+    return result;
   }
 
   protected onProgress(): void {

@@ -94,7 +94,7 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
   }
 
   #handle(attempt: LoanAttempt): unknown {
-    return attempt.observer.processing(attempt.message, this.work.handler, attempt);
+    return this.isolated(() => attempt.observer.processing(attempt.message, this.work.handler, attempt));
   }
 
   #handleIn(transactions: HandlerTransactions, attempt: LoanAttempt): Promise<void> {
