@@ -29,7 +29,10 @@ export interface BatchReceivePolicy {
   maxNumMessages?: number;
   /** Maximum number of payload bytes. Default 10,485,760 (10 MiB). */
   maxNumBytes?: number;
-  /** Maximum time to wait, in ms. 0 waits forever and requires one of the other limits. Default 100. */
+  /**
+   * Maximum time to wait, in ms. 0 requires one of the other limits, and waits until that is reached, or until the call
+   * has a whole receiver queue and the topic has no more messages. Default 100.
+   */
   timeoutMs?: number;
 }
 

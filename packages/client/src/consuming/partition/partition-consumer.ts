@@ -285,7 +285,10 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   /** Asks where the subscription is, and whether more entries can arrive. Resolves with `undefined` if that fails. */
   position(): Promise<{ markDelete: ChunkPlace | undefined; hasMore: boolean } | undefined> {
     return this.#wire.lastMessageId().then(
-      ({ last, markDelete }) => ({ markDelete, hasMore: !this.#scope.sink.paused() && !this.#place.isPassed(last) }),
+      ({ last, markDelete }) => ({
+        markDelete,
+        hasMore: !this.#scope.sink.paused() && last.entryId >= 0 && !this.#place.isPassed(last),
+      }),
       (error) =>
         void this.#scope.context.logger.debug(`${this.topic}: cannot check the subscription: ${String(error)}`),
     );

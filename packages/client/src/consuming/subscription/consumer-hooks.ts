@@ -43,6 +43,7 @@ export class ConsumerHooks {
     if (chain === undefined) return;
     for (const message of messages) {
       message.keepsIdentity = true;
+      message.exposeData();
       chain.notify("onArrival", (i) => i.onArrival?.(this.#consumer, message));
     }
   }

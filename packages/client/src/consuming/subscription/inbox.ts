@@ -68,6 +68,7 @@ export class Inbox {
 
   /** Returns a message as the application receives it. */
   consumed(message: ReceivedMessage): ReceivedMessage {
+    message.exposeData();
     return this.#returned?.delete(message) === true ? message : this.#hooks.consumed(message);
   }
 

@@ -14,6 +14,11 @@ import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 export const NO_OPTIONS: ReceiveOptions = Object.freeze({});
 const RECEIVE_OPTIONS: Readonly<Record<keyof ReceiveOptions, true>> = { timeoutMs: true, signal: true };
 
+/** Time in ms between two checks whether a batch without a time limit can get more messages. */
+const BACKLOG_CHECK_MS = 50;
+/** Time in ms without a message after which the rest of a backlog probably belongs to other consumers. */
+const QUIET_MS = 1000;
+
 type Waiter = Deferred<ReceivedMessage>;
 
 interface BatchWaiter {
@@ -26,6 +31,10 @@ interface BatchWaiter {
 export interface MessageSource {
   /** Whether no further message can arrive until the application receives messages or `fill` fetches more. */
   readonly exhausted: boolean;
+  /** Whether the messages of a partition fill the receiver queue that it had before `fill` enlarged it. */
+  readonly hasWholeQueue: boolean;
+  /** Resolves with whether the last entries of all topics have arrived. Never rejects. */
+  isCaughtUp(): Promise<boolean>;
   /** Why one of the topics has no connection. `undefined` while all of them are connected. */
   readonly connectionError: PulsarError | undefined;
   /** Fetches as many messages as fit into the queue, after enlarging it to at least `size`. */
@@ -294,11 +303,26 @@ export class ReceiveQueue {
       const enough = this.#messages.length >= maxNumMessages || this.#bytes >= maxNumBytes;
       if (!enough) {
         this.#options.source.fill(maxNumMessages < Number.MAX_SAFE_INTEGER ? maxNumMessages : 0);
+        if (waiter.timer === undefined) this.#serveAfterBacklog(waiter, 0);
         if (this.#messages.length === 0 || !this.#options.source.exhausted) return;
       }
       if (this.#options.turn.yields(this.#serve)) return;
       this.#serveBatch(waiter);
     }
+  }
+
+  /** Ends the wait of a batch without a time limit once it has a whole receiver queue, and the backlog is exhausted. */
+  #serveAfterBacklog(waiter: BatchWaiter, quietMs: number): void {
+    const { clock, source } = this.#options;
+    const { length } = this.#messages;
+    const check = async (): Promise<void> => {
+      const isExhausted = (await source.isCaughtUp()) || (quietMs >= QUIET_MS && this.#messages.length === length);
+      if (this.#batchWaiters[0] !== waiter) return;
+      if (isExhausted && source.hasWholeQueue) this.#serveBatch(waiter);
+      else this.#serveAfterBacklog(waiter, this.#messages.length === length ? quietMs + BACKLOG_CHECK_MS : 0);
+      this.#serveBatches();
+    };
+    waiter.timer = source.hasWholeQueue ? clock.setTimer(BACKLOG_CHECK_MS, () => void check()) : undefined;
   }
 
   #serveBatch(waiter: BatchWaiter): void {

@@ -179,6 +179,11 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
     this.#data = data;
   }
 
+  /** Makes `data` an own property, so that `{ ...message }` has it. That is slow, so it waits until the application gets it. */
+  exposeData(): void {
+    Reflect.defineProperty(this, "data", OWN_DATA);
+  }
+
   get value(): unknown {
     const { values } = this.entry;
     return values === undefined ? this.data : values.read(this, this.entry.metadata, this.#data ?? this.payload);
@@ -313,6 +318,11 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
     return this.#single;
   }
 }
+
+const OWN_DATA: PropertyDescriptor = {
+  ...Object.getOwnPropertyDescriptor(ReceivedMessage.prototype, "data"),
+  enumerable: true,
+};
 
 /** Returns the size of an entry's keys and properties in bytes. */
 export function labelBytesOf({ partitionKey, orderingKey, properties }: Decoded<MessageMetadata>): number {

@@ -154,6 +154,11 @@ export class Permits {
     return this.#miscounted >= this.#sizeMax;
   }
 
+  /** Whether the queue has at least the number of messages that it was created for. */
+  get hasWholeQueue(): boolean {
+    return this.#queued >= Math.max(1, this.#options.queueSize);
+  }
+
   /** Whether the broker has no permits left. */
   get exhausted(): boolean {
     return this.#available <= 0;

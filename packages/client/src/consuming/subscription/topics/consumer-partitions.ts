@@ -112,6 +112,15 @@ export class ConsumerPartitions implements MessageSource {
     return [...this.#byTopic.values()].some((partition) => partition.exhausted);
   }
 
+  get hasWholeQueue(): boolean {
+    return [...this.#byTopic.values()].some(({ permits }) => permits.hasWholeQueue);
+  }
+
+  async isCaughtUp(): Promise<boolean> {
+    const positions = await Promise.all([...this.#byTopic.values()].map((partition) => partition.position()));
+    return positions.every((position) => position?.hasMore === false);
+  }
+
   get connectionError(): PulsarError | undefined {
     return [...this.#byTopic.values()].find((partition) => !partition.connected)?.connectionError;
   }
