@@ -192,7 +192,7 @@ module.exports = {
       from: { path: "^packages/(console|workbench)/src", pathNot: tests },
       // Files are decoded and names are suggested as on the command line.
       to: {
-        path: "^(protocol/(?!src/topic-name\\.ts$)|packages/(server|runtime|simulator)/)",
+        path: "^(protocol/(?!src/(topic-name|letters)\\.ts$)|packages/(server|runtime|simulator)/)",
         pathNot: "/kit/(decode-text|nearest-name)\\.ts$",
       },
     },

@@ -1,0 +1,132 @@
+import { AsyncLocalStorage } from "node:async_hooks";
+import { MessageId } from "@pulsewire/client";
+import { acknowledging, messages$ } from "@pulsewire/client/rxjs";
+import { startTestCluster } from "@pulsewire/server/testing";
+import { describe, expect, it } from "vitest";
+
+const own = { topic: "t", subscription: "s" };
+
+async function sendSingly(t, count) {
+  const producer = await t.client.createProducer({ topic: "t", batchingEnabled: false });
+  await Promise.all(Array.from({ length: count }, (_, n) => producer.send(`${n}`)));
+}
+
+/** Each subscribes, and calls an asynchronous handler for every message. */
+const WAYS = {
+  run: async (client, options, handle) => void (await client.subscribe(options)).run(handle),
+  runBatches: async (client, options, handle) =>
+    void (await client.subscribe(options)).runBatches(([message]) => handle(message), { maxMessages: 1 }),
+  listener: (client, options, handle) =>
+    client.subscribe({ ...options, messageListener: (m, consumer) => handle(m).then(() => consumer.acknowledge(m)) }),
+  acknowledging: async (client, options, handle) =>
+    messages$(await client.subscribe(options))
+      .pipe(acknowledging(handle))
+      .subscribe(),
+};
+
+describe.each(Object.entries(WAYS))("%s", (_, consume) => {
+  it("starts each call in the original async context, with a message that can be spread", async () => {
+    await using t = await startTestCluster({ clock: "virtual" });
+    const tenant = new AsyncLocalStorage();
+    const seen = [];
+    await tenant.run("outer", () =>
+      consume(t.client, own, async (message) => {
+        seen.push(`${tenant.getStore()} ${new TextDecoder().decode({ ...message }.data)}`);
+        tenant.enterWith("inner");
+      }),
+    );
+    await sendSingly(t, 3);
+    await t.settle();
+    tenant.disable();
+    expect(seen).toEqual(["outer 0", "outer 1", "outer 2"]);
+  });
+
+  it.each(["Shared", "Exclusive"])(
+    "retries a message of a non-durable %s subscription after an unload",
+    async (type) => {
+      await using t = await startTestCluster({ clock: "virtual" });
+      const calls = [];
+      await consume(t.client, { ...own, type, subscriptionMode: "NonDurable" }, async (message) => {
+        if (calls.push(message.text()) === 1) throw new Error("not now");
+      });
+      await sendSingly(t, 2);
+      await t.settle();
+      await t.admin.topics.unload("t");
+      await t.time.advance(61_000);
+      expect(calls).toEqual(["0", "1", "0"]);
+    },
+  );
+});
+
+it("leaves no backlog behind a reader with a listener", async () => {
+  await using t = await startTestCluster({ clock: "virtual" });
+  await t.client.createReader({ topic: "t", startMessageId: MessageId.earliest, readerListener: () => undefined });
+  await sendSingly(t, 3);
+  await t.time.advance(1000);
+  expect(Object.values((await t.admin.topics.stats("t")).subscriptions)).toMatchObject([{ msgBacklog: 0 }]);
+});
+
+it("rejects every call of a failed consumer with the reason, and still closes it", async () => {
+  await using t = await startTestCluster({ clock: "virtual", settings: { allowAutoTopicCreation: false } });
+  await t.admin.topics.create("t");
+  const consumer = await t.client.subscribe(own);
+  await sendSingly(t, 1);
+  const message = await consumer.receive();
+  await t.admin.topics.delete("t", { force: true });
+  await t.time.advance(1000);
+  const calls = {
+    run: String,
+    runBatches: String,
+    receive: 1,
+    batchReceive: {},
+    acknowledge: message,
+    seek: 0,
+    hasMessageAvailable: undefined,
+    unsubscribe: {},
+  };
+  for (const [call, argument] of Object.entries(calls)) {
+    await expect(consumer[call](argument), call).rejects.toMatchObject({ code: "TopicNotFound" });
+  }
+  await consumer.close();
+  await expect(consumer.run(String)).rejects.toMatchObject({ code: "AlreadyClosed" });
+});
+
+it.each([
+  { backlog: 30, timeoutMs: 0, result: 30 },
+  { backlog: 60, timeoutMs: 0, result: 50 },
+  { backlog: 9, timeoutMs: 0, result: "waits" },
+  { backlog: 30, timeoutMs: 60_000, result: "waits" },
+])(
+  "batchReceive above the receiver queue, with $backlog messages and timeoutMs $timeoutMs: $result",
+  async ({ backlog, timeoutMs, result }) => {
+    await using t = await startTestCluster({ clock: "virtual" });
+    const consumer = await t.client.subscribe({ ...own, receiverQueueSize: 10 });
+    await sendSingly(t, backlog);
+    const received = consumer.batchReceive({ maxNumMessages: 50, timeoutMs }).then(({ length }) => length);
+    await t.time.advance(2000);
+    expect(await Promise.race([received, "waits"])).toBe(result);
+  },
+);
+
+it("starts another subscription's retry letter at attempt 1, and does not exchange letters forever", async () => {
+  await using t = await startTestCluster({ clock: "virtual" });
+  const attempts = { a: [], b: [] };
+  for (const [name, seen] of Object.entries(attempts)) {
+    const deadLetterPolicy = { maxRedeliverCount: 1, retryLetterTopic: "retries" };
+    const consumer = await t.client.subscribe({
+      topic: name,
+      subscription: name,
+      type: "Shared",
+      retryEnable: true,
+      negativeAckRedeliveryDelayMs: 100,
+      deadLetterPolicy,
+    });
+    void consumer.run((_, { attempt }) => {
+      seen.push(attempt);
+      throw new Error("never");
+    });
+  }
+  await t.client.send("a", "x");
+  await t.time.advance(20_000);
+  expect(attempts).toEqual({ a: [1, 2, 2], b: [1, 2] });
+});
