@@ -114,7 +114,8 @@ export interface ConsumerOptions<T = Uint8Array, Topic = string> extends Consume
   ackReceiptEnabled?: boolean;
   /**
    * Reports the acknowledged messages of partly acknowledged batches to the broker, so that it does not redeliver them
-   * with the rest of the batch. Brokers without this feature ignore it. Default true.
+   * with the rest of the batch. Brokers without this feature ignore it. Default true, except where Pulsar 3.0 to 4.0
+   * could then keep a finished batch in the backlog.
    */
   batchIndexAckEnabled?: boolean;
   /**
@@ -221,6 +222,8 @@ export interface ResolvedConsumerOptions extends ResolvedConsumerPayloadOptions,
   readonly maxAcknowledgmentGroupSize: number;
   readonly ackReceiptEnabled: boolean;
   readonly batchIndexAckEnabled: boolean;
+  /** Whether the application has set `batchIndexAckEnabled` itself. */
+  readonly isBatchIndexAckChosen: boolean;
   readonly deadLetterPolicy: DeadLetterPolicy | undefined;
   /** Set if `reconsumeLater` is enabled. */
   readonly retryPolicy: RetryPolicy | undefined;

@@ -229,7 +229,8 @@ type Acknowledging =
   | "acknowledgmentGroupTimeMs"
   | "maxAcknowledgmentGroupSize"
   | "ackReceiptEnabled"
-  | "batchIndexAckEnabled";
+  | "batchIndexAckEnabled"
+  | "isBatchIndexAckChosen";
 
 function resolveAcknowledging(
   o: ConsumerOptions<unknown>,
@@ -240,6 +241,7 @@ function resolveAcknowledging(
     maxAcknowledgmentGroupSize: wholeNumber("maxAcknowledgmentGroupSize", o.maxAcknowledgmentGroupSize, 1000, 1),
     ackReceiptEnabled: trueOrFalse("ackReceiptEnabled", o.ackReceiptEnabled, false),
     batchIndexAckEnabled: trueOrFalse("batchIndexAckEnabled", o.batchIndexAckEnabled, defaults.batchIndexAckEnabled),
+    isBatchIndexAckChosen: o.batchIndexAckEnabled !== undefined,
   };
 }
 

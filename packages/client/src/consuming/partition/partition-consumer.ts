@@ -364,7 +364,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   }
 
   onMoved(attached: boolean): void {
-    this.acks.clear();
+    this.acks.onMoved();
     this.delivered.chunks.takeUndelivered();
     this.#openChunks.clear();
     const dropped = this.dropReceived();

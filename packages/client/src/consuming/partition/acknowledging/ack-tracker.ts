@@ -232,7 +232,7 @@ export class AckTracker {
     if (!this.#isInDoubt(isOrderly)) return false;
     const dropped = this.pending ? this.drop() : undefined;
     this.#group?.resolve(dropped);
-    this.clear();
+    this.#clear();
     return true;
   }
 
@@ -243,8 +243,13 @@ export class AckTracker {
     return optional(Promise.reject(connectionLost(`${this.#options.topic}: the broker has taken the message back`)));
   }
 
-  /** Drops all acknowledgements, for example after a seek. */
-  clear(): void {
+  /** Drops all acknowledgements and all knowledge of batches, for example after a seek. */
+  onMoved(): void {
+    this.#options.splitBatches?.onMoved();
+    this.#clear();
+  }
+
+  #clear(): void {
     this.#individual = [];
     this.#partial = [];
     this.#cumulative = undefined;
@@ -358,6 +363,7 @@ export class AckTracker {
     for (const set of this.#partial) {
       if (set.complete) continue;
       set.dirty = false;
+      if (set.delivered === undefined && this.#options.splitBatches?.withholdsParts) continue;
       ids.push({ ledgerId: set.ledgerId, entryId: set.entryId, ackSet: set.toBits() });
     }
     this.#partial = [];

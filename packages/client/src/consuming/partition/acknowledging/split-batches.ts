@@ -1,10 +1,13 @@
 import { CommandType, encodeName, PENDING_ACK_SUFFIX } from "@pulsewire/protocol";
-import { canAskWithoutCreating, storesBatchIndexes } from "../../../connection/broker-abilities.ts";
+import { canAskWithoutCreating, isPulsar2, storesBatchIndexes } from "../../../connection/broker-abilities.ts";
 import type { Connection } from "../../../connection/connection.ts";
 import type { BatchProgress } from "../../../context/client-context.ts";
 import { toPulsarError } from "../../../errors/errors.ts";
+import { warnAloud } from "../../../kit/logger.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
+import { isShared } from "../../options/subscription-type.ts";
 import { AckSet } from "../entries/ack-set.ts";
+import type { ReceivedEntry } from "../entries/entry-reader.ts";
 import { entryKey } from "../entries/places.ts";
 import type { ConsumerWire } from "../wire/consumer-wire.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
@@ -23,19 +26,22 @@ const BATCHES_MAX = 10_000;
 export class SplitBatches {
   readonly #scope: PartitionScope;
   readonly #wire: ConsumerWire;
+  /** The end of this subscription's keys in `unfinishedBatches`. */
+  readonly #suffix: string;
   /** The number of deliveries that have lacked messages. */
   #arrivals = 0;
   /** How many of these had arrived when the subscription was last known to have no transactions. */
   #provenArrivals = 0;
   /** The number of each such delivery, by its ack set. */
   readonly #numbers = new WeakMap<object, number>();
-  /** Whether a transaction has used the subscription, or the role cannot ask for that. */
-  #hasNoProof = false;
+  /** The latest knowledge of whether transactions have used the subscription. `forbidden`: the role cannot ask. */
+  #transactions: "unknown" | "none" | "used" | "forbidden" = "unknown";
   #hasWarned = false;
 
   constructor(scope: PartitionScope, wire: ConsumerWire) {
     this.#scope = scope;
     this.#wire = wire;
+    this.#suffix = `\n${scope.topic}\n${scope.options.subscription}`;
   }
 
   /** The connection, if its broker may need the acknowledgement of a whole batch. */
@@ -53,13 +59,27 @@ export class SplitBatches {
 
   /** Records that this consumer acknowledges in a transaction. */
   onTransaction(): void {
-    this.#hasNoProof = true;
+    this.#transactions = "used";
   }
 
-  /** Returns a promise if `isFinal` needs an answer of the broker for this delivery. It never rejects. */
-  prepare(ackSet: readonly unknown[] | undefined): Promise<void> | undefined {
-    if (ackSet === undefined || ackSet.length === 0 || this.#hasNoProof || this.isFinal(ackSet)) return undefined;
-    const connection = this.#connection;
+  /**
+   * Whether to keep the acknowledged part of a batch from the broker, because the next consumer could get no proof. That
+   * consumer then repeats the batch at once, and not after later messages.
+   */
+  get withholdsParts(): boolean {
+    const { type, isBatchIndexAckChosen } = this.#scope.options;
+    if (isBatchIndexAckChosen || !isShared(type) || this.#transactions === "none" || this.#transactions === "used")
+      return false;
+    // Pulsar 2.10 leaves nothing out.
+    return this.#connection !== undefined && !isPulsar2(this.#connection);
+  }
+
+  /** Returns a promise if a batch has to wait for an answer of the broker. It never rejects. */
+  prepare({ command: { ackSet }, parsed }: ReceivedEntry): Promise<void> | undefined {
+    const { numMessagesInBatch = 1 } = parsed.metadata;
+    if (numMessagesInBatch < 2 || this.#transactions === "used" || this.#transactions === "forbidden") return undefined;
+    const needsAnswer = ackSet === undefined || ackSet.length === 0 ? this.withholdsParts : !this.isFinal(ackSet);
+    const connection = needsAnswer ? this.#connection : undefined;
     // A slash would make the name of the log that of another namespace.
     if (connection === undefined || this.#scope.options.subscription.includes("/")) return undefined;
     return canAskWithoutCreating(connection) ? this.#ask(connection) : undefined;
@@ -91,15 +111,21 @@ export class SplitBatches {
     if (this.#hasWarned || this.#connection === undefined) return;
     this.#hasWarned = true;
     const { context, topic, options } = this.#scope;
-    context.logger.warn(
+    warnAloud(
+      context.logger,
       `${topic}: several consumers of ${options.subscription} have each finished a part of a batch. This version of ` +
         "Pulsar keeps such a batch in the backlog, unless its brokers have acknowledgmentAtBatchIndexLevelEnabled=true",
     );
   }
 
+  /** Forgets the client's progress, because the messages have to be processed again after a seek. */
+  onMoved(): void {
+    const { unfinishedBatches } = this.#scope.context;
+    for (const key of unfinishedBatches.keys()) if (key.endsWith(this.#suffix)) unfinishedBatches.delete(key);
+  }
+
   #keyOf(place: ChunkPlace): string {
-    const { context, topic, options } = this.#scope;
-    return `${context.service.switches} ${entryKey(place)} ${topic}\n${options.subscription}`;
+    return `${this.#scope.context.service.switches} ${entryKey(place)}${this.#suffix}`;
   }
 
   /** Asks the topic's own broker, because the metadata cache of another one can be behind. */
@@ -111,7 +137,9 @@ export class SplitBatches {
     const missing = await Promise.all(
       names.map((name) => this.#isMissing(connection, `${topic}-${name}${PENDING_ACK_SUFFIX}`)),
     );
-    if (missing.every(Boolean)) this.#provenArrivals = Math.max(this.#provenArrivals, arrivals);
+    if (!missing.every(Boolean)) return;
+    if (this.#transactions === "unknown") this.#transactions = "none";
+    this.#provenArrivals = Math.max(this.#provenArrivals, arrivals);
   }
 
   async #isMissing(connection: Connection, topic: string): Promise<boolean> {
@@ -120,11 +148,11 @@ export class SplitBatches {
         type: CommandType.PARTITIONED_METADATA,
         body: { topic, requestId, metadataAutoCreationEnabled: false },
       }));
-      this.#hasNoProof = true;
+      this.#transactions = "used";
       return false;
     } catch (error) {
       const { code } = toPulsarError(error);
-      this.#hasNoProof ||= code === "AuthorizationError";
+      if (code === "AuthorizationError" && this.#transactions !== "used") this.#transactions = "forbidden";
       return code === "TopicNotFound";
     }
   }

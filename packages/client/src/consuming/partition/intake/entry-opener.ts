@@ -125,7 +125,7 @@ export class EntryOpener {
   #take(entry: ReceivedEntry): void {
     try {
       const schema = this.#parts.values?.prepare(entry.parsed.metadata);
-      const proof = this.#parts.splitBatches.prepare(entry.command.ackSet);
+      const proof = this.#parts.splitBatches.prepare(entry);
       const ready = proof === undefined ? schema : Promise.all([schema, proof]);
       if (ready !== undefined) {
         void this.#takeLater(
