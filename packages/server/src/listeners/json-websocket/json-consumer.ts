@@ -31,12 +31,15 @@ export class JsonConsumer extends JsonSession {
   #requested = 0;
   #receives = 0;
   #isInBatch = false;
+  /** Pulsar's service acknowledges a part of a batch only in the versions whose brokers remember that. */
+  readonly #batchOptions: Pick<ConsumerOptions, "batchIndexAckEnabled">;
   #hasUnsubscribed = false;
 
   constructor(request: JsonRequest, options: JsonSessionOptions) {
     super(options);
     const { query } = request;
     this.#request = request;
+    this.#batchOptions = { batchIndexAckEnabled: options.broker.settings.acknowledgmentAtBatchIndexLevelEnabled };
     this.#pullMode = query.flag("pullMode");
     this.#windowSize = Math.min(query.integer("receiverQueueSize", QUEUE_MAX), QUEUE_MAX) || 1;
     this.#window = new DeliveryWindow(options.broker.clock, query.integer("ackTimeoutMillis", 0), () => this.proceed());
@@ -53,7 +56,12 @@ export class JsonConsumer extends JsonSession {
     };
     if (kind === "consumer") {
       const interceptors: ConsumerInterceptor[] = [{ onAckTimeoutSend: (_, ids) => this.#window.expire(ids) }];
-      this.#consumer = await client.subscribe({ ...common, interceptors, ...subscriptionOf(this.#request) });
+      this.#consumer = await client.subscribe({
+        ...common,
+        ...this.#batchOptions,
+        interceptors,
+        ...subscriptionOf(this.#request),
+      });
       return;
     }
     const readerName = query.text("readerName");
