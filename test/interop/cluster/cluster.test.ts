@@ -43,7 +43,7 @@ it.for(Object.entries(MANAGERS))(
   "with the %s load manager, the client continues after each fault",
   { timeout: 1_800_000 },
   async ([, manager]) => {
-    const admin = await startRealCluster(`loadManagerClassName=${manager}`);
+    const admin = await startRealCluster([`loadManagerClassName=${manager}`]);
     await admin.namespaces.create(NAMESPACE, { numBundles: 8, replicationClusters: ["standalone"] });
     await using client = new PulsarClient({ serviceUrl: SERVICE_URL });
     const loads = [await keyedLoad(client, admin), await transactionalLoad(client, admin)] as const;

@@ -22,7 +22,7 @@ async function startWorker(way: string): Promise<ChildProcess> {
 }
 
 it("a transactional pipeline has each result once, although its workers are killed", async () => {
-  const admin = await startRealCluster("transactionCoordinatorEnabled=true");
+  const admin = await startRealCluster();
   await admin.topics.createPartitioned("inputs", 2);
   await using client = new PulsarClient({ serviceUrl: SERVICE_URL, operationTimeoutMs: 90_000 });
   const inputs = defineTopic("inputs", { schema: stringSchema(), key: (text) => text.split(".")[0] as string });

@@ -4,7 +4,7 @@ import { PulsarAdmin } from "@pulsewire/client/admin";
 import { onTestFinished } from "vitest";
 import { runAtEnd } from "../bound-process.ts";
 import { must } from "../process.ts";
-import { downloadBroker, realPulsarHome } from "../real-broker.ts";
+import { downloadBroker, realPulsarHome, type Version } from "../real-broker.ts";
 
 export const SERVICE_URL = "pulsar://127.0.0.1:27651,127.0.0.1:27652";
 
@@ -13,12 +13,17 @@ const script = join(realPulsarHome, "cluster.sh");
 /** Runs `cluster.sh`. */
 export const cluster = (...args: string[]): Promise<void> => must("bash", [script, ...args]);
 
-/** Starts the cluster for the current test, with deduplication and further settings. */
-export async function startRealCluster(...settings: string[]): Promise<PulsarAdmin> {
-  await downloadBroker("4.2.4");
+/** Starts the cluster for the current test, with transactions, deduplication and further settings. */
+export async function startRealCluster(
+  settings: readonly string[] = [],
+  version: Version = "4.2.4",
+): Promise<PulsarAdmin> {
+  await downloadBroker(version);
   // The processes leave the process group of their script.
   const cancelDown = runAtEnd("bash", [script, "down"]);
   onTestFinished(() => cluster("down").then(cancelDown));
-  await cluster("up", "brokerDeduplicationEnabled=true", ...settings);
+  await must("bash", [script, "up", "brokerDeduplicationEnabled=true", ...settings], {
+    env: { PULSAR_VERSION: version },
+  });
   return new PulsarAdmin({ serviceUrl: "http://127.0.0.1:27801,127.0.0.1:27802", timeoutMs: 90_000 });
 }

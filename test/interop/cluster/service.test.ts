@@ -2,6 +2,7 @@
 import { PulsarClient } from "@pulsewire/client";
 import type { PulsarAdmin } from "@pulsewire/client/admin";
 import { expect, it } from "vitest";
+import { limitsOf } from "../client/broker-limits.ts";
 import { sleep, until } from "../client/kit.ts";
 import { SERVICE_URL, startRealCluster } from "./real-cluster.ts";
 import { ServiceDatabase } from "./service-database.ts";
@@ -98,39 +99,53 @@ async function disturb(
   return new Set(interrupted);
 }
 
-it("the example service survives rolling restarts, unloads, a kill -9 and an outage of its database", async () => {
-  const admin = await startRealCluster();
-  await admin.topics.createPartitioned("orders", 4);
-  await using client = new PulsarClient({ serviceUrl: SERVICE_URL });
-  using database = new ServiceDatabase();
-  using fleet = new ServiceFleet({ PULSAR_URL: SERVICE_URL, DATABASE_URL: await database.listen() });
-  for (let i = 0; i < PROCESSES; i++) await fleet.start();
-  const shop = new Shop(fleet, database);
-  const letters = await client.subscribe({ topic: "orders-billing-DLQ", subscription: "inspection" });
-  const inspecting = letters.run((letter) => void shop.dead.add(JSON.parse(letter.text()).id));
+it.each(["4.2.4", "4.0.8"] as const)(
+  "the example service survives restarts, unloads and outages on %s",
+  async (version) => {
+    // Each version has its own default for batch indexes.
+    const admin = await startRealCluster(
+      [`acknowledgmentAtBatchIndexLevelEnabled=${limitsOf(version, false).keepsBatchIndexes}`],
+      version,
+    );
+    expect(await admin.brokers.version()).toBe(version);
+    await admin.topics.createPartitioned("orders", 4);
+    await using client = new PulsarClient({ serviceUrl: SERVICE_URL });
+    using database = new ServiceDatabase();
+    using fleet = new ServiceFleet({ PULSAR_URL: SERVICE_URL, DATABASE_URL: await database.listen() });
+    for (let i = 0; i < PROCESSES; i++) await fleet.start();
+    const shop = new Shop(fleet, database);
+    const letters = await client.subscribe({ topic: "orders-billing-DLQ", subscription: "inspection" });
+    const inspecting = letters.run((letter) => void shop.dead.add(JSON.parse(letter.text()).id));
 
-  const interrupted = await disturb(shop, fleet, database, admin);
+    const interrupted = await disturb(shop, fleet, database, admin);
 
-  const patience = { timeout: PATIENCE_MS, interval: 500 };
-  const backlog = async () => (await admin.topics.partitionedStats("orders")).subscriptions.billing?.msgBacklog;
-  await expect.poll(backlog, patience).toBe(0);
-  for (let i = 0; i < PROCESSES; i++) await fleet.stop("SIGTERM");
-  const unread = async () => (await admin.topics.stats("orders-billing-DLQ")).subscriptions.inspection?.msgBacklog;
-  await expect.poll(unread, patience).toBe(0);
-  await letters.close();
-  await inspecting;
+    const patience = { timeout: PATIENCE_MS, interval: 500 };
+    const backlog = async () => (await admin.topics.partitionedStats("orders")).subscriptions.billing?.msgBacklog;
+    await expect.poll(backlog, patience).toBe(0);
+    for (let i = 0; i < PROCESSES; i++) await fleet.stop("SIGTERM");
+    await admin.topics.unload("orders");
+    expect.soft(await backlog(), "the backlog after an unload").toBe(0);
+    const unread = async () => (await admin.topics.stats("orders-billing-DLQ")).subscriptions.inspection?.msgBacklog;
+    await expect.poll(unread, patience).toBe(0);
+    await letters.close();
+    await inspecting;
 
-  const { rejections, totals, writes } = database;
-  console.log(`${totals.size} charges in ${[...writes.values()].flat().length} writes, ${shop.dead.size} dead letters`);
-  const problems = [...shop.placed].flatMap(([customer, orders]) => {
-    const good = orders.filter(({ id }) => !rejections.has(id));
-    const ids = good.map(({ id }) => id);
-    const wrong = good.find(({ id, amount }) => totals.get(id) !== amount * PRICE);
-    return findDisorder(ids, writes.get(customer) ?? [], interrupted) ?? (wrong ? `${wrong.id} has a wrong total` : []);
-  });
-  expect.soft(problems.slice(0, 20), `${problems.length} customers with a wrong state`).toEqual([]);
-  expect.soft([...shop.dead].sort(), "dead letters").toEqual([...rejections.keys()].sort());
-  const early = [...rejections].filter(([, attempts]) => attempts < ATTEMPTS);
-  expect.soft(early, "dead letters with too few attempts").toEqual([]);
-  expect(totals.size).toBeGreaterThanOrEqual(50_000);
-});
+    const { rejections, totals, writes } = database;
+    console.log(
+      `${totals.size} charges in ${[...writes.values()].flat().length} writes, ${shop.dead.size} dead letters`,
+    );
+    const problems = [...shop.placed].flatMap(([customer, orders]) => {
+      const good = orders.filter(({ id }) => !rejections.has(id));
+      const ids = good.map(({ id }) => id);
+      const wrong = good.find(({ id, amount }) => totals.get(id) !== amount * PRICE);
+      return (
+        findDisorder(ids, writes.get(customer) ?? [], interrupted) ?? (wrong ? `${wrong.id} has a wrong total` : [])
+      );
+    });
+    expect.soft(problems.slice(0, 20), `${problems.length} customers with a wrong state`).toEqual([]);
+    expect.soft([...shop.dead].sort(), "dead letters").toEqual([...rejections.keys()].sort());
+    const early = [...rejections].filter(([, attempts]) => attempts < ATTEMPTS);
+    expect.soft(early, "dead letters with too few attempts").toEqual([]);
+    expect(totals.size).toBeGreaterThanOrEqual(50_000);
+  },
+);

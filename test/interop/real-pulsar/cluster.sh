@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# A real 4.2.4 cluster on loopback: ZooKeeper, one bookie and two brokers, each in its own process.
+# A real cluster of $PULSAR_VERSION (default 4.2.4) on loopback: ZooKeeper, one bookie and two brokers, each in its own process.
 #   ./cluster.sh up [KEY=VALUE]... | down | kill N | start N       broker N (1 or 2): pulsar://127.0.0.1:2765N, http://127.0.0.1:2780N
 # `up` starts with empty data and takes settings for the brokers, such as another loadManagerClassName. `kill` is `kill -9`.
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/env.sh"
-DIR="$HOME_DIR/run/cluster" ZK_PORT=27181 JAVA=$(pick_java 17)
-JVM=("$JAVA" -Xmx1g -XX:TieredStopAtLevel=1 "${OPENS[@]}" -cp "$LIB4/*" -Djava.net.preferIPv4Stack=true
+DIR="$HOME_DIR/run/cluster" ZK_PORT=27181
+use_version "${PULSAR_VERSION:-4.2.4}"
+JVM=("$JAVA" -Xmx1g -XX:TieredStopAtLevel=1 "${OPENS[@]}" -cp "$LIB/*" -Djava.net.preferIPv4Stack=true
   -Dlog4j.configurationFile="$HOME_DIR/conf/log4j2.xml" -Dpulsar.log.level=info -Dio.netty.tryReflectionSetAccessible=true)
 
 launch() { # launch NAME CLASS ARGUMENT...
