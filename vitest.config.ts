@@ -52,6 +52,7 @@ function ownTests(mode: string): TestUserConfig {
     "protocol/**/*.test.ts",
     "packages/*/src/**/*.test.ts",
     "test/*.test.ts",
+    "test/contract/*.test.ts",
     "test/{cli,scenario,simulation,hostile,releases,protobuf}/**/*.test.ts",
   ];
   const long = ["{protocol,packages,test}/**/*.long.test.ts", "test/{simulation,hostile}/**/*.test.ts"];
@@ -66,6 +67,8 @@ function ownTests(mode: string): TestUserConfig {
     isolate: false,
     // The tests are bound by the CPU, so they use all processors.
     maxWorkers: "100%",
+    // The cases of the contract mostly wait for timers.
+    ...(mode === "test" && { maxConcurrency: 32 }),
     // Many tests provoke errors, which clients then log.
     silent: "passed-only",
     // Only ends tests that hang. It is long enough for a busy machine.
@@ -94,6 +97,7 @@ const SUITES: TestUserConfig = {
     project("leaks", "leaks/*", { globalSetup: BUNDLED_CLI }),
     project("interop", "interop/*", { globalSetup: BUNDLED_CLI }),
     project("versions", "interop/versions/*"),
+    project("contract", "contract/versions/*", { maxConcurrency: 16, testTimeout: 150_000 }),
     project("frameworks", "interop/frameworks/*"),
     project("profiles", "interop/profiles/*"),
     // The real cluster has fixed ports.

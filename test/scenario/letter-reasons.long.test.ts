@@ -8,7 +8,6 @@ import {
   type Message,
   SchemaError,
 } from "@pulsewire/client";
-import { acknowledging, messages$ } from "@pulsewire/client/rxjs";
 import { describe, expect, it, vi } from "vitest";
 import { DEAD, orders, startService } from "./service-fixture.ts";
 
@@ -105,20 +104,6 @@ describe("a final error", () => {
     type: "Shared",
     deadLetterPolicy: { maxRedeliverCount: 5 },
   } as const;
-
-  it.each(["run", "retry topic", "listener", "RxJS"])("makes a dead letter at once with %s", async (way) => {
-    const { t, client, place } = await startService();
-    const handle = vi.fn(thrower(new FinalError("never")));
-    const listener = way === "listener" ? { messageListener: handle } : {};
-    const consumer = await client.subscribe({ ...BILLING, ...listener, retryEnable: way === "retry topic" });
-    if (way === "RxJS") messages$(consumer).pipe(acknowledging(handle)).subscribe();
-    else if (way !== "listener") void consumer.run(handle);
-    await place("a");
-    expect(await t.messages(DEAD)).toMatchObject([
-      { properties: { DEAD_LETTER_ERROR: "FinalError", DEAD_LETTER_ATTEMPTS: "1" } },
-    ]);
-    expect(handle).toHaveBeenCalledOnce();
-  });
 
   it.each([
     ["without a dead-letter topic", { deadLetterPolicy: undefined }, {}],

@@ -1,0 +1,3 @@
+import { testOurServer } from "./contract.ts";
+
+testOurServer({ version: undefined, hasTransactions: true });

@@ -1,0 +1,67 @@
+import { deferred } from "@pulsewire/runtime";
+import { expect } from "vitest";
+import type { Scenario } from "./scenario.ts";
+
+export const CHANGES: readonly Scenario[] = [
+  {
+    name: "ends a key with its newest message after an unload in the middle of a batch",
+    dependsOnOrder: true,
+    async play(scene) {
+      const unloaded = deferred<void>();
+      await scene.sendBatch("123");
+      await scene.start({}, ({ text }) => text === "2" && unloaded.promise);
+      await scene.untilDone("1");
+      await scene.admin.topics.unload(scene.topic).finally(unloaded.resolve);
+      await scene.send("4");
+      await scene.untilDone("1234");
+      expect([[...new Set(scene.done)].join(""), scene.done.at(-1)]).toEqual(["1234", "4"]);
+    },
+  },
+  {
+    name: "receives from new partitions",
+    partitions: 1,
+    slowWays: ["compat", "JSON WebSocket"],
+    async play(scene) {
+      await scene.start({ type: "Shared", partitionsCheckMs: 200 });
+      await scene.admin.topics.updatePartitions(scene.topic, 3);
+      for (const text of "012") await scene.client.send(`${scene.topic}-partition-${text}`, text);
+      await scene.untilDone("012");
+      expect(scene.done).toHaveLength(3);
+    },
+  },
+  {
+    name: "reports a deleted topic, and rejects a call on the ended consumer with that reason",
+    namespace: "manual",
+    faultOfPulsarsWebSocket: "It keeps the socket open and reports nothing.",
+    async play(scene) {
+      const reason = /TopicNotFound|not exist|not found/i;
+      const worker = await scene.start();
+      await scene.admin.topics.delete(scene.topic, { force: true });
+      await scene.until(() => reason.test(scene.errors.join()));
+      await scene.create();
+      if (worker.again !== undefined) await expect(worker.again()).rejects.toThrow(reason);
+      await scene.start();
+      await scene.send("1");
+      await scene.untilDone("1");
+      expect(scene.done).toEqual(["1"]);
+    },
+  },
+  {
+    name: "repeats nothing after a drain in the middle of a batch",
+    dependsOnOrder: true,
+    applies: ({ has }) => has("drains"),
+    async play(scene) {
+      const draining = deferred<void>();
+      await scene.sendBatch("123");
+      await scene.sendBatch("45");
+      await scene.start({}, ({ text }) => text === "2" && draining.promise);
+      await scene.untilDone("1");
+      const stopping = scene.stop();
+      await scene.send("6").finally(draining.resolve);
+      await stopping;
+      await scene.start();
+      await scene.untilDone("123456");
+      expect(scene.done.join("")).toBe("123456");
+    },
+  },
+];
