@@ -9,7 +9,20 @@ const PROGRAM = `require("@pulsewire/server").startCluster().then(async (cluster
   process.exit();
 });`;
 
+const JSON_PROGRAM = `require("@pulsewire/server").startCluster().then((cluster) => {
+  const socket = new (require("ws"))(cluster.adminUrl + "/ws/v2/producer/persistent/public/default/t");
+  socket.on("open", () => socket.send('{"payload":"eA=="}')).on("message", (answer) => {
+    const ofClient = Object.keys(require.cache).filter((file) => /@pulsewire.client/.test(file));
+    console.log(JSON.stringify([JSON.parse(answer).result, ofClient]));
+    cluster.close();
+  });
+});`;
+
 export function testLazyLoading(): void {
+  it("the JSON WebSocket API does not need the client's package", async () => {
+    expect(JSON.parse(await outputOf(process.execPath, ["-e", JSON_PROGRAM], project))).toEqual(["ok", []]);
+  });
+
   it("a start and a first message load no dependency", async () => {
     const files: string[] = JSON.parse(await outputOf(process.execPath, ["-e", PROGRAM], project));
     const packages = files.map((file) => /.*node_modules.([@\w-]+)/.exec(file)?.[1]);
