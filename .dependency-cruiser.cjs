@@ -70,7 +70,10 @@ module.exports = {
       comment: "They only calculate, so the server, the command line and the console can share them.",
       severity: "error",
       from: { path: "^packages/(avro|explain|capacity)/src", pathNot: tests },
-      to: { path: "^(protocol|packages/(client|server|simulator|runtime)|test)/" },
+      to: {
+        path: "^(protocol|packages/(client|server|simulator|runtime)|test)/",
+        pathNot: "^protocol/src/(position|rest-paths)\\.ts$",
+      },
     },
     {
       name: "runtime-is-independent",
@@ -192,8 +195,8 @@ module.exports = {
       from: { path: "^packages/(console|workbench)/src", pathNot: tests },
       // Files are decoded and names are suggested as on the command line.
       to: {
-        path: "^(protocol/(?!src/(topic-name|letters)\\.ts$)|packages/(server|runtime|simulator)/)",
-        pathNot: "/kit/(decode-text|nearest-name)\\.ts$",
+        path: "^(protocol/(?!src/(letters|position|rest-paths|topic-name)\\.ts$)|packages/(server|runtime|simulator)/)",
+        pathNot: "/kit/(base64|decode-text|nearest-name)\\.ts$",
       },
     },
     { name: "no-unresolvable", severity: "error", from: {}, to: { couldNotResolve: true } },

@@ -1,3 +1,4 @@
+import { parsePosition } from "@pulsewire/protocol/position";
 import { isDelivered } from "./consumer-reasons.ts";
 import type { EarlyRule, Finding, Rule } from "./rule.ts";
 import type { Evidence, SubscriptionStatistics } from "./statistics.ts";
@@ -88,7 +89,7 @@ export const unreadable: Rule = ({ cursor, internal, stats, later }) => {
   if ((cursor?.pendingReadOps ?? 0) === 0 || stats.msgBacklog === 0) return undefined;
   if (later.msgOutCounter > stats.msgOutCounter) return undefined;
   const position = cursor?.readPosition ?? "";
-  const ledgerId = Number(position.split(":")[0]);
+  const ledgerId = parsePosition(position)?.ledgerId;
   const isOffloaded = internal?.ledgers.find((ledger) => ledger.ledgerId === ledgerId)?.offloaded === true;
   const place = isOffloaded ? "tiered storage" : "the bookies";
   return {

@@ -1,3 +1,4 @@
+import { adminPath, encodeTopicWithoutDomain, subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import { ExplainError } from "./explain-error.ts";
 import type {
   CursorStatistics,
@@ -46,7 +47,7 @@ export class StatisticsReader {
   }
 
   async isPartitioned(topic: string): Promise<boolean> {
-    const { partitions = 0 } = await this.#json<{ partitions?: number }>(`${pathOf(topic)}/partitions`);
+    const { partitions = 0 } = await this.#json<{ partitions?: number }>(`${adminPath(topic)}/partitions`);
     return partitions > 0;
   }
 
@@ -60,7 +61,7 @@ export class StatisticsReader {
     isPartitioned: boolean,
   ): Promise<Map<string, SubscriptionOfTopic>> {
     const path = isPartitioned ? "partitioned-stats?perPartition=true" : "stats";
-    const all = await this.#json<PartitionedStatistics>(`${pathOf(topic)}/${path}`);
+    const all = await this.#json<PartitionedStatistics>(`${adminPath(topic)}/${path}`);
     const topics = isPartitioned ? Object.entries(all.partitions ?? {}) : [[topic, all] as const];
     const found = topics.flatMap(([name, { subscriptions, ongoingTxnCount = 0 }]) => {
       const stats = Object.hasOwn(subscriptions, subscription) ? subscriptions[subscription] : undefined;
@@ -78,7 +79,7 @@ export class StatisticsReader {
     nowMs: number,
   ): Promise<Look> {
     const internal = topic.startsWith("persistent:")
-      ? await this.#json<InternalStatistics>(`${pathOf(topic)}/internalStats`)
+      ? await this.#json<InternalStatistics>(`${adminPath(topic)}/internalStats`)
       : undefined;
     const { msgDelayed = 0, msgBacklog } = stats;
     const isDelayed = msgDelayed > 0 && msgDelayed >= msgBacklog;
@@ -102,7 +103,7 @@ export class StatisticsReader {
   }
 
   async #maxReadPosition(topic: string): Promise<string | undefined> {
-    const path = `/admin/v3/transactions/transactionBufferStats/${pathOf(topic).split("/").slice(4).join("/")}`;
+    const path = `/admin/v3/transactions/transactionBufferStats/${encodeTopicWithoutDomain(topic)}`;
     return (await this.#optional<{ maxReadPosition?: string }>(path))?.maxReadPosition;
   }
 
@@ -116,9 +117,7 @@ export class StatisticsReader {
   async #nextDueMs(topic: string, subscription: string, count: number): Promise<number | undefined> {
     const times: number[] = [];
     for (let i = 1; i <= count; i++) {
-      // Brokers decode the name of a subscription twice.
-      const name = encodeURIComponent(encodeURIComponent(subscription));
-      const path = `${pathOf(topic)}/subscription/${name}/position/${i}`;
+      const path = `${subscriptionAdminPath(topic, subscription)}/position/${i}`;
       const response = await this.#ask(path);
       await response.body?.cancel();
       const dueMs = Date.parse(response.headers.get("x-pulsar-deliver-at-time") ?? "");
@@ -170,12 +169,6 @@ function cursorOf({ cursors }: InternalStatistics, subscription: string): Cursor
 function missing(topic: string, subscription: string, existing: readonly string[]): ExplainError {
   const others = existing.length === 0 ? "It has no subscriptions." : `It has: ${existing.slice(0, 10).join(", ")}.`;
   return new ExplainError(404, `${topic} has no subscription ${subscription}. ${others}`);
-}
-
-function pathOf(topic: string): string {
-  const [, domain = "", tenant = "", namespace = "", name = ""] =
-    /^([^:]+):\/\/([^/]+)\/([^/]+)\/(.+)$/.exec(topic) ?? [];
-  return `/admin/v2/${[domain, tenant, namespace, name].map(encodeURIComponent).join("/")}`;
 }
 
 function reasonIn(text: string): string | undefined {

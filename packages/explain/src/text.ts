@@ -1,3 +1,5 @@
+import { comparePositions, EARLIEST_POSITION, parsePosition } from "@pulsewire/protocol/position";
+
 const UNITS: readonly (readonly [seconds: number, name: string])[] = [
   [86_400, "day"],
   [3600, "hour"],
@@ -32,9 +34,5 @@ export function duration(ms: number): string {
 
 /** Compares two positions of the form `ledger:entry`. */
 export function comparePositionTexts(a: string, b: string): number {
-  const [[ledgerA = 0, entryA = 0], [ledgerB = 0, entryB = 0]] = [a, b].map((text) => text.split(":").map(Number)) as [
-    number[],
-    number[],
-  ];
-  return ledgerA - ledgerB || entryA - entryB;
+  return comparePositions(parsePosition(a) ?? EARLIEST_POSITION, parsePosition(b) ?? EARLIEST_POSITION);
 }

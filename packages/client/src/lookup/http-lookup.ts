@@ -5,6 +5,7 @@ import {
   joinLengthPrefixed,
   TopicName,
 } from "@pulsewire/protocol";
+import { encodeTopic, encodeTopicWithoutDomain } from "@pulsewire/protocol/rest-paths";
 import type { Connection } from "../connection/connection.ts";
 import type { Target } from "../connection/open-connection.ts";
 import { addressOf, isTls, parseServiceUrl } from "../connection/service-url.ts";
@@ -50,8 +51,7 @@ export class HttpLookup implements Lookup {
   }
 
   async getSchema(topic: string, version: Uint8Array | undefined): Promise<SchemaInfo | undefined> {
-    const name = TopicName.parse(TopicName.parse(topic).partitionedTopicName);
-    const at = [name.tenant, name.namespacePortion, name.localName].map(encodeURIComponent).join("/");
+    const at = encodeTopicWithoutDomain(TopicName.parse(topic).partitionedTopicName);
     const which = version === undefined ? "" : `/${versionNumber(version)}`;
     try {
       return schemaOf(await this.#requests.get(`/admin/v2/schemas/${at}/schema${which}`, `the schema of ${topic}`));
@@ -81,8 +81,7 @@ export class HttpLookup implements Lookup {
 }
 
 function restPath(topic: string): string {
-  const { domain, tenant, namespacePortion, localName } = TopicName.parse(topic);
-  return [domain, tenant, namespacePortion, localName].map(encodeURIComponent).join("/");
+  return encodeTopic(TopicName.parse(topic).toString());
 }
 
 /** Converts a schema version from the eight bytes of the binary protocol to decimal text. */

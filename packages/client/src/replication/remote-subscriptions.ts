@@ -1,4 +1,5 @@
 import { decodeName, SOURCE_POSITION } from "@pulsewire/protocol";
+import { comparePositions, parsePosition } from "@pulsewire/protocol/position";
 import type { ClientRuntime } from "@pulsewire/runtime";
 import { AdminError } from "../admin/http/admin-error.ts";
 import { AdminHttp } from "../admin/http/admin-http.ts";
@@ -39,7 +40,7 @@ export class RemoteSubscriptions {
     for (let [low, high] = [0, numberOfEntries]; low < high; ) {
       const middle = Math.ceil((low + high) / 2);
       const entry = await this.#replicatedEntry(topic, middle, high);
-      if (entry !== undefined && compare(entry.source, source) <= 0) {
+      if (entry !== undefined && comparePositions(entry.source, source) <= 0) {
         low = entry.nth;
         found = entry.position;
       } else high = middle - 1;
@@ -62,7 +63,8 @@ export class RemoteSubscriptions {
     if (before === "used") return false;
     if (position === undefined) return true;
     const current = before === "missing" ? undefined : await this.#positionOf(topic, subscription);
-    if (current === undefined || compare(current, position) < 0) await this.moveAfter(topic, subscription, position);
+    if (current === undefined || comparePositions(current, position) < 0)
+      await this.moveAfter(topic, subscription, position);
     return true;
   }
 
@@ -166,10 +168,6 @@ function sourceIn(headers: Headers): string | null {
 }
 
 function positionFrom(text: string | null): EntryPosition | undefined {
-  const [, ledgerId, entryId] = /^(\d+):(-?\d+)/.exec(text ?? "") ?? [];
-  return ledgerId === undefined ? undefined : { ledgerId: Number(ledgerId), entryId: Number(entryId) };
-}
-
-function compare(a: EntryPosition, b: EntryPosition): number {
-  return a.ledgerId - b.ledgerId || a.entryId - b.entryId;
+  const position = parsePosition(text);
+  return position !== undefined && position.ledgerId >= 0 ? position : undefined;
 }

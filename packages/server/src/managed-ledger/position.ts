@@ -5,31 +5,15 @@ import {
   parseBrokerEntryMetadata,
   parseMetadata,
 } from "@pulsewire/protocol";
+import type { Position } from "@pulsewire/protocol/position";
 
-/** A position in a managed ledger. Entry -1 is the position before the first entry of a ledger. */
-export interface Position {
-  readonly ledgerId: number;
-  readonly entryId: number;
-}
-
-/** Returns a negative number if `a` is before `b`, a positive number if `a` is after `b`, and 0 if they are equal. */
-export function comparePositions(a: Position, b: Position): number {
-  return a.ledgerId - b.ledgerId || a.entryId - b.entryId;
-}
-
-/** Formats a position as `ledger:entry`, as Pulsar does. */
-export function formatPosition(p: Position): string {
-  return `${p.ledgerId}:${p.entryId}`;
-}
-
-/** Parses the result of `formatPosition`. Returns undefined for other text. */
-export function parsePosition(text: string | undefined): Position | undefined {
-  const [, ledgerId, entryId] = /^(-?\d+):(-?\d+)$/.exec(text ?? "") ?? [];
-  return ledgerId === undefined ? undefined : { ledgerId: Number(ledgerId), entryId: Number(entryId) };
-}
-
-/** The position before all entries. */
-export const EARLIEST_POSITION: Position = Object.freeze({ ledgerId: -1, entryId: -1 });
+export {
+  comparePositions,
+  EARLIEST_POSITION,
+  formatPosition,
+  type Position,
+  parsePosition,
+} from "@pulsewire/protocol/position";
 
 /** Returns whether an entry is plain: not a marker, a chunk or a delayed message. */
 export function isPlain({ markerType, uuid, deliverAtTime }: MessageMetadata): boolean {

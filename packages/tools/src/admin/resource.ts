@@ -51,6 +51,11 @@ export class Resource {
 
 /** Returns a name as a part of a path. Throws a `UsageError` for a name that would lead to another path. */
 export function segment(name: string): string {
+  return encodeURIComponent(checkName(name));
+}
+
+/** Returns a name. Throws a `UsageError` if it would lead to another path. */
+export function checkName(name: string): string {
   if (/^\.{0,2}$/.test(name)) throw new UsageError(`'${name}' is not a valid name`);
-  return encodeURIComponent(name);
+  return name;
 }

@@ -1,8 +1,9 @@
 import { ProtocolError, TopicName } from "@pulsewire/protocol";
+import { encodeTopic } from "@pulsewire/protocol/rest-paths";
 import type { ServerRuntime } from "@pulsewire/runtime";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import type { Options, Values } from "./option.ts";
-import { type Resource, segment } from "./resource.ts";
+import { checkName, type Resource, segment } from "./resource.ts";
 
 /** What a subcommand works on. The user gives its name as the only argument that is not an option. */
 export interface Subject {
@@ -64,15 +65,22 @@ export const PERSISTENT_TOPIC: Subject = {
 };
 
 export function namespacePath(name: string): string {
+  return checkNamespace(name).map(segment).join("/");
+}
+
+/** Returns the two parts of a namespace. */
+function checkNamespace(name: string): string[] {
   const parts = name.split("/");
-  if (parts.length === 2 && parts.every((part) => /^[-=:.\w]+$/.test(part))) return parts.map(segment).join("/");
+  if (parts.length === 2 && parts.every((part) => /^[-=:.\w]+$/.test(part))) return parts.map(checkName);
   throw new UsageError(`A namespace has the form tenant/namespace, with letters, digits and -=:._, not '${name}'`);
 }
 
 /** Returns `domain/tenant/namespace/topic`. */
 export function topicPath(name: string): string {
-  const { domain, namespace, localName } = topicOf(name);
-  return `${domain}/${namespacePath(namespace)}/${segment(localName)}`;
+  const topic = topicOf(name);
+  checkNamespace(topic.namespace);
+  checkName(topic.localName);
+  return encodeTopic(topic.toString());
 }
 
 export function topicOf(name: string): TopicName {

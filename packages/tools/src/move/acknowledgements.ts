@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
 import { PulsarError } from "@pulsewire/client";
+import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import { RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
 import { type CursorPlace, keyOf, type Position } from "@pulsewire/workbench/topics/positions";
 import { entriesOf, type Placed } from "./entries.ts";
-import { pathOf } from "./requests.ts";
 import type { ResentEntries } from "./resent-entries.ts";
 import type { Sides } from "./sides.ts";
 import { acknowledgedBy, type SourceSubscription } from "./source-topic.ts";
@@ -78,7 +78,7 @@ class MissingAcknowledgements {
       body[entry] = (BigInt(`0x${mask}`) | BigInt(`0x${existing[entry] ?? 0}`)).toString(16);
     }
     if (isDeepStrictEqual(body, existing)) return;
-    await target.request("PUT", `${pathOf(topic)}/subscription/${name}/properties`, { body });
+    await target.request("PUT", `${subscriptionAdminPath(topic, name)}/properties`, { body });
   }
 
   *#groups(): Generator<Position[]> {

@@ -1,8 +1,7 @@
 import { PulsarError } from "@pulsewire/client";
 import { COMPACTED_PROGRESS, replicatorCursorName } from "@pulsewire/protocol";
+import { comparePositions, EARLIEST_POSITION, parsePosition } from "@pulsewire/protocol/position";
 import { pause } from "@pulsewire/runtime";
-import { comparePositions } from "@pulsewire/workbench/topics/positions";
-import { parsePosition } from "./position.ts";
 import { each, statsOf } from "./requests.ts";
 import type { Sides } from "./sides.ts";
 
@@ -74,8 +73,8 @@ async function readLag(sides: Sides, topics: readonly string[], lastEntries: Map
     lastEntries.set(topic, last);
     const cursor = cursors[replicatorCursorName(targetAlias)];
     if (Object.hasOwn(cursor?.properties ?? {}, COMPACTED_PROGRESS)) lag.hasOld = true;
-    const sent = cursor?.markDeletePosition;
-    if (sent === undefined || comparePositions(parsePosition(sent), parsePosition(last)) < 0) lag.hasOld = true;
+    const sent = parsePosition(cursor?.markDeletePosition);
+    if (sent === undefined || comparePositions(sent, parsePosition(last) ?? EARLIEST_POSITION) < 0) lag.hasOld = true;
   });
   return lag;
 }

@@ -1,9 +1,9 @@
 import type { InternalStats, RetentionPolicies } from "@pulsewire/client/admin";
 import { encodeEntryHead, type ParsedEntry, SOURCE_POSITION, withoutPartition } from "@pulsewire/protocol";
+import { adminPath } from "@pulsewire/protocol/rest-paths";
 import { RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
 import { comparePositions, keyOf, type Position } from "@pulsewire/workbench/topics/positions";
 import { entriesOf, type Placed } from "./entries.ts";
-import { pathOf } from "./requests.ts";
 import { ResentEntries } from "./resent-entries.ts";
 import type { Sides } from "./sides.ts";
 import { acknowledgedBy, type SourceTopic } from "./source-topic.ts";
@@ -102,7 +102,7 @@ interface Keeping {
 
 async function keepingOf({ source, clock }: Sides, topic: string): Promise<Keeping> {
   const applied = <T>(policy: string): Promise<T | undefined> =>
-    source.request("GET", `${pathOf(withoutPartition(topic))}/${policy}`, { query: { applied: true } });
+    source.request("GET", `${adminPath(withoutPartition(topic))}/${policy}`, { query: { applied: true } });
   const retention = await applied<RetentionPolicies>("retention");
   const ttlMs = ((await applied<number>("messageTTL")) ?? 0) * 1000;
   return {

@@ -1,7 +1,8 @@
+import { adminPath } from "@pulsewire/protocol/rest-paths";
 import { partitionName, partitionNames } from "@pulsewire/workbench/topics/topic-name";
 import { isCompacted } from "./compaction.ts";
 import { type MovedNamespace, type MovedTopic, readStates } from "./inventory.ts";
-import { each, ifExists, pathOf } from "./requests.ts";
+import { each, ifExists } from "./requests.ts";
 import type { Sides } from "./sides.ts";
 
 /** Returns why the topics cannot move. Nothing has to be undone if this is called before any change. */
@@ -79,7 +80,7 @@ async function replicationObstacleOf(
 ): Promise<string | undefined> {
   if (!name.startsWith("persistent:")) return undefined;
   const read = <T>(policy: string, query: Record<string, boolean> = {}): Promise<T | undefined> =>
-    ifExists(source.request<T>("GET", `${pathOf(name)}/${policy}`, { query }));
+    ifExists(source.request<T>("GET", `${adminPath(name)}/${policy}`, { query }));
   const clusters = await read<string[]>("replication", { isGlobal: true });
   if (clusters?.includes(targetAlias) === false && !(await read("replication"))) {
     return `${name} has a global replication policy without the target. Remove it, or set a local one`;

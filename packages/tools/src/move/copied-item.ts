@@ -1,5 +1,5 @@
 import type { PulsarAdmin } from "@pulsewire/client/admin";
-import { pathOf } from "./requests.ts";
+import { adminPath } from "@pulsewire/protocol/rest-paths";
 
 /** Marks a tenant that the move has created. The move never deletes it. */
 export type CreatedTenant = readonly [kind: "tenant", name: string, unused: ""];
@@ -43,7 +43,7 @@ export function removeItem(target: PulsarAdmin, namespace: string, item: CopiedI
       return changeAdminRoles(target, first, (roles) => roles.filter((role) => role !== second));
     case "property":
       return isTopic
-        ? target.request("DELETE", `${pathOf(first)}/properties`, { query: { key: second } })
+        ? target.request("DELETE", `${adminPath(first)}/properties`, { query: { key: second } })
         : target.request("DELETE", `/admin/v2/namespaces/${first}/property/${encodeURIComponent(second)}`);
     case "schema":
       return target.schemas.delete(first);

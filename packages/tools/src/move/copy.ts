@@ -1,4 +1,5 @@
 import type { PulsarAdmin, StoredSchema } from "@pulsewire/client/admin";
+import { adminPath } from "@pulsewire/protocol/rest-paths";
 import type { Changes } from "./changes.ts";
 import { changeAdminRoles } from "./copied-item.ts";
 import type { CopiedItems } from "./copied-items.ts";
@@ -7,7 +8,7 @@ import { copyPermissions } from "./permissions.ts";
 import { copyNamespacePolicies, copyTopicPolicies } from "./policies.ts";
 import { namespaceOwner, topicOwner } from "./policy-values.ts";
 import { copyProperties } from "./properties.ts";
-import { created, each, exists, ifExists, pathOf } from "./requests.ts";
+import { created, each, exists, ifExists } from "./requests.ts";
 import { acceptAllSchemas, otherSchemas, schemasOf } from "./schemas.ts";
 import type { Sides } from "./sides.ts";
 
@@ -104,7 +105,7 @@ async function copyTopic(
   copied: CopiedItems | undefined,
 ): Promise<void> {
   const { target } = sides;
-  const path = `${pathOf(topic.name)}/properties`;
+  const path = `${adminPath(topic.name)}/properties`;
   const isPersistent = topic.name.startsWith("persistent:");
   // Pulsar has no properties for non-persistent topics. Only those with partitions are moved.
   const isKnown = isPersistent

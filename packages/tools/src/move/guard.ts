@@ -1,7 +1,8 @@
+import { adminPath } from "@pulsewire/protocol/rest-paths";
 import type { Changes } from "./changes.ts";
 import { type MovedTopic, storedTopics } from "./inventory.ts";
 import { MOVE_NAME } from "./move-state.ts";
-import { each, ifExists, pathOf } from "./requests.ts";
+import { each, ifExists } from "./requests.ts";
 import type { Sides } from "./sides.ts";
 
 /**
@@ -32,7 +33,7 @@ export async function isRecreated(sides: Sides, topic: string): Promise<boolean>
 
 /** Reads the time from the metadata, because the one in the statistics can change when a broker loads the topic. */
 async function creationOf({ source }: Sides, topic: string): Promise<string | undefined> {
-  return (await ifExists(source.request<{ creationDate?: string }>("GET", `${pathOf(topic)}/internal-info`)))
+  return (await ifExists(source.request<{ creationDate?: string }>("GET", `${adminPath(topic)}/internal-info`)))
     ?.creationDate;
 }
 

@@ -7,6 +7,7 @@ import {
   type TopicPolicy,
 } from "@pulsewire/client/admin";
 import { TopicName } from "@pulsewire/protocol";
+import { adminPath, encodeSubscription } from "@pulsewire/protocol/rest-paths";
 import type { Changes } from "./changes.ts";
 import type { CopiedItems } from "./copied-items.ts";
 import {
@@ -20,7 +21,7 @@ import {
   topicOwner,
   UNSET,
 } from "./policy-values.ts";
-import { ifExists, pathOf } from "./requests.ts";
+import { ifExists } from "./requests.ts";
 import type { Sides } from "./sides.ts";
 
 /** When policies are copied: before the messages, or after the clients have moved. */
@@ -79,8 +80,7 @@ export async function copyTopicPolicies(
     (await ifExists(sides.target.subscriptions.list(topic))) ??
     (await ifExists(sides.source.subscriptions.list(topic)));
   for (const subscription of subscriptions ?? []) {
-    // Brokers decode the name of a subscription twice.
-    const path = `${pathOf(topic)}/${encodeURIComponent(encodeURIComponent(subscription))}`;
+    const path = `${adminPath(topic)}/${encodeSubscription(subscription)}`;
     const owner: Owner = { scope: "subscription", name: `the subscription ${subscription} of ${topic}`, path };
     for (const policy of policyNames("subscription")) await copyPolicy(sides, changes, owner, policy);
   }

@@ -1,5 +1,6 @@
 import { AdminError, type PolicyScope, type PulsarAdmin } from "@pulsewire/client/admin";
-import { ifExists, pathOf } from "./requests.ts";
+import { adminPath } from "@pulsewire/protocol/rest-paths";
+import { ifExists } from "./requests.ts";
 
 /** A namespace, topic or subscription. */
 export interface Owner {
@@ -13,7 +14,7 @@ export const namespaceOwner = (name: string): Owner => ({
   name,
   path: `/admin/v2/namespaces/${name}`,
 });
-export const topicOwner = (name: string): Owner => ({ scope: "topic", name, path: pathOf(name) });
+export const topicOwner = (name: string): Owner => ({ scope: "topic", name, path: adminPath(name) });
 
 /** What brokers report for these policies both if they are turned off and if they are not set. */
 export const UNSET: Readonly<Record<string, unknown>> = {

@@ -1,5 +1,4 @@
 import { AdminError, type PulsarAdmin, type TopicStats } from "@pulsewire/client/admin";
-import { TopicName } from "@pulsewire/protocol";
 
 /** Resolves with `undefined` if a resource does not exist. */
 export async function ifExists<T>(request: Promise<T>): Promise<T | undefined> {
@@ -45,10 +44,4 @@ export async function each<T>(items: Iterable<T>, work: (item: T) => Promise<unk
     }),
   );
   if (failures.length > 0) throw failures[0];
-}
-
-/** Returns the path of a topic in the admin REST API. */
-export function pathOf(topic: string): string {
-  const { domain, namespace, localName } = TopicName.parse(topic);
-  return `/admin/v2/${domain}/${namespace}/${encodeURIComponent(localName)}`;
 }

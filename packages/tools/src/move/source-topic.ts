@@ -1,7 +1,7 @@
 import type { CursorStats } from "@pulsewire/client/admin";
 import { COMPACTION_CURSOR, replicatorCursorName } from "@pulsewire/protocol";
+import { EARLIEST_POSITION, parsePosition } from "@pulsewire/protocol/position";
 import { type CursorPlace, entryStates, type Position } from "@pulsewire/workbench/topics/positions";
-import { parsePosition } from "./position.ts";
 import { statsOf } from "./requests.ts";
 import type { Sides } from "./sides.ts";
 
@@ -36,12 +36,16 @@ export async function readSourceTopic({ source, targetAlias }: Sides, topic: str
     const { isDurable, msgBacklog: backlog, subscriptionProperties: properties = {} } = own;
     const cursor = cursors[name];
     if (isDurable === false || cursor === undefined || name === COMPACTION_CURSOR) return [];
-    return [{ name, cursor, position: parsePosition(cursor.markDeletePosition), backlog, properties }];
+    return [
+      { name, cursor, position: parsePosition(cursor.markDeletePosition) ?? EARLIEST_POSITION, backlog, properties },
+    ];
   });
   return {
     name: topic,
     start: { ledgerId: ledgers[0]?.ledgerId ?? -1, entryId: -1 },
-    replicated: parsePosition(cursors[replicatorCursorName(targetAlias)]?.markDeletePosition ?? lastConfirmedEntry),
+    replicated:
+      parsePosition(cursors[replicatorCursorName(targetAlias)]?.markDeletePosition ?? lastConfirmedEntry) ??
+      EARLIEST_POSITION,
     isCompacted: COMPACTION_CURSOR in stats.subscriptions,
     subscriptions,
   };

@@ -1,11 +1,12 @@
 import { PulsarError } from "@pulsewire/client";
 import type { SubscriptionStats } from "@pulsewire/client/admin";
+import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import { RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
 import { copyAcknowledgements } from "./acknowledgements.ts";
 import type { Changes } from "./changes.ts";
 import { compactCopy } from "./compaction.ts";
 import { GUARD } from "./guard.ts";
-import { each, ifExists, pathOf } from "./requests.ts";
+import { each, ifExists } from "./requests.ts";
 import type { Sides } from "./sides.ts";
 import { readSourceTopic, type SourceSubscription, type SourceTopic } from "./source-topic.ts";
 
@@ -21,8 +22,7 @@ export async function copySubscriptions(sides: Sides, original: SourceTopic): Pr
     const { name, position, properties } = subscription;
     const isUnused = await targetSubscriptions.moveTo(topic, name, await targetSubscriptions.find(topic, position));
     if (!isUnused || Object.keys({ ...properties, ...copies[name]?.subscriptionProperties }).length === 0) continue;
-    // Brokers decode the name of a subscription twice.
-    const path = `${pathOf(topic)}/subscription/${encodeURIComponent(encodeURIComponent(name))}/properties`;
+    const path = `${subscriptionAdminPath(topic, name)}/properties`;
     await target.request("PUT", path, { body: portableProperties(subscription) });
   }
   if (original.isCompacted) await compactCopy(sides, topic);

@@ -1,8 +1,8 @@
 import type { Consumer, MessageId } from "@pulsewire/client";
+import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import type { Cluster } from "../cluster.ts";
 import { CONSOLE_SUBSCRIPTION, RETURNED } from "../topics/own-subscriptions.ts";
 import { keyOf } from "../topics/positions.ts";
-import { adminPath } from "../topics/topic-name.ts";
 import { UsageError } from "../usage-error.ts";
 
 /**
@@ -86,7 +86,7 @@ export class ReturnedLetters implements AsyncDisposable {
       MessageId.of({ ledgerId, entryId, partition, topic: this.#name });
     await Promise.all(whole.map((id) => this.#consumer.acknowledge(id.batchIndex < 0 ? id : entryOf(id))));
     if (JSON.stringify(parts) === JSON.stringify(this.#parts)) return;
-    const path = `${adminPath(this.#name)}/subscription/${RETURNED}/properties`;
+    const path = `${subscriptionAdminPath(this.#name, RETURNED)}/properties`;
     await this.#cluster.admin.request("PUT", path, { body: parts });
     this.#parts = parts;
   }

@@ -1,32 +1,15 @@
-/** Node's `Buffer`, which converts base64 far faster than `btoa` and `atob` do there. Pages do not have it. */
-const NodeBuffer = (
-  globalThis as {
-    Buffer?: {
-      from(buffer: ArrayBufferLike, offset: number, length: number): { toString(encoding: "base64"): string };
-      from(text: string, encoding: "base64" | "utf8"): Uint8Array;
-    };
-  }
-).Buffer;
+import { fromAnyBase64 } from "@pulsewire/runtime/base64";
+
+/** Node's `Buffer`, which encodes short texts faster than `TextEncoder`. Pages do not have it. */
+const NodeBuffer = (globalThis as { Buffer?: { from(text: string, encoding: "utf8"): Uint8Array } }).Buffer;
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-export function toBase64(data: Uint8Array): string {
-  if (NodeBuffer !== undefined) return NodeBuffer.from(data.buffer, data.byteOffset, data.length).toString("base64");
-  let text = "";
-  for (let at = 0; at < data.length; at += 8192) text += String.fromCharCode(...data.subarray(at, at + 8192));
-  return btoa(text);
-}
-
 /** Decodes base64 with the standard alphabet or the one for URLs. Returns undefined for other text. */
 export function fromBase64(given: string): Uint8Array | undefined {
   const text = given.replace(/\s+|==?\s*$/g, "");
-  if (text.length % 4 === 1 || /[^\w+/-]/.test(text)) return undefined;
-  if (NodeBuffer !== undefined) return plain(NodeBuffer.from(text, "base64"));
-  const binary = atob(text.replaceAll("-", "+").replaceAll("_", "/"));
-  const bytes = new Uint8Array(binary.length);
-  for (let i = 0; i < binary.length; i++) bytes[i] = binary.charCodeAt(i);
-  return bytes;
+  return text.length % 4 === 1 || /[^\w+/-]/.test(text) ? undefined : fromAnyBase64(text);
 }
 
 /** Returns a text in UTF-8. Throws a `TypeError` for half of a surrogate pair, which UTF-8 cannot store. */

@@ -1,6 +1,7 @@
 import type { SchemaInfo } from "@pulsewire/client";
+import { toBase64 } from "@pulsewire/runtime/base64";
 import { wholeName } from "../topics/topic-name.ts";
-import { fromUtf8, isPlainText, toBase64, toUtf8 } from "./bytes.ts";
+import { fromUtf8, isPlainText, toUtf8 } from "./bytes.ts";
 import { inPieces } from "./in-pieces.ts";
 import { compact, hasLongInteger } from "./json-source.ts";
 import { describeSchema, UNKNOWN_TYPE } from "./line-schema.ts";

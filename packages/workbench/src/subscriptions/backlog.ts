@@ -1,3 +1,4 @@
+import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import type { Cluster } from "../cluster.ts";
 import {
   cursorOf,
@@ -10,7 +11,7 @@ import {
   positionIn,
   type Run,
 } from "../topics/positions.ts";
-import { adminPath, partitionIndex, partitionNames, type TopicRef } from "../topics/topic-name.ts";
+import { partitionIndex, partitionNames, type TopicRef } from "../topics/topic-name.ts";
 
 /** The entries of a topic or partition that a subscription has not acknowledged. */
 export interface OpenEntries {
@@ -71,7 +72,7 @@ async function countOne(cluster: Cluster, name: string, subscription: string): P
   if (last === undefined) return { entries: 0, messagesMax: 0, ends: [] };
   // Pulsar 2.10 cannot analyze a backlog. The number of entries is still known then.
   const analysis = await cluster.admin
-    .request<Analysis>("POST", `${subscriptionPath(name, subscription)}/analyzeBacklog`)
+    .request<Analysis>("POST", `${subscriptionAdminPath(name, subscription)}/analyzeBacklog`)
     .catch(() => undefined);
   const analyzed = parsePosition(analysis?.lastMessageId ?? "");
   if (analysis === undefined || analysis.aborted || analyzed === undefined) {
@@ -88,10 +89,5 @@ export async function clearBacklog(cluster: Cluster, subscription: string, { end
 /** Acknowledges all entries of a topic or partition up to and including one. */
 export async function dropUpTo({ admin }: Cluster, name: string, subscription: string, last: Position): Promise<void> {
   const body = { ...last, partitionIndex: partitionIndex(name) };
-  await admin.request("POST", `${subscriptionPath(name, subscription)}/expireMessages`, { body });
-}
-
-function subscriptionPath(name: string, subscription: string): string {
-  // Brokers decode the name of a subscription twice.
-  return `${adminPath(name)}/subscription/${encodeURIComponent(encodeURIComponent(subscription))}`;
+  await admin.request("POST", `${subscriptionAdminPath(name, subscription)}/expireMessages`, { body });
 }

@@ -1,19 +1,6 @@
-/** The position of an entry: its ledger, and its number in the ledger. */
-export interface Position {
-  readonly ledgerId: number;
-  readonly entryId: number;
-}
+import { comparePositions, formatPosition as keyOf, type Position, parsePosition } from "@pulsewire/protocol/position";
 
-/** Parses a position such as `15:204`. Returns undefined for other texts. */
-export function parsePosition(text: string): Position | undefined {
-  const [, ledgerId, entryId] = /^(-?\d+):(-?\d+)/.exec(text) ?? [];
-  return entryId === undefined ? undefined : { ledgerId: Number(ledgerId), entryId: Number(entryId) };
-}
-
-/** Returns a negative number if `a` comes before `b`. */
-export function comparePositions(a: Position, b: Position): number {
-  return a.ledgerId - b.ledgerId || a.entryId - b.entryId;
-}
+export { comparePositions, keyOf, type Position, parsePosition };
 
 /** Entries after one position, up to and including another. */
 export interface PositionRange {
@@ -106,9 +93,6 @@ export function entriesUpTo(sizes: readonly LedgerSize[], { ledgerId, entryId }:
     return sum + (ledger.ledgerId < ledgerId ? ledger.entries : Math.min(entryId + 1, ledger.entries));
   }, 0);
 }
-
-/** Returns a position as Pulsar writes it. */
-export const keyOf = ({ ledgerId, entryId }: Position): string => `${ledgerId}:${entryId}`;
 
 /** Returns the cursor of a subscription. Pulsar encodes special characters in the names of cursors. */
 export function cursorOf<T>(cursors: Readonly<Record<string, T>>, subscription: string): T | undefined {

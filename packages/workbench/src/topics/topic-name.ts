@@ -1,4 +1,5 @@
-import { partitionIndexOf, partitionName, withoutPartition } from "@pulsewire/protocol/topic-name";
+import { topicParts } from "@pulsewire/protocol/rest-paths";
+import { partitionIndexOf, partitionName, TopicName, withoutPartition } from "@pulsewire/protocol/topic-name";
 
 export { partitionIndexOf as partitionIndex, partitionName, withoutPartition as wholeName };
 
@@ -15,11 +16,16 @@ export interface TopicRef {
 
 /** Parses a full name, or a short one such as `orders` or `public/default/orders`. Returns undefined for other texts. */
 export function parseTopic(text: string): TopicRef | undefined {
-  const [, domain = "persistent", path = ""] = /^(?:(persistent|non-persistent):\/\/)?(.*)$/s.exec(text) ?? [];
-  const short = path.includes("/") ? path : `public/default/${path}`;
-  const [, namespace, localName] = /^([^/]+\/[^/]+)\/(.+)$/s.exec(short) ?? [];
-  if (namespace === undefined || localName === undefined) return undefined;
-  return { name: `${domain}://${namespace}/${localName}`, isPersistent: domain === "persistent", namespace, localName };
+  let name: string;
+  try {
+    // `shortName` only omits the domain, however many slashes follow.
+    name = TopicName.parse(text.includes("/") && !/^[^/]*:\/\//.test(text) ? `persistent://${text}` : text).toString();
+  } catch {
+    return undefined;
+  }
+  const [domain, tenant, namespace, localName] = topicParts(name);
+  if (domain === "segment") return undefined;
+  return { name, isPersistent: domain === "persistent", namespace: `${tenant}/${namespace}`, localName };
 }
 
 /** Returns the name without `persistent://`, as URLs contain it. */
@@ -63,10 +69,4 @@ export function isLetterTopic({ localName }: TopicRef): boolean {
 /** Returns the names of a topic's partitions, or its own name if it has none. */
 export function partitionNames({ name }: Pick<TopicRef, "name">, partitions: number): string[] {
   return partitions === 0 ? [name] : Array.from({ length: partitions }, (_, i) => partitionName(name, i));
-}
-
-/** Returns the path of a topic or partition in the admin REST API. */
-export function adminPath(name: string): string {
-  const [, domain, tenant, namespace, localName] = /^([^:]+):\/\/([^/]+)\/([^/]+)\/(.+)$/s.exec(name) ?? [];
-  return `/admin/v2/${[domain, tenant, namespace, localName].map((part = "") => encodeURIComponent(part)).join("/")}`;
 }

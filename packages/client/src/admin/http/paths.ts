@@ -1,18 +1,28 @@
 import { TopicName } from "@pulsewire/protocol";
+import { encodeSubscription, encodeTopic, encodeTopicWithoutDomain } from "@pulsewire/protocol/rest-paths";
 import { InvalidConfigurationError, toPulsarError } from "../../errors/errors.ts";
 import { describe, text } from "../../options/check-options.ts";
 
 /** Returns a name as a segment of a path. */
 export function segment(what: string, name: unknown): string {
+  return encodeURIComponent(checked(what, name));
+}
+
+function checked(what: string, name: unknown): string {
   const given = text(what, name);
   // Reject `.` and `..`. URLs resolve them as relative paths, even if they are escaped.
   if (given === "." || given === "..") throw new InvalidConfigurationError(`${what} must be a name, not ${given}`);
-  return encodeURIComponent(given);
+  return given;
 }
 
-/** Returns the path of a subscription. Brokers decode its name twice. */
+/** Returns a subscription as a segment of a topic's path. */
+export function subscriptionSegment(subscription: unknown): string {
+  return encodeSubscription(checked("subscription", subscription));
+}
+
+/** Returns the path of a subscription. */
 export function subscriptionPath(topic: unknown, subscription: unknown): string {
-  return `${topicPath(topic)}/subscription/${encodeURIComponent(segment("subscription", subscription))}`;
+  return `${topicPath(topic)}/subscription/${subscriptionSegment(subscription)}`;
 }
 
 /** Returns `tenant/namespace` as two segments. */
@@ -26,9 +36,14 @@ export function namespacePath(namespace: unknown): string {
 
 /** Returns a topic as `persistent/tenant/namespace/local`. Throws a `PulsarError` with code `InvalidTopicName`. */
 export function topicPath(topic: unknown): string {
+  return encodeTopic(fullName(topic));
+}
+
+function fullName(topic: unknown): string {
   try {
     const name = TopicName.parse(text("topic", topic));
-    return `${name.domain}/${name.namespace}/${segment("topic", name.localName)}`;
+    checked("topic", name.localName);
+    return name.toString();
   } catch (error) {
     throw toPulsarError(error);
   }
@@ -42,6 +57,5 @@ export function scalablePath(topic: unknown): string | undefined {
 
 /** Returns a topic as `tenant/namespace/local`. */
 export function topicPathWithoutDomain(topic: unknown): string {
-  const path = topicPath(topic);
-  return path.slice(path.indexOf("/") + 1);
+  return encodeTopicWithoutDomain(fullName(topic));
 }

@@ -1,4 +1,5 @@
 import { decodeBatch, splitLengthPrefixed } from "@pulsewire/protocol";
+import { EARLIEST_POSITION, parsePosition } from "@pulsewire/protocol/position";
 import { toPulsarError } from "../../errors/errors.ts";
 import { copied } from "../../kit/copied.ts";
 import { MessageId } from "../../messages/message-id.ts";
@@ -53,7 +54,7 @@ export async function storedMessages(response: Response, partition: number): Pro
     return [];
   }
   const [{ key, producerName, properties }, payload] = await contentOf(response);
-  const [ledgerId = -1, entryId = -1] = (headers.get("x-pulsar-message-id") ?? "").split(":").map(Number);
+  const { ledgerId, entryId } = parsePosition(headers.get("x-pulsar-message-id")) ?? EARLIEST_POSITION;
   const entry = {
     publishTime: timeFrom(headers.get("x-pulsar-publish-time")),
     producerName,

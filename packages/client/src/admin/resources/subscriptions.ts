@@ -4,7 +4,7 @@ import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { MessageId } from "../../messages/message-id.ts";
 import { wholeNumber } from "../../options/check-options.ts";
 import { type AdminHttp, type AdminRequest, flagged, type RequestOptions } from "../http/admin-http.ts";
-import { scalablePath, segment, subscriptionPath, topicPath } from "../http/paths.ts";
+import { scalablePath, segment, subscriptionPath, subscriptionSegment, topicPath } from "../http/paths.ts";
 import type { SubscriptionPolicy, SubscriptionPolicyValues } from "../policies/policies.ts";
 import { type PolicyOptions, PolicyRequests } from "../policies/policy-requests.ts";
 import { messageIdJson } from "./message-id-json.ts";
@@ -199,7 +199,6 @@ function positionJson(position: SubscriptionPosition): unknown {
   throw new InvalidConfigurationError('a position must be "earliest", "latest" or a MessageId');
 }
 
-/** Brokers decode the name of the subscription twice. */
 function policiesPath(topic: string, subscription: string): string {
-  return `/admin/v2/${topicPath(topic)}/${encodeURIComponent(segment("subscription", subscription))}`;
+  return `/admin/v2/${topicPath(topic)}/${subscriptionSegment(subscription)}`;
 }

@@ -1,4 +1,5 @@
 /** Reads a schema from the files that a user has chosen, as `pulsewire schema upload` reads them from a disk. */
+import { encodeTopicWithoutDomain } from "@pulsewire/protocol/rest-paths";
 import { decodeText } from "@pulsewire/runtime/decode-text";
 import {
   about,
@@ -10,7 +11,7 @@ import {
 } from "@pulsewire/workbench/schemas/definition";
 import { type JsonSchemaOptions, JsonSchemas } from "@pulsewire/workbench/schemas/json-schemas";
 import { schemasOf } from "@pulsewire/workbench/topics/schemas";
-import { adminPath, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
+import { type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import type { Cluster } from "../access/cluster.ts";
 
@@ -76,7 +77,7 @@ export async function planUpload(
 }
 
 async function versionOf({ admin }: Cluster, { name }: TopicRef, body: Definition): Promise<number | undefined> {
-  const path = `${adminPath(wholeName(name)).replace(/^\/admin\/v2\/[^/]+/, "/admin/v2/schemas")}/version`;
+  const path = `/admin/v2/schemas/${encodeTopicWithoutDomain(wholeName(name))}/version`;
   const answer = await admin.request<{ version: number }>("POST", path, { body }).catch((error) => {
     // The cluster fails for an invalid definition. The test of its compatibility reports that with a better reason.
     if (![404, 422, 500].includes(error.status)) throw error;

@@ -1,3 +1,4 @@
+import { adminPath } from "@pulsewire/protocol/rest-paths";
 import { dropUpTo, openEntries } from "@pulsewire/workbench/subscriptions/backlog";
 import { CONSOLE_SUBSCRIPTION } from "@pulsewire/workbench/topics/own-subscriptions";
 import {
@@ -8,7 +9,7 @@ import {
   type Position,
   positionIn,
 } from "@pulsewire/workbench/topics/positions";
-import { adminPath, partitionIndex } from "@pulsewire/workbench/topics/topic-name";
+import { partitionIndex } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
 
 /** Number of entries that a preview reads and lists. */

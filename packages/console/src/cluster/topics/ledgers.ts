@@ -1,6 +1,7 @@
 import type { InternalStats } from "@pulsewire/client/admin";
+import { adminPath } from "@pulsewire/protocol/rest-paths";
 import { ledgerSizes } from "@pulsewire/workbench/topics/positions";
-import { adminPath, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
 
 /** Entries that are stored on the same bookies. */

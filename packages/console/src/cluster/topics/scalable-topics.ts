@@ -1,3 +1,4 @@
+import { adminPath } from "@pulsewire/protocol/rest-paths";
 import type { Cluster } from "../access/cluster.ts";
 import { problemOf } from "../access/problem.ts";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
@@ -39,12 +40,6 @@ interface Stats {
   subscriptions: Record<string, Omit<ScalableSubscription, "name" | "backlog"> & { readonly msgBacklog: number }>;
 }
 
-/** Returns the path of a scalable topic such as `topic://public/default/orders` in the admin REST API. */
-function pathOf(topic: string): string {
-  const parts = topic.slice("topic://".length).split("/");
-  return `/admin/v2/scalable/${parts.map(encodeURIComponent).join("/")}`;
-}
-
 /** Returns the names of all scalable topics. Clusters of Pulsar 4 have none. */
 export function useScalableTopics(): Answer<string[]> {
   const { data: namespaces } = useNamespaces();
@@ -70,8 +65,8 @@ export function useScalableTopic(topic: string): Answer<ScalableTopic> {
 
 async function readTopic(admin: Cluster["admin"], topic: string, signal: AbortSignal): Promise<ScalableTopic> {
   const [{ segments }, { layout, subscriptions }] = await Promise.all([
-    admin.request<Metadata>("GET", pathOf(topic), { signal }),
-    admin.request<Stats>("GET", `${pathOf(topic)}/stats`, { signal }),
+    admin.request<Metadata>("GET", adminPath(topic), { signal }),
+    admin.request<Stats>("GET", `${adminPath(topic)}/stats`, { signal }),
   ]);
   return {
     segments: Object.values(segments).map(({ segmentId: id, active, hashRange, parentIds }) => ({
@@ -92,10 +87,10 @@ async function readTopic(admin: Cluster["admin"], topic: string, signal: AbortSi
 
 /** Replaces a segment with two halves. */
 export async function splitSegment({ admin }: Cluster, topic: string, id: number): Promise<void> {
-  await admin.request("POST", `${pathOf(topic)}/split/${id}`);
+  await admin.request("POST", `${adminPath(topic)}/split/${id}`);
 }
 
 /** Replaces two neighbours with one segment. */
 export async function mergeSegments({ admin }: Cluster, topic: string, id: number, other: number): Promise<void> {
-  await admin.request("POST", `${pathOf(topic)}/merge/${id}/${other}`);
+  await admin.request("POST", `${adminPath(topic)}/merge/${id}/${other}`);
 }

@@ -9,6 +9,7 @@ import type {
 } from "@pulsewire/client";
 import { type CoreClient, messageIdOf } from "@pulsewire/client/embedded";
 import { EARLIEST, LATEST } from "@pulsewire/protocol";
+import { deadLetterTopic } from "@pulsewire/protocol/letters";
 import { DeliveryWindow } from "./delivery-window.ts";
 import { idOf, messageJson } from "./json-message.ts";
 import { type JsonRequest, UpgradeError } from "./json-request.ts";
@@ -165,7 +166,7 @@ function subscriptionOf({ topic, subscription, query }: JsonRequest): ConsumerOp
   const letters = query.text("deadLetterTopic");
   // The broker counts no redeliveries on the other types, so Pulsar ignores the parameters there.
   const hasLetters = (type === "Shared" || type === "Key_Shared") && (redeliveries > 0 || letters !== undefined);
-  const deadLetterTopic = letters ?? `${topic}-${subscription}-DLQ`;
+  const name = letters ?? deadLetterTopic(topic.toString(), subscription);
   return {
     subscription,
     type,
@@ -177,7 +178,7 @@ function subscriptionOf({ topic, subscription, query }: JsonRequest): ConsumerOp
     ...(consumerName && { consumerName }),
     // Unlike the option `ackTimeoutMs`, a backoff can be shorter than a second.
     ...(ackTimeoutMs > 0 && { ackTimeoutRedeliveryBackoff: () => ackTimeoutMs }),
-    ...(hasLetters && { deadLetterPolicy: { maxRedeliverCount: redeliveries || 1, deadLetterTopic } }),
+    ...(hasLetters && { deadLetterPolicy: { maxRedeliverCount: redeliveries || 1, deadLetterTopic: name } }),
   };
 }
 

@@ -1,16 +1,12 @@
+import { EARLIEST_POSITION, type Position } from "@pulsewire/protocol/position";
+import { encodeSubscription } from "@pulsewire/protocol/rest-paths";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { objectIn } from "../answer.ts";
 import { flag, isEnabled, kind, long, type Options, pairs, required, SWITCH, text, time } from "../option.ts";
 import { entries, items, json } from "../output.ts";
-import { type Resource, segment } from "../resource.ts";
+import { checkName, type Resource } from "../resource.ts";
 import { PERSISTENT_TOPIC, type Row, type Rows, row, TOPIC } from "../row.ts";
 
-interface Position {
-  readonly ledgerId: number;
-  readonly entryId: number;
-}
-
-const EARLIEST: Position = { ledgerId: -1, entryId: -1 };
 /** Pulsar's own number for this position is larger than JavaScript can represent. Brokers treat both alike. */
 const LATEST: Position = { ledgerId: Number.MAX_SAFE_INTEGER, entryId: Number.MAX_SAFE_INTEGER };
 
@@ -22,7 +18,7 @@ function messageIdOf(given: string): Position {
 
 const messageId = kind("ledgerId:entryId", messageIdOf);
 const position = kind("position", (given) =>
-  given === "earliest" ? EARLIEST : given === "latest" ? LATEST : messageIdOf(given),
+  given === "earliest" ? EARLIEST_POSITION : given === "latest" ? LATEST : messageIdOf(given),
 );
 
 const EXCLUDED = flag("--exclude-reset-position -e", "start after that message");
@@ -32,8 +28,7 @@ const PROPERTIES = pairs("--property -p", "a property of the subscription");
 function subscriptionRow<O extends Options>(summary: string, options: O, run: Row<O>["run"]): Row {
   const all: Options = { subscription: required(text("--subscription -s", "name of the subscription")), ...options };
   return row(summary, TOPIC, all, (topic, { subscription, ...values }, context) =>
-    // Brokers decode the name twice.
-    run(topic.at("subscription", segment(subscription as string)), values as never, context),
+    run(topic.at(`subscription/${encodeSubscription(checkName(subscription as string))}`), values as never, context),
   );
 }
 
