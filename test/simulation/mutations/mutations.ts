@@ -173,8 +173,8 @@ export const MUTATIONS: readonly Mutation[] = [
     edits: [
       {
         file: LEDGER_STORE,
-        from: "return this.#try(() => this.#store.nextSequence(ID_KEY));",
-        to: "const id = await this.#try(() => this.#store.nextSequence(ID_KEY));\n    return id % 4 === 3 ? id - 1 : id;",
+        from: "return this.#try(() => this.#store.nextSequence(LEDGER_ID_KEY));",
+        to: "const id = await this.#try(() => this.#store.nextSequence(LEDGER_ID_KEY));\n    return id % 4 === 3 ? id - 1 : id;",
       },
       {
         file: LEDGER_STORE,
