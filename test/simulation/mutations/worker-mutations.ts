@@ -81,6 +81,11 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
     "metadata.encryptionKeys.length > 0 ?",
     "false ?",
   ]),
+  defect("trust the broker to combine a batch", "a batch that two workers finish stays in the backlog of Pulsar 4.0", [
+    "consuming/partition/acknowledging/ack-tracker.ts",
+    "this.#options.splitBatches?.isFinal(known) === true;",
+    "false;",
+  ]),
   defect("reject without a pause", "a loop that catches the errors of `receive` blocks the event loop", [
     "context/failure-pace.ts",
     "    return this.#turn;",

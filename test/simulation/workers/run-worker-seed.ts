@@ -15,6 +15,7 @@ import {
   delayMsMax,
   drawJobs,
   drawWorkerPlan,
+  lacksBatchIndexes,
   partitionsOf,
   RETRY_TOPIC,
   SUBSCRIPTION,
@@ -60,9 +61,19 @@ export function runWorkerSeed(options: SeedOptions<WorkerPlan>): Promise<WorkerS
 }
 
 /** Returns a cluster with a single bookie, because the other simulations test the storage. */
-function clusterOf({ brokers, backlogShare, networkDelayMsMax }: WorkerPlan): Omit<SimulatedClusterOptions, "seed"> {
-  // A job that is sent during a fault must be stored only once.
-  const settings = { ...KEEP_ALL, brokerDeduplicationEnabled: backlogShare < 1 };
+function clusterOf(plan: WorkerPlan): Omit<SimulatedClusterOptions, "seed"> {
+  const { brokers, backlogShare, networkDelayMsMax, pulsarVersion = "none" } = plan;
+  const settings = {
+    ...KEEP_ALL,
+    pulsarVersion,
+    // A job that is sent during a fault must be stored only once.
+    brokerDeduplicationEnabled: backlogShare < 1,
+    transactionCoordinatorEnabled: true,
+    systemTopicEnabled: true,
+    acknowledgmentAtBatchIndexLevelEnabled: !lacksBatchIndexes(plan),
+    // The checkers assume that no retry is early.
+    isDelayedDeliveryDeliverAtTimeStrict: true,
+  };
   return {
     cluster: { brokers, bookies: 1, ensembleSize: 1, writeQuorum: 1, ackQuorum: 1, settings },
     faults: { network: { delayMsMin: 0.1, delayMsMax: networkDelayMsMax }, remote: { delayMsMin: 0.2, delayMsMax: 1 } },

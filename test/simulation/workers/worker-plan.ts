@@ -11,6 +11,7 @@ export const WORKERS_MAX = 5;
 export const DRAIN_MS_MAX = 20_000;
 
 const TYPES = ["Exclusive", "Failover", "Shared", "Key_Shared"] as const;
+const VERSIONS = ["2.10", "3.0", "4.0", "4.0", "4.2"] as const;
 const WAYS = [
   "run",
   "listener",
@@ -95,6 +96,8 @@ export interface WorkerPlan {
   commits: boolean;
   /** Each job draws the duration of its handler from these. */
   workMs: readonly number[];
+  /** The version that the brokers behave as. Transactions are always enabled. */
+  pulsarVersion: (typeof VERSIONS)[number] | undefined;
   brokers: number;
   networkDelayMsMax: number;
   faults: readonly FaultName[];
@@ -120,6 +123,13 @@ export interface JobPlan {
 export const ALWAYS: number = Number.POSITIVE_INFINITY;
 
 export const isShared = ({ type }: Pick<WorkerPlan, "type">): boolean => type === "Shared" || type === "Key_Shared";
+/** Returns whether the brokers behave as Pulsar up to 4.0. */
+export const isOldPulsar = ({ pulsarVersion }: WorkerPlan): boolean =>
+  pulsarVersion !== undefined && pulsarVersion < "4.1";
+/** Returns whether the brokers lack batch indexes. Transactions that acknowledge parts of batches need them. */
+export function lacksBatchIndexes(plan: WorkerPlan): boolean {
+  return isOldPulsar(plan) && !(plan.transactional || plan.commits || plan.kinds.some(usesTransaction));
+}
 export const isCompat = (way: Way): boolean => way.startsWith("compat");
 /** Returns whether the client acknowledges a message whose handler returns. */
 export const settlesItself = (way: Way): boolean => way.startsWith("run") || way.startsWith("RxJS");
@@ -134,7 +144,7 @@ export const delayMsMax = (plan: WorkerPlan): number => delayMsMin(plan) * (plan
 export const attemptsMax = ({ maxRedeliverCount }: WorkerPlan): number => (maxRedeliverCount ?? ALWAYS) + 1;
 
 /** The choices that do not depend on each other. */
-type Choices = Omit<WorkerPlan, "profile" | "ways" | keyof Service>;
+type Choices = Omit<WorkerPlan, "profile" | "pulsarVersion" | "ways" | keyof Service>;
 type Service = Pick<WorkerPlan, "defined" | "transactional" | "maxMessages" | "maxWaitMs">;
 
 const NO_SERVICE: Service = { defined: false, transactional: false, maxMessages: 1, maxWaitMs: 0 };
@@ -230,6 +240,9 @@ const PROFILE_PERCENT = { fleet: 42, solo: 28, deployment: 10, poison: 10, backl
 /** The share of the plans that `asService` changes. */
 const SERVICE_SHARE = 0.3;
 
+/** The share of the plans whose brokers behave as a version of Pulsar. */
+const VERSION_SHARE = 1 / 3;
+
 /** Draws a plan. The same random numbers give the same plan. */
 export function drawWorkerPlan(random: Random): WorkerPlan {
   const weighted = Object.entries(PROFILE_PERCENT).flatMap(([name, percent]) => Array<string>(percent).fill(name));
@@ -239,9 +252,16 @@ export function drawWorkerPlan(random: Random): WorkerPlan {
   const possible = ["run" as const, ...WAYS, ...WAYS.filter(isCompat)].filter((way) => supports(way, choices));
   const drawWays = (): Way[] => Array.from({ length: pick(random, [1, 1, 3]) }, () => pick(random, possible));
   const ways = profile === "outage" && random.float() < 0.5 ? ["run" as const] : drawWays();
-  const plan = { profile, ways, ...choices, ...NO_SERVICE };
+  const pulsarVersion = drawVersion(random.fork("version"), choices);
+  const plan = { profile, pulsarVersion, ways, ...choices, ...NO_SERVICE };
   const service = random.fork("service");
   return service.float() < SERVICE_SHARE ? asService(plan, service) : plan;
+}
+
+function drawVersion(random: Random, { type, packing }: Choices): WorkerPlan["pulsarVersion"] {
+  if (random.float() >= VERSION_SHARE) return undefined;
+  // Before 4.0, a Key_Shared consumer that joins can wait forever for the later chunks of a message.
+  return pick(random, type === "Key_Shared" && packing === "chunks" ? VERSIONS.filter((one) => one >= "4") : VERSIONS);
 }
 
 /** Returns a plan whose application is written the short way, which leaves acknowledgements and transactions to the client. */

@@ -13,10 +13,12 @@ import {
   type Violation,
   violationBy,
 } from "./evidence.ts";
+import { drainsWholeBatches, finishesBatch, repeatsBatches } from "./version-limits.ts";
 
 /** No handler starts and no receive returns a message once a drain has begun. */
-export function* drainStartsNothing({ attempts }: WorkerHistory): Iterable<Violation> {
-  for (const attempt of attempts) if (attempt.startedInDrain) yield violationBy(attempt, "although it drains");
+export function* drainStartsNothing(history: WorkerHistory): Iterable<Violation> {
+  for (const attempt of history.attempts)
+    if (attempt.startedInDrain && !finishesBatch(history, attempt)) yield violationBy(attempt, "although it drains");
 }
 
 /** A drain waits for the running handlers, and succeeds if they finish in time and the connection holds. */
@@ -31,6 +33,7 @@ export function* drainFinishes(history: WorkerHistory): Iterable<Violation> {
     const about = { jobs: running.map(({ job }) => job), atMs: untilMs };
     const isAbandoned = (attempt: Attempt): boolean => attempt.endMs > untilMs && !hasTimedOut(history.plan, attempt);
     if (drained && running.some(isAbandoned)) yield { text: `${name} has drained while a handler runs`, ...about };
+    if (drainsWholeBatches(history.plan)) continue;
     const isInTime = running.every(({ endMs }) => endMs < fromMs + DRAIN_MS_MAX - 5_000);
     // The acknowledgement of a handler that has outlived its connection can be dropped.
     const sinceMs = Math.min(fromMs, ...running.map(({ startMs }) => startMs));
@@ -50,6 +53,7 @@ export function* successIsFinal(history: WorkerHistory): Iterable<Violation> {
 
 function mayReturn(history: WorkerHistory, done: Attempt, next: Attempt): boolean {
   if (mayRepeat(history, next) || done.job.attempts.some(({ worker }) => worker.drain?.drained === false)) return true;
+  if (repeatsBatches(history.plan)) return true;
   const crossesAcknowledgement = next.copy.arrivedMs < done.endMs + ACKNOWLEDGING_MS;
   if (mayBeRewound(history.plan, done) && crossesAcknowledgement) return true;
   // A Failover broker can rewind without notice when a worker joins or leaves.

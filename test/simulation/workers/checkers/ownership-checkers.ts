@@ -13,6 +13,7 @@ import {
   type Violation,
   violationBy,
 } from "./evidence.ts";
+import { movesBusyKeys, repeatsMixedBatches } from "./version-limits.ts";
 
 /** Time in ms in which the client notices a removal, besides the retry delay: five seconds, and one for the network. */
 const NOTICE_MS = 6_000;
@@ -26,9 +27,10 @@ export function* lostCopiesAreDropped({ attempts }: WorkerHistory): Iterable<Vio
 }
 
 /** A Shared subscription keeps an order only while the broker knows a single consumer. */
-function promisesOrder({ plan }: WorkerHistory): boolean {
+function promisesOrder(history: WorkerHistory): boolean {
+  const { plan } = history;
   const isAlone = plan.workers === 1 && plan.faults.every((fault) => fault === "topicUnloaded");
-  return plan.ordered && (plan.type !== "Shared" || isAlone);
+  return plan.ordered && (plan.type !== "Shared" || isAlone) && !movesBusyKeys(history);
 }
 
 /** A job starts only after the previous one of its key is written, has used up its attempts, or is removed. */
@@ -85,6 +87,7 @@ export function* repeatsIncludeLaterJobs(history: WorkerHistory): Iterable<Viola
 function mayOverwrite(history: WorkerHistory, last: Attempt, newer: Attempt): boolean {
   const { job, copy, worker, startMs, writtenMs } = last;
   if (copy.attachment.lostMs < startMs) return false;
+  if (repeatsMixedBatches(history.plan)) return true;
   if (mayBeRemoved(history, job) || hasTimedOut(history.plan, last)) return true;
   if (job.attempts.some((other) => isTransactional(other) && other.worker !== newer.worker)) return true;
   // The client cannot tell a reset of the cursor from an unload, and sends its last acknowledgements afterwards.

@@ -16,9 +16,12 @@ import {
   type Violation,
   violationBy,
 } from "./evidence.ts";
+import { countsLeaving, repeatsBatches } from "./version-limits.ts";
 
 /** A message is a dead letter only after all of its own attempts have failed. */
-export function* deadLettersAreDeserved({ plan, jobs }: WorkerHistory): Iterable<Violation> {
+export function* deadLettersAreDeserved(history: WorkerHistory): Iterable<Violation> {
+  const { plan, jobs } = history;
+  if (countsLeaving(history)) return;
   for (const job of jobs) {
     const [letter] = job.letters;
     if (letter === undefined) continue;
@@ -80,7 +83,8 @@ export function* calmCountsAreExact({ plan, jobs }: WorkerHistory): Iterable<Vio
 /** Returns whether the job can exist twice, as an original and in the retry topic, each with its own count and delay. */
 function mayBeForked(history: WorkerHistory, attempt: Attempt): boolean {
   return (
-    attempt.job.attempts.some(({ retries }) => retries > 0) && (mayRepeat(history, attempt) || sharesBatches(history))
+    attempt.job.attempts.some(({ retries }) => retries > 0) &&
+    (mayRepeat(history, attempt) || sharesBatches(history) || repeatsBatches(history.plan))
   );
 }
 
@@ -162,7 +166,7 @@ function mayComeEarly(history: WorkerHistory, failed: Attempt, next: Attempt): b
   const { plan } = history;
   const { job } = failed;
   if (mayBeRewound(plan, failed) && (failed.outcome === "silence" || next.startMs < failed.endMs)) return true;
-  if (!mayRepeat(history, next) && !sharesBatches(history)) return false;
+  if (!mayRepeat(history, next) && !sharesBatches(history) && !repeatsBatches(plan)) return false;
   if (mayBeRestored(history, job)) return true;
   const isOnlyLetter =
     next.retries === failed.retries + 1 &&
