@@ -43,6 +43,7 @@ export async function send(): Promise<void> {
   await producer.send({ value: 1 });
   // @ts-expect-error: The schema accepts only numbers.
   await producer.send({ value: "1" });
+  await (await client.createProducer<string>({ topic: "texts" })).send(new Uint8Array(1));
 }
 export async function service(options: ProducerOptions): Promise<string> {
   const schema = jsonSchema<{ customer: string; amount: number }>({ definition: "{}" });

@@ -14,18 +14,18 @@ const OF_FIRST_RELEASE: readonly string[] = [
     `answerError answerSuccess authentication broker channel client close connected connecting consumers fail keepAlive
     onClose onData onDrain onFrame producers proxy publishGate routeTo send sendEntry session state watchers writable write`,
   ),
-  ...missing("Cluster", "admin metadata"),
+  ...missing("Cluster", "admin"),
   ...missing("ClusterFaults", "metadataFor runtimeFor serve"),
   ...missing("ClusterOptions", "storageFor"),
   ...missing("TestClusterOptions", "storageFor"),
   ...missing("ClusterRecovery", "[dispose] statistics"),
-  ...missing("CommandFaults", "active failSend incoming outgoing"),
+  ...missing("CommandFaults", "incoming outgoing"),
   ...missing("RecoveryProgress.underReplicated", "version"),
   ...missing("SimulatedDisk", "checkSpace crashed hasSpace operate rot"),
   ...missing("SimulatedHosts", "crashed find pair register unregister world"),
   ...missing("WebSocketAcceptor", "accept messageBytesMax"),
   "HttpHandlers.upgrade needs more arguments",
-  // A producer with a schema takes encoded bytes only as `{ data }`.
+  // The types leave out the bare strings and bytes that a schema of other values has always rejected.
   "Producer.send(message) has another type",
   "Sendable has another type",
   // Pulsar prints these as gauges.

@@ -1,3 +1,5 @@
+import { stringSchema } from "@pulsewire/client";
+import { avroSchema } from "@pulsewire/client/avro";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it } from "vitest";
 
@@ -10,6 +12,35 @@ describe("as in release 0.1.0", () => {
       expect(client.health().state).toBe("closed");
     }
     await expect(t.client.close({ drian: true } as never)).rejects.toMatchObject({ code: "InvalidConfiguration" });
+  });
+
+  it("a producer of strings accepts encoded bytes", async () => {
+    await using t = await startTestCluster({ network: "memory" });
+    const producer = await t.client.createProducer({ topic: "t", schema: stringSchema() });
+    await producer.send(new TextEncoder().encode("a"));
+    expect(await t.messages("t", { schema: stringSchema() })).toMatchObject([{ value: "a" }]);
+  });
+
+  it("a wrapped Avro union has unwrap, and is still a plain object", () => {
+    const schema = avroSchema<{ u: { unwrap(): unknown } }>(
+      { type: "record", name: "R", fields: [{ name: "u", type: ["int", "string"] }] },
+      { avsc: { wrapUnions: true } },
+    );
+    // Enough values for the schema to generate its code.
+    const values = Array.from({ length: 2000 }, () => schema.decode(Uint8Array.of(0, 6)));
+    expect(new Set(values.map(({ u }) => u.unwrap()))).toEqual(new Set([3]));
+    expect(values[0]).toStrictEqual({ u: { int: 3 } });
+  });
+
+  it("a cluster has its metadata store, and fails a send through the faults of commands", async () => {
+    await using t = await startTestCluster({ network: "memory" });
+    const { metadata, faults } = t.cluster;
+    faults.commands.failSend("NotAllowedError", "on purpose", { count: 1 });
+    expect(faults.commands.active).toBe(true);
+    await expect(t.client.send("t", "a")).rejects.toThrow("on purpose");
+    metadata.available = false;
+    await expect(metadata.session().get("/a")).rejects.toMatchObject({ code: "Unavailable" });
+    metadata.available = true;
   });
 
   it.each([

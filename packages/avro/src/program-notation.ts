@@ -31,6 +31,13 @@ const ALIKE: readonly (readonly unknown[])[] = [
   ["record", "map"],
 ];
 
+/** The hidden method with which programs that were written for avsc read a wrapped value. */
+const UNWRAP: PropertyDescriptor = {
+  value(this: object): unknown {
+    return Object.values(this)[0];
+  },
+};
+
 /** The values that applications send and receive. */
 export class ProgramNotation implements Notation {
   readonly fillsNull: boolean = false;
@@ -76,7 +83,9 @@ export class ProgramNotation implements Notation {
 
   wrapper(union: AvroUnion, branch: AvroType): Convert | undefined {
     const name = branchName(branch);
-    return branch.kind !== "null" && this.#wraps(union) ? (value) => ({ [name]: value }) : undefined;
+    if (branch.kind === "null" || !this.#wraps(union)) return undefined;
+    if (name === "unwrap") return (value) => ({ [name]: value });
+    return (value) => Object.defineProperty({ [name]: value }, "unwrap", UNWRAP);
   }
 
   selector(union: AvroUnion): (value: unknown) => Choice {

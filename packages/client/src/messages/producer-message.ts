@@ -59,11 +59,9 @@ export type SendOptions = Omit<ProducerMessage, "value" | "data" | "schema">;
  */
 export type BareMessage<T = Uint8Array> = unknown extends T
   ? string | Uint8Array
-  : T extends string
-    ? string
-    : T extends Uint8Array
-      ? string | Uint8Array
-      : never;
+  : T extends string | Uint8Array
+    ? string | Uint8Array
+    : never;
 
 /** A message whose value was encoded by its own schema. */
 export interface VersionedMessage extends ProducerMessage {

@@ -55,7 +55,7 @@ export type TopicToWrite<T> = string | TopicDefinition<T, unknown>;
 /** The name of a topic, or a definition that receives values of type `T`. */
 export type TopicToRead<T> = string | TopicDefinition<never, T>;
 /** A value for a topic whose values have type `T`. The conditional type keeps a wrong value from widening `T`. */
-export type ValueToSend<T> = [T | BareMessage<T>][T extends unknown ? 0 : never];
+export type ValueToSend<T> = [T | Extract<BareMessage<T>, string>][T extends unknown ? 0 : never];
 
 /**
  * Defines a topic once for all its producers, consumers, readers and table views. Does not connect, and does not create
