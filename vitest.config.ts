@@ -52,8 +52,9 @@ function ownTests(mode: string): TestUserConfig {
     "protocol/**/*.test.ts",
     "packages/*/src/**/*.test.ts",
     "test/*.test.ts",
+    "test/releases/*.test.ts",
     "test/contract/*.test.ts",
-    "test/{cli,scenario,simulation,hostile,releases,protobuf}/**/*.test.ts",
+    "test/{cli,scenario,simulation,hostile,protobuf}/**/*.test.ts",
   ];
   const long = ["{protocol,packages,test}/**/*.long.test.ts", "test/{simulation,hostile}/**/*.test.ts"];
   return {
@@ -90,6 +91,7 @@ const SUITES: TestUserConfig = {
     project("browser", "browser/**/*", { testTimeout: 180_000 }),
     project("documentation", "documentation/*"),
     project("examples", "examples/*"),
+    project("releases", "releases/history/*"),
     project("packaging", "packaging/*"),
     project("image", "image/*", { maxConcurrency: 2, testTimeout: 90_000 }),
     project("faults", "faults/*", { maxConcurrency: 6, globalSetup: BUNDLED_CLI }),

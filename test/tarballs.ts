@@ -1,5 +1,5 @@
-import { existsSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import { root } from "./bundle.ts";
 import { outputOf } from "./interop/process.ts";
 import { isSet } from "./suite.ts";
@@ -16,4 +16,16 @@ export function tarballOf(name: string): string {
   const file = files.find((entry) => entry.startsWith(`pulsewire-${name}-`) && entry.endsWith(".tgz"));
   if (file === undefined) throw new Error(`dist/ has no tarball of @pulsewire/${name}; run npm run pack`);
   return join(dist, file);
+}
+
+/** Installs a project's dependencies, with the tarballs in place of the published packages. */
+export async function installWithTarballs(folder: string): Promise<void> {
+  const { dependencies, devDependencies } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+  const ours = Object.keys({ ...dependencies, ...devDependencies }).filter((name) => name.startsWith("@pulsewire/"));
+  const tarballs = ours.map((name) => tarballOf(basename(name)));
+  await outputOf(
+    "npm",
+    ["install", "--no-audit", "--no-fund", "--prefer-offline", "--loglevel=error", ...tarballs],
+    folder,
+  );
 }

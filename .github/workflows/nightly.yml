@@ -38,6 +38,8 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+          # test:releases reads the programs of earlier releases.
+          fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
           node-version: 20

@@ -24,6 +24,8 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+          # test:releases reads the programs of earlier releases.
+          fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
           # The oldest version that the packages support.

@@ -1,13 +1,13 @@
 // Runs the projects in `examples/` with the packages as they ship. Each is copied to an empty folder, where the tarballs
 // in `dist/` are installed and its tests run.
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { beforeAll, it } from "vitest";
 import { root } from "../bundle.ts";
 import { outputOf } from "../interop/process.ts";
 import { sampleOf } from "../suite.ts";
-import { pack, tarballOf } from "../tarballs.ts";
+import { installWithTarballs, pack, tarballOf } from "../tarballs.ts";
 
 const examples = join(root, "examples");
 const names = readdirSync(examples, { withFileTypes: true })
@@ -16,18 +16,6 @@ const names = readdirSync(examples, { withFileTypes: true })
 
 /** The projects whose files the guides copy. Between them, they use Jest, vitest, node:test and Python. */
 const SAMPLE = ["nestjs", "shared-cluster", "typed-topic"];
-
-/** Installs the example's dependencies, with the tarballs in place of the published packages. */
-async function install(folder: string): Promise<void> {
-  const { dependencies, devDependencies } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
-  const ours = Object.keys({ ...dependencies, ...devDependencies }).filter((name) => name.startsWith("@pulsewire/"));
-  const tarballs = ours.map((name) => tarballOf(basename(name)));
-  await outputOf(
-    "npm",
-    ["install", "--no-audit", "--no-fund", "--prefer-offline", "--loglevel=error", ...tarballs],
-    folder,
-  );
-}
 
 beforeAll(pack);
 
@@ -39,7 +27,7 @@ it.for(sampleOf(names, SAMPLE))("examples/%s", async (name, { onTestFinished, si
     recursive: true,
     filter: (path) => !/[\\/](node_modules|dist|\.venv)$/.test(path),
   });
-  if (existsSync(join(folder, "package.json"))) await install(folder);
+  if (existsSync(join(folder, "package.json"))) await installWithTarballs(folder);
   const packages = { PULSEWIRE_CLIENT: tarballOf("client"), PULSEWIRE_SERVER: tarballOf("server") };
   if (existsSync(join(folder, "run.sh"))) await outputOf("bash", ["run.sh"], folder, packages, signal);
   else await outputOf("npm", ["test"], folder, {}, signal);

@@ -1,0 +1,52 @@
+// Runs the guides, examples and tests of each release, from git history, with the packages as they ship today.
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { beforeAll, describe, expect, it } from "vitest";
+import { outputOf } from "../../interop/process.ts";
+import { runsAll, sampleOf } from "../../suite.ts";
+import { installWithTarballs, pack, tarballOf } from "../../tarballs.ts";
+import { RELEASES } from "../release.ts";
+import { expectedFailuresOf } from "./expected-failures.ts";
+import { preparePublicTests } from "./public-tests.ts";
+import { runTests } from "./released-tests.ts";
+import { examplesOf, ReleasedTree } from "./released-tree.ts";
+
+/** Parts of the paths of the test files in the sample. */
+const SAMPLE = ["producing/sending", "compat/compat", "scenario/test-frameworks"];
+const SAMPLE_EXAMPLE = "0.1.0+380a327 examples/rxjs";
+
+beforeAll(pack);
+
+describe.each(RELEASES)("release %s", (release) => {
+  it("passes its guides and its tests of the public API", { timeout: 3_600_000 }, async ({ signal, annotate }) => {
+    using tree = ReleasedTree.extract(release, ".");
+    const all = preparePublicTests(release, tree.folder);
+    const part = process.env.TEST_FILE;
+    const files = part ? all.filter((file) => file.includes(part)) : sampleOf(all, SAMPLE);
+    expect(files).not.toEqual([]);
+    tree.installPackages();
+    const outcomes = await runTests(tree, files, signal);
+    const failed = outcomes.filter(({ failure }) => failure !== undefined);
+    await annotate(`${outcomes.length - failed.length} of ${outcomes.length} tests in ${files.length} files pass`);
+    expect(outcomes.length).toBeGreaterThan(failed.length);
+    const expected = expectedFailuresOf(release).filter(({ file }) => files.includes(file));
+    const unlisted = failed.filter((outcome) => !expected.some(({ matches }) => matches(outcome)));
+    expect.soft(unlisted, "failures that expected-failures.txt does not list").toEqual([]);
+    expect(
+      expected.filter(({ matches }) => !failed.some(matches)),
+      "listed failures that are gone",
+    ).toEqual([]);
+  });
+
+  const examples = examplesOf(release).filter((path) => runsAll || `${release} ${path}` === SAMPLE_EXAMPLE);
+  it.for(examples)("passes %s", async (path, { signal }) => {
+    using tree = ReleasedTree.extract(release, path);
+    const folder = join(tree.folder, path);
+    const isPython = existsSync(join(folder, "run.sh"));
+    // Only the installation can reach a registry.
+    if (isPython)
+      await outputOf("bash", ["run.sh", "--version"], folder, { PULSEWIRE_SERVER: tarballOf("server") }, signal);
+    else await installWithTarballs(folder);
+    await tree.run(path, isPython ? [".venv/bin/python", "-m", "pytest"] : ["npm", "test"], {}, signal);
+  });
+});

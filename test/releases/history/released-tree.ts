@@ -1,0 +1,83 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { root } from "../../bundle.ts";
+import { outputOf } from "../../interop/process.ts";
+import { tarballOf } from "../../tarballs.ts";
+
+const PUBLISHED = ["client", "server", "pulsar-client"];
+
+/** Returns the commit of a release. The name of each record but the first one ends with it. Throws if the clone lacks it. */
+export function commitOf(release: string): string {
+  const commit = release === "0.1.0" ? "2d437a6" : (release.split("+")[1] ?? `@pulsewire/client@${release}`);
+  if (spawnSync("git", ["cat-file", "-e", `${commit}^{tree}`], { cwd: root }).status === 0) return commit;
+  throw new Error(
+    `The programs of release ${release} are in commit ${commit}, which this checkout lacks. ` +
+      "Run git fetch --unshallow --tags, or use a complete clone",
+  );
+}
+
+/** Returns the names of the projects in `examples` of a release. */
+export function examplesOf(release: string): string[] {
+  const args = ["ls-tree", "-d", "--name-only", commitOf(release), "examples/"];
+  return execFileSync("git", args, { cwd: root, encoding: "utf8" }).match(/.+/g) ?? [];
+}
+
+/** The files of a release in a temporary folder. */
+export class ReleasedTree implements Disposable {
+  readonly folder: string;
+
+  private constructor(folder: string) {
+    this.folder = folder;
+  }
+
+  /** @param path The part of the release to extract. */
+  static extract(release: string, path: string): ReleasedTree {
+    const input = execFileSync("git", ["archive", commitOf(release), path], { cwd: root, maxBuffer: 2 ** 30 });
+    const folder = mkdtempSync(join(tmpdir(), "pulsewire-release-"));
+    execFileSync("tar", ["-x"], { cwd: folder, input });
+    return new ReleasedTree(folder);
+  }
+
+  /** Today's command `pulsewire`, after `installPackages`. */
+  get command(): string {
+    return join(this.folder, "node_modules/@pulsewire/server/dist/cli.cjs");
+  }
+
+  /** Installs today's tarballs and libraries. The private packages stay those of the release, for its fixtures. */
+  installPackages(): void {
+    const modules = join(this.folder, "node_modules");
+    const ours = join(modules, "@pulsewire");
+    for (const name of PUBLISHED) {
+      mkdirSync(join(ours, name), { recursive: true });
+      execFileSync("tar", ["-xzf", tarballOf(name), "--strip-components=1"], { cwd: join(ours, name) });
+      // A package would otherwise find its own sources under its name.
+      const manifest = join(this.folder, "packages", name, "package.json");
+      if (existsSync(manifest)) writeFileSync(manifest, '{ "type": "module" }');
+    }
+    linkMissing(join(root, "node_modules"), modules);
+    linkMissing(join(this.folder, "packages"), ours);
+    symlinkSync(join(this.folder, "protocol"), join(ours, "protocol"));
+    // Some tests bundle this file, which must leave the installed command where it is.
+    const start = `process.getBuiltinModule("module").createRequire("/")(${JSON.stringify(this.command)});`;
+    writeFileSync(join(this.folder, "packages/server/src/cli.ts"), start);
+  }
+
+  /** Runs a command in a network that has only loopback, because programs name fixed hosts and ports. */
+  run(path: string, command: readonly string[], settings: NodeJS.ProcessEnv, signal: AbortSignal): Promise<string> {
+    const namespaces = ["--map-root-user", "--net", "--pid", "--mount-proc", "--fork", "--kill-child"];
+    const shell = ["bash", "-c", 'PATH=$PATH:/usr/sbin:/sbin ip link set lo up && "$@"; exit', "bash"];
+    return outputOf("unshare", [...namespaces, ...shell, ...command], join(this.folder, path), settings, signal);
+  }
+
+  [Symbol.dispose](): void {
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+}
+
+function linkMissing(from: string, to: string): void {
+  for (const name of readdirSync(from)) {
+    if (!name.startsWith(".") && !existsSync(join(to, name))) symlinkSync(join(from, name), join(to, name));
+  }
+}
