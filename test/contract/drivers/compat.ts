@@ -30,6 +30,5 @@ function jobOf(message: Message): Job {
     text: message.getData().toString(),
     key: message.getPartitionKey(),
     properties: message.getProperties(),
-    redeliveryCount: message.getRedeliveryCount(),
   };
 }

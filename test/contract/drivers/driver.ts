@@ -15,7 +15,6 @@ export interface Job {
   readonly text: string;
   readonly key: string | undefined;
   readonly properties: Readonly<Record<string, string>>;
-  readonly redeliveryCount: number;
   readonly transaction?: Transaction | undefined;
 }
 
@@ -53,8 +52,8 @@ export interface Worker {
 export type Driver = (assignment: Assignment) => Promise<Worker>;
 
 export function jobOf(message: Message, { transaction }: { transaction?: Transaction } = {}): Job {
-  const { key, properties, redeliveryCount } = message;
-  return { text: message.text(), key, properties, redeliveryCount, transaction };
+  const { key, properties } = message;
+  return { text: message.text(), key, properties, transaction };
 }
 
 export function consumerOptionsOf(options: WorkerOptions): Omit<ConsumerOptions, "topic" | "topics"> {

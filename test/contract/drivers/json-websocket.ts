@@ -14,11 +14,10 @@ export const jsonWebSocket: Driver = async ({ broker, topic, type, retryMs, maxR
   const closed = new Promise((resolve) => socket.on("close", (_code, reason) => resolve(report(reason))));
   let working = Promise.resolve();
   socket.on("message", (data) => {
-    const { messageId, payload, key, properties, redeliveryCount } = JSON.parse(String(data));
+    const { messageId, payload, key, properties } = JSON.parse(String(data));
     working = working
       .then(async () => {
-        if (socket.readyState === WebSocket.OPEN)
-          await handle({ text: atob(payload), key, properties, redeliveryCount });
+        if (socket.readyState === WebSocket.OPEN) await handle({ text: atob(payload), key, properties });
       })
       .then(
         () => socket.send(JSON.stringify({ messageId })),

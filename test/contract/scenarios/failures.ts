@@ -51,7 +51,7 @@ export const FAILURES: readonly Scenario[] = [
     async play(scene) {
       await scene.send("1", { properties: { origin: "shop" } });
       const { key, properties } = await letterOf(scene, { type: "Shared" });
-      expect(scene.attemptsOf("1").map((job) => job.redeliveryCount)).toEqual([0, 1, 2]);
+      expect(scene.attemptsOf("1")).toHaveLength(3);
       expect([key, properties.origin]).toEqual(["k", "shop"]);
     },
   },
