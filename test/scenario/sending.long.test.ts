@@ -8,7 +8,7 @@ import {
   type Producer,
   type ProducerMessage,
   type ProducerOptions,
-  type PulsarClient,
+  PulsarClient,
   type Schema,
   stringSchema,
   timestampSchema,
@@ -181,3 +181,22 @@ it("dates, options and promises of another realm count like its own", async () =
   const schema = jsonSchema({ "~standard": { version: 1, vendor: "own", validate } }, { definition: false });
   expect(() => schema.encode({})).toThrow("the validator is asynchronous");
 });
+
+it.each([true, false])(
+  "long payloads stay whole while their buffers are reused, batching %s",
+  async (batchingEnabled) => {
+    const { t } = await startService({}, { clock: "real", network: "ports" });
+    await using client = new PulsarClient({ serviceUrl: t.serviceUrl });
+    const options = { batchingEnabled, maxPendingMessages: 5, blockIfQueueFull: true };
+    const producer = await client.createProducer({ topic: "t", ...options });
+    const bytes = Buffer.alloc(150_000);
+    const payloadOf = (n: number) => bytes.subarray(0, 1 + ((n * 37_123) % bytes.length)).fill(n);
+    await Promise.all(
+      range(8).map(async (sender) => {
+        for (let n = sender; n < 80; n += 8) await producer.send({ key: `${n}`, data: payloadOf(n) });
+      }),
+    );
+    const stored = await t.messages("t");
+    expect(stored.map(({ key, data }) => payloadOf(Number(key)).equals(data))).toEqual(Array(80).fill(true));
+  },
+);

@@ -58,7 +58,8 @@ function roundRobin(random: Random, hasOpenBatch: HasOpenBatch): Router {
 
 function checked(router: Router): Router {
   return (message, partitions) => {
-    const chosen = router(message, partitions);
+    // The partition later replaces the data of the message with bytes of its own.
+    const chosen = router({ ...message }, partitions);
     if (Number.isInteger(chosen) && chosen >= 0 && chosen < partitions) return chosen;
     throw new InvalidConfigurationError(
       `messageRouter returned ${chosen}; it must return a number from 0 to ${partitions - 1}`,

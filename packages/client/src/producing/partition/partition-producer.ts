@@ -92,7 +92,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
   readonly #queue: SendQueue;
   readonly #wire: ProducerWire;
   readonly #sequenceIds = new SequenceIds();
-  readonly #payloads = new PayloadPool();
+  readonly #payloads: PayloadPool;
   #state: State = { kind: "live" };
   #opened = false;
   /** Whether the topic was migrated to another cluster. */
@@ -129,7 +129,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     const encoder = new EntryEncoder({ topic, codec, options, wire, queue });
     this.#encoder = encoder;
     const sequenceIds = this.#sequenceIds;
-    const payloads = this.#payloads;
+    const payloads = new PayloadPool(context.spareBuffers);
+    this.#payloads = payloads;
     this.#timer = own.timer;
     const batcher = new Batcher({
       clock,
@@ -354,9 +355,10 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     if (stored) this.#sequenceIds.onStored(send.highestSequenceId);
     this.#timer.onSettled();
     this.#admission.release(send.count, send.reservedBytes);
-    // A single message is not in a buffer of ours. An entry in limbo can still be in the queue of an earlier connection.
-    const isFree = stored && send.single === undefined && !send.inLimbo && this.#wire.connection?.copiesBytes;
-    if (isFree) this.#context.spareBuffers?.add(send.payload.buffer);
+    // An entry in limbo can still be in the queue of an earlier connection.
+    if (!stored || send.inLimbo || !this.#wire.connection?.copiesBytes) return;
+    if (send.single === undefined) this.#context.spareBuffers?.add(send.payload.buffer);
+    if (send.first !== undefined) this.#payloads.release(send.first);
   }
 
   reconnect(reason: string): void {

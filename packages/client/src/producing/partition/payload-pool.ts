@@ -1,3 +1,4 @@
+import type { SpareBuffers } from "@pulsewire/runtime";
 import { type ProducerMessage, payloadOf } from "../../messages/producer-message.ts";
 
 const utf8 = new TextEncoder();
@@ -10,8 +11,15 @@ const POOLED_LENGTH_MAX = 4096;
  * than filling it. The application must not get these bytes, because it could transfer their buffer.
  */
 export class PayloadPool {
+  readonly #spares: SpareBuffers | undefined;
+  /** The copies that have a buffer to themselves. */
+  readonly #long = new WeakSet<Uint8Array>();
   #bytes: Uint8Array = new Uint8Array(0);
   #used = 0;
+
+  constructor(spares?: SpareBuffers) {
+    this.#spares = spares;
+  }
 
   /** Returns the payload of a message, which can be the application's bytes. Throws a `PulsarError` for invalid data. */
   payloadOf(message: ProducerMessage): Uint8Array {
@@ -28,8 +36,23 @@ export class PayloadPool {
     return kept;
   }
 
+  /** Reuses the buffer of a long payload that nothing reads any more. */
+  release({ data }: ProducerMessage): void {
+    if (typeof data !== "object" || data === null || data.length <= POOLED_LENGTH_MAX) return;
+    if (this.#long.delete(data)) this.#spares?.add(data.buffer);
+  }
+
+  #copyLong(payload: Uint8Array): Uint8Array {
+    const { length } = payload;
+    const spare = this.#spares?.take(length);
+    const copy = spare && spare.byteLength >= length ? new Uint8Array(spare, 0, length) : new Uint8Array(length);
+    copy.set(payload);
+    this.#long.add(copy);
+    return copy;
+  }
+
   #copy(payload: Uint8Array): Uint8Array {
-    if (payload.length > POOLED_LENGTH_MAX) return new Uint8Array(payload);
+    if (payload.length > POOLED_LENGTH_MAX) return this.#copyLong(payload);
     this.#makeRoom(payload.length);
     if (payload.length > 0) this.#bytes.set(payload, this.#used);
     return this.#take(payload.length);
