@@ -42,11 +42,14 @@ describe.each(RELEASES)("release %s", (release) => {
   it.for(examples)("passes %s", async (path, { signal }) => {
     using tree = ReleasedTree.extract(release, path);
     const folder = join(tree.folder, path);
-    const isPython = existsSync(join(folder, "run.sh"));
-    // Only the installation can reach a registry.
-    if (isPython)
+    // Only the installation can reach a registry. `run.sh` and `pretest` install the packages of Python.
+    if (existsSync(join(folder, "run.sh"))) {
       await outputOf("bash", ["run.sh", "--version"], folder, { PULSEWIRE_SERVER: tarballOf("server") }, signal);
-    else await installWithTarballs(folder);
-    await tree.run(path, isPython ? [".venv/bin/python", "-m", "pytest"] : ["npm", "test"], {}, signal);
+      await tree.run(path, [".venv/bin/python", "-m", "pytest"], {}, signal);
+    } else {
+      await installWithTarballs(folder);
+      await outputOf("npm", ["run", "--if-present", "pretest"], folder, {}, signal);
+      await tree.run(path, ["npm", "test", "--ignore-scripts"], {}, signal);
+    }
   });
 });
