@@ -12,7 +12,9 @@ import { runTests } from "./released-tests.ts";
 import { examplesOf, ReleasedTree } from "./released-tree.ts";
 
 /** Parts of the paths of the test files in the sample. */
-const SAMPLE = ["producing/sending", "compat/compat", "scenario/test-frameworks"];
+const SAMPLE = ["producing/sending", "rxjs/messages", "table-view/table-view", "scenario/test-frameworks"];
+/** The sample also has all guides of the first release, and one example. */
+const SAMPLE_OF_FIRST = [...SAMPLE, "scenario/documentation"];
 const SAMPLE_EXAMPLE = "0.1.0+380a327 examples/rxjs";
 
 beforeAll(pack);
@@ -22,7 +24,8 @@ describe.each(RELEASES)("release %s", (release) => {
     using tree = ReleasedTree.extract(release, ".");
     const all = preparePublicTests(release, tree.folder);
     const part = process.env.TEST_FILE;
-    const files = part ? all.filter((file) => file.includes(part)) : sampleOf(all, SAMPLE);
+    const sample = sampleOf(all, release === RELEASES[0] ? SAMPLE_OF_FIRST : SAMPLE);
+    const files = part ? all.filter((file) => file.includes(part)) : sample;
     expect(files).not.toEqual([]);
     tree.installPackages();
     const outcomes = await runTests(tree, files, signal);
