@@ -4,7 +4,7 @@ import type { Clock, Timer } from "@pulsewire/runtime";
 /** Lets the consumer request a message again before a later one takes its place. */
 const GRACE_MS = 100;
 
-/** Counts the messages that the peer has received but not answered. It only limits how many more are sent. */
+/** Counts the messages that the peer has received but not acknowledged. It only limits how many more are sent. */
 export class DeliveryWindow {
   readonly #clock: Clock;
   readonly #timeoutMs: number;
@@ -23,13 +23,17 @@ export class DeliveryWindow {
   }
 
   add(id: MessageId): void {
+    this.hold(id, this.#timeoutMs || undefined);
+  }
+
+  /** Counts a message until it is due again in `dueMs`, if that is given. */
+  hold(id: MessageId, dueMs: number | undefined): void {
     this.remove(id);
-    const timer =
-      this.#timeoutMs === 0 ? undefined : this.#clock.setTimer(this.#timeoutMs + GRACE_MS, () => this.expire([id]));
+    const timer = dueMs === undefined ? undefined : this.#clock.setTimer(dueMs + GRACE_MS, () => this.expire([id]));
     this.#places.set(id.toString(), { id, timer });
   }
 
-  /** Frees the places of messages that have timed out. */
+  /** Frees the places of messages that are due again. */
   expire(ids: readonly MessageId[]): void {
     for (const id of ids) this.remove(id);
     this.#clock.soon(this.#onTimeout);

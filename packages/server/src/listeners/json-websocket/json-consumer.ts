@@ -56,7 +56,8 @@ export class JsonConsumer extends JsonSession {
       cryptoFailureAction: query.choice("cryptoFailureAction", ["FAIL", "DISCARD", "CONSUME"]),
     };
     if (kind === "consumer") {
-      const interceptors: ConsumerInterceptor[] = [{ onAckTimeoutSend: (_, ids) => this.#window.expire(ids) }];
+      const expire = (_: unknown, ids: readonly MessageId[]): void => this.#window.expire(ids);
+      const interceptors: ConsumerInterceptor[] = [{ onAckTimeoutSend: expire, onNegativeAcksSend: expire }];
       this.#consumer = await client.subscribe({
         ...common,
         ...this.#batchOptions,
@@ -66,7 +67,15 @@ export class JsonConsumer extends JsonSession {
       return;
     }
     const readerName = query.text("readerName");
-    const startMessageId = startOf(query.text("messageId"));
+    const start = query.text("messageId") ?? "latest";
+    const startMessageId = startOf(start);
+    // The id of one partition would skip or repeat messages of the others.
+    if (start !== "latest" && start !== "earliest" && (await client.getPartitionsForTopic(common.topic)).length > 1) {
+      throw new UpgradeError(
+        400,
+        "Invalid query params: a messageId needs a topic without partitions, or one partition",
+      );
+    }
     this.#reader = await client.createReader({ ...common, startMessageId, ...(readerName && { readerName }) });
   }
 
@@ -139,7 +148,10 @@ export class JsonConsumer extends JsonSession {
         return;
       case "negativeAcknowledge": {
         const id = this.#window.remove(idOf(messageId));
-        if (id !== undefined) this.#consumer?.negativeAcknowledge(id);
+        if (id === undefined || this.#consumer === undefined) return;
+        // The message keeps its place, so that a window of 1 keeps the order.
+        this.#window.hold(id, redeliveryDelayMsOf(this.#request.query));
+        this.#consumer.negativeAcknowledge(id);
         return;
       }
       default: {
@@ -158,6 +170,10 @@ function permitsOf(value: unknown): number {
   throw new TypeError("permitMessages must be a positive integer");
 }
 
+function redeliveryDelayMsOf(query: JsonRequest["query"]): number {
+  return query.integer("negativeAckRedeliveryDelay", 60_000);
+}
+
 function subscriptionOf({ topic, subscription, query }: JsonRequest): ConsumerOptions {
   const type = query.choice("subscriptionType", ["Exclusive", "Shared", "Failover", "Key_Shared"]);
   const consumerName = query.text("consumerName");
@@ -173,7 +189,7 @@ function subscriptionOf({ topic, subscription, query }: JsonRequest): ConsumerOp
     subscriptionMode: query.choice("subscriptionMode", ["Durable", "NonDurable"]),
     initialPosition: query.choice("subscriptionInitialPosition", ["Latest", "Earliest"]),
     priorityLevel: query.integer("priorityLevel", 0),
-    negativeAckRedeliveryDelayMs: query.integer("negativeAckRedeliveryDelay", 60_000),
+    negativeAckRedeliveryDelayMs: redeliveryDelayMsOf(query),
     acknowledgmentGroupTimeMs: 0,
     ...(consumerName && { consumerName }),
     // Unlike the option `ackTimeoutMs`, a backoff can be shorter than a second.
@@ -183,7 +199,7 @@ function subscriptionOf({ topic, subscription, query }: JsonRequest): ConsumerOp
 }
 
 /** Returns the start of a reader: `earliest`, `latest`, or the id of the message before the first one. */
-function startOf(text = "latest"): MessageId {
+function startOf(text: string): MessageId {
   if (text === "earliest" || text === "latest") return messageIdOf(text === "latest" ? LATEST : EARLIEST, undefined);
   try {
     return idOf(text);

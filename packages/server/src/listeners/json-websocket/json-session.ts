@@ -15,7 +15,7 @@ const REASON_BYTES_MAX = 123;
 /** How long a closed session waits for the brokers to store its last messages, in ms. */
 const CLOSING_MS = 1000;
 
-/** The peer gets the errors of its session. They are no failures of the server. */
+/** The peer gets the errors of its session. The server does not log them. */
 const ignore = (): void => undefined;
 const SILENT: Logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };
 

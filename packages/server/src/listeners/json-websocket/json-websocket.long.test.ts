@@ -185,6 +185,25 @@ describe("a JSON consumer", () => {
     expect(await consumer.next()).toMatchObject({ messageId: two, redeliveryCount: 1 });
   });
 
+  it.each(["Exclusive", "Shared"])(
+    "keeps the order of %s after a negative acknowledgement with a queue of 1",
+    async (type) => {
+      await using fixture = await JsonFixture.start();
+      const consumer = await fixture.open(
+        `consumer/${TOPIC}/s?subscriptionType=${type}&receiverQueueSize=1&negativeAckRedeliveryDelay=1000`,
+      );
+      const [one] = await publish(await fixture.open(`producer/${TOPIC}`), "one", "two");
+      await receive(consumer, 1);
+      consumer.send({ type: "negativeAcknowledge", messageId: one });
+      consumer.send({ type: "isEndOfTopic" });
+      expect(await consumer.next()).toEqual({ endOfTopic: false });
+      await fixture.runtime.clock.advance(1000);
+      expect(await receive(consumer, 1)).toEqual(["one"]);
+      consumer.send({ messageId: one });
+      expect(await receive(consumer, 1)).toEqual(["two"]);
+    },
+  );
+
   it("receives at most receiverQueueSize messages before it acknowledges one", async () => {
     await using fixture = await JsonFixture.start();
     const consumer = await fixture.open(`consumer/${TOPIC}/s?receiverQueueSize=2`);
@@ -375,6 +394,15 @@ describe("a JSON reader", () => {
 });
 
 describe("a partitioned topic", () => {
+  it("rejects a reader that starts at the id of one partition", async () => {
+    await using fixture = await JsonFixture.start();
+    await fixture.admin.topics.createPartitioned("t", 2);
+    const [id] = await publish(await fixture.open(`producer/${TOPIC}`), "one");
+    expect(await fixture.refusal(`reader/${TOPIC}?messageId=${encodeURIComponent(id)}`)).toMatch(
+      /^400 .*one partition/,
+    );
+  });
+
   it("can grow while producers, consumers and readers are connected to several brokers", async () => {
     await using fixture = await JsonFixture.start({}, 3);
     await fixture.admin.topics.createPartitioned("t", 2);
