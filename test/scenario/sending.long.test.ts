@@ -17,6 +17,7 @@ import { avroSchema } from "@pulsewire/client/avro";
 import Pulsar from "@pulsewire/client/compat";
 import { ClientPulsar, PulsarRecord } from "@pulsewire/client/nestjs";
 import { sendTo } from "@pulsewire/client/rxjs";
+import { startTestCluster } from "@pulsewire/server/testing";
 import { lastValueFrom, Subject } from "rxjs";
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
@@ -200,3 +201,35 @@ it.each([true, false])(
     expect(stored.map(({ key, data }) => payloadOf(Number(key)).equals(data))).toEqual(Array(80).fill(true));
   },
 );
+
+it("takes the private fields of a JSON value while its producer opens", async () => {
+  await using t = await startTestCluster();
+  const definition = { type: "record", name: "Order", fields: [{ name: "orderId", type: "int" }] };
+  const topic = defineTopic("private", { schema: jsonSchema({ definition }) });
+  const consumer = await t.client.subscribe({ topic, subscription: "s" });
+  const order = new (class {
+    #id = 0;
+    get orderId() {
+      return this.#id;
+    }
+    next() {
+      this.#id++;
+      return this;
+    }
+  })();
+  await Promise.all([t.client.send(topic, order.next()), t.client.send(topic, order.next())]);
+  for (const orderId of [1, 2]) expect((await consumer.receive()).value).toEqual({ orderId });
+});
+
+it("keeps the order of an ordering key between two definitions", async () => {
+  await using t = await startTestCluster();
+  const topics = [{ batchingMaxPublishDelayMs: 100 }, { batchingEnabled: false }].map((options) =>
+    defineTopic("t", options),
+  );
+  for (const topic of topics) await t.client.send(topic, "opens the producer");
+  const consumer = await t.client.subscribe({ topic: "t", subscription: "s" });
+  await Promise.all(
+    topics.map((topic, n) => t.client.send(topic, `${n}`, { key: `${n}`, orderingKey: Uint8Array.of(1) })),
+  );
+  for (const text of "01") expect((await consumer.receive()).text()).toBe(text);
+});

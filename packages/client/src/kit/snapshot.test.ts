@@ -26,3 +26,27 @@ it("leaves a value that contains itself for the schema to reject", () => {
   list.push(list);
   expect(snapshotOf(list)()).toBe(list);
 });
+
+it("restores buffers and their views", () => {
+  const floats = Float32Array.of(1, 2);
+  const viewsOf = (all) => [all.subarray(1), all.buffer, new DataView(all.buffer)];
+  const snapshot = snapshotOf(viewsOf(floats));
+  floats.fill(9);
+  expect(snapshot()).toStrictEqual(viewsOf(Float32Array.of(1, 2)));
+});
+
+it("keeps the private fields of a changed object readable", () => {
+  const value = new (class {
+    #id = "a";
+    count = 1;
+    get id() {
+      return this.#id;
+    }
+    label() {
+      return `#${this.#id}`;
+    }
+  })();
+  const snapshot = snapshotOf(value);
+  value.count++;
+  expect([snapshot().count, snapshot().id, snapshot().label()]).toEqual([1, "a", "#a"]);
+});

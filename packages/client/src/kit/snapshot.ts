@@ -19,14 +19,48 @@ const RECORD: Kind<Record<string, unknown>> = {
     for (const name of Object.keys(record)) parts.push(name, record[name]);
     return parts;
   },
-  build: (parts, original) => Object.setPrototypeOf(Object.fromEntries(pairs(parts)), Object.getPrototypeOf(original)),
+  build: (parts, original) => asInstanceLike(original, Object.fromEntries(pairs(parts))),
+};
+/** An `ArrayBuffer`, or a view other than a `Uint8Array`. */
+const BINARY: Kind<ArrayBuffer | ArrayBufferView> = {
+  partsOf: (value) => [
+    ArrayBuffer.isView(value)
+      ? new Uint8Array(value.buffer, value.byteOffset, value.byteLength)
+      : new Uint8Array(value),
+  ],
+  build([bytes], original) {
+    const { buffer } = new Uint8Array(bytes as Uint8Array);
+    return ArrayBuffer.isView(original) ? Reflect.construct(original.constructor, [buffer]) : (buffer as ArrayBuffer);
+  },
 };
 const KINDS: Readonly<Record<string, Kind<object>>> = {
   "[object Array]": LIST,
+  "[object ArrayBuffer]": BINARY,
   "[object Date]": DATE,
   "[object Set]": SET,
   "[object Map]": MAP,
 };
+
+/** Gives a copy the class of its original. A getter or method that needs a private field uses the original instead. */
+function asInstanceLike<T extends object>(original: T, copy: T): T {
+  const prototype: object | null = Object.getPrototypeOf(original);
+  Object.setPrototypeOf(copy, prototype);
+  if (prototype === null || Object.getPrototypeOf(prototype) === null) return copy;
+  const onEither = (use: (receiver: T) => unknown): unknown => {
+    try {
+      return use(copy);
+    } catch {
+      return use(original);
+    }
+  };
+  return new Proxy(copy, {
+    get(_, name) {
+      const member = onEither((receiver) => Reflect.get(receiver, name));
+      if (typeof member !== "function" || name === "constructor") return member;
+      return (...args: unknown[]) => onEither((receiver) => member.apply(receiver, args));
+    },
+  });
+}
 
 function pairs(parts: readonly unknown[]): [unknown, unknown][] {
   return Array.from({ length: parts.length / 2 }, (_, index) => [parts[2 * index], parts[2 * index + 1]]);
@@ -38,8 +72,8 @@ export function copyOfBytes(bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * Remembers a value that cannot be encoded yet. Unlike `structuredClone`, it keeps classes, and unchanged objects keep
- * their private fields. It cannot see a change of a private field.
+ * Remembers a value that cannot be encoded yet. Unlike `structuredClone`, it keeps classes and their private fields.
+ * It cannot see a change of a private field.
  */
 export function snapshotOf<T>(value: T): Snapshot<T> {
   const states: States = new Map();
@@ -51,7 +85,7 @@ export function snapshotOf<T>(value: T): Snapshot<T> {
 type States = Map<unknown, unknown[] | Uint8Array>;
 
 function kindOf(value: object): Kind<object> {
-  return KINDS[Object.prototype.toString.call(value)] ?? RECORD;
+  return KINDS[Object.prototype.toString.call(value)] ?? (ArrayBuffer.isView(value) ? BINARY : RECORD);
 }
 
 function remember(value: unknown, states: States): void {

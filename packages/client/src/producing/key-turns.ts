@@ -2,6 +2,8 @@ import { type Deferred, deferred } from "@pulsewire/runtime";
 import type { PulsarError } from "../errors/errors.ts";
 import { wireKey } from "../messages/producer-message.ts";
 
+type Key = string | Uint8Array | undefined;
+
 /** Consecutive messages of one key that have the same producer. */
 interface Turn {
   readonly producer: object;
@@ -23,10 +25,19 @@ export class KeyTurns {
    * messages have timed out, as a producer's later messages do. Otherwise, the time limits of all turns would add up.
    */
   take<T>(
-    key: string | Uint8Array | undefined,
+    [key, orderingKey]: readonly [Key, Key],
     producer: object,
-    send: (ready: Promise<void> | undefined) => Promise<T>,
+    send: (ready: Promise<unknown> | undefined) => Promise<T>,
   ): Promise<T> {
+    // Compaction follows the key, and Key_Shared the ordering key, so both keep their order.
+    return this.#take(key, producer, (first) =>
+      this.#take(orderingKey, producer, (second) =>
+        send(first && second ? Promise.all([first, second]) : (first ?? second)),
+      ),
+    );
+  }
+
+  #take<T>(key: Key, producer: object, send: (ready: Promise<void> | undefined) => Promise<T>): Promise<T> {
     if (key === undefined) return send(undefined);
     const { text } = wireKey(key);
     const before = this.#latest.get(text);

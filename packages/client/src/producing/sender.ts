@@ -7,6 +7,7 @@ import type { MessageId } from "../messages/message-id.ts";
 import { parseTopic } from "../messages/parse-topic.ts";
 import {
   checkMessage,
+  keepData,
   type ProducerMessage,
   payloadOf,
   type SendOptions,
@@ -37,7 +38,7 @@ type Definition = TopicDefinition<never, unknown>;
 interface Topic {
   readonly producers: Set<Shared>;
   readonly keys: KeyTurns;
-  /** Resolves once the first producer has settled the messages that it has sent alone, whose keys are unknown. */
+  /** Resolves once the first producer has settled the messages from before the second one. Their keys are unknown. */
   sentAlone: Promise<unknown> | undefined;
 }
 
@@ -143,15 +144,22 @@ export class Sender {
     const canWrite = definition.options.interceptors === undefined && (ready || definition.schema?.bind === undefined);
     const message = canWrite ? writer.write(given) : given;
     checkMessage(message as ProducerMessage);
-    const key = (canWrite ? message.key : writer.keyOf(given)) ?? message.orderingKey;
+    const key = canWrite ? message.key : writer.keyOf(given);
     const taken = snapshotOfMessage(message);
+    // Most JSON topics need no dialect. Their values can be encoded now, which also captures private fields.
+    const guesses =
+      !canWrite && definition.options.interceptors === undefined && definition.schema?.info?.type === "JSON";
+    const early = guesses ? writer.tryToWrite(given) : undefined;
+    if (early !== undefined) keepData(early);
+    const sendWith = (producer: TopicProducer): Promise<MessageId> => {
+      const bound = writerOf(route, producer);
+      return producer.sendWith(bound, early !== undefined && bound.encodesLike(writer) ? early : taken());
+    };
     const bytes = (message.data ?? (isBytes(message.value) ? message.value : "")).length;
     this.#checkRoom(shared);
     if (shared.producer.isUnused) shared.definition = definition;
     const send = (): Promise<MessageId> =>
-      shared.topic.keys.take(key, shared, (turn) =>
-        this.#wait(shared, turn, bytes, (producer) => producer.sendWith(writerOf(route, producer), taken())),
-      );
+      shared.topic.keys.take([key, message.orderingKey], shared, (turn) => this.#wait(shared, turn, bytes, sendWith));
     const sent = checkTransaction(message.transaction)?.produceLater(send) ?? send();
     return sent.catch((error: unknown) => this.#context.pace.reject(forCaller(error)));
   }
@@ -168,7 +176,7 @@ export class Sender {
   /** Counts a message until it reaches its producer or fails. */
   #wait(
     shared: Shared,
-    turn: Promise<void> | undefined,
+    turn: Promise<unknown> | undefined,
     bytes: number,
     send: (producer: TopicProducer) => Promise<MessageId>,
   ): Promise<MessageId> {

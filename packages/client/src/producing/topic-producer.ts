@@ -24,7 +24,7 @@ import { ValueWriter } from "./value-writer.ts";
  *
  *     interceptors → ValueWriter → its own schema is registered → it is routed → it joins its transaction → partition
  *
- * The first two happen during the call. A message that waits for a later one gets its own bytes with `keepData`.
+ * The first two happen during the call. A message that waits at a later step gets its own bytes with `keepData`.
  */
 export class TopicProducer implements Producer<unknown> {
   readonly topic: string;

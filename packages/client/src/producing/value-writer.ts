@@ -55,6 +55,19 @@ export class ValueWriter {
     return message;
   }
 
+  /** Same as `write`, but returns `undefined` after an error. */
+  tryToWrite(given: ProducerMessage<unknown>): ProducerMessage | undefined {
+    try {
+      return this.write(given);
+    } catch {
+      return undefined;
+    }
+  }
+
+  encodesLike(other: ValueWriter): boolean {
+    return this.#schema?.encode === other.#schema?.encode;
+  }
+
   /** Returns the key that `write` would give a message, without encoding its value. */
   keyOf({ value, key }: ProducerMessage<unknown>): string | Uint8Array | undefined {
     try {

@@ -189,7 +189,11 @@ function adapting(
     branchName(part).startsWith("java.") ||
     (part.kind === "record" && part.fields.some(({ name }) => /[A-Z]/.test(name)));
   if (dialect !== undefined || type === undefined || !typesIn(type).some(differs)) return make(dialect);
-  return { ...make(undefined), bind: (registered) => make(dialectOf(registered)) };
+  const usual = make(undefined);
+  return {
+    ...usual,
+    bind: (registered) => (dialectOf(registered) === undefined ? usual : make(dialectOf(registered))),
+  };
 }
 
 function hasBytes(type: AvroType): boolean {
