@@ -26,12 +26,16 @@ export const REAL_SCHEMA = "REAL_SCHEMA";
 
 export const DEAD_LETTER_SUFFIX = "-DLQ";
 
-/** Other clients also write the last two. */
-const NAMES: ReadonlySet<string> = new Set([...Object.values(LETTER), "RETRY_TOPIC", "EXCEPTION"]);
+/** What other clients also add to their letters. */
+export const FOREIGN_LETTER_PROPERTIES: readonly string[] = ["RETRY_TOPIC", "EXCEPTION"];
 
-/** Returns the properties that a message had before it became a letter. */
-export function withoutLetterProperties(properties: Readonly<Record<string, string>>): Record<string, string> {
-  return Object.fromEntries(Object.entries(properties).filter(([name]) => !NAMES.has(name)));
+/** Returns the properties without those of `LETTER`, and without `others`. */
+export function withoutLetterProperties(
+  properties: Readonly<Record<string, string>>,
+  others: readonly string[] = [],
+): Record<string, string> {
+  const names = [...Object.values(LETTER), ...others];
+  return Object.fromEntries(Object.entries(properties).filter(([name]) => !names.includes(name)));
 }
 
 /** Returns the default name of a dead-letter topic. */

@@ -1,4 +1,4 @@
-import { withoutLetterProperties } from "@pulsewire/protocol/letters";
+import { FOREIGN_LETTER_PROPERTIES, withoutLetterProperties } from "@pulsewire/protocol/letters";
 import type { Cluster } from "../cluster.ts";
 import { copyOf, type OutgoingMessage, sendAll } from "../messages/outgoing.ts";
 import { parseTopic, type TopicRef } from "../topics/topic-name.ts";
@@ -150,7 +150,7 @@ class Copies {
 
   async #originalOf(letter: Letter): Promise<OutgoingMessage> {
     const copy = copyOf(letter);
-    const own = withoutLetterProperties(letter.properties);
+    const own = withoutLetterProperties(letter.properties, FOREIGN_LETTER_PROPERTIES);
     const schema = copy.schema === null ? await this.#schemas.of(letter) : copy.schema;
     return { ...copy, schema, properties: own };
   }
