@@ -49,7 +49,7 @@ module.exports = {
       comment: "Only the engine knows loans and their stages. Use the verbs of engine/way-in.ts.",
       severity: "error",
       from: { pathNot: `${consuming}/engine/` },
-      to: { path: `${consuming}/engine/`, pathNot: "/(way-in|consumer-engine|awaiting-calls)\\.ts$" },
+      to: { path: `${consuming}/engine/`, pathNot: "/(way-in|consumer-core|awaiting-calls)\\.ts$" },
     },
     {
       name: "ways-in-only-translate",

@@ -62,7 +62,7 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
     "",
   ]),
   defect("finish batches in a drain", "a drain starts the rest of each batch", [
-    "consuming/engine/consumer-engine.ts",
+    "consuming/engine/consumer-core.ts",
     "states.drain(states.partition.repeatsBatches)",
     "states.drain(true)",
   ]),

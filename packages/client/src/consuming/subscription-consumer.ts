@@ -17,7 +17,7 @@ import { type ConsumerStats, ConsumerStatsRecorder } from "../observability/cons
 import { checkOptions, isStrayArgument, trueOrFalse } from "../options/check-options.ts";
 import { CLOSING_MS, Draining, within } from "./draining.ts";
 import { awaitingCalls } from "./engine/awaiting-calls.ts";
-import { ConsumerEngine } from "./engine/consumer-engine.ts";
+import { ConsumerCore } from "./engine/consumer-core.ts";
 import { type Handler, runHandler, startListener } from "./handling/handler-work.ts";
 import { messagesUntilClosed } from "./handling/messages-until-closed.ts";
 import { resolveBatchPolicy } from "./options/batch-receive-policy.ts";
@@ -68,14 +68,14 @@ type State =
 /** Consumes the topics and partitions of one subscription, with one `PartitionConsumer` for each. */
 export class SubscriptionConsumer implements Consumer<unknown> {
   readonly subscription: string;
-  readonly handlers: ConsumerEngine["handlers"];
+  readonly handlers: ConsumerCore["handlers"];
   readonly #context: ClientContext;
   readonly #options: ResolvedConsumerOptions;
   readonly #parts: SubscriptionConsumerParts;
   readonly #partitions: ConsumerPartitions;
   readonly #hooks: ConsumerHooks;
   readonly #inbox: Inbox;
-  readonly #engine: ConsumerEngine;
+  readonly #core: ConsumerCore;
   readonly #stats = new ConsumerStatsRecorder();
   #state: State = { kind: "live" };
   #paused: boolean;
@@ -97,7 +97,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     this.#hooks = hooks;
     const inbox = new Inbox(context, { subscription, hooks, source });
     this.#inbox = inbox;
-    this.#engine = new ConsumerEngine({
+    this.#core = new ConsumerCore({
       context,
       options,
       inbox,
@@ -109,7 +109,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       onIdle: () => source.demand(),
       onSettled: this.#onSettled,
     });
-    this.handlers = this.#engine.handlers;
+    this.handlers = this.#core.handlers;
     startListener(this.handlers, this, options);
     this.#stats.begin(context.runtime.clock.monotonicMs());
   }
@@ -120,7 +120,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       await this.#partitions.openFirst();
     } catch (error) {
       this.#state = { kind: "closed", closing: Promise.resolve({ drained: false }) };
-      this.#engine.end(toPulsarError(error));
+      this.#core.end(toPulsarError(error));
       await this.#partitions.stopFollowing();
       throw error;
     }
@@ -145,7 +145,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   blockedKeys(): BlockedKey[] {
-    return this.#engine.blockedKeys();
+    return this.#core.blockedKeys();
   }
 
   get isReader(): boolean {
@@ -253,27 +253,27 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     message: Message<unknown> | MessageId | readonly (Message<unknown> | MessageId)[],
     options?: AcknowledgeOptions,
   ): Promise<void> {
-    return this.#engine.acknowledger.acknowledge(message, options);
+    return this.#core.acknowledger.acknowledge(message, options);
   }
 
   acknowledgeCumulative(message: Message<unknown> | MessageId, options?: AcknowledgeOptions): Promise<void> {
-    return this.#engine.acknowledger.acknowledgeCumulative(message, options);
+    return this.#core.acknowledger.acknowledgeCumulative(message, options);
   }
 
   negativeAcknowledge(message: Message<unknown> | MessageId): void {
-    this.#engine.acknowledger.negativeAcknowledge(message);
+    this.#core.acknowledger.negativeAcknowledge(message);
   }
 
   async reconsumeLater(message: Message<unknown>, options: ReconsumeOptions = {}): Promise<void> {
-    await this.#engine.acknowledger.reconsumeLater(message, options, false).catch(this.#context.pace.reject);
+    await this.#core.acknowledger.reconsumeLater(message, options, false).catch(this.#context.pace.reject);
   }
 
   async reconsumeLaterCumulative(message: Message<unknown>, options: ReconsumeOptions = {}): Promise<void> {
-    await this.#engine.acknowledger.reconsumeLater(message, options, true).catch(this.#context.pace.reject);
+    await this.#core.acknowledger.reconsumeLater(message, options, true).catch(this.#context.pace.reject);
   }
 
   redeliverUnacknowledgedMessages(): void {
-    this.#engine.redeliverUnacknowledged();
+    this.#core.redeliverUnacknowledged();
   }
 
   pause(options?: PauseOptions): void {
@@ -377,8 +377,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       {
         clock: this.#context.runtime.clock,
         whenFinished: () => this.handlers.whenFinished(),
-        isIdle: () => this.handlers.running === 0 && this.#engine.unsettled === 0,
-        remaining: () => this.#engine.reserved + (this.handlers.isReceiving ? this.queuedMessages : 0),
+        isIdle: () => this.handlers.running === 0 && this.#core.unsettled === 0,
+        remaining: () => this.#core.reserved + (this.handlers.isReceiving ? this.queuedMessages : 0),
         confirm: () => partitions.confirmAcknowledgements(),
         onSlow: () => this.#warnOfSlowHandlers(),
       },
@@ -388,7 +388,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     this.#state = { kind: "draining", draining, closing: closing.promise };
     this.pause();
     for (const partition of partitions) partition.acks.resendLost();
-    this.#engine.drain();
+    this.#core.drain();
     this.#inbox.queue.endWhenEmpty(consumerClosed(this.subscription));
     // A batch no longer waits for more messages.
     this.#inbox.workers?.wake();
@@ -408,7 +408,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   async #closeAfter(draining: Draining): Promise<CloseResult> {
     const outcome = await draining.run();
     if (outcome === "late") {
-      const { unsettled } = this.#engine;
+      const { unsettled } = this.#core;
       this.#context.logger.warn(
         `${this.subscription}: closing the consumer although ${unsettled} messages are not finished`,
       );
@@ -418,7 +418,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   /** Ends the consumer. Waits at most `finishMs` for messages that are being processed. */
   #end(finishMs: number, drained: boolean): Promise<CloseResult> {
-    this.#engine.end(consumerClosed(this.subscription));
+    this.#core.end(consumerClosed(this.subscription));
     const finished = this.handlers.whenSettled(finishMs);
     const closing = this.#close(finished).then(() => ({
       drained: drained && [...this.#partitions].every(({ acks }) => !acks.mayHaveLost),
@@ -462,7 +462,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   #createSink(): SubscriptionSink {
     return {
       stats: this.#stats,
-      messagesOf: (partition) => this.#engine.messagesOf(partition),
+      messagesOf: (partition) => this.#core.messagesOf(partition),
       waiting: () => this.#inbox.waiting,
       awaited: () => this.#inbox.queue.length === 0 && this.#inbox.waiting > 0,
       paused: () => this.#paused,
@@ -484,7 +484,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   /** Ends the consumer, because it can receive no more messages. */
   #fail(error: PulsarError): void {
     if (this.#state.kind === "live") this.#state = { kind: "failed", error };
-    this.#engine.end(error);
+    this.#core.end(error);
     void this.#partitions.stopFollowing();
   }
 

@@ -159,7 +159,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     const failures = call.end();
     // After an error, or if the transaction was not committed, the other messages need another call.
     const repeats = thrown === undefined ? this.transactions !== undefined : !thrown.isAlone;
-    const isOpen = (attempt: LoanAttempt): boolean => attempt.acknowledges && !failures.has(attempt);
+    const isOpen = (attempt: LoanAttempt): boolean => attempt.canSucceed && !failures.has(attempt);
     const open = repeats ? attempts.filter(isOpen) : [];
     await this.#settle(batch, repeats ? attempts.filter((attempt) => !isOpen(attempt)) : attempts, {
       failures,
@@ -229,8 +229,8 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     for (const attempt of attempts) {
       const isNamed = failures.size > 0 && failures.has(attempt);
       // An error is that of a message if it was alone, or if its transaction has failed.
-      const isBlamed = thrown !== undefined && attempt.fails && (thrown.isAlone || !attempt.acknowledges);
-      const wasOpen = attempt.acknowledges;
+      const isBlamed = thrown !== undefined && attempt.canFail && (thrown.isAlone || !attempt.canSucceed);
+      const wasOpen = attempt.canSucceed;
       if (wasOpen && batch.blocked.has(attempt)) {
         returned.push(attempt);
         continue;
@@ -252,9 +252,8 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     const wanted: LoanAttempt[] = [];
     const returned: LoanAttempt[] = [];
     for (const attempt of attempts) {
-      const { acknowledges, message } = attempt;
-      const isWanted =
-        acknowledges && this.isOpen && !batch.blocked.has(attempt) && statesOf(message).mayStart(message);
+      const { canSucceed, message } = attempt;
+      const isWanted = canSucceed && this.isOpen && !batch.blocked.has(attempt) && statesOf(message).mayStart(message);
       (isWanted ? wanted : returned).push(attempt);
       if (!isWanted && attempt.loan.stage !== "acknowledged") this.#blockAfter(batch, attempt);
     }
@@ -263,7 +262,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
   }
 
   #giveBack(batch: Batch, attempts: readonly LoanAttempt[]): void {
-    const open = attempts.filter(({ acknowledges }) => acknowledges);
+    const open = attempts.filter(({ canSucceed }) => canSucceed);
     for (const attempt of open) this.#blockAfter(batch, attempt);
     putBack(open.map(({ message }) => message));
     for (const attempt of attempts) this.finish(attempt);

@@ -9,7 +9,7 @@ import type { Way, Work } from "./way-in.ts";
 
 interface WayRules {
   /** Whether the workers acknowledge a message when its call returns. */
-  readonly acknowledges: boolean;
+  readonly acknowledgesOnReturn: boolean;
   /** Whether the workers end a call at its time limit. Otherwise, the ack timeout fails the message while the call goes on. */
   readonly limitsTime: boolean;
   /** Whether a failed message goes to the retry topic by default, if there is one. */
@@ -23,14 +23,14 @@ interface WayRules {
 /** Where the ways of consuming differ. Programs rely on each of these differences. */
 export const WAYS: Readonly<Record<Way, WayRules>> = {
   run: {
-    acknowledges: true,
+    acknowledgesOnReturn: true,
     limitsTime: true,
     usesRetryTopic: true,
     prefersCopies: true,
     retriesAtAckTimeout: false,
   },
   listener: {
-    acknowledges: false,
+    acknowledgesOnReturn: false,
     limitsTime: false,
     usesRetryTopic: false,
     prefersCopies: false,
@@ -38,7 +38,7 @@ export const WAYS: Readonly<Record<Way, WayRules>> = {
   },
   // The operator calls `succeed` itself, because it emits its value after the acknowledgement.
   acknowledging: {
-    acknowledges: false,
+    acknowledgesOnReturn: false,
     limitsTime: false,
     usesRetryTopic: false,
     prefersCopies: false,

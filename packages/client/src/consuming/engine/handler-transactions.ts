@@ -75,7 +75,7 @@ export class HandlerTransactions {
       if (transaction.mayHaveDuplicates) return;
       // A conflict with another consumer would count as a failure of all these messages.
       if (attempts.some(({ message }) => statesOf(message).mayHaveMoved(message))) return;
-      const open = attempts.filter(({ acknowledges }) => acknowledges);
+      const open = attempts.filter(({ canSucceed }) => canSucceed);
       await Promise.all(open.map(({ message }) => statesOf(message).acknowledgeIn(transaction, message, false)));
       await transaction.commitNow();
     } finally {
@@ -99,6 +99,6 @@ export class HandlerTransactions {
 }
 
 /** Returns whether the handler has rejected a message itself, or a seek has taken it away. */
-function hasFailed({ acknowledges, loan: { stage } }: LoanAttempt): boolean {
-  return !acknowledges && stage !== "transaction" && stage !== "acknowledged";
+function hasFailed({ canSucceed, loan: { stage } }: LoanAttempt): boolean {
+  return !canSucceed && stage !== "transaction" && stage !== "acknowledged";
 }

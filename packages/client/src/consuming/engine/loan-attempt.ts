@@ -70,12 +70,12 @@ export class LoanAttempt implements Attempt {
   }
 
   /** Whether a success acknowledges the message. It does not after a transaction has failed to do so. */
-  get acknowledges(): boolean {
+  get canSucceed(): boolean {
     return this.#loan.attempt === this && this.#loan.stage === "application";
   }
 
   /** Whether an error fails the message. In a transaction, it takes effect unless the transaction commits. */
-  get fails(): boolean {
+  get canFail(): boolean {
     return this.decides || (this.#loan.attempt === this && this.#loan.stage === "transaction");
   }
 
@@ -94,7 +94,7 @@ export class LoanAttempt implements Attempt {
 
   succeed(): Promise<void> | undefined {
     // A call that outlasts its ack timeout can still acknowledge its message.
-    const isOpen = this.acknowledges || this.#states.failures.overdue.has(this);
+    const isOpen = this.canSucceed || this.#states.failures.overdue.has(this);
     return isOpen && this.#settler?.isSettled !== true ? this.#acknowledge() : undefined;
   }
 
@@ -102,7 +102,7 @@ export class LoanAttempt implements Attempt {
   fail(error: unknown, isExpired = false): Promise<void> | undefined {
     const { way, onError, reportsErrors = false } = this.#owner.work;
     if (this.awaitsTransaction === true) return this.#settle(error, isExpired, undefined);
-    if (this.fails) this.#states.failures.onError(this.#loan, this.message, error);
+    if (this.canFail) this.#states.failures.onError(this.#loan, this.message, error);
     this.observer.threw(this, way === "listener", error, reportsErrors || onError !== undefined);
     return onError === undefined ? this.#settle(error, isExpired, undefined) : this.#ask(onError, error, isExpired);
   }
@@ -173,7 +173,7 @@ export class LoanAttempt implements Attempt {
   #state(): FailedAttempt["state"] {
     const { stage } = this.#loan;
     if (this.awaitsTransaction === true) return "unstarted";
-    if (this.#settler?.isSettled === true || !this.fails) return "settled";
+    if (this.#settler?.isSettled === true || !this.canFail) return "settled";
     return stage === "transaction" || stage === "aborted" ? stage : "open";
   }
 

@@ -26,7 +26,7 @@ interface Worker {
  * operators all use it.
  */
 export class Workers extends Scheduler<MessageWork> implements Operator {
-  readonly #acknowledges = WAYS[this.work.way].acknowledges;
+  readonly #acknowledgesOnReturn = WAYS[this.work.way].acknowledgesOnReturn;
   readonly #workers = new Set<Worker>();
   readonly #free: Worker[] = [];
   #busy = 0;
@@ -157,8 +157,8 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
 
   #succeeded(attempt: LoanAttempt): void {
     // A message that its transaction has not acknowledged needs another call.
-    if (this.transactions !== undefined) putBack(attempt.acknowledges ? [attempt.message] : []);
-    else if (this.#acknowledges) this.awaitReceipt(attempt.message, attempt.succeed());
+    if (this.transactions !== undefined) putBack(attempt.canSucceed ? [attempt.message] : []);
+    else if (this.#acknowledgesOnReturn) this.awaitReceipt(attempt.message, attempt.succeed());
     this.#finish(attempt);
   }
 

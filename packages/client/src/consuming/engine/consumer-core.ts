@@ -7,20 +7,20 @@ import { Handlers, type HandlersParts } from "./handlers.ts";
 import type { MessageParts } from "./loans.ts";
 import { MessageStates, statesIn } from "./message-states.ts";
 
-export interface ConsumerEngineParts extends HandlersParts, Omit<MessageParts, "engine"> {
+export interface ConsumerCoreParts extends HandlersParts, Omit<MessageParts, "engine"> {
   readonly partitions: Iterable<PartitionConsumer>;
   /** Returns the partition of a message. Throws a `PulsarError`, which names `call`, if the consumer has none for it. */
   ownerOf(target: Target, call: string): PartitionConsumer;
 }
 
 /** Composes the engine of one consumer, and applies what concerns all its partitions. */
-export class ConsumerEngine {
+export class ConsumerCore {
   readonly handlers: Handlers;
   readonly acknowledger: ConsumerAcknowledger;
-  readonly #parts: ConsumerEngineParts;
+  readonly #parts: ConsumerCoreParts;
   readonly #endObservation: (() => void) | undefined;
 
-  constructor(parts: ConsumerEngineParts) {
+  constructor(parts: ConsumerCoreParts) {
     const { context, options, hooks, ownerOf } = parts;
     this.#parts = parts;
     this.handlers = new Handlers(parts);
