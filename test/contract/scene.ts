@@ -49,6 +49,14 @@ export class Scene implements AsyncDisposable {
     return topic;
   }
 
+  /** Gives the topic more partitions. */
+  async grow(partitions: number): Promise<void> {
+    await this.admin.topics.updatePartitions(this.topic, partitions).catch(async (error: unknown) => {
+      // Pulsar 3.0 can report a failure if a client opens a new partition before it has created that itself.
+      if ((await this.client.getPartitionsForTopic(this.topic)).length !== partitions) throw error;
+    });
+  }
+
   /** Stores each character as a message of its own. They have the same key. */
   async send(texts: string, fields: Fields = {}): Promise<void> {
     await using producer = await this.client.createProducer({ topic: this.topic, batchingEnabled: false });

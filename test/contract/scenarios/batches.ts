@@ -54,6 +54,7 @@ export const BATCHES: readonly Scenario[] = [
   ),
   {
     name: "keeps the message of a batch that another client's transaction holds and then aborts",
+    faultOfPulsarsWebSocket: "On 4.2, the message never arrives again.",
     applies: (given) => given.hasTransactions && given.has("acknowledgesParts") && leavesPartsOut(given),
     async play(scene) {
       const { client, topic } = scene;

@@ -1,6 +1,7 @@
 import { deferred } from "@pulsewire/runtime";
 import { expect } from "vitest";
-import type { Scenario } from "./scenario.ts";
+import { NEVER_MS } from "../scene.ts";
+import { failIf, type Scenario } from "./scenario.ts";
 
 export const CHANGES: readonly Scenario[] = [
   {
@@ -18,12 +19,29 @@ export const CHANGES: readonly Scenario[] = [
     },
   },
   {
+    name: "ends a key with its newest message if an unload interrupts the second worker of a batch",
+    dependsOnOrder: true,
+    applies: ({ has }) => has("holdsKey"),
+    async play(scene) {
+      const unloaded = deferred<void>();
+      await scene.sendBatch("123");
+      await scene.start({ retryMs: NEVER_MS }, ({ text }) => failIf(text === "3"));
+      await scene.until(() => scene.attemptsOf("3").length === 1);
+      await scene.stop();
+      await scene.start({}, ({ text }) => text === "3" && unloaded.promise);
+      await scene.until(() => scene.attemptsOf("3").length === 2);
+      await scene.admin.topics.unload(scene.topic).finally(unloaded.resolve);
+      await scene.until(async () => (await scene.backlog()) === 0);
+      expect(scene.done.at(-1)).toBe("3");
+    },
+  },
+  {
     name: "receives from new partitions",
     partitions: 1,
     slowWays: ["compat", "JSON WebSocket"],
     async play(scene) {
       await scene.start({ type: "Shared", partitionsCheckMs: 200 });
-      await scene.admin.topics.updatePartitions(scene.topic, 3);
+      await scene.grow(3);
       for (const text of "012") await scene.client.send(`${scene.topic}-partition-${text}`, text);
       await scene.untilDone("012");
       expect(scene.done).toHaveLength(3);

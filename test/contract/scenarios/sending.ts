@@ -81,7 +81,7 @@ export const SENDING: readonly Scenario<Sender>[] = [
         defineTopic(scene.topic, { schema, key, autoUpdatePartitionsIntervalMs: 200 }),
       );
       const ids = await send(messagesOf(numbers(0, 5)));
-      await scene.admin.topics.updatePartitions(scene.topic, 2);
+      await scene.grow(2);
       await scene.until(async () => {
         ids.push(...(await send(messagesOf(numbers(0, 5)))));
         return ids.some(({ partition }) => partition === 1);

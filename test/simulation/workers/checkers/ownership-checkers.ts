@@ -13,7 +13,7 @@ import {
   type Violation,
   violationBy,
 } from "./evidence.ts";
-import { movesBusyKeys, repeatsMixedBatches } from "./version-limits.ts";
+import { hasClassicKeyShared, repeatsMixedBatches } from "./version-limits.ts";
 
 /** Time in ms in which the client notices a removal, besides the retry delay: five seconds, and one for the network. */
 const NOTICE_MS = 6_000;
@@ -30,7 +30,7 @@ export function* lostCopiesAreDropped({ attempts }: WorkerHistory): Iterable<Vio
 function promisesOrder(history: WorkerHistory): boolean {
   const { plan } = history;
   const isAlone = plan.workers === 1 && plan.faults.every((fault) => fault === "topicUnloaded");
-  return plan.ordered && (plan.type !== "Shared" || isAlone) && !movesBusyKeys(history);
+  return plan.ordered && (plan.type !== "Shared" || isAlone) && !hasClassicKeyShared(history);
 }
 
 /** A job starts only after the previous one of its key is written, has used up its attempts, or is removed. */

@@ -2,6 +2,7 @@ import { mayBeRemoved, openJobs, poisonJobs } from "../job-states.ts";
 import { type Attempt, NEVER, type WorkerHistory } from "../worker-history.ts";
 import { delayMsMin, hasHandler, isShared, partitionsOf } from "../worker-plan.ts";
 import { groups, type Violation } from "./evidence.ts";
+import { hasClassicKeyShared } from "./version-limits.ts";
 
 /** Number of entries of each partition that can be on the wire beyond the memory limit. */
 const ENTRIES_ON_WIRE = 4;
@@ -38,7 +39,7 @@ export function* nothingIsLeft({ left }: WorkerHistory): Iterable<Violation> {
 export function* poisonHoldsOnlyItsKey(history: WorkerHistory): Iterable<Violation> {
   const { plan, stall, jobs, workers } = history;
   const first = stall?.jobs[0];
-  if (stall === undefined || first === undefined) return;
+  if (stall === undefined || first === undefined || hasClassicKeyShared(history)) return;
   const poison = poisonJobs(history);
   // On Exclusive and Failover subscriptions, a loop gets the due retries first.
   const isAlwaysDue = poison.length > 1 && poison.every(({ workMs }) => workMs >= delayMsMin(plan));

@@ -32,7 +32,7 @@ export function countsLeaving({ plan, workers }: WorkerHistory): boolean {
   return plan.pulsarVersion === "2.10" && isShared(plan) && workers.length > 1;
 }
 
-/** Returns whether a worker that joins can get a key that another one still holds. */
-export function movesBusyKeys({ plan: { pulsarVersion, type }, workers }: WorkerHistory): boolean {
+/** Returns whether a worker that joins can get a key that another one still holds, and waits for all earlier messages. */
+export function hasClassicKeyShared({ plan: { pulsarVersion, type }, workers }: WorkerHistory): boolean {
   return pulsarVersion !== undefined && pulsarVersion < "4" && type === "Key_Shared" && workers.length > 1;
 }

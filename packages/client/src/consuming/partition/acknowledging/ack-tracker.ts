@@ -229,7 +229,9 @@ export class AckTracker {
   /** Drops the unsent acknowledgements if sent ones may have been lost with the attachment. Returns whether they may. */
   dropAfterLoss(isOrderly: boolean): boolean {
     // A broker that has crashed can also have lost those of a key's previous owner.
-    if (!this.#isInDoubt(isOrderly)) return false;
+    // Even in an orderly unload, Pulsar forgets the acknowledged part of a batch.
+    const hasParts = this.#batches.size > this.#returned.size || this.#partial.length > 0;
+    if (!hasParts && !this.#isInDoubt(isOrderly)) return false;
     const dropped = this.pending ? this.drop() : undefined;
     this.#group?.resolve(dropped);
     this.#clear();
