@@ -179,7 +179,7 @@ function subscriptionOf({ topic, subscription, query }: JsonRequest): ConsumerOp
   const consumerName = query.text("consumerName");
   const ackTimeoutMs = query.integer("ackTimeoutMillis", 0);
   const redeliveries = query.integer("maxRedeliverCount", 0);
-  const letters = query.text("deadLetterTopic");
+  const letters = query.text("deadLetterTopic") || undefined;
   // The broker counts no redeliveries on the other types, so Pulsar ignores the parameters there.
   const hasLetters = (type === "Shared" || type === "Key_Shared") && (redeliveries > 0 || letters !== undefined);
   const name = letters ?? deadLetterTopic(topic.toString(), subscription);

@@ -6,11 +6,17 @@ import { idText, messageOf } from "./json-message.ts";
 import type { JsonRequest } from "./json-request.ts";
 import { JsonError, JsonSession, type JsonSessionOptions, reasonOf } from "./json-session.ts";
 
+const PENDING_MAX = 1000;
+/** Without a chosen limit, a burst waits for room unless the broker stores nothing for this long, in ms. */
+const QUEUE_FULL_GRACE_MS = 1000;
+
 /** Publishes the messages that the peer sends as JSON, and answers each with its id or an error. */
 export class JsonProducer extends JsonSession {
   readonly #request: JsonRequest;
   readonly #dataKeys: DataKeys | undefined;
   #producer!: Producer;
+  #pendingMax = PENDING_MAX;
+  #pending = 0;
 
   constructor(request: JsonRequest, options: JsonSessionOptions) {
     // Only `maxPendingMessages` limits the messages without an answer.
@@ -23,11 +29,14 @@ export class JsonProducer extends JsonSession {
     const { query, topic } = this.#request;
     const producerName = query.text("producerName");
     const initialSequenceId = query.integer("initialSequenceId", -1, -1);
+    const chosenMax = query.integer("maxPendingMessages", 0);
+    this.#pendingMax = chosenMax || PENDING_MAX;
     this.#producer = await client.createProducer({
       topic: topic.toString(),
       batchingEnabled: false,
       sendTimeoutMs: query.integer("sendTimeoutMillis", 30_000),
-      maxPendingMessages: query.integer("maxPendingMessages", 1000, 1),
+      maxPendingMessages: this.#pendingMax,
+      queueFullGraceMs: chosenMax === 0 ? QUEUE_FULL_GRACE_MS : 0,
       maxPendingMessagesAcrossPartitions: 2 ** 31 - 1,
       compressionType: query.choice("compressionType", ["NONE", "LZ4", "ZLIB", "ZSTD", "SNAPPY"]),
       hashingScheme: query.choice("hashingScheme", ["JavaStringHash", "Murmur3_32Hash"]),
@@ -54,7 +63,16 @@ export class JsonProducer extends JsonSession {
       this.#reject(JsonError.InvalidPayload, (error as Error).message, context);
       return;
     }
-    this.#publish(message, payload).catch((error) => this.#reject(JsonError.Unknown, reasonOf(error), context));
+    this.#count(1);
+    void this.#publish(message, payload)
+      .catch((error) => this.#reject(JsonError.Unknown, reasonOf(error), context))
+      .finally(() => this.#count(-1));
+  }
+
+  /** Slows the peer down while messages wait for room. */
+  #count(change: 1 | -1): void {
+    this.#pending += change;
+    this.setBusy(this.#pending > this.#pendingMax * Math.max(1, this.#producer.numberOfPartitions));
   }
 
   async #publish(message: Record<string, unknown>, payload: Uint8Array): Promise<void> {

@@ -38,6 +38,7 @@ export abstract class JsonSession {
   /** Resolves with the error that ends the session, which can occur before the WebSocket is open. */
   readonly #failure: Deferred<PulsarError> = deferred();
   #isCongested = false;
+  #isBusy = false;
   #channel: Channel | undefined;
   #idle: Timer | undefined;
   #nextPing: Timer | undefined;
@@ -90,7 +91,7 @@ export abstract class JsonSession {
       },
       onDrain: () => {
         this.#isCongested = false;
-        channel.resume();
+        if (!this.#isBusy) channel.resume();
         this.#network.resume();
         this.proceed();
       },
@@ -149,6 +150,14 @@ export abstract class JsonSession {
     this.#channel.pause();
     this.#network.pause();
     this.#isCongested = true;
+  }
+
+  /** Reads nothing from the peer while the session is busy. */
+  protected setBusy(isBusy: boolean): void {
+    if (isBusy === this.#isBusy) return;
+    this.#isBusy = isBusy;
+    if (isBusy) this.#channel?.pause();
+    else if (!this.#isCongested) this.#channel?.resume();
   }
 
   /** Closes the WebSocket because of an error. */

@@ -76,6 +76,16 @@ describe("a JSON producer", () => {
     expect(await publish(producer, "next")).toHaveLength(1);
   });
 
+  it.each(["", "?maxPendingMessages=0"])(
+    "stores a burst above the default queue, with the query '%s'",
+    async (query) => {
+      await using fixture = await JsonFixture.start();
+      const producer = await fixture.open(`producer/${TOPIC}${query}`);
+      for (let i = 0; i < 3000; i++) producer.send({ payload: b64("x"), context: i });
+      for (let i = 0; i < 3000; i++) expect(await producer.next()).toMatchObject({ result: "ok", context: i });
+    },
+  );
+
   it("gets an error instead of ok while its queue is full", async () => {
     await using fixture = await JsonFixture.start();
     const producer = await fixture.open(`producer/${TOPIC}?maxPendingMessages=2`);
