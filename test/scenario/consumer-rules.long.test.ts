@@ -130,3 +130,19 @@ it("starts another subscription's retry letter at attempt 1, and does not exchan
   await t.time.advance(20_000);
   expect(attempts).toEqual({ a: [1, 2, 2], b: [1, 2] });
 });
+
+it.each([
+  ["its id", {}, (consumer, message) => consumer.negativeAcknowledge(message.messageId)],
+  ["its ack timeout", { ackTimeoutMs: 60_000 }, () => undefined],
+])("retries a non-durable message that fails by %s after an unload", async (_, options, fail) => {
+  await using t = await startTestCluster({ clock: "virtual" });
+  const consumer = await t.client.subscribe({ ...own, subscriptionMode: "NonDurable", ...options });
+  await sendSingly(t, 1);
+  const message = await consumer.receive();
+  await t.admin.topics.unload("t");
+  await t.time.advance(1000);
+  fail(consumer, message);
+  await t.time.advance(61_000);
+  expect(consumer.queuedMessages).toBe(1);
+  expect((await consumer.receive()).text()).toBe("0");
+});

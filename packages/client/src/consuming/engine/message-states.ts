@@ -47,6 +47,8 @@ export class MessageStates implements MessageSink {
   readonly #parts: MessageParts;
   readonly #loans: Loans;
   readonly #transactions: TransactionMembers;
+  /** The unacknowledged messages of a non-durable subscription by their ids, because a retry needs the payload. */
+  readonly #byId: WeakMap<AckPlace, ReceivedMessage> | undefined;
   /** The first generation since the latest seek or migration. */
   #validFrom = 0;
   /** The first generation whose messages can be acknowledged. See `onLost`. */
@@ -62,6 +64,7 @@ export class MessageStates implements MessageSink {
     this.hooks = parts.hooks;
     this.#parts = parts;
     this.#loans = new Loans(partition, parts, (due) => this.failures.onDue(due));
+    this.#byId = this.#loans.canRedeliver && !this.#loans.comesAgain ? new WeakMap() : undefined;
     this.watch = new SubscriptionWatch(this.#loans);
     this.failures = new FailedMessages(this.#loans, this.watch);
     this.#transactions = new TransactionMembers(this.#loans, this.failures);
@@ -121,6 +124,8 @@ export class MessageStates implements MessageSink {
     this.watch.reset();
     loans.releaseHeld((loan) => (loans.comesAgain || loan.message === undefined) && !loans.rewinding.has(loan));
     for (const loan of loans.table.all()) {
+      // After a reconnection, only its ack timeout can bring the message of a non-durable subscription back.
+      if (!loans.comesAgain && !this.partition.connected && loans.timers.has(loan)) continue;
       if (loan.stage === "application" && loan.attempt === undefined) loans.leaveToApplication(loan);
     }
   }
@@ -188,6 +193,7 @@ export class MessageStates implements MessageSink {
     const loans = this.#loans;
     this.partition.observer.started(message);
     this.partition.taken(message);
+    this.#byId?.set(message.messageId, message);
     message.entry.started.count++;
     loans.unsettle(message);
     if (message.note === undefined && !loans.timesOut && message.entry.redeliveryCount < loans.failuresMax) return;
@@ -341,6 +347,7 @@ export class MessageStates implements MessageSink {
   acknowledge(target: AckPlace): Promise<void> {
     const loans = this.#loans;
     if (loans.isOfOldCluster(target)) return this.#dropOld();
+    this.#byId?.delete(target instanceof ReceivedMessage ? target.messageId : target);
     const running = target instanceof ReceivedMessage ? undefined : loans.table.get(target);
     const delivery = running?.isInProgress ? running.place : target;
     const isVoid = delivery instanceof ReceivedMessage && delivery.entry.generation < this.#acknowledgesFrom;
@@ -378,11 +385,14 @@ export class MessageStates implements MessageSink {
   }
 
   /** Fails the current attempt of a message, once. `delayMsMax` shortens the delay before the next one. */
-  negativeAcknowledge(target: AckPlace, delayMsMax?: number): void {
+  negativeAcknowledge(given: AckPlace, delayMsMax?: number): void {
+    const target = this.#byId?.get(given) ?? given;
     const loans = this.#loans;
     const place = this.partition.delivered.complete(target);
     const isMessage = target instanceof ReceivedMessage;
     if (loans.isOfOldCluster(target)) return;
+    // A copy must not bring a message from before a seek back.
+    if (!loans.comesAgain && isMessage && target.entry.generation < this.#validFrom) return;
     this.failures.onDecided(place);
     const hasFailed = (loans.table.get(place) ?? loans.history.get(place))?.failure !== undefined;
     const isOpen = loans.table.isUnsettled(place) || loans.table.get(place)?.isInProgress === true;

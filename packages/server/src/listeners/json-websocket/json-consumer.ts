@@ -32,6 +32,7 @@ export class JsonConsumer extends JsonSession {
   #requested = 0;
   #receives = 0;
   #isInBatch = false;
+  #isDurable = false;
   /** Pulsar's service acknowledges a part of a batch only in the versions whose brokers remember that. */
   readonly #batchOptions: Pick<ConsumerOptions, "batchIndexAckEnabled">;
   #hasUnsubscribed = false;
@@ -58,11 +59,13 @@ export class JsonConsumer extends JsonSession {
     if (kind === "consumer") {
       const expire = (_: unknown, ids: readonly MessageId[]): void => this.#window.expire(ids);
       const interceptors: ConsumerInterceptor[] = [{ onAckTimeoutSend: expire, onNegativeAcksSend: expire }];
+      const subscription = subscriptionOf(this.#request);
+      this.#isDurable = subscription.subscriptionMode === "Durable";
       this.#consumer = await client.subscribe({
         ...common,
         ...this.#batchOptions,
         interceptors,
-        ...subscriptionOf(this.#request),
+        ...subscription,
       });
       return;
     }
@@ -99,8 +102,8 @@ export class JsonConsumer extends JsonSession {
     // The consumer itself deals with failures of its producer of dead letters.
     if (change.subscription === undefined) return;
     super.onConnectionChange(change);
-    // The broker delivers a consumer's unacknowledged messages again.
-    if (change.state === "disconnected" && this.#consumer !== undefined) this.#window.clear(change.topic);
+    // The broker delivers the unacknowledged messages of a durable subscription again.
+    if (change.state === "disconnected" && this.#isDurable) this.#window.clear(change.topic);
     if (change.state === "connected") this.proceed();
   }
 
