@@ -128,9 +128,14 @@ export class Sender {
     this.#isClosed = true;
     this.#ticker?.cancel();
     const waiting = (): number => this.#all().reduce((sum, shared) => sum + shared.waiting, 0);
-    for (let before = Number.POSITIVE_INFINITY; waiting() > 0 && waiting() < before; ) {
-      before = waiting();
-      await beforeClosing(this.#context.runtime.clock, this.whenOpen());
+    const { runtime, operationTimeoutMs } = this.#context;
+    const isStoring = ({ producer: { ready } }: Shared): boolean => ready?.isConnected === true && !ready.isIdle;
+    for (let movedMs = runtime.clock.monotonicMs(); waiting() > 0; ) {
+      const before = waiting();
+      await beforeClosing(runtime.clock, this.whenOpen());
+      if (waiting() < before) movedMs = runtime.clock.monotonicMs();
+      // A slow broker that is connected gets as long as for any other operation.
+      else if (!this.#all().some(isStoring) || runtime.clock.monotonicMs() - movedMs >= operationTimeoutMs) break;
     }
     await Promise.allSettled(this.#all().map(({ producer }) => producer.close()));
   }
