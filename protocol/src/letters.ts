@@ -10,7 +10,9 @@ export const LETTER = {
   /** The number of retries through the retry topic. */
   retries: "RECONSUMETIMES",
   delayMs: "DELAY_TIME",
-  // Only Pulsewire says why a message is a dead letter.
+  // Only Pulsewire writes the others.
+  /** Set once a subscription has restarted the count of another one that shares its retry topic. */
+  restarted: "RETRIES_RESTARTED",
   error: "DEAD_LETTER_ERROR",
   errorMessage: "DEAD_LETTER_MESSAGE",
   attempts: "DEAD_LETTER_ATTEMPTS",

@@ -110,6 +110,7 @@ it.each([
 
 it("starts another subscription's retry letter at attempt 1, and does not exchange letters forever", async () => {
   await using t = await startTestCluster({ clock: "virtual" });
+  const origins = new Set();
   const attempts = { a: [], b: [] };
   for (const [name, seen] of Object.entries(attempts)) {
     const deadLetterPolicy = { maxRedeliverCount: 1, retryLetterTopic: "retries" };
@@ -121,7 +122,8 @@ it("starts another subscription's retry letter at attempt 1, and does not exchan
       negativeAckRedeliveryDelayMs: 100,
       deadLetterPolicy,
     });
-    void consumer.run((_, { attempt }) => {
+    void consumer.run(({ properties, topic }, { attempt }) => {
+      origins.add(properties.REAL_TOPIC ?? topic);
       seen.push(attempt);
       throw new Error("never");
     });
@@ -129,6 +131,7 @@ it("starts another subscription's retry letter at attempt 1, and does not exchan
   await t.client.send("a", "x");
   await t.time.advance(20_000);
   expect(attempts).toEqual({ a: [1, 2, 2], b: [1, 2] });
+  expect([...origins]).toEqual(["persistent://public/default/a"]);
 });
 
 it.each([

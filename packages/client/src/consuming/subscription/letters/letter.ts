@@ -12,25 +12,11 @@ export function letterOf(
   subscription: string,
   extra: Readonly<Record<string, string>> = {},
 ): ProducerMessage {
-  const { key, keyBytes, orderingKey, eventTime, properties } = message;
-  const isRetry = isOwnRetry(message);
-  const isForwarded = LETTER.topic in properties || LETTER.retries in properties;
-  const originId = (isRetry ? properties[LETTER.originId] : undefined) ?? message.messageId.toString();
-  const origin = {
-    [LETTER.topic]: wholeTopic(message.topic),
-    [LETTER.subscription]: subscription,
-    [LETTER.originId]: originId,
-    [LETTER.oldOriginId]: originId,
-  };
+  const { key, keyBytes, orderingKey, eventTime } = message;
   const sent = message.hasBase64EncodedKey ? keyBytes : key;
   return {
     data: message.hasNullValue ? null : message.payload,
-    properties: {
-      ...(isRetry
-        ? { ...origin, ...properties }
-        : { ...(isForwarded ? withoutLetterProperties(properties) : properties), ...origin }),
-      ...extra,
-    },
+    properties: { ...propertiesOf(message, subscription), ...extra },
     ...(sent === undefined ? {} : { key: sent }),
     ...(orderingKey === undefined ? {} : { orderingKey }),
     // Other clients can send an event time that a producer rejects.
@@ -38,16 +24,37 @@ export function letterOf(
   };
 }
 
-/**
- * Returns whether the properties of a letter describe this subscription's attempts. An application can pass them on to
- * any message that it sends.
- */
+/** Returns the properties of a message with its origin. An application can have passed on those of another letter. */
+function propertiesOf(message: ReceivedMessage, subscription: string): Record<string, string> {
+  const { properties } = message;
+  const earlier = isFromRetryTopic(message) ? properties : {};
+  const originId = earlier[LETTER.originId] ?? message.messageId.toString();
+  const origin = {
+    [LETTER.topic]: earlier[LETTER.topic] ?? wholeTopic(message.topic),
+    [LETTER.subscription]: subscription,
+    [LETTER.originId]: originId,
+    [LETTER.oldOriginId]: earlier[LETTER.oldOriginId] ?? originId,
+  };
+  const isForeign = !isOwnRetry(message) && (LETTER.topic in properties || LETTER.retries in properties);
+  if (!isForeign) return { ...properties, ...origin };
+  return {
+    ...origin,
+    ...withoutLetterProperties(properties),
+    ...(isFromRetryTopic(message) && { [LETTER.restarted]: "true" }),
+  };
+}
+
+function isFromRetryTopic({ entry: { owner } }: ReceivedMessage): boolean {
+  return owner.base === owner.options.retryPolicy?.retryLetterTopic;
+}
+
+/** Returns whether the properties of a message count this subscription's attempts. */
 function isOwnRetry(message: ReceivedMessage): boolean {
-  const { base, options } = message.entry.owner;
-  if (base !== options.retryPolicy?.retryLetterTopic) return false;
-  const { [LETTER.subscription]: subscription = options.subscription, [LETTER.topic]: topic } = message.properties;
+  if (!isFromRetryTopic(message)) return false;
+  const { properties, entry } = message;
+  const { subscription } = entry.owner.options;
   // Subscriptions that share a retry topic restart a count only once. Otherwise, they would exchange letters forever.
-  return subscription === options.subscription || topic === base;
+  return (properties[LETTER.subscription] ?? subscription) === subscription || LETTER.restarted in properties;
 }
 
 /** Returns the number of retries of a message through the retry topic. */
