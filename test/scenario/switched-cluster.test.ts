@@ -76,9 +76,9 @@ it("rejects an acknowledgement that awaits a receipt from the previous cluster",
   await expect(consumer.acknowledge(old)).rejects.toMatchObject({ code: "ConnectionClosed" });
 });
 
-it("keeps acknowledgements if the URL stays the same", async () => {
+it("keeps acknowledgements if the address stays the same", async () => {
   const { east, consumer, old, switchTo, backlogOf } = await start();
-  switchTo(east);
+  switchTo({ serviceUrl: `${east.serviceUrl}/` });
   await consumer.acknowledge(old);
   expect(await backlogOf(east)).toBe(0);
 });

@@ -1,10 +1,10 @@
 import type { ClientTlsOptions } from "@pulsewire/runtime";
 import type { BoundAuthentication } from "../auth/authentication.ts";
-import type { ServiceUrl } from "./service-url.ts";
+import { hostAndPort, type ServiceUrl } from "./service-url.ts";
 
 /** The cluster that a client uses, with its credentials and certificates. A service URL provider can change them. */
 export class CurrentService {
-  /** The number of times that the URL has changed. Ids from before such a switch have no meaning after it. */
+  /** The number of times that the client has moved to another cluster. Ids from before such a switch have no meaning after it. */
   switches = 0;
   readonly #listeners = new Set<(isSwitch: boolean) => void>();
   #serviceUrl: ServiceUrl;
@@ -44,11 +44,17 @@ export class CurrentService {
     authentication: BoundAuthentication | undefined,
     tls: ClientTlsOptions | undefined,
   ): void {
-    const isSwitch = serviceUrl.text !== this.#serviceUrl.text;
+    const isSwitch = !isSameCluster(serviceUrl, this.#serviceUrl);
     if (isSwitch) this.switches++;
     this.#serviceUrl = serviceUrl;
     this.#authentication = authentication;
     this.#tls = tls;
     for (const listener of [...this.#listeners]) listener(isSwitch);
   }
+}
+
+/** Brokers do not name their cluster, so only a common address shows that two URLs lead to the same one. */
+function isSameCluster(a: ServiceUrl, b: ServiceUrl): boolean {
+  const addresses = new Set(a.hosts.map(hostAndPort));
+  return a.path === b.path && b.hosts.some((host) => addresses.has(hostAndPort(host)));
 }
