@@ -2,6 +2,7 @@ import { CommandType, ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { isSettled, outcome, startFixture } from "../testing/fixture.ts";
 import { start } from "../testing/producer-fixture.ts";
+import { defineTopic } from "./options/topic-definition.ts";
 
 describe("a producer that connects", () => {
   it("rejects once and releases its resources if the broker rejects it", async () => {
@@ -104,4 +105,16 @@ describe("closing a producer", () => {
     await closing;
     expect(await send).toBe("AlreadyClosed");
   });
+});
+
+it("closing the client waits for a message behind a slow receipt of its key", async () => {
+  const { client, broker, clock } = await startFixture();
+  const [first, second] = [5000, 6000].map((sendTimeoutMs) => defineTopic("t", { sendTimeoutMs }));
+  broker.autoReceipts = false;
+  const sends = [first, second].map((topic) => outcome(client.send(topic, "x", { key: "k" })));
+  await clock.advance(100);
+  const closed = client.close();
+  await clock.advance(10_000);
+  await closed;
+  expect(await Promise.all(sends)).toEqual(["Timeout", "Timeout"]);
 });
