@@ -12,10 +12,9 @@ import { runTests } from "./released-tests.ts";
 import { examplesOf, ReleasedTree } from "./released-tree.ts";
 
 /** Parts of the paths of the test files in the sample. */
-const SAMPLE = ["producing/sending", "rxjs/messages", "table-view/table-view", "scenario/test-frameworks"];
-/** The sample also has all guides of the first release, and one example. */
+const SAMPLE = ["producing/sending", "rxjs/messages", "table-view/table-view"];
+/** The sample also has all guides of the first release. */
 const SAMPLE_OF_FIRST = [...SAMPLE, "scenario/documentation"];
-const SAMPLE_EXAMPLE = "0.1.0+380a327 examples/rxjs";
 
 beforeAll(pack);
 
@@ -41,8 +40,7 @@ describe.each(RELEASES)("release %s", (release) => {
     ).toEqual([]);
   });
 
-  const examples = examplesOf(release).filter((path) => runsAll || `${release} ${path}` === SAMPLE_EXAMPLE);
-  it.for(examples)("passes %s", async (path, { signal }) => {
+  it.for(runsAll ? examplesOf(release) : [])("passes %s", async (path, { signal }) => {
     using tree = ReleasedTree.extract(release, path);
     const folder = join(tree.folder, path);
     // Only the installation can reach a registry. `run.sh` and `pretest` install the packages of Python.
