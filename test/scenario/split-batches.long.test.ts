@@ -88,8 +88,10 @@ it("names the broker's setting if another client has committed the first part", 
 it("does not count a message that it has finished before a seek", async () => {
   const { t, client, place, done } = await startService({}, { pulsarVersion: "4.0", settings });
   await place("aaa");
-  await work(client, 0);
   const seeking = await client.subscribe(SHARED);
+  const first = await client.newTransaction();
+  await seeking.acknowledge(await seeking.receive(), { transaction: first });
+  await first.commit();
   await done(seeking.seek(MessageId.earliest));
   await seeking.close();
   const transaction = await hold(t.client);

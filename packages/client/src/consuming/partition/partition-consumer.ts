@@ -300,6 +300,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.acks.flush();
     await this.#attachment.whenAttached();
     await this.#wire.unsubscribe(force);
+    this.acks.onMoved();
     this.#endWith(consumerClosed(this.topic));
   }
 

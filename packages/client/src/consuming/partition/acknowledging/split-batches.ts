@@ -93,6 +93,8 @@ export class SplitBatches {
   /** Returns what the client's consumers of this subscription have finished of a batch, if the broker may need that. */
   progressOf(place: ChunkPlace, batchSize: number): BatchProgress | undefined {
     if (batchSize < 2 || this.#connection === undefined || this.#scope.consumer.isMigrated) return undefined;
+    // The client does not notice a reset by an operator, so it relies on its memory only where nothing else helps.
+    if (this.#transactions !== "used") return undefined;
     const { unfinishedBatches } = this.#scope.context;
     const key = this.#keyOf(place);
     const progress = unfinishedBatches.get(key) ?? new AckSet(place.ledgerId, place.entryId, batchSize);
