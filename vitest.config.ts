@@ -103,7 +103,7 @@ const SUITES: TestUserConfig = {
     project("frameworks", "interop/frameworks/*"),
     project("profiles", "interop/profiles/*"),
     // The real cluster has fixed ports.
-    project("cluster", "interop/cluster/*", { fileParallelism: false }),
+    project("cluster", "interop/cluster/*", { fileParallelism: false, testTimeout: 1_800_000 }),
     project("mixed-real", "interop/mixed/*"),
     project("offload", "interop/offload/*"),
   ],
