@@ -37,6 +37,7 @@ declare class ClientPulsar extends ClientProxy {
     unwrap<T = PulsarClient>(): T;
     connect(): Promise<PulsarClient>;
     emit<TResult = MessageId, TInput = unknown>(pattern: unknown, data: TInput): Observable<TResult>;
+    send<TResult = any, TInput = any>(pattern: unknown, data: TInput): Observable<TResult>;
     close(): Promise<void>;
     protected dispatchEvent<T>(packet: ReadPacket): Promise<T>;
     protected publish(packet: ReadPacket, callback: (packet: WritePacket) => void): () => void;

@@ -70,6 +70,6 @@ interface ProducerMessage<T = Uint8Array> {
     schema?: Schema<T, unknown> | undefined;
 }
 type SendOptions = Omit<ProducerMessage, "value" | "data" | "schema">;
-type BareMessage<T = Uint8Array> = unknown extends T ? string | Uint8Array : T extends string ? string : T extends Uint8Array ? string | Uint8Array : never;
+type BareMessage<T = Uint8Array> = unknown extends T ? string | Uint8Array : T extends string | Uint8Array ? string | Uint8Array : never;
 export { TransactionId as c };
 export type { BareMessage as B, EncryptedDataKey as E, Message as M, ProducerMessage as P, SendOptions as S, Transaction as T, TransactionOptions as a, EncryptionContext as b, TransactionState as d };

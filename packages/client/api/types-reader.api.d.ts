@@ -311,7 +311,7 @@ interface TopicDefinition<T = Uint8Array, R = T> {
 }
 type TopicToWrite<T> = string | TopicDefinition<T, unknown>;
 type TopicToRead<T> = string | TopicDefinition<never, T>;
-type ValueToSend<T> = [T | BareMessage<T>][T extends unknown ? 0 : never];
+type ValueToSend<T> = [T | Extract<BareMessage<T>, string>][T extends unknown ? 0 : never];
 declare function defineTopic<T = Uint8Array, R = T>(name: string, options?: TopicDefinitionOptions<T, R>): TopicDefinition<T, R>;
 interface Reader<T = Uint8Array> extends AsyncDisposable, AsyncIterable<Message<T>> {
     readonly topic: string;

@@ -779,6 +779,8 @@ interface HeldCommands extends CommandFault {
     release(): void;
 }
 interface CommandFaults {
+    readonly active: boolean;
+    failSend(error: ServerErrorName, message: string, filter: CommandFilter): Disposable;
     drop(name: CommandName, filter?: CommandFilter): CommandFault;
     delay(name: CommandName, delayMs: number, filter?: CommandFilter): CommandFault;
     reorder(name: CommandName, count: number, filter?: Omit<CommandFilter, "count">): CommandFault;
@@ -964,6 +966,15 @@ interface Cluster extends AsyncDisposable {
     seed(source: string | readonly SeedRecord[], options?: SeedOptions): Promise<void>;
     exportTopics(topics: readonly string[]): Promise<SeedRecord[]>;
     backUp(folder: string): Promise<BackupReport>;
+    readonly metadata: {
+        available: boolean;
+        session(options?: {
+            clock?: Clock | undefined;
+        }): MetadataStore;
+        expire(session: MetadataStore): void;
+        disconnect(session: MetadataStore): void;
+        reconnect(session: MetadataStore): void;
+    };
     sessionOf(broker: BrokerInfo): MetadataStore;
     close(): Promise<void>;
     [Symbol.asyncDispose](): Promise<void>;
