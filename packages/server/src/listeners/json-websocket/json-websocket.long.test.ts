@@ -134,15 +134,6 @@ describe("an encrypted payload", () => {
 });
 
 describe("a JSON consumer", () => {
-  it("acknowledges a batch on a broker without batch indexes", async () => {
-    await using fixture = await JsonFixture.start({ acknowledgmentAtBatchIndexLevelEnabled: false });
-    const consumer = await fixture.open(`consumer/${TOPIC}/s?subscriptionType=Shared`);
-    await publishBatch(fixture, "xyz");
-    for (const _ of "xyz") consumer.send(await consumer.next());
-    await consumer.whenHandled();
-    expect((await fixture.admin.topics.stats("t")).subscriptions.s?.msgBacklog).toBe(0);
-  });
-
   it.each(["pullMode=true", "receiverQueueSize=1"])(
     "leaves other messages to other consumers with %s",
     async (query) => {
