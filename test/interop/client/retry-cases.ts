@@ -89,4 +89,22 @@ export const RETRYING: readonly Case[] = [
       }
     },
   },
+  {
+    name: "dead letters of a partition go to the topic's dead-letter topic",
+    async run({ client, topic, admin }) {
+      const t = topic("dlqparts");
+      await admin("PUT", `${adminPath(t)}/partitions`, 2);
+      const dead = await client.subscribe({ topic: `${t}-s-DLQ`, subscription: "d" });
+      const deadLetterPolicy = { maxRedeliverCount: 1 };
+      const negativeAckRedeliveryDelayMs = 50;
+      const options = { topic: t, subscription: "s", type: "Shared" as const, deadLetterPolicy };
+      const consumer = await client.subscribe({ ...options, negativeAckRedeliveryDelayMs });
+      const producer = await client.createProducer({ topic: t });
+      await producer.send({ data: "x", key: "k" });
+      for (const message of await take(consumer, 1, { ack: false })) consumer.negativeAcknowledge(message);
+      for (const message of await take(consumer, 1, { ack: false })) consumer.negativeAcknowledge(message);
+      const [letter] = await take(dead, 1);
+      equal([letter?.text(), letter?.properties.REAL_TOPIC, letter?.key], ["x", t, "k"], "dead letter");
+    },
+  },
 ];

@@ -70,4 +70,35 @@ export const RXJS: readonly Case[] = [
       subscription.unsubscribe();
     },
   },
+  {
+    name: "rxjs: order of keys",
+    async run({ client, topic }) {
+      const t = topic("rxjs-keys");
+      const consumer = await client.subscribe({ topic: t, subscription: "s", type: "Key_Shared" });
+      const producer = await client.createProducer({ topic: t, batchingType: "KeyBased" });
+      const sends = numbers(0, 60).map((data, i) => ({ data, key: `k${i % 3}` }));
+      await lastValueFrom(from(sends).pipe(sendTo(producer)));
+      const byKey = new Map<string, number[]>();
+      const working = messages$(consumer).pipe(
+        acknowledging(
+          async (m) => {
+            await sleep(Number(m.text()) % 7);
+            const list = byKey.get(m.key as string) ?? [];
+            byKey.set(m.key as string, [...list, Number(m.text())]);
+            return 1;
+          },
+          { concurrency: 8, order: "key" },
+        ),
+        take(60),
+        toArray(),
+      );
+      await lastValueFrom(working);
+      for (const [key, list] of byKey)
+        equal(
+          list,
+          [...list].sort((a, b) => a - b),
+          `order of ${key}`,
+        );
+    },
+  },
 ];
