@@ -72,12 +72,19 @@ it("a reader that has read nothing on the new cluster keeps its place when it re
   const { blue, green } = test;
   const producer = await blue.client.createProducer({ topic: TOPIC });
   await producer.send("old");
-  const reader = await blue.client.createReader({ topic: TOPIC, startMessageId: MessageId.earliest });
+  const reader = await blue.client.createReader({
+    readerName: "own",
+    topic: TOPIC,
+    startMessageId: MessageId.earliest,
+  });
   expect(await read(reader, 1)).toEqual(["old"]);
   await test.migrate();
   const consumers = async (): Promise<number> => {
     const { subscriptions } = await green.admin.topics.stats(TOPIC);
-    return Object.values(subscriptions).flatMap((subscription) => subscription.consumers).length;
+    // The old cluster first prepares the subscription with a consumer of its own.
+    return Object.values(subscriptions)
+      .flatMap((subscription) => subscription.consumers)
+      .filter(({ consumerName }) => consumerName === "own").length;
   };
   await expect.poll(consumers).toBe(1);
   expect(await reader.hasMessageAvailable()).toBe(false);

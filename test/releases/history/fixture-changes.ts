@@ -31,6 +31,18 @@ const CHANGES: readonly FixtureChange[] = [
         return durable === false;
       });`,
   },
+  // This test can take the consumer with which the old cluster prepares a subscription for its own reader.
+  ...[
+    { from: "const reader = await blue.client.createReader({", to: '$& readerName: "own",' },
+    {
+      from: "subscription.consumers).length",
+      to: 'subscription.consumers).filter((c) => c.consumerName === "own").length',
+    },
+  ].map((change) => ({
+    releases: ["0.1.0+380a327", "0.1.0+05adf8c", "0.1.0+ef05bc8"],
+    file: "test/scenario/moved-subscriptions.long.test.ts",
+    ...change,
+  })),
   // The pitfalls come from a spy on a private class.
   {
     releases: ["0.1.0+ef05bc8"],
