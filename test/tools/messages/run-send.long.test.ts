@@ -92,21 +92,21 @@ it("says when it creates a topic, and rejects invalid options before that", asyn
 const EXPORTED = '{"topic":"persistent://public/default/a","id":"1:0:-1","publishTime":1,"producer":"p","value":"a"}';
 
 it.each([
-  ['{\n  "id": 1\n}\n', "This JSON has several lines. Add --whole"],
-  ['\r\n\r\n  {"a": "}\\"", "b": [1.5e3, null],\r\n"c": 2}', "This JSON has several lines"],
+  ['{\n  "id": 1\n}\n', "Line 1: This JSON has several lines. Add --whole"],
+  ['\r\n\r\n  {"a": "}\\"", "b": [1.5e3, null],\r\n"c": 2}', "Line 3: This JSON has several lines"],
   ['[\n  {"id": 1}\n]', "This is a JSON array"],
   ['[{"id":1},\n{"id":2}]', "This is a JSON array"],
   ['[{"id":1},{"id":2}]\n\n', "This is a JSON array"],
   [`${EXPORTED}\n${EXPORTED}\n`, "This is an export. Add --json"],
   ['{"topic":"persistent://public/default/a","partitions":2}\n', "This is an export"],
-])("sends each line of %j, with a hint unless --lines is set", async (input, hint) => {
+])("gives a hint before it sends %j, unless --lines is set", async (input, hint) => {
   const topic = await terminal.topic();
   const byteByByte = Readable.from([...Buffer.from(input)].map((byte) => Buffer.of(byte)));
-  expect([await terminal.send(topic, input), await terminal.send(topic, byteByByte)]).toEqual([0, 0]);
+  expect([await terminal.send(topic, input), await terminal.send(topic, byteByByte)]).toEqual([1, 1]);
+  expect(terminal.errors).toEqual([expect.stringContaining(hint), expect.stringContaining(hint)]);
+  expect(await terminal.stored(topic)).toEqual([]);
   expect(await terminal.send(topic, input, { lines: true })).toBe(0);
-  expect(terminal.errors.filter((line) => line.includes(hint))).toHaveLength(2);
-  const lines = input.split(/\r?\n/).filter(Boolean);
-  expect((await terminal.stored(topic)).map((message) => message.text())).toEqual([...lines, ...lines, ...lines]);
+  expect((await terminal.stored(topic)).map((message) => message.text())).toEqual(input.split(/\r?\n/).filter(Boolean));
 });
 
 it.each([
@@ -118,7 +118,6 @@ it.each([
 ])("sends the lines %j without a hint", async (input) => {
   const topic = await terminal.topic();
   expect(await terminal.send(topic, input)).toBe(0);
-  expect(terminal.errors.join()).not.toContain("--lines");
   expect((await terminal.stored(topic)).map((message) => message.text())).toEqual(input.split("\n"));
 });
 
@@ -126,7 +125,6 @@ it("sends a list of objects as one message if the schema describes it", async ()
   const topic = await terminal.topic();
   await terminal.produce({ topic, schema: avroSchema({ type: "array", items: { type: "map", values: "int" } }) }, []);
   expect(await terminal.send(topic, '[{"a":1},{"a":2}]')).toBe(0);
-  expect(terminal.errors.join()).not.toContain("--lines");
   expect(await terminal.tail(topic)).toEqual(['[{"a":1},{"a":2}]']);
 });
 

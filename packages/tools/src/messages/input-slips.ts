@@ -1,38 +1,54 @@
-// `send` looks at the start of its input for files that are not one message per line.
+// Messages cannot be taken back, so `send` looks at the start of its input for files that are not one message per line.
 import { isObject } from "@pulsewire/avro";
 import { isBlank, type TextLine } from "@pulsewire/workbench/messages/text-lines";
 
-const INDENTED =
-  "This JSON has several lines. Add --whole to send it as one message, or put each value on one line with jq -c.";
-const LIST =
-  "This is a JSON array. Add --whole to send it as one message, or put each item on one line with jq -c '.[]'.";
-const EXPORT = "This is an export. Add --json to send its messages.";
+const AS_LINES = "To send each line as it is, add --lines";
 
 /**
- * Passes on groups of lines, and gives a hint if the input is indented JSON, a list of objects or an export.
+ * Passes on groups of lines. Throws a `TypeError` with a hint before the first message if the input is indented JSON, a
+ * list of objects or an export.
  * @param isValue Returns whether the topic's schema describes a text as one value.
  */
-export async function* noticingSlips(
+export async function* withoutSlips(
   groups: AsyncIterable<readonly TextLine[]> | Iterable<readonly TextLine[]>,
   isValue: (text: string) => boolean,
-  notify: (notice: string) => void,
 ): AsyncGenerator<readonly TextLine[]> {
-  const hint = (text: string): void => notify(`${text} Each line is sent as it is; --lines turns this hint off.`);
-  let count = 0;
-  let startsWithList = false;
+  /** The lines from the first message on, until it is clear what they are. */
+  let held: TextLine[] | undefined = [];
   for await (const group of groups) {
-    for (const line of group) {
-      if (count > 1) break;
-      if (isBlank(line) || ++count > 1 || typeof line !== "string") continue;
-      const value = parsed(line);
-      if (value === undefined && isUnfinished(line)) hint(line.trimStart()[0] === "[" ? LIST : INDENTED);
-      if (isExported(value)) hint(EXPORT);
-      startsWithList = isList(value) && !isValue(line);
+    if (held === undefined) {
+      yield group;
+      continue;
     }
-    yield group;
+    const start: number = held.length > 0 ? 0 : group.findIndex((line) => !isBlank(line));
+    yield start < 0 ? group : group.slice(0, start);
+    if (start < 0) continue;
+    held = held.concat(group.slice(start));
+    const [first, second] = held.filter((line) => !isBlank(line));
+    if (typeof first === "string") {
+      const value = parsed(first);
+      if (value === undefined && isUnfinished(first)) throw indented(first);
+      if (isExported(value)) throw new TypeError(`This is an export. Add --json to send its messages. ${AS_LINES}`);
+      // Only the next line tells a list of messages from a stream of lists.
+      if (second === undefined && isList(value) && !isValue(first)) continue;
+    }
+    yield held;
+    held = undefined;
   }
-  // Only the end of the input tells a list of messages from a stream of lists.
-  if (startsWithList && count === 1) hint(LIST);
+  if (held !== undefined && held.length > 0) throw list();
+}
+
+function indented(first: string): TypeError {
+  if (first.trimStart()[0] === "[") return list();
+  return new TypeError(
+    `This JSON has several lines. Add --whole to send it as one message, or put each value on one line with jq -c. ${AS_LINES}`,
+  );
+}
+
+function list(): TypeError {
+  return new TypeError(
+    `This is a JSON array. Add --whole to send it as one message, or put each item on one line with jq -c '.[]'. ${AS_LINES}`,
+  );
 }
 
 function parsed(line: string): unknown {

@@ -4,7 +4,7 @@ import { parseLine } from "@pulsewire/workbench/messages/line-parser";
 import type { OutgoingMessage } from "@pulsewire/workbench/messages/outgoing";
 import { isBlank, requireText, type TextLine } from "@pulsewire/workbench/messages/text-lines";
 import type { SendFailure, TopicSender } from "@pulsewire/workbench/messages/topic-sender";
-import { noticingSlips } from "./input-slips.ts";
+import { withoutSlips } from "./input-slips.ts";
 import type { Pace } from "./pace.ts";
 import type { SendInput } from "./send-input.ts";
 
@@ -14,7 +14,7 @@ export type Additions = Pick<OutgoingMessage, "key" | "properties" | "deliverAft
 export interface SendingParts {
   readonly input: SendInput;
   readonly isJson: boolean;
-  /** Whether to omit the hint for input that does not look like one message per line. */
+  /** Whether each line is a message, even if the input looks like something else. */
   readonly isLiteral: boolean;
   readonly encoder: LineEncoder;
   readonly additions: Additions;
@@ -45,12 +45,12 @@ export class Sending {
 
   /** Resolves when no message is pending: with the first failure, or with undefined. */
   async run(): Promise<SendFailure | undefined> {
-    const { input, isJson, isLiteral, sender, notify } = this.#parts;
+    const { input, isJson, isLiteral, sender } = this.#parts;
     const isChecked = input.kind === "lines" && !isJson && !isLiteral;
     let failure: SendFailure | undefined;
     try {
       this.#number = 1;
-      const groups = isChecked ? noticingSlips(input.read(), (text) => this.#isValue(text), notify) : input.read();
+      const groups = isChecked ? withoutSlips(input.read(), (text) => this.#isValue(text)) : input.read();
       for await (const texts of groups) await this.#sendAll(texts);
     } catch (error) {
       if (!this.#isStopped) failure = { number: this.#number, error };
