@@ -45,10 +45,17 @@ export interface PulsarClientOptions {
   /** Time limit in ms to connect to a broker. Default 10,000. */
   connectionTimeoutMs?: number;
   /**
-   * Interval in ms between pings to a broker. A connection ends if no data arrives between two pings. 0 disables pings.
-   * Default 30,000.
+   * Interval in ms between pings to a broker. A connection ends if no data arrives between two pings. 0 disables pings,
+   * except after a timeout and for `client.reconnect()`. Default 30,000.
    */
   keepAliveIntervalMs?: number;
+  /** First delay in ms before the client reconnects or repeats a request. Each further delay is twice as long. Default 100. */
+  startingBackoffIntervalMs?: number;
+  /**
+   * Longest delay in ms before the client reconnects. While a call waits, the client tries at least every 1.6 s. Each delay
+   * is up to 10% shorter at random. Default 60,000.
+   */
+  maxBackoffIntervalMs?: number;
   /** Number of connections to each broker. Producers and consumers are spread over them. Default 1. */
   connectionsPerBroker?: number;
   /** Maximum number of redirects between brokers in one lookup. Default 20. */
@@ -119,6 +126,7 @@ export interface ResolvedClientOptions {
   readonly operationTimeoutMs: number;
   readonly connectionTimeoutMs: number;
   readonly keepAliveIntervalMs: number;
+  readonly backoff: { readonly initialMs: number; readonly maxMs: number };
   readonly connectionsPerBroker: number;
   readonly maxLookupRedirects: number;
   readonly authenticateRedirects: boolean;
@@ -141,6 +149,8 @@ const OPTIONS: Record<keyof PulsarClientOptions, true> = {
   operationTimeoutMs: true,
   connectionTimeoutMs: true,
   keepAliveIntervalMs: true,
+  startingBackoffIntervalMs: true,
+  maxBackoffIntervalMs: true,
   connectionsPerBroker: true,
   maxLookupRedirects: true,
   authenticateRedirects: true,
@@ -175,6 +185,7 @@ export function resolveClientOptions(o: PulsarClientOptions): ResolvedClientOpti
     operationTimeoutMs: wholeNumber("operationTimeoutMs", o.operationTimeoutMs, 30_000, 1),
     connectionTimeoutMs: wholeNumber("connectionTimeoutMs", o.connectionTimeoutMs, 10_000, 1),
     keepAliveIntervalMs: wholeNumber("keepAliveIntervalMs", o.keepAliveIntervalMs, 30_000),
+    backoff: resolveBackoff(o),
     connectionsPerBroker: wholeNumber("connectionsPerBroker", o.connectionsPerBroker, 1, 1),
     maxLookupRedirects: wholeNumber("maxLookupRedirects", o.maxLookupRedirects, 20),
     authenticateRedirects: trueOrFalse("authenticateRedirects", o.authenticateRedirects, false),
@@ -189,6 +200,15 @@ export function resolveClientOptions(o: PulsarClientOptions): ResolvedClientOpti
     onConnectionChange: optionalFunction("onConnectionChange", o.onConnectionChange),
     telemetry: checkTelemetry(o.telemetry),
   };
+}
+
+function resolveBackoff(o: PulsarClientOptions): ResolvedClientOptions["backoff"] {
+  const maxMs = wholeNumber("maxBackoffIntervalMs", o.maxBackoffIntervalMs, 60_000, 1);
+  const initialMs = wholeNumber("startingBackoffIntervalMs", o.startingBackoffIntervalMs, Math.min(100, maxMs), 1);
+  if (initialMs <= maxMs) return { initialMs, maxMs };
+  throw new InvalidConfigurationError(
+    `startingBackoffIntervalMs (${initialMs}) must not exceed maxBackoffIntervalMs (${maxMs})`,
+  );
 }
 
 function checkProvider({ serviceUrl, serviceUrlProvider }: PulsarClientOptions): ServiceUrlProvider | undefined {

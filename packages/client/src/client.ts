@@ -100,7 +100,7 @@ export class CoreClient implements AsyncDisposable {
   /** Creates a client on a runtime. Throws a `PulsarError` for an invalid option. */
   constructor(options: PulsarClientOptions, runtime: ClientRuntime, identity?: PoolOptions["identity"]) {
     const o = resolveClientOptions(options);
-    const { clock, network } = runtime;
+    const { clock, network, random } = runtime;
     const waits = new Waits(clock);
     this.#waits = waits;
     this.#subscriptions = new SubscriptionQueue(clock);
@@ -111,7 +111,7 @@ export class CoreClient implements AsyncDisposable {
     const { serviceUrlProvider, logger } = o;
     const first = serviceUrlProvider?.initial.authentication ?? o.authentication;
     const service = new CurrentService(o.serviceUrl, bind(first), checkTls(serviceUrlProvider?.initial.tls) ?? o.tls);
-    const pool = new ConnectionPool({ ...o, service, clock, network, identity });
+    const pool = new ConnectionPool({ ...o, service, clock, network, random, identity });
     serviceUrlProvider?.start(new ServiceSwitch({ ...o, runtime, logger, pool, service, bind }));
     this.#serviceUrlProvider = serviceUrlProvider;
     const memoryLimit = new MemoryLimit(o.memoryLimitBytes);
@@ -250,6 +250,10 @@ export class CoreClient implements AsyncDisposable {
     });
     if (id === undefined) return this.#beginTransaction(timeoutMs);
     return new CoordinatedTransaction(coordinators, this.#context.runtime.clock, id, timeoutMs);
+  }
+
+  reconnect(): void {
+    this.#context.pool.reconnect();
   }
 
   health(): ClientHealth {

@@ -115,6 +115,15 @@ export interface PulsarClient extends AsyncDisposable {
   health(): ClientHealth;
 
   /**
+   * Retries now whatever waits to reconnect, and replaces each connection that does not answer a ping within 2 s. Call it
+   * when you know that the network is back. Has no effect on working connections, or on a closed client.
+   *
+   * @example
+   * addEventListener("online", () => client.reconnect());
+   */
+  reconnect(): void;
+
+  /**
    * Finishes all work, and then closes the client. The consumers first finish the messages in progress, as in
    * `consumer.close`, and the producers wait until their messages are stored. A second call without `drain` closes
    * immediately.

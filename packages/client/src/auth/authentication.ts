@@ -19,8 +19,8 @@ export interface Authentication {
   /** The name of the authentication method in Pulsar's protocol, such as `token`. */
   readonly methodName: string;
   /**
-   * Returns the credentials. If this method throws or rejects, the connection fails. `challenge` is set if the broker
-   * asked for new credentials. `runtime` is the client's runtime.
+   * Returns the credentials. If this method throws or rejects, the client tries again. `challenge` is set if the broker
+   * asked for new credentials, or has rejected a token. `runtime` is the client's runtime.
    */
   authData(challenge?: Uint8Array, runtime?: ClientRuntime): Uint8Array | string | Promise<Uint8Array | string>;
   /** Returns the client certificate for TLS connections, if the method uses one. */
@@ -107,7 +107,7 @@ export function bindAuthentication(
       const given = give();
       return isThenable(given) ? await waits.bounded(given, timeoutMs, late) : given;
     } catch (error) {
-      throw error instanceof PulsarError ? error : credentialsFailed(methodName, error);
+      throw error instanceof PulsarError ? error : new CredentialsError(methodName, error);
     }
   };
   return {
@@ -121,9 +121,13 @@ export function bindAuthentication(
   };
 }
 
-/** Returns the error for an authentication that threw or rejected. The client cannot know whether a retry helps. */
-function credentialsFailed(methodName: string, error: unknown): PulsarError {
-  const reason = reasonOf(error);
-  const detail = `the authentication (${methodName}) failed to return credentials: ${reason}`;
-  return new PulsarError("AuthenticationError", detail, { cause: error });
+/** The error of an authentication that threw or rejected. Its source, such as a web service, may work again. */
+export class CredentialsError extends PulsarError {
+  /** The class is internal, so applications see the name of its base class. */
+  static override readonly name: string = "PulsarError";
+
+  constructor(methodName: string, cause: unknown) {
+    const detail = `the authentication (${methodName}) failed to return credentials: ${reasonOf(cause)}`;
+    super("AuthenticationError", detail, { cause, retryable: true });
+  }
 }

@@ -44,8 +44,6 @@ export interface OAuth2Options {
 
 interface Token {
   readonly value: string;
-  /** Time at which the token was received, by the client's monotonic clock. */
-  readonly hadMs: number;
   /** Time at which the token is to be renewed. */
   renewMs: number;
   readonly expiresMs: number;
@@ -57,9 +55,13 @@ const RENEW_AFTER = 0.9;
 /** Lifetime of a token that has neither `expires_in` nor the claim `exp`. */
 const LIFE_SECONDS = 3600;
 /**
- * Minimum age in ms of a token that is replaced when a broker asks for new credentials. A newer token is sent again.
+ * Minimum time in ms between a request to the issuer and one that a broker causes by asking for a new token or rejecting
+ * the current one. It doubles while that continues, up to `FRESH_MS_MAX`.
  */
 const FRESH_MS = 1000;
+const FRESH_MS_MAX = 16_000;
+/** Number of failed requests in a row after which callers share a failure for `FRESH_MS`. */
+const FAILURES_MAX = 5;
 /** How long in ms a caller waits for a new token while the old one is valid. */
 const RENEWAL_WAIT_MS = 1000;
 /** An issuer's error can quote the secret. A secret shorter than this is not removed, because it can be part of a word. */
@@ -129,6 +131,10 @@ class TokenIssuer {
   #asking: Promise<string> | undefined;
   /** Whether the issuer has accepted the secret in the header `Authorization` instead of the body. */
   #usesBasic = false;
+  /** When the last request ended. */
+  #askedMs = 0;
+  #freshMs = FRESH_MS;
+  #failed: { readonly count: number; readonly error: unknown } | undefined;
 
   constructor(options: OAuth2Options) {
     this.#options = options;
@@ -137,10 +143,11 @@ class TokenIssuer {
   async token(runtime: ClientRuntime, challenged: boolean): Promise<string> {
     const nowMs = runtime.clock.monotonicMs();
     const token = this.#token;
-    if (token !== undefined && nowMs < token.renewMs && (!challenged || nowMs - token.hadMs < FRESH_MS)) {
+    const isFresh = this.#failed === undefined && nowMs - this.#askedMs < this.#freshMs;
+    if (token !== undefined && nowMs < token.renewMs && (!challenged || isFresh)) {
       return token.value;
     }
-    this.#asking ??= this.#ask(runtime).finally(() => {
+    this.#asking ??= this.#askPaced(runtime, challenged).finally(() => {
       this.#asking = undefined;
     });
     const asking = this.#asking;
@@ -152,6 +159,23 @@ class TokenIssuer {
       const timer = runtime.clock.setTimer(RENEWAL_WAIT_MS, keep);
       void asking.then(resolve, keep).then(() => timer.cancel());
     });
+  }
+
+  async #askPaced(runtime: ClientRuntime, challenged: boolean): Promise<string> {
+    const sinceMs = runtime.clock.monotonicMs() - this.#askedMs;
+    const { count = 0, error: lastError } = this.#failed ?? {};
+    if (count >= FAILURES_MAX && sinceMs < FRESH_MS) throw lastError;
+    try {
+      const value = await this.#ask(runtime);
+      this.#freshMs = challenged && sinceMs < 2 * FRESH_MS_MAX ? Math.min(2 * this.#freshMs, FRESH_MS_MAX) : FRESH_MS;
+      this.#failed = undefined;
+      return value;
+    } catch (error) {
+      this.#failed = { count: count + 1, error };
+      throw error;
+    } finally {
+      this.#askedMs = runtime.clock.monotonicMs();
+    }
   }
 
   async #ask(runtime: ClientRuntime): Promise<string> {
@@ -176,7 +200,7 @@ class TokenIssuer {
     if (typeof value !== "string" || value === "") throw failed(`${endpoint} returned no access_token`);
     const lifeMs = (Number(expiresIn) > 0 ? Number(expiresIn) : secondsLeft(value, runtime.clock.now())) * 1000;
     const hadMs = runtime.clock.monotonicMs();
-    this.#token = { value, hadMs, renewMs: hadMs + lifeMs * RENEW_AFTER, expiresMs: hadMs + lifeMs };
+    this.#token = { value, renewMs: hadMs + lifeMs * RENEW_AFTER, expiresMs: hadMs + lifeMs };
     return value;
   }
 

@@ -1,13 +1,24 @@
 import type { ClientTlsOptions } from "@pulsewire/runtime";
 import { HostRotation } from "@pulsewire/runtime";
 import type { BoundAuthentication } from "../auth/authentication.ts";
-import { AlreadyClosedError, type PulsarError, toPulsarError } from "../errors/errors.ts";
+import { AlreadyClosedError, connectionLost, type PulsarError, toPulsarError } from "../errors/errors.ts";
 import type { Connection } from "./connection.ts";
 import type { CurrentService } from "./current-service.ts";
+import { Dialer, type DialerOptions } from "./dialer.ts";
+import { hedged } from "./hedged.ts";
 import { type OpenOptions, openConnection, type Target } from "./open-connection.ts";
-import { addressOf, hostAndPort, type ServiceUrl } from "./service-url.ts";
+import { addressOf, hostAndPort, type ServiceHost, type ServiceUrl } from "./service-url.ts";
 
-export interface PoolOptions extends OpenOptions {
+/** Time in ms after which a silent host of the service URL no longer keeps the client from trying the others. */
+const HOST_PATIENCE_MS = 1000;
+/** Time in ms that a silent connection gets although new ones work, unless it can be throttled. */
+const SILENT_MS_MAX = 5000;
+/** Time in ms after a successful comparison before the next one at the same address. */
+const COMPARISON_GAP_MS = 10_000;
+/** Time in ms without a dial after which the pace of an address is forgotten. */
+const FORGET_MS = 600_000;
+
+export interface PoolOptions extends OpenOptions, DialerOptions {
   readonly connectionsPerBroker: number;
   readonly service: Pick<CurrentService, "authentication" | "tls">;
 }
@@ -15,19 +26,34 @@ export interface PoolOptions extends OpenOptions {
 /**
  * The connections of one client, shared by its producers and consumers. A connection that ended is replaced on the next
  * request. `slot` selects one of the `connectionsPerBroker` connections to a broker.
+ *
+ * Every dial goes through the `Dialer` of its address, so the number of topics does not affect the number of dials.
  */
 export class ConnectionPool {
+  /** The number of connections that have ended. */
+  losses = 0;
   readonly #options: PoolOptions;
   readonly #connections = new Map<string, Promise<Connection>>();
-  readonly #open = new Set<Connection>();
-  /** One abort controller per attempt, because Node warns of a leak if many listeners share a signal. */
-  readonly #attempts = new Set<AbortController>();
+  readonly #open = new Map<Connection, Target>();
+  readonly #dialers = new Map<string, Dialer>();
+  /** When a silent connection is next compared with a new one. */
+  readonly #comparisonsMs = new WeakMap<Connection, number>();
+  /** The addresses at which a comparison is in progress. */
+  readonly #comparing = new Set<string>();
+  readonly #sleepers = new Set<() => void>();
   readonly #rotations = new WeakMap<ServiceUrl, HostRotation>();
+  /** Why all dials were last ended. */
+  #lastEnd: PulsarError | undefined;
   #nextSlot = 0;
   #closed = false;
 
   constructor(options: PoolOptions) {
     this.#options = options;
+  }
+
+  /** The delays between the retries of everything that needs a connection. */
+  get backoff(): DialerOptions["backoff"] {
+    return this.#options.backoff;
   }
 
   /** Returns a slot for a producer or consumer, so that all its commands use the same connection. */
@@ -37,7 +63,7 @@ export class ConnectionPool {
 
   get(target: Target, slot: number): Promise<Connection> {
     if (this.#closed) return Promise.reject(new AlreadyClosedError("the client is closed"));
-    const key = `${JSON.stringify([target.address, target.proxyTo ?? ""])}#${slot}`;
+    const key = `${keyOf(target)}#${slot}`;
     const existing = this.#connections.get(key);
     if (existing !== undefined) return existing;
     const opening = this.#start(target);
@@ -56,13 +82,18 @@ export class ConnectionPool {
   service(url: ServiceUrl): Promise<{ connection: Connection; target: Target }> {
     const hosts = this.#rotations.get(url) ?? new HostRotation(url.hosts);
     this.#rotations.set(url, hosts);
-    return hosts.first(
-      async (host) => {
-        const target: Target = { address: addressOf(url, host, this.#options.service.tls) };
-        return { connection: await this.get(target, 0), target };
-      },
-      () => true,
-    );
+    const { clock, service } = this.#options;
+    const { tls } = service;
+    const connect = async (host: ServiceHost): Promise<{ connection: Connection; target: Target }> => {
+      // The credentials of another cluster must not reach these hosts.
+      if (this.#lastEnd !== lastEnd) throw this.#lastEnd;
+      const target: Target = { address: addressOf(url, host, tls) };
+      return { connection: await this.get(target, 0), target };
+    };
+    const lastEnd = this.#lastEnd;
+    const first = hosts.first(connect, () => true);
+    if (url.hosts.length === 1) return first;
+    return hedged(clock, first, { delayMs: () => HOST_PATIENCE_MS, again: () => hosts.fastest(connect) });
   }
 
   /** Returns whether any host of a service URL responds, even if it rejects the client. Never rejects. */
@@ -85,52 +116,146 @@ export class ConnectionPool {
     return false;
   }
 
+  /** Returns the dialer of an address. `onRecovered` is called when the address answers again. */
+  dialer(key: string, onRecovered?: () => void): Dialer {
+    const existing = this.#dialers.get(key);
+    if (existing !== undefined) return existing;
+    const oldMs = this.#options.clock.monotonicMs() - FORGET_MS;
+    for (const [other, { dialedMs }] of this.#dialers) if (dialedMs < oldMs) this.#dialers.delete(other);
+    const dialer = new Dialer(this.#options, () => {
+      onRecovered?.();
+      this.#wake();
+    });
+    if (this.#closed) dialer.end(closedWhileConnecting());
+    this.#dialers.set(key, dialer);
+    return dialer;
+  }
+
+  /** Returns the time in ms until a dial that has failed with this error can be repeated, or 0 for other errors. */
+  waitMsAfter(error: PulsarError): number {
+    const reason = error.cause ?? error;
+    for (const { failure, waitMs } of this.#dialers.values()) if ((failure?.cause ?? failure) === reason) return waitMs;
+    return 0;
+  }
+
+  /** Calls a listener when an address answers again, and for `reconnect`. Returns a function that removes it. */
+  onRecovered(listener: () => void): () => void {
+    this.#sleepers.add(listener);
+    return () => void this.#sleepers.delete(listener);
+  }
+
+  /** Ends all delays, and tests all connections. */
+  reconnect(): void {
+    for (const dialer of this.#dialers.values()) dialer.reset();
+    for (const connection of this.#open.keys()) connection.test();
+    this.#wake();
+  }
+
+  /** Pings the idle connections, because a wait without a result suggests that the network has failed. */
+  doubt(): void {
+    for (const connection of this.#open.keys()) connection.doubt();
+  }
+
   /** Ends all connections, including those being opened. Later requests open new ones. */
   endAll(error: PulsarError): void {
     const opening = [...this.#connections.values()];
     this.#connections.clear();
-    for (const connection of [...this.#open]) connection.fail(error);
+    for (const connection of [...this.#open.keys()]) connection.fail(error);
+    this.#endDials(error);
     for (const connection of opening) connection.then((opened) => opened.fail(error), ignoreFailure);
   }
 
   /** Ends all connections, including those being opened. */
   async close(): Promise<void> {
     this.#closed = true;
-    for (const attempt of this.#attempts) attempt.abort();
-    for (const connection of this.#open) connection.close();
+    this.#endDials(closedWhileConnecting());
+    for (const connection of this.#open.keys()) connection.close();
     await Promise.allSettled(this.#connections.values());
     this.#connections.clear();
   }
 
+  #endDials(error: PulsarError): void {
+    this.#lastEnd = error;
+    for (const dialer of this.#dialers.values()) dialer.end(error);
+    this.#dialers.clear();
+  }
+
+  #wake(): void {
+    for (const sleeper of [...this.#sleepers]) sleeper();
+  }
+
   async #start(target: Target): Promise<Connection> {
-    const connection = await this.#opened(target);
+    const connection = await this.#dial(target);
     if (this.#closed) {
       connection.close();
-      throw new AlreadyClosedError("the client was closed while it was connecting");
+      throw closedWhileConnecting();
     }
-    this.#open.add(connection);
+    this.#open.set(connection, target);
     const { telemetry } = this.#options;
     telemetry?.connectionOpened();
     connection.onClosed(() => {
+      this.losses++;
       this.#open.delete(connection);
       telemetry?.connectionClosed();
+      // A proxy without brokers can complete each handshake and then hang up.
+      const dialer = this.#dialers.get(keyOf(target));
+      if (connection.hasServed) dialer?.reset();
+      else dialer?.onFailed(connectionLost(`${connection.remote} has served no request`));
     });
     return connection;
   }
 
-  async #opened(target: Target): Promise<Connection> {
-    const attempt = new AbortController();
-    this.#attempts.add(attempt);
-    if (this.#closed) attempt.abort();
+  #dial(target: Target): Promise<Connection> {
+    // A connection that stays silent when its address is back has not survived the outage.
+    const dialer = this.dialer(keyOf(target), () => {
+      for (const silent of this.#silentAt(target)) silent.test(0);
+    });
+    const onSilent = (connection: Connection): void => void this.#compare(connection, target);
+    const attempt = async (signal: AbortSignal): Promise<Connection> => {
+      try {
+        return await openConnection(target, { ...this.#options, signal, onSilent }, dialer.failure);
+      } catch (error) {
+        if (!signal.aborted) this.#options.telemetry?.connectionFailed();
+        throw error;
+      }
+    };
+    return dialer.dial(attempt, (surplus) => surplus.close());
+  }
+
+  /** Dials the address of a silent connection. That tells an outage from a busy broker, and shows when it ends. */
+  async #compare(connection: Connection, target: Target): Promise<void> {
+    const { clock, logger } = this.#options;
+    const address = keyOf({ address: target.address });
+    if (this.#comparing.has(address) || clock.monotonicMs() < (this.#comparisonsMs.get(connection) ?? 0)) return;
+    this.#comparing.add(address);
+    this.doubt();
     try {
-      return await openConnection(target, { ...this.#options, signal: attempt.signal });
+      (await this.#dial(target)).close();
+      for (const silent of this.#silentAt(target)) {
+        this.#comparisonsMs.set(silent, clock.monotonicMs() + COMPARISON_GAP_MS);
+        if (!silent.mayBeThrottled) silent.test(SILENT_MS_MAX);
+      }
     } catch (error) {
-      this.#options.telemetry?.connectionFailed();
-      throw error;
+      logger.debug(`${connection.remote} is silent, and a new connection fails: ${toPulsarError(error).message}`);
     } finally {
-      this.#attempts.delete(attempt);
+      this.#comparing.delete(address);
     }
   }
+
+  #silentAt({ address }: Target): Connection[] {
+    const isThere = (other: Target): boolean => keyOf({ address: other.address }) === keyOf({ address });
+    return [...this.#open].flatMap(([connection, target]) =>
+      connection.isSilent && isThere(target) ? connection : [],
+    );
+  }
+}
+
+function keyOf({ address, proxyTo = "" }: Target): string {
+  return JSON.stringify([address, proxyTo]);
+}
+
+function closedWhileConnecting(): PulsarError {
+  return new AlreadyClosedError("the client was closed while it was connecting");
 }
 
 function ignoreFailure(): void {

@@ -37,6 +37,8 @@ export interface ConnectionOptions {
   readonly telemetry?: Telemetry | undefined;
   /** The client's authentication. */
   readonly service: { readonly authentication: BoundAuthentication | undefined };
+  /** Called twice a second while a connection leaves a ping unanswered. */
+  readonly onSilent?: (connection: Connection) => void;
 }
 
 /** The connection's state: before CONNECTED, after CONNECTED, or closed. A closed connection stays closed. */
@@ -66,6 +68,8 @@ export class Connection implements FrameSink {
   #state: State;
   #connected: CommandConnected | undefined;
   #nextRequestId = 0;
+  #hasServed = false;
+  #mayBeThrottled = false;
 
   /** Calls either `onConnected` or `onFailed` of `handshake`, once. The caller has to send CONNECT. */
   constructor(
@@ -78,8 +82,10 @@ export class Connection implements FrameSink {
     this.#channel = channel;
     this.#options = options;
     this.#decoder = createBrokerFrameDecoder(this);
-    this.#requests = new RequestRegistry(options.clock);
+    this.#requests = new RequestRegistry(options.clock, () => this.test());
     this.#keepAlive = new KeepAlive(options.clock, options.keepAliveIntervalMs, {
+      isAwaiting: () => this.#requests.isAwaiting || this.#isPublishing,
+      silent: () => options.onSilent?.(this),
       ping: () => this.send({ type: CommandType.PING, body: {} }),
       dead: () => this.fail(connectionLost(`${remote} did not respond to a ping`)),
     });
@@ -129,6 +135,36 @@ export class Connection implements FrameSink {
     return Math.min(maxMessageSize > 0 ? maxMessageSize : MAX_MESSAGE_SIZE_DEFAULT, this.#options.maxMessageSizeBytes);
   }
 
+  /** Whether a request has succeeded. */
+  get hasServed(): boolean {
+    return this.#hasServed;
+  }
+
+  /** Whether the answer to a ping is overdue. */
+  get isSilent(): boolean {
+    return this.#keepAlive.isSilent;
+  }
+
+  /** Whether the broker can have stopped reading because of published messages. */
+  get mayBeThrottled(): boolean {
+    return this.#mayBeThrottled;
+  }
+
+  get #isPublishing(): boolean {
+    for (const { pendingMessages = 0 } of this.#producers.values()) if (pendingMessages > 0) return true;
+    return false;
+  }
+
+  /** Pings the broker. Silence alone does not end the connection. */
+  doubt(): void {
+    this.#keepAlive.doubt();
+  }
+
+  /** Pings the broker, and ends the connection unless data arrives within `limitMs`. Call it after a timeout. */
+  test(limitMs?: number): void {
+    this.#keepAlive.test(limitMs);
+  }
+
   /** Calls a listener once the connection has ended. */
   onClosed(listener: () => void): void {
     if (this.#state.kind === "closed") listener();
@@ -136,23 +172,30 @@ export class Connection implements FrameSink {
   }
 
   send(command: ClientCommand): void {
-    this.write(encodeClientFrame(command));
+    this.#write(encodeClientFrame(command));
   }
 
-  /** Writes a whole frame in one or two pieces. The caller must not change their bytes afterwards. */
+  /** Writes a SEND frame in one or two pieces. The caller must not change their bytes afterwards. */
   write(head: Uint8Array, body?: Uint8Array): void {
+    this.#mayBeThrottled = true;
+    this.#keepAlive.expectAnswer();
+    this.#write(head, body);
+  }
+
+  #write(head: Uint8Array, body?: Uint8Array): void {
     this.#download.end();
     this.#channel.write(head, body);
   }
 
   /**
    * Sends a request and resolves with the response. Rejects with the broker's error, with a `TimeoutError` after
-   * `operationTimeoutMs`, or with `ConnectionClosed`.
+   * `operationTimeoutMs`, or with `ConnectionClosed`. The limit ends if the broker queues the request.
    */
   request(
     what: string,
     make: (requestId: number) => ClientCommand,
     timeoutMs: number = this.#options.operationTimeoutMs,
+    onQueued?: () => void,
   ): Promise<Command> {
     if (this.#state.kind === "closed") return Promise.reject(this.#state.error);
     const requestId = this.#nextRequestId++;
@@ -163,8 +206,9 @@ export class Connection implements FrameSink {
       // Do not register the request, because it was never sent.
       return Promise.reject(toPulsarError(error));
     }
-    const answer = this.#requests.add(requestId, what, timeoutMs);
-    this.write(frame);
+    const answer = this.#requests.add(requestId, what, timeoutMs, onQueued);
+    this.#keepAlive.expectAnswer();
+    this.#write(frame);
     return answer;
   }
 
@@ -228,6 +272,7 @@ export class Connection implements FrameSink {
         this.#pong();
         return;
       case CommandType.PONG:
+        this.#mayBeThrottled &&= this.#isPublishing;
         return;
       default:
         this.#onRareFrame(command);
@@ -308,6 +353,7 @@ export class Connection implements FrameSink {
       this.#requests.waitOn(response.requestId);
       return;
     }
+    this.#hasServed ||= response.error === undefined;
     if (response.error === undefined) this.#requests.resolve(response.requestId, command);
     else this.#requests.reject(response.requestId, response.error);
   }

@@ -18,6 +18,10 @@ export interface Detachment {
 
 /** Receives the commands for a producer. */
 export interface ProducerHandler {
+  /** The number of messages that wait for a receipt. */
+  readonly pendingMessages?: number;
+  /** Called if the broker makes the producer wait for exclusive access. */
+  onQueued?(): void;
   onSendReceipt(receipt: CommandSendReceipt): void;
   onSendError(error: CommandSendError): void;
   /** Called once per attachment, when the broker has closed the producer or the connection has ended. */

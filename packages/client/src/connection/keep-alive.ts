@@ -1,47 +1,116 @@
-import type { Clock, Timer } from "@pulsewire/runtime";
+import { type Clock, TimeLimit, type Timer } from "@pulsewire/runtime";
+
+/** Time in ms between two checks of a peer that owes an answer. */
+const CHECK_MS = 500;
+/** Time in ms that a tested peer has to answer its ping. */
+const TEST_MS = 2000;
 
 export interface KeepAliveActions {
+  /** Returns whether a request or a message waits for an answer. */
+  isAwaiting(): boolean;
   ping(): void;
+  /** Called at each check that finds a ping unanswered. */
+  silent(): void;
   dead(): void;
 }
 
-/** Pings the peer once per interval, and treats it as dead if no data arrives between two pings. */
+/**
+ * Finds out whether a peer is still there. It is dead if no data arrives between two regular pings, or during a test.
+ *
+ * A peer that is late with an answer gets an early ping. Its silence is only reported, because a broker that throttles a
+ * producer does not read pings either.
+ */
 export class KeepAlive {
   readonly #clock: Clock;
   readonly #intervalMs: number;
   readonly #actions: KeepAliveActions;
+  readonly #nextCheck: TimeLimit;
+  /** Runs while a regular ping is unanswered. */
+  readonly #verdict: TimeLimit;
   #ticker: Timer | undefined;
-  #heard = true;
-  #asked = false;
+  #isRunning = false;
+  #heardSinceCheck = true;
+  /** The early ping, while nothing has arrived after it. */
+  #ping: { checks: number; checksMax: number } | undefined;
 
   constructor(clock: Clock, intervalMs: number, actions: KeepAliveActions) {
     this.#clock = clock;
     this.#intervalMs = intervalMs;
     this.#actions = actions;
+    this.#verdict = new TimeLimit(clock, intervalMs, () => actions.dead(), { recurring: true });
+    this.#nextCheck = new TimeLimit(clock, CHECK_MS, () => this.#check(), { recurring: true });
   }
 
-  /** Starts checking the peer. Does nothing if the interval is 0. */
+  /** Whether an early ping is overdue. */
+  get isSilent(): boolean {
+    return this.#ping !== undefined && this.#ping.checks > 0;
+  }
+
+  /** Starts checking the peer. With an interval of 0, only `test` sends pings. */
   start(): void {
+    this.#isRunning = true;
     if (this.#intervalMs > 0) this.#ticker = this.#clock.setTicker(this.#intervalMs, () => this.#tick());
   }
 
   stop(): void {
+    this.#isRunning = false;
+    this.#ping = undefined;
     this.#ticker?.cancel();
-    this.#ticker = undefined;
+    this.#verdict.cancel();
+    this.#nextCheck.cancel();
   }
 
   heard(): void {
-    this.#heard = true;
+    this.#heardSinceCheck = true;
+    this.#ping = undefined;
+    this.#verdict.cancel();
+  }
+
+  /** Watches the peer for as long as it owes an answer. */
+  expectAnswer(): void {
+    if (this.#nextCheck.isRunning || !this.#isRunning || this.#intervalMs === 0) return;
+    this.#heardSinceCheck = false;
+    this.#nextCheck.start();
+  }
+
+  /** Sends an early ping, unless the peer is being watched. */
+  doubt(): void {
+    if (!this.#nextCheck.isRunning && this.#intervalMs > 0) this.#pingEarly();
+  }
+
+  /** Treats the peer as dead unless it answers a ping in time. An earlier ping counts, but one whole check remains. */
+  test(limitMs: number = TEST_MS): void {
+    const checks = limitMs / CHECK_MS;
+    this.#pingEarly();
+    const ping = this.#ping;
+    if (ping === undefined || ping.checksMax <= Math.max(checks, ping.checks + 1)) return;
+    ping.checksMax = checks;
+    this.#nextCheck.start();
+  }
+
+  #pingEarly(): void {
+    if (!this.#isRunning || this.#ping !== undefined) return;
+    this.#ping = { checks: 0, checksMax: Number.POSITIVE_INFINITY };
+    this.#nextCheck.start();
+    this.#actions.ping();
+  }
+
+  #check(): void {
+    const ping = this.#ping;
+    if (ping === undefined) {
+      if (!this.#actions.isAwaiting()) return;
+      if (this.#heardSinceCheck) this.expectAnswer();
+      else this.#pingEarly();
+    } else if (++ping.checks >= ping.checksMax) this.#actions.dead();
+    else {
+      this.#nextCheck.start();
+      this.#actions.silent();
+    }
   }
 
   #tick(): void {
-    if (!this.#heard && this.#asked) {
-      this.stop();
-      this.#actions.dead();
-      return;
-    }
-    this.#asked = true;
-    this.#heard = false;
+    if (this.#verdict.isRunning) return;
+    this.#verdict.start();
     this.#actions.ping();
   }
 }

@@ -1,5 +1,6 @@
 import { type ClientCommand, CommandType, PROTOCOL_VERSION } from "@pulsewire/protocol";
-import { type Address, deferred, type Network, type Timer } from "@pulsewire/runtime";
+import { type Address, deferred, type Network, refreshChallenge, TimeLimit, type Timer } from "@pulsewire/runtime";
+import type { BoundAuthentication } from "../auth/authentication.ts";
 import { AlreadyClosedError, ConnectionError, type PulsarError, toPulsarError } from "../errors/errors.ts";
 import { CLIENT_VERSION, credentialBytes } from "./client-identity.ts";
 import { Connection, type ConnectionOptions } from "./connection.ts";
@@ -26,8 +27,35 @@ export interface Target {
   readonly proxyTo?: string | undefined;
 }
 
-/** Connects and completes the handshake. Rejects with a `PulsarError`. */
-export async function openConnection(target: Target, options: OpenOptions): Promise<Connection> {
+/**
+ * Connects and completes the handshake. If the broker rejects a token and a newer one exists, connects once more with that.
+ * Rejects with a `PulsarError`.
+ *
+ * @param previous Why the last attempt failed. After a rejection, the first token is already a new one.
+ */
+export async function openConnection(
+  target: Target,
+  options: OpenOptions,
+  previous?: PulsarError,
+): Promise<Connection> {
+  const { authentication } = options.service;
+  if (authentication?.methodName !== "token") return connect(target, options, () => authentication?.authData());
+  const renew: AuthData = () => authentication.authData(refreshChallenge());
+  if (previous?.serverError === "AuthenticationError") return connect(target, options, renew);
+  let offered: ReturnType<AuthData>;
+  try {
+    return await connect(target, options, () => (offered = authentication.authData()));
+  } catch (error) {
+    if (toPulsarError(error).serverError !== "AuthenticationError") throw error;
+    const renewed = await renew();
+    if (options.signal?.aborted || String(renewed) === String(await offered)) throw error;
+    return connect(target, options, () => renewed);
+  }
+}
+
+type AuthData = () => ReturnType<BoundAuthentication["authData"]> | undefined;
+
+async function connect(target: Target, options: OpenOptions, credentials: AuthData): Promise<Connection> {
   const { network, connectionTimeoutMs, clock, signal } = options;
   const { authentication } = options.service;
   try {
@@ -48,13 +76,14 @@ export async function openConnection(target: Target, options: OpenOptions): Prom
     let timer: Timer | undefined;
     let over = false;
     const shakeHands = async (): Promise<void> => {
-      const authData = authentication === undefined ? undefined : credentialBytes(await authentication.authData());
+      const asked = credentials();
+      const authData = asked === undefined ? undefined : credentialBytes(await asked);
       if (over) return;
       // Start the time limit for the broker only once the credentials are available.
-      timer = clock.setTimer(connectionTimeoutMs, () => {
+      timer = new TimeLimit(clock, connectionTimeoutMs, () => {
         const detail = `${remote} did not respond to CONNECT within ${connectionTimeoutMs} ms`;
         connection.fail(new ConnectionError("ConnectTimeout", detail, { retryable: true }));
-      });
+      }).start();
       connection.send(connectCommand(target, options, authData));
     };
     try {

@@ -1,10 +1,11 @@
 import type { Command, Int64 } from "@pulsewire/protocol";
-import { type Clock, type Deferred, deferred, type Timer } from "@pulsewire/runtime";
+import { type Clock, type Deferred, deferred, TimeLimit, type Timer } from "@pulsewire/runtime";
 import { type PulsarError, ServerResponseError, TimeoutError } from "../errors/errors.ts";
 
 interface PendingRequest {
   readonly what: string;
   readonly answer: Deferred<Command>;
+  readonly onQueued: (() => void) | undefined;
   timer: Timer | undefined;
 }
 
@@ -12,18 +13,27 @@ interface PendingRequest {
 export class RequestRegistry {
   readonly #clock: Clock;
   readonly #pending = new Map<Int64, PendingRequest>();
+  readonly #onTimeout: () => void;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, onTimeout: () => void) {
     this.#clock = clock;
+    this.#onTimeout = onTimeout;
+  }
+
+  /** Whether a request with a time limit is unanswered. */
+  get isAwaiting(): boolean {
+    for (const { timer } of this.#pending.values()) if (timer !== undefined) return true;
+    return false;
   }
 
   /** Registers a request and resolves with its response. Rejects with a `TimeoutError` after `timeoutMs`. */
-  add(requestId: Int64, what: string, timeoutMs: number): Promise<Command> {
+  add(requestId: Int64, what: string, timeoutMs: number, onQueued?: () => void): Promise<Command> {
     const answer = deferred<Command>();
-    const timer = this.#clock.setTimer(timeoutMs, () => {
+    const timer = new TimeLimit(this.#clock, timeoutMs, () => {
+      this.#onTimeout();
       this.reject(requestId, new TimeoutError(`${what}: no response within ${timeoutMs} ms`));
-    });
-    this.#pending.set(requestId, { what, answer, timer });
+    }).start();
+    this.#pending.set(requestId, { what, answer, onQueued, timer });
     return answer.promise;
   }
 
@@ -32,6 +42,7 @@ export class RequestRegistry {
     const request = this.#pending.get(requestId);
     request?.timer?.cancel();
     if (request !== undefined) request.timer = undefined;
+    request?.onQueued?.();
   }
 
   /**

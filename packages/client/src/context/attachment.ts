@@ -1,8 +1,10 @@
-import { Backoff, type Deferred, deferred, type Timer } from "@pulsewire/runtime";
+import { type Deferred, deferred, TimeLimit, type Timer } from "@pulsewire/runtime";
 import type { Connection } from "../connection/connection.ts";
 import { ConnectionReporter } from "../connection/connection-change.ts";
 import { timedOut } from "../connection/disconnection.ts";
 import type { Detachment } from "../connection/handlers.ts";
+import { hedged } from "../connection/hedged.ts";
+import type { Target } from "../connection/open-connection.ts";
 import {
   AlreadyClosedError,
   connectionLost,
@@ -11,13 +13,14 @@ import {
   toPulsarError,
 } from "../errors/errors.ts";
 import type { ClientContext } from "./client-context.ts";
+import { RetryTimer } from "./retry-timer.ts";
 
 /** Time in ms after which an attachment counts as stable and resets the number of redirects. */
 const STABLE_MS = 1000;
 /** Number of consecutive redirects by brokers that are followed without a delay. */
 const AT_ONCE_MAX = 3;
-/** Minimum time in ms between a failed attempt and one that `retrySoon` starts. */
-const RETRY_SOON_MS = 1000;
+/** Time in ms after which the topic of a silent broker is looked up again. */
+const LOOKUP_AGAIN_MS = 2000;
 /** Errors of a cluster that lacks the namespace of a topic, the topic, or the partitioned topic of a partition. */
 const MISSING: ReadonlySet<PulsarErrorCode> = new Set<PulsarErrorCode>(["NotAllowedError", "TopicNotFound"]);
 
@@ -31,6 +34,8 @@ export interface AttachTarget {
   readonly subscription?: string;
   /** Registers with the broker. Rejects with a `PulsarError`. */
   attach(connection: Connection): Promise<void>;
+  /** Returns whether a call of the application waits for the target, which keeps the delays short. */
+  isAwaited(): boolean;
   /** Returns whether an error ends the target. `everAttached` is false for the first attempt. */
   isFinal(error: PulsarError, everAttached: boolean): boolean;
   /** Called once if the target was attached before and cannot be attached again. */
@@ -41,7 +46,7 @@ export interface AttachTarget {
 
 type State =
   | { kind: "attaching" }
-  | { kind: "waiting"; timer: Timer; sinceMs: number; delayMs: number }
+  | { kind: "waiting"; timer: Timer }
   | { kind: "attached"; connection: Connection }
   | { kind: "ended" };
 
@@ -53,7 +58,7 @@ type State =
 export class Attachment {
   readonly #context: ClientContext;
   readonly #target: AttachTarget;
-  readonly #backoff: Backoff;
+  readonly #backoff: RetryTimer;
   readonly #slot: number;
   readonly #reporter: ConnectionReporter;
   readonly #first: Deferred<void> = deferred();
@@ -65,7 +70,8 @@ export class Attachment {
   /** Rejects if the broker answers the current attempt with the address of another cluster. */
   #migrated: Deferred<void> = deferred();
   #connectionError: PulsarError | undefined;
-  #deadlineMs = 0;
+  /** Limits the attempts until the broker has accepted the target. */
+  #firstLimit: TimeLimit | undefined;
   #attachedAtMs = 0;
   /** Number of consecutive redirects to another broker right after attaching. */
   #sentOn = 0;
@@ -80,7 +86,7 @@ export class Attachment {
   constructor(context: ClientContext, target: AttachTarget) {
     this.#context = context;
     this.#target = target;
-    this.#backoff = new Backoff(context.runtime.random);
+    this.#backoff = new RetryTimer(context);
     this.#slot = context.pool.newSlot();
     const { logger, onConnectionChange, runtime } = context;
     const { topic, subscription } = target;
@@ -127,7 +133,7 @@ export class Attachment {
     this.#stopListening = () => {
       for (const stop of stops) stop();
     };
-    this.#deadlineMs = this.#context.runtime.clock.monotonicMs() + this.#context.operationTimeoutMs;
+    this.#firstLimit = new TimeLimit(this.#context.runtime.clock, this.#context.operationTimeoutMs).start();
     void this.#attempt();
     return this.#first.promise;
   }
@@ -141,12 +147,13 @@ export class Attachment {
     if (this.#state.kind === "ended") return Promise.reject(this.#closedError());
     const waiter = deferred<void>();
     const { operationTimeoutMs, runtime } = this.#context;
-    const timer = runtime.clock.setTimer(operationTimeoutMs, () => {
+    const timer = new TimeLimit(runtime.clock, operationTimeoutMs, () => {
       this.#waiters.delete(waiter);
       const detail = `${this.#target.topic}: not connected within ${operationTimeoutMs} ms`;
       waiter.reject(timedOut(detail, this.#connectionError));
-    });
+    }).start();
     this.#waiters.add(waiter);
+    this.retrySoon();
     return waiter.promise.finally(() => timer.cancel());
   }
 
@@ -165,15 +172,23 @@ export class Attachment {
     const directly = atOnce || (named !== undefined && this.#sentOn <= AT_ONCE_MAX);
     // The broker disconnects clients from a segment when others replace it.
     this.#reporter.disconnected(detachment.error, atOnce || this.#isSegment);
-    this.#wait(directly ? 0 : this.#backoff.nextMs());
+    this.#wait(directly ? 0 : this.#backoff.nextMs(this.#isAwaited));
   }
 
-  /** Shortens the current delay to `RETRY_SOON_MS`. Starts the next attempt at once if that time has passed. */
+  /** Shortens the current delay, because a call has begun to wait for the target. */
   retrySoon(): void {
-    const state = this.#state;
-    if (state.kind !== "waiting" || state.delayMs <= RETRY_SOON_MS) return;
-    state.timer.cancel();
-    this.#wait(Math.max(0, state.sinceMs + RETRY_SOON_MS - this.#context.runtime.clock.monotonicMs()));
+    this.#backoff.hurry();
+  }
+
+  /** Lifts the time limit of the first attempt, because the broker has attached or queued the target. */
+  onAccepted(): void {
+    this.#firstLimit?.cancel();
+    this.#firstLimit = undefined;
+    this.#backoff.reset();
+  }
+
+  get #isAwaited(): boolean {
+    return !this.#everAttached || this.#waiters.size > 0 || this.#target.isAwaited();
   }
 
   /** Handles a detachment before the end of the attempt. The broker does not answer if the topic was migrated. */
@@ -214,6 +229,7 @@ export class Attachment {
 
   #endWith(error: PulsarError): void {
     this.#stopListening();
+    this.#firstLimit?.cancel();
     this.#state = { kind: "ended" };
     this.#first.reject(error);
     for (const waiter of this.#waiters) waiter.reject(error);
@@ -225,10 +241,9 @@ export class Attachment {
       this.#state = { kind: "attaching" };
       void this.#attempt();
     };
-    const { clock } = this.#context.runtime;
     // Keep the process alive while waiting, because the application may be awaiting a send or a message.
-    const timer = clock.setTimer(ms, next, { keepAlive: true });
-    this.#state = { kind: "waiting", timer, sinceMs: clock.monotonicMs(), delayMs: ms };
+    const timer = this.#backoff.setTimer(ms, next, { keepAlive: true });
+    this.#state = { kind: "waiting", timer };
   }
 
   async #attempt(): Promise<void> {
@@ -248,7 +263,7 @@ export class Attachment {
       this.#attachedAtMs = this.#context.runtime.clock.monotonicMs();
       this.#everAttached = true;
       this.#migrating = false;
-      this.#backoff.reset();
+      this.onAccepted();
       this.#reporter.connected();
       this.#first.resolve();
       for (const waiter of this.#waiters) waiter.resolve();
@@ -265,20 +280,26 @@ export class Attachment {
   }
 
   async #connect(): Promise<Connection> {
-    const { lookup, pool } = this.#context;
+    const { lookup, pool, runtime } = this.#context;
+    const generation = this.#generation;
+    const connect = (found: Target): Promise<Connection> => {
+      this.#throwIfMoved(generation);
+      return pool.get(found, this.#slot);
+    };
+    const find = (): Promise<Target> => lookup.findBroker(this.#target.topic, this.#startUrl);
     const assigned = this.#assignedBrokerUrl;
     this.#assignedBrokerUrl = undefined;
-    const target =
-      assigned === undefined
-        ? await lookup.findBroker(this.#target.topic, this.#startUrl)
-        : await lookup.assignedBroker(assigned);
-    return pool.get(target, this.#slot);
+    const target = assigned === undefined ? await find() : await lookup.assignedBroker(assigned);
+    return hedged(runtime.clock, connect(target), {
+      delayMs: () => LOOKUP_AGAIN_MS,
+      again: () => (this.#isAwaited && !this.ended ? find().then(connect) : undefined),
+    });
   }
 
   #onFailed(error: PulsarError): void {
     this.#connectionError = error;
-    const waitMs = this.#backoff.nextMs();
-    const late = !this.#everAttached && this.#context.runtime.clock.monotonicMs() + waitMs >= this.#deadlineMs;
+    const waitMs = this.#backoff.nextMs(this.#isAwaited, error);
+    const late = this.#firstLimit !== undefined && waitMs >= this.#firstLimit.remainingMs;
     // Keep trying while the other cluster lacks the topic, because the migration may still be in progress.
     const missing = this.#migrating && this.#everAttached && MISSING.has(error.code);
     if (late || (!missing && this.#target.isFinal(error, this.#everAttached))) {

@@ -1,28 +1,39 @@
-import { Backoff } from "@pulsewire/runtime";
+import { TimeLimit } from "@pulsewire/runtime";
+import { CredentialsError } from "../auth/authentication.ts";
 import { type PulsarError, toPulsarError } from "../errors/errors.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 import type { ClientContext } from "./client-context.ts";
+import { RetryTimer } from "./retry-timer.ts";
+
+/** Time in ms for which a call retries a function that throws instead of returning credentials. It may never work. */
+const CREDENTIALS_RETRY_MS = 3500;
 
 /**
  * Retries an operation with increasing delays while it fails with a retryable error. Stops after `operationTimeoutMs`
  * or when the client is closed.
  */
 export async function retrying<T>(
-  context: Pick<ClientContext, "runtime" | "operationTimeoutMs" | "waits">,
+  context: Pick<ClientContext, "runtime" | "operationTimeoutMs" | "waits" | "pool">,
   operation: () => Promise<T>,
 ): Promise<T> {
-  const { clock, random } = context.runtime;
-  const backoff = new Backoff(random);
-  const deadlineMs = clock.monotonicMs() + context.operationTimeoutMs;
-  for (;;) {
-    try {
-      return await operation();
-    } catch (error) {
-      const failure: PulsarError = toPulsarError(error);
-      const waitMs = backoff.nextMs();
-      if (!failure.retryable || clock.monotonicMs() + waitMs >= deadlineMs) throw failure;
-      await context.waits.pause(waitMs);
+  const { runtime, operationTimeoutMs, waits } = context;
+  const timer = new RetryTimer(context);
+  const limit = new TimeLimit(runtime.clock, operationTimeoutMs).start();
+  try {
+    for (;;) {
+      try {
+        return await operation();
+      } catch (error) {
+        const failure: PulsarError = toPulsarError(error);
+        const waitMs = timer.nextMs(true, failure);
+        const unusedMs =
+          failure instanceof CredentialsError ? Math.max(0, operationTimeoutMs - CREDENTIALS_RETRY_MS) : 0;
+        if (!failure.retryable || waitMs >= limit.remainingMs - unusedMs) throw failure;
+        await waits.pause(waitMs, timer);
+      }
     }
+  } finally {
+    limit.cancel();
   }
 }
 

@@ -76,8 +76,11 @@ describe("unavailable credentials", () => {
   it("cause an AuthenticationError with the original error if their function fails", async () => {
     const cause = new Error("vault down");
     const failing = tokenAuthentication(() => Promise.reject(cause));
-    const { client } = await startFixture({ authentication: failing });
-    await expect(client.createProducer({ topic: "t" })).rejects.toMatchObject({
+    const { client, clock } = await startFixture({ authentication: failing });
+    const failure = client.createProducer({ topic: "t" }).catch((error: unknown) => error);
+    await clock.advance(3500);
+    expect(await failure).toMatchObject({
+      retryable: true,
       code: "AuthenticationError",
       cause,
       message: "AuthenticationError: the authentication (token) failed to return credentials: vault down",

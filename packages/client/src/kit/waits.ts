@@ -42,7 +42,7 @@ export class Waits {
    * Resolves after a delay, and rejects when the client is closed. Keeps the process alive, because a caller is waiting
    * for the retry.
    */
-  pause(ms: number): Promise<void> {
+  pause(ms: number, timers: Pick<Clock, "setTimer"> = this.#clock): Promise<void> {
     return new Promise((resolve, reject) => {
       const over = this.onEnd((error) => {
         timer.cancel();
@@ -52,7 +52,7 @@ export class Waits {
         over();
         resolve();
       };
-      const timer = this.#clock.setTimer(ms, done, { keepAlive: true });
+      const timer = timers.setTimer(ms, done, { keepAlive: true });
       if (this.#ended !== undefined) {
         timer.cancel();
         over();

@@ -4,7 +4,7 @@ import type { BoundAuthentication } from "../auth/authentication.ts";
 import { PulsarError, type PulsarErrorCode, toPulsarError } from "../errors/errors.ts";
 
 export interface HttpRequestsOptions {
-  readonly network: Network;
+  readonly network: Pick<Network, "fetch">;
   readonly serviceUrl: ServiceUrl;
   readonly authentication: BoundAuthentication | undefined;
   readonly tls: ClientTlsOptions | undefined;

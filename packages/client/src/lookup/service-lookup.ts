@@ -11,6 +11,7 @@ import type { FirstContact } from "./first-contact.ts";
 import { HttpLookup } from "./http-lookup.ts";
 import type { Lookup } from "./lookup.ts";
 import { LookupService } from "./lookup-service.ts";
+import { PacedFetch } from "./paced-fetch.ts";
 import { checkPartitions } from "./partition-limit.ts";
 
 type LookupRuntime = Pick<ClientRuntime, "network" | "load">;
@@ -29,14 +30,14 @@ export interface ServiceLookupOptions {
 /** Sends requests to the client's current cluster, over the binary protocol or over HTTP, depending on its URL. */
 export class ServiceLookup implements Lookup {
   readonly #pool: ConnectionPool;
-  readonly #runtime: LookupRuntime;
+  readonly #http: PacedFetch;
   readonly #service: CurrentService;
   readonly #options: ServiceLookupOptions;
   #made: { readonly url: ServiceUrl; readonly lookup: Lookup } | undefined;
 
   constructor(pool: ConnectionPool, runtime: LookupRuntime, service: CurrentService, options: ServiceLookupOptions) {
     this.#pool = pool;
-    this.#runtime = runtime;
+    this.#http = new PacedFetch(runtime.network, options.clock, pool);
     this.#service = service;
     this.#options = options;
   }
@@ -99,6 +100,6 @@ export class ServiceLookup implements Lookup {
     const { tls, authentication } = this.#service;
     const options = { ...this.#options, serviceUrl, tls };
     if (!isHttp(serviceUrl)) return new LookupService(this.#pool, options);
-    return new HttpLookup({ ...options, network: this.#runtime.network, authentication });
+    return new HttpLookup({ ...options, network: this.#http, authentication });
   }
 }

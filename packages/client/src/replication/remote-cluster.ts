@@ -53,7 +53,7 @@ export class RemoteCluster {
   constructor({ runtime, adminUrl, ...given }: RemoteClusterOptions) {
     this.serviceUrl = given.serviceUrl;
     const options = resolveClientOptions(given);
-    const { clock, network } = runtime;
+    const { clock, network, random } = runtime;
     this.#clock = clock;
     this.#waits = new Waits(clock);
     const authentication = bindAuthentication(
@@ -63,7 +63,7 @@ export class RemoteCluster {
       options.connectionTimeoutMs,
     );
     const service = new CurrentService(options.serviceUrl, authentication, options.tls);
-    this.#pool = new ConnectionPool({ ...options, service, clock, network, replicates: true });
+    this.#pool = new ConnectionPool({ ...options, service, clock, network, random, replicates: true });
     this.#lookup = new ServiceLookup(this.#pool, runtime, service, { ...options, clock });
     if (adminUrl === undefined) return;
     const { authentication: credentials, tls } = given;

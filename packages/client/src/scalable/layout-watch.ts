@@ -1,8 +1,9 @@
 import { type CommandScalableTopicUpdate, CommandType, type TopicName } from "@pulsewire/protocol";
-import { Backoff, type Deferred, deferred, type Timer } from "@pulsewire/runtime";
+import { type Deferred, deferred, type Timer } from "@pulsewire/runtime";
 import type { Connection } from "../connection/connection.ts";
 import type { WatchHandler, WatchUpdate } from "../connection/handlers.ts";
 import type { ClientContext } from "../context/client-context.ts";
+import { RetryTimer } from "../context/retry-timer.ts";
 import {
   ConnectionError,
   PulsarError,
@@ -42,7 +43,7 @@ type State =
 export class LayoutWatch implements WatchHandler {
   readonly #options: LayoutWatchOptions;
   readonly #sessionId: number;
-  readonly #backoff: Backoff;
+  readonly #backoff: RetryTimer;
   readonly #first: Deferred<TopicLayout> = deferred();
   readonly #deadlineMs: number;
   /** Resolves with true after the next layout, or with false at the end of the watch. */
@@ -57,7 +58,7 @@ export class LayoutWatch implements WatchHandler {
     const { runtime, nextId, operationTimeoutMs } = options.context;
     this.#options = options;
     this.#sessionId = nextId();
-    this.#backoff = new Backoff(runtime.random);
+    this.#backoff = new RetryTimer(options.context);
     this.#deadlineMs = runtime.clock.monotonicMs() + operationTimeoutMs;
   }
 
@@ -154,6 +155,7 @@ export class LayoutWatch implements WatchHandler {
       }
       const { operationTimeoutMs: timeoutMs, runtime } = context;
       const late = (): void => {
+        connection.test();
         this.#withdraw(connection);
         this.#onFailed(new TimeoutError(`the layout of ${topic}: no response within ${timeoutMs} ms`));
       };
@@ -182,9 +184,8 @@ export class LayoutWatch implements WatchHandler {
   }
 
   #wait(): void {
-    const { clock } = this.#options.context.runtime;
     // Keep the process alive, because messages may be waiting for the next layout.
-    const timer = clock.setTimer(this.#backoff.nextMs(), () => void this.#ask(), { keepAlive: true });
+    const timer = this.#backoff.setTimer(this.#backoff.nextMs(true), () => void this.#ask(), { keepAlive: true });
     this.#state = { kind: "waiting", timer };
   }
 

@@ -4,12 +4,13 @@ import {
   ScalableConsumerType,
   type TopicName,
 } from "@pulsewire/protocol";
-import { Backoff, type Timer } from "@pulsewire/runtime";
+import type { Timer } from "@pulsewire/runtime";
 import type { Connection } from "../connection/connection.ts";
 import type { WatchHandler, WatchUpdate } from "../connection/handlers.ts";
 import { isTls } from "../connection/service-url.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { retrying } from "../context/retry.ts";
+import { RetryTimer } from "../context/retry-timer.ts";
 import { AlreadyClosedError, connectionLost, toPulsarError } from "../errors/errors.ts";
 import { checkPartitions } from "../lookup/partition-limit.ts";
 import { checkDistinct, isRecreated, type TopicLayout } from "./layout.ts";
@@ -39,7 +40,7 @@ type State =
 export class StreamRegistration implements WatchHandler {
   readonly #options: StreamRegistrationOptions;
   readonly #consumerId: number;
-  readonly #backoff: Backoff;
+  readonly #backoff: RetryTimer;
   #state: State = { kind: "registering" };
   #epoch = -1;
   /** The number of assignments so far. */
@@ -50,7 +51,7 @@ export class StreamRegistration implements WatchHandler {
   constructor(options: StreamRegistrationOptions) {
     this.#options = options;
     this.#consumerId = options.context.nextId();
-    this.#backoff = new Backoff(options.context.runtime.random);
+    this.#backoff = new RetryTimer(options.context);
   }
 
   /** Registers for the first time. Creates the topic if it is missing. Rejects with a `PulsarError`. */
@@ -182,7 +183,7 @@ export class StreamRegistration implements WatchHandler {
       this.#state = { kind: "registering" };
       this.#register().catch((error) => this.#onFailed(error));
     };
-    const timer = this.#options.context.runtime.clock.setTimer(this.#backoff.nextMs(), again);
+    const timer = this.#backoff.setTimer(this.#backoff.nextMs(true), again);
     this.#state = { kind: "waiting", timer };
   }
 

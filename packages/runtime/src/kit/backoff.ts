@@ -25,9 +25,10 @@ export class Backoff {
     this.#nextMs = this.#initialMs;
   }
 
-  nextMs(): number {
-    const delay = this.#nextMs;
-    this.#nextMs = Math.min(delay * 2, this.#maxMs);
+  /** Returns the next delay. `limitMs` limits only this one, and keeps its jitter. */
+  nextMs(limitMs: number = Number.POSITIVE_INFINITY): number {
+    const delay = Math.min(this.#nextMs, limitMs);
+    this.#nextMs = Math.min(this.#nextMs * 2, this.#maxMs);
     return delay - delay * this.#jitter * this.#random.float();
   }
 

@@ -33,3 +33,8 @@ export async function authorizationHeaders(
 export function isHeaderValue(value: string): boolean {
   return !/[^\t -\xff]/.test(value.trim());
 }
+
+/** Returns the challenge with which a broker asks for new credentials in the binary protocol. */
+export function refreshChallenge(): Uint8Array {
+  return new TextEncoder().encode("PulsarAuthRefresh");
+}

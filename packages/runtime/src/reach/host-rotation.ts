@@ -56,6 +56,15 @@ export class HostRotation {
     throw failures.find(({ code }) => code !== "ConnectFailed" && code !== "ConnectTimeout") ?? failures[0];
   }
 
+  /** Tries all hosts at once, and resolves with the earliest result. Its host comes first from then on. */
+  async fastest<T>(attempt: (host: ServiceHost) => Promise<T>): Promise<T> {
+    const { host, result } = await Promise.any(
+      this.#hosts.map(async (host) => ({ host, result: await attempt(host) })),
+    );
+    if (this.#hosts.includes(host)) this.#hosts = [host, ...this.#hosts.filter((one) => one !== host)];
+    return result;
+  }
+
   /**
    * Same as `first`, for a GET request. If the standard port of a host serves a web site, Pulsar's port is tried too.
    * A reverse proxy's report of an outage is the result only if no other host responds.

@@ -1,6 +1,6 @@
 // Not exported by the index, so that a page loads it only if it sends HTTP requests.
 import { type ClientTlsOptions, type Network, NetworkError } from "../network.ts";
-import { authorizationHeaders, type Credentials } from "./authorization-headers.ts";
+import { authorizationHeaders, type Credentials, refreshChallenge } from "./authorization-headers.ts";
 import { HostRotation } from "./host-rotation.ts";
 import { ReachError } from "./reach-error.ts";
 import { dropsTls, isHarmlessHeader, REDIRECTS_MAX, redirectOf } from "./redirects.ts";
@@ -33,19 +33,16 @@ export interface WebRequest {
   checkHost?(url: URL): Promise<void>;
 }
 
-/** The challenge with which a broker asks for new credentials in the binary protocol. */
-const REFRESH = "PulsarAuthRefresh";
-
 /**
  * Sends HTTP requests to a cluster. Chooses a host of the service URL, stays below its path, adds credentials and TLS
  * settings, and follows the redirects of brokers.
  */
 export class WebService {
-  readonly #network: Network;
+  readonly #network: Pick<Network, "fetch">;
   readonly #options: WebServiceOptions;
   readonly #hosts: HostRotation;
 
-  constructor(network: Network, options: WebServiceOptions) {
+  constructor(network: Pick<Network, "fetch">, options: WebServiceOptions) {
     this.#network = network;
     this.#options = options;
     this.#hosts = new HostRotation(options.serviceUrl.hosts);
@@ -140,7 +137,7 @@ export class WebService {
     if (response.status !== 401 || (await rejectionOf(response.clone())).accessCode !== "AuthenticationError") {
       return response;
     }
-    const renewed = await authorizationHeaders(authentication, new TextEncoder().encode(REFRESH));
+    const renewed = await authorizationHeaders(authentication, refreshChallenge());
     return renewed.authorization === credentials.authorization ? response : fetch(renewed);
   }
 }

@@ -223,6 +223,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   demand(): void {
     if (this.#scope.sink.waiting() > 0) this.#intake.onAwaited();
     if (this.#wire.connection !== undefined) this.permits.demand();
+    else if (this.#scope.sink.waiting() > 0) this.#attachment.retrySoon();
   }
 
   pause(): void {
@@ -416,6 +417,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       receiptEnabled: options.ackReceiptEnabled,
       splitBatches,
       connection: () => this.#wire.connection,
+      onUnsent: () => this.#attachment.retrySoon(),
     });
   }
 
@@ -425,6 +427,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       topic,
       subscription: options.subscription,
       attach: (connection) => this.#attach(connection),
+      isAwaited: () => sink.waiting() > 0 || this.acks.pending,
       isFinal: (error, everAttached) => this.#isFinal(error, everAttached),
       onSwitched: () => {
         this.isMigrated = false;

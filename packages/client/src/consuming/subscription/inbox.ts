@@ -28,13 +28,13 @@ export class Inbox {
   /** Messages that the application has returned. Created when the first message is returned. */
   #returned: WeakSet<ReceivedMessage> | undefined;
 
-  constructor({ telemetry, turn, pace, runtime }: ClientContext, { subscription, source, hooks }: InboxParts) {
+  constructor({ telemetry, turn, pace, pool, runtime }: ClientContext, { subscription, source, hooks }: InboxParts) {
     this.#hooks = hooks;
     const taken = (message: ReceivedMessage): ReceivedMessage => {
       message.entry.owner.messages.taken(message);
       return this.consumed(message);
     };
-    this.queue = new ReceiveQueue({ clock: runtime.clock, turn, pace, source, taken });
+    this.queue = new ReceiveQueue({ clock: runtime.clock, turn, pace, source, taken, onTimeout: () => pool.doubt() });
     this.#removeGauge = telemetry?.receiveQueue({
       subscription,
       queued: () => ({ messages: this.queue.length, bytes: this.queue.bytes }),

@@ -48,6 +48,8 @@ export interface ReceiveQueueOptions {
   readonly turn: Turn;
   readonly pace: FailurePace;
   readonly source: MessageSource;
+  /** Called when the time limit of a receive expires. */
+  onTimeout?(): void;
   /** Called when a message leaves the queue. Returns the message that the application receives. */
   taken(message: ReceivedMessage): ReceivedMessage;
 }
@@ -278,7 +280,10 @@ export class ReceiveQueue {
   #bounded(waiter: Waiter, timeoutMs: number | undefined, signal: AbortSignal | undefined): Promise<ReceivedMessage> {
     const give = (error: PulsarError): void => {
       // A receive that only waits for the event loop has not timed out.
-      if (error.code === "Timeout") this.#serve();
+      if (error.code === "Timeout") {
+        this.#serve();
+        this.#options.onTimeout?.();
+      }
       this.#reject(waiter, error);
     };
     const onAbort = (): void => give(aborted(signal as AbortSignal));

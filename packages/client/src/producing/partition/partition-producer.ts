@@ -257,8 +257,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     if (payload.length > this.#wire.maxMessageSize && compressionType === "NONE" && !chunkingEnabled) {
       return this.#context.pace.reject(this.#encoder.tooBig(payload.length));
     }
-    // Only the next attempt to attach can tell whether the quota still rejects this message.
-    if (this.connectionError?.code === "ProducerBlockedQuotaExceededException") this.#attachment.retrySoon();
+    this.#attachment.retrySoon();
     return this.#admission.admit(message, payload);
   }
 
@@ -302,6 +301,10 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     // The receipt for a duplicate has no position.
     if (ledgerId >= 0) this.#lastStored = { ledgerId, entryId };
     this.#queue.onReceipt(receipt);
+  }
+
+  onQueued(): void {
+    this.#attachment.onAccepted();
   }
 
   onSendError(sendError: CommandSendError): void {
@@ -368,6 +371,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
 
   rejectPending(error: PulsarError): void {
     this.lastRejection = error;
+    if (error.code === "Timeout") this.#attachment.connection?.test();
     const rejectWaiting = this.#admission.withdraw(error);
     for (const send of this.#batcher.withdraw()) this.#queue.push(send);
     this.#queue.rejectAll(error);
@@ -380,6 +384,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     return new Attachment(this.#context, {
       topic: this.topic,
       attach: (connection) => this.#attach(connection),
+      isAwaited: () => this.pendingMessages > 0,
       isFinal: (error, everAttached) => this.#isFinal(error, everAttached),
       onSwitched: () => {
         this.#migrated = false;

@@ -57,10 +57,15 @@ export class ProducerRegistration {
     }
     connection.attachProducer(this.producerId, handler);
     try {
-      const answer = await connection.request(`creating a producer on ${this.#topic}`, (requestId) => ({
-        type: CommandType.PRODUCER,
-        body: this.#command(requestId, name),
-      }));
+      const answer = await connection.request(
+        `creating a producer on ${this.#topic}`,
+        (requestId) => ({
+          type: CommandType.PRODUCER,
+          body: this.#command(requestId, name),
+        }),
+        undefined,
+        () => handler.onQueued?.(),
+      );
       if (answer.type !== CommandType.PRODUCER_SUCCESS) {
         throw new PulsarError(
           "ProtocolViolation",

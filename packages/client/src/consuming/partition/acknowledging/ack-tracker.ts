@@ -21,6 +21,8 @@ export interface AckTrackerOptions {
   readonly receiptEnabled: boolean;
   readonly splitBatches?: SplitBatches;
   connection(): Connection | undefined;
+  /** Called when acknowledgements have to wait for a connection. */
+  onUnsent?(): void;
 }
 
 /** Maximum number of partly acknowledged batches to remember after they have returned to the broker. */
@@ -177,7 +179,10 @@ export class AckTracker {
     this.#timer?.cancel();
     this.#timer = undefined;
     const connection = this.#options.connection();
-    if (connection === undefined) return;
+    if (connection === undefined) {
+      if (this.pending) this.#options.onUnsent?.();
+      return;
+    }
     if (this.#resends && this.pending && this.#hasReceipts()) this.#openGroup();
     const ids = this.#takeIndividual();
     const cumulative = this.#cumulative;

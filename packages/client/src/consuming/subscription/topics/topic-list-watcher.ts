@@ -1,8 +1,9 @@
 import { CommandType } from "@pulsewire/protocol";
-import { Backoff, type Timer } from "@pulsewire/runtime";
+import type { Timer } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
 import type { WatchHandler, WatchUpdate } from "../../../connection/handlers.ts";
 import type { ClientContext } from "../../../context/client-context.ts";
+import { RetryTimer } from "../../../context/retry-timer.ts";
 import { toPulsarError } from "../../../errors/errors.ts";
 import type { TopicsPattern } from "../../options/topics-pattern.ts";
 
@@ -36,13 +37,13 @@ type State =
 export class TopicListWatcher implements WatchHandler {
   readonly #options: TopicListWatcherOptions;
   readonly #watcherId: number;
-  readonly #backoff: Backoff;
+  readonly #backoff: RetryTimer;
   #state: State = { kind: "opening", missed: [] };
 
   constructor(options: TopicListWatcherOptions) {
     this.#options = options;
     this.#watcherId = options.context.nextId();
-    this.#backoff = new Backoff(options.context.runtime.random);
+    this.#backoff = new RetryTimer(options.context);
   }
 
   start(): void {
@@ -114,12 +115,12 @@ export class TopicListWatcher implements WatchHandler {
     const failure = toPulsarError(error);
     const { context, pattern } = this.#options;
     context.logger.warn(`cannot watch the topics of ${pattern.namespace}: ${failure.message}`);
-    if (failure.retryable) this.#wait();
+    if (failure.retryable || failure.code === "AuthenticationError") this.#wait();
     else this.#state = { kind: "unsupported" };
   }
 
   #wait(): void {
-    const timer = this.#options.context.runtime.clock.setTimer(this.#backoff.nextMs(), () => void this.#open());
+    const timer = this.#backoff.setTimer(this.#backoff.nextMs(true), () => void this.#open());
     this.#state = { kind: "waiting", timer };
   }
 
