@@ -56,6 +56,11 @@ export class ConnectionPool {
     return this.#options.backoff;
   }
 
+  /** Why an address is unreachable, if one is. */
+  get lastError(): PulsarError | undefined {
+    return [...this.#dialers.values()].find(({ failure }) => failure !== undefined)?.failure;
+  }
+
   /** Returns a slot for a producer or consumer, so that all its commands use the same connection. */
   newSlot(): number {
     return this.#nextSlot++ % this.#options.connectionsPerBroker;

@@ -70,6 +70,7 @@ export class Connection implements FrameSink {
   #nextRequestId = 0;
   #hasServed = false;
   #mayBeThrottled = false;
+  #writtenBytes = 0;
 
   /** Calls either `onConnected` or `onFailed` of `handshake`, once. The caller has to send CONNECT. */
   constructor(
@@ -121,6 +122,16 @@ export class Connection implements FrameSink {
   /** Whether the broker is far behind in reading data from the client. */
   get congested(): boolean {
     return this.#channel.queuedBytes >= QUEUED_BYTES_MAX;
+  }
+
+  /** The size of all frames so far, without answers to pings. */
+  get writtenBytes(): number {
+    return this.#writtenBytes;
+  }
+
+  /** The part of `writtenBytes` that has left the memory of this process. */
+  get sentBytes(): number {
+    return this.#writtenBytes - (this.closed ? 0 : this.#channel.queuedBytes);
   }
 
   /** The broker's response to CONNECT, or `undefined` until it arrives. */
@@ -184,6 +195,7 @@ export class Connection implements FrameSink {
 
   #write(head: Uint8Array, body?: Uint8Array): void {
     this.#download.end();
+    this.#writtenBytes += head.length + (body?.length ?? 0);
     this.#channel.write(head, body);
   }
 

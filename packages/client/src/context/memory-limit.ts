@@ -12,6 +12,8 @@ export class MemoryLimit {
   readonly limitBytes: number;
   /** The number of open `MemoryShare`s. */
   shares = 0;
+  /** The number of entries that brokers have stored. It shows a waiting send that the queue before it moves. */
+  storedEntries = 0;
   readonly #waiters = new Set<MemoryWaiter>();
   #usedBytes = 0;
 

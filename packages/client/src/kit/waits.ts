@@ -1,4 +1,4 @@
-import type { Clock } from "@pulsewire/runtime";
+import { type Clock, TimeLimit } from "@pulsewire/runtime";
 import type { PulsarError } from "../errors/errors.ts";
 
 /**
@@ -20,7 +20,7 @@ export class Waits {
    */
   bounded<T>(asked: Promise<T>, timeoutMs: number, late: () => PulsarError): Promise<T> {
     return new Promise<T>((resolve, reject) => {
-      const timer = this.#clock.setTimer(timeoutMs, () => fail(late()));
+      const timer = new TimeLimit(this.#clock, timeoutMs, () => fail(late())).start();
       const over = (): void => {
         timer.cancel();
         this.#waiting.delete(fail);

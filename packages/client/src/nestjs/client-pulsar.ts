@@ -6,7 +6,7 @@ import {
   type ReadPacket,
   type WritePacket,
 } from "@nestjs/microservices";
-import { isBytes, randomUuid } from "@pulsewire/runtime";
+import { isBytes, randomUuid, TimeLimit } from "@pulsewire/runtime";
 import { lastValueFrom, type Observable } from "rxjs";
 import { AlreadyClosedError, ConnectionError, InvalidConfigurationError, TimeoutError } from "../errors/errors.ts";
 import type { PulsarClient, PulsarError } from "../index.ts";
@@ -154,10 +154,16 @@ export class ClientPulsar extends ClientProxy {
     const get = (_: this, name: string | symbol): unknown => {
       const member: unknown = Reflect.get(this, name);
       if (typeof member !== "function") return member;
+      if (member === ClientPulsar.prototype.connect) return () => this.#connectMeanwhile();
       if (name !== "dispatchEvent" && name !== "publish") return member.bind(this);
       return (packet: ReadPacket, ...rest: unknown[]) => member.call(this, restored(packet), ...rest);
     };
     return new Proxy(this, { get });
+  }
+
+  /** Connects without delaying a call, whose time limit has started. The call reports a failure of its own. */
+  #connectMeanwhile(): void {
+    void Promise.allSettled([this.connect()]);
   }
 
   /** Waits until all events are stored, and closes. Requests that still wait fail with code `AlreadyClosed`. */
@@ -181,9 +187,9 @@ export class ClientPulsar extends ClientProxy {
     const timeoutMs = wholeNumber("timeoutMs", recordOf(packet).options.timeoutMs, this.#timeoutMs, 1);
     const expiresAt = Math.ceil(clock.now()) + timeoutMs;
     const correlationId = randomUuid(random);
-    const timer = clock.setTimer(timeoutMs, () => {
+    const timer = new TimeLimit(clock, timeoutMs, () => {
       callback({ err: new TimeoutError(`the request to ${name} was not answered within ${timeoutMs} ms`) });
-    });
+    }).start();
     this.#pending.set(correlationId, { callback, replies: 0 });
     const data = snapshotOfData(packet.data);
     this.#replies ??= this.#receiveReplies();
@@ -205,7 +211,7 @@ export class ClientPulsar extends ClientProxy {
     await client.getPartitionsForTopic(this.#replyTopic).catch((error: PulsarError) => {
       if (error.code !== "TopicNotFound" && error.code !== "AuthorizationError") throw error;
     });
-    this.#connection.setStatus("connected");
+    if (this.#connecting !== undefined) this.#connection.setStatus("connected");
     return client;
   }
 

@@ -1,6 +1,8 @@
+import type { ClientContext } from "../context/client-context.ts";
 import { AlreadyClosedError } from "../errors/errors.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { ProducerMessage } from "../messages/producer-message.ts";
+import { SendLine, type SendLineOptions } from "./send-line.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 
 /**
@@ -12,21 +14,31 @@ export class KeptProducer {
   /** Whether the producer has the topic for itself. After another one has fenced it, it must not take the topic back. */
   readonly #isExclusive: boolean;
   #producer: TopicProducer | undefined;
-  /** Set while messages wait for the producer. */
-  #opening: Promise<TopicProducer> | undefined;
-  #waiting = 0;
+  #opening: Promise<void> | undefined;
+  /** The messages that wait for the producer. */
+  readonly #line: SendLine;
+
   /** The next producer waits for this, because it may have the same name. */
   #released: Promise<void> | undefined;
   #isClosed = false;
 
-  constructor(open: () => Promise<TopicProducer>, isExclusive = false) {
+  constructor(
+    context: ClientContext,
+    options: SendLineOptions,
+    open: () => Promise<TopicProducer>,
+    isExclusive = false,
+  ) {
     this.#open = open;
     this.#isExclusive = isExclusive;
+    this.#line = new SendLine(context, options, "their producer");
   }
 
   /** The open producer, if a message can go to it at once. */
   get ready(): TopicProducer | undefined {
-    if (this.#opening !== undefined) return undefined;
+    return this.#line.isEmpty ? this.#usable : undefined;
+  }
+
+  get #usable(): TopicProducer | undefined {
     const ended = this.#producer?.ended;
     return ended === undefined || (this.#isExclusive && ended.code === "ProducerFenced") ? this.#producer : undefined;
   }
@@ -43,19 +55,23 @@ export class KeptProducer {
 
   /** Sends a message that nothing changes any more. */
   send(message: ProducerMessage<unknown>): Promise<MessageId> {
-    return this.use((producer) => producer.send(message));
+    return this.use(0, (producer) => producer.send(message));
   }
 
-  /** Calls `send` with the open producer. Rejects if it cannot open. */
-  use(send: (producer: TopicProducer) => Promise<MessageId>): Promise<MessageId> {
-    const { ready } = this;
-    return ready === undefined ? this.#useOnceOpen(send) : send(ready);
+  /** Calls `send` with the open producer, and the time since the message's call. Rejects if it cannot open in time. */
+  use(waitedMs: number, send: (producer: TopicProducer, waitedMs: number) => Promise<MessageId>): Promise<MessageId> {
+    if (this.#usable === undefined) this.#opening ??= this.#replace();
+    return this.#line.enter(this.#opening, waitedMs, (totalMs) => {
+      if (this.#producer !== undefined) return send(this.#producer, totalMs);
+      throw new AlreadyClosedError("the producer was closed before it could send the message");
+    });
   }
 
   /** Resolves once the waiting messages are with the producer, with false if it could not open. */
   async whenOpen(): Promise<boolean> {
-    const [opening] = await Promise.allSettled([this.#opening]);
-    return opening.status === "fulfilled";
+    if (this.#line.isEmpty) return true;
+    await this.#line.whenLeft();
+    return this.#producer !== undefined;
   }
 
   /** Waits for the sent messages, and closes the producer until the next message. */
@@ -71,24 +87,13 @@ export class KeptProducer {
     return this.release();
   }
 
-  async #useOnceOpen(send: (producer: TopicProducer) => Promise<MessageId>): Promise<MessageId> {
-    this.#opening ??= this.#replace();
-    this.#waiting++;
-    let producer: TopicProducer;
+  async #replace(): Promise<void> {
     try {
-      producer = await this.#opening;
+      await this.release();
+      if (!this.#isClosed) this.#producer = await this.#open();
+      if (this.#isClosed) await this.release();
     } finally {
-      // Later messages wait too until this is the last one, because they would overtake it.
-      if (--this.#waiting === 0) this.#opening = undefined;
+      this.#opening = undefined;
     }
-    return await send(producer);
-  }
-
-  async #replace(): Promise<TopicProducer> {
-    await this.release();
-    if (!this.#isClosed) this.#producer = await this.#open();
-    if (!this.#isClosed) return this.#producer as TopicProducer;
-    await this.release();
-    throw new AlreadyClosedError("the producer was closed before it could send the message");
   }
 }

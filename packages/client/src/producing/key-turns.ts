@@ -50,6 +50,11 @@ export class KeyTurns {
       if (this.#latest.get(text) === turn) this.#latest.delete(text);
       turn.end.resolve(isOutage(error) ? error : undefined);
     };
+    if (turn !== before && turn.start !== undefined) {
+      // The messages of a turn can time out before it starts. Later ones must still wait for the turn before.
+      turn.pending++;
+      void turn.start.then(leave);
+    }
     const sent = send(turn.start?.then((outage) => outage && Promise.reject(outage)));
     sent.then(() => leave(), leave);
     return sent;

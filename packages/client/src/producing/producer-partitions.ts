@@ -8,8 +8,11 @@ import type { SchemaInfo } from "../schema/schema-info.ts";
 export interface MessageTarget {
   /** The full name of the partition or segment. */
   readonly topic: string;
-  /** Takes a result of `ValueWriter.write`. The application can change the given bytes as soon as this method returns. */
-  send(message: ProducerMessage): Promise<MessageId>;
+  /**
+   * Takes a result of `ValueWriter.write`. The application can change the given bytes as soon as this method returns.
+   * @param waitedMs The part of the send timeout that the message has used.
+   */
+  send(message: ProducerMessage, waitedMs: number): Promise<MessageId>;
   /**
    * Keeps the place of a message that is sent later, when the topic has been added to its transaction. Partitions do not
    * have this method, because their messages cannot continue elsewhere.

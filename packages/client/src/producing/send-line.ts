@@ -1,4 +1,9 @@
-import { type Clock, deferred, Ring } from "@pulsewire/runtime";
+import type { TopicName } from "@pulsewire/protocol";
+import { type Clock, type Deferred, deferred, Ring, TimeLimit } from "@pulsewire/runtime";
+import { timedOut } from "../connection/disconnection.ts";
+import type { ClientContext } from "../context/client-context.ts";
+import type { MessageId } from "../messages/message-id.ts";
+import { sendLimit } from "./partition/send-limit.ts";
 
 /** Maximum time in ms for which `close` waits for messages that have no producer yet. The broker may be unreachable. */
 const CLOSING_MS_MAX = 3000;
@@ -6,15 +11,48 @@ const CLOSING_MS_MAX = 3000;
 /** Resolves once waiting messages have moved on, or after a short time. */
 export async function beforeClosing(clock: Clock, movedOn: Promise<unknown>): Promise<void> {
   const late = deferred<void>();
-  const timer = clock.setTimer(CLOSING_MS_MAX, late.resolve, { keepAlive: true });
+  const timer = new TimeLimit(clock, CLOSING_MS_MAX, late.resolve, { keepAlive: true }).start();
   await Promise.race([movedOn, late.promise]);
   timer.cancel();
 }
 
-/** Keeps messages in the order of their calls while some of them wait, as for a schema or a transaction. */
+export interface SendLineOptions {
+  readonly topic: TopicName | string;
+  /** 0 means no limit. */
+  readonly sendTimeoutMs: number;
+}
+
+/** Passes a message on. `waitedMs` is the time since its call. */
+type Send = (waitedMs: number) => Promise<MessageId>;
+
+interface WaitingMessage {
+  readonly id: Deferred<MessageId>;
+  readonly sinceMs: number;
+  send: Send;
+}
+
+interface Place {
+  isReady: boolean;
+  /** `undefined` for a place of `whenLeft`, and after a timeout. */
+  message: WaitingMessage | undefined;
+  readonly onLeft?: () => void;
+}
+
+/**
+ * Keeps messages in the order of their calls while some of them wait, as for a schema or a transaction. As in a partition,
+ * the send timeout of one message also rejects those behind it.
+ */
 export class SendLine {
-  /** `leave` is set once a message waits only for those before it. */
-  readonly #places = new Ring<{ leave: (() => void) | undefined }>();
+  readonly #places = new Ring<Place>();
+  readonly #limit: TimeLimit;
+
+  /** @param awaited Names what the messages wait for, in the error of a timeout. */
+  constructor(context: ClientContext, { topic, sendTimeoutMs }: SendLineOptions, awaited: string) {
+    this.#limit = sendLimit(context.runtime.clock, sendTimeoutMs, () => {
+      const detail = `messages to ${topic} waited ${sendTimeoutMs} ms for ${awaited}, and were not sent`;
+      if (this.#limit.endsWaitOf(this.#oldestMs)) this.#rejectAll(timedOut(detail, context.pool.lastError));
+    });
+  }
 
   /** Whether a message that needs nothing can skip the line. */
   get isEmpty(): boolean {
@@ -25,32 +63,64 @@ export class SendLine {
    * Calls `send` once `ready` has resolved and all earlier messages have left. If `ready` rejects, only this message
    * fails.
    */
-  enter<T>(ready: Promise<unknown> | undefined, send: () => T | Promise<T>): Promise<T> {
-    const { promise, resolve, reject } = deferred<T>();
-    const place: { leave: (() => void) | undefined } = { leave: undefined };
-    this.#places.push(place);
-    const leaveWith = (outcome: () => T | Promise<T>): void => {
-      place.leave = () => {
-        try {
-          resolve(outcome());
-        } catch (error) {
-          reject(error);
-        }
-      };
-      while (this.#places.at(0)?.leave !== undefined) this.#places.shift()?.leave?.();
-    };
-    if (ready === undefined) leaveWith(send);
-    else {
-      ready.then(
-        () => leaveWith(send),
-        (error: unknown) => leaveWith(() => Promise.reject(error)),
-      );
-    }
-    return promise;
+  enter(ready: Promise<unknown> | undefined, waitedMs: number, send: Send): Promise<MessageId> {
+    if (ready === undefined && this.isEmpty) return attempt(send, waitedMs);
+    const id = deferred<MessageId>();
+    this.#add({ isReady: false, message: { id, send, sinceMs: this.#limit.add(waitedMs) } }, ready);
+    return id.promise;
   }
 
-  /** Resolves once the messages so far have left. Never rejects. */
-  whenLeft(): Promise<void> {
-    return this.enter(undefined, () => undefined);
+  /** Resolves once the messages so far have left and `ready` has settled. Later messages wait for that. Never rejects. */
+  whenLeft(ready?: Promise<unknown>): Promise<void> {
+    return new Promise((onLeft) => this.#add({ isReady: false, message: undefined, onLeft }, ready));
+  }
+
+  get #oldestMs(): number {
+    let oldestMs = Number.POSITIVE_INFINITY;
+    for (const { message } of this.#places) oldestMs = Math.min(oldestMs, message?.sinceMs ?? oldestMs);
+    return oldestMs;
+  }
+
+  #add(place: Place, ready: Promise<unknown> | undefined): void {
+    this.#places.push(place);
+    const onReady = (): void => {
+      place.isReady = true;
+      this.#moveOn();
+    };
+    if (ready === undefined) onReady();
+    else {
+      ready.then(onReady, (error: unknown) => {
+        if (place.message !== undefined) place.message.send = () => Promise.reject(error);
+        onReady();
+      });
+    }
+  }
+
+  #moveOn(): void {
+    while (this.#places.at(0)?.isReady) {
+      const { message, onLeft } = this.#places.shift() as Place;
+      message?.id.resolve(attempt(message.send, this.#limit.nowMs() - message.sinceMs));
+      onLeft?.();
+    }
+    if (this.isEmpty) this.#limit.cancel();
+  }
+
+  #rejectAll(error: Error): void {
+    for (const place of this.#places) {
+      if (place.message === undefined) continue;
+      place.message.id.reject(error);
+      // What the message has waited for can keep its place alive for long.
+      place.message = undefined;
+      place.isReady = true;
+    }
+    this.#moveOn();
+  }
+}
+
+function attempt(send: Send, waitedMs: number): Promise<MessageId> {
+  try {
+    return send(waitedMs);
+  } catch (error) {
+    return Promise.reject(error);
   }
 }

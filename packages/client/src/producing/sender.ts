@@ -1,4 +1,4 @@
-import { isBytes, type Timer } from "@pulsewire/runtime";
+import { isBytes, TimeLimit, type Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
 import { checkTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
@@ -55,8 +55,9 @@ interface Shared {
   idleChecks: number;
   /** The number of messages that have not reached the producer. */
   waiting: number;
-  /** The time since which none of them has moved on. */
-  stalledSinceMs: number;
+  /** Whether none of them has moved on within `grace`. */
+  isStalled: boolean;
+  readonly grace: TimeLimit;
 }
 
 /** How the values of one definition reach their producer. */
@@ -109,7 +110,7 @@ export class Sender {
       shared.idleChecks = 0;
       const { ready } = shared.producer;
       const isNext = ready !== undefined && shared.waiting === 0 && shared.topic.producers.size === 1;
-      return isNext ? ready.sendWith(writerOf(route, ready), given) : this.#sendInTurn(route, given);
+      return isNext ? ready.sendWith(writerOf(route, ready), given, 0) : this.#sendInTurn(route, given);
     } catch (error) {
       return this.#context.pace.reject(error);
     }
@@ -118,7 +119,9 @@ export class Sender {
   /** Resolves once no message waits for its producer, with false if one of the producers could not open. */
   async whenOpen(): Promise<boolean> {
     const opened = await Promise.all(
-      this.#all().map(({ line, producer }) => line.enter(undefined, () => producer.whenOpen())),
+      this.#all().map(({ line, producer }) =>
+        line.isEmpty ? producer.whenOpen() : line.whenLeft().then(() => producer.whenOpen()),
+      ),
     );
     return !opened.includes(false);
   }
@@ -130,13 +133,15 @@ export class Sender {
     const waiting = (): number => this.#all().reduce((sum, shared) => sum + shared.waiting, 0);
     const { runtime, operationTimeoutMs } = this.#context;
     const isStoring = ({ producer: { ready } }: Shared): boolean => ready?.isConnected === true && !ready.isIdle;
-    for (let movedMs = runtime.clock.monotonicMs(); waiting() > 0; ) {
+    const limit = new TimeLimit(runtime.clock, operationTimeoutMs).start();
+    while (waiting() > 0) {
       const before = waiting();
       await beforeClosing(runtime.clock, this.whenOpen());
-      if (waiting() < before) movedMs = runtime.clock.monotonicMs();
+      if (waiting() < before) limit.start();
       // A slow broker that is connected gets as long as for any other operation.
-      else if (!this.#all().some(isStoring) || runtime.clock.monotonicMs() - movedMs >= operationTimeoutMs) break;
+      else if (!this.#all().some(isStoring) || limit.remainingMs === 0) break;
     }
+    limit.cancel();
     await Promise.allSettled(this.#all().map(({ producer }) => producer.close()));
   }
 
@@ -156,9 +161,9 @@ export class Sender {
       !canWrite && definition.options.interceptors === undefined && definition.schema?.info?.type === "JSON";
     const early = guesses ? writer.tryToWrite(given) : undefined;
     if (early !== undefined) keepData(early);
-    const sendWith = (producer: TopicProducer): Promise<MessageId> => {
+    const sendWith = (producer: TopicProducer, waitedMs: number): Promise<MessageId> => {
       const bound = writerOf(route, producer);
-      return producer.sendWith(bound, early !== undefined && bound.encodesLike(writer) ? early : taken());
+      return producer.sendWith(bound, early !== undefined && bound.encodesLike(writer) ? early : taken(), waitedMs);
     };
     const bytes = (message.data ?? (isBytes(message.value) ? message.value : "")).length;
     this.#checkRoom(shared);
@@ -170,9 +175,9 @@ export class Sender {
   }
 
   /** As in a producer, only a short burst of waiting messages can exceed the memory limit. */
-  #checkRoom({ options, waiting, stalledSinceMs }: Shared): void {
-    const { memoryLimit, runtime } = this.#context;
-    const isBurst = waiting === 0 || runtime.clock.monotonicMs() - stalledSinceMs <= options.queueFullGraceMs;
+  #checkRoom({ options, waiting, isStalled }: Shared): void {
+    const { memoryLimit } = this.#context;
+    const isBurst = waiting === 0 || (!isStalled && options.queueFullGraceMs > 0);
     if (isBurst || options.blockIfQueueFull || memoryLimit.hasRoomFor(this.#waitingBytes)) return;
     const detail = `messages that wait for the producer of ${options.topic} use all of the client's memoryLimitBytes; await sends`;
     throw new PulsarError("MemoryBufferIsFull", detail, { retryable: true });
@@ -183,24 +188,26 @@ export class Sender {
     shared: Shared,
     turn: Promise<unknown> | undefined,
     bytes: number,
-    send: (producer: TopicProducer) => Promise<MessageId>,
+    send: (producer: TopicProducer, waitedMs: number) => Promise<MessageId>,
   ): Promise<MessageId> {
-    const { clock } = this.#context.runtime;
-    if (shared.waiting++ === 0) shared.stalledSinceMs = clock.monotonicMs();
+    shared.waiting++;
     this.#waitingBytes += bytes;
     let isWaiting = true;
     const leave = (): void => {
       if (!isWaiting) return;
       isWaiting = false;
-      if (--shared.waiting > 0) shared.stalledSinceMs = clock.monotonicMs();
+      shared.waiting--;
+      shared.grace.cancel();
+      shared.isStalled = false;
       this.#waitingBytes -= bytes;
     };
-    const sent = shared.line.enter(turn, () =>
-      shared.producer.use((producer) => {
+    const sent = shared.line.enter(turn, 0, (forTurnMs) =>
+      shared.producer.use(forTurnMs, (producer, waitedMs) => {
         leave();
-        return send(producer);
+        return send(producer, waitedMs);
       }),
     );
+    if (isWaiting && !shared.isStalled) shared.grace.add();
     sent.catch(leave);
     return sent;
   }
@@ -227,13 +234,26 @@ export class Sender {
     const options = resolveProducerOptions(producerOptionsOf({ topic: definition }), codec.compressions);
     const open = (): Promise<TopicProducer> =>
       this.#open(Object.assign(options, { schema: shared.definition.schema, key: shared.definition.key }));
-    const producer = new KeptProducer(open, options.accessMode !== "Shared");
+    const producer = new KeptProducer(this.#context, options, open, options.accessMode !== "Shared");
     const topic: Topic = this.#topics.get(name) ?? { producers: new Set(), keys: new KeyTurns(), sentAlone: undefined };
     const [first, second] = topic.producers;
     if (first && !second) topic.sentAlone = Promise.allSettled([first.producer.ready?.flush()]);
-    const line = new SendLine();
-    void line.enter(topic.sentAlone, () => undefined);
-    const shared: Shared = { topic, definition, options, producer, line, idleChecks: 0, waiting: 0, stalledSinceMs: 0 };
+    const line = new SendLine(this.#context, options, "earlier messages of their keys");
+    void line.whenLeft(topic.sentAlone);
+    const grace = new TimeLimit(clock, options.queueFullGraceMs, () => {
+      shared.isStalled = true;
+    });
+    const shared: Shared = {
+      topic,
+      definition,
+      options,
+      producer,
+      line,
+      idleChecks: 0,
+      waiting: 0,
+      grace,
+      isStalled: false,
+    };
     topic.producers.add(shared);
     this.#topics.set(name, topic);
     if (this.#idleMs > 0) this.#ticker ??= clock.setTicker(Math.ceil(this.#idleMs / CHECKS), this.#closeIdle);

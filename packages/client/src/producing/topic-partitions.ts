@@ -12,13 +12,13 @@ import type { ResolvedProducerOptions } from "./options/producer-options.ts";
 import { BatchTimer } from "./partition/batch-timer.ts";
 import { PartitionProducer } from "./partition/partition-producer.ts";
 import type { MessageTarget, ProducerPartitions } from "./producer-partitions.ts";
-import { beforeClosing } from "./send-line.ts";
+import { beforeClosing, SendLine } from "./send-line.ts";
 
 /** A partition that is being opened. */
 interface Opening {
   readonly opened: Promise<void>;
-  /** The number of messages that wait until the partition is open. */
-  waiting: number;
+  /** The messages that wait until the partition is open. */
+  readonly line: SendLine;
 }
 
 /** What all partitions of a producer share. */
@@ -128,7 +128,7 @@ export class TopicPartitions implements ProducerPartitions {
     const partition = partitions[index] as PartitionProducer;
     // Return the partition itself, because this runs for every message.
     if (partition.opened && (this.#opening.size === 0 || !this.#opening.has(index))) return partition;
-    return { topic: partition.topic, send: (first) => this.#sendLazily(index, first) };
+    return { topic: partition.topic, send: (first, waitedMs) => this.#sendLazily(index, first, waitedMs) };
   }
 
   follow(onChange: (count: number) => void): void {
@@ -151,27 +151,28 @@ export class TopicPartitions implements ProducerPartitions {
   }
 
   #whenOpened(): Promise<unknown> {
-    return Promise.allSettled([...this.#opening.values()].map(({ opened }) => opened));
+    return Promise.allSettled([...this.#opening.values()].map(({ line }) => line.whenLeft()));
   }
 
   /** Opens a partition for its first message. Messages that arrive in the meantime stay in order. */
-  #sendLazily(index: number, message: ProducerMessage): Promise<MessageId> {
+  #sendLazily(index: number, message: ProducerMessage, waitedMs: number): Promise<MessageId> {
     const partition = this.#partitions[index] as PartitionProducer;
     // Another message can have opened the partition while this one joined its transaction.
-    if (partition.opened && !this.#opening.has(index)) return partition.send(message);
+    if (partition.opened && !this.#opening.has(index)) return partition.send(message, waitedMs);
     const opening = this.#opening.get(index) ?? this.#startOpening(index, partition);
     keepData(message);
-    opening.waiting++;
-    return opening.opened.then(() => {
-      opening.waiting--;
+    return opening.line.enter(opening.opened, waitedMs, (totalMs) => {
       // Send later messages straight to the partition only if none waits, because they would overtake it.
-      if (opening.waiting === 0) this.#opening.delete(index);
-      return partition.send(message);
+      if (opening.line.isEmpty) this.#opening.delete(index);
+      return partition.send(message, totalMs);
     });
   }
 
   #startOpening(index: number, partition: PartitionProducer): Opening {
-    const opening: Opening = { opened: partition.open(), waiting: 0 };
+    const opening: Opening = {
+      opened: partition.open(),
+      line: new SendLine(this.#context, this.#options, "their partition"),
+    };
     this.#opening.set(index, opening);
     opening.opened.catch(() => {
       this.#opening.delete(index);

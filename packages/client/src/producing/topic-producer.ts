@@ -1,9 +1,9 @@
-import { isBytes } from "@pulsewire/runtime";
+import { isBytes, type TimeLimit } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { checkTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
-import { AlreadyClosedError, type PulsarError, toPulsarError } from "../errors/errors.ts";
+import { AlreadyClosedError, type PulsarError, TimeoutError, toPulsarError } from "../errors/errors.ts";
 import { chainOf, type InterceptorChain } from "../kit/interceptor-chain.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { keepData, type ProducerMessage } from "../messages/producer-message.ts";
@@ -15,6 +15,7 @@ import type { ProducerInterceptor } from "./options/producer-interceptor.ts";
 import type { KeyOf, ResolvedProducerOptions } from "./options/producer-options.ts";
 import { isSameSchema } from "./options/topic-definition.ts";
 import { MessageSchemas } from "./partition/message-schemas.ts";
+import { sendLimit } from "./partition/send-limit.ts";
 import type { MessageTarget, ProducerPartitions } from "./producer-partitions.ts";
 import { beforeClosing, SendLine } from "./send-line.ts";
 import { ValueWriter } from "./value-writer.ts";
@@ -40,9 +41,10 @@ export class TopicProducer implements Producer<unknown> {
   readonly #stats: ProducerStatsRecorder;
   readonly #onClosed: (producer: TopicProducer) => void;
   /** Messages that wait until their own schema is registered, and those behind them. */
-  readonly #registering = new SendLine();
+  readonly #registering: SendLine;
   /** Messages that wait until the topic has been added to their transaction, and those behind them. */
-  readonly #joining = new SendLine();
+  readonly #joining: SendLine;
+  readonly #sendTimeoutMs: number;
   #closing: Promise<void> | undefined;
 
   constructor(
@@ -59,6 +61,9 @@ export class TopicProducer implements Producer<unknown> {
     this.#partitions = partitions;
     this.#onClosed = onClosed;
     this.#stats = stats;
+    this.#sendTimeoutMs = options.sendTimeoutMs;
+    this.#registering = new SendLine(context, options, "their schema or partition");
+    this.#joining = new SendLine(context, options, "their transaction");
     this.#schema = options.schema;
     this.#registered = registered;
     this.#schemas = new MessageSchemas((info) => partitions.registerSchema(info));
@@ -110,7 +115,12 @@ export class TopicProducer implements Producer<unknown> {
   }
 
   send(message: ProducerMessage<unknown> | Uint8Array | string): Promise<MessageId> {
-    return this.sendWith(this.#values, message);
+    return this.sendWith(this.#values, message, 0);
+  }
+
+  /** Sends a message that has used a part of its send timeout. */
+  sendLate(message: ProducerMessage<unknown> | Uint8Array | string, waitedMs: number): Promise<MessageId> {
+    return this.sendWith(this.#values, message, waitedMs);
   }
 
   /** Returns the writer for one of the definitions that share this producer. Throws if its schema cannot adapt. */
@@ -120,9 +130,15 @@ export class TopicProducer implements Producer<unknown> {
     return new ValueWriter(schema, this.topic, { key, keepsText: this.#keepsText, namesSchema });
   }
 
-  sendWith(writer: ValueWriter, message: ProducerMessage<unknown> | Uint8Array | string): Promise<MessageId> {
+  sendWith(
+    writer: ValueWriter,
+    message: ProducerMessage<unknown> | Uint8Array | string,
+    waitedMs: number,
+  ): Promise<MessageId> {
     const chain = this.#interceptors;
-    return chain === undefined ? this.#send(writer, message) : this.#sendIntercepted(writer, message, chain);
+    return chain === undefined
+      ? this.#send(writer, message, waitedMs)
+      : this.#sendIntercepted(writer, message, waitedMs, chain);
   }
 
   /** The maximum number of pending messages of a partition. */
@@ -135,50 +151,60 @@ export class TopicProducer implements Producer<unknown> {
     return this.#partitions.whenRoom();
   }
 
-  #send(writer: ValueWriter, given: ProducerMessage<unknown> | Uint8Array | string): Promise<MessageId> {
+  /** Returns the time limit for messages that wait with `whenRoom`. */
+  limitWaitForRoom(onTimeout: (error: PulsarError) => void): TimeLimit {
+    const detail = `messages to ${this.topic} waited ${this.#sendTimeoutMs} ms for room, and were not sent`;
+    return sendLimit(this.#context.runtime.clock, this.#sendTimeoutMs, () => onTimeout(new TimeoutError(detail)));
+  }
+
+  #send(
+    writer: ValueWriter,
+    given: ProducerMessage<unknown> | Uint8Array | string,
+    waitedMs: number,
+  ): Promise<MessageId> {
     try {
       const message = writer.write(given);
       if (this.#closing !== undefined) {
         throw forCaller(this.ended ?? new AlreadyClosedError(`the producer of ${this.topic} is closed`));
       }
       const registered = this.#schemas.register(message?.schema);
-      if (registered === undefined && this.#registering.isEmpty) return this.#route(message);
-      return this.#routeLater(message, registered).catch(this.#context.pace.reject);
+      if (registered === undefined && this.#registering.isEmpty) return this.#route(message, waitedMs);
+      return this.#routeLater(message, waitedMs, registered).catch(this.#context.pace.reject);
     } catch (error) {
       return this.#context.pace.reject(error);
     }
   }
 
   /** Kept out of `#send`, because V8 allocates the context of a closure on each call, even if its branch is skipped. */
-  #routeLater(message: ProducerMessage, registered: Promise<void> | undefined): Promise<MessageId> {
+  #routeLater(message: ProducerMessage, waitedMs: number, registered: Promise<void> | undefined): Promise<MessageId> {
     keepData(message);
     const rejection = this.#partitions.watchRejections();
     const send = (): Promise<MessageId> =>
-      this.#registering.enter(registered, () => {
+      this.#registering.enter(registered, waitedMs, (totalMs) => {
         // Reject this message too if its partition has timed out in the meantime. A timeout rejects all messages sent so
         // far.
         const rejected = rejection();
-        return rejected === undefined ? this.#route(message) : Promise.reject(rejected);
+        return rejected === undefined ? this.#route(message, totalMs) : Promise.reject(rejected);
       });
     return checkTransaction(message?.transaction)?.produceLater(send) ?? send();
   }
 
-  #route(message: ProducerMessage): Promise<MessageId> {
+  #route(message: ProducerMessage, waitedMs: number): Promise<MessageId> {
     if (message?.schema !== undefined) {
       Object.assign(message, { schemaVersion: this.#schemas.versionOf(message.schema) });
     }
     const target = this.#partitions.route(message);
-    if (message?.transaction === undefined && this.#joining.isEmpty) return target.send(message);
-    return this.#sendOnceJoined(message, target);
+    if (message?.transaction === undefined && this.#joining.isEmpty) return target.send(message, waitedMs);
+    return this.#sendOnceJoined(message, waitedMs, target);
   }
 
   /** Sends a message as part of its transaction, or a message that waits behind such a one. */
-  #sendOnceJoined(message: ProducerMessage, target: MessageTarget): Promise<MessageId> {
+  #sendOnceJoined(message: ProducerMessage, waitedMs: number, target: MessageTarget): Promise<MessageId> {
     const transaction = checkTransaction(message?.transaction);
     keepData(message);
     target.reserve?.();
     const send = (joined?: Promise<void>): Promise<MessageId> =>
-      this.#joining.enter(joined, () => target.send(message));
+      this.#joining.enter(joined, waitedMs, (totalMs) => target.send(message, totalMs));
     return (transaction?.produce(target.topic, send) ?? send()).catch((error: unknown) => {
       target.cancel?.();
       return this.#context.pace.reject(error);
@@ -188,6 +214,7 @@ export class TopicProducer implements Producer<unknown> {
   #sendIntercepted(
     writer: ValueWriter,
     message: ProducerMessage<unknown> | Uint8Array | string,
+    waitedMs: number,
     chain: InterceptorChain<ProducerInterceptor>,
   ): Promise<MessageId> {
     const bare = typeof message === "string" || isBytes(message);
@@ -198,7 +225,7 @@ export class TopicProducer implements Producer<unknown> {
       chain.notify("onSendAcknowledgement", (i) => {
         if (picks(i, changed)) i.onSendAcknowledgement?.(this, changed, id, error);
       });
-    return this.#send(writer, changed === given ? message : (changed as ProducerMessage<unknown>)).then(
+    return this.#send(writer, changed === given ? message : (changed as ProducerMessage<unknown>), waitedMs).then(
       (id) => {
         report(id, undefined);
         return id;

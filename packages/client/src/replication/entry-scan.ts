@@ -6,7 +6,7 @@ import {
   EARLIEST,
   parseMetadata,
 } from "@pulsewire/protocol";
-import { type Clock, deferred } from "@pulsewire/runtime";
+import { type Clock, deferred, TimeLimit } from "@pulsewire/runtime";
 import type { Connection } from "../connection/connection.ts";
 import type { ConsumerHandler } from "../connection/handlers.ts";
 import { compareEntries } from "../consuming/partition/entries/places.ts";
@@ -170,7 +170,7 @@ export class EntryScan<T> {
   async #arrived(clock: Clock): Promise<void> {
     if (this.#positions.length > 0 || this.#failure !== undefined) return;
     this.#arrival = deferred();
-    const timer = clock.setTimer(QUIET_MS, () => this.#arrival.resolve(), { keepAlive: true });
+    const timer = new TimeLimit(clock, QUIET_MS, () => this.#arrival.resolve(), { keepAlive: true }).start();
     await this.#arrival.promise;
     timer.cancel();
   }

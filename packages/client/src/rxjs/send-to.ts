@@ -1,4 +1,4 @@
-import { isBytes } from "@pulsewire/runtime";
+import { isBytes, type TimeLimit } from "@pulsewire/runtime";
 import { Observable, type OperatorFunction, type Subscriber, type Subscription } from "rxjs";
 import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
 import { copyOfBytes, type Snapshot } from "../kit/snapshot.ts";
@@ -29,14 +29,15 @@ export type Sendable<T = Uint8Array> = ProducerMessage<T> | BareMessage<T>;
  * The members of a producer that report its capacity. Every producer of the client has them, but they are not part of
  * its public interface.
  */
-type Throttling = Partial<Pick<TopicProducer, "maxPendingMessages" | "whenRoom">>;
+type Throttling = Partial<Pick<TopicProducer, "maxPendingMessages" | "whenRoom" | "limitWaitForRoom" | "sendLate">>;
 
 /**
  * Sends each value, and emits its message id once the broker has stored it. Messages to one partition are stored in
  * order.
  *
  * At most `maxInFlight` messages are sent at a time. Other messages wait. They also wait while other code has filled
- * the producer or the client's memory. If a message is rejected, the observable fails and sends no more messages.
+ * the producer or the client's memory, at most for `sendTimeoutMs`. If a message is rejected, the observable fails and
+ * sends no more messages.
  * Unsubscribing discards waiting messages, but not messages that were already sent. The producer stays open.
  *
  * @example
@@ -74,12 +75,17 @@ class Sending<T> {
   #completed = false;
   /** Whether other code has filled the producer. The producer reports when it has room again. */
   #blocked = false;
+  readonly #limit: TimeLimit | undefined;
+  /** Since when the next message has waited for room while none was stored. */
+  #blockedSinceMs: number | undefined;
 
   constructor(producer: Producer<T>, maxInFlight: number, maxBuffered: number, to: Subscriber<MessageId>) {
     this.#producer = producer;
     this.#maxInFlight = maxInFlight;
     this.#maxBuffered = maxBuffered;
     this.#to = to;
+    this.#limit = (producer as Throttling).limitWaitForRoom?.((error) => to.error(error));
+    to.add(() => this.#limit?.cancel());
   }
 
   start(source: Observable<Sendable<T>>): Subscription {
@@ -112,11 +118,25 @@ class Sending<T> {
 
   #send(message: Sendable<T>): void {
     this.#inFlight++;
-    this.#producer.send(message).then(this.#onStored, this.#onFailed);
+    const waitedMs = this.#endWait();
+    const late =
+      waitedMs > 0 ? (this.#producer as Throttling).sendLate?.(message as Sendable<unknown>, waitedMs) : undefined;
+    (late ?? this.#producer.send(message)).then(this.#onStored, this.#onFailed);
+  }
+
+  /** Returns the time for which the next message has waited for room. */
+  #endWait(): number {
+    const sinceMs = this.#blockedSinceMs;
+    if (sinceMs === undefined || this.#limit === undefined) return 0;
+    this.#blockedSinceMs = undefined;
+    this.#limit.cancel();
+    return this.#limit.nowMs() - sinceMs;
   }
 
   readonly #onStored = (id: MessageId): void => {
     this.#inFlight--;
+    this.#endWait();
+    if (this.#blocked && !this.#to.closed) this.#blockedSinceMs = this.#limit?.add();
     this.#to.next(id);
     if (this.#to.closed) return;
     this.#sendWaiting();
@@ -133,6 +153,7 @@ class Sending<T> {
     const room = (this.#producer as Throttling).whenRoom?.();
     if (room === undefined) return true;
     this.#blocked = true;
+    this.#blockedSinceMs ??= this.#limit?.add();
     void room.then(() => {
       this.#blocked = false;
       this.#sendWaiting();

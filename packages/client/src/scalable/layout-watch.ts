@@ -1,5 +1,5 @@
 import { type CommandScalableTopicUpdate, CommandType, type TopicName } from "@pulsewire/protocol";
-import { type Deferred, deferred, type Timer } from "@pulsewire/runtime";
+import { type Deferred, deferred, TimeLimit, type Timer } from "@pulsewire/runtime";
 import type { Connection } from "../connection/connection.ts";
 import type { WatchHandler, WatchUpdate } from "../connection/handlers.ts";
 import type { ClientContext } from "../context/client-context.ts";
@@ -45,7 +45,7 @@ export class LayoutWatch implements WatchHandler {
   readonly #sessionId: number;
   readonly #backoff: RetryTimer;
   readonly #first: Deferred<TopicLayout> = deferred();
-  readonly #deadlineMs: number;
+  readonly #firstLimit: TimeLimit;
   /** Resolves with true after the next layout, or with false at the end of the watch. */
   #next: Deferred<boolean> = deferred();
   #stopListening: () => void = () => undefined;
@@ -59,14 +59,15 @@ export class LayoutWatch implements WatchHandler {
     this.#options = options;
     this.#sessionId = nextId();
     this.#backoff = new RetryTimer(options.context);
-    this.#deadlineMs = runtime.clock.monotonicMs() + operationTimeoutMs;
+    this.#firstLimit = new TimeLimit(runtime.clock, operationTimeoutMs);
   }
 
   /** Resolves with the first layout. Creates the topic if it is missing and the broker allows it. Can be called once. */
   open(): Promise<TopicLayout> {
     this.#stopListening = this.#options.context.waits.onEnd((error) => this.#end(error));
+    this.#firstLimit.start();
     void this.#ask();
-    return this.#first.promise;
+    return this.#first.promise.finally(() => this.#firstLimit.cancel());
   }
 
   /** Whether a broker would report the next layout. */
@@ -159,7 +160,7 @@ export class LayoutWatch implements WatchHandler {
         this.#withdraw(connection);
         this.#onFailed(new TimeoutError(`the layout of ${topic}: no response within ${timeoutMs} ms`));
       };
-      this.#state = { kind: "asking", connection, timer: runtime.clock.setTimer(timeoutMs, late) };
+      this.#state = { kind: "asking", connection, timer: new TimeLimit(runtime.clock, timeoutMs, late).start() };
       connection.attachWatch(this.#sessionId, this);
       const createIfMissing = mayCreate && this.#layout === undefined;
       const body = { sessionId: this.#sessionId, topic: String(topic), createIfMissing };
@@ -173,7 +174,7 @@ export class LayoutWatch implements WatchHandler {
   #onFailed(error: PulsarError): void {
     const { context, topic } = this.#options;
     const isFirst = this.#layout === undefined;
-    const isLate = context.runtime.clock.monotonicMs() >= this.#deadlineMs;
+    const isLate = this.#firstLimit.remainingMs === 0;
     if (isFirst ? !error.retryable || isLate : FINAL.has(error.code)) {
       this.#end(error);
       if (!isFirst) this.#options.onLost(error);

@@ -1,4 +1,4 @@
-import { type Deferred, deferred, type Timer } from "@pulsewire/runtime";
+import { type Deferred, deferred, type TimeLimit } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
 import { type PulsarError, type PulsarErrorCode, TimeoutError, toPulsarError } from "../errors/errors.ts";
 import type { MessageId } from "../messages/message-id.ts";
@@ -11,6 +11,8 @@ import {
   type StoredEntries,
   type StoredEntriesQuery,
 } from "../producing/partition/partition-producer.ts";
+import { sendLimit } from "../producing/partition/send-limit.ts";
+import { SendLine } from "../producing/send-line.ts";
 import type { Segment } from "./layout.ts";
 import { storedEntries } from "./stored-entries.ts";
 
@@ -23,8 +25,8 @@ interface HeldMessage {
   readonly order: number;
   readonly message: ProducerMessage;
   readonly id: Deferred<MessageId>;
-  /** The monotonic time at which the message is rejected. */
-  readonly expiresMs: number;
+  /** The start of the message's time limit. */
+  readonly sinceMs: number;
 }
 
 export interface SegmentSenderOptions {
@@ -37,7 +39,7 @@ export interface SegmentSenderOptions {
   /** Called when the segment is sealed and the outcome of every message is known. */
   onSettled(sender: SegmentSender): void;
   /** Sends a message to the segment that is now responsible for it. */
-  sendAgain(message: ProducerMessage): Promise<MessageId>;
+  sendAgain(message: ProducerMessage, waitedMs: number): Promise<MessageId>;
 }
 
 /**
@@ -51,19 +53,20 @@ export class SegmentSender {
   readonly #options: SegmentSenderOptions;
   #producer: PartitionProducer;
   #opening: Promise<void> | undefined;
-  /** The number of messages that wait until the producer is open. */
-  #waiting = 0;
+  /** The messages that wait until the producer is open. */
+  readonly #line: SendLine;
   #next = 0;
   /** The number of messages that have a place and are neither settled nor held. */
   #unsettled = 0;
-  /** The messages that were held first expire first. */
   readonly #held: HeldMessage[] = [];
-  #timer: Timer | undefined;
+  readonly #limit: TimeLimit;
   #state: "open" | "sealed" | "released" | "closed" = "open";
 
   constructor(segment: Segment, options: SegmentSenderOptions) {
     this.segment = segment;
     this.#options = options;
+    this.#line = new SendLine(options.context, options.options, "their segment");
+    this.#limit = sendLimit(options.context.runtime.clock, options.options.sendTimeoutMs, () => this.#expire());
     this.#producer = this.#newProducer();
   }
 
@@ -104,27 +107,28 @@ export class SegmentSender {
   }
 
   /** Sends a message, at its reserved place or after all others. */
-  send(message: ProducerMessage, reserved?: number): Promise<MessageId> {
-    if (this.#state === "released") return this.#options.sendAgain(message);
+  send(message: ProducerMessage, waitedMs: number, reserved?: number): Promise<MessageId> {
+    if (this.#state === "released") return this.#options.sendAgain(message, waitedMs);
     const order = reserved ?? this.reserve();
     if (this.#state === "sealed") {
-      const id = this.#hold(order, message);
+      const id = this.#hold(order, message, waitedMs);
       this.#onSettled();
       return id;
     }
-    return this.#pass(message).then(
+    const sinceMs = this.#limit.add(waitedMs);
+    return this.#pass(message, waitedMs).then(
       (id) => {
         this.#onSettled();
         return id;
       },
-      (error) => this.#onRejected(order, message, error),
+      (error) => this.#onRejected(order, message, sinceMs, error),
     );
   }
 
   /** Sends the open batches. */
   flush(): void {
     const flush = (): Promise<void> => this.#producer.flush();
-    (this.#isReady ? flush() : (this.#opening?.then(flush) ?? Promise.resolve())).catch(ignoreFailure);
+    (this.#isReady ? flush() : this.#line.whenLeft().then(flush)).catch(ignoreFailure);
   }
 
   /** Called when the layout shows that the segment is sealed. */
@@ -138,7 +142,9 @@ export class SegmentSender {
   /** Sends the held messages again. */
   release(): void {
     this.#state = "released";
-    for (const { message, id } of this.#take()) this.#options.sendAgain(message).then(id.resolve, id.reject);
+    for (const { message, id, sinceMs } of this.#take()) {
+      this.#options.sendAgain(message, this.#limit.nowMs() - sinceMs).then(id.resolve, id.reject);
+    }
   }
 
   /** Rejects the held messages. */
@@ -156,24 +162,13 @@ export class SegmentSender {
 
   /** Whether the producer is open and has received all messages that waited for it. */
   get #isReady(): boolean {
-    return this.#producer.opened && this.#waiting === 0;
+    return this.#producer.opened && this.#line.isEmpty;
   }
 
   /** Passes a message to the producer, and connects it for its first message. */
-  #pass(message: ProducerMessage): Promise<MessageId> {
-    if (this.#isReady) return this.#producer.send(message);
-    this.#waiting++;
-    const passed = (): void => void this.#waiting--;
-    return this.open().then(
-      () => {
-        passed();
-        return this.#producer.send(message);
-      },
-      (error) => {
-        passed();
-        throw error;
-      },
-    );
+  #pass(message: ProducerMessage, waitedMs: number): Promise<MessageId> {
+    if (this.#isReady) return this.#producer.send(message, waitedMs);
+    return this.#line.enter(this.open(), waitedMs, (totalMs) => this.#producer.send(message, totalMs));
   }
 
   #newProducer(): PartitionProducer {
@@ -202,14 +197,15 @@ export class SegmentSender {
     this.#options.onSealed(error);
   }
 
-  #onRejected(order: number, message: ProducerMessage, reason: unknown): Promise<MessageId> {
+  #onRejected(order: number, message: ProducerMessage, sinceMs: number, reason: unknown): Promise<MessageId> {
     const error = toPulsarError(reason);
     const isSealed = SEALED.has(error.code) || (this.#state === "sealed" && error.code === "AlreadyClosed");
     if (!isSealed || this.#state === "closed") {
       this.#onSettled();
       return this.#options.context.pace.reject(reason);
     }
-    const id = this.#hold(order, message);
+    // The producer has already judged the wait for room, which does not count while the queue moves.
+    const id = this.#hold(order, message, this.#options.options.blockIfQueueFull ? 0 : this.#limit.nowMs() - sinceMs);
     this.#onSealed(error);
     this.#onSettled();
     return id;
@@ -220,28 +216,17 @@ export class SegmentSender {
     if (this.#unsettled === 0 && this.#state === "sealed") this.#options.onSettled(this);
   }
 
-  #hold(order: number, message: ProducerMessage): Promise<MessageId> {
+  #hold(order: number, message: ProducerMessage, waitedMs: number): Promise<MessageId> {
     const id = deferred<MessageId>();
-    const { context, options } = this.#options;
-    const expiresMs = context.runtime.clock.monotonicMs() + options.sendTimeoutMs;
-    this.#held.push({ order, message, id, expiresMs });
-    if (options.sendTimeoutMs > 0 && this.#timer === undefined) this.#expireLater();
+    this.#held.push({ order, message, id, sinceMs: this.#limit.add(waitedMs) });
     return id.promise;
   }
 
   /** Rejects each held message when its own time is over. */
-  #expireLater(): void {
-    const { clock } = this.#options.context.runtime;
-    const [next] = this.#held;
-    if (next === undefined) return;
-    const expire = (): void => {
-      this.#timer = undefined;
-      const nowMs = clock.monotonicMs();
-      const expired = this.#held.filter(({ expiresMs }) => expiresMs <= nowMs);
-      for (const { id } of this.#held.splice(0, expired.length)) id.reject(this.#lateError());
-      this.#expireLater();
-    };
-    this.#timer = clock.setTimer(Math.max(0, next.expiresMs - clock.monotonicMs()), expire, { keepAlive: true });
+  #expire(): void {
+    const held = this.#held.sort((a, b) => a.sinceMs - b.sinceMs);
+    const firstLeft = held.findIndex(({ sinceMs }) => !this.#limit.endsWaitOf(sinceMs));
+    for (const { id } of held.splice(0, firstLeft < 0 ? held.length : firstLeft)) id.reject(this.#lateError());
   }
 
   #lateError(): PulsarError {
@@ -250,8 +235,7 @@ export class SegmentSender {
   }
 
   #take(): HeldMessage[] {
-    this.#timer?.cancel();
-    this.#timer = undefined;
+    this.#limit.cancel();
     return this.#held.splice(0).sort((a, b) => a.order - b.order);
   }
 }

@@ -4,7 +4,7 @@ import type { MessageTarget } from "../producing/producer-partitions.ts";
 import type { SegmentSender } from "./segment-sender.ts";
 
 /** Counts a message that is accepted for a segment, and calls `target.pass`. */
-export type Accept = (target: SegmentTarget, message: ProducerMessage) => Promise<MessageId>;
+export type Accept = (target: SegmentTarget, message: ProducerMessage, waitedMs: number) => Promise<MessageId>;
 
 /** One message's place in the segment that was responsible for it when it was routed. */
 export class SegmentTarget implements MessageTarget {
@@ -21,9 +21,9 @@ export class SegmentTarget implements MessageTarget {
     return this.#sender.segment.topic;
   }
 
-  send(message: ProducerMessage): Promise<MessageId> {
+  send(message: ProducerMessage, waitedMs: number): Promise<MessageId> {
     keepData(message);
-    return this.#accept(this, message);
+    return this.#accept(this, message, waitedMs);
   }
 
   reserve(): void {
@@ -36,9 +36,9 @@ export class SegmentTarget implements MessageTarget {
   }
 
   /** Sends the message to the segment. */
-  pass(message: ProducerMessage): Promise<MessageId> {
+  pass(message: ProducerMessage, waitedMs: number): Promise<MessageId> {
     const reserved = this.#reserved;
     this.#reserved = undefined;
-    return this.#sender.send(message, reserved);
+    return this.#sender.send(message, waitedMs, reserved);
   }
 }

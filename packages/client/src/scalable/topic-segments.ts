@@ -1,4 +1,4 @@
-import { Backoff, type Deferred, deferred, pause } from "@pulsewire/runtime";
+import { Backoff, type Deferred, deferred, pause, TimeLimit } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { checkTransaction } from "../coordinators/coordinated-transaction.ts";
@@ -167,12 +167,12 @@ export class TopicSegments implements ProducerPartitions {
   }
 
   /** Counts a message until it is stored, and sends it. */
-  readonly #accept: Accept = (target, message) => {
+  readonly #accept: Accept = (target, message, waitedMs) => {
     if (this.#ended !== undefined) return this.#context.pace.reject(forCaller(this.#ended));
     if (this.#closing)
       return this.#context.pace.reject(new AlreadyClosedError(`the producer of ${this.#options.topic} is closed`));
     const group = this.#pending.enter();
-    const sent = target.pass(message);
+    const sent = target.pass(message, waitedMs);
     sent.then(
       () => this.#pending.leave(group),
       (error) => {
@@ -210,7 +210,7 @@ export class TopicSegments implements ProducerPartitions {
         timer: this.#timer,
         onSealed: (error) => this.#onSealed(error),
         onSettled: (sealed) => this.#releaseIfReplaced(sealed),
-        sendAgain: (message) => this.#sendAgain(message),
+        sendAgain: (message, waitedMs) => this.#sendAgain(message, waitedMs),
       });
       this.#senders.set(segment.topic, sender);
     }
@@ -224,9 +224,13 @@ export class TopicSegments implements ProducerPartitions {
 
   /** Connects to the first segment, so that errors are reported early. */
   async #openFirst(): Promise<SegmentSender> {
-    const { waits, operationTimeoutMs, runtime } = this.#context;
+    const limit = new TimeLimit(this.#context.runtime.clock, this.#context.operationTimeoutMs).start();
+    return await this.#openFirstWithin(limit).finally(() => limit.cancel());
+  }
+
+  async #openFirstWithin(limit: TimeLimit): Promise<SegmentSender> {
+    const { waits, runtime } = this.#context;
     const { clock } = runtime;
-    const deadlineMs = clock.monotonicMs() + operationTimeoutMs;
     const backoff = new Backoff(runtime.random);
     for (;;) {
       const sender = this.#senderOf(this.#active[0]);
@@ -235,7 +239,8 @@ export class TopicSegments implements ProducerPartitions {
         await sender.open();
         return sender;
       } catch (error) {
-        const leftMs = deadlineMs - clock.monotonicMs();
+        if (this.#options.accessMode === "WaitForExclusive" && sender.missing === undefined) limit.start();
+        const leftMs = limit.remainingMs;
         if (!sender.acceptsNoMore || this.#ended !== undefined || leftMs <= 0) throw error;
         // The segment has just been replaced.
         await waits.bounded(changed, leftMs, () => toPulsarError(error));
@@ -250,15 +255,15 @@ export class TopicSegments implements ProducerPartitions {
   }
 
   /** Sends a message to the successor of a sealed segment. */
-  #sendAgain(message: ProducerMessage): Promise<MessageId> {
+  #sendAgain(message: ProducerMessage, waitedMs: number): Promise<MessageId> {
     if (this.#ended !== undefined) return Promise.reject(this.#ended);
     try {
       const sender = this.#senderFor(message);
       const transaction = checkTransaction(message.transaction);
-      if (transaction === undefined) return sender.send(message);
+      if (transaction === undefined) return sender.send(message, waitedMs);
       const place = sender.reserve();
       return transaction.join(sender.segment.topic).then(
-        () => sender.send(message, place),
+        () => sender.send(message, waitedMs, place),
         (error) => {
           sender.cancel();
           throw error;

@@ -1,6 +1,7 @@
-import type { Timer } from "../clock.ts";
+import type { Clock } from "../clock.ts";
 import { type FetchOptions, NetworkError } from "../network.ts";
 import { deferred } from "./deferred.ts";
+import { TimeLimit } from "./time-limit.ts";
 
 /** Default time limit of an HTTP request, in ms. */
 export const REQUEST_TIMEOUT_MS = 30_000;
@@ -15,7 +16,7 @@ export const REQUEST_TIMEOUT_MS = 30_000;
 export async function limitedRequest(
   request: Request,
   { timeoutMs = REQUEST_TIMEOUT_MS }: FetchOptions,
-  setTimer: (delayMs: number, callback: () => void) => Timer,
+  clock: Clock,
   exchange: (signal: AbortSignal) => Promise<Response>,
   route: string = request.url,
 ): Promise<Response> {
@@ -31,9 +32,9 @@ export async function limitedRequest(
     return ended.promise;
   }
   request.signal.addEventListener("abort", onAbort);
-  const timer = setTimer(timeoutMs, () =>
+  const timer = new TimeLimit(clock, timeoutMs, () =>
     end(new NetworkError("ConnectTimeout", `${route} did not respond within ${timeoutMs} ms`)),
-  );
+  ).start();
   try {
     return await Promise.race([ended.promise, exchange(controller.signal)]);
   } finally {

@@ -13,7 +13,7 @@ const LATE_MS = 100;
  * The limit passes in up to eight steps, and a step that ends late counts with its planned length. A blocked event loop
  * or a frozen process therefore uses up one step at most, and a process that is always busy still reaches the end.
  *
- * One instance can serve a queue: note `nowMs()` for each item, and keep the limit running for the oldest one.
+ * One instance can serve a queue: `add` each item, and ask `endsWaitOf` for the oldest one when the limit expires.
  */
 export class TimeLimit implements Timer {
   readonly #clock: Clock;
@@ -53,6 +53,21 @@ export class TimeLimit implements Timer {
   /** Returns whether a wait that began at `sinceMs` has used up the limit. */
   isOver(sinceMs: number): boolean {
     return sinceMs + this.#limitMs <= this.nowMs();
+  }
+
+  /** Notes a wait that began `waitedMs` ago, and expires at its end or earlier. Returns when the wait began. */
+  add(waitedMs = 0): number {
+    const sinceMs = this.nowMs() - waitedMs;
+    const dueMs = this.#timer === undefined ? Number.POSITIVE_INFINITY : this.#dueMs;
+    if (sinceMs + this.#limitMs < dueMs) this.start(sinceMs);
+    return sinceMs;
+  }
+
+  /** Same as `isOver`, but continues to run for a wait that is not over. `Infinity` stands for an empty queue. */
+  endsWaitOf(sinceMs: number): boolean {
+    if (this.isOver(sinceMs)) return true;
+    if (Number.isFinite(sinceMs)) this.start(sinceMs);
+    return false;
   }
 
   /** Starts the limit for a wait that began at `sinceMs` or begins now, in place of an earlier one. */

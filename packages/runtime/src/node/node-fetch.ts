@@ -32,13 +32,7 @@ export async function nodeFetch(
   const broken = await brokenResponses();
   if (broken !== undefined) throw new NetworkError("Unsupported", broken);
   const route = routeText(request.url, proxyFor(new URL(request.url)));
-  return limitedRequest(
-    request,
-    options,
-    nodeClock.setTimer,
-    (signal) => exchange(request, options, signal, order),
-    route,
-  );
+  return limitedRequest(request, options, nodeClock, (signal) => exchange(request, options, signal, order), route);
 }
 
 /** Sends a request and follows its redirects. */

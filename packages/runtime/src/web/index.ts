@@ -1,53 +1,10 @@
-import type { Clock, Timer, TimerOptions } from "../clock.ts";
-import { DELAY_MAX_MS, longTicker, longTimer } from "../kit/long-timer.ts";
-import { soonTimer } from "../kit/soon-timer.ts";
 import type { Random } from "../random.ts";
 import type { ClientRuntime } from "../runtime.ts";
+import { webClock } from "./web-clock.ts";
 import { createWebCodec } from "./web-codec.ts";
 import { webNetwork } from "./web-network.ts";
 
 export { createWebEncryption } from "./web-encryption.ts";
-
-// Keep the original functions, because test frameworks replace the global ones, for example with `vi.useFakeTimers()`.
-const { setTimeout, clearTimeout, setInterval, clearInterval, performance } = globalThis;
-const { now } = Date;
-
-/** A hidden tab delays its timers by at least this time. */
-const HIDDEN_DELAY_MS = 1000;
-
-function setTimer(delayMs: number, callback: () => void, options?: TimerOptions): Timer {
-  if (options?.ratherEarly && delayMs < HIDDEN_DELAY_MS && Reflect.get(globalThis, "document")?.hidden) {
-    return soonTimer(webClock, callback);
-  }
-  if (delayMs > DELAY_MAX_MS) return longTimer(delayMs, callback, setTimer);
-  const handle = setTimeout(callback, delayMs);
-  return { cancel: () => clearTimeout(handle) };
-}
-
-const webClock: Clock = {
-  now: () => now(),
-  monotonicMs: () => performance.now(),
-  setTimer,
-  setTicker(periodMs: number, callback: () => void): Timer {
-    if (periodMs > DELAY_MAX_MS) return longTicker(periodMs, callback, setTimer);
-    const handle = setInterval(callback, periodMs);
-    return { cancel: () => clearInterval(handle) };
-  },
-  soon(callback: () => void): void {
-    // workerd has no channels if its compatibility date is before August 2025.
-    if (typeof MessageChannel === "undefined") {
-      setTimeout(callback, 0);
-      return;
-    }
-    // Use a message to start a new task, because browsers delay nested timers by at least 4 ms.
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => {
-      port1.close();
-      callback();
-    };
-    port2.postMessage(undefined);
-  },
-};
 
 const webRandom: Random = {
   float: () => Math.random(),

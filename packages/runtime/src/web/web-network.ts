@@ -1,4 +1,3 @@
-import type { Timer } from "../clock.ts";
 import { limitedRequest } from "../kit/limited-request.ts";
 import { platformDelay } from "../kit/long-timer.ts";
 import { readAll } from "../kit/read-all.ts";
@@ -12,6 +11,7 @@ import {
   NetworkError,
 } from "../network.ts";
 import { WebChannel } from "./web-channel.ts";
+import { webClock } from "./web-clock.ts";
 
 // Keep the original functions, because test frameworks replace the global ones.
 const { setTimeout, clearTimeout } = globalThis;
@@ -56,13 +56,8 @@ function connect(address: Address, options: ConnectOptions = {}): Promise<Channe
   });
 }
 
-function setTimer(delayMs: number, callback: () => void): Timer {
-  const handle = setTimeout(callback, platformDelay(delayMs));
-  return { cancel: () => clearTimeout(handle) };
-}
-
 function webFetch(request: Request, options: FetchOptions = {}): Promise<Response> {
-  return limitedRequest(request, options, setTimer, (signal) => exchange(request, options, signal));
+  return limitedRequest(request, options, webClock, (signal) => exchange(request, options, signal));
 }
 
 async function exchange(request: Request, options: FetchOptions, signal: AbortSignal): Promise<Response> {

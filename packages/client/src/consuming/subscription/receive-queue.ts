@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, deferred, Ring, type Timer } from "@pulsewire/runtime";
+import { type Clock, type Deferred, deferred, Ring, TimeLimit, type Timer } from "@pulsewire/runtime";
 import { timedOut } from "../../connection/disconnection.ts";
 import type { FailurePace } from "../../context/failure-pace.ts";
 import type { Turn } from "../../context/turn.ts";
@@ -291,9 +291,9 @@ export class ReceiveQueue {
     const timer =
       timeoutMs === undefined
         ? undefined
-        : this.#options.clock.setTimer(timeoutMs, () =>
+        : new TimeLimit(this.#options.clock, timeoutMs, () =>
             give(timedOut(`no message arrived within ${timeoutMs} ms`, this.#options.source.connectionError)),
-          );
+          ).start();
     return waiter.promise.finally(() => {
       timer?.cancel();
       signal?.removeEventListener("abort", onAbort);

@@ -1,4 +1,4 @@
-import type { ClientRuntime, Clock, SpareBuffers } from "@pulsewire/runtime";
+import type { ClientRuntime, Clock, SpareBuffers, TimeLimit } from "@pulsewire/runtime";
 import type { MessageId } from "../../messages/message-id.ts";
 import { batchable, type ProducerMessage, type VersionedMessage } from "../../messages/producer-message.ts";
 import type { Transaction } from "../../transactions/transaction.ts";
@@ -15,6 +15,7 @@ import type { SequenceIds } from "./sequence-ids.ts";
 
 export interface BatcherParts {
   readonly clock: Clock;
+  readonly limit: TimeLimit;
   readonly runtime: Pick<ClientRuntime, "splitsBatch">;
   readonly options: ResolvedProducerOptions;
   readonly topic: string;
@@ -37,6 +38,10 @@ export class Batcher {
   #nextIndex = 0;
   /** The time of the first message in the open batches, which counts for all of them. */
   #openedMs = 0;
+  /** The start of that message's time limit. */
+  #sinceMs = 0;
+  /** The time for which the message that is being added has waited. */
+  #waitedMs = 0;
   /** The transaction and schema version of the open batch. */
   #transaction: Transaction | undefined;
   #schemaVersion: Uint8Array | undefined;
@@ -56,11 +61,17 @@ export class Batcher {
     return this.#batches.count > 0;
   }
 
+  /** The start of the open batches' time limit, or `Infinity`. */
+  get oldestMs(): number {
+    return this.isOpen ? this.#sinceMs : Number.POSITIVE_INFINITY;
+  }
+
   /**
    * Adds a message to a batch, or sends it alone. Resolves with its id once the broker has stored it.
    * @param isKept Whether the payload is the result of `PayloadPool.keep`.
    */
-  add(message: ProducerMessage, payload: Uint8Array, isKept: boolean): Promise<MessageId> {
+  add(message: ProducerMessage, payload: Uint8Array, isKept: boolean, waitedMs: number): Promise<MessageId> {
+    this.#waitedMs = waitedMs;
     const { options, wire, sequenceIds, timer, runtime, topic, payloads } = this.#parts;
     if (!options.batchingEnabled || !batchable(message)) {
       this.flush();
@@ -114,10 +125,14 @@ export class Batcher {
   }
 
   #newSend(): PendingSend {
-    const { clock, topic, partition, bucketSplits, timer } = this.#parts;
+    const { clock, topic, partition, bucketSplits, timer, limit } = this.#parts;
     timer.onCreated();
-    if (this.#batches.count === 0) this.#openedMs = clock.monotonicMs();
+    if (this.#batches.count === 0) {
+      this.#openedMs = clock.monotonicMs();
+      this.#sinceMs = limit.add(this.#waitedMs);
+    }
     const send = new PendingSend(this.#nextIndex++, this.#openedMs, topic, partition);
+    send.sinceMs = this.#sinceMs;
     if (bucketSplits !== undefined) send.hashes = noHashes();
     return send;
   }

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { isSettled, memoryRuntime, outcome } from "../../testing/fixture.ts";
+import { isSettled, outcome } from "../../testing/fixture.ts";
 import { numbers, start } from "../../testing/producer-fixture.ts";
-import { BurstWatch } from "./burst-watch.ts";
 
 const OPTIONS = { batchingEnabled: false, maxPendingMessages: 2, queueFullGraceMs: 1000 };
 const FULL = "ProducerQueueIsFull";
@@ -38,14 +37,14 @@ describe("with queueFullGraceMs", () => {
   });
 
   it("a send waits at most for the send timeout while the broker is slow", async () => {
-    const { clock } = memoryRuntime();
-    const limits: number[] = [];
-    const watch = new BurstWatch({ clock, graceMs: 1000, waitMsMax: 3000, rejectBefore: (ms) => limits.push(ms) > 0 });
-    const sinceMs = watch.onWait();
-    for (let i = 0; i < 7; i++) {
+    const { broker, producer, clock } = await start({ ...OPTIONS, sendTimeoutMs: 1200 });
+    broker.autoReceipts = false;
+    const sends = numbers(5).map((text) => outcome(producer.send(text)));
+    for (const id of [0, 1]) {
       await clock.advance(500);
-      watch.onProgress();
+      broker.connection.receipt(broker.sent[0].body.producerId, id, id);
     }
-    expect(limits.at(-1)).toBe(sinceMs + 500);
+    await clock.advance(200);
+    expect(await Promise.all(sends)).toEqual(["resolved", "resolved", "Timeout", "Timeout", FULL]);
   });
 });

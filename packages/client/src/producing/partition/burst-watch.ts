@@ -10,10 +10,8 @@ export interface BurstWatchOptions {
   readonly clock: Clock;
   /** Time without progress after which the broker counts as stalled. */
   readonly graceMs: number;
-  /** Maximum time that a send waits, or 0 for no limit. */
-  readonly waitMsMax: number;
-  /** Rejects the sends that began to wait before a time. Returns whether others are still waiting. */
-  rejectBefore(sinceMs: number): boolean;
+  /** Rejects the sends that wait. */
+  onStalled(): void;
 }
 
 /** Tells a burst of sends from an outage. In a burst, the broker keeps confirming messages, so sends can wait for room. */
@@ -31,11 +29,10 @@ export class BurstWatch {
     return this.#checksWithoutProgress >= CHECKS;
   }
 
-  /** Called when a send begins to wait. Returns the time. */
-  onWait(): number {
+  /** Called when a send begins to wait. */
+  onWait(): void {
     const { clock, graceMs } = this.#options;
     this.#ticker ??= clock.setTicker(Math.ceil(graceMs / CHECKS), this.#check);
-    return clock.monotonicMs();
   }
 
   onProgress(): void {
@@ -49,9 +46,9 @@ export class BurstWatch {
   }
 
   readonly #check = (): void => {
-    const { clock, waitMsMax, rejectBefore } = this.#options;
     this.#checksWithoutProgress++;
-    const overdueMs = waitMsMax > 0 ? clock.monotonicMs() - waitMsMax : Number.NEGATIVE_INFINITY;
-    if (!rejectBefore(this.isStalled ? Number.POSITIVE_INFINITY : overdueMs)) this.stop();
+    if (!this.isStalled) return;
+    this.stop();
+    this.#options.onStalled();
   };
 }

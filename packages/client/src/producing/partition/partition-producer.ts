@@ -1,4 +1,5 @@
 import { type CommandSendError, type CommandSendReceipt, MessageFrameWriter, ServerError } from "@pulsewire/protocol";
+import type { TimeLimit } from "@pulsewire/runtime";
 import type { Connection } from "../../connection/connection.ts";
 import type { Detachment, ProducerHandler } from "../../connection/handlers.ts";
 import { Attachment } from "../../context/attachment.ts";
@@ -32,8 +33,10 @@ import type { PendingSend } from "./pending-send.ts";
 import { FINAL_FOR_PRODUCER, ProducerRegistration } from "./producer-registration.ts";
 import { ProducerWire } from "./producer-wire.ts";
 import { SendAdmission } from "./send-admission.ts";
+import { sendLimit } from "./send-limit.ts";
 import { SendQueue, type SendQueueOwner, type StoredEntries } from "./send-queue.ts";
 import { SequenceIds } from "./sequence-ids.ts";
+import { countUntilSent } from "./unsent-bytes.ts";
 
 export type { StoredEntries } from "./send-queue.ts";
 
@@ -90,6 +93,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
   readonly #timer: BatchTimer;
   readonly #encoder: EntryEncoder;
   readonly #queue: SendQueue;
+  readonly #limit: TimeLimit;
   readonly #wire: ProducerWire;
   readonly #sequenceIds = new SequenceIds();
   readonly #payloads: PayloadPool;
@@ -124,7 +128,9 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     const frames = new MessageFrameWriter();
     const wire = new ProducerWire({ producerId, producerName, schemaVersion: undefined, compression, clock, frames });
     this.#wire = wire;
-    const queue = new SendQueue({ clock, topic, sendTimeoutMs, wire, pace: context.pace }, this);
+    const limit = sendLimit(clock, sendTimeoutMs, () => this.#checkTimeout());
+    this.#limit = limit;
+    const queue = new SendQueue({ topic, sendTimeoutMs, wire, pace: context.pace }, this);
     this.#queue = queue;
     const encoder = new EntryEncoder({ topic, codec, options, wire, queue });
     this.#encoder = encoder;
@@ -134,6 +140,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     this.#timer = own.timer;
     const batcher = new Batcher({
       clock,
+      limit,
       runtime: context.runtime,
       options,
       topic,
@@ -148,7 +155,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     });
     this.#batcher = batcher;
     const { memoryLimit, pace } = context;
-    this.#admission = new SendAdmission({ clock, memoryLimit, batcher, payloads, pace, ...options, topic });
+    this.#admission = new SendAdmission({ clock, limit, memoryLimit, batcher, payloads, pace, ...options, topic });
     this.#attachment = this.#createAttachment();
   }
 
@@ -216,17 +223,17 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     return this.#batcher.isOpen;
   }
 
-  send(message: ProducerMessage): Promise<MessageId> {
+  send(message: ProducerMessage, waitedMs: number): Promise<MessageId> {
     const telemetry = this.#telemetry;
-    return telemetry === undefined ? this.#send(message) : this.#sendTraced(message, telemetry);
+    return telemetry === undefined ? this.#send(message, waitedMs) : this.#sendTraced(message, waitedMs, telemetry);
   }
 
-  #sendTraced(original: ProducerMessage, telemetry: ProducerTelemetry): Promise<MessageId> {
+  #sendTraced(original: ProducerMessage, waitedMs: number, telemetry: ProducerTelemetry): Promise<MessageId> {
     const { message, sending } = telemetry.sending(original);
     const { clock } = this.#context.runtime;
     const startMs = clock.monotonicMs();
     const seconds = (): number => (clock.monotonicMs() - startMs) / 1000;
-    return this.#send(message).then(
+    return this.#send(message, waitedMs).then(
       (id) => {
         sending.ended(id, undefined, seconds());
         return id;
@@ -238,7 +245,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     );
   }
 
-  #send(message: ProducerMessage): Promise<MessageId> {
+  #send(message: ProducerMessage, waitedMs: number): Promise<MessageId> {
     const state = this.#state;
     if (state.kind !== "live") {
       return this.#context.pace.reject(state.kind === "ended" ? forCaller(state.error) : closed(this.topic));
@@ -258,7 +265,12 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
       return this.#context.pace.reject(this.#encoder.tooBig(payload.length));
     }
     this.#attachment.retrySoon();
-    return this.#admission.admit(message, payload);
+    return this.#admission.admit(message, payload, waitedMs);
+  }
+
+  #checkTimeout(): void {
+    const oldestMs = Math.min(this.#queue.oldestMs, this.#batcher.oldestMs, this.#admission.oldestMs);
+    if (this.#limit.endsWaitOf(oldestMs)) this.#queue.expire();
   }
 
   /** Sends the open batches. Resolves once all earlier messages are stored, and rejects with the first failure. */
@@ -356,6 +368,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     else this.#stats.onFailed(send.count);
     this.#telemetry?.entrySettled(latencyMs / 1000, stored);
     if (stored) this.#sequenceIds.onStored(send.highestSequenceId);
+    if (stored) this.#context.memoryLimit.storedEntries++;
     this.#timer.onSettled();
     this.#admission.release(send.count, send.reservedBytes);
     // An entry in limbo can still be in the queue of an earlier connection.
@@ -372,6 +385,9 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
   rejectPending(error: PulsarError): void {
     this.lastRejection = error;
     if (error.code === "Timeout") this.#attachment.connection?.test();
+    this.#limit.cancel();
+    const { connection } = this.#wire;
+    if (connection !== undefined) countUntilSent(this.#context, connection, this.#queue.writtenBytes);
     const rejectWaiting = this.#admission.withdraw(error);
     for (const send of this.#batcher.withdraw()) this.#queue.push(send);
     this.#queue.rejectAll(error);

@@ -21,6 +21,8 @@ export class PendingSend {
   readonly #partition: number;
   readonly #settled: Deferred<void> = deferred();
   state: "preparing" | "ready" | "dropped" = "preparing";
+  /** The start of the time limit of its first message. */
+  sinceMs = 0;
   sequenceId = 0;
   highestSequenceId = 0;
   count = 0;

@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, deferred, Ring } from "@pulsewire/runtime";
+import { type Clock, type Deferred, deferred, Ring, type TimeLimit } from "@pulsewire/runtime";
 import type { FailurePace } from "../../context/failure-pace.ts";
 import type { MemoryLimit, MemoryWaiter } from "../../context/memory-limit.ts";
 import { failure } from "../../errors/caller-errors.ts";
@@ -26,7 +26,7 @@ export interface SendAdmissionOptions {
   /** Whether a send without room waits or rejects. */
   readonly blockIfQueueFull: boolean;
   readonly queueFullGraceMs: number;
-  readonly sendTimeoutMs: number;
+  readonly limit: TimeLimit;
   readonly payloads: PayloadPool;
   /** The next stage. */
   readonly batcher: Batcher;
@@ -44,12 +44,18 @@ export class SendAdmission implements MemoryWaiter {
   #roomAwaited: (() => void)[] = [];
   #pendingMessages = 0;
   #pendingBytes = 0;
+  /**
+   * When a stored entry last made room. With `blockIfQueueFull`, the time limits of waiting sends start again then, because
+   * the application has asked to be slowed down.
+   */
+  #movedMs = Number.NEGATIVE_INFINITY;
+  #storedEntries = 0;
 
   constructor(options: SendAdmissionOptions) {
     this.#options = options;
-    const { clock, blockIfQueueFull, queueFullGraceMs: graceMs, sendTimeoutMs: waitMsMax } = options;
+    const { clock, blockIfQueueFull, queueFullGraceMs: graceMs } = options;
     if (blockIfQueueFull || graceMs === 0) return;
-    this.#burst = new BurstWatch({ clock, graceMs, waitMsMax, rejectBefore: (ms) => this.#rejectBefore(ms) });
+    this.#burst = new BurstWatch({ clock, graceMs, onStalled: () => this.#refuseWaiting() });
   }
 
   /** The messages and bytes that have been accepted but not released. */
@@ -57,20 +63,27 @@ export class SendAdmission implements MemoryWaiter {
     return { messages: this.#pendingMessages, bytes: this.#pendingBytes };
   }
 
+  /** The start of the first waiting send's time limit, or `Infinity`. */
+  get oldestMs(): number {
+    for (const waiting of this.#waiting) if (waiting.kind === "send") return Math.max(waiting.sinceMs, this.#movedMs);
+    return Number.POSITIVE_INFINITY;
+  }
+
   /**
    * Accepts a message and resolves with its id. If there is no room, the message waits if `blockIfQueueFull` is set or
    * during a burst, and otherwise rejects with code `ProducerQueueIsFull` or `MemoryBufferIsFull`.
    */
-  admit(message: ProducerMessage, payload: Uint8Array): Promise<MessageId> {
-    if (this.#waiting.length > 0) return this.#wait(message, payload);
+  admit(message: ProducerMessage, payload: Uint8Array, waitedMs: number): Promise<MessageId> {
+    if (this.#waiting.length > 0) return this.#wait(message, payload, waitedMs);
     let refusal = this.#reserve(payload.length);
     if (refusal !== undefined) {
       this.#options.batcher.flush();
       // Try again after the open batches have been sent. A batch that fails immediately makes room.
       refusal = this.#reserve(payload.length);
     }
-    if (refusal === undefined) return this.#options.batcher.add(message, payload, false);
-    if (this.#options.blockIfQueueFull || this.#burst?.isStalled === false) return this.#wait(message, payload);
+    if (refusal === undefined) return this.#options.batcher.add(message, payload, false, waitedMs);
+    if (this.#options.blockIfQueueFull || this.#burst?.isStalled === false)
+      return this.#wait(message, payload, waitedMs);
     const { topic, maxPendingMessages } = this.#options;
     return this.#options.pace.reject(refusalError(refusal, topic, maxPendingMessages));
   }
@@ -159,23 +172,21 @@ export class SendAdmission implements MemoryWaiter {
     return undefined;
   }
 
-  #wait(message: ProducerMessage, given: Uint8Array): Promise<MessageId> {
+  #wait(message: ProducerMessage, given: Uint8Array, waitedMs: number): Promise<MessageId> {
     const payload = this.#options.payloads.keep(message, given);
     const id = deferred<MessageId>();
-    this.#waiting.push({ kind: "send", message, payload, id, sinceMs: this.#burst?.onWait() ?? 0 });
+    if (this.#waiting.length === 0) this.#storedEntries = this.#options.memoryLimit.storedEntries;
+    this.#waiting.push({ kind: "send", message, payload, id, sinceMs: this.#options.limit.add(waitedMs) });
+    this.#burst?.onWait();
     this.#options.memoryLimit.notify(this);
     return id.promise;
   }
 
-  /** Rejects the sends that began to wait before a time. Returns whether others are still waiting. */
-  #rejectBefore(sinceMs: number): boolean {
-    for (let next = this.#waiting.at(0); next !== undefined; next = this.#waiting.at(0)) {
-      if (next.kind === "send" && next.sinceMs >= sinceMs) return true;
-      this.#waiting.shift();
+  #refuseWaiting(): void {
+    for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift()) {
       if (next.kind === "flush") next.admitted.resolve();
       else next.id.resolve(failure(this.#refusalError()));
     }
-    return false;
   }
 
   #refusalError(): PulsarError {
@@ -185,6 +196,10 @@ export class SendAdmission implements MemoryWaiter {
   }
 
   #admitWaiting(): void {
+    const { limit, memoryLimit, blockIfQueueFull } = this.#options;
+    const nowMs = limit.nowMs();
+    if (blockIfQueueFull && memoryLimit.storedEntries !== this.#storedEntries) this.#movedMs = nowMs;
+    this.#storedEntries = memoryLimit.storedEntries;
     for (;;) {
       const next = this.#waiting.at(0);
       if (next === undefined) {
@@ -203,7 +218,8 @@ export class SendAdmission implements MemoryWaiter {
         return;
       }
       this.#waiting.shift();
-      this.#options.batcher.add(next.message, next.payload, true).then(next.id.resolve, next.id.reject);
+      const waitedMs = nowMs - Math.max(next.sinceMs, this.#movedMs);
+      this.#options.batcher.add(next.message, next.payload, true, waitedMs).then(next.id.resolve, next.id.reject);
     }
   }
 }

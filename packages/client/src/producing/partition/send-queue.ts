@@ -1,5 +1,5 @@
 import type { CommandSendReceipt } from "@pulsewire/protocol";
-import { type Clock, type Deferred, deferred, Ring, type Timer } from "@pulsewire/runtime";
+import { type Deferred, deferred, Ring } from "@pulsewire/runtime";
 import { isPulsar2 } from "../../connection/broker-abilities.ts";
 import { timedOut } from "../../connection/disconnection.ts";
 import type { FailurePace } from "../../context/failure-pace.ts";
@@ -37,7 +37,6 @@ interface Barrier {
 }
 
 export interface SendQueueOptions {
-  readonly clock: Clock;
   readonly pace: FailurePace;
   readonly topic: string;
   readonly sendTimeoutMs: number;
@@ -57,7 +56,6 @@ export class SendQueue {
   #written = 0;
   readonly #lateAnswers = new LateAnswers();
   #connected = false;
-  #timer: Timer | undefined;
 
   constructor(options: SendQueueOptions, owner: SendQueueOwner) {
     this.#options = options;
@@ -66,7 +64,6 @@ export class SendQueue {
 
   push(send: PendingSend): void {
     this.#sends.push(send);
-    if (this.#timer === undefined) this.#armTimeout();
   }
 
   /** Starts to send all entries again, in order, on a new connection. */
@@ -194,6 +191,12 @@ export class SendQueue {
     this.pump();
   }
 
+  /** The size of the entries that were written to the current connection, and have no answer. */
+  get writtenBytes(): number {
+    const written = [...this.#sends].slice(0, this.#written);
+    return written.reduce((sum, send) => sum + send.head.length + send.payload.length, 0);
+  }
+
   rejectAll(error: PulsarError): void {
     for (;;) {
       const written = this.#written > 0;
@@ -204,8 +207,6 @@ export class SendQueue {
       this.#reject(send, error);
     }
     this.#releaseBarriers();
-    this.#timer?.cancel();
-    this.#timer = undefined;
   }
 
   /** Resolves when all current entries are stored or rejected. Rejects with the first failure among them. */
@@ -284,28 +285,24 @@ export class SendQueue {
     }
   }
 
-  /**
-   * Sets a single timer for the oldest entry. If that entry has been settled when the timer fires, sets the timer for
-   * the next one.
-   */
-  #armTimeout(): void {
-    this.#timer = undefined;
-    const { clock, sendTimeoutMs } = this.#options;
-    const head = this.#sends.at(0);
-    if (sendTimeoutMs === 0 || head === undefined) return;
-    const waitMs = head.createdMs + sendTimeoutMs - clock.monotonicMs();
-    this.#timer = clock.setTimer(waitMs, () => this.#expire());
+  /** The earliest start of an entry's time limit, or `Infinity`. */
+  get oldestMs(): number {
+    let oldestMs = Number.POSITIVE_INFINITY;
+    for (const { state, sinceMs } of this.#sends) if (state !== "dropped") oldestMs = Math.min(oldestMs, sinceMs);
+    return oldestMs;
   }
 
-  #expire(): void {
-    const { clock, sendTimeoutMs, topic } = this.#options;
+  /** Rejects all messages of the producer, because one has reached its time limit. */
+  expire(): void {
+    const { sendTimeoutMs, topic } = this.#options;
     this.#trim();
     const head = this.#sends.at(0);
-    if (head === undefined || head.createdMs > clock.monotonicMs() - sendTimeoutMs) {
-      this.#armTimeout();
-      return;
-    }
-    const heldBack = this.#connected && this.#written === 0 && head.order !== "rising" && this.#lateAnswers.missing;
+    const heldBack =
+      this.#connected &&
+      this.#written === 0 &&
+      head !== undefined &&
+      head.order !== "rising" &&
+      this.#lateAnswers.missing;
     const detail = `the broker did not confirm messages to ${topic} within ${sendTimeoutMs} ms`;
     const reason = this.#owner.connectionError;
     // The timeout can expire before the next attempt of a blocked producer has ended.

@@ -6,6 +6,8 @@ export const COLLECTING_MS: number = 101;
 const QUIET_TURNS = 3;
 /** Real time without traffic after which a working application must be waiting for a disturbance to end, in ms. */
 const STUCK_MS = 1000;
+/** Number of timers in a row at one time after which a millisecond passes. A timer of 0 ms can set itself forever. */
+const STILL_TIMERS_MAX = 1000;
 
 interface Entry {
   readonly dueMs: number;
@@ -41,6 +43,7 @@ export class SkippingClock implements Clock {
   #collectedMs = 0;
   /** The time that has been skipped since the last traffic. */
   #skippedMs = COLLECTING_MS;
+  #stillTimers = 0;
   #soon = 0;
   #waits = 0;
   #hasWorked = false;
@@ -182,7 +185,8 @@ export class SkippingClock implements Clock {
     if (next === undefined || next.dueMs > latestMs) return false;
     this.#timers.delete(next);
     this.#skippedMs += Math.max(0, next.dueMs - this.#nowMs);
-    this.#nowMs = Math.max(this.#nowMs, next.dueMs);
+    this.#stillTimers = next.dueMs > this.#nowMs ? 0 : this.#stillTimers + 1;
+    this.#nowMs = Math.max(this.#nowMs + (this.#stillTimers > STILL_TIMERS_MAX ? 1 : 0), next.dueMs);
     next.callback();
     return true;
   }

@@ -65,7 +65,9 @@ export class LetterProducers {
 
   async #store(options: LetterProducerOptions, letter: ProducerMessage): Promise<void> {
     const key = `${options.schema === undefined} ${options.topic}`;
-    const producer = this.#producers.get(key) ?? new KeptProducer((): Promise<TopicProducer> => this.#open(options));
+    const producer =
+      this.#producers.get(key) ??
+      new KeptProducer(this.#context, { topic: options.topic, sendTimeoutMs: 0 }, () => this.#open(options));
     this.#producers.set(key, producer);
     try {
       await producer.send(letter);
