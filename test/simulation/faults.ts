@@ -1,6 +1,15 @@
 import { TopicName } from "@pulsewire/protocol";
 import { DISK_FAULTS } from "./disk-faults.ts";
-import { bookiesDown, brokerDown, type Fault, type FaultContext, pickBookie, unlessCrashed } from "./fault-context.ts";
+import {
+  type BrokerContext,
+  bookiesDown,
+  brokerDown,
+  type Fault,
+  type FaultContext,
+  pickBookie,
+  unlessCrashed,
+} from "./fault-context.ts";
+import type { FaultTiming } from "./fault-injector.ts";
 import { OFFLOAD_FAULTS } from "./offload/offload-faults.ts";
 import { pick } from "./pick.ts";
 import { sleep } from "./producing.ts";
@@ -10,7 +19,7 @@ import { ORDERS } from "./transactions/transaction-plan.ts";
 const brokerNames = ({ cluster }: FaultContext): string[] => cluster.brokers.map((_, i) => `broker-${i}`);
 
 /** Cuts the links between two sides for a while. */
-async function apart(context: FaultContext, a: string, b: string | string[], durationMs: number): Promise<void> {
+export async function apart(context: FaultTiming, a: string, b: string | string[], durationMs: number): Promise<void> {
   const { simulation, random } = context;
   const way = pick(random, ["both", "both", "there", "back"]);
   if (way === "both") simulation.links.partition(a, b);
@@ -20,7 +29,11 @@ async function apart(context: FaultContext, a: string, b: string | string[], dur
   simulation.links.heal(a, b);
 }
 
-async function standingStill(context: FaultContext, node: string, durationMs: number): Promise<void> {
+export async function standingStill(
+  context: Pick<FaultTiming, "simulation">,
+  node: string,
+  durationMs: number,
+): Promise<void> {
   const { simulation } = context;
   if (simulation.stateOf(node) !== "running") return;
   simulation.pause(node);
@@ -125,7 +138,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
 };
 
 /** Moves the bundle of a topic to a random broker, as a load manager does. */
-async function moveTopic(context: FaultContext, topic: TopicName): Promise<void> {
+export async function moveTopic(context: BrokerContext & FaultTiming, topic: TopicName): Promise<void> {
   const { admin } = context.cluster;
   if (admin.brokers.length === 0) return;
   const { brokerId } = pick(context.random, admin.brokers);

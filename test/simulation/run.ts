@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { exitCodeOf } from "../run-arguments.ts";
+import { type ClientSeedResult, runClientSeed } from "./clients/run-client-seed.ts";
 import type { PlannedStorage } from "./plan.ts";
 import { planLines } from "./plan-lines.ts";
 import { type RegionSeedResult, runRegionSeed } from "./regions/run-region-seed.ts";
@@ -64,6 +65,11 @@ function describeWorkers({ plan, events, workers, attempts, deadLetters }: Worke
   ].join(", ");
 }
 
+function describeClients({ plan, events, calls, delivered, gaps }: ClientSeedResult): string {
+  const roles = plan.applications.map(({ role }) => role).join(", ");
+  return `${roles}, ${calls} calls, ${delivered} delivered, ${gaps} reported gaps, ${events} events`;
+}
+
 /** Whether a trace line is a message between nodes. */
 const isMessage = (line: string): boolean => / [>~] /.test(line);
 
@@ -105,6 +111,7 @@ const simulations: Readonly<Record<What, Simulate>> = {
   scalable: described(runScalableSeed, describeScalable),
   storage: described(runStorageSeed, describeStorage),
   workers: described(runWorkerSeed, describeWorkers),
+  clients: described(runClientSeed, describeClients),
 };
 
 async function play(what: What, seed: number, given: Options): Promise<Outcome> {

@@ -37,7 +37,7 @@ export interface SimulatedCluster {
 }
 
 /** Returns a logger that writes to the trace. */
-function loggerOf(simulation: Simulation, node: string): Logger {
+export function loggerOf(simulation: Simulation, node: string): Logger {
   const note = (message: string): void => simulation.trace.note(node, `# ${message}`);
   return { debug: note, info: note, warn: note, error: note };
 }

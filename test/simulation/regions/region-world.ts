@@ -1,5 +1,5 @@
 import { PulsarClient } from "@pulsewire/client";
-import type { Random, ServerRuntime } from "@pulsewire/runtime";
+import type { Random } from "@pulsewire/runtime";
 import type { Simulation } from "@pulsewire/simulator";
 import type { ConnectToCluster } from "../../../packages/server/src/broker/features/replication/remote-cluster.ts";
 import type { PersistentTopic } from "../../../packages/server/src/broker/topic/persistent-topic.ts";
@@ -7,9 +7,8 @@ import { type RunningCluster, startRunningCluster } from "../../../packages/serv
 import { connectRegions, replicateNamespace } from "../../../packages/server/src/regions/connect-regions.ts";
 import { linkedNetwork } from "../../../packages/server/src/regions/linked-network.ts";
 import { Link } from "../../../packages/server/src/regions/region-link.ts";
-import { regionMessenger } from "../../../packages/server/src/regions/region-messenger.ts";
 import { remoteClients } from "../../../packages/server/src/regions/remote-clients.ts";
-import { metadataLink } from "../simulated-cluster.ts";
+import { nodeOf, regionOptions } from "./region-nodes.ts";
 import { type RegionPlan, TOPIC } from "./region-plan.ts";
 
 /** The node from which the brokers of a region connect to other regions. */
@@ -87,23 +86,15 @@ export class RegionWorld {
 
   #startRegion(region: string): Promise<RunningCluster> {
     const { simulation } = this;
-    const runtimeFor = (name: string): ServerRuntime => {
-      const runtime = simulation.runtimeFor(nodeOf(region, name));
-      return { ...runtime, messenger: regionMessenger(runtime.messenger, region), forNode: runtimeFor };
-    };
-    const linked = metadataLink(simulation);
-    const replicators = runtimeFor(REPLICATORS);
+    const replicators = simulation.runtimeFor(nodeOf(region, REPLICATORS));
     const connect = remoteClients({
       runtime: replicators,
       networkTo: (other) => linkedNetwork(replicators.network, this.link(region, other), { from: region, to: other }),
     });
     return startRunningCluster({
       ...this.#plan.cluster,
-      clusterName: region,
-      runtime: runtimeFor("cluster"),
-      metadataFor: (session, node) => linked(session, nodeOf(region, node)),
+      ...regionOptions(simulation, region),
       connectToCluster: this.#counted(region, connect),
-      onError: (error) => simulation.trace.note(region, `# ${String(error)}`),
     });
   }
 
@@ -128,8 +119,4 @@ export class RegionWorld {
       };
     };
   }
-}
-
-function nodeOf(region: string, name: string): string {
-  return `${region}/${name}`;
 }

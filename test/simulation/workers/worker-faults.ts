@@ -11,7 +11,7 @@ import { type FaultName, partitionsOf, SUBSCRIPTION, TOPIC } from "./worker-plan
 import type { WorkerWorld } from "./worker-world.ts";
 
 /** Time in ms until both ends have noticed a silent connection: a little more than two keep-alive intervals. */
-const SILENCE_MS = 65_000;
+export const SILENCE_MS = 65_000;
 
 export interface WorkerFaultContext extends FaultContext {
   world: WorkerWorld;

@@ -1,5 +1,5 @@
+import { optionsLine } from "../../plan-lines.ts";
 import type { WorkerHistory } from "../worker-history.ts";
-import type { WorkerPlan } from "../worker-plan.ts";
 import { drainFinishes, drainStartsNothing, successIsFinal } from "./drain-checkers.ts";
 import type { Checker } from "./evidence.ts";
 import {
@@ -67,10 +67,5 @@ export function checkWorkers(history: WorkerHistory, isSettled: boolean): string
     const timeline = first.jobs === undefined ? [] : timelineOf(history, first.jobs, first.atMs);
     return [[`${name}: ${first.text}${more}`, ...timeline].join("\n    ")];
   });
-  return failures.length > 0 || !isSettled ? [...failures, planLine(history.plan)] : [];
-}
-
-function planLine(plan: WorkerPlan): string {
-  const given = Object.entries(plan).filter(([, value]) => value !== undefined && value !== false);
-  return `plan ${given.map(([name, value]) => `${name}=${Array.isArray(value) ? `[${[...new Set(value)]}]` : value}`).join(" ")}`;
+  return failures.length > 0 || !isSettled ? [...failures, `plan ${optionsLine(history.plan)}`] : [];
 }

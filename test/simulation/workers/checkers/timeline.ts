@@ -1,10 +1,5 @@
+import { formatTimeline, type Line, timeOf } from "../../timeline-lines.ts";
 import { type Attempt, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
-
-/** Number of lines from the start and from the end of a long timeline. */
-const FIRST_LINES = 12;
-const LAST_LINES = 28;
-
-type Line = readonly [atMs: number, text: string];
 
 /** Returns the arrivals, attempts and dead letters of some jobs, and the incidents between them. */
 export function timelineOf(history: WorkerHistory, jobs: readonly Job[], untilMs: number = NEVER): string[] {
@@ -14,12 +9,7 @@ export function timelineOf(history: WorkerHistory, jobs: readonly Job[], untilMs
     .map(
       (one): Line => [one.fromMs, `* ${one.what}${one.untilMs > one.fromMs ? `, until ${timeOf(one.untilMs)}` : ""}`],
     );
-  const lines = [...incidents, ...arrivalsOf(history, jobs), ...jobs.flatMap(linesOf)]
-    .filter(([atMs]) => atMs <= untilMs)
-    .sort(([a], [b]) => a - b)
-    .map(([atMs, text]) => `${timeOf(atMs).padStart(10)} ${text}`);
-  const omitted = lines.length - FIRST_LINES - LAST_LINES;
-  return omitted > 1 ? lines.toSpliced(FIRST_LINES, omitted, `${"…".padStart(10)} ${omitted} more lines`) : lines;
+  return formatTimeline([...incidents, ...arrivalsOf(history, jobs), ...jobs.flatMap(linesOf)], untilMs);
 }
 
 function* arrivalsOf({ workers }: WorkerHistory, jobs: readonly Job[]): Iterable<Line> {
@@ -43,8 +33,4 @@ function linesOf({ id, key, entry, failures, commits, sentMs, attempts, letters 
 function textOf({ worker, job, retries, outcome, endMs }: Attempt): string {
   const source = retries > 0 ? ` from retry letter ${retries}` : "";
   return `${worker.name} (${worker.way}) starts job ${job.id}${source}: ${outcome}, ends ${timeOf(endMs)}`;
-}
-
-function timeOf(ms: number): string {
-  return ms === NEVER ? "never" : ms.toFixed(1);
 }

@@ -1,0 +1,214 @@
+import type { ApplicationRecord, ClientHistory, Delivery, Life, Span, Stored, Target } from "../client-history.ts";
+import {
+  clustersIn,
+  copiesOf,
+  END,
+  finalLives,
+  isSteady,
+  livesIn,
+  nameOf,
+  type Violation,
+  WRITE_MS,
+} from "./evidence.ts";
+
+/** Where a reader is on one partition. */
+interface Place {
+  /** The last start or seek, and the time in which it took effect. */
+  readonly target: Target;
+  readonly call: Span;
+  /** The last message since then. */
+  readonly last?: Stored;
+  /** The reasons of the gaps that were reported after that message. */
+  readonly reports: readonly string[];
+}
+
+/** The places by partition. The key `ALL` stands for the partitions without one of their own. */
+type Places = ReadonlyMap<string, Place>;
+const ALL = "";
+
+/** The first message that a reader may get next, and the first one that it must get. */
+type Range = readonly [first: number, due: number];
+
+export type Breach = "skip" | "silent gap" | "repeat" | "false alarm" | "early end" | "unread";
+
+/** Follows a reader or a non-durable consumer through the stored messages, and collects what it must not have seen. */
+export class ReadingModel {
+  readonly breaches: (Violation & { kind: Breach })[] = [];
+  readonly #history: ClientHistory;
+  readonly #application: ApplicationRecord;
+  #places: Places = new Map();
+  #nowMs = 0;
+  #openedMs = 0;
+
+  constructor(history: ClientHistory, application: ApplicationRecord) {
+    this.#history = history;
+    this.#application = application;
+  }
+
+  replay(): this {
+    const earlier: Places[] = [];
+    for (const seen of this.#application.observations) {
+      earlier.push(this.#places);
+      this.#nowMs = seen.atMs;
+      if (seen.kind === "start" || seen.kind === "resume") this.#openedMs = seen.atMs;
+      if (seen.kind === "resume") this.#places = earlier[seen.after] as Places;
+      else if (seen.kind === "start" || seen.kind === "seek") this.#onMove(seen.kind, seen.target, seen.call);
+      else if (seen.kind === "message") this.#onMessage(seen);
+      else if (seen.kind === "gap") this.#onGap(seen.partition, seen.reason);
+      else if (seen.kind === "end") this.#onEnd(seen.call);
+    }
+    this.#nowMs = END.fromMs;
+    for (const life of finalLives(this.#history, this.#application))
+      this.#requireRead(life, END.fromMs, "unread", "never gets");
+    return this;
+  }
+
+  #onMove(kind: "start" | "seek", target: Target, call: Span): void {
+    const place = { target, call, reports: [] };
+    if (target.kind !== "id") this.#places = new Map([[ALL, place]]);
+    else {
+      if (kind === "start") this.#onMove(kind, { kind: "earliest" }, call);
+      this.#set(target.partition, place);
+    }
+  }
+
+  #onMessage(seen: Delivery): void {
+    const { partition } = seen;
+    const place = this.#placeOf(partition);
+    const copies = copiesOf(this.#history, seen).filter(
+      ({ life, storedMs }) => life.partition === partition && storedMs <= this.#nowMs,
+    );
+    const current = this.#livesOf(partition, this.#since(this.#nowMs));
+    const message = copies.find(({ life }) => current.includes(life)) ?? copies.at(-1);
+    if (message === undefined) return;
+    const { life, index } = message;
+    const [first, due] = this.#rangeOf(place, life);
+    const skipped = life.messages.slice(due, index).filter((one) => !this.#isCompactedAway(one));
+    const existing = skipped.find(({ ledger }) => ledger.removedMs > this.#nowMs);
+    if (existing !== undefined) this.#report("skip", partition, `skips ${nameOf(existing)}, and gets ${seen.label}`);
+    else if (place.reports.length === 0) {
+      const lost = skipped.find((one) => this.#needsReport(place, one)) ?? this.#leftBehind(place, life);
+      if (lost !== undefined)
+        this.#report("silent gap", partition, `gets ${nameOf(message)} without a report of the gap at ${nameOf(lost)}`);
+      else if (index < first)
+        this.#report("repeat", partition, `gets ${nameOf(message)}, which is before its position`);
+    }
+    this.#set(partition, { ...place, last: message, reports: [] });
+  }
+
+  #onGap(partition: string, reason: string): void {
+    const place = this.#placeOf(partition);
+    if (!this.#mayReport(place, partition))
+      this.#report("false alarm", partition, `learns of a gap (${reason}), but its position still exists`);
+    this.#set(partition, { ...place, reports: [...place.reports, reason] });
+  }
+
+  #onEnd(call: Span): void {
+    if (!isSteady(this.#history, this.#application, call)) return;
+    // A reader finds new partitions only at intervals.
+    const known = this.#history.lives.filter(({ fromMs }) => fromMs < this.#openedMs).map(({ partition }) => partition);
+    for (const life of livesIn(this.#history, this.#application, call)) {
+      if (known.includes(life.partition))
+        this.#requireRead(life, call.fromMs - WRITE_MS, "early end", "is told that nothing is available before");
+    }
+  }
+
+  #requireRead(life: Life, beforeMs: number, kind: Breach, text: string): void {
+    const [, due] = this.#rangeOf(this.#placeOf(life.partition), life);
+    const unread = life.messages
+      .slice(due)
+      .find((one) => one.storedMs < beforeMs && one.ledger.removedMs > this.#nowMs && !this.#isCompactedAway(one));
+    if (unread !== undefined) this.#report(kind, life.partition, `${text} ${nameOf(unread)}`);
+  }
+
+  #rangeOf({ target, call, last, reports }: Place, life: Life): Range {
+    const { messages, partition } = life;
+    if (reports.includes("replaced")) return [0, 0];
+    if (last !== undefined) return last.life === life ? [last.index + 1, last.index + 1] : [0, 0];
+    const indexOf = (matches: (one: Stored) => boolean): number => messages.find(matches)?.index ?? messages.length;
+    const met = this.#livesOf(partition, call);
+    if (target.kind === "earliest" || !met.includes(life)) return [0, 0];
+    if (target.kind === "id") {
+      const start = copiesOf(this.#history, target.copy).find((one) => one.life === life);
+      // A bare id does not say which life it is from.
+      if (start === undefined) return [0, messages.length];
+      const next = start.index + (target.inclusive ? 0 : 1);
+      return [next, next];
+    }
+    // A partition that appears during the call can count as a later one.
+    const first =
+      life.fromMs >= call.fromMs - WRITE_MS ? 0 : indexOf(({ storedMs }) => storedMs >= call.fromMs - WRITE_MS);
+    const due = (messages.findLast(({ begunMs }) => begunMs <= call.untilMs)?.index ?? -1) + 1;
+    if (target.kind !== "time")
+      return target.kind === "last" ? [Math.max(0, first - 1), Math.max(0, due - 1)] : [first, due];
+    // The broker's binary search can end at any crossing of the time, and it measures a rollback when the request arrives.
+    const lateMs = target.timeMs + call.untilMs - call.fromMs;
+    const older = messages.slice(0, due).findLast(({ publishedMs }) => publishedMs <= lateMs);
+    return [
+      Math.min(
+        first,
+        indexOf(({ publishedMs }) => publishedMs >= target.timeMs - 1),
+      ),
+      (older?.index ?? -1) + 1,
+    ];
+  }
+
+  /** Returns whether the reader can know of a trimmed message. A broker moves a connected reader on without telling it. */
+  #needsReport({ call, last }: Place, { ledger }: Stored): boolean {
+    if (last === undefined && ledger.removedMs <= call.untilMs) return false;
+    return !ledger.overtaken.some((subscription) => subscription.startsWith(this.#application.plan.name));
+  }
+
+  /** Returns the last message that the reader got in another life, or the first one that it missed there. */
+  #leftBehind(place: Place, life: Life): Stored | undefined {
+    if (place.last !== undefined) return place.last.life === life ? undefined : place.last;
+    const met = this.#livesOf(life.partition, place.call);
+    const left = met.includes(life) ? undefined : met.at(-1);
+    return left?.messages[this.#rangeOf(place, left)[1]];
+  }
+
+  #mayReport(place: Place, partition: string): boolean {
+    const { last, call } = place;
+    const isGone = (one: Stored): boolean => one.ledger.removedMs <= this.#nowMs || this.#isCompactedAway(one);
+    if (clustersIn(this.#application, this.#since(Math.max(call.fromMs, last?.storedMs ?? 0))).length > 1) return true;
+    if (last !== undefined) return isGone(last);
+    return this.#livesOf(partition, this.#since(call.fromMs)).some((life) => {
+      const [first, due] = this.#rangeOf({ ...place, reports: [] }, life);
+      if (life.untilMs <= this.#nowMs || life.messages.slice(Math.max(0, first - 1), due + 1).some(isGone)) return true;
+      return first === 0 && life.ledgers.some(({ removedMs }) => removedMs >= call.fromMs && removedMs <= this.#nowMs);
+    });
+  }
+
+  /** Returns whether a compaction can have hidden a message from this reader. */
+  #isCompactedAway({ life, index, key, isTombstone }: Stored): boolean {
+    const { plan } = this.#application;
+    if (plan.role !== "reader" || !plan.readCompacted) return false;
+    const compaction = this.#history.incidents.findLast(
+      (one) => one.effect === "compaction" && one.cluster === life.cluster && one.fromMs <= this.#nowMs,
+    );
+    const later = life.messages.slice(isTombstone ? index : index + 1).find((one) => one.key === key);
+    return compaction !== undefined && later !== undefined && later.storedMs <= compaction.untilMs;
+  }
+
+  #livesOf(partition: string, span: Span): Life[] {
+    return livesIn(this.#history, this.#application, span).filter((life) => life.partition === partition);
+  }
+
+  #since(fromMs: number): Span {
+    return { fromMs, untilMs: this.#nowMs };
+  }
+
+  #placeOf(partition: string): Place {
+    return (
+      this.#places.get(partition) ?? this.#places.get(ALL) ?? { target: { kind: "earliest" }, call: END, reports: [] }
+    );
+  }
+
+  #set(partition: string, place: Place): void {
+    this.#places = new Map(this.#places).set(partition, place);
+  }
+
+  #report(kind: Breach, partition: string, text: string): void {
+    this.breaches.push({ kind, partition, text, atMs: this.#nowMs });
+  }
+}

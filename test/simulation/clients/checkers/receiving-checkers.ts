@@ -1,0 +1,111 @@
+import { NEVER } from "../../workers/worker-history.ts";
+import type { ApplicationRecord, ClientHistory, Span } from "../client-history.ts";
+import {
+  type Checker,
+  copiesOf,
+  END,
+  finalLives,
+  incidentsIn,
+  isSteady,
+  livesIn,
+  nameOf,
+  topicsOf,
+  type Violation,
+  WRITE_MS,
+} from "./evidence.ts";
+import { type Breach, ReadingModel } from "./reading-model.ts";
+
+function ofReaders(breach: Breach): Checker {
+  return (history, application) => {
+    const { plan } = application;
+    const reads = plan.role === "reader" || (plan.role === "consumer" && !plan.durable);
+    return reads ? new ReadingModel(history, application).replay().breaches.filter(({ kind }) => kind === breach) : [];
+  };
+}
+
+export const nothingIsSkipped: Checker = ofReaders("skip");
+export const gapsAreReported: Checker = ofReaders("silent gap");
+export const nothingIsRepeated: Checker = ofReaders("repeat");
+export const reportsHaveACause: Checker = ofReaders("false alarm");
+export const availableIsTrue: Checker = ofReaders("early end");
+export const readersCatchUp: Checker = ofReaders("unread");
+
+export const valuesAreIntact: Checker = function* (history, { observations }) {
+  for (const seen of observations) {
+    if (seen.kind !== "message") continue;
+    const { label, place, value, atMs, partition } = seen;
+    const [stored] = copiesOf(history, seen);
+    if (stored === undefined) yield { text: `gets ${label} at ${place}, where no cluster stored it`, atMs, partition };
+    else if (value !== (stored.isTombstone ? undefined : label))
+      yield { text: `decodes ${nameOf(stored)} as ${value}`, atMs, partition };
+  }
+};
+
+/** Finds acknowledgements that reached another life, and subscriptions that started at its end. */
+export const subscriptionsMissNothing: Checker = function* (history, application) {
+  const { plan, observations, calls } = application;
+  if (plan.role !== "consumer" || !plan.durable) return;
+  const received = new Set(observations.map((seen) => (seen.kind === "message" ? seen.label : "")));
+  const starts = plan.start === "latest" ? calls.filter(({ what }) => what === "open") : [];
+  for (const life of finalLives(history, application)) {
+    const own = starts.filter((call) => livesIn(history, application, call).includes(life));
+    const startMs = (own.find(({ outcome }) => outcome === "ok") ?? own.at(-1))?.untilMs ?? 0;
+    const missed = life.messages.find(
+      ({ label, begunMs, ledger }) => begunMs > startMs && ledger.removedMs === NEVER && !received.has(label),
+    );
+    if (missed !== undefined) yield { text: `never gets ${nameOf(missed)}`, atMs: NEVER, partition: life.partition };
+  }
+};
+
+export const consumersSurvive: Checker = function* (history, application) {
+  const { plan, observations } = application;
+  for (const seen of observations) {
+    if (seen.kind !== "failure") continue;
+    const incidents = incidentsIn(history, application, { fromMs: seen.sinceMs, untilMs: seen.atMs });
+    const wasDeleted = (name: string): boolean =>
+      incidents.some(({ effect, topic = name }) => effect === "missing" && topic === name);
+    const isPattern = plan.role === "consumer" && plan.topics === "pattern";
+    if (isPattern || !topicsOf(plan).every(wasDeleted)) yield { text: `ends with ${seen.error}`, atMs: seen.atMs };
+  }
+};
+
+export const refreshIsComplete: Checker = function* (history, application) {
+  for (const seen of application.observations) {
+    if (seen.kind === "table" && isSteady(history, application, seen.call))
+      yield* wrongKeys(history, application, seen.values, seen.call);
+  }
+};
+
+export const tablesEqualTheirTopic: Checker = (history, application) =>
+  application.table === undefined ? [] : wrongKeys(history, application, application.table, END);
+
+/** Yields the keys whose value is older than a call, or of another life. Partitions that share a key have no order. */
+function* wrongKeys(
+  history: ClientHistory,
+  application: ApplicationRecord,
+  values: ReadonlyMap<string, string>,
+  call: Span,
+): Iterable<Violation> {
+  const lives = livesIn(history, application, call);
+  const keys = new Set([...values.keys(), ...lives.flatMap(({ messages }) => messages.map(({ key }) => key))]);
+  for (const key of keys) {
+    const allowed = new Set<string | undefined>();
+    let isDue = false;
+    for (const { messages } of lives) {
+      const versions = messages.filter((one) => one.key === key && one.storedMs <= call.untilMs);
+      const due = versions.findLastIndex(
+        ({ storedMs, ledger }) => storedMs < call.fromMs - WRITE_MS && ledger.removedMs > call.untilMs,
+      );
+      isDue ||= due >= 0;
+      for (const { label, isTombstone } of versions.slice(Math.max(0, due)))
+        allowed.add(isTombstone ? undefined : label);
+    }
+    if (!isDue) allowed.add(undefined);
+    if (allowed.has(values.get(key))) continue;
+    yield {
+      text: `has ${key} = ${values.get(key)} instead of ${[...allowed].map(String).join(" or ")}`,
+      atMs: call.untilMs,
+      partition: "",
+    };
+  }
+}

@@ -1,0 +1,181 @@
+import type { Random } from "@pulsewire/runtime";
+import { pick } from "../pick.ts";
+
+export const PREFIX = "persistent://public/default/";
+/** The topic that all applications use, and the second topic of lists and patterns. */
+export const MAIN = "feed-a";
+export const OTHER = "feed-b";
+/** The topic for whose exclusive access applications compete. */
+export const LEASE = "lease";
+
+export const CONNECTION_TIMEOUT_MS = 4_000;
+/** The memory limit of an application that sends large messages. */
+export const FLOOD_LIMIT_BYTES = 32_768;
+
+const FAULT_NAMES = [
+  "connectionsCut",
+  "connectionsStalled",
+  "clientCutOff",
+  "processFrozen",
+  "loopBlocked",
+  "processRestarted",
+  "clusterSwitched",
+  "clusterUnreachable",
+  "clusterWiped",
+  "brokerCrashed",
+  "topicUnloaded",
+  "topicMoved",
+  "topicGrown",
+  "topicTrimmed",
+  "topicCompacted",
+  "topicRecreated",
+  "keysRotated",
+  "issuerDown",
+] as const;
+export type FaultName = (typeof FAULT_NAMES)[number];
+
+const STARTS = ["earliest", "latest", "latest", "last", "time", "id", "idInclusive"] as const;
+/** `last` is `MessageId.latest` with `startMessageIdInclusive`. */
+export type StartKind = (typeof STARTS)[number];
+
+interface Receiving {
+  receiverQueueSize: number;
+  /** The longest time that the application needs for a message. */
+  workMsMax: number;
+}
+
+export interface ReaderPlan extends Receiving {
+  role: "reader";
+  start: StartKind;
+  way: "readNext" | "available" | "iterator" | "listener";
+  seeks: boolean;
+  readCompacted: boolean;
+  hasOnGap: boolean;
+}
+
+export interface ConsumerPlan extends Receiving {
+  role: "consumer";
+  durable: boolean;
+  start: "earliest" | "latest";
+  topics: "one" | "list" | "pattern";
+  type: "Exclusive" | "Failover" | "Shared" | "Key_Shared";
+  way: "run" | "receive";
+}
+
+export interface SenderPlan {
+  role: "sender";
+  way: "producer" | "lazy" | "send" | "flood";
+  sendTimeoutMs: number;
+}
+
+export interface LeaderPlan {
+  role: "leader";
+  accessMode: "Exclusive" | "WaitForExclusive" | "ExclusiveWithFencing";
+}
+
+type RolePlan = ReaderPlan | ConsumerPlan | SenderPlan | LeaderPlan | { role: "table"; receiverQueueSize: number };
+export type ApplicationPlan = RolePlan & { name: string };
+
+export interface ClientPlan {
+  pulsarVersion: "none" | "2.10" | "3.0" | "4.0" | "4.2";
+  clusters: string[];
+  brokers: number;
+  failover: "manual" | "automatic";
+  credentials: "none" | "supplier" | "oauth2";
+  topics: string[];
+  partitions: number;
+  autoCreation: boolean;
+  entriesPerLedger: number;
+  packing: "single" | "batches" | "chunks";
+  hasSchema: boolean;
+  hasBacklog: boolean;
+  /** Average time between two bursts of a cluster's source. */
+  burstEveryMs: number;
+  /** Interval of the checks for new partitions and topics. */
+  discoveryMs: number;
+  operationTimeoutMs: number;
+  networkDelayMsMax: number;
+  faults: FaultName[];
+  faultEveryMs: number;
+  applications: ApplicationPlan[];
+}
+
+export function drawClientPlan(random: Random): ClientPlan {
+  const packing = pick(random, ["single", "batches", "batches", "chunks"] as const);
+  // A seed with few kinds of faults leaves few excuses. Compaction does not support chunks.
+  const share = pick(random, [0.1, 0.25, 0.5]);
+  const possible = FAULT_NAMES.filter((name) => name !== "topicCompacted" || packing !== "chunks");
+  const faults = [
+    ...new Set([
+      pick(random, possible),
+      ...possible.filter((name) => random.float() < (name === "clusterSwitched" ? 0.4 : share)),
+    ]),
+  ];
+  const roles = drawRoles(random, faults.includes("topicCompacted"));
+  const partitions = pick(random, [0, 0, 1, 2, 3]) || Number(faults.includes("topicGrown"));
+  const needsCredentials = faults.includes("keysRotated") || faults.includes("issuerDown");
+  return {
+    pulsarVersion: random.float() < 0.35 ? pick(random, ["2.10", "3.0", "4.0", "4.2"] as const) : "none",
+    clusters: faults.includes("clusterSwitched") ? ["east", "west"] : ["east"],
+    brokers: faults.includes("topicMoved") ? 2 : 1,
+    failover: faults.includes("clusterSwitched") && random.float() < 0.25 ? "automatic" : "manual",
+    credentials: needsCredentials ? pick(random, ["supplier", "oauth2"] as const) : "none",
+    topics: [
+      MAIN,
+      ...(roles.some((one) => one.role === "consumer" && one.topics !== "one") ? [OTHER] : []),
+      ...(roles.some(({ role }) => role === "leader") ? [LEASE] : []),
+    ],
+    partitions,
+    autoCreation: partitions === 0 && random.float() < 0.5,
+    entriesPerLedger: faults.includes("topicTrimmed") ? pick(random, [2, 5]) : pick(random, [7, 50_000]),
+    packing,
+    hasSchema: random.float() < 0.35,
+    hasBacklog: random.float() < 0.7,
+    burstEveryMs: pick(random, [700, 1_500, 5_000]),
+    discoveryMs: pick(random, [5_000, 60_000]),
+    operationTimeoutMs: pick(random, [8_000, 30_000]),
+    networkDelayMsMax: pick(random, [1, 5, 30]),
+    faults,
+    faultEveryMs: pick(random, [700, 1_500, 4_000]),
+    applications: roles.map((role, i) => ({ name: `${role.role}${i}`, ...role })),
+  };
+}
+
+function drawRoles(random: Random, compacts: boolean): RolePlan[] {
+  const receiving = (): Receiving => ({
+    receiverQueueSize: pick(random, [1, 4, 1000, 1000]),
+    workMsMax: pick(random, [0, 50, 600]),
+  });
+  const reader = (): RolePlan => ({
+    role: "reader",
+    start: pick(random, STARTS),
+    way: pick(random, ["readNext", "available", "iterator", "listener"] as const),
+    seeks: random.float() < 0.4,
+    readCompacted: compacts && random.float() < 0.5,
+    hasOnGap: random.float() < 0.85,
+    ...receiving(),
+  });
+  const consumer = (): RolePlan => ({
+    role: "consumer",
+    durable: random.float() < 0.5,
+    start: pick(random, ["earliest", "latest"] as const),
+    topics: pick(random, ["one", "list", "pattern"] as const),
+    type: pick(random, ["Exclusive", "Failover", "Shared", "Key_Shared"] as const),
+    way: pick(random, ["run", "receive"] as const),
+    ...receiving(),
+  });
+  const table = (): RolePlan => ({ role: "table", receiverQueueSize: pick(random, [2, 1000]) });
+  const sender = (): RolePlan => {
+    const way = pick(random, ["producer", "producer", "lazy", "send", "send", "flood"] as const);
+    return { role: "sender", way, sendTimeoutMs: way === "flood" ? 1_000 : pick(random, [1_000, 5_000, 30_000]) };
+  };
+  const leaders = (): RolePlan[] => [
+    { role: "leader", accessMode: "WaitForExclusive" },
+    {
+      role: "leader",
+      accessMode: pick(random, ["WaitForExclusive", "WaitForExclusive", "Exclusive", "ExclusiveWithFencing"] as const),
+    },
+  ];
+  const any = (): RolePlan => pick(random, [reader, consumer, consumer, table, sender, sender])();
+  return [reader(), any(), ...(random.float() < 0.2 ? leaders() : [any()])];
+}
