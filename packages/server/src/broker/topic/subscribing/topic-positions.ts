@@ -27,7 +27,7 @@ export function positionOfTarget(ledger: ManagedLedger, target: SeekTarget): Pos
 /**
  * Returns the initial position of a reader's cursor. With a start id, it is directly before the entry of that id. The
  * batch index does not matter, because the client itself skips the earlier messages of the batch. Without a start id,
- * the command's `initialPosition` applies.
+ * or with one beyond the end, the command's `initialPosition` applies.
  */
 export async function startOfReader(
   ledger: ManagedLedger,
@@ -37,9 +37,9 @@ export async function startOfReader(
   const rollbackSec = command.startMessageRollbackDurationSec ?? 0;
   if (rollbackSec > 0) return before(await positionAtTime(ledger, nowMs - rollbackSec * 1000));
   const id = command.startMessageId;
-  if (id !== undefined) {
-    if (id.ledgerId >= LATEST_FROM) return ledger.lastConfirmed;
-    return id.ledgerId < 0 ? EARLIEST_POSITION : before(positionOfId(ledger, id));
+  if (id !== undefined && id.ledgerId < LATEST_FROM) {
+    const start = id.ledgerId < 0 ? EARLIEST_POSITION : before(positionOfId(ledger, id));
+    if (comparePositions(start, ledger.lastConfirmed) <= 0) return start;
   }
   return command.initialPosition === CommandSubscribeInitialPosition.Earliest
     ? EARLIEST_POSITION
