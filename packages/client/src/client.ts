@@ -203,12 +203,17 @@ export class CoreClient implements AsyncDisposable {
   }
 
   createReader<T = Uint8Array>(options: ReaderOptions<T, TopicToRead<T>>): Promise<Reader<T>> {
+    return this.#openReader(options, false);
+  }
+
+  #openReader<T>(options: ReaderOptions<T, TopicToRead<T>>, keepsKeys: boolean): Promise<Reader<T>> {
     return this.#call(async () => {
       const opening = openReader(
         this.#context,
         options,
         SEGMENT_SUPPORT,
         (consumer) => void this.#open.delete(consumer),
+        keepsKeys,
       );
       const reader = await this.#whileOpen(opening, (late) => late.close());
       this.#open.add(reader.consumer);
@@ -219,7 +224,7 @@ export class CoreClient implements AsyncDisposable {
   createTableView<T = Uint8Array>(options: TableViewOptions<T, TopicToRead<T>>): Promise<TableView<T>> {
     return this.#call(async () => {
       const { runtime, logger } = this.#context;
-      return openTableView(options, (reader) => this.createReader(reader), runtime.clock, logger);
+      return openTableView(options, (reader) => this.#openReader(reader, true), runtime.clock, logger);
     });
   }
 

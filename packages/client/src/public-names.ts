@@ -40,6 +40,7 @@ export type {
   SubscriptionMode,
 } from "./consuming/options/consumer-options.ts";
 export type { DeadLetterPolicy } from "./consuming/options/dead-letter-policy.ts";
+export type { Gap } from "./consuming/options/gap.ts";
 export type { AutoSplitPolicy, KeySharedPolicy, StickyPolicy } from "./consuming/options/key-shared-policy.ts";
 export type { ConsumerCryptoFailureAction } from "./consuming/options/payload-options.ts";
 export type { ReconsumeOptions } from "./consuming/options/reconsume-options.ts";

@@ -1,16 +1,25 @@
+import { TopicName } from "@pulsewire/protocol";
 import { Backoff, type Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
 import type { BeginTransaction } from "../coordinators/coordinated-transaction.ts";
-import { type PulsarError, TimeoutError, toPulsarError } from "../errors/errors.ts";
+import {
+  InvalidConfigurationError,
+  isMissingTopic,
+  type PulsarError,
+  TimeoutError,
+  toPulsarError,
+} from "../errors/errors.ts";
 import { MessageId } from "../messages/message-id.ts";
 import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
+import { type Gap, gapOf } from "./options/gap.ts";
 import { PartitionConsumer, type SubscriptionSink } from "./partition/partition-consumer.ts";
-import type { StartPosition } from "./partition/position/start-position.ts";
+import { AT_EARLIEST, isAtEnd, isAtMessage, type StartPosition } from "./partition/position/start-position.ts";
+import type { ConsumedPartition } from "./partition/wire/partition-scope.ts";
 import { LetterProducers, type OpenLetterProducer } from "./subscription/letters/letter-producers.ts";
 import { Letters } from "./subscription/letters/letters.ts";
 import { topicSource } from "./subscription/topics/consumed-topics.ts";
 import type { CheckedPartitions, PartitionSource } from "./subscription/topics/consumer-partitions.ts";
-import type { Partition, SegmentSupport, TopicSource } from "./subscription/topics/topic-source.ts";
+import type { Partition, Positions, SegmentSupport, TopicSource } from "./subscription/topics/topic-source.ts";
 import { SubscriptionConsumer } from "./subscription-consumer.ts";
 
 /** Delays in ms after which a stream consumer tries again to subscribe to a segment of another consumer. */
@@ -21,6 +30,8 @@ const TAKEN_ATTEMPTS = 60;
 export interface OpenConsumerOptions {
   /** The start position of a non-durable subscription. */
   readonly start?: StartPosition;
+  /** The stored positions of a reader, which take precedence. */
+  readonly stored?: Positions | undefined;
   readonly segments: SegmentSupport;
   readonly openLetterProducer: OpenLetterProducer;
   /** Undefined for a reader. */
@@ -40,9 +51,11 @@ export async function openConsumer(
   const producers = new LetterProducers(open.openLetterProducer, options.schema?.info, context);
   const consumerName = options.consumerName ?? randomName(context);
   const letters = new Letters(options, producers, consumerName, context.runtime.clock);
-  const topics = await topicSource(context, options, { consumerName, start: open.start }, open.segments);
+  const { start, stored } = open;
+  const onGap = (gap: Gap): void => consumer.onGap(gap);
+  const topics = await topicSource(context, options, { consumerName, start, stored, onGap }, open.segments);
   const source = new OpeningSource(context, options, open, { topics, consumerName });
-  const consumer = new SubscriptionConsumer(context, options, { ...open, source, letters });
+  const consumer: SubscriptionConsumer = new SubscriptionConsumer(context, options, { ...open, source, letters });
   await consumer.open();
   return consumer;
 }
@@ -66,6 +79,9 @@ class OpeningSource implements PartitionSource {
   #retry: { readonly timer: Timer; readonly atMs: number } | undefined;
   /** The latest error of subscribing to a later topic, and the time of the first one. */
   #failure: { readonly error: PulsarError; readonly sinceMs: number } | undefined;
+  /** The partitions of a reader by their index, also while they open. */
+  readonly #readers = new Map<number, PartitionConsumer>();
+  readonly #openedAtMs: number;
   #closed = false;
 
   constructor(
@@ -79,14 +95,18 @@ class OpeningSource implements PartitionSource {
     this.#open = open;
     this.#consumerName = consumerName;
     this.topics = topics;
+    this.#openedAtMs = context.runtime.clock.now();
     this.#backoff = new Backoff(context.runtime.random);
     this.#taken = new Backoff(context.runtime.random, TAKEN_RETRY);
   }
 
   async openFirst(sink: SubscriptionSink): Promise<PartitionConsumer[]> {
     const found = await this.topics.find(true);
+    if (this.#options.isReader && !this.topics.isPartial) this.#checkStart(found, sink);
     const queueSize = this.#queueSize(found.length);
-    const partitions = found.map((p) => this.#make(p, queueSize, p.start ?? this.#start(), sink));
+    const partitions = found.map((p) =>
+      this.#make(p, queueSize, p.start ?? this.#open.stored?.get(p.index) ?? this.#start(), sink),
+    );
     const results = await Promise.allSettled(partitions.map((p) => p.open()));
     const rejected = results.flatMap((r, i) => (r.status === "fulfilled" ? [] : [{ at: found[i], error: r.reason }]));
     const taken = rejected.filter(({ at, error }) => this.#isTaken(at, error));
@@ -99,12 +119,18 @@ class OpeningSource implements PartitionSource {
   }
 
   async check(known: ReadonlySet<string>, sink: SubscriptionSink): Promise<CheckedPartitions> {
-    const found = await this.topics.find(false);
+    const found = await this.topics.find(false).catch((error) => {
+      if (toPulsarError(error).retryable) this.#retryIn(this.#backoff.nextMs());
+      throw error;
+    });
     const missing = found.filter((p) => !known.has(p.topic));
     const queueSize = this.#queueSize(known.size + missing.length);
-    // Start a reader at the first message of a new partition, because it cannot have read any of them.
-    const start = this.#start() && ({ kind: "id", id: MessageId.earliest, inclusive: true } as const);
-    const opening = missing.map((p) => this.#openLater(p, this.#make(p, queueSize, p.start ?? start, sink)));
+    // Start at the first message of a new partition, because producers may have found it first.
+    const start = this.#start() && AT_EARLIEST;
+    const opening = missing.map((p) => {
+      const fromStart: Partition = { ...p, options: { initialPosition: "Earliest", ...p.options } };
+      return this.#openLater(p, this.#make(fromStart, queueSize, p.start ?? start, sink));
+    });
     const results = await Promise.all(opening);
     if (results.includes("failed")) this.#retryIn(this.#backoff.nextMs());
     else {
@@ -151,6 +177,36 @@ class OpeningSource implements PartitionSource {
     return this.topics.close();
   }
 
+  positions(): Positions {
+    const positions = new Map(this.topics.positions?.());
+    for (const [index, { readUpTo }] of this.#readers) {
+      if (this.topics.isPartial && (!positions.has(index) || isAtEnd(positions.get(index)))) continue;
+      // A listener can run while the broker of another partition has yet to say where `latest` is.
+      positions.set(index, isAtEnd(readUpTo) ? { kind: "time", timestampMs: this.#openedAtMs } : readUpTo);
+    }
+    return positions;
+  }
+
+  onDropped(partition: ConsumedPartition): void {
+    if (this.#readers.get(partition.partition) === partition) this.#readers.delete(partition.partition);
+  }
+
+  /** Throws if a reader's start does not fit the partitions of its topic, and reports stored ones that are gone. */
+  #checkStart(found: readonly Partition[], sink: SubscriptionSink): void {
+    const { start, stored } = this.#open;
+    const [topic = ""] = this.#options.topics;
+    if (found.length > 1 && isAtMessage(start)) {
+      throw new InvalidConfigurationError(
+        `startMessageId is a position in one partition, but ${topic} has ${found.length}; store reader.position and pass it as startPosition`,
+      );
+    }
+    const indexes = new Set(found.map(({ index }) => index));
+    for (const index of stored?.keys() ?? []) {
+      if (!indexes.has(index))
+        sink.onGap(gapOf(index < 0 ? topic : TopicName.parse(topic).partition(index), "replaced"));
+    }
+  }
+
   /** The start position of a non-durable subscription. */
   #start(): StartPosition | undefined {
     const { durable, initialPosition } = this.#options;
@@ -175,7 +231,7 @@ class OpeningSource implements PartitionSource {
 
   /** Returns whether a topic that matched a pattern was deleted before the consumer could subscribe to it. */
   #wasDeleted(error: PulsarError): boolean {
-    return this.topics.isComplete && error.code === "TopicNotFound";
+    return this.topics.isComplete && isMissingTopic(error);
   }
 
   /** Returns whether a segment still belongs to another stream consumer, which is about to release it. */
@@ -226,7 +282,9 @@ class OpeningSource implements PartitionSource {
     const consumerName = this.#consumerName;
     const { unfinishedChunks } = this.#open.segments;
     const own = { topic, base, partition: index, consumerName, receiverQueueSize, start, unfinishedChunks };
-    return new PartitionConsumer(this.#context, options, own, sink);
+    const made = new PartitionConsumer(this.#context, options, own, sink);
+    if (options.isReader) this.#readers.set(index, made);
+    return made;
   }
 
   /**

@@ -7,6 +7,7 @@ import {
   AlreadyClosedError,
   consumerClosed,
   InvalidConfigurationError,
+  isMissingTopic,
   type PulsarError,
   toPulsarError,
 } from "../errors/errors.ts";
@@ -34,6 +35,7 @@ import type {
   UnsubscribeOptions,
 } from "./options/consumer.ts";
 import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
+import type { Gap } from "./options/gap.ts";
 import type { ReconsumeOptions } from "./options/reconsume-options.ts";
 import { type RunBatchesOptions, type RunOptions, resolveRunOptions } from "./options/run-options.ts";
 import type { ReceivedMessage } from "./partition/entries/received-message.ts";
@@ -45,6 +47,7 @@ import { Inbox } from "./subscription/inbox.ts";
 import type { Letters } from "./subscription/letters/letters.ts";
 import { NO_OPTIONS } from "./subscription/receive-queue.ts";
 import { ConsumerPartitions, type PartitionSource } from "./subscription/topics/consumer-partitions.ts";
+import type { Positions } from "./subscription/topics/topic-source.ts";
 
 export interface SubscriptionConsumerParts {
   readonly source: PartitionSource;
@@ -326,6 +329,22 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     return available;
   }
 
+  /** How far a reader has read each partition. */
+  get positions(): Positions {
+    return this.#parts.source.positions();
+  }
+
+  /** The partitions, for a table view. */
+  get partitions(): Pick<ConsumerPartitions, "cover" | "readAgain"> {
+    return this.#partitions;
+  }
+
+  onGap(gap: Gap): void {
+    if (this.#state.kind === "live" || this.#state.kind === "draining") this.#hooks.gap(gap);
+    // Another topic can have more partitions.
+    if (this.#options.autoUpdatePartitionsIntervalMs > 0) this.#partitions.check();
+  }
+
   async unsubscribe(options: UnsubscribeOptions = {}): Promise<void> {
     checkOptions("unsubscribe", options, { force: true });
     const force = trueOrFalse("force", options.force, false);
@@ -470,8 +489,9 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       onEndOfTopic: (partition) => {
         if (this.#partitions.onEnd(partition)) this.#hooks.endOfTopic(partition.topic);
       },
+      onGap: (gap) => this.onGap(gap),
       onFailed: (partition, error) => {
-        if (error.code === "TopicNotFound") void this.#onMissing(partition, error);
+        if (isMissingTopic(error)) void this.#onMissing(partition, error);
         else this.#fail(error);
       },
     };

@@ -211,3 +211,9 @@ export function switchedError(): PulsarError {
     "the client has switched to another cluster, which has its own transactions and message ids",
   );
 }
+
+/** Returns whether a topic or partition does not exist. Only its text tells Pulsar's error for a partition from a limit. */
+export function isMissingTopic({ code, message }: PulsarError): boolean {
+  const texts = /Partition metadata not found|Found partitioned metadata|Illegal topic partition name/;
+  return code === "TopicNotFound" || (code === "NotAllowedError" && texts.test(message));
+}

@@ -65,6 +65,7 @@ export class MessageId {
   readonly #topic: string | undefined;
   readonly #chunks: readonly ChunkPlace[] | undefined;
   #life: number | undefined;
+  #fingerprint: number | undefined;
 
   /** Creates an id without checking its parts. Use `MessageId.of` instead. */
   constructor(
@@ -101,6 +102,16 @@ export class MessageId {
    */
   get chunks(): readonly ChunkPlace[] | undefined {
     return this.#chunks;
+  }
+
+  /** @internal Identifies the entry of a received message. See `fingerprintOf`. */
+  get fingerprint(): number | undefined {
+    return this.#fingerprint;
+  }
+
+  /** @internal */
+  set fingerprint(fingerprint: number | undefined) {
+    this.#fingerprint = fingerprint;
   }
 
   /** @internal Tells a consumer whether it has received the message before it moved to another cluster. */

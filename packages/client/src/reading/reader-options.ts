@@ -5,10 +5,12 @@ import type {
   MessageListener,
   ResolvedConsumerOptions,
 } from "../consuming/options/consumer-options.ts";
+import type { Gap } from "../consuming/options/gap.ts";
 import { checkHashRanges, type KeySharedPolicy } from "../consuming/options/key-shared-policy.ts";
 import { type ConsumerPayloadOptions, PAYLOAD_OPTIONS } from "../consuming/options/payload-options.ts";
 import { resolveConsumerOptions } from "../consuming/options/resolve-consumer-options.ts";
-import { isEarliest, type StartPosition } from "../consuming/partition/position/start-position.ts";
+import { AT_EARLIEST, positionAt, type StartPosition } from "../consuming/partition/position/start-position.ts";
+import type { Positions } from "../consuming/subscription/topics/topic-source.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
@@ -25,6 +27,7 @@ import {
 import { isDefinition, type TopicToRead } from "../producing/options/topic-definition.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { Reader } from "./reader.ts";
+import { parsePosition } from "./stored-position.ts";
 
 /** Options of `client.createReader`, except for the start position. */
 export interface ReaderSettings<T = Uint8Array, Topic = string> extends ConsumerPayloadOptions {
@@ -35,9 +38,19 @@ export interface ReaderSettings<T = Uint8Array, Topic = string> extends Consumer
   topic: Topic;
   /**
    * The message after which reading starts. Use `MessageId.earliest` or `MessageId.latest` for the start or the end of
-   * the topic.
+   * the topic. The id of a message needs a topic without partitions, or the name of one partition.
    */
   startMessageId?: MessageId;
+  /**
+   * The `position` of an earlier reader of the topic. It takes precedence over `startMessageId` and
+   * `startMessageFromRollbackDurationMs`, which then say where to start if it is `undefined`.
+   */
+  startPosition?: string | undefined;
+  /**
+   * Called when the reader may have missed messages, before the first message after the gap. The reader continues with the
+   * messages that exist. Default: log an error.
+   */
+  onGap?: (gap: Gap) => unknown;
   /**
    * Duration in ms before now. Reading starts with the first message published since then. The broker measures the
    * duration with its own clock, in whole seconds.
@@ -76,8 +89,12 @@ export interface ReaderSettings<T = Uint8Array, Topic = string> extends Consumer
   schema?: Schema<never, T>;
 }
 
-/** The start position of a reader: after a message, or at a time. */
+/** The start position of a reader: after a message, at a time, or where another reader has stopped. */
 export type ReaderStart =
+  | {
+      /** The `position` of an earlier reader of the topic. */
+      startPosition: string;
+    }
   | {
       /** The message after which reading starts. */
       startMessageId: MessageId;
@@ -88,7 +105,8 @@ export type ReaderStart =
     };
 
 /**
- * Options of `client.createReader`. Needs `topic`, and `startMessageId` or `startMessageFromRollbackDurationMs`.
+ * Options of `client.createReader`. Needs `topic`, and `startMessageId`, `startPosition` or
+ * `startMessageFromRollbackDurationMs`.
  *
  * @typeParam T - the type of `message.value`, from `schema` or the topic's definition
  * @typeParam Topic - the type of `topic`
@@ -100,6 +118,8 @@ export type ReaderOptions<T = Uint8Array, Topic = string> = ReaderSettings<T, To
 const READER_OPTIONS: Readonly<Record<keyof ReaderOptions, true>> = {
   topic: true,
   startMessageId: true,
+  startPosition: true,
+  onGap: true,
   startMessageFromRollbackDurationMs: true,
   startMessageIdInclusive: true,
   readerListener: true,
@@ -124,14 +144,15 @@ export function resolveReaderOptions<T>(
   context: ClientContext,
   o: ReaderOptions<T, TopicToRead<T>>,
   listener: MessageListener,
-): { consumer: ResolvedConsumerOptions; start: StartPosition } {
+): { consumer: ResolvedConsumerOptions; start: StartPosition; stored: Positions | undefined } {
   if (typeof o !== "object" || o === null) {
     throw new InvalidConfigurationError(
       `createReader needs options such as { topic, startMessageId: MessageId.earliest }, not ${describe(o)}`,
     );
   }
   knownOptions("a reader", o, READER_OPTIONS);
-  const start = startOf(o, context.runtime.clock.now());
+  const position = optionalText("startPosition", o.startPosition);
+  const start = position === undefined ? startOf(o, context.runtime.clock.now()) : AT_EARLIEST;
   const prefix = optionalText("subscriptionRolePrefix", o.subscriptionRolePrefix) ?? "reader";
   const readerName = optionalText("readerName", o.readerName);
   const given: ConsumerOptions<unknown, TopicToRead<unknown>> = {
@@ -143,21 +164,20 @@ export function resolveReaderOptions<T>(
   if (readerName !== undefined) given.consumerName = readerName;
   if (optionalFunction("readerListener", o.readerListener) !== undefined)
     given.messageListener = listener as MessageListener<unknown>;
-  const shared = ["autoUpdatePartitionsIntervalMs", "interceptors", "onReachedEndOfTopic", "schema"] as const;
+  const shared = ["autoUpdatePartitionsIntervalMs", "interceptors", "onReachedEndOfTopic", "onGap", "schema"] as const;
   for (const name of [...PAYLOAD_OPTIONS, ...shared])
     if (o[name] !== undefined) Object.assign(given, { [name]: o[name] });
   const base = resolveConsumerOptions(given);
-  const initialPosition = start.kind === "id" && !isEarliest(start.id) ? "Latest" : "Earliest";
   return {
     consumer: {
       ...base,
       type: "Exclusive",
       durable: false,
       isReader: true,
-      initialPosition,
       keySharedPolicy: keyRanges(o.keyHashRanges),
     },
     start,
+    stored: position === undefined ? undefined : parsePosition(position, base.topics[0] as string),
   };
 }
 
@@ -165,10 +185,10 @@ function startOf<T>(o: ReaderOptions<T, unknown>, nowMs: number): StartPosition 
   const { startMessageId, startMessageFromRollbackDurationMs: rollback } = o;
   const inclusive = trueOrFalse("startMessageIdInclusive", o.startMessageIdInclusive, false);
   if (rollback === undefined) {
-    if (startMessageId instanceof MessageId) return { kind: "id", id: startMessageId, inclusive };
+    if (startMessageId instanceof MessageId) return positionAt(startMessageId, inclusive);
     throw new InvalidConfigurationError(
       startMessageId === undefined
-        ? "a reader needs startMessageId, such as MessageId.earliest, or startMessageFromRollbackDurationMs"
+        ? "a reader needs startMessageId, such as MessageId.earliest, or startMessageFromRollbackDurationMs, or startPosition"
         : `startMessageId must be a MessageId, such as MessageId.earliest, not ${describe(startMessageId)}`,
     );
   }

@@ -14,6 +14,11 @@ import type { MessageId } from "../messages/message-id.ts";
 export interface Reader<T = Uint8Array> extends AsyncDisposable, AsyncIterable<Message<T>> {
   /** The full name of the topic. */
   readonly topic: string;
+  /**
+   * The position after all messages that the application has received, in all partitions. Store this text, and pass it as
+   * `startPosition` to continue there. It stays available after `close`.
+   */
+  readonly position: string;
   /** Whether every partition is connected to its broker. */
   readonly isConnected: boolean;
   /** The number of messages in the receiver queue. */

@@ -12,6 +12,7 @@ import type { MessageId } from "../messages/message-id.ts";
 import type { TopicToRead } from "../producing/options/topic-definition.ts";
 import type { Reader } from "./reader.ts";
 import { type ReaderOptions, resolveReaderOptions } from "./reader-options.ts";
+import { formatPosition } from "./stored-position.ts";
 
 /** Reads a topic through the consumer of a non-durable subscription. */
 export class TopicReader implements Reader<unknown> {
@@ -26,6 +27,10 @@ export class TopicReader implements Reader<unknown> {
   /** The consumer that receives the reader's messages. */
   get consumer(): SubscriptionConsumer {
     return this.#consumer;
+  }
+
+  get position(): string {
+    return formatPosition(this.topic, this.#consumer.positions);
   }
 
   get isConnected(): boolean {
@@ -102,9 +107,14 @@ export async function openReader<T>(
   options: ReaderOptions<T, TopicToRead<T>>,
   segments: SegmentSupport,
   onClosed: (consumer: SubscriptionConsumer) => void,
+  keepsKeys: boolean = false,
 ): Promise<TopicReader> {
   let reader: TopicReader | undefined;
-  const { consumer: resolved, start } = resolveReaderOptions(context, options, (message, consumer) => {
+  const {
+    consumer: resolved,
+    start,
+    stored,
+  } = resolveReaderOptions(context, options, (message, consumer) => {
     const own = readerOf(consumer as SubscriptionConsumer);
     return options.readerListener?.(own.onRead(message as ReceivedMessage) as Message<T>, own as Reader<T>);
   });
@@ -112,12 +122,17 @@ export async function openReader<T>(
     reader ??= new TopicReader(resolved.topics[0] as string, consumer);
     return reader;
   };
-  const consumer = await openConsumer(context, resolved, {
-    start,
-    segments,
-    openLetterProducer: () => Promise.reject(new InvalidConfigurationError("a reader does not support dead letters")),
-    onClosed,
-  });
+  const consumer = await openConsumer(
+    context,
+    { ...resolved, keepsKeys },
+    {
+      start,
+      stored,
+      segments,
+      openLetterProducer: () => Promise.reject(new InvalidConfigurationError("a reader does not support dead letters")),
+      onClosed,
+    },
+  );
   try {
     if (start.kind === "id" && start.inclusive && isLatest(start.id))
       await consumer.seek(start.id, { inclusive: true });

@@ -1,6 +1,13 @@
-import { isEarliest, isLatest, type StartPosition } from "../consuming/partition/position/start-position.ts";
+import { gapOf } from "../consuming/options/gap.ts";
+import {
+  AT_EARLIEST,
+  isAtEnd,
+  isAtMessage,
+  type StartPosition,
+} from "../consuming/partition/position/start-position.ts";
 import type {
   Partition,
+  Positions,
   SegmentSourceOptions,
   StartOf,
   TopicSource,
@@ -9,8 +16,6 @@ import { InvalidConfigurationError } from "../errors/errors.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { isRecreated, type Segment, type TopicLayout } from "./layout.ts";
 import { LayoutWatch } from "./layout-watch.ts";
-
-const EARLIEST: StartPosition = { kind: "id", id: MessageId.earliest, inclusive: true };
 
 /** The segments that a reader reads now. It reads a segment after all messages of the earlier ones that it replaced. */
 export class ReaderSegments implements TopicSource {
@@ -22,6 +27,7 @@ export class ReaderSegments implements TopicSource {
   readonly #finished = new Set<number>();
   /** The start positions of the segments that existed when the reader was created or moved. */
   readonly #starts = new Map<number, StartPosition>();
+  #startedAtMs = 0;
   #layout: TopicLayout | undefined;
   #check: () => void = () => undefined;
 
@@ -30,8 +36,10 @@ export class ReaderSegments implements TopicSource {
     const onLayout = (layout: TopicLayout): void => {
       const before = this.#layout;
       if (before !== undefined && (layout.epoch < before.epoch || isRecreated(layout, before)))
-        this.#startAt([], () => EARLIEST);
+        this.#startAt([], () => AT_EARLIEST);
+      const unfinished = this.#segments.filter(({ id }) => !this.#finished.has(id)).map(({ id }) => id);
       this.#layout = layout;
+      this.#checkExist(unfinished);
       this.#check();
     };
     this.#watch = new LayoutWatch({ ...options, onLayout, onLost: () => undefined });
@@ -40,21 +48,31 @@ export class ReaderSegments implements TopicSource {
   async find(first: boolean): Promise<Partition[]> {
     if (first) {
       const { segments } = await this.#watch.open();
-      const { start = EARLIEST, topic } = this.#options;
-      if (start.kind === "id" && !isEarliest(start.id) && !isLatest(start.id)) throw needsSeek(String(topic));
-      this.#startAt(segments, () => start);
+      const { start = AT_EARLIEST, stored, topic } = this.#options;
+      if (isAtMessage(start)) throw needsSeek(String(topic));
+      this.#startAt(segments, ({ id }) => stored?.get(id) ?? start);
+      this.#checkExist([...(stored ?? [])].flatMap(([id, own]) => (isAtEnd(own) ? [] : [id])));
     }
     const waiting = new Set(this.#segments.filter(({ id }) => !this.#finished.has(id)).map(({ id }) => id));
     return this.#segments
       .filter(({ id, parents }) => waiting.has(id) && !parents.some((parent) => waiting.has(parent)))
       .map(({ id, topic }) => {
-        const start = this.#starts.get(id) ?? EARLIEST;
+        const start = this.#starts.get(id) ?? AT_EARLIEST;
         return { base: String(this.#options.topic), topic, index: id, start };
       });
   }
 
   restart(startOf: StartOf): void {
-    this.#startAt(this.#segments, startOf);
+    this.#startAt(this.#segments, ({ topic }) => startOf(topic));
+  }
+
+  positions(): Positions {
+    const end: StartPosition = { kind: "id", id: MessageId.latest, inclusive: false };
+    const startOf = (id: number): StartPosition => {
+      const start = this.#starts.get(id) ?? AT_EARLIEST;
+      return isAtEnd(start) ? { kind: "time", timestampMs: this.#startedAtMs } : start;
+    };
+    return new Map(this.#segments.map(({ id }) => [id, this.#finished.has(id) ? end : startOf(id)]));
   }
 
   start(check: () => void): void {
@@ -84,21 +102,29 @@ export class ReaderSegments implements TopicSource {
     return this.#layout?.segments ?? [];
   }
 
+  /** Reports a gap if segments that the reader has not finished have been deleted. */
+  #checkExist(ids: readonly number[]): void {
+    const { topic, onGap } = this.#options;
+    const existing = new Set(this.#segments.map(({ id }) => id));
+    if (ids.some((id) => !existing.has(id))) onGap(gapOf(String(topic), "removed", "a segment has been deleted"));
+  }
+
   /** Sets the start position of each segment. Later segments are read from their first message. */
-  #startAt(segments: readonly Segment[], startOf: StartOf): void {
-    const starts = segments.map((segment) => ({ ...segment, start: startOf(segment.topic) }));
+  #startAt(segments: readonly Segment[], startOf: (segment: Segment) => StartPosition): void {
+    const starts = segments.map((segment) => ({ ...segment, start: startOf(segment) }));
+    this.#startedAtMs = this.#options.context.runtime.clock.now();
     this.#starts.clear();
     this.#finished.clear();
     for (const { id, active, start } of starts) {
       // Use the absolute time, because the reader can reach the segment much later.
       this.#starts.set(id, start.kind === "time" ? { kind: "time", timestampMs: start.timestampMs } : start);
-      if (!active && start.kind === "id" && isLatest(start.id)) this.#finished.add(id);
+      if (!active && isAtEnd(start)) this.#finished.add(id);
     }
   }
 }
 
 function needsSeek(topic: string): InvalidConfigurationError {
   return new InvalidConfigurationError(
-    `startMessageId must be MessageId.earliest or MessageId.latest for ${topic}; to continue after other messages, call seek with a function that returns the id for each segment`,
+    `startMessageId must be MessageId.earliest or MessageId.latest for ${topic}; to continue after other messages, use startPosition, or call seek with a function that returns the id for each segment`,
   );
 }

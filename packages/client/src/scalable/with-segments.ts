@@ -1,5 +1,6 @@
 import type {
   Partition,
+  Positions,
   SegmentSourceOptions,
   StartOf,
   TopicSource,
@@ -47,6 +48,10 @@ class CombinedTopics implements TopicSource {
 
   async find(first: boolean): Promise<Partition[]> {
     return (await Promise.all(this.#sources.map((source) => source.find(first)))).flat();
+  }
+
+  positions(): Positions {
+    return new Map(this.#sources.flatMap((source) => [...(source.positions?.() ?? [])]));
   }
 
   start(check: () => void): void {

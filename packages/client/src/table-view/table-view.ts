@@ -1,4 +1,6 @@
 import { type Clock, isBytes } from "@pulsewire/runtime";
+import type { Gap } from "../consuming/options/gap.ts";
+import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
 import type { EndMarks } from "../consuming/partition/topic-end.ts";
 import {
   AlreadyClosedError,
@@ -19,6 +21,12 @@ import { type TableViewOptions, tableViewReader } from "./table-view-options.ts"
 /** Called with a key and its new value, or with `undefined` if the key has been removed. */
 export type TableViewListener<T> = (key: string, value: T | undefined) => void;
 
+/** The last message of each key. */
+type Load<T> = Map<string, { readonly value: T | undefined; readonly topic: string; readonly publishTime: number }>;
+
+/** Time in ms between attempts to read the topic again. */
+const RELOAD_AGAIN_MS = 1000;
+
 /**
  * A view of a topic with the last value of each key. It is updated when messages arrive. A message without a payload
  * removes its key. Messages without a key are ignored. Created by `client.createTableView`.
@@ -37,6 +45,8 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
   readonly #logger: Logger;
   readonly #values = new Map<string, T>();
   readonly #listeners = new Set<TableViewListener<T>>();
+  /** Set while the view reads the whole topic. Its values stay as they are until then. */
+  #load: Load<T> | undefined;
   #ended: PulsarError | undefined;
   #reading: Promise<void> | undefined;
 
@@ -52,8 +62,23 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
    * @internal Reads all existing messages, and then follows new ones.
    */
   async start(): Promise<void> {
+    if (this.#isStored) this.#load = new Map();
     this.#reading = this.#readOn();
-    await this.refresh();
+    if (this.#isStored) await this.#catchUp();
+  }
+
+  /** @internal Reads the topic again, because a missing message may have changed or removed any key. */
+  onGap({ message }: Gap): void {
+    if (!this.#isStored) return;
+    this.#logger.warn(`${message}; the table view reads the topic again`);
+    const isLoading = this.#load !== undefined;
+    this.#load = new Map();
+    this.#reader.consumer.partitions.readAgain();
+    if (!isLoading) void this.#reload();
+  }
+
+  get #isStored(): boolean {
+    return !this.topic.startsWith("non-persistent://");
   }
 
   /** The number of keys. */
@@ -130,12 +155,41 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
    * closed.
    */
   async refresh(): Promise<void> {
+    if (this.#ended !== undefined) throw this.#ended;
+    await this.#reader.consumer.partitions.cover();
+    if (this.#isStored) await this.#catchUp();
+  }
+
+  async #catchUp(): Promise<void> {
+    const { consumer } = this.#reader;
     const marks: EndMarks = new Map();
     for (let isBehind = true; isBehind; ) {
       if (this.#ended !== undefined) throw this.#ended;
-      isBehind = await this.#reader.consumer.hasMessageBefore(marks);
+      const load = this.#load;
+      isBehind = await consumer.hasMessageBefore(marks);
       // Let the view apply the messages that have arrived.
       await new Promise<void>((resolve) => this.#clock.soon(resolve));
+      if (this.#load === undefined || this.#load === load) continue;
+      isBehind = true;
+      await consumer.partitions.cover();
+    }
+    const load = this.#load;
+    if (load === undefined) return;
+    this.#load = undefined;
+    for (const key of this.#values.keys()) if (load.get(key)?.value === undefined) this.#set(key, undefined);
+    for (const [key, { value }] of load) if (value !== undefined) this.#set(key, value);
+  }
+
+  /** Waits until the view has read the topic again, however long the cluster is away. */
+  async #reload(): Promise<void> {
+    while (this.#load !== undefined && this.#ended === undefined) {
+      try {
+        await this.refresh();
+      } catch (error) {
+        if (this.#ended !== undefined) return;
+        this.#logger.warn(`the table view of ${this.topic} is not up to date: ${textOf(error)}`);
+        await new Promise<void>((resolve) => this.#clock.setTimer(RELOAD_AGAIN_MS, resolve));
+      }
     }
   }
 
@@ -174,6 +228,15 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
       this.#logger.error(`${message.topic}: cannot read the value of ${message.messageId}: ${textOf(error)}`);
       return;
     }
+    if (this.#load === undefined) return void this.#set(key, value);
+    const { topic, publishTime, entry } = message as Message<unknown> as ReceivedMessage;
+    const known = this.#load.get(key);
+    // A key moves when partitions are added, and only the time orders the messages of different partitions.
+    const isOlder = known !== undefined && known.topic !== topic && publishTime < known.publishTime;
+    if (!isOlder && entry.life === entry.owner.life) this.#load.set(key, { value, topic, publishTime });
+  }
+
+  #set(key: string, value: T | undefined): void {
     if (value === undefined) this.#values.delete(key);
     else this.#values.set(key, value);
     for (const listener of this.#listeners) this.#notify(listener, key, value);
@@ -203,8 +266,9 @@ export async function openTableView<T>(
   clock: Clock,
   logger: Logger,
 ): Promise<TableView<T>> {
-  const reader = await createReader(tableViewReader(options));
-  const view = new TableView(reader, clock, logger);
+  let view: TableView<T> | undefined;
+  const reader = await createReader({ ...tableViewReader(options), onGap: (gap) => view?.onGap(gap) });
+  view = new TableView(reader, clock, logger);
   try {
     await view.start();
     return view;

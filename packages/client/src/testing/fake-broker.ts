@@ -92,6 +92,7 @@ export class FakeBroker {
   maxMessageSize: number = 5 * 1024 * 1024;
   #nextEntryId = 0;
   readonly #scripts = new Map<number, Script<CommandType>>();
+  readonly #checks = new Set<unknown>();
   readonly #received: Command[] = [];
   readonly #listener: Listener;
 
@@ -192,10 +193,17 @@ export class FakeBroker {
   }
 
   #onFrame(connection: FakeConnection, command: Command, entry: Uint8Array | undefined): void {
+    if (this.#isCheck(command)) return void this.#answer(connection, command);
     this.#received.push(command);
     if (command.type === CommandType.SEND && entry !== undefined) this.#onSend(command.body, entry);
     if (this.#scripts.get(command.type)?.(command.body, connection, entry) === true) return;
     this.#answer(connection, command);
+  }
+
+  /** Returns whether a command belongs to the check of a position, which needs a broker that stores entries. */
+  #isCheck({ type, body }: Command): boolean {
+    if (type === CommandType.SUBSCRIBE && body.subscription.includes("-check-")) this.#checks.add(body.consumerId);
+    return "consumerId" in body && this.#checks.has(body.consumerId);
   }
 
   #onSend(body: BodyOf<typeof CommandType.SEND>, bytes: Uint8Array): void {
@@ -249,6 +257,11 @@ export class FakeBroker {
         const { requestId, consumerId } = command.body;
         if (requestId !== undefined)
           connection.send({ type: CommandType.ACK_RESPONSE, body: { requestId, consumerId } });
+        return;
+      }
+      case CommandType.GET_LAST_MESSAGE_ID: {
+        const body = { requestId: command.body.requestId, lastMessageId: { ledgerId: -1, entryId: -1 } };
+        connection.send({ type: CommandType.GET_LAST_MESSAGE_ID_RESPONSE, body });
         return;
       }
       case CommandType.SUBSCRIBE:

@@ -4,6 +4,7 @@ import type { ResolvedBatchPolicy } from "./batch-receive-policy.ts";
 import type { BatchReceivePolicy, Consumer } from "./consumer.ts";
 import type { ConsumerInterceptor } from "./consumer-interceptor.ts";
 import type { DeadLetterPolicy, RetryPolicy } from "./dead-letter-policy.ts";
+import type { Gap } from "./gap.ts";
 import type { KeySharedPolicy } from "./key-shared-policy.ts";
 import type { ConsumerPayloadOptions, ResolvedConsumerPayloadOptions } from "./payload-options.ts";
 import type { RedeliveryBackoff, RedeliveryDelays } from "./redelivery-backoff.ts";
@@ -199,6 +200,8 @@ export interface ConsumerOptions<T = Uint8Array, Topic = string> extends Consume
   interceptors?: readonly ConsumerInterceptor[];
   /** Called when the consumer has reached the end of a terminated topic. */
   onReachedEndOfTopic?: (topic: string) => void;
+  /** Called when a non-durable subscription may have missed messages. Default: log an error. */
+  onGap?: (gap: Gap) => unknown;
   /** Interval in ms between checks for new partitions. 0 disables them. Default 60,000. */
   autoUpdatePartitionsIntervalMs?: number;
 }
@@ -213,6 +216,8 @@ export interface ResolvedConsumerOptions extends ResolvedConsumerPayloadOptions,
   readonly durable: boolean;
   /** Whether the consumer belongs to a reader, whose messages are never redelivered. */
   readonly isReader: boolean;
+  /** Whether the reader belongs to a table view. */
+  readonly keepsKeys?: boolean;
   readonly initialPosition: InitialPosition;
   readonly consumerName: string | undefined;
   readonly receiverQueueSize: number;
@@ -248,5 +253,6 @@ export interface ResolvedConsumerOptions extends ResolvedConsumerPayloadOptions,
   readonly consumerEventListener: ConsumerEventListener | undefined;
   readonly interceptors: readonly ConsumerInterceptor[];
   readonly onReachedEndOfTopic: ((topic: string) => void) | undefined;
+  readonly onGap: ((gap: Gap) => unknown) | undefined;
   readonly autoUpdatePartitionsIntervalMs: number;
 }

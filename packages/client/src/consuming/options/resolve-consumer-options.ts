@@ -70,6 +70,7 @@ const CONSUMER_OPTIONS: Readonly<Record<keyof ConsumerOptions, true>> = {
   maxAcknowledgmentGroupSize: true,
   subscriptionMode: true,
   onReachedEndOfTopic: true,
+  onGap: true,
   autoUpdatePartitionsIntervalMs: true,
   maxPendingChunkedMessage: true,
   autoAckOldestChunkedMessageOnQueueFull: true,
@@ -126,6 +127,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T, TopicToRea
     consumerEventListener: checkEventListener(o.consumerEventListener),
     interceptors: checkInterceptors(o.interceptors, CONSUMER_HOOKS),
     onReachedEndOfTopic: optionalFunction("onReachedEndOfTopic", o.onReachedEndOfTopic),
+    onGap: optionalFunction("onGap", o.onGap),
     autoUpdatePartitionsIntervalMs: wholeNumber(
       "autoUpdatePartitionsIntervalMs",
       o.autoUpdatePartitionsIntervalMs,

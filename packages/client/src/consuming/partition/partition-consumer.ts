@@ -10,12 +10,14 @@ import {
   ConnectionError,
   connectionLost,
   consumerClosed,
+  InvalidConfigurationError,
   type PulsarError,
   toPulsarError,
 } from "../../errors/errors.ts";
 import type { ChunkPlace, MessageId } from "../../messages/message-id.ts";
 import { AttemptObserver } from "../../observability/attempt-observer.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
+import { gapOf } from "../options/gap.ts";
 import { isShared } from "../options/subscription-type.ts";
 import { AckTracker } from "./acknowledging/ack-tracker.ts";
 import { DeliveredEntries } from "./acknowledging/delivered-entries.ts";
@@ -25,9 +27,11 @@ import { Redelivery } from "./acknowledging/redelivery.ts";
 import { SplitBatches } from "./acknowledging/split-batches.ts";
 import type { MessageSink, ReceivedMessage } from "./entries/received-message.ts";
 import { MessageIntake } from "./intake/message-intake.ts";
+import { DurablePlace } from "./position/durable-place.ts";
+import { GapWatch } from "./position/gap-watch.ts";
 import { ReadingPlace } from "./position/reading-place.ts";
 import { Seeker } from "./position/seeker.ts";
-import type { StartPosition } from "./position/start-position.ts";
+import { AT_EARLIEST, isAtMessage, type StartPosition } from "./position/start-position.ts";
 import { FINAL_FOR_CONSUMER, subscribeCommand } from "./position/subscribe-command.ts";
 import { TopicEnd } from "./topic-end.ts";
 import { ConsumerWire } from "./wire/consumer-wire.ts";
@@ -78,6 +82,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   readonly delivered: DeliveredEntries = new DeliveredEntries();
   readonly #openChunks = new OpenChunks();
   readonly #seeker: Seeker;
+  /** Checks that each attachment continues the previous one. Non-persistent topics have no positions to check. */
+  readonly #continuity: DurablePlace | GapWatch | undefined;
   readonly #intake: MessageIntake;
   #state: State = { kind: "live" };
   /** Whether the broker sends messages to this consumer. Only one consumer of a Failover subscription is active. */
@@ -138,7 +144,10 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     const delivered = this.delivered;
     const openChunks = this.#openChunks;
     this.acknowledger = new PartitionAcknowledger(scope, { wire, acks, delivered, openChunks, splitBatches });
+    const gaps = redelivery.isPossible && !options.durable ? new GapWatch(scope, { wire, place, permits }) : undefined;
+    this.#continuity = redelivery.isPossible && options.durable ? new DurablePlace(scope, place, acks) : gaps;
     const intake = new MessageIntake(scope, {
+      gaps,
       wire,
       acks,
       permits,
@@ -193,6 +202,11 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   /** Why the consumer has no connection. `undefined` while connected. */
   get connectionError(): PulsarError | undefined {
     return this.#attachment.connectionError;
+  }
+
+  /** The position after everything that the application has received. */
+  get readUpTo(): StartPosition {
+    return this.#place.current;
   }
 
   // ---- called for the application
@@ -275,7 +289,23 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
    */
   async seek(position: StartPosition): Promise<void> {
     this.#throwIfEnded();
+    const continuity = this.#continuity;
+    if (continuity instanceof DurablePlace && position.kind === "id" && (position.id.life ?? this.life) !== this.life) {
+      await this.whenAttached();
+      const { connection } = this.#wire;
+      if (connection === undefined || (await continuity.isForeign(connection, position.witness))) {
+        throw new InvalidConfigurationError(
+          `${this.topic}: ${position.id} is an id of another cluster; seek to a time instead`,
+        );
+      }
+    }
     await this.#seeker.to(position);
+  }
+
+  /** Lets a reader start again at the earliest message. Unlike a seek, this needs no connection. */
+  readAgain(): void {
+    this.restart(AT_EARLIEST);
+    void this.reattach("reading the topic again", true);
   }
 
   /** Resolves with the id of the topic's last message. Its entry id is -1 if the topic is empty. */
@@ -316,6 +346,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     const { connection } = this.#wire;
     this.#endWith(consumerClosed(this.topic));
     if (connection !== undefined && !(await this.#wire.close(connection))) this.acks.onLost(false);
+    if (this.#continuity instanceof GapWatch) await this.#continuity.close();
   }
 
   // ---- called by the connection
@@ -345,6 +376,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.messages.onLost(isOrderly);
     if (this.#seeker.onDetached(detachment)) return;
     this.#place.onDetached();
+    if (this.connected) this.#continuity?.onDetached(isOrderly);
     if (detachment.migratedToUrl !== undefined) this.onMigrated();
     this.#attachment.detached(detachment);
   }
@@ -353,6 +385,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
 
   dropReceived(): number {
     this.generation++;
+    // Workers take messages out of order, and the broker forgets the others with a non-durable subscription.
+    if (!this.options.durable && !this.options.isReader) this.#place.onDropped(this.messages.queued());
     this.redelivery.clear();
     this.#place.onForgotten();
     const dropped = this.#intake.opener.clear() + this.messages.discard(() => true);
@@ -376,15 +410,23 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
 
   onMigrated(): void {
     this.isMigrated = true;
-    this.#changeCluster();
+    this.acks.onMoved();
+    // Producers may have moved first.
+    this.restart(this.#hasPosition ? AT_EARLIEST : this.#place.current);
   }
 
-  /** Drops everything that refers to the ids of the previous cluster. */
-  #changeCluster(): void {
+  restart(start: StartPosition): void {
     this.life++;
+    this.acks.dropAfterLoss(false);
     this.onMoved(false);
     this.delivered.clear();
-    this.#place.onMigrated(this.#attachment.everAttached);
+    this.#place.restart(start, this.isMigrated);
+  }
+
+  /** Whether the consumer is at a place of its cluster, rather than about to find one. */
+  get #hasPosition(): boolean {
+    const { current } = this.#place;
+    return this.#attachment.everAttached || current.witness !== undefined || isAtMessage(current);
   }
 
   async whenAttached(): Promise<void> {
@@ -430,9 +472,10 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       isAwaited: () => sink.waiting() > 0 || this.acks.pending,
       isFinal: (error, everAttached) => this.#isFinal(error, everAttached),
       onSwitched: () => {
+        const hasPosition = this.#hasPosition;
         this.isMigrated = false;
-        this.acks.dropAfterLoss(false);
-        this.#changeCluster();
+        this.restart(hasPosition ? AT_EARLIEST : this.#place.current);
+        if (hasPosition && this.#continuity instanceof GapWatch) sink.onGap(gapOf(topic, "replaced"));
       },
       onFailed: (error) => {
         this.#endWith(error);
@@ -443,11 +486,18 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
 
   async #attach(connection: Connection): Promise<void> {
     const { options, topic, consumerId } = this.#scope;
+    const continuity = this.#continuity;
+    const initialPosition =
+      continuity instanceof DurablePlace ? await continuity.initialPosition(connection) : undefined;
+    const { life } = this;
     this.dropReceived();
+    // A reader's acknowledgements would make the broker skip its witness.
+    if (options.isReader) this.acks.onMoved();
     this.acks.onAttaching();
-    // The messages of a non-persistent topic have no positions to continue after.
-    if (this.redelivery.isPossible) this.#place.onAttaching();
+    if (continuity !== undefined) this.#place.onAttaching();
+    this.#intake.onAttaching();
     this.end.reset();
+    this.#throwIfEnded();
     await this.#wire.subscribe(connection, this, (requestId) =>
       subscribeCommand(options, {
         topic,
@@ -456,34 +506,34 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
         requestId,
         consumerEpoch: this.redelivery.epoch,
         knowsAutoConsume: knowsAutoConsume(connection),
-        ...this.#place.subscribeFields(),
+        ...(options.durable ? { initialPosition } : this.#place.subscribeFields()),
       }),
     );
-    if (this.#state.kind !== "live") {
-      await this.#wire.close(connection);
-      return;
-    }
-    this.#wire.throwIfClosedMeanwhile(connection);
-    const time = this.#place.timeToMoveTo();
-    if (time !== undefined) await this.#seeker.toTime(time, connection);
-    this.#wire.use(connection);
-    if (this.#place.isUnknown) await this.#locate(connection);
-    // Send acknowledgements before permits, so that the broker does not redeliver the acknowledged messages.
-    this.acks.flush();
-    this.permits.onAttached();
-    this.permits.demand();
-  }
-
-  /** Asks the broker where a reader has started after a migration. */
-  async #locate(connection: Connection): Promise<void> {
+    const throwIfStale = (): void => {
+      this.#throwIfEnded();
+      this.#wire.throwIfClosedMeanwhile(connection);
+      if (life !== this.life) throw connectionLost(`${topic}: the consumer has started again`);
+    };
+    const begin = (): void => {
+      throwIfStale();
+      this.#wire.use(connection);
+      // Send acknowledgements before permits, so that the broker does not redeliver the acknowledged messages.
+      this.acks.flush();
+      this.permits.onAttached();
+      this.permits.demand();
+    };
     try {
-      this.#place.onLocated((await this.#wire.lastMessageId()).markDelete);
+      throwIfStale();
+      const time = this.#place.timeToMoveTo();
+      if (time !== undefined) await this.#seeker.toTime(time, connection);
+      if (continuity === undefined) begin();
+      else await continuity.onSubscribed(connection, begin);
+      throwIfStale();
     } catch (error) {
-      this.#wire.detach();
-      if (connection.hasConsumer(this.#scope.consumerId)) await this.#wire.close(connection);
+      if (this.#wire.connection === connection) this.#wire.detach();
+      if (connection.hasConsumer(consumerId)) await this.#wire.close(connection);
       throw error;
     }
-    this.#wire.throwIfClosedMeanwhile(connection);
   }
 
   #isFinal(error: PulsarError, everAttached: boolean): boolean {

@@ -1,4 +1,4 @@
-import type { Decoded, MessageIdData, MessageMetadata } from "@pulsewire/protocol";
+import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
 import { murmur3Hash } from "@pulsewire/protocol";
 import { type Deferred, deferred, fromBase64 } from "@pulsewire/runtime";
 import { TimeoutError } from "../../errors/errors.ts";
@@ -9,7 +9,7 @@ import { compareEntries, wholeEntry } from "./entries/places.ts";
 import type { MessageIntake } from "./intake/message-intake.ts";
 import type { ReadingPlace } from "./position/reading-place.ts";
 import type { Seeker } from "./position/seeker.ts";
-import type { ConsumerWire } from "./wire/consumer-wire.ts";
+import type { ConsumerWire, LastMessage } from "./wire/consumer-wire.ts";
 import { scanEntries } from "./wire/entry-scan.ts";
 import type { PartitionScope } from "./wire/partition-scope.ts";
 import type { Permits } from "./wire/permits.ts";
@@ -35,14 +35,8 @@ export interface TopicEndParts {
   isLive(): boolean;
 }
 
-/** The last message of a topic, and the position of the subscription. */
-export interface LastMessage {
-  readonly last: MessageId;
-  readonly markDelete: MessageIdData | undefined;
-}
-
 /** The ends of partitions at one time, so that a reader can reach them although more messages follow. */
-export type EndMarks = Map<TopicEnd, Promise<LastMessage>>;
+export type EndMarks = Map<TopicEnd, { readonly life: number; readonly asking: Promise<LastMessage> }>;
 
 /** Decides whether a reader has read all messages of one partition, and whether more messages can arrive. */
 export class TopicEnd {
@@ -68,18 +62,19 @@ export class TopicEnd {
    */
   async hasMessageAvailable(marks?: EndMarks): Promise<boolean> {
     const { place, seeker } = this.#parts;
-    const asking = marks?.get(this) ?? seeker.lastMessageId();
-    marks?.set(this, asking);
-    const end = await asking;
-    // The consumer has left the cluster that answered. Ask the new one.
-    if (place.isUnknown) {
+    const { consumer, options } = this.#scope;
+    const mark = marks?.get(this) ?? { life: consumer.life, asking: seeker.lastMessageId() };
+    marks?.set(this, mark);
+    const end = await mark.asking;
+    const hasMore =
+      options.isReader && mark.life === consumer.life
+        ? await this.#arrives(end)
+        : this.#isQueued(end) || place.hasMore(end.last, end.markDelete);
+    // The consumer has left the topic that answered. Ask the new one.
+    if (mark.life !== consumer.life) {
       marks?.delete(this);
       return this.hasMessageAvailable(marks);
     }
-    const { isReader } = this.#scope.options;
-    const hasMore = isReader
-      ? await this.#arrives(end)
-      : this.#isQueued(end) || place.hasMore(end.last, end.markDelete);
     this.#readUpTo = hasMore ? undefined : end.last;
     return hasMore;
   }
@@ -140,7 +135,8 @@ export class TopicEnd {
     const { context, options, consumer } = this.#scope;
     const { place, intake, seeker, acks, isLive } = this.#parts;
     let end = { last, markDelete };
-    for (let quietMs = 0; quietMs < context.operationTimeoutMs; ) {
+    const { life } = consumer;
+    for (let quietMs = 0; quietMs < context.operationTimeoutMs && life === consumer.life; ) {
       if (!isLive()) await consumer.whenAttached();
       if (this.#isQueued(end) || intake.heldBack) return true;
       if (!place.hasMore(last, end.markDelete)) return false;

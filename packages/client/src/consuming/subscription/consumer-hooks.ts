@@ -8,6 +8,7 @@ import { isSegment, wholeTopic } from "../../messages/parse-topic.ts";
 import type { Consumer } from "../options/consumer.ts";
 import type { ConsumerInterceptor } from "../options/consumer-interceptor.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
+import type { Gap } from "../options/gap.ts";
 import type { AckPlace } from "../partition/entries/places.ts";
 import { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { ConsumedPartition } from "../partition/wire/partition-scope.ts";
@@ -101,6 +102,12 @@ export class ConsumerHooks {
     this.#call(() => consumerEventListener[become](this.#consumer as Consumer, partition.partition));
   }
 
+  gap(gap: Gap): void {
+    const { onGap } = this.#options;
+    if (onGap === undefined) this.#logger.error(gap.message);
+    else this.#call(() => onGap(gap));
+  }
+
   endOfTopic(topic: string): void {
     this.#call(() => this.#options.onReachedEndOfTopic?.(topic));
   }
@@ -134,11 +141,12 @@ export class ConsumerHooks {
   }
 
   /** Calls a callback and logs any error, so that it does not affect the connection. */
-  #call(callback: () => void): void {
+  #call(callback: () => unknown): void {
+    const log = (error: unknown): void => this.#logger.error(`a callback of the application threw: ${textOf(error)}`);
     try {
-      this.#inContext(callback);
+      this.#inContext(() => void Promise.resolve(callback()).catch(log));
     } catch (error) {
-      this.#logger.error(`a callback of the application threw: ${textOf(error)}`);
+      log(error);
     }
   }
 }

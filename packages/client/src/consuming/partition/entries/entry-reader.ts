@@ -140,7 +140,8 @@ export interface EntryOrigin {
   readonly owner: MessageOwner;
   readonly topic: string;
   readonly partition: number;
-  readonly values?: ValueReader | undefined;
+  /** Set if the consumer has a schema. */
+  values?: ValueReader | undefined;
 }
 
 /** Throws a `BrokenEntryError` if the entry claims to be a batch with an impossible number of messages. */
@@ -193,6 +194,7 @@ export function messagesOf(
     partition: origin.partition,
     ledgerId,
     entryId,
+    fingerprint: undefined,
     redeliveryCount: command.redeliveryCount ?? 0,
     metadata,
     brokerEntryMetadata,

@@ -14,6 +14,7 @@ import { type EncryptionContext, encryptionContextOf } from "../../../messages/e
 import type { Message } from "../../../messages/message.ts";
 import { type ChunkPlace, MessageId } from "../../../messages/message-id.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
+import { fingerprintOf } from "./fingerprint.ts";
 import type { AckPlace } from "./places.ts";
 import { asJson, type ShownMessage, shortened, shown } from "./shown-message.ts";
 import type { ValueReader } from "./value-reader.ts";
@@ -52,7 +53,7 @@ export interface MessageOwner {
    * are no longer wanted.
    */
   readonly generation: number;
-  /** Incremented by a migration or a failover. The ids of earlier messages have no meaning on the other cluster. */
+  /** Incremented by a migration, a failover or a new topic of the same name, where earlier ids have no meaning. */
   readonly life: number;
   /** The name of the partitioned or scalable topic, or of the topic itself. */
   readonly base: string;
@@ -77,6 +78,8 @@ export interface EntryContext {
   readonly partition: number;
   readonly ledgerId: number;
   readonly entryId: number;
+  /** Set with the first id of a message. */
+  fingerprint: number | undefined;
   readonly redeliveryCount: number;
   readonly metadata: Decoded<MessageMetadata>;
   readonly brokerEntryMetadata: BrokerEntryMetadata | undefined;
@@ -207,6 +210,8 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
       const { ledgerId, entryId, partition, batchSize, topic, chunks } = this.entry;
       this.#messageId = new MessageId(ledgerId, entryId, partition, this.batchIndex, batchSize, topic, chunks);
       this.#messageId.life = this.life;
+      this.entry.fingerprint ??= fingerprintOf(this.entry.metadata);
+      this.#messageId.fingerprint = this.entry.fingerprint;
     }
     return this.#messageId;
   }

@@ -1,7 +1,7 @@
 import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
 import type { ClientContext } from "../../../context/client-context.ts";
 import { fetchSchema } from "../../../context/retry.ts";
-import { PulsarError, reasonOf, SchemaError, toPulsarError } from "../../../errors/errors.ts";
+import { PulsarError, reasonOf, SchemaError, switchedError, toPulsarError } from "../../../errors/errors.ts";
 import type { Logger } from "../../../kit/logger.ts";
 import { isTextDecoder } from "../../../kit/text-codec.ts";
 import type { Message } from "../../../messages/message.ts";
@@ -157,8 +157,14 @@ function isCausedBySchema(error: unknown, depth = 0): boolean {
 export function valueReaderOf(
   context: ClientContext,
   schema: Schema<never, unknown> | undefined,
-  topic: string,
+  partition: { readonly topic: string; readonly life: number },
 ): ValueReader | undefined {
   if (schema === undefined) return undefined;
-  return new ValueReader(schema, topic, (origin) => fetchSchema(context, origin.topic, origin.version), context.logger);
+  const { topic, life } = partition;
+  const fetch: FetchSchema = async (origin) => {
+    const info = await fetchSchema(context, origin.topic, origin.version);
+    if (partition.life !== life) throw switchedError();
+    return info;
+  };
+  return new ValueReader(schema, topic, fetch, context.logger);
 }

@@ -13,11 +13,12 @@ import {
   type Compressed,
   checkBatchSize,
   compressionOf,
+  type EntryOrigin,
   permitsOf,
   type ReceivedEntry,
   uncompress,
 } from "../entries/entry-reader.ts";
-import type { ValueReader } from "../entries/value-reader.ts";
+import type { GapWatch } from "../position/gap-watch.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 import type { MessageDelivery } from "./message-delivery.ts";
 import type { UncompressGate } from "./uncompress-gate.ts";
@@ -28,8 +29,9 @@ const LOAD_AGAIN_MS = 2000;
 export interface EntryOpenerParts extends ChunkAssemblerParts {
   readonly splitBatches: SplitBatches;
   readonly gate: UncompressGate;
-  /** Set if the consumer has a schema. */
-  readonly values: ValueReader | undefined;
+  readonly origin: EntryOrigin;
+  /** Set for a non-durable subscription. */
+  readonly gaps: GapWatch | undefined;
   /** The next stage. */
   readonly delivery: MessageDelivery;
 }
@@ -124,9 +126,10 @@ export class EntryOpener {
 
   #take(entry: ReceivedEntry): void {
     try {
-      const schema = this.#parts.values?.prepare(entry.parsed.metadata);
+      const schema = this.#parts.origin.values?.prepare(entry.parsed.metadata);
       const proof = this.#parts.splitBatches.prepare(entry);
-      const ready = proof === undefined ? schema : Promise.all([schema, proof]);
+      const check = this.#parts.gaps?.checking;
+      const ready = proof === undefined && check === undefined ? schema : Promise.all([schema, proof, check]);
       if (ready !== undefined) {
         void this.#takeLater(
           entry,

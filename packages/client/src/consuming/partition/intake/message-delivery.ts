@@ -11,7 +11,6 @@ import {
   permitsOf,
   type ReceivedEntry,
 } from "../entries/entry-reader.ts";
-import type { ValueReader } from "../entries/value-reader.ts";
 import type { ReadingPlace } from "../position/reading-place.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 import type { Permits } from "../wire/permits.ts";
@@ -33,17 +32,11 @@ export class MessageDelivery {
   readonly #broken: BrokenEntries;
   readonly #origin: EntryOrigin;
 
-  constructor(
-    scope: PartitionScope,
-    parts: MessageDeliveryParts,
-    broken: BrokenEntries,
-    values: ValueReader | undefined,
-  ) {
+  constructor(scope: PartitionScope, parts: MessageDeliveryParts, broken: BrokenEntries, origin: EntryOrigin) {
     this.#scope = scope;
     this.#parts = parts;
     this.#broken = broken;
-    const { consumer, topic, partition } = scope;
-    this.#origin = { owner: consumer, topic, partition, values };
+    this.#origin = origin;
   }
 
   /**

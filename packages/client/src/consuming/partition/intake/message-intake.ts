@@ -2,6 +2,7 @@ import type { CommandMessage } from "@pulsewire/protocol";
 import { PulsarError } from "../../../errors/errors.ts";
 import {
   BrokenEntryError,
+  type EntryOrigin,
   messageBytesOf,
   permitsOf,
   type ReceivedEntry,
@@ -14,7 +15,9 @@ import { EntryOpener, type EntryOpenerParts } from "./entry-opener.ts";
 import { MessageDelivery, type MessageDeliveryParts } from "./message-delivery.ts";
 import { UncompressGate } from "./uncompress-gate.ts";
 
-export type MessageIntakeParts = BrokenEntriesParts & MessageDeliveryParts & Pick<EntryOpenerParts, "splitBatches">;
+export type MessageIntakeParts = BrokenEntriesParts &
+  MessageDeliveryParts &
+  Pick<EntryOpenerParts, "splitBatches" | "gaps">;
 
 /**
  * Turns the entries that the broker pushes for one partition into messages for the application, in order:
@@ -27,17 +30,25 @@ export class MessageIntake {
   readonly #gate: UncompressGate;
   readonly #broken: BrokenEntries;
   readonly #recentStrings: string[] = [];
+  readonly #origin: EntryOrigin;
   readonly opener: EntryOpener;
 
   constructor(scope: PartitionScope, parts: MessageIntakeParts) {
     this.#scope = scope;
     this.#parts = parts;
-    const { context, options, topic, sink } = scope;
+    const { context, topic, partition, consumer, sink } = scope;
     this.#gate = new UncompressGate(context.receiveMemory, sink);
     this.#broken = new BrokenEntries(scope, parts);
-    const values = valueReaderOf(context, options.schema, topic);
-    const delivery = new MessageDelivery(scope, parts, this.#broken, values);
-    this.opener = new EntryOpener(scope, { gate: this.#gate, values, delivery, ...parts });
+    const origin = { owner: consumer, topic, partition, values: undefined };
+    this.#origin = origin;
+    const delivery = new MessageDelivery(scope, parts, this.#broken, origin);
+    this.opener = new EntryOpener(scope, { gate: this.#gate, origin, delivery, ...parts });
+  }
+
+  /** Forgets the schema versions, because a topic that was created again numbers its own. */
+  onAttaching(): void {
+    const { context, options, consumer } = this.#scope;
+    this.#origin.values = valueReaderOf(context, options.schema, consumer);
   }
 
   /**
@@ -60,6 +71,7 @@ export class MessageIntake {
       return;
     }
     if (!stale && !this.#isInPlace(entry)) return;
+    if (!stale) this.#parts.gaps?.onEntry(entry);
     const messages = permitsOf(entry);
     permits.onReceived(messages);
     permits.onSize(messageBytesOf(entry));

@@ -1,8 +1,19 @@
 import type { MessageIdData } from "@pulsewire/protocol";
-import { type ChunkPlace, MessageId, messageIdOf } from "../../../messages/message-id.ts";
+import { type ChunkPlace, MessageId } from "../../../messages/message-id.ts";
 import { compareEntries } from "../entries/places.ts";
 import type { ReceivedMessage } from "../entries/received-message.ts";
-import { isBeforeStart, isBehindStart, isLatest, type StartPosition, startIdData } from "./start-position.ts";
+import {
+  AT_EARLIEST,
+  isBeforeStart,
+  isBehindStart,
+  isEarliest,
+  isLatest,
+  positionAfter,
+  positionAt,
+  type StartPosition,
+  startIdData,
+  type Witness,
+} from "./start-position.ts";
 import type { SubscribeArguments } from "./subscribe-command.ts";
 
 /**
@@ -45,14 +56,18 @@ export class ReadingPlace {
   #passed: { ledgerId: number; entryId: number } | undefined;
   #atTime: AtTime = "no";
   #movesAgain = 0;
-  /** Whether the consumer continues on another cluster, where its subscription may be missing. */
-  #continues = false;
-  /** Whether a reader continues on another cluster, whose broker may know the position. */
-  #isUnknown = false;
+  /** Whether a reader has moved to a broker that may know its position. */
+  #isMigrating = false;
 
   constructor(durable: boolean, start: StartPosition | undefined) {
     this.#durable = durable;
     this.#start = start;
+  }
+
+  /** The position after everything that the application has received. */
+  get current(): StartPosition {
+    const next = this.#returned ?? this.#lastTaken;
+    return next === undefined ? (this.#start ?? AT_EARLIEST) : positionAt(next.messageId, this.#returned !== undefined);
   }
 
   /** Records a message that the application has received. */
@@ -66,6 +81,11 @@ export class ReadingPlace {
     const returned = this.#returned ?? this.#lastTaken;
     if (returned !== undefined && message.messageId.compareTo(returned.messageId) > 0) return;
     this.#returned = message;
+  }
+
+  /** Records messages that the application has yet to receive, although it may have received later ones. */
+  onDropped(messages: Iterable<ReceivedMessage>): void {
+    if (this.#lastTaken !== undefined) for (const message of messages) this.onReturned(message);
   }
 
   /** The last entry that has arrived. */
@@ -93,11 +113,8 @@ export class ReadingPlace {
    * received.
    */
   onAttaching(): void {
-    const next = this.#returned ?? this.#lastTaken;
-    if (this.#durable || next === undefined) return;
-    this.#start = { kind: "id", id: next.messageId, inclusive: this.#returned !== undefined };
-    if (this.#returned === undefined) return;
-    // Forget the returned message, because the new start position takes its place.
+    if (this.#durable) return;
+    this.#start = this.current;
     this.#returned = undefined;
     this.#lastTaken = undefined;
   }
@@ -114,19 +131,10 @@ export class ReadingPlace {
     this.#onMoved(detached);
   }
 
-  /**
-   * Handles the migration of the topic to another cluster, where the old message ids have no meaning. A consumer that
-   * was attached before starts at the earliest message there, because producers may have moved first.
-   */
-  onMigrated(wasAttached: boolean): void {
-    const start = this.#start;
-    const byId = start?.kind === "id" && !isLatest(start.id);
-    if (this.#durable) this.#start = undefined;
-    else if (byId || this.#lastTaken !== undefined || (wasAttached && start?.kind !== "time")) {
-      this.#start = { kind: "id", id: MessageId.earliest, inclusive: true };
-      this.#isUnknown = true;
-    }
-    if (wasAttached) this.#continues = true;
+  /** Starts again, because the ids that have been received have lost their meaning. */
+  restart(start: StartPosition, isMigrating: boolean): void {
+    this.#start = this.#durable ? undefined : start;
+    this.#isMigrating = isMigrating;
     this.#lastTaken = undefined;
     this.#returned = undefined;
     this.#passed = undefined;
@@ -134,20 +142,25 @@ export class ReadingPlace {
     this.#movesAgain = 0;
   }
 
-  /** Whether to ask the broker where the reader has started after a migration. */
-  get isUnknown(): boolean {
-    return this.#isUnknown;
+  /** Makes the start concrete. `markDelete` is where the broker has put the subscription, and `last` its last message. */
+  onLocated(markDelete: ChunkPlace, last: MessageId, nowMs: number): void {
+    const start = this.#start ?? AT_EARLIEST;
+    const found = positionAfter(markDelete, last, nowMs);
+    const isAtHead = markDelete.entryId < 0;
+    const witness =
+      isAtHead && last.ledgerId < markDelete.ledgerId ? { ledgerId: markDelete.ledgerId, entryId: -1 } : found.witness;
+    // A subscription at the head may have lost its time. `earliest` stays, because compacted entries can have lower ids.
+    if (start.kind === "time")
+      this.#start = isAtHead && this.#atTime === "kept" && last.entryId >= 0 ? { ...start, witness } : found;
+    else if (isEarliest(start.id)) this.#start = this.#isMigrating && !isAtHead ? found : { ...start, witness };
+    else if (isLatest(start.id) || isBeyondEnd(start.id, markDelete, last)) this.#start = found;
+    else this.#start = { ...start, witness };
+    this.#isMigrating = false;
   }
 
-  /**
-   * Records where a reader has started after a migration. The old cluster may have prepared the subscription, so that
-   * the reader continues with its next message.
-   */
-  onLocated(markDelete: MessageIdData | undefined): void {
-    this.#isUnknown = false;
-    if (markDelete === undefined || markDelete.entryId < 0) return;
-    const { ledgerId, entryId } = markDelete;
-    this.#start = { kind: "id", id: messageIdOf({ ledgerId, entryId }, undefined), inclusive: false };
+  /** Replaces the witness of the start. */
+  onWitness(witness: Witness | undefined): void {
+    if (this.#start !== undefined) this.#start = { ...this.#start, witness };
   }
 
   onDetached(): void {
@@ -175,16 +188,17 @@ export class ReadingPlace {
     return true;
   }
 
-  /**
-   * Returns the start position for SUBSCRIBE. Empty for a durable subscription, because the broker stores its position,
-   * unless the subscription may be missing on a new cluster.
-   */
+  /** Returns the start position for the SUBSCRIBE of a non-durable subscription. */
   subscribeFields(): StartFields {
-    if (this.#durable) return this.#continues ? { initialPosition: "Earliest" } : {};
     const start = this.#start;
-    const startMessageId = startIdData(start?.kind === "id" ? start.id : MessageId.earliest);
-    if (start?.kind !== "time" || start.rollbackMs === undefined) return { startMessageId };
-    return { startMessageId, startMessageRollbackDurationSec: Math.ceil(start.rollbackMs / 1000) };
+    const id = start?.kind === "id" ? start.id : MessageId.earliest;
+    // Pulsar applies `initialPosition` to an id beyond the end, also to `latest`.
+    const fields: StartFields = {
+      startMessageId: startIdData(id),
+      initialPosition: isEarliest(id) ? "Earliest" : "Latest",
+    };
+    if (start?.kind !== "time" || start.rollbackMs === undefined) return fields;
+    return { ...fields, startMessageRollbackDurationSec: Math.ceil(start.rollbackMs / 1000) };
   }
 
   /** Returns the time to seek to after subscribing, because SUBSCRIBE cannot contain a time. */
@@ -226,4 +240,10 @@ export class ReadingPlace {
   #onMoved(detached: boolean): void {
     this.#atTime = detached ? "kept" : "moved";
   }
+}
+
+/** Returns whether the broker has put a subscription at the end, because the topic has yet to reach its start id. */
+function isBeyondEnd(id: MessageId, markDelete: ChunkPlace, last: ChunkPlace): boolean {
+  const { ledgerId, entryId } = id.chunks?.[0] ?? id;
+  return compareEntries(last, markDelete) <= 0 && compareEntries(markDelete, { ledgerId, entryId: entryId - 1 }) < 0;
 }

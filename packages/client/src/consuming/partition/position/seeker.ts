@@ -51,14 +51,13 @@ export class Seeker {
 
   /** Moves a consumer to its start time while it is being attached, because SUBSCRIBE cannot contain a time. */
   async toTime(time: StartPosition, connection: Connection): Promise<void> {
-    const { wire, place } = this.#parts;
+    const { place } = this.#parts;
     const { topic, consumerId } = this.#scope;
     const { detachment, failure } = await this.#request.run(() =>
       connection.request(`seeking on ${topic}`, (requestId) => seekCommand(consumerId, requestId, time)),
     );
-    if (failure === undefined) place.onMovedToTime(detachment !== undefined);
-    else if (connection.hasConsumer(consumerId)) await wire.close(connection);
     if (failure !== undefined) throw failure;
+    place.onMovedToTime(detachment !== undefined);
     // Fail this attempt if the seek detached the consumer. The next attachment starts at the new position.
     if (detachment !== undefined) throw detachment.error;
   }

@@ -1,6 +1,7 @@
 import { EARLIEST, LATEST, type MessageIdData } from "@pulsewire/protocol";
-import { MessageId } from "../../../messages/message-id.ts";
+import { type ChunkPlace, MessageId, messageIdOf } from "../../../messages/message-id.ts";
 import { AckSet } from "../entries/ack-set.ts";
+import { compareEntries } from "../entries/places.ts";
 
 /**
  * The position where reading starts. It is either a message id, inclusive or exclusive, or a publish time, which only
@@ -10,13 +11,61 @@ import { AckSet } from "../entries/ack-set.ts";
  * first part of a batch after a seek.
  */
 export type StartPosition =
-  | { kind: "id"; id: MessageId; inclusive: boolean }
+  | { kind: "id"; id: MessageId; inclusive: boolean; witness?: Witness | undefined }
   | {
       kind: "time";
       timestampMs: number;
       /** The same time as a duration before the start of the reader. The broker subtracts it from its own clock. */
       rollbackMs?: number;
+      witness?: Witness | undefined;
     };
+
+/**
+ * An entry at or next to a position. While the topic has this entry, it is the same topic and has all later ones. The
+ * entry id is -1 for the open ledger of an empty topic.
+ */
+export interface Witness extends ChunkPlace {
+  /** Set once the client has read the entry. */
+  readonly fingerprint?: number | undefined;
+  /** Without a fingerprint: the time at which the entry was the last one. */
+  readonly lastAtMs?: number | undefined;
+}
+
+export const AT_EARLIEST: StartPosition = { kind: "id", id: MessageId.earliest, inclusive: true };
+
+/** Returns the position at or after an id. The id of a received message is its own witness. */
+export function positionAt(id: MessageId, inclusive: boolean): StartPosition {
+  const { fingerprint } = id;
+  if (fingerprint === undefined) return { kind: "id", id, inclusive };
+  const { ledgerId, entryId } = id.chunks?.[0] ?? id;
+  return { kind: "id", id, inclusive, witness: { ledgerId, entryId, fingerprint } };
+}
+
+export function isAtEnd(start: StartPosition | undefined): boolean {
+  return start?.kind === "id" && isLatest(start.id);
+}
+
+/** Returns whether a position names a message, and so belongs to one partition. */
+export function isAtMessage(start: StartPosition | undefined): boolean {
+  return start?.kind === "id" && !isEarliest(start.id) && !isLatest(start.id);
+}
+
+/** Returns whether a position is directly after all messages of an entry. */
+export function isAfterEntry(start: StartPosition, entry: ChunkPlace): boolean {
+  if (start.kind !== "id" || start.inclusive || compareEntries(start.id, entry) !== 0) return false;
+  return start.id.batchIndex < 0 || start.id.batchIndex + 1 === start.id.batchSize;
+}
+
+/** Returns the position of a subscription that is after `markDelete`, with a witness. `last` is the topic's last message. */
+export function positionAfter(markDelete: ChunkPlace, last: ChunkPlace, nowMs: number): StartPosition {
+  const { ledgerId, entryId } = markDelete;
+  const id = messageIdOf({ ledgerId, entryId: Math.max(0, entryId) }, undefined);
+  const start = { kind: "id", id, inclusive: entryId < 0 } as const;
+  if (last.entryId < 0) return { ...start, witness: { ledgerId, entryId, lastAtMs: nowMs } };
+  if (compareEntries(last, markDelete) > 0) return { ...start, witness: { ledgerId, entryId: id.entryId } };
+  // The entries after the last message are hidden, for example by a transaction.
+  return { ...start, witness: { ledgerId: last.ledgerId, entryId: last.entryId, lastAtMs: nowMs } };
+}
 
 /**
  * Returns whether a message is before the start position. Such messages arrive because the broker delivers the whole

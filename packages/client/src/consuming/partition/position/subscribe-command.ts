@@ -24,7 +24,7 @@ export interface SubscribeArguments {
   /** The start position as a duration before the current time. */
   readonly startMessageRollbackDurationSec?: number;
   /** Replaces the option `initialPosition`. */
-  readonly initialPosition?: ResolvedConsumerOptions["initialPosition"];
+  readonly initialPosition?: ResolvedConsumerOptions["initialPosition"] | undefined;
 }
 
 /** Returns the body of SUBSCRIBE. */
@@ -43,7 +43,8 @@ export function subscribeCommand(o: ResolvedConsumerOptions, a: SubscribeArgumen
     startMessageId: a.startMessageId,
     startMessageRollbackDurationSec: a.startMessageRollbackDurationSec,
     metadata: pairs(o.properties),
-    readCompacted: o.readCompacted,
+    // Compaction removes the messages that delete keys, which a table view needs once it has keys.
+    readCompacted: o.readCompacted && !(o.keepsKeys === true && a.initialPosition === "Latest"),
     initialPosition: CommandSubscribeInitialPosition[a.initialPosition ?? o.initialPosition],
     replicateSubscriptionState: o.replicateSubscriptionState ? true : undefined,
     // Do not recreate a deleted topic that matched a pattern.

@@ -23,6 +23,12 @@ interface WireScope {
   readonly logger?: Logger;
 }
 
+/** The last message of a topic, and the position of the subscription. */
+export interface LastMessage {
+  readonly last: MessageId;
+  readonly markDelete: MessageIdData | undefined;
+}
+
 /** Sends the commands of one partition's consumer over its current connection. */
 export class ConsumerWire {
   readonly #scope: WireScope;
@@ -94,7 +100,7 @@ export class ConsumerWire {
    * Resolves with the id of the topic's last message and the position of the subscription. The entry id is -1 if the
    * topic is empty.
    */
-  async lastMessageId(): Promise<{ last: MessageId; markDelete: MessageIdData | undefined }> {
+  async lastMessageId(): Promise<LastMessage> {
     const { consumerId, topic, partition } = this.#scope;
     const answer = await this.request("the last message id of", (requestId) => ({
       type: CommandType.GET_LAST_MESSAGE_ID,

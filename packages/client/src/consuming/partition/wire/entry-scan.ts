@@ -30,8 +30,8 @@ export interface Scan {
  * whether `visit` has ended the scan. Rejects with a `PulsarError`.
  */
 export async function scanEntries(scope: PartitionScope, connection: Connection, scan: Scan): Promise<boolean> {
-  const { context, topic, options } = scope;
-  const { clock, random } = context.runtime;
+  const { context, topic } = scope;
+  const { clock } = context.runtime;
   const done = deferred<boolean | PulsarError>();
   let isOver = false;
   const end = (result: boolean | PulsarError): void => {
@@ -43,8 +43,7 @@ export async function scanEntries(scope: PartitionScope, connection: Connection,
   const consumer = await ConnectedEntryConsumer.open(connection, context.nextId(), {
     ...scan,
     topic,
-    // Start with the consumer's own name, because a broker can require the role as the prefix of a subscription.
-    subscription: `${options.subscription}-scan-${random.bytes(5).join("")}`,
+    subscription: temporarySubscription(scope, "scan"),
     durable: false,
     onClosed: end,
     onEntry(place, bytes) {
@@ -72,7 +71,13 @@ export async function scanEntries(scope: PartitionScope, connection: Connection,
   return result;
 }
 
-function readable(bytes: Uint8Array): ParsedEntry | undefined {
+/** Returns a new name that starts with the consumer's own, because a broker can require the role as its prefix. */
+export function temporarySubscription({ context, options }: PartitionScope, purpose: string): string {
+  return `${options.subscription}-${purpose}-${context.runtime.random.bytes(5).join("")}`;
+}
+
+/** Parses an entry. Returns `undefined` if it is damaged. */
+export function readable(bytes: Uint8Array): ParsedEntry | undefined {
   try {
     return verifyChecksum(bytes) ? parseEntry(bytes) : undefined;
   } catch {

@@ -6,7 +6,9 @@ import type { AttemptObserver } from "../../../observability/attempt-observer.ts
 import type { ConsumerStatsRecorder } from "../../../observability/consumer-stats.ts";
 import type { ConsumerTelemetry } from "../../../observability/telemetry.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
+import type { Gap } from "../../options/gap.ts";
 import type { MessageOwner } from "../entries/received-message.ts";
+import type { StartPosition } from "../position/start-position.ts";
 
 /** The objects shared by all parts of one partition's consumer. */
 export interface PartitionScope {
@@ -71,6 +73,8 @@ export interface PartitionControl extends MessageOwner {
   onMoved(attached: boolean): void;
   /** Drops all state of the old cluster after the topic was migrated to another one. */
   onMigrated(): void;
+  /** Drops everything that refers to the ids of another topic. The next attachment begins at `start`. */
+  restart(start: StartPosition): void;
 }
 
 /** A topic or partition that a consumer reads. */
@@ -93,6 +97,7 @@ export interface ConsumerSink {
   /** Called when the partition's consumer becomes active or inactive on a Failover subscription. */
   onActiveChange(partition: ConsumedPartition, active: boolean): void;
   onEndOfTopic(partition: ConsumedPartition): void;
+  onGap(gap: Gap): void;
   /** Called when the broker has rejected the partition's consumer with an error that a retry cannot resolve. */
   onFailed(partition: ConsumedPartition, error: PulsarError): void;
 }

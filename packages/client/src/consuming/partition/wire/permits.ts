@@ -77,6 +77,10 @@ export class Permits {
   #messageBytes: number | undefined;
   /** Whether the memory has limited the latest grant. */
   #isLimited = false;
+  /** What is left of each grant, oldest first. */
+  #grants: number[] = [];
+  /** Whether the latest entry has used up a grant, so that the broker may have waited for the next one. */
+  mayHaveRunOut = false;
 
   constructor(wire: ConsumerWire, options: PermitsOptions) {
     const { queueSize, scales, paused } = options;
@@ -94,7 +98,9 @@ export class Permits {
     this.#miscounted = 0;
     this.#queued = 0;
     this.#owed = this.#queueSize;
+    this.#grants = [];
     this.grantOwed();
+    this.mayHaveRunOut = this.exhausted;
   }
 
   /**
@@ -124,6 +130,11 @@ export class Permits {
     this.#available -= messages;
     this.#queued += messages;
     if (this.exhausted) this.#mayGrow = true;
+    const grants = this.#grants;
+    let rest = messages;
+    while (grants.length > 0 && rest >= (grants[0] as number)) rest -= grants.shift() as number;
+    if (grants.length > 0) grants[0] = (grants[0] as number) - rest;
+    this.mayHaveRunOut = rest < messages || grants.length === 0;
   }
 
   /** Records the size of each message of an entry. */
@@ -256,6 +267,7 @@ export class Permits {
     // Avoid a command for each message. The next entry leads here again.
     if (permits <= 0 || (this.#isLimited && permits < this.#available)) return 0;
     this.#available += permits;
+    if (this.#available > 0) this.#grants.push(Math.min(permits, this.#available));
     // Never decrease this number here. Entries that are already on their way may be batches with more messages than
     // permits are left.
     this.#entriesLeft = Math.max(this.#entriesLeft, this.#available);

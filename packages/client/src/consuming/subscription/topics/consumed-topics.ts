@@ -14,7 +14,7 @@ import type { Partition, SegmentSourceOptions, SegmentSupport, TopicSource } fro
 export async function topicSource(
   context: ClientContext,
   options: ResolvedConsumerOptions,
-  open: Pick<SegmentSourceOptions, "consumerName" | "start">,
+  open: Pick<SegmentSourceOptions, "consumerName" | "start" | "stored" | "onGap">,
   segments: SegmentSupport,
 ): Promise<TopicSource> {
   const { topicsPattern, topics } = options;

@@ -6,15 +6,17 @@ import { MessageId } from "../../../messages/message-id.ts";
 import { isSegment, wholeTopic } from "../../../messages/parse-topic.ts";
 import { describe } from "../../../options/check-options.ts";
 import type { SeekFunction, SeekPosition } from "../../options/consumer.ts";
+import { gapOf } from "../../options/gap.ts";
 import type { TopicsPattern } from "../../options/topics-pattern.ts";
 import { ReceivedMessage } from "../../partition/entries/received-message.ts";
 import { PartitionConsumer, type SubscriptionSink } from "../../partition/partition-consumer.ts";
+import { AT_EARLIEST } from "../../partition/position/start-position.ts";
 import type { EndMarks } from "../../partition/topic-end.ts";
 import type { ConsumedPartition } from "../../partition/wire/partition-scope.ts";
 import type { MessageSource } from "../receive-queue.ts";
 import { Handovers } from "./handovers.ts";
 import { type OwnerOf, seekTargets, startOfSegment } from "./seek-targets.ts";
-import type { TopicSource } from "./topic-source.ts";
+import type { Positions, TopicSource } from "./topic-source.ts";
 
 /** The result of a check for new and deleted topics and partitions. */
 export interface CheckedPartitions {
@@ -47,6 +49,9 @@ export interface PartitionSource {
   check(known: ReadonlySet<string>, sink: SubscriptionSink): Promise<CheckedPartitions>;
   /** Starts to call `check` whenever topics or partitions may have changed. */
   start(check: () => void): void;
+  /** Returns how far a reader has read each partition. */
+  positions(): Positions;
+  onDropped(partition: ConsumedPartition): void;
   close(): Promise<void>;
 }
 
@@ -243,6 +248,25 @@ export class ConsumerPartitions implements MessageSource {
     await this.#check();
   }
 
+  /** Lets a reader start again at the earliest message of each partition. */
+  readAgain(): void {
+    for (const partition of this.#byTopic.values()) partition.readAgain();
+    this.#options.source.topics.restart?.(() => AT_EARLIEST);
+    this.#restarts = this.#readsSegments;
+    void this.#check();
+  }
+
+  /** Resolves once the consumer has all partitions that exist now. Rejects with a `PulsarError`. */
+  async cover(): Promise<void> {
+    const { source, closed } = this.#options;
+    while (!closed() && !this.#readsSegments && !(await source.isCovered(new Set(this.topics)))) await this.#check();
+  }
+
+  /** Looks for new and deleted topics now. */
+  check(): void {
+    void this.#check();
+  }
+
   /** Starts to follow new and deleted topics. */
   follow(): void {
     this.#options.source.start(() => void this.#check());
@@ -260,19 +284,34 @@ export class ConsumerPartitions implements MessageSource {
    */
   async onMissing(partition: ConsumedPartition): Promise<boolean> {
     const { topics, source } = this.#options;
-    const hasOthers = topics.pattern !== undefined || this.#byTopic.size > 1;
     // The segment of a scalable topic may have been replaced and deleted while the consumer was disconnected.
     const isScalable = source.topics.renew?.();
-    if (!hasOthers && !(await isScalable)) return false;
-    await this.drop(partition);
-    if (await isScalable) await this.#check();
+    await this.#checking?.done.promise;
+    // The topic may have been created again with other partitions.
+    if (this.#byTopic.size === 1 && isScalable === undefined) await this.#check();
+    const hasOthers = this.topics.some((topic) => topic !== partition.topic);
+    if (topics.pattern === undefined && !hasOthers && !(await isScalable)) return false;
+    await this.#dropDeleted(partition);
+    await isScalable;
+    await this.#check();
     return true;
+  }
+
+  #dropDeleted(partition: ConsumedPartition): Promise<void> {
+    const { topic } = partition;
+    const own = this.#byTopic.get(topic);
+    const dropping = this.drop(partition);
+    if (own === partition && !own.options.durable && !isSegment(topic)) {
+      this.#options.sink.onGap(gapOf(topic, "removed", "the topic has been deleted"));
+    }
+    return dropping;
   }
 
   async drop(partition: ConsumedPartition): Promise<void> {
     if (this.#byTopic.get(partition.topic) === partition) this.#byTopic.delete(partition.topic);
     this.#dropped ??= new WeakSet();
     this.#dropped.add(partition);
+    this.#options.source.onDropped(partition);
     this.#ended.delete(partition.topic);
     await partition.close();
   }
@@ -411,7 +450,7 @@ export class ConsumerPartitions implements MessageSource {
       this.#options.onOpened(opened);
       for (const topic of deleted) {
         const partition = this.#byTopic.get(topic);
-        if (partition !== undefined) await this.drop(partition);
+        if (partition !== undefined) await this.#dropDeleted(partition);
       }
       for (const topic of moved) void this.#handOver(topic);
     } catch (error) {

@@ -4,7 +4,13 @@ import { MessageId } from "../../../messages/message-id.ts";
 import { describe } from "../../../options/check-options.ts";
 import type { SeekFunction, SeekPosition } from "../../options/consumer.ts";
 import type { PartitionConsumer } from "../../partition/partition-consumer.ts";
-import { isEarliest, isLatest, type StartPosition } from "../../partition/position/start-position.ts";
+import {
+  AT_EARLIEST,
+  isEarliest,
+  isLatest,
+  positionAt,
+  type StartPosition,
+} from "../../partition/position/start-position.ts";
 
 /** Returns the partition of a message id. */
 export type OwnerOf = (id: MessageId) => PartitionConsumer;
@@ -35,7 +41,7 @@ export function startOfSegment(
   inclusive: boolean,
 ): StartPosition {
   const own = typeof position === "function" ? position(segment) : position;
-  if (own === undefined) return { kind: "id", id: MessageId.earliest, inclusive: true };
+  if (own === undefined) return AT_EARLIEST;
   const start = seekStart(own, inclusive);
   if (start.kind === "time") return start;
   if (isLatest(start.id) && inclusive) {
@@ -51,7 +57,7 @@ export function startOfSegment(
 
 /** Returns the start position for a seek. Throws `InvalidConfigurationError` if `position` is invalid. */
 function seekStart(position: SeekPosition, inclusive: boolean): StartPosition {
-  if (position instanceof MessageId) return { kind: "id", id: position, inclusive };
+  if (position instanceof MessageId) return positionAt(position, inclusive);
   const timestampMs = typeof position === "number" ? position : isDate(position) ? position.getTime() : Number.NaN;
   if (Number.isSafeInteger(timestampMs) && timestampMs >= 0) return { kind: "time", timestampMs };
   throw new InvalidConfigurationError(

@@ -1,6 +1,7 @@
 import type { TopicName } from "@pulsewire/protocol";
 import type { ClientContext } from "../../../context/client-context.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
+import type { Gap } from "../../options/gap.ts";
 import type { StartPosition } from "../../partition/position/start-position.ts";
 import type { FindUnfinishedChunks } from "../../partition/wire/partition-scope.ts";
 
@@ -25,6 +26,9 @@ export interface Partition {
 /** Returns the start position of a topic or partition. */
 export type StartOf = (topic: string) => StartPosition;
 
+/** A reader's positions, by the `index` of their partitions. Other partitions are read from their start. */
+export type Positions = ReadonlyMap<number, StartPosition>;
+
 /** The topics of a consumer, which can change over time. */
 export interface TopicSource {
   /** Whether the consumer has only some segments of a scalable topic at a time. */
@@ -48,6 +52,8 @@ export interface TopicSource {
   onEnd?(topic: string): boolean;
   /** Makes a reader start again, at a position for each segment. Other consumers do not have this method. */
   restart?(startOf: StartOf): void;
+  /** Returns where a reader starts in each segment. `latest` stands for a segment that it has finished. */
+  positions?(): Positions;
   close(): Promise<void>;
 }
 
@@ -59,6 +65,9 @@ export interface SegmentSourceOptions {
   readonly consumerName: string;
   /** The start position of a reader. */
   readonly start: StartPosition | undefined;
+  /** The stored positions of a reader, which take precedence. */
+  readonly stored?: Positions | undefined;
+  onGap(gap: Gap): void;
 }
 
 /** What consumers need to read scalable topics. The client provides it. */

@@ -1,0 +1,76 @@
+import { EARLIEST } from "@pulsewire/protocol";
+import type { Connection } from "../../../connection/connection.ts";
+import { connectionLost, toPulsarError } from "../../../errors/errors.ts";
+import type { InitialPosition } from "../../options/consumer-options.ts";
+import type { AckTracker } from "../acknowledging/ack-tracker.ts";
+import type { PartitionScope } from "../wire/partition-scope.ts";
+import { findWitness, isRefusal, look } from "./position-check.ts";
+import type { ReadingPlace } from "./reading-place.ts";
+import { AT_EARLIEST, type Witness } from "./start-position.ts";
+
+/** Notices that the consumer of a durable subscription returns to a new topic of the same name. */
+export class DurablePlace {
+  readonly #scope: PartitionScope;
+  readonly #place: ReadingPlace;
+  readonly #acks: AckTracker;
+  /** The latest attachment. */
+  #previous: { readonly connection: Connection; readonly life: number; readonly atMs: number } | undefined;
+  /** Whether the broker has closed the consumer of its own accord. */
+  #isClosed = false;
+
+  constructor(scope: PartitionScope, place: ReadingPlace, acks: AckTracker) {
+    this.#scope = scope;
+    this.#place = place;
+    this.#acks = acks;
+  }
+
+  onDetached(isOrderly: boolean): void {
+    this.#isClosed = isOrderly;
+  }
+
+  /**
+   * Resolves with where the subscription starts if it is missing. On a new topic, producers may have arrived first. But
+   * deleting only the subscription closes the consumer in the same way, and must not repeat the topic's history.
+   */
+  async initialPosition(connection: Connection): Promise<InitialPosition> {
+    const { options, consumer } = this.#scope;
+    const previous = this.#previous;
+    if (previous === undefined || options.initialPosition === "Earliest") return options.initialPosition;
+    if (!this.#isClosed || previous.life !== consumer.life || !previous.connection.open) return "Earliest";
+    const first = await look(this.#scope, connection, EARLIEST, "last").then(
+      (sight) => sight.first,
+      () => undefined,
+    );
+    if (first === undefined) return "Earliest";
+    const { witness } = this.#place.current;
+    const isOld = witness ? first.ledgerId <= witness.ledgerId : (first.metadata?.publishTime ?? 0) < previous.atMs;
+    return isOld ? "Latest" : "Earliest";
+  }
+
+  /**
+   * Calls `begin` once acknowledgements are safe. A cluster never repeats an id, but a new connection can lead to another
+   * cluster. Rejects with a `PulsarError` if the consumer has to subscribe again.
+   */
+  async onSubscribed(connection: Connection, begin: () => void): Promise<void> {
+    const { context, consumer, topic } = this.#scope;
+    const isInDoubt =
+      this.#previous?.connection.open === false && (this.#acks.pending || consumer.messages.unsettled > 0);
+    if (isInDoubt && (await this.isForeign(connection, this.#place.current.witness))) {
+      consumer.restart(AT_EARLIEST);
+      throw connectionLost(`${topic}: the topic has been replaced`);
+    }
+    this.#previous = { connection, life: consumer.life, atMs: context.runtime.clock.now() };
+    this.#isClosed = false;
+    begin();
+  }
+
+  /** Resolves with whether an entry is known to belong to another topic. Rejects with a `PulsarError`. */
+  async isForeign(connection: Connection, witness: Witness | undefined): Promise<boolean> {
+    try {
+      return witness !== undefined && (await findWitness(this.#scope, connection, witness)).kind === "replaced";
+    } catch (error) {
+      if (isRefusal(error)) return false;
+      throw toPulsarError(error);
+    }
+  }
+}

@@ -1,0 +1,227 @@
+import { EARLIEST } from "@pulsewire/protocol";
+import { type Deferred, deferred, type Timer } from "@pulsewire/runtime";
+import type { Connection } from "../../../connection/connection.ts";
+import { ConnectionError, connectionLost, toPulsarError } from "../../../errors/errors.ts";
+import type { ChunkPlace } from "../../../messages/message-id.ts";
+import { type Gap, gapOf } from "../../options/gap.ts";
+import type { ReceivedEntry } from "../entries/entry-reader.ts";
+import type { ConsumerWire } from "../wire/consumer-wire.ts";
+import type { PartitionScope } from "../wire/partition-scope.ts";
+import type { Permits } from "../wire/permits.ts";
+import {
+  briefly,
+  compareWith,
+  type Finding,
+  findWitness,
+  isBehind,
+  isRefusal,
+  look,
+  type SeenEntry,
+  witnessOf,
+} from "./position-check.ts";
+import type { ReadingPlace } from "./reading-place.ts";
+import { AT_EARLIEST, isAfterEntry, isAtEnd, type StartPosition, type Witness } from "./start-position.ts";
+
+/** Time in ms without an entry after which the client reads its witness. Most readers get an entry or close earlier. */
+const READ_WITNESS_MS = 500;
+/** Maximum time in ms of an unload during which a topic that was empty cannot have got messages and lost them again. */
+const UNLOAD_MS_MAX = 1000;
+
+export interface GapWatchParts {
+  readonly wire: ConsumerWire;
+  readonly place: ReadingPlace;
+  readonly permits: Permits;
+}
+
+/**
+ * Makes sure that a non-durable subscription continues where it was, and reports a gap otherwise:
+ *
+ * 1. The first attachment asks where the subscription is. That makes the position concrete, and gives it a witness.
+ * 2. Each later attachment checks the witness. A reader receives it as its first entry, so this costs no round trip.
+ * 3. Retention also removes ledgers under an attached subscription. So the client checks the previous ledger if the broker
+ *    continues with another one after it has waited for permits.
+ */
+export class GapWatch {
+  readonly #scope: PartitionScope;
+  readonly #parts: GapWatchParts;
+  /** Set while entries have to wait for a check. Never rejects. */
+  checking: Promise<void> | undefined;
+  /** Set until the first entry of an attachment has arrived. */
+  #first: Deferred<SeenEntry> | undefined;
+  /** The ledger that the subscription is in, or -1 if that is unknown. */
+  #ledgerId = -1;
+  /** When the broker closed the consumer, if it could have sent an entry until then. */
+  #unloadedAtMs: number = Number.NEGATIVE_INFINITY;
+  #timer: Timer | undefined;
+  /** The reading of the witness. Never rejects. */
+  #reading: Promise<void> | undefined;
+
+  constructor(scope: PartitionScope, parts: GapWatchParts) {
+    this.#scope = scope;
+    this.#parts = parts;
+  }
+
+  /**
+   * Checks a new subscription, and calls `begin` to let the broker send entries. Rejects with a `PulsarError` if the
+   * consumer has to subscribe again.
+   */
+  async onSubscribed(connection: Connection, begin: () => void): Promise<void> {
+    const { place } = this.#parts;
+    const start = place.current;
+    const first = deferred<SeenEntry>();
+    this.#first = first;
+    this.#ledgerId = -1;
+    await this.#hold(
+      start.witness === undefined
+        ? this.#locate(connection, start, begin)
+        : this.#verify(connection, { start, witness: start.witness, first: first.promise }, begin),
+    );
+    const located = place.current;
+    const { witness } = located;
+    if (this.#ledgerId < 0) this.#ledgerId = witness?.ledgerId ?? -1;
+    if (witness === undefined || witness.fingerprint !== undefined) return;
+    void first.promise.then(async (entry) => {
+      await this.checking;
+      if (place.current === located) place.onWitness(witnessOf(entry));
+    });
+    if (witness.entryId < 0) return;
+    this.#timer = this.#scope.context.runtime.clock.setTimer(READ_WITNESS_MS, () => {
+      if (place.current === located) this.#reading = this.#readWitness(connection, located, witness);
+    });
+  }
+
+  /** Called for each entry, before its permits are counted. */
+  onEntry({ command: { messageId }, parsed: { metadata } }: ReceivedEntry): void {
+    const { ledgerId, entryId } = messageId;
+    this.#first?.resolve({ ledgerId, entryId, metadata });
+    this.#first = undefined;
+    const previous = this.#ledgerId;
+    if (ledgerId <= previous) return;
+    this.#ledgerId = ledgerId;
+    const { options, consumer } = this.#scope;
+    const { wire, permits } = this.#parts;
+    // Compacted entries keep the ids of ledgers that no longer exist.
+    if (previous < 0 || !permits.mayHaveRunOut || options.readCompacted || wire.connection === undefined) return;
+    const { generation } = consumer;
+    this.#hold(this.#checkLedger(wire.connection, previous)).catch(() => {
+      if (consumer.generation === generation + 1) void consumer.reattach("the position could not be checked");
+    });
+  }
+
+  onDetached(isOrderly: boolean): void {
+    this.#timer?.cancel();
+    const hasWatched = isOrderly && this.#first !== undefined && !this.#parts.permits.exhausted;
+    this.#unloadedAtMs = hasWatched ? this.#scope.context.runtime.clock.now() : Number.NEGATIVE_INFINITY;
+  }
+
+  /** Resolves once no temporary subscription is left. */
+  async close(): Promise<void> {
+    this.#timer?.cancel();
+    await this.#reading;
+  }
+
+  /** Keeps entries from the application during a check, and drops them if it fails. */
+  async #hold(check: Promise<void>): Promise<void> {
+    const { consumer } = this.#scope;
+    const { generation } = consumer;
+    const done = deferred<void>();
+    const earlier = this.checking;
+    this.checking = done.promise;
+    try {
+      await Promise.all([check, earlier]);
+    } catch (error) {
+      if (consumer.generation === generation) consumer.dropReceived();
+      throw error;
+    } finally {
+      if (this.checking === done.promise) this.checking = undefined;
+      done.resolve();
+    }
+  }
+
+  async #locate(connection: Connection, start: StartPosition, begin: () => void): Promise<void> {
+    const { context, topic } = this.#scope;
+    const { wire, place } = this.#parts;
+    const { clock } = context.runtime;
+    const timestampMs = clock.now();
+    begin();
+    const answer = await wire.lastMessageId().catch((error) => {
+      if (error instanceof ConnectionError) throw error;
+      context.logger.warn(`${topic}: the broker does not say where the subscription is: ${String(error)}`);
+    });
+    wire.throwIfClosedMeanwhile(connection);
+    if (answer?.markDelete !== undefined) place.onLocated(answer.markDelete, answer.last, clock.now());
+    else if (isAtEnd(start)) place.restart({ kind: "time", timestampMs }, false);
+  }
+
+  async #verify(
+    connection: Connection,
+    { start, witness, first }: { start: StartPosition; witness: Witness; first: Promise<SeenEntry> },
+    begin: () => void,
+  ): Promise<void> {
+    const { options, consumer, topic } = this.#scope;
+    const { wire, place } = this.#parts;
+    // A consumer can share its subscription, so its acknowledgements have to wait for the result.
+    if (options.isReader) begin();
+    const received = options.isReader ? await this.#receiveWitness(witness, first) : undefined;
+    const finding = received ?? (await this.#unlessRefused(findWitness(this.#scope, connection, witness)));
+    wire.throwIfClosedMeanwhile(connection);
+    if (finding?.kind === "replaced") {
+      // A producer's clock can be ahead. That must not repeat the whole topic.
+      const { lastAtMs: timestampMs } = witness;
+      consumer.restart(timestampMs === undefined || !finding.isByTime ? AT_EARLIEST : { kind: "time", timestampMs });
+      this.#report("replaced");
+      throw connectionLost(`${topic}: the topic has been replaced`);
+    }
+    if (finding !== undefined) place.onWitness(finding.kind === "same" ? finding.witness : finding.head);
+    if (finding?.kind === "gone" && !this.#hasMissedNothing(start, finding.head, finding.end)) this.#report("removed");
+    if (!options.isReader) begin();
+  }
+
+  /** Checks the witness with the reader's own subscription. Resolves with `undefined` if that is not enough. */
+  async #receiveWitness(witness: Witness, first: Promise<SeenEntry>): Promise<Finding | undefined> {
+    const { wire, permits } = this.#parts;
+    const canReceive = !permits.exhausted && this.#scope.options.keySharedPolicy === undefined;
+    const answer = await wire.lastMessageId();
+    if (answer.markDelete === undefined) return { kind: "same", witness };
+    if (!canReceive || witness.entryId < 0) return undefined;
+    const isExpected = this.#first === undefined || isBehind(answer);
+    return isExpected ? compareWith(witness, await briefly(this.#scope, first)) : undefined;
+  }
+
+  /** Returns whether nothing was written after a position whose ledger is gone. An unload deletes an empty ledger. */
+  #hasMissedNothing(start: StartPosition, head: Witness, end: ChunkPlace): boolean {
+    const isUnload = this.#scope.context.runtime.clock.now() - this.#unloadedAtMs <= UNLOAD_MS_MAX;
+    return isAfterEntry(start, end) || (start.witness?.entryId === -1 && isUnload && end.ledgerId >= head.ledgerId);
+  }
+
+  async #checkLedger(connection: Connection, ledgerId: number): Promise<void> {
+    const head = (await this.#unlessRefused(look(this.#scope, connection, EARLIEST)))?.markDelete;
+    if (head !== undefined && ledgerId < head.ledgerId) this.#report("removed");
+  }
+
+  async #readWitness(connection: Connection, start: StartPosition, { ledgerId, entryId }: Witness): Promise<void> {
+    const { context, topic } = this.#scope;
+    const { place } = this.#parts;
+    try {
+      const finding = await findWitness(this.#scope, connection, { ledgerId, entryId });
+      if (place.current !== start) return;
+      if (finding.kind === "same" && finding.witness.fingerprint !== undefined) place.onWitness(finding.witness);
+      else if (finding.kind === "gone" && isAfterEntry(start, finding.end)) place.onWitness(finding.head);
+    } catch (error) {
+      context.logger.debug(`${topic}: cannot read the entry at the reader's position: ${String(error)}`);
+    }
+  }
+
+  /** Reports a possible gap if the broker allows no temporary subscription. */
+  #unlessRefused<T>(check: Promise<T>): Promise<T | undefined> {
+    return check.catch((error) => {
+      if (!isRefusal(error)) throw error;
+      this.#report("removed", `the position cannot be checked: ${toPulsarError(error).message}`);
+      return undefined;
+    });
+  }
+
+  #report(reason: Gap["reason"], explanation?: string): void {
+    this.#scope.sink.onGap(gapOf(this.#scope.topic, reason, explanation));
+  }
+}
