@@ -25,7 +25,13 @@ import { RemoteSubscriptions } from "./remote-subscriptions.ts";
 export interface RemoteClusterOptions
   extends Pick<
     PulsarClientOptions,
-    "authentication" | "authenticateRedirects" | "tls" | "listenerName" | "connectionsPerBroker" | "logger"
+    | "authentication"
+    | "authenticateRedirects"
+    | "tls"
+    | "proxyServiceUrl"
+    | "listenerName"
+    | "connectionsPerBroker"
+    | "logger"
   > {
   /** The URL of the binary protocol, such as `pulsar://host:6650`. */
   serviceUrl: string;

@@ -8,7 +8,7 @@ import { printable } from "../printable.ts";
 import { authenticationOf, certificateAuthentication } from "../target/authentication.ts";
 import { adminOptionsOf, explainFailure } from "../target/open-cluster.ts";
 import { flagOf, type SettingKey } from "../target/sources.ts";
-import { resolveTarget, type Target, targetOf } from "../target/target.ts";
+import { proxyOptionsOf, resolveTarget, type Target, targetOf } from "../target/target.ts";
 import { checkedAdminUrl, checkedUrl, shownUrl, usesTls, usualAdminUrl } from "../target/urls.ts";
 import { MoveError } from "./move-error.ts";
 import type { MoveOptions } from "./move-options.ts";
@@ -91,6 +91,7 @@ function brokersOf(cluster: Target, runtime: ServerRuntime): RemoteCluster {
     authenticateRedirects: true,
     ...(authentication && { authentication }),
     ...(tls && { tls }),
+    ...proxyOptionsOf(cluster),
   });
 }
 

@@ -49,6 +49,7 @@ export async function addContext(name: string, options: TargetOptions & { use?: 
     tlsKeyPath: key && resolve(key.value),
     tlsAllowInsecure: get("tlsAllowInsecure"),
     tlsEnableHostnameVerification: get("tlsEnableHostnameVerification"),
+    proxyServiceUrl: target.proxy?.value,
   });
   if (target.adminUrl === undefined) console.error("Warning: most commands also need --admin-url for this cluster.");
   if (options.use) useContext(name, {});

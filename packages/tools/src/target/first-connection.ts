@@ -31,10 +31,14 @@ export function watchFirstConnection(
         return await real.connect(address, options);
       } catch (error) {
         if (hasConnected || !(error instanceof NetworkError) || !("host" in address)) throw error;
+        if (error.code === "Aborted") throw error;
         const url = `${address.transport === "tls" ? "pulsar+ssl" : "pulsar"}://${address.host}:${address.port}`;
         const count = (failures.get(url) ?? 0) + 1;
         failures.set(url, count);
-        if ((count >= FAILURES_MAX || error.code === "ConnectTimeout") && !areAmong([url], [target.url.value])) {
+        if (count < FAILURES_MAX && error.code !== "ConnectTimeout") throw error;
+        if (target.proxy !== undefined && address.transport === "tls")
+          giveUp(noAnswer(target, target.proxy, error.detail));
+        else if (!areAmong([url], [target.url.value])) {
           const advice =
             "Make this address reachable, or correct advertisedAddress in the broker's settings. If the cluster has a proxy, name it with --url";
           giveUp(

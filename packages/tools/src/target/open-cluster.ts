@@ -7,7 +7,7 @@ import { failure } from "../command.ts";
 import { authenticationOf, certificateAuthentication } from "./authentication.ts";
 import { watchFirstConnection } from "./first-connection.ts";
 import { line, noAnswer, notAuthenticated, notAuthorized, notPulsar, shortReason } from "./remedies.ts";
-import { adminUrlOf, resolveTarget, type Target } from "./target.ts";
+import { adminUrlOf, proxyOptionsOf, resolveTarget, type Target } from "./target.ts";
 import type { Environment, TargetOptions } from "./target-options.ts";
 
 /** Time limit of an admin request, and of opening a producer or a consumer, in ms. */
@@ -71,6 +71,7 @@ export async function openCluster(
       serviceUrl: target.url.value,
       operationTimeoutMs: REQUEST_MS,
       authenticateRedirects: true,
+      ...proxyOptionsOf(target),
       ...watching,
       onConnectionChange(change) {
         watching.onConnectionChange?.(change);

@@ -30,6 +30,7 @@ export const SETTINGS: Readonly<Record<SettingKey, { type: "string" | "boolean";
   tlsKeyPath: { type: "string", inConf: "tlsKeyFilePath" },
   tlsAllowInsecure: { type: "boolean", inConf: "tlsAllowInsecureConnection" },
   tlsEnableHostnameVerification: { type: "boolean", inConf: "tlsEnableHostnameVerification" },
+  proxyServiceUrl: { type: "string", inConf: "proxyServiceUrl" },
 };
 
 export const SETTING_KEYS: readonly SettingKey[] = Object.keys(SETTINGS) as SettingKey[];

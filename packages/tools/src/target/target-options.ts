@@ -14,6 +14,8 @@ export interface TargetSettings {
   readonly tlsKeyPath?: string | undefined;
   readonly tlsAllowInsecure?: boolean | undefined;
   readonly tlsEnableHostnameVerification?: boolean | undefined;
+  /** A proxy that routes TLS connections to brokers by server name. */
+  readonly proxyServiceUrl?: string | undefined;
 }
 
 /** The options that `withTargetOptions` adds. */

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { Contexts } from "./contexts.ts";
 import { readToken } from "./secret-files.ts";
-import { resolveTarget } from "./target.ts";
+import { proxyOptionsOf, resolveTarget } from "./target.ts";
 import type { Environment, TargetOptions } from "./target-options.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "pulsewire-target-"));
@@ -124,4 +124,17 @@ it("reads a token file as editors and Windows save it", () => {
     expect(readToken("tokenFile", { value: file("token", content), label: "--token-file" })).toBe("a.b.c");
   }
   expect(() => readToken("tokenFile", { value: "eyJa.b.c", label: "--token-file" })).toThrow(/not its content$/);
+});
+
+it("uses the proxy of a client.conf, or says why it cannot", async () => {
+  const warnings: string[] = [];
+  const optionsOf = async (url: string, proxy: string): Promise<object> => {
+    const clientConf = file("proxy.conf", `brokerServiceUrl=${url}\nproxyServiceUrl=${proxy}\nproxyProtocol=SNI\n`);
+    return proxyOptionsOf(await resolveTarget({ clientConf }, {}), (line) => warnings.push(line));
+  };
+  expect(await optionsOf("pulsar+ssl://a", "pulsar+ssl://p:1")).toEqual({ proxyServiceUrl: "pulsar+ssl://p:1" });
+  expect(await optionsOf("pulsar+ssl://a", "")).toEqual({});
+  await expect(optionsOf("pulsar+ssl://a", "pulsar://p:1")).rejects.toThrow(/proxyServiceUrl in .* must be/);
+  expect(await optionsOf("pulsar://a", "pulsar+ssl://p:1")).toEqual({});
+  expect(warnings).toEqual([expect.stringMatching(/proxyServiceUrl in .* has no effect/)]);
 });

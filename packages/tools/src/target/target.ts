@@ -25,6 +25,8 @@ export interface Target {
   readonly url: Given;
   /** Absent if it is not given, and does not follow from `url`. */
   readonly adminUrl: Given | undefined;
+  /** A proxy that routes by server name. Use it through `proxyOptionsOf`. */
+  readonly proxy: Given | undefined;
   /** Whether nothing names a cluster, so that the URLs are those of a local server. */
   readonly isDefault: boolean;
   readonly credentials: Credentials | undefined;
@@ -85,6 +87,7 @@ export function targetOf(sources: readonly Source[], warn: (line: string) => voi
   return {
     url,
     adminUrl: givenAdminUrl ?? (implied === undefined ? undefined : { value: implied, label: "--admin-url" }),
+    proxy: get("proxyServiceUrl"),
     isDefault: givenUrl === undefined && givenAdminUrl === undefined,
     credentials: !given?.value ? undefined : kind ? { kind, given } : { kind: "plugin", given, parameters },
     withheld: undefined,
@@ -108,6 +111,21 @@ export function adminUrlOf({ adminUrl, url }: Target): Given {
   if (adminUrl !== undefined) return adminUrl;
   const advice = "Add --admin-url, such as http://HOST:8080";
   throw new UsageError(`This needs the admin API, whose port does not follow from ${shownUrl(url.value)}. ${advice}`);
+}
+
+/** Returns the client's option for the proxy. Throws a `UsageError` for an invalid URL. */
+export function proxyOptionsOf(
+  { proxy, url }: Target,
+  warn: (line: string) => void = console.error,
+): { proxyServiceUrl?: string } {
+  if (proxy === undefined) return {};
+  if (!/^(pulsar\+ssl|https):/.test(url.value)) {
+    warn(printable(`Warning: ${proxy.label} has no effect, because ${url.label} is not a pulsar+ssl:// URL`));
+    return {};
+  }
+  const proxyServiceUrl = checkedUrl(proxy.value, proxy.label);
+  if (/^pulsar\+ssl:[^,;]*$/.test(proxyServiceUrl)) return { proxyServiceUrl };
+  throw new UsageError(printable(`${proxy.label} must be a pulsar+ssl:// URL with one host`));
 }
 
 const CREDENTIAL_KEYS = ["token", "tokenFile", "authPlugin", "authParams"] as const;

@@ -89,6 +89,8 @@ async function backendOf({ cluster, trustCerts, ...given }: Options): Promise<Ba
   const ca = trustCerts === undefined ? {} : { ca: readCertificates(["--trust-certs", trustCerts]) };
   const target = await resolveTarget({ ...given, url }, process.env);
   if (target.isDefault) return undefined;
+  if (target.proxy)
+    console.error(printable(`Warning: the gateway ignores ${target.proxy.label}, and connects directly`));
   const serviceUrl = target.url.value;
   const adminUrl = target.adminUrl?.value ?? usualAdminUrl(serviceUrl);
   const { cert: _cert, key: _key, ...checks } = target.tlsFor(serviceUrl) ?? target.tlsFor(adminUrl) ?? {};
