@@ -29,7 +29,9 @@ import { journal } from "./suites/journal.ts";
 import { memory } from "./suites/memory.ts";
 import { move } from "./suites/move.ts";
 import { offload, offloadMemory } from "./suites/offload.ts";
+import { outages } from "./suites/outages.ts";
 import { pitfalls } from "./suites/pitfalls.ts";
+import { readers } from "./suites/readers.ts";
 import { replication } from "./suites/replication.ts";
 import { durable, durableLatency, servers } from "./suites/servers.ts";
 import { service } from "./suites/service.ts";
@@ -53,6 +55,8 @@ const suites: readonly Suite[] = [
   clientAlone,
   avro,
   service,
+  readers,
+  outages,
   clients,
   addon,
   everyday,
@@ -92,6 +96,8 @@ For ${everyday.name} and ${everydayReal.name}:
   --baseline FOLDER  also run our rows with the built packages of that checkout
   --messages COUNT   messages in a round
   --rounds COUNT     rounds after the warm-up
+
+${readers.name} takes the last three too, and ${outages.name} takes --baseline.
 `;
 
 const { values } = readArguments(USAGE, {

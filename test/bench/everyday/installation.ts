@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { build } from "esbuild";
 import { root } from "../../bundle.ts";
 import { type ShippedServer, startShipped } from "../shipped.ts";
@@ -26,16 +26,24 @@ export async function install(checkout: string): Promise<Installation> {
       cpSync(join(source, file), join(folder, "node_modules", "@pulsewire", name, file), { recursive: true });
     }
   }
+  for (const file of ["in-node.ts", "in-page.ts"]) await addProgram(folder, `everyday/${file}`);
+  return { folder, program: join(folder, "in-node.js"), [Symbol.dispose]: () => rmSync(folder, { recursive: true }) };
+}
+
+/** Compiles a program of the benchmarks so that it uses the packages of an installation. Returns its file. */
+export async function addProgram(folder: string, entry: string): Promise<string> {
+  const outfile = join(folder, basename(entry).replace(/ts$/, "js"));
   await build({
-    entryPoints: ["in-node.ts", "in-page.ts"].map((file) => join(import.meta.dirname, file)),
-    outdir: folder,
+    entryPoints: [join(root, "test", "bench", entry)],
+    outfile,
     bundle: true,
     packages: "external",
     platform: "node",
+    target: "node20",
     format: "esm",
     logLevel: "warning",
   });
-  return { folder, program: join(folder, "in-node.js"), [Symbol.dispose]: () => rmSync(folder, { recursive: true }) };
+  return outfile;
 }
 
 /** Bundles `in-page.ts` with the installed client, as an application's bundler does. Returns the files by URL path. */

@@ -1,11 +1,11 @@
-import { root } from "../../bundle.ts";
 import type { Context, Suite } from "../context.ts";
-import { entrantsOf, prepareTools, type Stage } from "../everyday/entrants.ts";
-import { type Installation, install, startInstalled } from "../everyday/installation.ts";
+import { entrantsOf, prepareTools } from "../everyday/entrants.ts";
+import { startInstalled } from "../everyday/installation.ts";
 import { type Entrant, measure, type Plan } from "../everyday/measure.ts";
 import { TICK_MS } from "../everyday/pauses.ts";
 import { figuresOf } from "../everyday/report.ts";
 import { countOf, ROWS, type RowName } from "../everyday/rows.ts";
+import { withStages } from "../everyday/stages.ts";
 import type { Findings } from "../figures.ts";
 import { type BenchServer, realMissing, startReal } from "../servers.ts";
 
@@ -29,26 +29,6 @@ async function findingsOf(entrants: readonly Entrant[], full: Plan, context: Con
     `A pause is the time between two ticks of a timer of ${TICK_MS} ms, so an idle event loop shows about ${TICK_MS} ms.`,
   ];
   return { figures: figuresOf(series), notes };
-}
-
-/** Calls a function with the packages of this checkout and of the baseline, each with its server. */
-async function withStages<T>(
-  context: Context,
-  serverOf: (installation: Installation) => Promise<Stage["server"]>,
-  use: (stages: readonly Stage[]) => Promise<T>,
-): Promise<T> {
-  const { baseline } = context.everyday;
-  using theirs = baseline === undefined ? undefined : await install(baseline);
-  context.buildPackages();
-  using ours = await install(root);
-  const stages: Stage[] = [];
-  try {
-    stages.push({ side: "now", installation: ours, server: await serverOf(ours) });
-    if (theirs !== undefined) stages.push({ side: "baseline", installation: theirs, server: await serverOf(theirs) });
-    return await use(stages);
-  } finally {
-    for (const server of new Set(stages.map((stage) => stage.server))) await server.stop();
-  }
 }
 
 async function onOurServer(context: Context): Promise<Findings> {
