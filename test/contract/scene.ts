@@ -39,6 +39,10 @@ export class Scene implements AsyncDisposable {
     this.client = this.#connect();
   }
 
+  get serviceUrl(): string {
+    return this.#broker.serviceUrl;
+  }
+
   /** Creates a topic with its subscription, and returns its name. */
   async create(suffix = "", partitions = 0): Promise<string> {
     const topic = this.topic + suffix;

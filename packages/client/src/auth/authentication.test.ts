@@ -1,5 +1,5 @@
 import { inspect } from "node:util";
-import { CommandType } from "@pulsewire/protocol";
+import { CommandType, ServerError } from "@pulsewire/protocol";
 import { type ClientRuntime, deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { CoreAdmin } from "../admin/core-admin.ts";
@@ -397,4 +397,57 @@ it("creating a client rejects an invalid authentication option", () => {
   const { runtime } = memoryRuntime();
   const authentication = { token: "x" } as unknown as Authentication;
   expect(() => new CoreClient({ serviceUrl: "pulsar://b", authentication }, runtime)).toThrow("tokenAuthentication");
+});
+
+describe("a rejected token", () => {
+  function acceptOnly(broker: FakeBroker, isValid: (token: string) => boolean): void {
+    broker.on(CommandType.CONNECT, ({ authData }, connection) => {
+      if (isValid(text(authData))) return false;
+      connection.send({
+        type: CommandType.ERROR,
+        body: { requestId: -1, error: ServerError.AuthenticationError, message: "rejected" },
+      });
+      return true;
+    });
+  }
+
+  it("is replaced within the same call if its function has a newer one", async () => {
+    const tokens = ["old", "new"];
+    const { client, broker } = await startFixture({ authentication: tokenAuthentication(() => `${tokens.shift()}`) });
+    acceptOnly(broker, (token) => token === "new");
+    expect(await outcome(client.createProducer({ topic: "t" }))).toBe("resolved");
+  });
+
+  it("is requested again from its issuer, at growing intervals", async () => {
+    const { runtime, forms, advance, url } = await startIssuer();
+    const broker = await FakeBroker.start(runtime.network);
+    const authentication = oauth2Authentication({ issuerUrl: url, credentials });
+    const client = new CoreClient({ serviceUrl: broker.url, authentication, maxBackoffIntervalMs: 500 }, runtime);
+    await client.createProducer({ topic: "t" });
+    acceptOnly(broker, (token) => token === "t8");
+    broker.connection.drop();
+    await advance(60_000);
+    expect([forms.length, client.health().ready]).toEqual([7, false]);
+    await advance(16_000);
+    expect([forms.length, client.health().ready]).toEqual([8, true]);
+  });
+});
+
+it("retries a token function that fails at the start", async () => {
+  let calls = 0;
+  const authentication = tokenAuthentication(async () => (++calls > 3 ? "jwt" : Promise.reject(new Error("offline"))));
+  const { client, clock } = await startFixture({ authentication });
+  const opening = outcome(client.createProducer({ topic: "t" }));
+  await clock.advance(1000);
+  expect(await opening).toBe("resolved");
+});
+
+it("shares the failures of an issuer that stays down", async () => {
+  const { runtime, forms, advance, url } = await startIssuer(() => new Response("", { status: 503 }));
+  const authentication = oauth2Authentication({ issuerUrl: url, credentials });
+  for (let calls = 0; calls < 20; calls++) {
+    await expect(authentication.authData(undefined, runtime)).rejects.toMatchObject({ retryable: true });
+    await advance(100);
+  }
+  expect(forms).toHaveLength(6);
 });

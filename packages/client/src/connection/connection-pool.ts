@@ -214,6 +214,8 @@ export class ConnectionPool {
     // A connection that stays silent when its address is back has not survived the outage.
     const dialer = this.dialer(keyOf(target), () => {
       for (const silent of this.#silentAt(target)) silent.test(0);
+      // The outage may have ended before those to other addresses were compared.
+      for (const other of this.#open.keys()) if (other.isSilent && !other.mayBeThrottled) other.test(0);
     });
     const onSilent = (connection: Connection): void => void this.#compare(connection, target);
     const attempt = async (signal: AbortSignal): Promise<Connection> => {

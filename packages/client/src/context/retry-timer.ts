@@ -12,6 +12,7 @@ const AWAITED_MS_MAX = 1000;
 export class RetryTimer {
   readonly #context: Pick<ClientContext, "runtime" | "pool">;
   readonly #backoff: Backoff;
+  #attempts = 0;
   /** Limits the current delay, counted from its start. */
   #shorten: ((delayMs: number) => void) | undefined;
 
@@ -20,13 +21,20 @@ export class RetryTimer {
     this.#backoff = new Backoff(context.runtime.random, context.pool.backoff);
   }
 
+  /** The level at which to log a failed attempt. Warnings become rarer, even while the delays stay short. */
+  get logLevel(): "warn" | "debug" {
+    return (this.#attempts & (this.#attempts - 1)) === 0 ? "warn" : "debug";
+  }
+
   /** Returns the next delay. After the error of a dial, it lasts at least until the next dial of that address. */
   nextMs(isAwaited: boolean, error?: PulsarError): number {
+    this.#attempts++;
     const delayMs = this.#backoff.nextMs(isAwaited ? AWAITED_MS_MAX : undefined);
     return error === undefined ? delayMs : Math.max(delayMs, this.#context.pool.waitMsAfter(error));
   }
 
   reset(): void {
+    this.#attempts = 0;
     this.#backoff.reset();
   }
 

@@ -1,10 +1,13 @@
-import { type ClientTlsOptions, type Network, rejectionOf, type ServiceUrl } from "@pulsewire/runtime";
+import { type ClientTlsOptions, type Clock, type Network, rejectionOf, type ServiceUrl } from "@pulsewire/runtime";
 import { WebService, type WebServiceOptions } from "@pulsewire/runtime/web-service";
 import type { BoundAuthentication } from "../auth/authentication.ts";
+import { DIAL_MS_MAX } from "../connection/dialer.ts";
+import { hedged } from "../connection/hedged.ts";
 import { PulsarError, type PulsarErrorCode, toPulsarError } from "../errors/errors.ts";
 
 export interface HttpRequestsOptions {
   readonly network: Pick<Network, "fetch">;
+  readonly clock: Clock;
   readonly serviceUrl: ServiceUrl;
   readonly authentication: BoundAuthentication | undefined;
   readonly tls: ClientTlsOptions | undefined;
@@ -17,17 +20,22 @@ export interface HttpRequestsOptions {
 /** Sends the GET requests of lookups, and reads their responses. */
 export class HttpRequests {
   readonly #service: WebService;
+  readonly #clock: Clock;
 
   constructor(options: HttpRequestsOptions) {
     const { network, operationTimeoutMs: timeoutMs, maxLookupRedirects: redirectsMax } = options;
+    this.#clock = options.clock;
     this.#service = new WebService(network, { ...options, timeoutMs, redirectsMax });
   }
 
   /** Resolves with the JSON response. Rejects with a `PulsarError` whose code corresponds to the HTTP status. */
   async get(path: string, what: string): Promise<Record<string, unknown>> {
-    const response = await this.#service
-      .send({ method: "GET", path, headers: { accept: "application/json" } })
-      .catch((error: unknown) => Promise.reject(toPulsarError(error)));
+    const request = { method: "GET", path, headers: { accept: "application/json" } };
+    let toAll: Promise<Response> | undefined;
+    const hedge = { delayMs: () => DIAL_MS_MAX, again: () => (toAll ??= this.#service.sendToAll(request)) };
+    const response = await hedged(this.#clock, this.#service.send(request), hedge).catch((error: unknown) =>
+      Promise.reject(toPulsarError(error)),
+    );
     if (!response.ok) throw await refusal(response, what);
     try {
       return (await response.json()) as Record<string, unknown>;

@@ -180,7 +180,7 @@ export class LayoutWatch implements WatchHandler {
       if (!isFirst) this.#options.onLost(error);
       return;
     }
-    context.logger.warn(`${topic}: cannot read the layout, retrying: ${error.message}`);
+    context.logger[this.#backoff.logLevel](`${topic}: cannot read the layout, retrying: ${error.message}`);
     this.#wait();
   }
 

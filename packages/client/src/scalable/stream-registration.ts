@@ -197,7 +197,7 @@ export class StreamRegistration implements WatchHandler {
       this.#state = { kind: "missing" };
       return;
     }
-    context.logger.warn(`${topic}: cannot reach the controller, retrying: ${error.message}`);
+    context.logger[this.#backoff.logLevel](`${topic}: cannot reach the controller, retrying: ${error.message}`);
     this.#wait();
   }
 

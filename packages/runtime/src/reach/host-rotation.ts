@@ -32,6 +32,11 @@ export class HostRotation {
     return this.#otherPortOf(this.#hosts[0] as ServiceHost) !== undefined;
   }
 
+  /** Whether there are several hosts, and all their ports are known. */
+  get hasChoice(): boolean {
+    return this.#hosts.length > 1 && this.#hosts.every((host) => this.#otherPortOf(host) === undefined);
+  }
+
   /**
    * Resolves with the first successful attempt. Rejects once all hosts have failed, or if
    * `mayRepeat` returns false for an error.

@@ -4,7 +4,7 @@ import { authorizationHeaders, type Credentials, refreshChallenge } from "./auth
 import { HostRotation } from "./host-rotation.ts";
 import { ReachError } from "./reach-error.ts";
 import { dropsTls, isHarmlessHeader, REDIRECTS_MAX, redirectOf } from "./redirects.ts";
-import { isFromPulsar, rejectionOf } from "./rejection.ts";
+import { isFromPulsar, isOutage, rejectionOf } from "./rejection.ts";
 import { hostAndPort, type ServiceHost, type ServiceUrl } from "./service-url.ts";
 
 export interface WebServiceOptions {
@@ -64,6 +64,19 @@ export class WebService {
     if (this.#hosts.isGuessing)
       await this.send({ ...request, method: "GET", path: "/admin/v2/clusters", body: undefined });
     return this.#hosts.first(attempt, (error) => mayRepeat(error, runsOnce));
+  }
+
+  /**
+   * Sends a GET request to all hosts at once, and stays with the first that responds. Returns `undefined` if there is no
+   * choice, or if one of the ports can belong to a web site.
+   */
+  sendToAll(request: WebRequest): Promise<Response> | undefined {
+    if (!this.#hosts.hasChoice) return undefined;
+    return this.#hosts.fastest(async (host) => {
+      const response = await this.#follow(host, request);
+      if (!isOutage(response.status)) return response;
+      throw new NetworkError("ConnectFailed", `${hostAndPort(host)} responds with status ${response.status}`);
+    });
   }
 
   #urlOf(host: ServiceHost, path = ""): URL {

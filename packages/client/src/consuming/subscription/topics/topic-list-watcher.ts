@@ -114,7 +114,7 @@ export class TopicListWatcher implements WatchHandler {
     if (this.#ended) return;
     const failure = toPulsarError(error);
     const { context, pattern } = this.#options;
-    context.logger.warn(`cannot watch the topics of ${pattern.namespace}: ${failure.message}`);
+    context.logger[this.#backoff.logLevel](`cannot watch the topics of ${pattern.namespace}: ${failure.message}`);
     if (failure.retryable || failure.code === "AuthenticationError") this.#wait();
     else this.#state = { kind: "unsupported" };
   }
