@@ -241,7 +241,7 @@ export function topicStatsJson(sources: StatsSources): Json {
     publishRateLimitedTimes: stats.publishRateLimitedTimes,
     earliestMsgPublishTimeInBacklogs: earliest.length === 0 ? 0 : Math.min(...earliest),
     publishers: stats.publishers.map((producer) => publisherJson(stats.name, producer, sources)),
-    waitingPublishers: 0,
+    waitingPublishers: stats.waitingPublishers,
     replication: replicationJson(stats, rates),
     subscriptions: Object.fromEntries(subscriptions),
     deduplicationStatus: stats.deduplicationStatus,

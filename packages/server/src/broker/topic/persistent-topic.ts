@@ -361,6 +361,7 @@ export class PersistentTopic implements Topic, FeatureHost {
       compaction: undefined,
       transactions: undefined,
       topicEpoch: this.#producers.topicEpoch,
+      waitingPublishers: this.#producers.waitingCount,
       deduplicationStatus: this.#publisher.deduplication === undefined ? "Disabled" : "Enabled",
       createdMs: this.loadedMs,
     };

@@ -51,6 +51,8 @@ export interface TopicStats {
   /** The transactions with messages in the topic. Undefined if the topic does not use transactions. */
   transactions: TransactionCounts | undefined;
   topicEpoch: number | undefined;
+  /** The number of producers that wait for exclusive access. */
+  waitingPublishers: number;
   deduplicationStatus: "Enabled" | "Disabled";
   createdMs: number;
 }

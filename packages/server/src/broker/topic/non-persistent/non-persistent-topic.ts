@@ -234,6 +234,7 @@ export class NonPersistentTopic implements Topic {
       transactions: undefined,
       publishRateLimitedTimes: this.#rules.rates.publishRateLimitedTimes,
       topicEpoch: this.#producers.topicEpoch,
+      waitingPublishers: this.#producers.waitingCount,
       deduplicationStatus: "Disabled",
       createdMs: this.#createdMs,
     };

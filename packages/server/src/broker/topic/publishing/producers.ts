@@ -52,6 +52,10 @@ export class Producers {
     return this.#byName;
   }
 
+  get waitingCount(): number {
+    return this.#waiting.length;
+  }
+
   get topicEpoch(): number | undefined {
     return this.#topicEpoch;
   }
