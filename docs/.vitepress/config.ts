@@ -62,6 +62,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
       ["Troubleshooting", "guides/troubleshooting"],
       ["Errors", "reference/errors"],
       ["Guarantees", "reference/guarantees"],
+      ["Producers", "reference/producers"],
     ]),
   },
   {

@@ -13,6 +13,7 @@ import { BATCHES } from "./scenarios/batches.ts";
 import { CHANGES } from "./scenarios/changes.ts";
 import { DELIVERY } from "./scenarios/delivery.ts";
 import { FAILURES } from "./scenarios/failures.ts";
+import { PRODUCERS } from "./scenarios/producers.ts";
 import { RECONNECTING } from "./scenarios/reconnecting.ts";
 import type { Circumstances, Scenario } from "./scenarios/scenario.ts";
 import { SENDING } from "./scenarios/sending.ts";
@@ -65,7 +66,7 @@ export function casesOf(setUp: SetUp): Case[] {
       return caseOf(way, scenario, DRIVERS[way], given);
     }),
   );
-  const sending = [...RECONNECTING, ...SENDING].flatMap((scenario) =>
+  const sending = [...RECONNECTING, ...SENDING, ...PRODUCERS].flatMap((scenario) =>
     Object.entries(SENDERS).flatMap(([way, sender]) => caseOf(way, scenario, run, sender)),
   );
   return [...consuming, ...sending].sort((a, b) => Number(b.isSlow) - Number(a.isSlow));

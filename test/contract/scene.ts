@@ -36,7 +36,7 @@ export class Scene implements AsyncDisposable {
     this.#driver = driver;
     this.topic = `persistent://public/${namespace}/t${randomUUID().slice(0, 8)}`;
     this.admin = new PulsarAdmin({ serviceUrl: broker.adminUrl });
-    this.client = this.#connect();
+    this.client = this.connect();
   }
 
   get serviceUrl(): string {
@@ -80,7 +80,7 @@ export class Scene implements AsyncDisposable {
       type: "Key_Shared",
       retryMs: 100,
       ...options,
-      client: options.client ?? this.#connect(),
+      client: options.client ?? this.connect(),
       broker: this.#broker,
       topic: defineTopic(this.topic),
       report: this.#report,
@@ -166,7 +166,8 @@ export class Scene implements AsyncDisposable {
     return stats.subscriptions[SUBSCRIPTION];
   }
 
-  #connect(): PulsarClient {
+  /** Returns another client, which closes with the scene. */
+  connect(): PulsarClient {
     const ignore = (): void => undefined;
     const logger = { debug: ignore, info: ignore, warn: ignore, error: this.#report };
     const client = new PulsarClient({ serviceUrl: this.#broker.serviceUrl, logger });

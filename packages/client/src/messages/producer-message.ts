@@ -63,11 +63,6 @@ export type BareMessage<T = Uint8Array> = unknown extends T
     ? string | Uint8Array
     : never;
 
-/** A message whose value was encoded by its own schema. */
-export interface VersionedMessage extends ProducerMessage {
-  readonly schemaVersion?: Uint8Array | undefined;
-}
-
 const utf8 = new TextEncoder();
 const EMPTY = new Uint8Array(0);
 
@@ -80,7 +75,7 @@ export function payloadOf(message: ProducerMessage): Uint8Array {
   throw new PulsarError("InvalidMessage", "data must be a Uint8Array, a string or null");
 }
 
-const FIELDS: Readonly<Record<keyof VersionedMessage, true>> = {
+const FIELDS: Readonly<Record<keyof ProducerMessage, true>> = {
   value: true,
   data: true,
   properties: true,
@@ -94,7 +89,6 @@ const FIELDS: Readonly<Record<keyof VersionedMessage, true>> = {
   disableReplication: true,
   transaction: true,
   schema: true,
-  schemaVersion: true,
 };
 
 /**

@@ -38,7 +38,7 @@ export function createRouter(options: ResolvedProducerOptions, random: Random, h
     case "SinglePartition": {
       let chosen = -1;
       return keyed((_message, partitions) => {
-        if (chosen < 0) chosen = random.integer(partitions);
+        if (chosen < 0 || chosen >= partitions) chosen = random.integer(partitions);
         return chosen;
       });
     }

@@ -2,7 +2,7 @@ import type { Disconnection } from "../connection/disconnection.ts";
 import type { PulsarError } from "../errors/errors.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { ProducerMessage } from "../messages/producer-message.ts";
-import type { SchemaInfo } from "../schema/schema-info.ts";
+import type { OwnSchema } from "./partition/message-schemas.ts";
 
 /** Accepts the messages of one partition or segment. */
 export interface MessageTarget {
@@ -43,12 +43,14 @@ export interface ProducerPartitions {
    * transaction, its place reserved.
    */
   route(message: ProducerMessage): MessageTarget;
+  /** Returns a promise that messages must wait for before they are routed, if the topic may have been replaced. */
+  whenCurrent?(): Promise<void> | undefined;
   /** Resolves when a send may have room in all partitions. Returns `undefined` if it has room now. */
   whenRoom(): Promise<void> | undefined;
   /** Returns a function that returns the error if a partition has rejected all its pending messages since this call. */
   watchRejections(): () => PulsarError | undefined;
-  /** Registers a schema with the topic. Resolves with its version. Rejects with a `PulsarError`. */
-  registerSchema(info: SchemaInfo): Promise<Uint8Array>;
+  /** Registers a schema with the topic. Rejects with a `PulsarError`. */
+  registerSchema(schema: OwnSchema): Promise<void>;
   /** Starts to follow changes of the partitions. Calls `onChange` with their number whenever it has changed. */
   follow(onChange: (count: number) => void): void;
   /** Sends open batches. Resolves once all earlier messages are stored, and rejects with the first failure. */

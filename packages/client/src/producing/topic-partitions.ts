@@ -2,17 +2,21 @@ import type { Timer } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { retrying } from "../context/retry.ts";
-import type { PulsarError } from "../errors/errors.ts";
+import { PulsarError, TimeoutError } from "../errors/errors.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { keepData, type ProducerMessage } from "../messages/producer-message.ts";
 import type { ProducerStatsRecorder } from "../observability/producer-stats.ts";
-import type { SchemaInfo } from "../schema/schema-info.ts";
 import { createRouter, type Router } from "./message-router.ts";
 import type { ResolvedProducerOptions } from "./options/producer-options.ts";
 import { BatchTimer } from "./partition/batch-timer.ts";
+import { ExclusiveAccess } from "./partition/exclusive-access.ts";
+import type { OwnSchema } from "./partition/message-schemas.ts";
 import { PartitionProducer } from "./partition/partition-producer.ts";
 import type { MessageTarget, ProducerPartitions } from "./producer-partitions.ts";
 import { beforeClosing, SendLine } from "./send-line.ts";
+
+/** Maximum time in ms for which messages wait for the number of partitions. They then use the known ones. */
+const RECOUNT_MS_MAX = 1000;
 
 /** A partition that is being opened. */
 interface Opening {
@@ -21,37 +25,38 @@ interface Opening {
   readonly line: SendLine;
 }
 
-/** What all partitions of a producer share. */
-interface Shared {
-  readonly stats: ProducerStatsRecorder;
-  readonly timer: BatchTimer;
-  ended: PulsarError | undefined;
-}
-
 /** The partitions of a regular topic. A topic without partitions counts as one. */
 export class TopicPartitions implements ProducerPartitions {
   readonly #context: ClientContext;
   readonly #options: ResolvedProducerOptions;
-  readonly #shared: Shared;
-  readonly #partitions: PartitionProducer[];
+  readonly #stats: ProducerStatsRecorder;
+  readonly #timer: BatchTimer;
+  readonly #access = new ExclusiveAccess();
+  #partitions: PartitionProducer[] = [];
   readonly #router: Router;
-  /** Partitions that are being opened for their first message or still have waiting messages, by number. */
-  readonly #opening = new Map<number, Opening>();
+  /** Partitions that are being opened for their first message or still have waiting messages. */
+  readonly #opening = new Map<PartitionProducer, Opening>();
   #ticker: Timer | undefined;
+  #onChange: ((count: number) => void) | undefined;
+  #ended: PulsarError | undefined;
+  /** Whether another topic may have the name now, because it was created again or is on another cluster. */
+  #mayBeReplaced = false;
+  #recounting: Promise<void> | undefined;
+  /** The new partition that is being opened before messages can use it. */
+  #adding: PartitionProducer | undefined;
   #checking = false;
   #closed = false;
 
-  private constructor(
-    context: ClientContext,
-    options: ResolvedProducerOptions,
-    shared: Shared,
-    partitions: PartitionProducer[],
-  ) {
+  private constructor(context: ClientContext, options: ResolvedProducerOptions, stats: ProducerStatsRecorder) {
     this.#context = context;
     this.#options = options;
-    this.#shared = shared;
-    this.#partitions = partitions;
-    this.#router = createRouter(options, context.runtime.random, (index) => partitions[index]?.hasOpenBatch ?? false);
+    this.#stats = stats;
+    this.#timer = new BatchTimer(context.runtime.clock, options.batchingMaxPublishDelayMs);
+    this.#router = createRouter(
+      options,
+      context.runtime.random,
+      (index) => this.#partitions[index]?.hasOpenBatch ?? false,
+    );
   }
 
   /** Opens all partitions. If any of them fails, closes all of them and rejects with a `PulsarError`. */
@@ -60,18 +65,43 @@ export class TopicPartitions implements ProducerPartitions {
     asked: ResolvedProducerOptions,
     stats: ProducerStatsRecorder,
   ): Promise<TopicPartitions> {
-    const count = await retrying(context, () => context.lookup.partitionCount(asked.topic.toString(), true));
-    const options = shareOf(asked, count);
-    const indexes = count === 0 ? [-1] : Array.from({ length: count }, (_, index) => index);
-    const timer = new BatchTimer(context.runtime.clock, options.batchingMaxPublishDelayMs);
-    const shared: Shared = { stats, timer, ended: undefined };
-    const partitions = indexes.map((index) => partitionProducer(context, options, index, shared));
-    const atOnce = startsLazily(options) ? partitions.slice(0, 1) : partitions;
-    const results = await Promise.allSettled(atOnce.map((p) => p.open()));
-    const failed = results.find((r) => r.status === "rejected");
-    if (failed === undefined) return new TopicPartitions(context, options, shared, partitions);
-    await Promise.all(partitions.map((p) => p.close()));
-    throw failed.reason;
+    for (;;) {
+      const count = await countPartitions(context, asked);
+      const partitions = new TopicPartitions(context, shareOf(asked, count), stats);
+      try {
+        await partitions.#openAll(count);
+        return partitions;
+      } catch (error) {
+        const hasLostTurn = asked.accessMode === "WaitForExclusive" && partitions.ended?.code === "ProducerFenced";
+        await partitions.close();
+        if (!hasLostTurn) throw error;
+      }
+    }
+  }
+
+  async #openAll(count: number): Promise<void> {
+    const { accessMode } = this.#options;
+    const partitions = indexesOf(count).map((index) => this.#partition(index));
+    this.#partitions = partitions;
+    // The first partition decides between producers that start together.
+    if (accessMode !== "Shared") await partitions[0]?.open();
+    if (accessMode === "WaitForExclusive" && count > 0) {
+      // The topic can have changed during the wait.
+      const current = await countPartitions(this.#context, this.#options);
+      await Promise.all(partitions.splice(Math.max(1, current)).map((p) => p.close()));
+      for (let index = count; index < current; index++) partitions.push(this.#partition(index));
+    }
+    const results = await Promise.allSettled(this.#unopened().map((p) => p.open()));
+    for (const result of results) if (result.status === "rejected") throw result.reason;
+  }
+
+  /** Returns the partitions that have to open without a message. */
+  #unopened(): PartitionProducer[] {
+    return this.#partitions.filter((p, index) => !p.opened && (index === 0 || !startsLazily(this.#options)));
+  }
+
+  get #isPartitioned(): boolean {
+    return this.#partitions[0]?.topic !== this.#options.topic.toString();
   }
 
   get name(): string {
@@ -79,7 +109,7 @@ export class TopicPartitions implements ProducerPartitions {
   }
 
   get ended(): PulsarError | undefined {
-    return this.#shared.ended;
+    return this.#ended;
   }
 
   get count(): number {
@@ -99,11 +129,17 @@ export class TopicPartitions implements ProducerPartitions {
   }
 
   disconnected(): Pick<Disconnection, "topic" | "error">[] {
-    const down = this.#partitions.filter((p) => p.opened && !p.connected);
+    const down = this.#partitions.filter((p) => (p.opened || isMissing(p.ended)) && !p.connected);
     return down.map(({ topic, connectionError: error }) => ({ topic, error }));
   }
 
+  whenCurrent(): Promise<void> | undefined {
+    if (this.#mayBeReplaced) this.#recounting ??= this.#recount();
+    return this.#recounting;
+  }
+
   whenRoom(): Promise<void> | undefined {
+    if (this.#recounting !== undefined) return this.#recounting;
     for (const partition of this.#partitions) {
       const room = partition.whenRoom();
       if (room !== undefined) return room;
@@ -113,11 +149,14 @@ export class TopicPartitions implements ProducerPartitions {
 
   watchRejections(): () => PulsarError | undefined {
     const before = this.#partitions.map((p) => p.lastRejection);
-    return () => this.#partitions.find((p, index) => p.lastRejection !== before[index])?.lastRejection;
+    return () =>
+      this.#partitions.find((p, index) => p.lastRejection && p.lastRejection !== before[index])?.lastRejection;
   }
 
-  registerSchema(info: SchemaInfo): Promise<Uint8Array> {
-    return (this.#partitions[0] as PartitionProducer).registerSchema(info);
+  registerSchema(schema: OwnSchema): Promise<void> {
+    const first = this.#partitions[0] as PartitionProducer;
+    if (first.opened) return first.registerSchema(schema);
+    return this.#open(first).opened.then(() => first.registerSchema(schema));
   }
 
   route(message: ProducerMessage): MessageTarget {
@@ -127,13 +166,15 @@ export class TopicPartitions implements ProducerPartitions {
     const index = one ? 0 : this.#router(message, partitions.length);
     const partition = partitions[index] as PartitionProducer;
     // Return the partition itself, because this runs for every message.
-    if (partition.opened && (this.#opening.size === 0 || !this.#opening.has(index))) return partition;
-    return { topic: partition.topic, send: (first, waitedMs) => this.#sendLazily(index, first, waitedMs) };
+    if (partition.opened && (this.#opening.size === 0 || !this.#opening.has(partition))) return partition;
+    return { topic: partition.topic, send: (first, waitedMs) => this.#sendLazily(partition, first, waitedMs) };
   }
 
   follow(onChange: (count: number) => void): void {
     const everyMs = this.#options.autoUpdatePartitionsIntervalMs;
-    if (everyMs === 0 || this.#partitions[0]?.topic === this.#options.topic.toString()) return;
+    this.#onChange = onChange;
+    this.#ticker?.cancel();
+    if (everyMs === 0 || !this.#isPartitioned) return;
     this.#ticker = this.#context.runtime.clock.setTicker(everyMs, () => void this.#check(onChange));
   }
 
@@ -147,7 +188,7 @@ export class TopicPartitions implements ProducerPartitions {
     this.#closed = true;
     this.#ticker?.cancel();
     if (this.#opening.size > 0) await beforeClosing(this.#context.runtime.clock, this.#whenOpened());
-    await Promise.all(this.#partitions.map((p) => p.close()));
+    await Promise.all([...this.#partitions, this.#adding].map((p) => p?.close()));
   }
 
   #whenOpened(): Promise<unknown> {
@@ -155,35 +196,95 @@ export class TopicPartitions implements ProducerPartitions {
   }
 
   /** Opens a partition for its first message. Messages that arrive in the meantime stay in order. */
-  #sendLazily(index: number, message: ProducerMessage, waitedMs: number): Promise<MessageId> {
-    const partition = this.#partitions[index] as PartitionProducer;
-    // Another message can have opened the partition while this one joined its transaction.
-    if (partition.opened && !this.#opening.has(index)) return partition.send(message, waitedMs);
-    const opening = this.#opening.get(index) ?? this.#startOpening(index, partition);
+  #sendLazily(routed: PartitionProducer, message: ProducerMessage, waitedMs: number): Promise<MessageId> {
+    // Another message can have opened or replaced the partition while this one joined its transaction.
+    const partition = (routed.ended && this.#partitions.find(({ topic }) => topic === routed.topic)) || routed;
+    if ((partition.opened || partition.ended) && !this.#opening.has(partition))
+      return partition.send(message, waitedMs);
+    const { line, opened } = this.#open(partition);
     keepData(message);
-    return opening.line.enter(opening.opened, waitedMs, (totalMs) => {
+    return line.enter(opened, waitedMs, (totalMs) => {
       // Send later messages straight to the partition only if none waits, because they would overtake it.
-      if (opening.line.isEmpty) this.#opening.delete(index);
+      if (line.isEmpty) this.#opening.delete(partition);
       return partition.send(message, totalMs);
     });
   }
 
-  #startOpening(index: number, partition: PartitionProducer): Opening {
-    const opening: Opening = {
-      opened: partition.open(),
-      line: new SendLine(this.#context, this.#options, "their partition"),
-    };
-    this.#opening.set(index, opening);
+  #open(partition: PartitionProducer): Opening {
+    const existing = this.#opening.get(partition);
+    if (existing !== undefined) return existing;
+    const opening = { opened: partition.open(), line: new SendLine(this.#context, this.#options, "their partition") };
+    this.#opening.set(partition, opening);
     opening.opened.catch(() => {
-      this.#opening.delete(index);
+      this.#opening.delete(partition);
+      const index = this.#partitions.indexOf(partition);
+      if (this.#closed || index < 0) return;
+      if (isMissing(partition.ended)) this.#mayBeReplaced = true;
       // Replace the partition producer, which has ended, so that the next message can try again.
-      if (!this.#closed) this.#partitions[index] = this.#partition(index);
+      else this.#partitions[index] = this.#partition(this.#isPartitioned ? index : -1);
     });
     return opening;
   }
 
+  /** @param index -1 for a topic without partitions. */
   #partition(index: number): PartitionProducer {
-    return partitionProducer(this.#context, this.#options, index, this.#shared, this.name);
+    const { topic, producerName } = this.#options;
+    const [first] = this.#partitions;
+    return new PartitionProducer(this.#context, this.#options, {
+      topic: index < 0 ? topic.toString() : topic.partition(index),
+      partition: index < 0 ? topic.partitionIndex : index,
+      // Without a connection, the name can be one that another cluster has given.
+      name: producerName ?? (first?.connected ? first.name : undefined),
+      stats: this.#stats,
+      timer: this.#timer,
+      access: this.#access,
+      onEnded: (error) => {
+        this.#ended ??= error;
+        if (isMissing(error)) this.#mayBeReplaced = true;
+      },
+      onTopicLeft: () => {
+        this.#mayBeReplaced = true;
+      },
+    });
+  }
+
+  /** Follows a topic that may have been replaced. Never rejects, because the partitions report their own errors. */
+  async #recount(): Promise<void> {
+    const { lookup, waits, logger } = this.#context;
+    const topic = this.#options.topic.toString();
+    const late = (): PulsarError => new TimeoutError(`no response within ${RECOUNT_MS_MAX} ms`);
+    this.#mayBeReplaced = false;
+    try {
+      const resized = lookup.partitionCount(topic, false).then((count) => this.#resize(count));
+      await waits.bounded(resized, RECOUNT_MS_MAX, late);
+    } catch (error) {
+      logger.debug(`${topic}: cannot count the partitions again: ${String(error)}`);
+      this.#mayBeReplaced ||= this.#partitions.some(({ ended }) => isMissing(ended));
+    }
+    this.#recounting = undefined;
+  }
+
+  /** Keeps the partitions that the topic still has, and replaces all others. */
+  #resize(count: number): void {
+    if (this.#closed || this.#ended?.code === "ProducerFenced") return;
+    const { topic, autoUpdatePartitionsIntervalMs } = this.#options;
+    const before = this.#partitions;
+    void this.#adding?.close();
+    const isSameKind = this.#isPartitioned === count > 0;
+    const countMax = isSameKind && autoUpdatePartitionsIntervalMs === 0 ? before.length : count;
+    this.#partitions = indexesOf(Math.min(count, countMax)).map((index, at) => {
+      const known = isSameKind ? before[at] : undefined;
+      return known === undefined || isMissing(known.ended) ? this.#partition(index) : known;
+    });
+    for (const gone of before.filter((partition, at) => partition !== this.#partitions[at])) {
+      gone.abort(
+        new PulsarError("TopicNotFound", `${gone.topic} is gone, because ${topic} has ${count} partitions now`),
+      );
+    }
+    this.#ended = this.#partitions.find(({ ended }) => ended !== undefined)?.ended;
+    for (const partition of this.#unopened()) this.#open(partition);
+    if (!isSameKind && this.#onChange !== undefined) this.follow(this.#onChange);
+    if (this.count !== before.length) this.#onChange?.(this.count);
   }
 
   /** Adds new partitions. */
@@ -192,20 +293,23 @@ export class TopicPartitions implements ProducerPartitions {
     this.#checking = true;
     const topic = this.#options.topic.toString();
     try {
-      const before = this.#partitions.length;
+      const partitions = this.#partitions;
+      const before = partitions.length;
+      const isObsolete = (): boolean => this.#closed || this.#partitions !== partitions;
       const count = await this.#context.lookup.partitionCount(topic, false);
-      for (let index = this.#partitions.length; index < count; index++) {
-        if (this.#closed) return;
+      if (count < before) this.#mayBeReplaced = true;
+      for (let index = before; index < count && !isObsolete(); index++) {
         const partition = this.#partition(index);
+        this.#adding = partition;
         if (!startsLazily(this.#options)) await partition.open();
-        if (this.#closed) await partition.close();
-        else this.#partitions.push(partition);
+        if (!isObsolete()) partitions.push(partition);
       }
-      if (this.#partitions.length > before) onChange(this.#partitions.length);
+      if (partitions.length > before) onChange(partitions.length);
     } catch (error) {
-      this.#context.logger.warn(`${topic}: cannot check for new partitions: ${String(error)}`);
+      if (!this.#closed) this.#context.logger.warn(`${topic}: cannot check for new partitions: ${String(error)}`);
     } finally {
       this.#checking = false;
+      this.#adding = undefined;
     }
   }
 }
@@ -221,19 +325,15 @@ function shareOf(options: ResolvedProducerOptions, partitions: number): Resolved
   return { ...options, maxPendingMessages: Math.min(options.maxPendingMessages, share) };
 }
 
-function partitionProducer(
-  context: ClientContext,
-  options: ResolvedProducerOptions,
-  index: number,
-  shared: Shared,
-  name?: string,
-): PartitionProducer {
-  const topic = index < 0 ? options.topic.toString() : options.topic.partition(index);
-  const partition = index < 0 ? options.topic.partitionIndex : index;
-  const onEnded = (error: PulsarError): void => {
-    shared.ended ??= error;
-  };
-  const { stats, timer } = shared;
-  const own = { topic, partition, name: options.producerName ?? name, stats, timer, onEnded };
-  return new PartitionProducer(context, options, own);
+function countPartitions(context: ClientContext, { topic }: ResolvedProducerOptions): Promise<number> {
+  return retrying(context, () => context.lookup.partitionCount(topic.toString(), true));
+}
+
+function indexesOf(count: number): number[] {
+  return count === 0 ? [-1] : Array.from({ length: count }, (_, index) => index);
+}
+
+/** Brokers answer `NotAllowedError` if a topic has lost or gained its partitions. */
+function isMissing(error: PulsarError | undefined): boolean {
+  return error?.code === "TopicNotFound" || error?.code === "NotAllowedError";
 }

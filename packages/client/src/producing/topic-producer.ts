@@ -40,7 +40,7 @@ export class TopicProducer implements Producer<unknown> {
   readonly #interceptors: InterceptorChain<ProducerInterceptor> | undefined;
   readonly #stats: ProducerStatsRecorder;
   readonly #onClosed: (producer: TopicProducer) => void;
-  /** Messages that wait until their own schema is registered, and those behind them. */
+  /** Messages that wait until the partitions are known and their own schema is registered, and those behind them. */
   readonly #registering: SendLine;
   /** Messages that wait until the topic has been added to their transaction, and those behind them. */
   readonly #joining: SendLine;
@@ -66,7 +66,7 @@ export class TopicProducer implements Producer<unknown> {
     this.#joining = new SendLine(context, options, "their transaction");
     this.#schema = options.schema;
     this.#registered = registered;
-    this.#schemas = new MessageSchemas((info) => partitions.registerSchema(info));
+    this.#schemas = new MessageSchemas((schema) => partitions.registerSchema(schema));
     // A router and telemetry get the encoded message, and expect bytes.
     this.#keepsText = !options.messageRouter && !context.telemetry;
     this.#values = new ValueWriter(options.schema, this.topic, { key: options.key, keepsText: this.#keepsText });
@@ -167,7 +167,8 @@ export class TopicProducer implements Producer<unknown> {
       if (this.#closing !== undefined) {
         throw forCaller(this.ended ?? new AlreadyClosedError(`the producer of ${this.topic} is closed`));
       }
-      const registered = this.#schemas.register(message?.schema);
+      const current = this.#partitions.whenCurrent?.();
+      const registered = this.#schemas.register(message, current) ?? current;
       if (registered === undefined && this.#registering.isEmpty) return this.#route(message, waitedMs);
       return this.#routeLater(message, waitedMs, registered).catch(this.#context.pace.reject);
     } catch (error) {
@@ -190,9 +191,6 @@ export class TopicProducer implements Producer<unknown> {
   }
 
   #route(message: ProducerMessage, waitedMs: number): Promise<MessageId> {
-    if (message?.schema !== undefined) {
-      Object.assign(message, { schemaVersion: this.#schemas.versionOf(message.schema) });
-    }
     const target = this.#partitions.route(message);
     if (message?.transaction === undefined && this.#joining.isEmpty) return target.send(message, waitedMs);
     return this.#sendOnceJoined(message, waitedMs, target);

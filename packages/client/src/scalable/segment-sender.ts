@@ -6,6 +6,7 @@ import type { ProducerMessage } from "../messages/producer-message.ts";
 import type { ProducerStatsRecorder } from "../observability/producer-stats.ts";
 import type { ResolvedProducerOptions } from "../producing/options/producer-options.ts";
 import type { BatchTimer } from "../producing/partition/batch-timer.ts";
+import type { ExclusiveAccess } from "../producing/partition/exclusive-access.ts";
 import {
   PartitionProducer,
   type StoredEntries,
@@ -34,6 +35,7 @@ export interface SegmentSenderOptions {
   readonly options: ResolvedProducerOptions;
   readonly stats: ProducerStatsRecorder;
   readonly timer: BatchTimer;
+  readonly access: ExclusiveAccess;
   /** Called when the broker has reported that the segment accepts no more messages. */
   onSealed(error: PulsarError): void;
   /** Called when the segment is sealed and the outcome of every message is known. */
@@ -172,13 +174,13 @@ export class SegmentSender {
   }
 
   #newProducer(): PartitionProducer {
-    const { context, options, stats, timer } = this.#options;
+    const { context, options, stats, timer, access } = this.#options;
     const { topic, id: partition, bucketSplits } = this.segment;
     const { producerName } = options;
     const name = producerName === undefined ? undefined : `${producerName}-seg-${partition}`;
     // Let the messages wait for room, because they have already been accepted.
     const findStored = (query: StoredEntriesQuery): Promise<StoredEntries> => storedEntries(context, topic, query);
-    const own = { topic, partition, name, stats, timer, bucketSplits, findStored };
+    const own = { topic, partition, name, stats, timer, access, bucketSplits, findStored };
     return new PartitionProducer(context, { ...options, blockIfQueueFull: true }, own);
   }
 

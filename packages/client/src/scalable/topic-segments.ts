@@ -11,8 +11,9 @@ import { createRouter, type Router } from "../producing/message-router.ts";
 import type { ResolvedProducerOptions } from "../producing/options/producer-options.ts";
 import { BatchTimer } from "../producing/partition/batch-timer.ts";
 import { scalableHash } from "../producing/partition/entry-hashes.ts";
+import { ExclusiveAccess } from "../producing/partition/exclusive-access.ts";
+import type { OwnSchema } from "../producing/partition/message-schemas.ts";
 import type { MessageTarget, ProducerPartitions } from "../producing/producer-partitions.ts";
-import type { SchemaInfo } from "../schema/schema-info.ts";
 import { covers, type Segment, type TopicLayout } from "./layout.ts";
 import { LayoutWatch } from "./layout-watch.ts";
 import { PendingMessages } from "./pending-messages.ts";
@@ -28,6 +29,7 @@ export class TopicSegments implements ProducerPartitions {
   readonly #options: ResolvedProducerOptions;
   readonly #stats: ProducerStatsRecorder;
   readonly #timer: BatchTimer;
+  readonly #access = new ExclusiveAccess();
   readonly #watch: LayoutWatch;
   readonly #pending: PendingMessages;
   readonly #router: Router;
@@ -123,9 +125,9 @@ export class TopicSegments implements ProducerPartitions {
     return () => (this.#lastRejection === before ? undefined : this.#lastRejection);
   }
 
-  async registerSchema(info: SchemaInfo): Promise<Uint8Array> {
+  async registerSchema(schema: OwnSchema): Promise<void> {
     const sender = await this.#openFirst();
-    return sender.producer.registerSchema(info);
+    return sender.producer.registerSchema(schema);
   }
 
   route(message: ProducerMessage): MessageTarget {
@@ -208,6 +210,7 @@ export class TopicSegments implements ProducerPartitions {
         options: this.#options,
         stats: this.#stats,
         timer: this.#timer,
+        access: this.#access,
         onSealed: (error) => this.#onSealed(error),
         onSettled: (sealed) => this.#releaseIfReplaced(sealed),
         sendAgain: (message, waitedMs) => this.#sendAgain(message, waitedMs),

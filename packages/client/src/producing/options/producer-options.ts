@@ -74,8 +74,9 @@ export interface ProducerOptions<T = Uint8Array, Topic = string> extends Produce
   /** Metadata of the producer, shown in the statistics of the topic. */
   properties?: Readonly<Record<string, string>>;
   /**
-   * Time in ms after which an unconfirmed message rejects with code `Timeout`. Later messages to the same partition are
-   * rejected too, so that the application can resend all of them in order. 0 means no limit. Default 30,000.
+   * Time in ms from the call after which an unconfirmed message rejects with code `Timeout`. Later messages to the same
+   * partition are rejected too, so that the application can resend all of them in order. With `blockIfQueueFull`, the wait
+   * for room counts only since the queue last moved. 0 means no limit. Default 30,000.
    */
   sendTimeoutMs?: number;
   /** Maximum number of messages per partition that are not stored yet. Default 1000. */

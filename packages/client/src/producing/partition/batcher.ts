@@ -1,6 +1,6 @@
 import type { ClientRuntime, Clock, SpareBuffers, TimeLimit } from "@pulsewire/runtime";
 import type { MessageId } from "../../messages/message-id.ts";
-import { batchable, type ProducerMessage, type VersionedMessage } from "../../messages/producer-message.ts";
+import { batchable, type ProducerMessage } from "../../messages/producer-message.ts";
 import type { Transaction } from "../../transactions/transaction.ts";
 import type { ResolvedProducerOptions } from "../options/producer-options.ts";
 import type { BatchTimer } from "./batch-timer.ts";
@@ -8,6 +8,7 @@ import { sizeBound } from "./batch-writer.ts";
 import { type BatchContainer, DefaultBatches, fillSingle, KeyedBatches } from "./batches.ts";
 import type { EntryEncoder } from "./entry-encoder.ts";
 import { bucketOf, noHashes } from "./entry-hashes.ts";
+import { type OwnSchema, ownSchema } from "./message-schemas.ts";
 import type { PayloadPool } from "./payload-pool.ts";
 import { PendingSend } from "./pending-send.ts";
 import type { ProducerWire } from "./producer-wire.ts";
@@ -42,9 +43,9 @@ export class Batcher {
   #sinceMs = 0;
   /** The time for which the message that is being added has waited. */
   #waitedMs = 0;
-  /** The transaction and schema version of the open batch. */
+  /** The transaction and schema of the open batch. */
   #transaction: Transaction | undefined;
-  #schemaVersion: Uint8Array | undefined;
+  #schema: OwnSchema | undefined;
 
   constructor(parts: BatcherParts) {
     this.#parts = parts;
@@ -78,12 +79,13 @@ export class Batcher {
       return this.#sendAlone(message, payload, isKept);
     }
     const batches = this.#batches;
-    // Start a new batch if the transaction or schema version changes. All messages of a batch share both.
-    const { transaction, schemaVersion } = message as VersionedMessage;
-    const apart = transaction !== this.#transaction || schemaVersion !== this.#schemaVersion;
+    // Start a new batch if the transaction or schema changes. All messages of a batch share both.
+    const { transaction } = message;
+    const schema = ownSchema(message);
+    const apart = transaction !== this.#transaction || schema !== this.#schema;
     if (batches.count > 0 && (apart || runtime.splitsBatch?.(topic, payload))) this.flush();
     this.#transaction = transaction;
-    this.#schemaVersion = schemaVersion;
+    this.#schema = schema;
     const batchingMaxBytes = Math.min(options.batchingMaxBytes, wire.maxMessageSize);
     if (!batches.accepts(message)) this.flush();
     // Send a message alone if its sequence id does not rise. A broker that deduplicates would drop its whole batch.

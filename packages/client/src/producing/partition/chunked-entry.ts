@@ -64,7 +64,7 @@ export class ChunkedEntry {
     return Array.from({ length: this.#count - 1 }, (_, index) => this.#write(index));
   }
 
-  /** Forgets the stored chunks, because the topic was migrated to another cluster that lacks them. */
+  /** Forgets the stored chunks, because the topic may have been replaced by one that lacks them. */
   restart(): void {
     this.#places = [];
   }

@@ -79,7 +79,21 @@ describe("a message sent in chunks", () => {
     }
   });
 
-  it("resends only unconfirmed chunks after a reconnection", async () => {
+  it("is sent again completely after a reconnection, because the topic can be a new one", async () => {
+    const { broker, producer, settle, clock } = await start({ chunkMaxMessageSize: 10 });
+    broker.autoReceipts = false;
+    const sending = producer.send(letters(30));
+    await settle();
+    for (const entryId of [7, 8]) broker.connection.receipt(0, 0, entryId);
+    await settle();
+    broker.autoReceipts = true;
+    broker.connection.drop();
+    await clock.advance(1000);
+    await sending;
+    expect(broker.sent.map((s) => s.entry.metadata.chunkId)).toEqual([0, 1, 2, 0, 1, 2]);
+  });
+
+  it("resends only its last chunk if a broker that deduplicates has the message", async () => {
     const { broker, producer, settle, clock } = await start({ chunkMaxMessageSize: 10 });
     broker.autoReceipts = false;
     const sending = producer.send(letters(30));
@@ -88,6 +102,7 @@ describe("a message sent in chunks", () => {
     broker.connection.receipt(0, 0, 8);
     await settle();
     expect(await isSettled(sending)).toBe(false);
+    broker.lastSequenceId = 0;
     broker.connection.drop();
     while (broker.sent.length < 4) await clock.advance(100);
     expect(broker.sent.map((s) => s.entry.metadata.chunkId)).toEqual([0, 1, 2, 2]);

@@ -88,7 +88,7 @@ export class EntryEncoder {
 
   /** Returns the approximate size of a chunk's frame without its payload, in bytes. */
   #overhead(send: PendingSend): number {
-    const source = this.#options.wire.source;
+    const source = this.#options.wire.sourceOf(send);
     const huge = 0x7fffffff;
     const numbers = { index: huge, count: huge, totalBytes: huge, publishTimeMs: source.clock.now() };
     const part = { uuid: chunkUuid(send, source, huge), ...numbers };
@@ -136,12 +136,13 @@ export class EntryEncoder {
 
   #finish(send: PendingSend, body: Uint8Array, pieceBytes: number, sealed: readonly Sealed[] | undefined): void {
     if (send.state !== "preparing") return;
-    const { queue } = this.#options;
-    const source = this.#options.wire.source;
+    const { queue, wire } = this.#options;
     if (body.length <= pieceBytes) {
       const bytes = sealed?.[0]?.bytes ?? body;
-      send.head = frameHead(send, bytes, source, undefined, sealed?.[0]?.seal);
       send.body = bytes;
+      send.seal = sealed?.[0]?.seal;
+      send.publishTimeMs = wire.source.clock.now();
+      wire.frame(send);
     } else {
       send.chunks = this.#chunked(send, body, pieceBytes, sealed);
     }
@@ -162,7 +163,7 @@ export class EntryEncoder {
     const cut = pieces(body, pieceBytes);
     let [lastAttempt, publishTimeMs] = [0, 0];
     const encode = (index: number, attempt: number): Frame => {
-      const source = this.#options.wire.source;
+      const source = this.#options.wire.sourceOf(send);
       if (attempt !== lastAttempt) [lastAttempt, publishTimeMs] = [attempt, source.clock.now()];
       const uuid = chunkUuid(send, source, attempt);
       const part: ChunkPart = { uuid, index, count: cut.length, totalBytes: body.length, publishTimeMs };

@@ -1,37 +1,42 @@
 import { CommandType } from "@pulsewire/protocol";
 import type { Connection } from "../../connection/connection.ts";
 import { PulsarError } from "../../errors/errors.ts";
+import type { ProducerMessage } from "../../messages/producer-message.ts";
 import type { Schema } from "../../schema/schema.ts";
 import { type SchemaInfo, schemaMessage } from "../../schema/schema-info.ts";
 
-/** Registers a schema with the topic if necessary. Resolves with its version. */
-export type RegisterSchema = (info: SchemaInfo) => Promise<Uint8Array>;
+/** The schema of a message that has its own. */
+export type OwnSchema = Schema<never, unknown> & { readonly info: SchemaInfo };
 
-/** Registers the schemas of messages with their own schema. */
+export function ownSchema(message: ProducerMessage | undefined): OwnSchema | undefined {
+  return message?.schema?.info === undefined ? undefined : (message.schema as OwnSchema);
+}
+
+/**
+ * Registers the schemas of messages in the order of their first use. Their versions belong to one attachment of a
+ * partition, so `ProducerWire` keeps them.
+ */
 export class MessageSchemas {
-  readonly #register: RegisterSchema;
-  readonly #versions = new WeakMap<Schema<never, unknown>, Uint8Array>();
+  readonly #register: (schema: OwnSchema) => Promise<void>;
+  readonly #registered = new WeakSet<OwnSchema>();
   /** The latest registration. They take turns, because each version is compared with the one before. Never rejects. */
   #latest: Promise<unknown> = Promise.resolve();
 
-  constructor(register: RegisterSchema) {
+  constructor(register: (schema: OwnSchema) => Promise<void>) {
     this.#register = register;
   }
 
-  /** Returns the version of a registered schema. */
-  versionOf(schema: Schema<never, unknown>): Uint8Array | undefined {
-    return this.#versions.get(schema);
-  }
-
   /**
-   * Registers a schema, or returns `undefined` if that is not necessary. Rejects with the registry's error, such as
-   * `IncompatibleSchema`.
+   * Registers the schema of a message once `after` has resolved, or returns `undefined` if that is not necessary. Rejects
+   * with the registry's error, such as `IncompatibleSchema`.
    */
-  register(schema: Schema<never, unknown> | undefined): Promise<void> | undefined {
-    if (schema?.info === undefined || this.#versions.has(schema)) return undefined;
-    const { info } = schema;
+  register(message: ProducerMessage, after: Promise<void> | undefined): Promise<void> | undefined {
+    const schema = ownSchema(message);
+    if (schema === undefined || this.#registered.has(schema)) return undefined;
     const registered = this.#latest.then(async () => {
-      if (!this.#versions.has(schema)) this.#versions.set(schema, await this.#register(info));
+      await after;
+      if (!this.#registered.has(schema)) await this.#register(schema);
+      this.#registered.add(schema);
     });
     this.#latest = Promise.allSettled([registered]);
     return registered;

@@ -22,12 +22,12 @@ import type { MessageId } from "../../messages/message-id.ts";
 import { checkMessage, type ProducerMessage } from "../../messages/producer-message.ts";
 import type { ProducerStatsRecorder } from "../../observability/producer-stats.ts";
 import type { ProducerTelemetry } from "../../observability/telemetry.ts";
-import type { SchemaInfo } from "../../schema/schema-info.ts";
 import type { ResolvedProducerOptions } from "../options/producer-options.ts";
 import type { BatchTimer } from "./batch-timer.ts";
 import { Batcher } from "./batcher.ts";
 import { EntryEncoder } from "./entry-encoder.ts";
-import { registerSchema } from "./message-schemas.ts";
+import type { AccessMember, ExclusiveAccess } from "./exclusive-access.ts";
+import type { OwnSchema } from "./message-schemas.ts";
 import { PayloadPool } from "./payload-pool.ts";
 import type { PendingSend } from "./pending-send.ts";
 import { FINAL_FOR_PRODUCER, ProducerRegistration } from "./producer-registration.ts";
@@ -48,6 +48,9 @@ export interface PartitionProducerOptions {
   readonly name: string | undefined;
   readonly stats: ProducerStatsRecorder;
   readonly timer: BatchTimer;
+  readonly access: ExclusiveAccess;
+  /** Called when the broker has closed the topic, or the client has left its cluster. */
+  readonly onTopicLeft?: () => void;
   /** Called when a producer that has been open accepts no more messages. */
   readonly onEnded?: (error: PulsarError) => void;
   /** The first hash of each entry bucket but the first one. Only for a segment of a scalable topic. */
@@ -77,7 +80,7 @@ type State = { kind: "live" } | { kind: "closing" } | { kind: "ended"; error: Pu
  *
  *     SendAdmission → Batcher → EntryEncoder → SendQueue → ProducerWire
  */
-export class PartitionProducer implements ProducerHandler, SendQueueOwner {
+export class PartitionProducer implements ProducerHandler, SendQueueOwner, AccessMember {
   readonly topic: string;
   readonly partition: number;
   /** The error that last rejected all pending messages. */
@@ -103,6 +106,11 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
   #migrated = false;
   readonly #findStored: PartitionProducerOptions["findStored"];
   readonly #onEnded: PartitionProducerOptions["onEnded"];
+  readonly #onTopicLeft: PartitionProducerOptions["onTopicLeft"];
+  readonly #access: ExclusiveAccess | undefined;
+  /** The entry whose schema is being registered. */
+  #awaitingSchema: PendingSend | undefined;
+  readonly #switches: number;
   readonly #createdMs: number;
   /** The last entry with a receipt. */
   #lastStored: StoredEntriesQuery["after"];
@@ -119,9 +127,12 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     this.#telemetry = context.telemetry?.producer({ topic, pending: () => this.#admission.pending });
     this.#findStored = own.findStored;
     this.#onEnded = own.onEnded;
+    this.#onTopicLeft = own.onTopicLeft;
+    this.#access = options.accessMode === "Shared" ? undefined : own.access;
+    this.#switches = context.service.switches;
     this.#createdMs = context.runtime.clock.now();
     const producerId = context.nextId();
-    this.#registration = new ProducerRegistration(context.logger, options, topic, producerId);
+    this.#registration = new ProducerRegistration(context, options, topic, producerId, own.name);
     const { clock, codec } = context.runtime;
     const { compressionType: compression, sendTimeoutMs } = options;
     const producerName = own.name ?? "";
@@ -162,12 +173,16 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
   /** Attaches for the first time. Rejects with a `PulsarError` and ends the producer if that fails. */
   async open(): Promise<void> {
     try {
+      if (this.#state.kind === "ended") throw this.#state.error;
+      if (this.#switches !== this.#context.service.switches) this.#registration.onOtherCluster();
+      this.#access?.join(this);
       this.#encoder.encryptor = await this.#openEncryptor();
       await this.#attachment.start();
       this.#opened = true;
     } catch (error) {
+      const reason = this.ended ?? error;
       this.#endWith(toPulsarError(error));
-      throw error;
+      throw reason;
     }
   }
 
@@ -180,6 +195,11 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
   /** Whether the producer has ever been attached. A lazily started producer attaches for its first message. */
   get opened(): boolean {
     return this.#opened;
+  }
+
+  /** The error that has ended the producer, if any. */
+  get ended(): PulsarError | undefined {
+    return this.#state.kind === "ended" ? this.#state.error : undefined;
   }
 
   get name(): string {
@@ -195,12 +215,11 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     return this.#attachment.connectionError;
   }
 
-  /** Registers a schema with the topic. Resolves with its version. Rejects with a `PulsarError`. */
-  registerSchema(info: SchemaInfo): Promise<Uint8Array> {
+  /** Registers a schema with the topic. Rejects with a `PulsarError`. */
+  registerSchema(schema: OwnSchema): Promise<void> {
     return retrying(this.#context, async () => {
       await this.#attachment.whenAttached();
-      const { connection } = this.#wire;
-      return connection === undefined ? new Uint8Array(0) : registerSchema(connection, this.topic, info);
+      await this.#wire.register(this.topic, schema);
     });
   }
 
@@ -306,6 +325,20 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     return this.close();
   }
 
+  /** Rejects all messages, and closes the producer. */
+  abort(error: PulsarError): void {
+    const { connection } = this.#attachment;
+    this.#endWith(error);
+    if (connection !== undefined) void this.#registration.withdraw(connection);
+  }
+
+  standBack(): void {
+    const { connection } = this.#wire;
+    if (connection?.hasProducer(this.#registration.producerId) !== true) return;
+    void this.#registration.withdraw(connection);
+    this.onDetached({ error: outOfTurn(this.topic) });
+  }
+
   // ---- called by the connection
 
   onSendReceipt(receipt: CommandSendReceipt): void {
@@ -317,6 +350,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
 
   onQueued(): void {
     this.#attachment.onAccepted();
+    if (this.ended === undefined) this.#access?.set(this, false);
   }
 
   onSendError(sendError: CommandSendError): void {
@@ -344,6 +378,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     if (detachment.migratedToUrl !== undefined) {
       this.#migrated = true;
       this.#changeCluster(migratedError(this.topic));
+    } else if (this.#wire.connection?.open && detachment.assignedBrokerUrl === undefined && !this.#migrated) {
+      this.#onTopicLeft?.();
     }
     if (this.#state.kind === "closing") {
       const detail = `the connection ended while the producer of ${this.topic} was closing`;
@@ -356,8 +392,9 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     this.#admission.rejectTransactions(ofTransactions);
     this.#batcher.flush();
     this.#queue.rejectTransactions(ofTransactions);
-    this.#queue.restartChunks();
-    this.#registration.onMigrated();
+    this.#queue.restartChunks(-1);
+    this.#wire.highestWritten = -1;
+    this.#registration.onOtherCluster();
   }
 
   // ---- called by the queue
@@ -377,6 +414,18 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     if (send.first !== undefined) this.#payloads.release(send.first);
   }
 
+  onSchemaMissing(send: PendingSend, schema: OwnSchema): void {
+    if (this.#awaitingSchema === send) return;
+    this.#awaitingSchema = send;
+    const proceed = (error?: PulsarError): void => {
+      if (this.#awaitingSchema !== send || this.ended !== undefined) return;
+      this.#awaitingSchema = undefined;
+      if (error?.retryable === false && this.#wire.missingSchema(send)) this.#queue.drop(send, error);
+      else this.#queue.pump();
+    };
+    this.registerSchema(schema).then(() => proceed(), proceed);
+  }
+
   reconnect(reason: string): void {
     const error = connectionLost(`${this.topic}: ${reason}`);
     this.#attachment.connection?.fail(error);
@@ -384,10 +433,10 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
 
   rejectPending(error: PulsarError): void {
     this.lastRejection = error;
-    if (error.code === "Timeout") this.#attachment.connection?.test();
     this.#limit.cancel();
     const { connection } = this.#wire;
     if (connection !== undefined) countUntilSent(this.#context, connection, this.#queue.writtenBytes);
+    if (error.code === "Timeout") this.#attachment.connection?.test();
     const rejectWaiting = this.#admission.withdraw(error);
     for (const send of this.#batcher.withdraw()) this.#queue.push(send);
     this.#queue.rejectAll(error);
@@ -400,11 +449,12 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     return new Attachment(this.#context, {
       topic: this.topic,
       attach: (connection) => this.#attach(connection),
-      isAwaited: () => this.pendingMessages > 0,
+      isAwaited: () => this.pendingMessages > 0 || Number.isFinite(this.#admission.oldestMs),
       isFinal: (error, everAttached) => this.#isFinal(error, everAttached),
       onSwitched: () => {
         this.#migrated = false;
         this.#changeCluster(switchedError());
+        this.#onTopicLeft?.();
       },
       onFailed: (error) => this.#endWith(error),
     });
@@ -412,14 +462,40 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
 
   async #attach(connection: Connection): Promise<void> {
     this.#wire.detach();
-    const success = await this.#registration.register(connection, this, this.name);
-    if (this.#state.kind === "ended") {
-      await this.#registration.withdraw(connection);
-      return;
+    if (this.#access?.mayHold(this) === false) {
+      this.#attachment.onAccepted();
+      await this.#access.whenAllowed(this);
+      if (this.ended !== undefined) return;
     }
+    const success = await this.#registration.register(connection, this, this.#queue.mayRepeat);
+    if (this.ended !== undefined || this.#access?.mayHold(this) === false) {
+      await this.#registration.withdraw(connection);
+      throw this.ended ?? outOfTurn(this.topic);
+    }
+    const atBroker = Number(success.lastSequenceId ?? -1);
+    if (this.#opened && atBroker > this.#wire.highestWritten && !this.#avoidIdsUpTo(atBroker)) {
+      await this.#registration.withdraw(connection);
+      throw connectionLost(`${this.topic}: another producer has used the name ${success.producerName}`);
+    }
+    this.#access?.set(this, true);
     this.#wire.use(connection, success);
-    this.#sequenceIds.onAttached(Number(success.lastSequenceId ?? -1), this.#options.initialSequenceId);
+    this.#wire.highestWritten = Math.max(this.#wire.highestWritten, atBroker);
+    this.#sequenceIds.onAttached(atBroker, this.#options.initialSequenceId);
+    this.#awaitingSchema = undefined;
+    this.#queue.restartChunks(atBroker);
     this.#queue.connect();
+  }
+
+  /**
+   * Keeps the broker from dropping messages because another producer has used their name and sequence ids. Returns false
+   * if that needs a new name. If the application has chosen both the name and the ids, the messages are duplicates.
+   */
+  #avoidIdsUpTo(taken: number): boolean {
+    if (this.#sequenceIds.hasOwnIds || this.#options.initialSequenceId !== undefined)
+      return !this.#registration.forgetName();
+    this.#batcher.flush();
+    this.#sequenceIds.skipTo(this.#queue.renumber(taken));
+    return true;
   }
 
   #isFinal(error: PulsarError, everAttached: boolean): boolean {
@@ -435,6 +511,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     if (this.#state.kind === "ended") return;
     this.#state = { kind: "ended", error };
     if (this.#opened) this.#onEnded?.(error);
+    if (this.#opened && error.code === "ProducerFenced") this.#access?.fence(error);
+    this.#access?.leave(this);
     this.#telemetry?.closed();
     const { connection } = this.#attachment;
     connection?.detachProducer(this.#registration.producerId);
@@ -457,6 +535,10 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner {
     if (stored !== undefined) this.#queue.confirm(stored);
     this.rejectPending(error);
   }
+}
+
+function outOfTurn(topic: string): PulsarError {
+  return connectionLost(`${topic}: another producer has the first partition`);
 }
 
 function closed(topic: string): AlreadyClosedError {

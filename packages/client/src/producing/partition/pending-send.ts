@@ -1,4 +1,5 @@
 import { type Deferred, deferred } from "@pulsewire/runtime";
+import type { Seal } from "../../crypto/entry-encryptor.ts";
 import { throwForCaller } from "../../errors/caller-errors.ts";
 import type { PulsarError } from "../../errors/errors.ts";
 import { MessageId } from "../../messages/message-id.ts";
@@ -41,6 +42,10 @@ export class PendingSend {
   payload: Uint8Array = EMPTY;
   head: Uint8Array = EMPTY;
   body: Uint8Array = EMPTY;
+  /** Identifies the producer's fields in `head`. Another attachment needs a new head with the same time and seal. */
+  source: object | undefined;
+  publishTimeMs = 0;
+  seal: Seal | undefined;
   /** Set for a chunked message. `head` and `body` are empty then. */
   chunks: ChunkedEntry | undefined;
   #ledgerId = -1;

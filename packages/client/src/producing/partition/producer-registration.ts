@@ -4,9 +4,11 @@ import {
   CommandType,
   ProducerAccessMode,
 } from "@pulsewire/protocol";
-import { canFence } from "../../connection/broker-abilities.ts";
+import type { Clock } from "@pulsewire/runtime";
+import { canFence, isPulsar2 } from "../../connection/broker-abilities.ts";
 import type { Connection } from "../../connection/connection.ts";
 import type { ProducerHandler } from "../../connection/handlers.ts";
+import type { ClientContext } from "../../context/client-context.ts";
 import { connectionLost, PulsarError, type PulsarErrorCode, toPulsarError } from "../../errors/errors.ts";
 import type { Logger } from "../../kit/logger.ts";
 import { schemaMessage } from "../../schema/schema-info.ts";
@@ -25,6 +27,9 @@ export const FINAL_FOR_PRODUCER: ReadonlySet<PulsarErrorCode> = new Set<PulsarEr
   "UnsupportedVersionError",
 ]);
 
+/** Time in ms in which a broker notices that the holder of a name is gone. Pulsar 2 only does so with its keep-alive. */
+const STALE_HOLDER_MS = { current: 10_000, pulsar2: 90_000 };
+
 /**
  * Registers a producer with brokers. Each attempt has a higher epoch than the one before, so that it replaces an
  * earlier registration that the broker still knows.
@@ -34,23 +39,63 @@ export class ProducerRegistration {
   readonly #logger: Logger;
   readonly #options: ResolvedProducerOptions;
   readonly #topic: string;
+  readonly #clock: Clock;
+  /** `undefined` lets the broker assign a name. */
+  #name: string | undefined;
+  #nameTakenSinceMs: number | undefined;
   #epoch = 0;
   #topicEpoch: number | undefined;
 
-  constructor(logger: Logger, options: ResolvedProducerOptions, topic: string, producerId: number) {
+  constructor(
+    { logger, runtime }: ClientContext,
+    options: ResolvedProducerOptions,
+    topic: string,
+    producerId: number,
+    name: string | undefined,
+  ) {
+    this.#clock = runtime.clock;
+    this.#name = name;
     this.#logger = logger;
     this.#options = options;
     this.#topic = topic;
     this.producerId = producerId;
   }
 
-  /** Forgets the topic's epoch, because the topic was migrated to another cluster with its own epochs. */
-  onMigrated(): void {
+  /** Forgets the topic's epoch and an assigned name. Another cluster gives the same ones to other producers. */
+  onOtherCluster(): void {
     this.#topicEpoch = undefined;
+    this.forgetName();
   }
 
-  /** Registers the producer. An empty `name` lets the broker assign one. Rejects with a `PulsarError`. */
-  async register(connection: Connection, handler: ProducerHandler, name: string): Promise<CommandProducerSuccess> {
+  /** Asks for a new name next time, unless the application has chosen one. Returns whether that changes anything. */
+  forgetName(): boolean {
+    const before = this.#name;
+    this.#name = this.#options.producerName === undefined ? undefined : before;
+    this.#nameTakenSinceMs = undefined;
+    return this.#name !== before;
+  }
+
+  /**
+   * Registers the producer. Rejects with a `PulsarError`.
+   *
+   * A cluster that has lost its data can have assigned the name again, so a name that is taken is given up. But the holder
+   * can also be this producer's previous connection, and entries in limbo are only deduplicated under their old name.
+   */
+  async register(connection: Connection, handler: ProducerHandler, inLimbo: boolean): Promise<CommandProducerSuccess> {
+    try {
+      return await this.#request(connection, handler);
+    } catch (error) {
+      const { code, message } = toPulsarError(error);
+      if (code !== "ProducerBusy" || !message.includes("already connected")) throw error;
+      const nowMs = this.#clock.monotonicMs();
+      this.#nameTakenSinceMs ??= nowMs;
+      const mayBeOwn = nowMs - this.#nameTakenSinceMs < STALE_HOLDER_MS[isPulsar2(connection) ? "pulsar2" : "current"];
+      if ((inLimbo && mayBeOwn) || !this.forgetName()) throw error;
+      return this.#request(connection, handler);
+    }
+  }
+
+  async #request(connection: Connection, handler: ProducerHandler): Promise<CommandProducerSuccess> {
     if (this.#options.accessMode === "ExclusiveWithFencing" && !canFence(connection)) {
       const detail = `${this.#topic}: the access mode ExclusiveWithFencing needs Pulsar 2.11 or later`;
       throw new PulsarError("Unsupported", `${detail}; use Exclusive or WaitForExclusive`);
@@ -61,7 +106,7 @@ export class ProducerRegistration {
         `creating a producer on ${this.#topic}`,
         (requestId) => ({
           type: CommandType.PRODUCER,
-          body: this.#command(requestId, name),
+          body: this.#command(requestId),
         }),
         undefined,
         () => handler.onQueued?.(),
@@ -77,6 +122,8 @@ export class ProducerRegistration {
         throw connectionLost(detail);
       }
       this.#topicEpoch = answer.body.topicEpoch;
+      this.#name = answer.body.producerName;
+      this.#nameTakenSinceMs = undefined;
       return answer.body;
     } catch (error) {
       connection.detachProducer(this.producerId);
@@ -99,13 +146,13 @@ export class ProducerRegistration {
     }
   }
 
-  #command(requestId: number, name: string): CommandProducer {
+  #command(requestId: number): CommandProducer {
     const { producerName, properties, accessMode, initialSubscriptionName, schema } = this.#options;
     return {
       topic: this.#topic,
       producerId: this.producerId,
       requestId,
-      producerName: name === "" ? undefined : name,
+      producerName: this.#name,
       userProvidedProducerName: producerName !== undefined,
       metadata: Object.entries(properties ?? {}).map(([key, value]) => ({ key, value })),
       encrypted: this.#options.encryptionKeys.length > 0 ? true : undefined,

@@ -7,6 +7,7 @@ import { checkTransaction } from "../../coordinators/coordinated-transaction.ts"
 import type { PulsarError } from "../../errors/errors.ts";
 import { type ChunkedEntry, droppedChunkError } from "./chunked-entry.ts";
 import { LateAnswers } from "./late-answers.ts";
+import type { OwnSchema } from "./message-schemas.ts";
 import type { PendingSend } from "./pending-send.ts";
 import type { ProducerWire } from "./producer-wire.ts";
 
@@ -19,6 +20,8 @@ export interface SendQueueOwner {
   readonly connectionError: PulsarError | undefined;
   /** Ends a connection that lost an entry or a receipt. All pending entries are sent again over the next one. */
   reconnect(reason: string): void;
+  /** Registers the schema of the next entry, and then calls `pump` or `drop`. */
+  onSchemaMissing(send: PendingSend, schema: OwnSchema): void;
   /** Releases the memory of an entry that has been stored or rejected. */
   onSettled(send: PendingSend, stored: boolean): void;
   /**
@@ -92,6 +95,11 @@ export class SendQueue {
     return Array.from({ length: this.#sends.length }, (_, at) => this.#sends.at(at)).some(isInLimbo);
   }
 
+  /** Same as `inLimbo`, but chunked messages count too. */
+  get mayRepeat(): boolean {
+    return [...this.#sends].some((send) => send.inLimbo);
+  }
+
   /** Settles the entries that were stored without a receipt. */
   confirm(stored: StoredEntries): void {
     for (let at = 0; at < this.#sends.length; at++) {
@@ -106,9 +114,19 @@ export class SendQueue {
     this.#trim();
   }
 
-  /** Sends all chunks of incomplete messages again, because the topic was migrated to another cluster. */
-  restartChunks(): void {
-    for (let at = 0; at < this.#sends.length; at++) this.#sends.at(at)?.chunks?.restart();
+  /** Sends all chunks of the messages again whose sequence id is above the last one that the topic is known to have. */
+  restartChunks(lastStored: number): void {
+    for (const send of this.#sends) if (send.sequenceId > lastStored) send.chunks?.restart();
+  }
+
+  /** Raises the sequence ids of all entries above `taken`. Returns the highest id that is taken then. */
+  renumber(taken: number): number {
+    const shift = Math.max(0, taken + 1 - (this.#sends.at(0)?.sequenceId ?? 0));
+    for (const send of this.#sends) {
+      send.sequenceId += shift;
+      send.highestSequenceId += shift;
+    }
+    return this.#sends.at(this.#sends.length - 1)?.highestSequenceId ?? taken;
   }
 
   /** Rejects all entries that are part of a transaction. */
@@ -123,6 +141,11 @@ export class SendQueue {
     for (;;) {
       const send = this.#sends.at(this.#written);
       if (send === undefined || send.state === "preparing" || !this.#mayFollow(send)) return;
+      const schema = send.state === "ready" ? this.#options.wire.missingSchema(send) : undefined;
+      if (schema !== undefined) {
+        this.#owner.onSchemaMissing(send, schema);
+        return;
+      }
       this.#written++;
       if (send.state === "ready") this.#options.wire.write(send);
     }

@@ -11,6 +11,8 @@ export type SequenceOrder = "rising" | "stored" | "uncertain";
 
 /** Assigns the sequence ids of one producer and tracks which of them the broker has stored. */
 export class SequenceIds {
+  /** Whether a message has had its own id. The application then decides what a duplicate is. */
+  hasOwnIds = false;
   #next = 0;
   /** The highest id ever assigned by this producer or an earlier one with the same name. */
   #highest = -1;
@@ -31,7 +33,7 @@ export class SequenceIds {
    * drop lower ids as duplicates.
    */
   onAttached(atBroker: number, initial: number | undefined): void {
-    this.#highestAtBroker = Math.max(this.#highestAtBroker, atBroker);
+    this.#highestAtBroker = atBroker;
     if (!this.#started) {
       this.#started = true;
       this.#lastStored = initial ?? atBroker;
@@ -42,9 +44,16 @@ export class SequenceIds {
     this.#highest = Math.max(this.#highest, this.#lastStored, atBroker);
   }
 
+  /** Continues counting above an id. */
+  skipTo(taken: number): void {
+    this.#next = Math.max(this.#next, taken + 1);
+    this.#highest = Math.max(this.#highest, taken);
+  }
+
   /** Returns the message's own sequence id, or the next one. */
   assign(message: ProducerMessage): number {
     const sequenceId = message.sequenceId ?? this.#next;
+    if (message.sequenceId !== undefined) this.hasOwnIds = true;
     if (sequenceId >= this.#next) this.#next = sequenceId + 1;
     if (sequenceId > this.#highest) this.#highest = sequenceId;
     return sequenceId;
