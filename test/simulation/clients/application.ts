@@ -1,5 +1,6 @@
 import {
   autoClusterFailover,
+  type Gap,
   PulsarClient,
   PulsarError,
   type ServiceUrlControl,
@@ -9,7 +10,7 @@ import type { Channel, ClientRuntime, Random } from "@pulsewire/runtime";
 import { standingStill } from "../faults.ts";
 import { sleep } from "../producing.ts";
 import { NEVER } from "../workers/worker-history.ts";
-import type { ApplicationRecord, Call, Observation } from "./client-history.ts";
+import { type ApplicationRecord, type Call, type Observation, shortName } from "./client-history.ts";
 import { type ApplicationPlan, CONNECTION_TIMEOUT_MS, FLOOD_LIMIT_BYTES, PREFIX } from "./client-plan.ts";
 import type { ClientWorld } from "./client-world.ts";
 import type { Site } from "./site.ts";
@@ -100,7 +101,7 @@ export class Application {
   /** Calls `client.reconnect()`, and waits until the client no longer tries to connect. */
   reconnect(): Promise<void> {
     return this.call("reconnect", "", async () => {
-      (this.client as { reconnect?(): void }).reconnect?.();
+      this.client.reconnect();
       while (this.world.isActive && this.client.health().disconnected.some(({ error }) => !this.#isFinal(error)))
         await this.sleep(500);
     });
@@ -149,6 +150,8 @@ export class Application {
     }
   }
 
+  readonly onGap = ({ topic, reason }: Gap): void => this.observe({ kind: "gap", partition: shortName(topic), reason });
+
   observe(seen: Observation): void {
     this.record.observations.push({ atMs: this.world.nowMs, ...seen });
     if (seen.kind === "message") this.note(`gets ${seen.label} at ${seen.place} of ${seen.partition}`);
@@ -164,7 +167,7 @@ export class Application {
   }
 
   sleep(ms: number): Promise<void> {
-    return sleep(this.client.runtime.clock, ms);
+    return sleep(this.world.simulation.runtimeFor(this.name).clock, ms);
   }
 
   pause(averageMs: number): Promise<void> {

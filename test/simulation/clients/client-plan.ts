@@ -112,6 +112,12 @@ export function drawClientPlan(random: Random): ClientPlan {
     ]),
   ];
   const roles = drawRoles(random, faults.includes("topicCompacted"));
+  // A dead connection keeps its share of a shared subscription for a while, which leaves no order to check.
+  if (faults.includes("connectionsStalled") || faults.includes("clientCutOff")) {
+    for (const one of roles)
+      if (one.role === "consumer" && !one.durable && one.type.endsWith("Shared")) one.type = "Exclusive";
+  }
+  if (roles.some(({ role }) => role === "leader")) faults.push("topicUnloaded");
   const partitions = pick(random, [0, 0, 1, 2, 3]) || Number(faults.includes("topicGrown"));
   const needsCredentials = faults.includes("keysRotated") || faults.includes("issuerDown");
   return {

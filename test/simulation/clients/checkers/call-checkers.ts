@@ -2,7 +2,7 @@ import { timeOf } from "../../timeline-lines.ts";
 import { NEVER } from "../../workers/worker-history.ts";
 import type { ApplicationRecord, Call, ClientHistory, Incident, Span } from "../client-history.ts";
 import { CONNECTION_TIMEOUT_MS, FLOOD_LIMIT_BYTES } from "../client-plan.ts";
-import { type Checker, copiesOf, incidentsIn, nameOf, overlap } from "./evidence.ts";
+import { type Checker, clustersIn, copiesOf, incidentsIn, nameOf, overlap } from "./evidence.ts";
 
 /** The time in which a waiting call succeeds after the cluster's return. */
 const RETURN_MS = 3_000;
@@ -67,6 +67,8 @@ function healthyMs(history: ClientHistory, application: ApplicationRecord, call:
   let sinceMs = call.fromMs;
   for (const { fromMs, untilMs } of obstaclesIn(history, application, call)) {
     longestMs = Math.max(longestMs, fromMs - sinceMs);
+    // `reconnect` makes one attempt, and does not wait for the end of an outage.
+    if (call.what === "reconnect" && untilMs > call.fromMs + 1) return longestMs;
     sinceMs = Math.max(sinceMs, untilMs);
   }
   return Math.max(longestMs, call.untilMs - sinceMs);
@@ -100,12 +102,26 @@ function mayFail(history: ClientHistory, application: ApplicationRecord, call: C
   const opening = application.calls.findLast(
     (one) => ["open", "acquire"].includes(one.what) && one.fromMs <= call.fromMs,
   );
+  if (what === "send" && opening?.detail === "WaitForExclusive" && isDeposed(history, application, opening, untilMs))
+    return true;
   const sinceOpen = incidentsIn(history, application, { fromMs: (opening ?? call).fromMs, untilMs });
   if (!EXHAUSTION.includes(outcome) && sinceOpen.some(({ effect }) => effect === "missing")) return true;
   // A timeout also rejects the later messages of its partition.
   const fromMs = Math.min(...application.calls.filter((one) => one.untilMs === untilMs).map((one) => one.fromMs));
   return obstaclesIn(history, application, { fromMs: fromMs - RETURN_MS, untilMs }).some(({ effect }) =>
     effect === "blip" ? limitMs <= RETURN_MS && EXHAUSTION.includes(outcome) : effect !== "freeze",
+  );
+}
+
+/** Returns whether a rival has got the topic, or had it on the other cluster. The leader then waits again, and so do its sends. */
+function isDeposed(history: ClientHistory, leader: ApplicationRecord, acquired: Call, untilMs: number): boolean {
+  const rivals = history.applications.filter((one) => one !== leader && one.plan.role === "leader");
+  const tenure = { fromMs: acquired.untilMs, untilMs };
+  return (
+    clustersIn(leader, tenure).length > 1 ||
+    rivals.some(({ calls }) =>
+      calls.some((call) => call.outcome === "ok" && overlap(call, tenure) && call.untilMs <= untilMs),
+    )
   );
 }
 

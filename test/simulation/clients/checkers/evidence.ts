@@ -1,4 +1,3 @@
-import { NEVER } from "../../workers/worker-history.ts";
 import type { ApplicationRecord, ClientHistory, Copy, Incident, Life, Span, Stored } from "../client-history.ts";
 import { type ApplicationPlan, LEASE, MAIN, OTHER } from "../client-plan.ts";
 
@@ -58,18 +57,6 @@ export function isSteady(history: ClientHistory, application: ApplicationRecord,
     clustersIn(application, span).length === 1 &&
     incidentsIn(history, application, span).every(({ effect }) => effect !== "missing")
   );
-}
-
-/** Returns the lives that an application must have read at the end. A list of topics does not take a deleted one back. */
-export function finalLives(history: ClientHistory, application: ApplicationRecord): Life[] {
-  const { plan, calls } = application;
-  const lives = livesIn(history, application, END);
-  if (plan.role !== "consumer" || plan.topics !== "list") return lives;
-  const fromMs = calls.findLast(({ what }) => what === "open")?.fromMs ?? 0;
-  const deletions = incidentsIn(history, application, { fromMs, untilMs: NEVER }).filter(
-    ({ effect }) => effect === "missing",
-  );
-  return lives.filter(({ partition }) => !deletions.some(({ topic = "" }) => partition.startsWith(topic)));
 }
 
 /** Returns the stored messages with a label and an id. A message that is sent again can get the same id in another life. */

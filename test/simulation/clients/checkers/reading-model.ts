@@ -1,15 +1,5 @@
 import type { ApplicationRecord, ClientHistory, Delivery, Life, Span, Stored, Target } from "../client-history.ts";
-import {
-  clustersIn,
-  copiesOf,
-  END,
-  finalLives,
-  isSteady,
-  livesIn,
-  nameOf,
-  type Violation,
-  WRITE_MS,
-} from "./evidence.ts";
+import { clustersIn, copiesOf, END, isSteady, livesIn, nameOf, type Violation, WRITE_MS } from "./evidence.ts";
 
 /** Where a reader is on one partition. */
 interface Place {
@@ -20,6 +10,8 @@ interface Place {
   readonly last?: Stored;
   /** The reasons of the gaps that were reported after that message. */
   readonly reports: readonly string[];
+  /** The time of the last report. Queued messages can still follow it before the gap. */
+  readonly reportedMs?: number;
 }
 
 /** The places by partition. The key `ALL` stands for the partitions without one of their own. */
@@ -39,6 +31,7 @@ export class ReadingModel {
   #places: Places = new Map();
   #nowMs = 0;
   #openedMs = 0;
+  #startedMs = 0;
 
   constructor(history: ClientHistory, application: ApplicationRecord) {
     this.#history = history;
@@ -51,6 +44,7 @@ export class ReadingModel {
       earlier.push(this.#places);
       this.#nowMs = seen.atMs;
       if (seen.kind === "start" || seen.kind === "resume") this.#openedMs = seen.atMs;
+      if (seen.kind === "start") this.#startedMs = seen.atMs;
       if (seen.kind === "resume") this.#places = earlier[seen.after] as Places;
       else if (seen.kind === "start" || seen.kind === "seek") this.#onMove(seen.kind, seen.target, seen.call);
       else if (seen.kind === "message") this.#onMessage(seen);
@@ -58,7 +52,7 @@ export class ReadingModel {
       else if (seen.kind === "end") this.#onEnd(seen.call);
     }
     this.#nowMs = END.fromMs;
-    for (const life of finalLives(this.#history, this.#application))
+    for (const life of livesIn(this.#history, this.#application, END))
       this.#requireRead(life, END.fromMs, "unread", "never gets");
     return this;
   }
@@ -86,7 +80,7 @@ export class ReadingModel {
     const skipped = life.messages.slice(due, index).filter((one) => !this.#isCompactedAway(one));
     const existing = skipped.find(({ ledger }) => ledger.removedMs > this.#nowMs);
     if (existing !== undefined) this.#report("skip", partition, `skips ${nameOf(existing)}, and gets ${seen.label}`);
-    else if (place.reports.length === 0) {
+    else if (place.reports.length === 0 && (place.last !== undefined || this.#existedAt(partition, this.#startedMs))) {
       const lost = skipped.find((one) => this.#needsReport(place, one)) ?? this.#leftBehind(place, life);
       if (lost !== undefined)
         this.#report("silent gap", partition, `gets ${nameOf(message)} without a report of the gap at ${nameOf(lost)}`);
@@ -100,15 +94,13 @@ export class ReadingModel {
     const place = this.#placeOf(partition);
     if (!this.#mayReport(place, partition))
       this.#report("false alarm", partition, `learns of a gap (${reason}), but its position still exists`);
-    this.#set(partition, { ...place, reports: [...place.reports, reason] });
+    this.#set(partition, { ...place, reports: [...place.reports, reason], reportedMs: this.#nowMs });
   }
 
   #onEnd(call: Span): void {
     if (!isSteady(this.#history, this.#application, call)) return;
-    // A reader finds new partitions only at intervals.
-    const known = this.#history.lives.filter(({ fromMs }) => fromMs < this.#openedMs).map(({ partition }) => partition);
     for (const life of livesIn(this.#history, this.#application, call)) {
-      if (known.includes(life.partition))
+      if (this.#existedAt(life.partition, this.#openedMs))
         this.#requireRead(life, call.fromMs - WRITE_MS, "early end", "is told that nothing is available before");
     }
   }
@@ -153,10 +145,20 @@ export class ReadingModel {
     ];
   }
 
-  /** Returns whether the reader can know of a trimmed message. A broker moves a connected reader on without telling it. */
-  #needsReport({ call, last }: Place, { ledger }: Stored): boolean {
-    if (last === undefined && ledger.removedMs <= call.untilMs) return false;
-    return !ledger.overtaken.some((subscription) => subscription.startsWith(this.#application.plan.name));
+  /** Returns whether a reader that opened at a time knows a partition. It finds later ones only at intervals. */
+  #existedAt(partition: string, atMs: number): boolean {
+    return this.#livesOf(partition, { fromMs: atMs, untilMs: atMs }).length > 0;
+  }
+
+  #needsReport({ call, last, reportedMs = 0 }: Place, { ledger }: Stored): boolean {
+    if (ledger.removedMs <= reportedMs || (last === undefined && ledger.removedMs <= call.untilMs)) return false;
+    // A broker moves a connected reader on without telling it, and the ids of compacted entries do not show that.
+    const { plan } = this.#application;
+    return !(
+      plan.role === "reader" &&
+      plan.readCompacted &&
+      ledger.overtaken.some((name) => name.startsWith(plan.name))
+    );
   }
 
   /** Returns the last message that the reader got in another life, or the first one that it missed there. */

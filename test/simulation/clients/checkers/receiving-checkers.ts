@@ -4,7 +4,6 @@ import {
   type Checker,
   copiesOf,
   END,
-  finalLives,
   incidentsIn,
   isSteady,
   livesIn,
@@ -47,7 +46,7 @@ export const subscriptionsMissNothing: Checker = function* (history, application
   if (plan.role !== "consumer" || !plan.durable) return;
   const received = new Set(observations.map((seen) => (seen.kind === "message" ? seen.label : "")));
   const starts = plan.start === "latest" ? calls.filter(({ what }) => what === "open") : [];
-  for (const life of finalLives(history, application)) {
+  for (const life of livesIn(history, application, END)) {
     const own = starts.filter((call) => livesIn(history, application, call).includes(life));
     const startMs = (own.find(({ outcome }) => outcome === "ok") ?? own.at(-1))?.untilMs ?? 0;
     const missed = life.messages.find(

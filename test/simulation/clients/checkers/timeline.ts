@@ -13,9 +13,13 @@ export function timelineOf(
     const end = untilMs > fromMs ? `, until ${timeOf(untilMs)}` : "";
     return [fromMs, `* ${[cluster, topic, what].filter(Boolean).join(" ")}${end}`];
   });
+  const resumed = application.observations.flatMap((seen) =>
+    seen.kind === "resume" ? [`stores position ${seen.after}`] : [],
+  );
   const notes = history.notes
     .filter((note) => note.application === application.plan.name)
     .filter((note) => !partition || !note.text.includes("feed-") || note.text.includes(partition))
+    .filter((note) => !note.text.startsWith("stores position") || resumed.includes(note.text))
     .map((note): Line => [note.atMs, note.text]);
   const lives = livesIn(history, application, span).filter(
     (life) => partition !== undefined && life.partition.startsWith(partition),
@@ -44,6 +48,6 @@ function linesOf({ cluster, partition, ledgers, messages, untilMs }: Life, label
 /** Keeps the first line and the last two of each series of ordinary events. */
 function withoutRoutine(lines: readonly Line[]): Line[] {
   const isRoutine = (at: number): boolean =>
-    /^(gets|has|loses|stores|calls send|send \S+ succeeds)|cannot connect/.test(lines[at]?.[1] ?? "");
+    /^(gets|has|loses|calls send|send )|cannot (connect|check|watch)/.test(lines[at]?.[1] ?? "");
   return lines.filter((_, at) => ![at - 1, at, at + 1, at + 2].every(isRoutine));
 }

@@ -2,7 +2,6 @@ import type { Consumer, Message } from "@pulsewire/client";
 import type { Application, Role } from "../application.ts";
 import { type ConsumerPlan, MAIN, OTHER, PREFIX } from "../client-plan.ts";
 import { deliveryOf, schemaOf } from "../feed-values.ts";
-import { gapOptionOf } from "./reader-role.ts";
 
 const TOPICS = {
   one: { topic: MAIN },
@@ -13,12 +12,13 @@ const TOPICS = {
 /** Returns the only consumer of a subscription. It acknowledges each message after a while, possibly on another cluster. */
 export function consumerRole(application: Application, own: ConsumerPlan): Role {
   const { plan } = application.world;
+  const concurrency = own.durable && own.way === "run" ? 8 : 1;
   let opened = 0;
   const subscribe = (): Promise<Consumer<unknown>> =>
     application.client.subscribe<unknown>({
       ...TOPICS[own.topics],
       ...schemaOf(plan),
-      ...(own.durable ? {} : { subscriptionMode: "NonDurable", ...gapOptionOf(application) }),
+      ...(own.durable ? {} : { subscriptionMode: "NonDurable", onGap: application.onGap }),
       ...(own.topics === "pattern" ? { patternAutoDiscoveryPeriodMs: plan.discoveryMs } : {}),
       subscription: own.durable ? application.name : `${application.name}-${opened++}`,
       type: own.type,
@@ -28,7 +28,7 @@ export function consumerRole(application: Application, own: ConsumerPlan): Role 
     });
   const handle = (message: Message<unknown>): Promise<void> => {
     application.observe(deliveryOf(message));
-    return application.work(own.workMsMax);
+    return application.work(own.workMsMax * concurrency);
   };
   const receive = async (consumer: Consumer<unknown>): Promise<void> => {
     for (;;) {
@@ -44,7 +44,7 @@ export function consumerRole(application: Application, own: ConsumerPlan): Role 
         return [call, await subscribe()] as const;
       });
       await using consumer = subscribed;
-      const concurrency = own.durable ? 4 : 1;
+
       await application.watch<unknown>(
         opening,
         own.way === "run" ? consumer.run(handle, { concurrency }) : receive(consumer),

@@ -1,15 +1,16 @@
-import { type Message, MessageId, type Reader, type ReaderOptions } from "@pulsewire/client";
-import { TopicReader } from "../../../../packages/client/src/reading/topic-reader.ts";
+import { type Message, MessageId, type Reader, type ReaderStart } from "@pulsewire/client";
 import { pick } from "../../pick.ts";
 import type { Application, Role } from "../application.ts";
-import { type Call, placeOf, shortName, type Target } from "../client-history.ts";
+import { type Call, placeOf, type Target } from "../client-history.ts";
 import { MAIN, OTHER, type ReaderPlan } from "../client-plan.ts";
 import { EPOCH_MS } from "../client-world.ts";
 import { deliveryOf, schemaOf } from "../feed-values.ts";
 
 /** Matches the error that a reader without `onGap` logs. */
-const LOGGED_GAP = /(feed-a(?:-partition-\d+)?).*onGap/;
+const LOGGED_GAP = /(feed-a(?:-partition-\d+)?): messages may be missing/;
 const SEEKS_MAX = 3;
+
+type Start = ReaderStart & { topic?: string; startMessageIdInclusive?: boolean };
 
 /** Reads the main topic, sometimes stores its position, and continues there after a crash or an error. */
 export class ReaderRole implements Role {
@@ -62,24 +63,24 @@ export class ReaderRole implements Role {
     });
   }
 
-  #create(start: object): Promise<Reader<unknown>> {
+  #create(start: Start): Promise<Reader<unknown>> {
     const application = this.#application;
     const { plan } = application.world;
     const { receiverQueueSize, readCompacted, way, hasOnGap } = this.#plan;
-    return application.client.createReader({
+    return application.client.createReader<unknown>({
       topic: MAIN,
       subscriptionRolePrefix: application.name,
       receiverQueueSize,
       readCompacted,
       autoUpdatePartitionsIntervalMs: plan.discoveryMs,
       ...schemaOf(plan),
-      ...(hasOnGap ? gapOptionOf(application) : {}),
+      ...(hasOnGap ? { onGap: application.onGap } : {}),
       ...(way === "listener" ? { readerListener: (message) => this.#handle(message) } : {}),
       ...start,
-    } as ReaderOptions<unknown>);
+    });
   }
 
-  #drawStart(): [Target, Partial<ReaderOptions>] {
+  #drawStart(): [Target, Start] {
     const { random, world, site } = this.#application;
     const { start: kind } = this.#plan;
     if (kind === "latest" || kind === "last") {
@@ -154,8 +155,7 @@ export class ReaderRole implements Role {
   #store(probability: number): void {
     const application = this.#application;
     if (this.#reader === undefined || application.random.float() >= probability) return;
-    const { position } = this.#reader as { position?: string };
-    if (position === undefined) return;
+    const { position } = this.#reader;
     this.#stored = { position, after: application.record.observations.length };
     application.note(`stores position ${this.#stored.after}`);
   }
@@ -166,7 +166,7 @@ export class ReaderRole implements Role {
     const { random, world } = application;
     const position = this.#stored?.position;
     const id = this.#drawId(false)?.[1];
-    const starts: [string, object][] = [];
+    const starts: [string, Start][] = [];
     if (id !== undefined && world.plan.partitions > 1) starts.push(["one partition's id", { startMessageId: id }]);
     if (position !== undefined) {
       const at = random.integer(position.length - 1);
@@ -179,15 +179,7 @@ export class ReaderRole implements Role {
     }
     if (starts.length === 0) return;
     const [detail, start] = pick(random, starts);
-    const options = { topic: MAIN, ...start } as ReaderOptions;
+    const options = { topic: MAIN, ...start };
     await (await application.call("misuse", detail, () => application.client.createReader(options))).close();
   }
-}
-
-export function gapOptionOf(application: Application): object {
-  if (!("position" in TopicReader.prototype)) return {};
-  return {
-    onGap: ({ topic, reason }: { topic: string; reason: "removed" | "replaced" }) =>
-      application.observe({ kind: "gap", partition: shortName(topic), reason }),
-  };
 }
