@@ -168,6 +168,10 @@ const FAULTS: Readonly<Record<FaultName, ClientFault>> = {
     return world.during("is deleted and created again", "missing", { cluster: site.name, topic }, async () => {
       await untilDone(context, () => site.delete(topic));
       await sleep(simulation.clock, pick(random, [0, durationMs]));
+if (world.plan.reshapes) {
+site.partitions.set(topic, 1 + random.integer(3));
+world.note(`gets ${site.partitions.get(topic)} partitions`, "none", { cluster: site.name, topic });
+}
       await untilDone(context, () => site.create(topic));
     });
   }),

@@ -29,7 +29,9 @@ export class ReadingModel {
   readonly #history: ClientHistory;
   readonly #application: ApplicationRecord;
   #places: Places = new Map();
-  #nowMs = 0;
+  /** The places before the last seek. They apply until the seek takes effect. */
+#beforeSeek: Places = new Map();
+#nowMs = 0;
   #openedMs = 0;
   #startedMs = 0;
 
@@ -59,6 +61,7 @@ export class ReadingModel {
 
   #onMove(kind: "start" | "seek", target: Target, call: Span): void {
     const place = { target, call, reports: [] };
+this.#beforeSeek = kind === "seek" ? this.#places : new Map();
     if (target.kind !== "id") this.#places = new Map([[ALL, place]]);
     else {
       if (kind === "start") this.#onMove(kind, { kind: "earliest" }, call);
@@ -92,9 +95,11 @@ export class ReadingModel {
 
   #onGap(partition: string, reason: string): void {
     const place = this.#placeOf(partition);
-    if (!this.#mayReport(place, partition))
+    const isMoving = place.last === undefined && this.#nowMs <= place.call.untilMs;
+const possible = isMoving ? [place, this.#placeOf(partition, this.#beforeSeek)] : [place];
+if (!possible.some((one) => this.#mayReport(one, partition)))
       this.#report("false alarm", partition, `learns of a gap (${reason}), but its position still exists`);
-    this.#set(partition, { ...place, reports: [...place.reports, reason], reportedMs: this.#nowMs });
+    this.#set(partition, { ...place, reports: [...place.reports, isMoving ? "while moving" : reason], reportedMs: this.#nowMs });
   }
 
   #onEnd(call: Span): void {
@@ -200,9 +205,9 @@ export class ReadingModel {
     return { fromMs, untilMs: this.#nowMs };
   }
 
-  #placeOf(partition: string): Place {
+  #placeOf(partition: string, places: Places = this.#places): Place {
     return (
-      this.#places.get(partition) ?? this.#places.get(ALL) ?? { target: { kind: "earliest" }, call: END, reports: [] }
+      places.get(partition) ?? places.get(ALL) ?? { target: { kind: "earliest" }, call: END, reports: [] }
     );
   }
 
