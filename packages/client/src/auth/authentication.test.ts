@@ -424,12 +424,18 @@ describe("a rejected token", () => {
     const authentication = oauth2Authentication({ issuerUrl: url, credentials });
     const client = new CoreClient({ serviceUrl: broker.url, authentication, maxBackoffIntervalMs: 500 }, runtime);
     await client.createProducer({ topic: "t" });
-    acceptOnly(broker, (token) => token === "t8");
+    acceptOnly(broker, (token) => token === "t9");
     broker.connection.drop();
     await advance(60_000);
-    expect([forms.length, client.health().ready]).toEqual([7, false]);
+    expect([forms.length, client.health().ready]).toEqual([8, false]);
     await advance(16_000);
-    expect([forms.length, client.health().ready]).toEqual([8, true]);
+    expect([forms.length, client.health().ready]).toEqual([9, true]);
+    // A token that has worked is replaced without a delay.
+    acceptOnly(broker, (token) => token === "t10");
+    broker.connection.drop();
+    await advance(200);
+    await advance(0);
+    expect([forms.length, client.health().ready]).toEqual([10, true]);
   });
 });
 

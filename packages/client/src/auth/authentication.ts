@@ -25,6 +25,8 @@ export interface Authentication {
   authData(challenge?: Uint8Array, runtime?: ClientRuntime): Uint8Array | string | Promise<Uint8Array | string>;
   /** Returns the client certificate for TLS connections, if the method uses one. */
   certificate?(runtime: ClientRuntime): ClientCertificate | Promise<ClientCertificate>;
+  /** @internal Called when a broker has accepted credentials. */
+  onAccepted?(authData: Uint8Array | string): void;
 }
 
 /**
@@ -83,6 +85,7 @@ export interface BoundAuthentication {
   readonly methodName: string;
   authData(challenge?: Uint8Array): Uint8Array | string | Promise<Uint8Array | string>;
   readonly certificate: (() => ClientCertificate | Promise<ClientCertificate>) | undefined;
+  onAccepted(authData: Uint8Array | string): void;
 }
 
 /** Default time limit in ms for an authentication to return credentials. */
@@ -113,6 +116,7 @@ export function bindAuthentication(
   return {
     methodName,
     authData: (challenge) => ask(() => authentication.authData(challenge, runtime)),
+    onAccepted: (authData) => authentication.onAccepted?.(authData),
     certificate:
       authentication.certificate === undefined
         ? undefined

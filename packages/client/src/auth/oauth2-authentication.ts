@@ -86,6 +86,7 @@ export function oauth2Authentication(options: OAuth2Options): Authentication {
       if (runtime === undefined) throw new InvalidConfigurationError("oauth2Authentication needs the client's runtime");
       return issuer.token(runtime, challenge !== undefined);
     },
+    onAccepted: (token) => issuer.onAccepted(token),
   };
 }
 
@@ -140,6 +141,11 @@ class TokenIssuer {
     this.#options = options;
   }
 
+  /** Allows the next request at once. If a token has worked, its rejection has a new cause. */
+  onAccepted(value: unknown): void {
+    if (value === this.#token?.value) this.#freshMs = 0;
+  }
+
   async token(runtime: ClientRuntime, challenged: boolean): Promise<string> {
     const nowMs = runtime.clock.monotonicMs();
     const token = this.#token;
@@ -147,7 +153,7 @@ class TokenIssuer {
     if (token !== undefined && nowMs < token.renewMs && (!challenged || isFresh)) {
       return token.value;
     }
-    this.#asking ??= this.#askPaced(runtime, challenged).finally(() => {
+    this.#asking ??= this.#askPaced(runtime, token !== undefined && nowMs < token.renewMs).finally(() => {
       this.#asking = undefined;
     });
     const asking = this.#asking;
@@ -161,13 +167,14 @@ class TokenIssuer {
     });
   }
 
-  async #askPaced(runtime: ClientRuntime, challenged: boolean): Promise<string> {
+  async #askPaced(runtime: ClientRuntime, isEarly: boolean): Promise<string> {
     const sinceMs = runtime.clock.monotonicMs() - this.#askedMs;
     const { count = 0, error: lastError } = this.#failed ?? {};
     if (count >= FAILURES_MAX && sinceMs < FRESH_MS) throw lastError;
     try {
       const value = await this.#ask(runtime);
-      this.#freshMs = challenged && sinceMs < 2 * FRESH_MS_MAX ? Math.min(2 * this.#freshMs, FRESH_MS_MAX) : FRESH_MS;
+      const isRepeated = isEarly && this.#freshMs > 0 && sinceMs < 2 * FRESH_MS_MAX;
+      this.#freshMs = isRepeated ? Math.min(2 * this.#freshMs, FRESH_MS_MAX) : FRESH_MS;
       this.#failed = undefined;
       return value;
     } catch (error) {

@@ -204,7 +204,7 @@ export class ConnectionPool {
       telemetry?.connectionClosed();
       // A proxy without brokers can complete each handshake and then hang up.
       const dialer = this.#dialers.get(keyOf(target));
-      if (connection.hasServed) dialer?.reset();
+      if (connection.hasServed) dialer?.onLost();
       else dialer?.onFailed(connectionLost(`${connection.remote} has served no request`));
     });
     return connection;

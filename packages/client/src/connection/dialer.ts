@@ -69,6 +69,13 @@ export class Dialer {
     this.#delayMs = isFree ? 0 : this.#backoff.nextMs();
   }
 
+  /** Begins again after a working connection has ended. Its users wait for the first delay themselves. */
+  onLost(): void {
+    if (this.failure !== undefined) return;
+    this.reset();
+    this.#backoff.nextMs();
+  }
+
   /** Ends the current delay, and begins again with the shortest one. */
   reset(): void {
     this.#backoff.reset();

@@ -75,9 +75,11 @@ async function connect(target: Target, options: OpenOptions, credentials: AuthDa
     if (signal?.aborted === true) abort();
     let timer: Timer | undefined;
     let over = false;
+    let offered: Awaited<ReturnType<AuthData>>;
     const shakeHands = async (): Promise<void> => {
       const asked = credentials();
-      const authData = asked === undefined ? undefined : credentialBytes(await asked);
+      offered = await asked;
+      const authData = asked === undefined ? undefined : credentialBytes(offered as Uint8Array | string);
       if (over) return;
       // Start the time limit for the broker only once the credentials are available.
       timer = new TimeLimit(clock, connectionTimeoutMs, () => {
@@ -89,6 +91,7 @@ async function connect(target: Target, options: OpenOptions, credentials: AuthDa
     try {
       // Also wait for `ready`, which rejects if the channel closes while credentials are being fetched.
       await Promise.all([ready.promise, shakeHands()]);
+      if (offered !== undefined) authentication?.onAccepted(offered);
       return connection;
     } catch (error) {
       connection.fail(toPulsarError(error));

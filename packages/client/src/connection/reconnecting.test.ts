@@ -62,8 +62,8 @@ describe("a long backoff", () => {
 describe("the backoff", () => {
   it.each([
     [50, 100],
-    [150, 200],
-    [400, 800],
+    [150, 300],
+    [400, 700],
   ])("heals an outage of %i ms after %i ms", async (lengthMs, healedMs) => {
     const { client, clock, fail, heal } = await startOutageFixture();
     await Promise.all([..."abcdef"].map((topic) => client.createProducer({ topic })));
