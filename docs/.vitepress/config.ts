@@ -63,6 +63,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
       ["Errors", "reference/errors"],
       ["Guarantees", "reference/guarantees"],
       ["Producers", "reference/producers"],
+      ["Positions and gaps", "reference/positions"],
     ]),
   },
   {

@@ -8,12 +8,14 @@ import { listener, receive, run, runBatches, rxjs } from "./drivers/consumer.ts"
 import type { Driver } from "./drivers/driver.ts";
 import { jsonWebSocket } from "./drivers/json-websocket.ts";
 import { nestjs } from "./drivers/nestjs.ts";
+import { FOLLOWERS } from "./drivers/readers.ts";
 import { SENDERS } from "./drivers/senders.ts";
 import { BATCHES } from "./scenarios/batches.ts";
 import { CHANGES } from "./scenarios/changes.ts";
 import { DELIVERY } from "./scenarios/delivery.ts";
 import { FAILURES } from "./scenarios/failures.ts";
 import { PRODUCERS } from "./scenarios/producers.ts";
+import { FOLLOWING, POSITIONS } from "./scenarios/reading.ts";
 import { RECONNECTING } from "./scenarios/reconnecting.ts";
 import type { Circumstances, Scenario } from "./scenarios/scenario.ts";
 import { SENDING } from "./scenarios/sending.ts";
@@ -69,7 +71,13 @@ export function casesOf(setUp: SetUp): Case[] {
   const sending = [...RECONNECTING, ...SENDING, ...PRODUCERS].flatMap((scenario) =>
     Object.entries(SENDERS).flatMap(([way, sender]) => caseOf(way, scenario, run, sender)),
   );
-  return [...consuming, ...sending].sort((a, b) => Number(b.isSlow) - Number(a.isSlow));
+  const reading = [
+    ...FOLLOWING.flatMap((scenario) =>
+      Object.entries(FOLLOWERS).flatMap(([way, follow]) => caseOf(way, scenario, run, follow)),
+    ),
+    ...POSITIONS.flatMap((scenario) => caseOf("a position", scenario, run, undefined)),
+  ];
+  return [...consuming, ...sending, ...reading].sort((a, b) => Number(b.isSlow) - Number(a.isSlow));
 }
 
 /** Declares cases as tests of our server. */

@@ -1,4 +1,4 @@
-import { rm } from "node:fs/promises";
+import { readFile, rm } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { runAtEnd, spawnBound } from "./bound-process.ts";
@@ -42,11 +42,15 @@ export interface RealBrokerOptions {
   readonly hasDefaults?: boolean;
   /** A super user's token, if the settings turn on authentication. */
   readonly token?: string;
+  /** The name of the cluster. Default `standalone`. */
+  readonly cluster?: string;
 }
 
 export interface RealBroker extends RunningServer {
   /** Time from the start command until the default namespace exists, in ms. */
   readonly readyMs: number;
+  /** Stops the broker's process without closing its connections, or lets it continue. */
+  signal(signal: "SIGSTOP" | "SIGCONT"): Promise<void>;
 }
 
 /** Downloads a broker, unless it is already there. */
@@ -60,12 +64,13 @@ export function downloadBroker(version: Version): Promise<void> {
  */
 export async function startRealBroker(
   settings: readonly string[] = [],
-  { brokerPort, version = "4.2.4", hasDefaults = false, token }: RealBrokerOptions = {},
+  { brokerPort, version = "4.2.4", hasDefaults = false, token, cluster = "standalone" }: RealBrokerOptions = {},
 ): Promise<RealBroker> {
   await downloadBroker(version);
   const [broker, web] = [brokerPort ?? (await freePort()), await freePort()];
   const name = `interop-${broker}`;
   const env = {
+    CLUSTER: cluster,
     BROKER_PORT: `${broker}`,
     WEB_PORT: `${web}`,
     BK_PORT: `${await freePort()}`,
@@ -87,6 +92,9 @@ export async function startRealBroker(
     isApache: true,
     pid: 0,
     readyMs: performance.now() - startMs,
+    async signal(signal) {
+      process.kill(Number(await readFile(join(realPulsarHome, "run", name, "pid"), "utf8")), signal);
+    },
     async stop() {
       await must("bash", stopping);
       cancelKill();

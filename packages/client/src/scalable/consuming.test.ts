@@ -135,8 +135,8 @@ it("a reader continues to look for messages when their segment is replaced", asy
   });
   const asked = reader.hasMessageAvailable();
   await settle();
-  await push(layout(2, [1, 0, 0xffff]));
   storeEntries(broker, 0);
+  await push(layout(2, [1, 0, 0xffff]));
   held?.();
   await clock.advance(5000);
   expect(await asked).toBe(false);

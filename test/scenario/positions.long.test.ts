@@ -1,0 +1,159 @@
+import { MessageId, PulsarClient } from "@pulsewire/client";
+import { startCluster } from "@pulsewire/server";
+import { startTestCluster } from "@pulsewire/server/testing";
+import { expect, it } from "vitest";
+
+const topic = "t";
+const { earliest, latest } = MessageId;
+const NEVER = { startingBackoffIntervalMs: 3_600_000, maxBackoffIntervalMs: 3_600_000 };
+
+async function send(client, texts, name = topic) {
+  for (const text of texts) await client.send(name, text, { key: text });
+}
+
+/** Returns the reasons of a new reader's gaps and its messages, in the order in which it gets them. */
+async function read(client, options) {
+  const seen = [];
+  await using reader = await client.createReader({ topic, onGap: ({ reason }) => seen.push(reason), ...options });
+  while (await reader.hasMessageAvailable()) seen.push((await reader.readNext()).text());
+  return seen;
+}
+
+it.each(["", "x", "xy", "xyz"])("reads all of %j on another cluster with the same ids", async (texts) => {
+  await using east = await startTestCluster();
+  await using west = await startTestCluster();
+  await send(east.client, "ab");
+  await send(west.client, texts);
+  const reader = await east.client.createReader({ topic, startMessageId: earliest });
+  await reader.readNext();
+  const { messageId } = await reader.readNext();
+  const startPosition = reader.position;
+  for (const start of [{ startPosition }, { startPosition, receiverQueueSize: 0 }, { startMessageId: messageId }]) {
+    expect(await read(west.client, start)).toEqual(["replaced", ...texts]);
+  }
+});
+
+it("learns the entry at `latest`, so that another cluster's older messages are not skipped", async () => {
+  await using west = await startTestCluster();
+  await send(west.client, "xyz");
+  await using east = await startTestCluster();
+  await send(east.client, "ab");
+  const reader = await east.client.createReader({ topic, startMessageId: latest });
+  const first = reader.position;
+  await expect.poll(() => reader.position).not.toBe(first);
+  expect(await read(west.client, { startPosition: reader.position })).toEqual(["replaced", ..."xyz"]);
+});
+
+it("applies no acknowledgement or seek to a server that has restarted without its data", async () => {
+  const first = await startCluster();
+  const { serviceUrl } = first;
+  await using client = new PulsarClient({ serviceUrl, ...NEVER });
+  const consumer = await client.subscribe({ topic, subscription: "s" });
+  await send(client, "a");
+  const old = await consumer.receive();
+  await first.close();
+  await consumer.acknowledge(old);
+  await using second = await startCluster({ port: Number(new URL(serviceUrl).port) });
+  await using other = new PulsarClient({ serviceUrl: second.serviceUrl });
+  expect(await other.send(topic, "x")).toEqual(old.messageId);
+  await send(other, "y");
+  expect((await consumer.receive()).text()).toBe("x");
+  await expect(consumer.seek(old.messageId)).rejects.toThrow("another cluster");
+});
+
+it("reports no gap when an empty partition is unloaded", async () => {
+  await using t = await startTestCluster({ clock: "virtual" });
+  await t.admin.topics.createPartitioned(topic, 3);
+  const seen = [];
+  const onGap = (gap) => seen.push(gap);
+  await t.client.createReader({ topic, startMessageId: latest, onGap, readerListener: (m) => seen.push(m.text()) });
+  for (const text of ["", "a"]) {
+    await t.admin.topics.unload(topic);
+    await send(t.client, text);
+    await t.time.advance(2000);
+  }
+  expect(seen).toEqual(["a"]);
+});
+
+it("rejects one partition's id for all of them, and accepts it for that partition", async () => {
+  await using t = await startTestCluster();
+  await t.admin.topics.createPartitioned(topic, 2);
+  const partition = `${topic}-partition-1`;
+  const startMessageId = await t.client.send(partition, "a");
+  await send(t.client, "b", partition);
+  await expect(read(t.client, { startMessageId })).rejects.toThrow("startPosition");
+  expect(await read(t.client, { topic: partition, startMessageId })).toEqual(["b"]);
+});
+
+it("says so if a limit keeps it from checking a position", async () => {
+  await using t = await startTestCluster({ settings: { maxConsumersPerTopic: 1 } });
+  await send(t.client, "ab");
+  const reader = await t.client.createReader({ topic, startMessageId: earliest });
+  await reader.readNext();
+  await reader.close();
+  expect(await read(t.client, { startPosition: reader.position })).toEqual(["b"]);
+  expect(await read(t.client, { startPosition: reader.position, receiverQueueSize: 0 })).toEqual(["removed", "b"]);
+});
+
+it("continues through the segments of a scalable topic", async () => {
+  await using t = await startTestCluster();
+  const scalable = "topic://public/default/s";
+  await t.admin.namespaces.setPolicy("public/default", "retention", {
+    retentionTimeInMinutes: -1,
+    retentionSizeInMB: -1,
+  });
+  await t.admin.request("PUT", "/admin/v2/scalable/public/default/s?numInitialSegments=1");
+  await send(t.client, "ab", scalable);
+  await t.admin.request("POST", "/admin/v2/scalable/public/default/s/split/0");
+  await send(t.client, "cdef", scalable);
+  const seen = [];
+  let startPosition: string | undefined;
+  while (seen.length < 6) {
+    const onGap = (gap) => seen.push(gap);
+    await using reader = await t.client.createReader({
+      topic: scalable,
+      startPosition,
+      startMessageId: earliest,
+      onGap,
+    });
+    seen.push((await reader.readNext()).text());
+    startPosition = reader.position;
+  }
+  expect(seen.sort()).toEqual([..."abcdef"]);
+  expect(await read(t.client, { topic: scalable, startPosition })).toEqual([]);
+});
+
+it("keeps the messages that wait for their key on a non-durable subscription", async () => {
+  await using t = await startTestCluster({ clock: "virtual" });
+  const consumer = await t.client.subscribe({
+    topic,
+    subscription: "s",
+    subscriptionMode: "NonDurable",
+    type: "Key_Shared",
+  });
+  const seen = new Set();
+  let release = () => undefined;
+  const released = new Promise((resolve) => {
+    release = resolve;
+  });
+  void consumer.run((message) => seen.add(message.text()) && message.text() === "a1" && released, { concurrency: 2 });
+  for (const text of ["a1", "a2", "b1"]) await t.client.send(topic, text, { key: text[0] });
+  await expect.poll(() => seen.size).toBe(2);
+  await t.admin.topics.unload(topic);
+  await t.time.advance(1000);
+  release();
+  await expect.poll(() => [...seen]).toEqual(["a1", "b1", "a2"]);
+});
+
+it("gives a table view new partitions at a refresh, and the messages of a non-persistent topic", async () => {
+  await using t = await startTestCluster();
+  await t.admin.topics.createPartitioned(topic, 1);
+  const view = await t.client.createTableView({ topic });
+  await t.admin.topics.updatePartitions(topic, 4);
+  await send(t.client, "abcdefgh");
+  await view.refresh();
+  expect(view.size).toBe(8);
+  const live = await t.client.createTableView({ topic: "non-persistent://public/default/n" });
+  await send(t.client, "a", live.topic);
+  await expect.poll(() => live.size).toBe(1);
+});
