@@ -1,7 +1,8 @@
 import { MessageId, PulsarClient } from "@pulsewire/client";
 import { startCluster } from "@pulsewire/server";
 import { startTestCluster } from "@pulsewire/server/testing";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
+import { FaultProxy } from "../faults/fault-proxy.ts";
 
 const topic = "t";
 const { earliest, latest } = MessageId;
@@ -156,4 +157,38 @@ it("gives a table view new partitions at a refresh, and the messages of a non-pe
   const live = await t.client.createTableView({ topic: "non-persistent://public/default/n" });
   await send(t.client, "a", live.topic);
   await expect.poll(() => live.size).toBe(1);
+});
+
+it("reports messages that expire while its slow reader is connected", async () => {
+  await using t = await startTestCluster({ clock: "virtual" });
+  await send(t.client, "abc");
+  const seen = [];
+  const onGap = ({ reason }) => seen.push(reason);
+  const reader = await t.client.createReader({ topic, startMessageId: earliest, receiverQueueSize: 0, onGap });
+  seen.push((await reader.readNext()).text());
+  await t.time.advance(10_000);
+  await send(t.client, "d");
+  const [subscription] = Object.keys((await t.admin.topics.stats(topic)).subscriptions);
+  await t.admin.subscriptions.expireMessages(topic, subscription, 5);
+  seen.push((await reader.readNext()).text());
+  expect(seen).toEqual(["a", "removed", "d"]);
+});
+
+it("continues at its position although the broker still has the subscription of a silent connection", async () => {
+  await using t = await startTestCluster();
+  const link = await FaultProxy.open(t.serviceUrl);
+  onTestFinished(() => link.close());
+  await using client = new PulsarClient({ serviceUrl: link.url, keepAliveIntervalMs: 300 });
+  await send(t.client, "abc");
+  link.arm({ from: "client", command: "ACK", occurrence: 1, moment: "before", fault: "half-open" });
+  const seen = [];
+  await client.createReader({
+    topic,
+    startMessageId: earliest,
+    readerListener: (message) => seen.push(message.text()),
+  });
+  await expect.poll(() => link.struck).toBe(true);
+  await send(t.client, "d");
+  await expect.poll(() => seen.at(-1)).toBe("d");
+  expect(seen).toEqual([..."abcd"]);
 });

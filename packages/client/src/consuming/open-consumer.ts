@@ -1,6 +1,7 @@
 import { TopicName } from "@pulsewire/protocol";
 import { Backoff, type Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
+import { RetryTimer } from "../context/retry-timer.ts";
 import type { BeginTransaction } from "../coordinators/coordinated-transaction.ts";
 import {
   InvalidConfigurationError,
@@ -70,7 +71,7 @@ class OpeningSource implements PartitionSource {
   /** How the consumer shares its segments of scalable topics, by their names. */
   readonly #sharing = new Map<string, string | undefined>();
   /** The delays after failed subscriptions to later topics. */
-  readonly #backoff: Backoff;
+  readonly #backoff: RetryTimer;
   /** The delays while segments belong to other consumers. */
   readonly #taken: Backoff;
   #takenAttempts = 0;
@@ -96,7 +97,7 @@ class OpeningSource implements PartitionSource {
     this.#consumerName = consumerName;
     this.topics = topics;
     this.#openedAtMs = context.runtime.clock.now();
-    this.#backoff = new Backoff(context.runtime.random);
+    this.#backoff = new RetryTimer(context);
     this.#taken = new Backoff(context.runtime.random, TAKEN_RETRY);
   }
 
@@ -120,7 +121,7 @@ class OpeningSource implements PartitionSource {
 
   async check(known: ReadonlySet<string>, sink: SubscriptionSink): Promise<CheckedPartitions> {
     const found = await this.topics.find(false).catch((error) => {
-      if (toPulsarError(error).retryable) this.#retryIn(this.#backoff.nextMs());
+      if (toPulsarError(error).retryable) this.#retryIn(this.#backoff.nextMs(false));
       throw error;
     });
     const missing = found.filter((p) => !known.has(p.topic));
@@ -132,7 +133,7 @@ class OpeningSource implements PartitionSource {
       return this.#openLater(p, this.#make(fromStart, queueSize, p.start ?? start, sink));
     });
     const results = await Promise.all(opening);
-    if (results.includes("failed")) this.#retryIn(this.#backoff.nextMs());
+    if (results.includes("failed")) this.#retryIn(this.#backoff.nextMs(false));
     else {
       this.#backoff.reset();
       this.#failure = undefined;
@@ -264,7 +265,7 @@ class OpeningSource implements PartitionSource {
       this.#retry = undefined;
       this.#check();
     };
-    this.#retry = { timer: clock.setTimer(delayMs, retry), atMs };
+    this.#retry = { timer: this.#backoff.setTimer(delayMs, retry), atMs };
   }
 
   #make(

@@ -374,6 +374,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     if (this.#state.kind !== "live") return;
     this.acks.onLost(isOrderly);
     this.messages.onLost(isOrderly);
+    // Another topic of the same name could answer an entry's request for its schema.
+    if (this.#continuity instanceof GapWatch) this.#intake.opener.clear();
     if (this.#seeker.onDetached(detachment)) return;
     this.#place.onDetached();
     if (this.connected) this.#continuity?.onDetached(isOrderly);
@@ -490,6 +492,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     const initialPosition =
       continuity instanceof DurablePlace ? await continuity.initialPosition(connection) : undefined;
     const { life } = this;
+    const name = continuity instanceof GapWatch ? continuity.subscriptionOn(connection) : options.subscription;
     this.dropReceived();
     // A reader's acknowledgements would make the broker skip its witness.
     if (options.isReader) this.acks.onMoved();
@@ -501,6 +504,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     await this.#wire.subscribe(connection, this, (requestId) =>
       subscribeCommand(options, {
         topic,
+        subscription: name,
         consumerId,
         consumerName: this.#own.consumerName,
         requestId,
@@ -537,6 +541,9 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   }
 
   #isFinal(error: PulsarError, everAttached: boolean): boolean {
+    // The broker counts the subscription of a reader's lost connection until it notices the loss.
+    if (this.isLive && everAttached && this.options.isReader && /number of subscriptions/.test(error.message))
+      return false;
     if (this.#state.kind !== "live" || FINAL_FOR_CONSUMER.has(error.code)) return true;
     return !everAttached && !error.retryable;
   }

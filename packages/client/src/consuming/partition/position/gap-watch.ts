@@ -1,10 +1,10 @@
-import { EARLIEST } from "@pulsewire/protocol";
 import { type Deferred, deferred, type Timer } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
 import { ConnectionError, connectionLost, toPulsarError } from "../../../errors/errors.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { type Gap, gapOf } from "../../options/gap.ts";
 import type { ReceivedEntry } from "../entries/entry-reader.ts";
+import { compareEntries } from "../entries/places.ts";
 import type { ConsumerWire } from "../wire/consumer-wire.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 import type { Permits } from "../wire/permits.ts";
@@ -15,7 +15,7 @@ import {
   findWitness,
   isBehind,
   isRefusal,
-  look,
+  isSkipped,
   type SeenEntry,
   witnessOf,
 } from "./position-check.ts";
@@ -24,6 +24,8 @@ import { AT_EARLIEST, isAfterEntry, isAtEnd, type StartPosition, type Witness } 
 
 /** Time in ms without an entry after which the client reads its witness. Most readers get an entry or close earlier. */
 const READ_WITNESS_MS = 500;
+/** Age in ms from which an arriving entry shows that the subscription is behind. */
+const BEHIND_MS = 5000;
 /** Maximum time in ms of an unload during which a topic that was empty cannot have got messages and lost them again. */
 const UNLOAD_MS_MAX = 1000;
 
@@ -38,8 +40,7 @@ export interface GapWatchParts {
  *
  * 1. The first attachment asks where the subscription is. That makes the position concrete, and gives it a witness.
  * 2. Each later attachment checks the witness. A reader receives it as its first entry, so this costs no round trip.
- * 3. Retention also removes ledgers under an attached subscription. So the client checks the previous ledger if the broker
- *    continues with another one after it has waited for permits.
+ * 3. Retention and expiry also move an attached subscription that is behind. So the client checks where its ids jump.
  */
 export class GapWatch {
   readonly #scope: PartitionScope;
@@ -48,8 +49,17 @@ export class GapWatch {
   checking: Promise<void> | undefined;
   /** Set until the first entry of an attachment has arrived. */
   #first: Deferred<SeenEntry> | undefined;
-  /** The ledger that the subscription is in, or -1 if that is unknown. */
-  #ledgerId = -1;
+  /** The furthest entry of the attachment. The ledger id is -1 if it is unknown. */
+  readonly #latest = { ledgerId: -1, entryId: -1 };
+  /** Whether hidden markers of a transaction are likely to follow that entry. */
+  #isInTransaction = false;
+  /** The last entry that can have been compacted when a table view started. */
+  #compactedUpTo: ChunkPlace | undefined;
+  /** The latest attempt to subscribe. */
+  #previous: { readonly connection: Connection; readonly life: number } | undefined;
+  #renamings = 0;
+  /** Whether a consumer has to delete its subscription once, by closing it. */
+  #renews = false;
   /** When the broker closed the consumer, if it could have sent an entry until then. */
   #unloadedAtMs: number = Number.NEGATIVE_INFINITY;
   #timer: Timer | undefined;
@@ -62,6 +72,22 @@ export class GapWatch {
   }
 
   /**
+   * Returns the name to subscribe with. A broker ignores the start position if it still has the subscription, from a seek
+   * or from a connection whose end it has not noticed. Only a migration prepares a subscription on purpose.
+   */
+  subscriptionOn(connection: Connection): string {
+    const { options, consumer } = this.#scope;
+    const previous = this.#previous;
+    this.#previous = { connection, life: consumer.life };
+    if (previous !== undefined && !this.#parts.place.isMigrating) {
+      const hasRestarted = previous.life !== consumer.life;
+      if (!options.isReader) this.#renews ||= hasRestarted;
+      else if (hasRestarted || !previous.connection.open) this.#renamings++;
+    }
+    return this.#renamings === 0 ? options.subscription : `${options.subscription}-${this.#renamings}`;
+  }
+
+  /**
    * Checks a new subscription, and calls `begin` to let the broker send entries. Rejects with a `PulsarError` if the
    * consumer has to subscribe again.
    */
@@ -70,7 +96,11 @@ export class GapWatch {
     const start = place.current;
     const first = deferred<SeenEntry>();
     this.#first = first;
-    this.#ledgerId = -1;
+    this.#latest.ledgerId = -1;
+    if (this.#renews) {
+      this.#renews = false;
+      throw connectionLost(`${this.#scope.topic}: the consumer starts again`);
+    }
     await this.#hold(
       start.witness === undefined
         ? this.#locate(connection, start, begin)
@@ -78,7 +108,11 @@ export class GapWatch {
     );
     const located = place.current;
     const { witness } = located;
-    if (this.#ledgerId < 0) this.#ledgerId = witness?.ledgerId ?? -1;
+    if (this.#latest.ledgerId < 0 && witness !== undefined) {
+      const { ledgerId, entryId } =
+        located.kind === "id" && compareEntries(located.id, witness) > 0 ? located.id : witness;
+      Object.assign(this.#latest, { ledgerId, entryId });
+    }
     if (witness === undefined || witness.fingerprint !== undefined) return;
     void first.promise.then(async (entry) => {
       await this.checking;
@@ -95,15 +129,36 @@ export class GapWatch {
     const { ledgerId, entryId } = messageId;
     this.#first?.resolve({ ledgerId, entryId, metadata });
     this.#first = undefined;
-    const previous = this.#ledgerId;
-    if (ledgerId <= previous) return;
-    this.#ledgerId = ledgerId;
-    const { options, consumer } = this.#scope;
+    const latest = this.#latest;
+    if (compareEntries(messageId, latest) <= 0) return;
+    const isInTransaction = metadata.txnidLeastBits !== undefined;
+    const isNext =
+      ledgerId === latest.ledgerId && (entryId === latest.entryId + 1 || isInTransaction || this.#isInTransaction);
+    if (!isNext && latest.ledgerId >= 0) this.#onJump({ ...latest }, { ledgerId, entryId }, metadata.publishTime);
+    latest.ledgerId = ledgerId;
+    latest.entryId = entryId;
+    this.#isInTransaction = isInTransaction;
+  }
+
+  #onJump(from: ChunkPlace, to: ChunkPlace, publishTime: number): void {
+    const { context, options, consumer } = this.#scope;
     const { wire, permits } = this.#parts;
-    // Compacted entries keep the ids of ledgers that no longer exist.
-    if (previous < 0 || !permits.mayHaveRunOut || options.readCompacted || wire.connection === undefined) return;
+    const { connection } = wire;
+    const getsAll = options.type === "Exclusive" && options.keySharedPolicy === undefined;
+    const isOld = (): boolean => context.runtime.clock.now() - publishTime > BEHIND_MS;
+    // Markers also cause jumps within a ledger, which are too many to check all of them.
+    const isSuspect =
+      from.ledgerId === to.ledgerId ? getsAll && permits.mayHaveRunOut : permits.mayHaveRunOut || isOld();
+    const isCompacted = options.readCompacted && compareEntries(from, this.#compactedUpTo ?? from) <= 0;
+    if (!isSuspect || isCompacted || connection === undefined) return;
+    const check = async (): Promise<void> => {
+      await this.checking;
+      const isLost = await this.#unlessRefused(isSkipped(this.#scope, connection, { from, to, getsAll }));
+      if (isLost && consumer.generation === generation)
+        this.#report("removed", "the broker has moved the subscription ahead");
+    };
     const { generation } = consumer;
-    this.#hold(this.#checkLedger(wire.connection, previous)).catch(() => {
+    this.#hold(check()).catch(() => {
       if (consumer.generation === generation + 1) void consumer.reattach("the position could not be checked");
     });
   }
@@ -143,12 +198,14 @@ export class GapWatch {
     const { wire, place } = this.#parts;
     const { clock } = context.runtime;
     const timestampMs = clock.now();
+    this.#compactedUpTo = undefined;
     begin();
     const answer = await wire.lastMessageId().catch((error) => {
       if (error instanceof ConnectionError) throw error;
       context.logger.warn(`${topic}: the broker does not say where the subscription is: ${String(error)}`);
     });
     wire.throwIfClosedMeanwhile(connection);
+    if (this.#scope.options.keepsKeys) this.#compactedUpTo = answer?.last;
     if (answer?.markDelete !== undefined) place.onLocated(answer.markDelete, answer.last, clock.now());
     else if (isAtEnd(start)) place.restart({ kind: "time", timestampMs }, false);
   }
@@ -192,11 +249,6 @@ export class GapWatch {
   #hasMissedNothing(start: StartPosition, head: Witness, end: ChunkPlace): boolean {
     const isUnload = this.#scope.context.runtime.clock.now() - this.#unloadedAtMs <= UNLOAD_MS_MAX;
     return isAfterEntry(start, end) || (start.witness?.entryId === -1 && isUnload && end.ledgerId >= head.ledgerId);
-  }
-
-  async #checkLedger(connection: Connection, ledgerId: number): Promise<void> {
-    const head = (await this.#unlessRefused(look(this.#scope, connection, EARLIEST)))?.markDelete;
-    if (head !== undefined && ledgerId < head.ledgerId) this.#report("removed");
   }
 
   async #readWitness(connection: Connection, start: StartPosition, { ledgerId, entryId }: Witness): Promise<void> {

@@ -65,6 +65,22 @@ export async function findWitness(scope: PartitionScope, connection: Connection,
   return compareWith(witness, first) ?? { kind: "replaced" };
 }
 
+/**
+ * Resolves with whether the broker may have skipped messages between two entries of a subscription. `getsAll` tells
+ * whether the consumer receives every message. Rejects with a `PulsarError`.
+ */
+export async function isSkipped(
+  scope: PartitionScope,
+  connection: Connection,
+  { from, to, getsAll }: { from: ChunkPlace; to: ChunkPlace; getsAll: boolean },
+): Promise<boolean> {
+  const next = getsAll ? await look(scope, connection, { ...from, entryId: from.entryId + 1 }, "last") : undefined;
+  if (next?.first !== undefined && compareEntries(next.first, to) < 0) return true;
+  if (next?.first?.ledgerId === from.ledgerId) return false;
+  const { markDelete: head = from } = await look(scope, connection, EARLIEST);
+  return from.ledgerId < head.ledgerId;
+}
+
 /** Compares a witness with an entry. Returns `undefined` if the entry has another id. */
 export function compareWith(witness: Witness, entry: SeenEntry | undefined): Finding | undefined {
   if (entry === undefined || compareEntries(entry, witness) !== 0) return undefined;

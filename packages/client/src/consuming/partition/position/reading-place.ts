@@ -57,7 +57,7 @@ export class ReadingPlace {
   #atTime: AtTime = "no";
   #movesAgain = 0;
   /** Whether a reader has moved to a broker that may know its position. */
-  #isMigrating = false;
+  isMigrating = false;
 
   constructor(durable: boolean, start: StartPosition | undefined) {
     this.#durable = durable;
@@ -134,7 +134,7 @@ export class ReadingPlace {
   /** Starts again, because the ids that have been received have lost their meaning. */
   restart(start: StartPosition, isMigrating: boolean): void {
     this.#start = this.#durable ? undefined : start;
-    this.#isMigrating = isMigrating;
+    this.isMigrating = isMigrating;
     this.#lastTaken = undefined;
     this.#returned = undefined;
     this.#passed = undefined;
@@ -152,10 +152,10 @@ export class ReadingPlace {
     // A subscription at the head may have lost its time. `earliest` stays, because compacted entries can have lower ids.
     if (start.kind === "time")
       this.#start = isAtHead && this.#atTime === "kept" && last.entryId >= 0 ? { ...start, witness } : found;
-    else if (isEarliest(start.id)) this.#start = this.#isMigrating && !isAtHead ? found : { ...start, witness };
+    else if (isEarliest(start.id)) this.#start = this.isMigrating && !isAtHead ? found : { ...start, witness };
     else if (isLatest(start.id) || isBeyondEnd(start.id, markDelete, last)) this.#start = found;
     else this.#start = { ...start, witness };
-    this.#isMigrating = false;
+    this.isMigrating = false;
   }
 
   /** Replaces the witness of the start. */

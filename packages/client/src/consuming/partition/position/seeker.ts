@@ -4,7 +4,7 @@ import type { Detachment } from "../../../connection/handlers.ts";
 import type { Attachment } from "../../../context/attachment.ts";
 import { retrying } from "../../../context/retry.ts";
 import { PulsarError } from "../../../errors/errors.ts";
-import type { MessageId } from "../../../messages/message-id.ts";
+import { MessageId } from "../../../messages/message-id.ts";
 import type { AckTracker } from "../acknowledging/ack-tracker.ts";
 import type { ConsumerWire } from "../wire/consumer-wire.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
@@ -89,7 +89,7 @@ export class Seeker {
   async #lastIfLatest(position: StartPosition): Promise<StartPosition> {
     if (position.kind !== "id" || !position.inclusive || !isLatest(position.id)) return position;
     const { last } = await this.lastMessageId();
-    return last.entryId < 0 ? position : { ...position, id: last };
+    return { ...position, id: last.entryId < 0 ? MessageId.earliest : last };
   }
 
   async #seekOnce(position: StartPosition): Promise<void> {

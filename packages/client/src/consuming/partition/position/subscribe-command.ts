@@ -13,6 +13,7 @@ import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts"
 /** The fields of SUBSCRIBE that differ between attempts. */
 export interface SubscribeArguments {
   readonly topic: string;
+  readonly subscription: string;
   readonly consumerId: number;
   readonly consumerName: string;
   readonly requestId: number;
@@ -33,7 +34,7 @@ export function subscribeCommand(o: ResolvedConsumerOptions, a: SubscribeArgumen
   const readsAny = a.knowsAutoConsume && o.schema?.readerFor !== undefined && o.schema.info === undefined;
   return {
     topic: a.topic,
-    subscription: o.subscription,
+    subscription: a.subscription,
     subType: CommandSubscribeSubType[o.type],
     consumerId: a.consumerId,
     requestId: a.requestId,
