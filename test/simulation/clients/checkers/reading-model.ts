@@ -1,5 +1,5 @@
 import type { ApplicationRecord, ClientHistory, Delivery, Life, Span, Stored, Target } from "../client-history.ts";
-import { clustersIn, copiesOf, END, isSteady, livesIn, nameOf, type Violation, WRITE_MS } from "./evidence.ts";
+import { clustersIn, copiesOf, END, incidentsIn, isSteady, livesIn, nameOf, type Violation, WRITE_MS } from "./evidence.ts";
 
 /** Where a reader is on one partition. */
 interface Place {
@@ -80,7 +80,8 @@ this.#beforeSeek = kind === "seek" ? this.#places : new Map();
     if (message === undefined) return;
     const { life, index } = message;
     const [first, due] = this.#rangeOf(place, life);
-    const skipped = life.messages.slice(due, index).filter((one) => !this.#isCompactedAway(one));
+    if (place.last?.life === life && index < first && place.reports.length === 0 && this.#mayRedeliver(message)) return;
+const skipped = life.messages.slice(due, index).filter((one) => !this.#isCompactedAway(one));
     const existing = skipped.find(({ ledger }) => ledger.removedMs > this.#nowMs);
     if (existing !== undefined) this.#report("skip", partition, `skips ${nameOf(existing)}, and gets ${seen.label}`);
     else if (place.reports.length === 0 && (place.last !== undefined || this.#existedAt(partition, this.#startedMs))) {
@@ -171,10 +172,21 @@ if (!possible.some((one) => this.#mayReport(one, partition)))
     if (place.last !== undefined) return place.last.life === life ? undefined : place.last;
     const met = this.#livesOf(life.partition, place.call);
     const left = met.includes(life) ? undefined : met.at(-1);
-    return left?.messages[this.#rangeOf(place, left)[1]];
+    if (left === undefined) return undefined;
+const [first, due] = this.#rangeOf(place, left);
+// An empty partition has only the id of its ledger, and a cluster that has lost its data can use that id again.
+const looksAlike = first === 0 && left.ledgers.some(({ ledgerId }) => ledgerId === life.ledgers[0]?.ledgerId);
+return looksAlike && clustersIn(this.#application, this.#since(this.#openedMs)).length === 1 ? undefined : left.messages[due];
   }
 
-  #mayReport(place: Place, partition: string): boolean {
+  /** Returns whether a consumer's acknowledgement can have been lost on a dead connection, which keeps the subscription alive. */
+#mayRedeliver({ storedMs }: Stored): boolean {
+const incidents = incidentsIn(this.#history, this.#application, this.#since(storedMs));
+const wasSilent = incidents.some(({ effect, application }) => effect === "silence" || (effect === "outage" && application !== undefined));
+return this.#application.plan.role === "consumer" && wasSilent;
+}
+
+#mayReport(place: Place, partition: string): boolean {
     const { last, call } = place;
     const isGone = (one: Stored): boolean => one.ledger.removedMs <= this.#nowMs || this.#isCompactedAway(one);
     if (clustersIn(this.#application, this.#since(Math.max(call.fromMs, last?.storedMs ?? 0))).length > 1) return true;

@@ -1,5 +1,5 @@
 import { NEVER } from "../../workers/worker-history.ts";
-import type { ApplicationRecord, ClientHistory, Span } from "../client-history.ts";
+import type { ApplicationRecord, ClientHistory, Span, Stored } from "../client-history.ts";
 import {
   type Checker,
   copiesOf,
@@ -88,7 +88,7 @@ function* wrongKeys(
   const lives = livesIn(history, application, call);
   const keys = new Set([...values.keys(), ...lives.flatMap(({ messages }) => messages.map(({ key }) => key))]);
   for (const key of keys) {
-    const allowed = new Set<string | undefined>();
+    const allowed: Stored[] = [];
     let isDue = false;
     for (const { messages } of lives) {
       const versions = messages.filter((one) => one.key === key && one.storedMs <= call.untilMs);
@@ -96,15 +96,11 @@ function* wrongKeys(
         ({ storedMs, ledger }) => storedMs < call.fromMs - WRITE_MS && ledger.removedMs > call.untilMs,
       );
       isDue ||= due >= 0;
-      for (const { label, isTombstone } of versions.slice(Math.max(0, due)))
-        allowed.add(isTombstone ? undefined : label);
-    }
-    if (!isDue) allowed.add(undefined);
-    if (allowed.has(values.get(key))) continue;
-    yield {
-      text: `has ${key} = ${values.get(key)} instead of ${[...allowed].map(String).join(" or ")}`,
-      atMs: call.untilMs,
-      partition: "",
-    };
-  }
+allowed.push(...versions.slice(Math.max(0, due)));
+}
+const value = values.get(key);
+if ((value === undefined && !isDue) || allowed.some((one) => value === (one.isTombstone ? undefined : one.label))) continue;
+const expected = allowed.map(({ label, isTombstone }) => (isTombstone ? `the tombstone ${label}` : label)).join(" or ");
+yield { text: `has ${key} = ${value} instead of ${expected || "nothing"}`, atMs: call.untilMs, partition: "" };
+}
 }
