@@ -1,6 +1,6 @@
 import {
   autoClusterFailover,
-  type Gap,
+  type ConnectionChange, type Gap,
   PulsarClient,
   PulsarError,
   type ServiceUrlControl,
@@ -40,7 +40,9 @@ export class Application {
   readonly #sites: readonly Site[];
   #control: ServiceUrlControl | undefined;
   readonly #finalErrors = new Set<string | undefined>();
-  readonly #sockets = new Set<Channel & { closed?: boolean }>();
+  /** The partitions on which another producer has the name of this one. */
+readonly #heldNames = new Set<string>();
+readonly #sockets = new Set<Channel & { closed?: boolean }>();
 
   constructor(world: ClientWorld, sites: readonly Site[], plan: ApplicationPlan, roleOf: (own: Application) => Role) {
     this.name = plan.name;
@@ -71,9 +73,7 @@ export class Application {
       ...(own.role === "sender" && own.way === "flood" ? { memoryLimitBytes: FLOOD_LIMIT_BYTES } : {}),
       runtime: this.#watchedRuntime(),
       logger: { debug: (text) => simulation.trace.note(this.name, `# ${text}`), info: log, warn: log, error },
-      onConnectionChange: (change) => {
-        if (change.state === "failed") this.#finalErrors.add(change.error.message);
-      },
+      onConnectionChange: (change) => this.#onConnectionChange(change),
       operationTimeoutMs: plan.operationTimeoutMs,
       connectionTimeoutMs: CONNECTION_TIMEOUT_MS,
       producerIdleTimeoutMs: 2_000,
@@ -192,7 +192,17 @@ export class Application {
     }
   }
 
-  #isFinal(error: PulsarError | undefined): boolean {
+  #onConnectionChange(change: ConnectionChange): void {
+if (change.state === "failed") this.#finalErrors.add(change.error.message);
+if (change.state === "connected") this.#heldNames.delete(change.topic);
+if (change.state !== "retrying" || change.error.code !== "ProducerBusy" || this.#heldNames.has(change.topic)) return;
+// The holder can be the producer's own dead connection, so it keeps its name for as long as the manual says.
+const waitMs = this.world.plan.pulsarVersion === "2.10" ? 90_000 : 10_000;
+this.#heldNames.add(change.topic);
+this.world.note("finds its producer's name taken", "outage", { application: this.name }, waitMs);
+}
+
+#isFinal(error: PulsarError | undefined): boolean {
     return this.#finalErrors.has(error?.message);
   }
 

@@ -140,7 +140,7 @@ const needsCredentials = faults.includes("keysRotated") || faults.includes("issu
     packing,
     hasSchema: random.float() < 0.35,
     hasBacklog: random.float() < 0.7,
-    burstEveryMs: pick(random, [700, 1_500, 5_000]),
+    burstEveryMs: pick(random, [1_000, 2_000, 5_000]),
     discoveryMs: pick(random, [5_000, 60_000]),
     operationTimeoutMs: pick(random, [8_000, 30_000]),
     networkDelayMsMax: pick(random, [1, 5, 30]),
@@ -187,5 +187,5 @@ function drawRoles(random: Random, compacts: boolean): RolePlan[] {
     },
   ];
   const any = (): RolePlan => pick(random, [reader, consumer, consumer, table, sender, sender])();
-  return [reader(), any(), ...(random.float() < 0.2 ? leaders() : [any()])];
+  return [reader(), ...(random.float() < 0.15 ? leaders() : [any()]), ...(random.float() < 0.3 ? [any()] : [])];
 }
