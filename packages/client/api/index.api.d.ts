@@ -2,8 +2,8 @@ import { P as PulsarError } from './types-errors.d.js';
 export { A as AlreadyClosedError, C as ClientErrorCode, b as ConnectionError, I as InvalidConfigurationError, a as PulsarErrorCode, S as SchemaError, c as ServerErrorName, d as ServerResponseError, T as TimeoutError } from './types-errors.d.js';
 import { C as ConnectionSubject, S as ServiceUrlProvider, P as PulsarClientOptions } from './types-client-options.d.js';
 export { a as ConnectionChange, L as Logger, b as ServiceChoice, c as ServiceUrlControl } from './types-client-options.d.js';
-import { c as ConsumerPayloadOptions, R as Reader, d as ConsumerInterceptor, e as ProducerOptions, f as TopicToWrite, P as Producer, V as ValueToSend, a as ConsumerOptions, g as TopicToRead, C as Consumer, D as DrainOptions, h as CloseResult, i as CloseOptions } from './types-reader.d.js';
-export { A as AcknowledgeOptions, j as AutoSplitPolicy, B as BatchContext, k as BatchHandler, l as BatchReceivePolicy, m as ConsumerCryptoFailureAction, n as ConsumerEventListener, o as ConsumerStats, p as CryptoKeyReader, q as DeadLetterPolicy, E as EncryptionKeyInfo, F as FailureAction, r as FailureDecision, s as FixedKeys, H as HandlerContext, t as HashingScheme, I as InitialPosition, K as KeySharedPolicy, M as MessageHandler, u as MessageListener, v as MessageRouter, w as MessageRoutingMode, x as MultiplierBackoffOptions, y as PauseOptions, z as ProducerAccessModeName, G as ProducerCryptoFailureAction, J as ProducerInterceptor, L as ProducerStats, N as ReceiveOptions, O as ReconsumeOptions, Q as RedeliveryBackoff, S as RunBatchesOptions, b as RunOptions, U as SeekFunction, W as SeekOptions, X as SeekPosition, Y as StickyPolicy, Z as SubscriptionMode, _ as SubscriptionTopicsMode, $ as SubscriptionType, a0 as TopicDefinition, a1 as TopicDefinitionOptions, a2 as TopicProducerOptions, T as TransactionContext, a3 as TransactionalOptions, a4 as UnsubscribeOptions, a5 as defineTopic, a6 as fixedKeys, a7 as multiplierRedeliveryBackoff } from './types-reader.d.js';
+import { c as ConsumerPayloadOptions, G as Gap, R as Reader, d as ConsumerInterceptor, e as ProducerOptions, f as TopicToWrite, P as Producer, V as ValueToSend, a as ConsumerOptions, g as TopicToRead, C as Consumer, D as DrainOptions, h as CloseResult, i as CloseOptions } from './types-reader.d.js';
+export { A as AcknowledgeOptions, j as AutoSplitPolicy, B as BatchContext, k as BatchHandler, l as BatchReceivePolicy, m as ConsumerCryptoFailureAction, n as ConsumerEventListener, o as ConsumerStats, p as CryptoKeyReader, q as DeadLetterPolicy, E as EncryptionKeyInfo, F as FailureAction, r as FailureDecision, s as FixedKeys, H as HandlerContext, t as HashingScheme, I as InitialPosition, K as KeySharedPolicy, M as MessageHandler, u as MessageListener, v as MessageRouter, w as MessageRoutingMode, x as MultiplierBackoffOptions, y as PauseOptions, z as ProducerAccessModeName, J as ProducerCryptoFailureAction, L as ProducerInterceptor, N as ProducerStats, O as ReceiveOptions, Q as ReconsumeOptions, S as RedeliveryBackoff, U as RunBatchesOptions, b as RunOptions, W as SeekFunction, X as SeekOptions, Y as SeekPosition, Z as StickyPolicy, _ as SubscriptionMode, $ as SubscriptionTopicsMode, a0 as SubscriptionType, a1 as TopicDefinition, a2 as TopicDefinitionOptions, a3 as TopicProducerOptions, T as TransactionContext, a4 as TransactionalOptions, a5 as UnsubscribeOptions, a6 as defineTopic, a7 as fixedKeys, a8 as multiplierRedeliveryBackoff } from './types-reader.d.js';
 import { M as MessageId } from './types-message-id.d.js';
 export { C as ChunkPlace, a as CompressionName, b as MessageIdFields } from './types-message-id.d.js';
 import { M as Message, S as SendOptions, a as TransactionOptions, T as Transaction } from './types-producer-message.d.js';
@@ -32,6 +32,8 @@ interface ClientHealth {
 interface ReaderSettings<T = Uint8Array, Topic = string> extends ConsumerPayloadOptions {
     topic: Topic;
     startMessageId?: MessageId | undefined;
+    startPosition?: string | undefined;
+    onGap?: ((gap: Gap) => unknown) | undefined;
     startMessageFromRollbackDurationMs?: number | undefined;
     startMessageIdInclusive?: boolean | undefined;
     readerListener?: ((message: Message<T>, reader: Reader<T>) => unknown) | undefined;
@@ -46,6 +48,8 @@ interface ReaderSettings<T = Uint8Array, Topic = string> extends ConsumerPayload
     schema?: Schema<never, T> | undefined;
 }
 type ReaderStart = {
+    startPosition: string;
+} | {
     startMessageId: MessageId;
 } | {
     startMessageFromRollbackDurationMs: number;
@@ -208,6 +212,7 @@ interface PulsarClient extends AsyncDisposable {
     }): Promise<string[]>;
     newTransaction(options?: TransactionOptions): Promise<Transaction>;
     health(): ClientHealth;
+    reconnect(): void;
     close(options: DrainOptions): Promise<CloseResult>;
     close(options?: CloseOptions): Promise<void>;
     [Symbol.asyncDispose](): Promise<void>;
@@ -217,5 +222,5 @@ declare const PulsarClient: {
     readonly prototype: PulsarClient;
 };
 declare function createClient(options: PulsarClientOptions): PulsarClient;
-export { Authentication, ClientTlsOptions, CloseOptions, CloseResult, ConnectionSubject, Consumer, ConsumerInterceptor, ConsumerOptions, DrainOptions, FinalError, Message, MessageId, Producer, ProducerOptions, PulsarClient, PulsarClientOptions, PulsarError, Reader, Schema, SendOptions, ServiceUrlProvider, TableView, TopicToRead, TopicToWrite, Transaction, TransactionOptions, ValueToSend, autoClusterFailover, booleanSchema, bytesSchema, controlledClusterFailover, createClient, dateSchema, doubleSchema, floatSchema, instantSchema, int16Schema, int32Schema, int64Schema, int8Schema, jsonSchema, keyValueSchema, localDateSchema, localDateTimeSchema, localTimeSchema, oauth2Authentication, stringSchema, timeSchema, timestampSchema, tlsAuthentication, tokenFileAuthentication };
+export { Authentication, ClientTlsOptions, CloseOptions, CloseResult, ConnectionSubject, Consumer, ConsumerInterceptor, ConsumerOptions, DrainOptions, FinalError, Gap, Message, MessageId, Producer, ProducerOptions, PulsarClient, PulsarClientOptions, PulsarError, Reader, Schema, SendOptions, ServiceUrlProvider, TableView, TopicToRead, TopicToWrite, Transaction, TransactionOptions, ValueToSend, autoClusterFailover, booleanSchema, bytesSchema, controlledClusterFailover, createClient, dateSchema, doubleSchema, floatSchema, instantSchema, int16Schema, int32Schema, int64Schema, int8Schema, jsonSchema, keyValueSchema, localDateSchema, localDateTimeSchema, localTimeSchema, oauth2Authentication, stringSchema, timeSchema, timestampSchema, tlsAuthentication, tokenFileAuthentication };
 export type { AutoClusterFailoverOptions, BlockedKey, ClientHealth, ControlledClusterFailoverOptions, Disconnection, JsonDefinitionOptions, JsonSchemaOptions, KeyValue, KeyValueOptions, OAuth2ClientCredentials, OAuth2Options, ReaderOptions, ReaderSettings, ReaderStart, StandardValidator, TableViewListener, TableViewOptions, TlsAuthenticationOptions };

@@ -64,7 +64,7 @@ declare class RemoteSubscriptions {
     moveAfter(topic: string, subscription: string, position: EntryPosition | undefined): Promise<void>;
     hasOnlyReplicated(topic: string): Promise<boolean>;
 }
-interface RemoteClusterOptions extends Pick<PulsarClientOptions, "authentication" | "authenticateRedirects" | "tls" | "listenerName" | "connectionsPerBroker" | "logger"> {
+interface RemoteClusterOptions extends Pick<PulsarClientOptions, "authentication" | "authenticateRedirects" | "tls" | "proxyServiceUrl" | "listenerName" | "connectionsPerBroker" | "logger"> {
     serviceUrl: string;
     adminUrl?: string | undefined;
     runtime: ClientRuntime;

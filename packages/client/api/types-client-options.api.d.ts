@@ -48,6 +48,8 @@ interface PulsarClientOptions {
     operationTimeoutMs?: number | undefined;
     connectionTimeoutMs?: number | undefined;
     keepAliveIntervalMs?: number | undefined;
+    startingBackoffIntervalMs?: number | undefined;
+    maxBackoffIntervalMs?: number | undefined;
     connectionsPerBroker?: number | undefined;
     maxLookupRedirects?: number | undefined;
     authenticateRedirects?: boolean | undefined;

@@ -132,6 +132,11 @@ interface DeadLetterPolicy {
     keepLetters?: boolean | undefined;
     reason?: boolean | ((text: string, error: unknown) => string | undefined) | undefined;
 }
+interface Gap {
+    readonly topic: string;
+    readonly reason: "removed" | "replaced";
+    readonly message: string;
+}
 type KeySharedPolicy = AutoSplitPolicy | StickyPolicy;
 interface OutOfOrderDelivery {
     allowOutOfOrderDelivery?: boolean | undefined;
@@ -220,6 +225,7 @@ interface ConsumerOptions<T = Uint8Array, Topic = string> extends ConsumerPayloa
     consumerEventListener?: ConsumerEventListener | undefined;
     interceptors?: readonly ConsumerInterceptor[] | undefined;
     onReachedEndOfTopic?: ((topic: string) => void) | undefined;
+    onGap?: ((gap: Gap) => unknown) | undefined;
     autoUpdatePartitionsIntervalMs?: number | undefined;
 }
 interface ProducerStats {
@@ -315,6 +321,7 @@ type ValueToSend<T> = [T | Extract<BareMessage<T>, string>][T extends unknown ? 
 declare function defineTopic<T = Uint8Array, R = T>(name: string, options?: TopicDefinitionOptions<T, R>): TopicDefinition<T, R>;
 interface Reader<T = Uint8Array> extends AsyncDisposable, AsyncIterable<Message<T>> {
     readonly topic: string;
+    readonly position: string;
     readonly isConnected: boolean;
     readonly queuedMessages: number;
     readonly hasReachedEndOfTopic: boolean;
@@ -326,5 +333,5 @@ interface Reader<T = Uint8Array> extends AsyncDisposable, AsyncIterable<Message<
     close(): Promise<void>;
     [Symbol.asyncDispose](): Promise<void>;
 }
-export { defineTopic as a5, fixedKeys as a6, multiplierRedeliveryBackoff as a7 };
-export type { SubscriptionType as $, AcknowledgeOptions as A, BatchContext as B, Consumer as C, DrainOptions as D, EncryptionKeyInfo as E, FailureAction as F, ProducerCryptoFailureAction as G, HandlerContext as H, InitialPosition as I, ProducerInterceptor as J, KeySharedPolicy as K, ProducerStats as L, MessageHandler as M, ReceiveOptions as N, ReconsumeOptions as O, Producer as P, RedeliveryBackoff as Q, Reader as R, RunBatchesOptions as S, TransactionContext as T, SeekFunction as U, ValueToSend as V, SeekOptions as W, SeekPosition as X, StickyPolicy as Y, SubscriptionMode as Z, SubscriptionTopicsMode as _, ConsumerOptions as a, TopicDefinition as a0, TopicDefinitionOptions as a1, TopicProducerOptions as a2, TransactionalOptions as a3, UnsubscribeOptions as a4, RunOptions as b, ConsumerPayloadOptions as c, ConsumerInterceptor as d, ProducerOptions as e, TopicToWrite as f, TopicToRead as g, CloseResult as h, CloseOptions as i, AutoSplitPolicy as j, BatchHandler as k, BatchReceivePolicy as l, ConsumerCryptoFailureAction as m, ConsumerEventListener as n, ConsumerStats as o, CryptoKeyReader as p, DeadLetterPolicy as q, FailureDecision as r, FixedKeys as s, HashingScheme as t, MessageListener as u, MessageRouter as v, MessageRoutingMode as w, MultiplierBackoffOptions as x, PauseOptions as y, ProducerAccessModeName as z };
+export { defineTopic as a6, fixedKeys as a7, multiplierRedeliveryBackoff as a8 };
+export type { SubscriptionTopicsMode as $, AcknowledgeOptions as A, BatchContext as B, Consumer as C, DrainOptions as D, EncryptionKeyInfo as E, FailureAction as F, Gap as G, HandlerContext as H, InitialPosition as I, ProducerCryptoFailureAction as J, KeySharedPolicy as K, ProducerInterceptor as L, MessageHandler as M, ProducerStats as N, ReceiveOptions as O, Producer as P, ReconsumeOptions as Q, Reader as R, RedeliveryBackoff as S, TransactionContext as T, RunBatchesOptions as U, ValueToSend as V, SeekFunction as W, SeekOptions as X, SeekPosition as Y, StickyPolicy as Z, SubscriptionMode as _, ConsumerOptions as a, SubscriptionType as a0, TopicDefinition as a1, TopicDefinitionOptions as a2, TopicProducerOptions as a3, TransactionalOptions as a4, UnsubscribeOptions as a5, RunOptions as b, ConsumerPayloadOptions as c, ConsumerInterceptor as d, ProducerOptions as e, TopicToWrite as f, TopicToRead as g, CloseResult as h, CloseOptions as i, AutoSplitPolicy as j, BatchHandler as k, BatchReceivePolicy as l, ConsumerCryptoFailureAction as m, ConsumerEventListener as n, ConsumerStats as o, CryptoKeyReader as p, DeadLetterPolicy as q, FailureDecision as r, FixedKeys as s, HashingScheme as t, MessageListener as u, MessageRouter as v, MessageRoutingMode as w, MultiplierBackoffOptions as x, PauseOptions as y, ProducerAccessModeName as z };
