@@ -2,6 +2,7 @@ import { MessageId, PulsarClient } from "@pulsewire/client";
 import { startCluster } from "@pulsewire/server";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { expect, it, onTestFinished } from "vitest";
+import { WebSocket } from "ws";
 import { FaultProxy } from "../faults/fault-proxy.ts";
 
 const topic = "t";
@@ -191,4 +192,17 @@ it("continues at its position although the broker still has the subscription of 
   await send(t.client, "d");
   await expect.poll(() => seen.at(-1)).toBe("d");
   expect(seen).toEqual([..."abcd"]);
+});
+
+it("tells a reader of the JSON WebSocket API about a gap", async () => {
+  await using t = await startTestCluster();
+  await send(t.client, "a");
+  const socket = new WebSocket(`${t.adminUrl}/ws/v2/reader/persistent/public/default/${topic}?messageId=earliest`);
+  onTestFinished(() => socket.terminate());
+  const seen = [];
+  socket.on("message", (text) => seen.push(JSON.parse(text).gap));
+  await expect.poll(() => seen.length).toBe(1);
+  await t.admin.topics.delete(topic, { force: true });
+  await send(t.client, "bc");
+  await expect.poll(() => seen).toEqual([undefined, "removed", undefined]);
 });

@@ -242,6 +242,8 @@ export class ClientPulsar extends ClientProxy {
     const opening = this.#connection.open().createReader({
       topic: this.#topics.of(this.#replyTopic),
       startMessageFromRollbackDurationMs: ROLLBACK_MS,
+      // A request whose reply is missing fails with its own time limit.
+      onGap: ({ message }) => this.#pending.size > 0 && new Logger("ClientPulsar").warn(message),
     });
     const ended = (err: unknown): void => {
       if (this.#replies !== opening) return;

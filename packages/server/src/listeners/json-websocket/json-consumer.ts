@@ -3,6 +3,7 @@ import type {
   Consumer,
   ConsumerInterceptor,
   ConsumerOptions,
+  Gap,
   Message,
   MessageId,
   Reader,
@@ -36,6 +37,8 @@ export class JsonConsumer extends JsonSession {
   /** Pulsar's service acknowledges a part of a batch only in the versions whose brokers remember that. */
   readonly #batchOptions: Pick<ConsumerOptions, "batchIndexAckEnabled">;
   #hasUnsubscribed = false;
+  /** Why messages may be missing, until the next message has told the peer. */
+  #gap: Gap["reason"] | undefined;
 
   constructor(request: JsonRequest, options: JsonSessionOptions) {
     super(options);
@@ -55,6 +58,9 @@ export class JsonConsumer extends JsonSession {
       topic: topic.toString(),
       receiverQueueSize: fetchesOnDemand ? 0 : this.#windowSize,
       cryptoFailureAction: query.choice("cryptoFailureAction", ["FAIL", "DISCARD", "CONSUME"]),
+      onGap: ({ reason }: Gap): void => {
+        this.#gap = reason;
+      },
     };
     if (kind === "consumer") {
       const expire = (_: unknown, ids: readonly MessageId[]): void => this.#window.expire(ids);
@@ -126,7 +132,8 @@ export class JsonConsumer extends JsonSession {
     if (this.#pullMode) this.#requested--;
     this.#isInBatch = messageId.batchIndex + 1 < messageId.batchSize;
     this.#window.add(messageId);
-    this.send(messageJson(message));
+    this.send(messageJson(message, this.#gap));
+    this.#gap = undefined;
     this.proceed();
   };
 

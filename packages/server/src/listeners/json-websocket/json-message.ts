@@ -1,4 +1,4 @@
-import type { Message, MessageId, ProducerMessage } from "@pulsewire/client";
+import type { Gap, Message, MessageId, ProducerMessage } from "@pulsewire/client";
 import { messageIdOf, verbatim } from "@pulsewire/client/embedded";
 import {
   deserializeMessageId,
@@ -35,7 +35,7 @@ function timeText(ms: number): string | undefined {
 }
 
 /** Returns a message as a consumer receives it. */
-export function messageJson(message: Message): string {
+export function messageJson(message: Message, gap?: Gap["reason"]): string {
   const { eventTime, encryptionContext } = message;
   return JSON.stringify({
     messageId: idText(message.messageId),
@@ -46,6 +46,7 @@ export function messageJson(message: Message): string {
     eventTime: eventTime === 0 ? undefined : timeText(eventTime),
     encryptionContext: encryptionContext && encryptionJson(encryptionContext),
     key: message.key,
+    gap,
   });
 }
 
