@@ -69,6 +69,7 @@ jobs:
           - --seeds 400 --seconds 60 --of storage
           - --seeds 1000 --of workers
           - --seeds 1000 --seconds 60 --of workers
+          - --seeds 2000 --of clients
     steps:
       - uses: actions/checkout@v4
         with:

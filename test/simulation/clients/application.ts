@@ -1,6 +1,7 @@
 import {
   autoClusterFailover,
-  type ConnectionChange, type Gap,
+  type ConnectionChange,
+  type Gap,
   PulsarClient,
   PulsarError,
   type ServiceUrlControl,
@@ -41,8 +42,8 @@ export class Application {
   #control: ServiceUrlControl | undefined;
   readonly #finalErrors = new Set<string | undefined>();
   /** The partitions on which another producer has the name of this one. */
-readonly #heldNames = new Set<string>();
-readonly #sockets = new Set<Channel & { closed?: boolean }>();
+  readonly #heldNames = new Set<string>();
+  readonly #sockets = new Set<Channel & { closed?: boolean }>();
 
   constructor(world: ClientWorld, sites: readonly Site[], plan: ApplicationPlan, roleOf: (own: Application) => Role) {
     this.name = plan.name;
@@ -193,16 +194,17 @@ readonly #sockets = new Set<Channel & { closed?: boolean }>();
   }
 
   #onConnectionChange(change: ConnectionChange): void {
-if (change.state === "failed") this.#finalErrors.add(change.error.message);
-if (change.state === "connected") this.#heldNames.delete(change.topic);
-if (change.state !== "retrying" || change.error.code !== "ProducerBusy" || this.#heldNames.has(change.topic)) return;
-// The holder can be the producer's own dead connection, so it keeps its name for as long as the manual says.
-const waitMs = this.world.plan.pulsarVersion === "2.10" ? 90_000 : 10_000;
-this.#heldNames.add(change.topic);
-this.world.note("finds its producer's name taken", "outage", { application: this.name }, waitMs);
-}
+    if (change.state === "failed") this.#finalErrors.add(change.error.message);
+    if (change.state === "connected") this.#heldNames.delete(change.topic);
+    if (change.state !== "retrying" || change.error.code !== "ProducerBusy" || this.#heldNames.has(change.topic))
+      return;
+    // The holder can be the producer's own dead connection, so it keeps its name for as long as the manual says.
+    const waitMs = this.world.plan.pulsarVersion === "2.10" ? 90_000 : 10_000;
+    this.#heldNames.add(change.topic);
+    this.world.note("finds its producer's name taken", "outage", { application: this.name }, waitMs);
+  }
 
-#isFinal(error: PulsarError | undefined): boolean {
+  #isFinal(error: PulsarError | undefined): boolean {
     return this.#finalErrors.has(error?.message);
   }
 

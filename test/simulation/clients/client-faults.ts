@@ -168,15 +168,18 @@ const FAULTS: Readonly<Record<FaultName, ClientFault>> = {
     return world.during("is deleted and created again", "missing", { cluster: site.name, topic }, async () => {
       await untilDone(context, () => site.delete(topic));
       await sleep(simulation.clock, pick(random, [0, durationMs]));
-if (world.plan.reshapes) {
-site.partitions.set(topic, 1 + random.integer(3));
-world.note(`gets ${site.partitions.get(topic)} partitions`, "none", { cluster: site.name, topic });
-}
+      if (world.plan.reshapes) {
+        site.partitions.set(topic, 1 + random.integer(3));
+        world.note(`gets ${site.partitions.get(topic)} partitions`, "none", { cluster: site.name, topic });
+      }
       await untilDone(context, () => site.create(topic));
     });
   }),
   keysRotated: async ({ world, simulation, applications }) => {
     world.note("the issuer changes its key, and all connections end", "blip", {});
+    // A token that has never worked looks like wrong credentials, so the client pauses before it asks for another one.
+    if (world.nowMs - world.issuer.issuedMs < 8 * world.plan.networkDelayMsMax)
+      world.note("a token is retired before its first use", "outage", {}, 2_000);
     world.issuer.key++;
     simulation.network.cut(applications.map(({ name }) => name));
   },

@@ -85,8 +85,8 @@ export interface ClientPlan {
   topics: string[];
   partitions: number;
   /** Whether a topic that is created again gets another number of partitions. */
-reshapes: boolean;
-autoCreation: boolean;
+  reshapes: boolean;
+  autoCreation: boolean;
   entriesPerLedger: number;
   packing: "single" | "batches" | "chunks";
   hasSchema: boolean;
@@ -122,9 +122,10 @@ export function drawClientPlan(random: Random): ClientPlan {
   if (roles.some(({ role }) => role === "leader")) faults.push("topicUnloaded");
   const partitions = pick(random, [0, 0, 1, 2, 3]) || Number(faults.includes("topicGrown"));
   const fences = roles.some((one) => one.role === "leader" && one.accessMode === "ExclusiveWithFencing");
-const needsCredentials = faults.includes("keysRotated") || faults.includes("issuerDown");
+  const needsCredentials = faults.includes("keysRotated") || faults.includes("issuerDown");
   return {
-    pulsarVersion: random.float() < 0.35 ? pick(random, [fences ? "3.0" : "2.10", "3.0", "4.0", "4.2"] as const) : "none",
+    pulsarVersion:
+      random.float() < 0.35 ? pick(random, [fences ? "3.0" : "2.10", "3.0", "4.0", "4.2"] as const) : "none",
     clusters: faults.includes("clusterSwitched") ? ["east", "west"] : ["east"],
     brokers: faults.includes("topicMoved") ? 2 : 1,
     failover: faults.includes("clusterSwitched") && random.float() < 0.25 ? "automatic" : "manual",
@@ -147,7 +148,7 @@ const needsCredentials = faults.includes("keysRotated") || faults.includes("issu
     faults,
     faultEveryMs: pick(random, [700, 1_500, 4_000]),
     reshapes: partitions > 0 && faults.includes("topicRecreated") && random.float() < 0.4,
-applications: roles.map((role, i) => ({ name: `${role.role}${i}`, ...role })),
+    applications: roles.map((role, i) => ({ name: `${role.role}${i}`, ...role })),
   };
 }
 

@@ -13,11 +13,14 @@ export class TokenIssuer {
   key = 0;
   /** Number of current outages. */
   outages = 0;
+  /** When a client last got a token with OAuth 2.0. */
+  issuedMs: number = Number.NEGATIVE_INFINITY;
 
   async listen(simulation: Simulation): Promise<void> {
     const fetch = async ({ method }: Request): Promise<Response> => {
       if (this.outages > 0) return Response.json({}, { status: 503 });
       if (method === "GET") return Response.json({ token_endpoint: `http://${HOST}/token` });
+      this.issuedMs = simulation.elapsedMs;
       return Response.json({ access_token: this.#token, expires_in: 86_400 });
     };
     await simulation.runtimeFor("issuer").network.listenHttp({ host: HOST, port: 80 }, { fetch });

@@ -1,3 +1,4 @@
+import { CLIENT_MUTATIONS } from "./client-mutations.ts";
 import type { Mutation } from "./mutation.ts";
 import { OFFLOAD_MUTATIONS } from "./offload-mutations.ts";
 import { REGION_MUTATIONS } from "./region-mutations.ts";
@@ -373,4 +374,5 @@ export const MUTATIONS: readonly Mutation[] = [
   ...REGION_MUTATIONS,
   ...SCALABLE_MUTATIONS,
   ...WORKER_MUTATIONS,
+  ...CLIENT_MUTATIONS,
 ];

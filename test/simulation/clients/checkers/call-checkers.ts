@@ -1,13 +1,15 @@
 import { timeOf } from "../../timeline-lines.ts";
 import { NEVER } from "../../workers/worker-history.ts";
 import type { ApplicationRecord, Call, ClientHistory, Incident, Span } from "../client-history.ts";
-import { CONNECTION_TIMEOUT_MS, FLOOD_LIMIT_BYTES } from "../client-plan.ts";
+import { FLOOD_LIMIT_BYTES } from "../client-plan.ts";
 import { type Checker, clustersIn, copiesOf, incidentsIn, nameOf, overlap } from "./evidence.ts";
 
 /** The time in which a waiting call succeeds after the cluster's return. */
 const RETURN_MS = 3_000;
 /** The time by which a call may exceed its limit. */
 const LATE_MS = 250;
+/** The client tests a silent connection for 2 s. The broker then tests the previous producer's connection for 5 s. */
+const REPLACING_MS = 7_000;
 /** The errors of a producer that competes with another one. */
 const CONTENTION = ["ProducerFenced", "ProducerBusy"];
 /** The errors of a call that has waited in vain. */
@@ -54,7 +56,7 @@ function noticedMs(history: ClientHistory, application: ApplicationRecord, silen
   const timeout = application.calls.find(
     ({ fromMs, outcome }) => tests && fromMs > silence.fromMs && outcome === "Timeout",
   );
-  let untilMs = Math.min(silence.untilMs, (timeout?.untilMs ?? NEVER) + CONNECTION_TIMEOUT_MS);
+  let untilMs = Math.min(silence.untilMs, (timeout?.untilMs ?? NEVER) + REPLACING_MS);
   for (const freeze of freezesIn(history, application, { fromMs: silence.fromMs, untilMs: NEVER })) {
     if (freeze.fromMs < untilMs) untilMs += freeze.untilMs - freeze.fromMs;
   }
@@ -137,7 +139,9 @@ function hasGrown({ lives }: ClientHistory, { what, detail, untilMs }: Call): bo
 export const limitsStartAtTheCall: Checker = function* (history, application) {
   for (const call of application.calls) {
     const tookMs = runningMs(history, application, call);
-    if (call.outcome === "pending" || tookMs <= call.limitMs + LATE_MS) continue;
+    // A limit that ends during a stall gives the broker another eighth of it.
+    const extraMs = freezesIn(history, application, call).length > 0 ? Math.max(LATE_MS, call.limitMs / 8) : 0;
+    if (call.outcome === "pending" || tookMs <= call.limitMs + extraMs + LATE_MS) continue;
     yield {
       text: `${textOf(call)} with a limit of ${call.limitMs} ms, and waits ${timeOf(tookMs)} ms`,
       atMs: call.untilMs,

@@ -1,5 +1,15 @@
 import type { ApplicationRecord, ClientHistory, Delivery, Life, Span, Stored, Target } from "../client-history.ts";
-import { clustersIn, copiesOf, END, incidentsIn, isSteady, livesIn, nameOf, type Violation, WRITE_MS } from "./evidence.ts";
+import {
+  clustersIn,
+  copiesOf,
+  END,
+  incidentsIn,
+  isSteady,
+  livesIn,
+  nameOf,
+  type Violation,
+  WRITE_MS,
+} from "./evidence.ts";
 
 /** Where a reader is on one partition. */
 interface Place {
@@ -30,8 +40,8 @@ export class ReadingModel {
   readonly #application: ApplicationRecord;
   #places: Places = new Map();
   /** The places before the last seek. They apply until the seek takes effect. */
-#beforeSeek: Places = new Map();
-#nowMs = 0;
+  #beforeSeek: Places = new Map();
+  #nowMs = 0;
   #openedMs = 0;
   #startedMs = 0;
 
@@ -61,7 +71,7 @@ export class ReadingModel {
 
   #onMove(kind: "start" | "seek", target: Target, call: Span): void {
     const place = { target, call, reports: [] };
-this.#beforeSeek = kind === "seek" ? this.#places : new Map();
+    this.#beforeSeek = kind === "seek" ? this.#places : new Map();
     if (target.kind !== "id") this.#places = new Map([[ALL, place]]);
     else {
       if (kind === "start") this.#onMove(kind, { kind: "earliest" }, call);
@@ -81,7 +91,7 @@ this.#beforeSeek = kind === "seek" ? this.#places : new Map();
     const { life, index } = message;
     const [first, due] = this.#rangeOf(place, life);
     if (place.last?.life === life && index < first && place.reports.length === 0 && this.#mayRedeliver(message)) return;
-const skipped = life.messages.slice(due, index).filter((one) => !this.#isCompactedAway(one));
+    const skipped = life.messages.slice(due, index).filter((one) => !this.#isCompactedAway(one));
     const existing = skipped.find(({ ledger }) => ledger.removedMs > this.#nowMs);
     if (existing !== undefined) this.#report("skip", partition, `skips ${nameOf(existing)}, and gets ${seen.label}`);
     else if (place.reports.length === 0 && (place.last !== undefined || this.#existedAt(partition, this.#startedMs))) {
@@ -97,16 +107,21 @@ const skipped = life.messages.slice(due, index).filter((one) => !this.#isCompact
   #onGap(partition: string, reason: string): void {
     const place = this.#placeOf(partition);
     const isMoving = place.last === undefined && this.#nowMs <= place.call.untilMs;
-const possible = isMoving ? [place, this.#placeOf(partition, this.#beforeSeek)] : [place];
-if (!possible.some((one) => this.#mayReport(one, partition)))
+    const possible = isMoving ? [place, this.#placeOf(partition, this.#beforeSeek)] : [place];
+    if (!possible.some((one) => this.#mayReport(one, partition)))
       this.#report("false alarm", partition, `learns of a gap (${reason}), but its position still exists`);
-    this.#set(partition, { ...place, reports: [...place.reports, isMoving ? "while moving" : reason], reportedMs: this.#nowMs });
+    this.#set(partition, {
+      ...place,
+      reports: [...place.reports, isMoving ? "while moving" : reason],
+      reportedMs: this.#nowMs,
+    });
   }
 
   #onEnd(call: Span): void {
     if (!isSteady(this.#history, this.#application, call)) return;
     for (const life of livesIn(this.#history, this.#application, call)) {
-      if (this.#existedAt(life.partition, this.#openedMs))
+      const mayBeNew = this.#history.plan.reshapes && life.fromMs > this.#openedMs;
+      if (!mayBeNew && this.#existedAt(life.partition, this.#openedMs))
         this.#requireRead(life, call.fromMs - WRITE_MS, "early end", "is told that nothing is available before");
     }
   }
@@ -173,20 +188,24 @@ if (!possible.some((one) => this.#mayReport(one, partition)))
     const met = this.#livesOf(life.partition, place.call);
     const left = met.includes(life) ? undefined : met.at(-1);
     if (left === undefined) return undefined;
-const [first, due] = this.#rangeOf(place, left);
-// An empty partition has only the id of its ledger, and a cluster that has lost its data can use that id again.
-const looksAlike = first === 0 && left.ledgers.some(({ ledgerId }) => ledgerId === life.ledgers[0]?.ledgerId);
-return looksAlike && clustersIn(this.#application, this.#since(this.#openedMs)).length === 1 ? undefined : left.messages[due];
+    const [first, due] = this.#rangeOf(place, left);
+    // An empty partition has only the id of its ledger, and a cluster that has lost its data can use that id again.
+    const looksAlike = first === 0 && left.ledgers.some(({ ledgerId }) => ledgerId === life.ledgers[0]?.ledgerId);
+    return looksAlike && clustersIn(this.#application, this.#since(this.#openedMs)).length === 1
+      ? undefined
+      : left.messages[due];
   }
 
   /** Returns whether a consumer's acknowledgement can have been lost on a dead connection, which keeps the subscription alive. */
-#mayRedeliver({ storedMs }: Stored): boolean {
-const incidents = incidentsIn(this.#history, this.#application, this.#since(storedMs));
-const wasSilent = incidents.some(({ effect, application }) => effect === "silence" || (effect === "outage" && application !== undefined));
-return this.#application.plan.role === "consumer" && wasSilent;
-}
+  #mayRedeliver({ storedMs }: Stored): boolean {
+    const incidents = incidentsIn(this.#history, this.#application, this.#since(storedMs));
+    const wasSilent = incidents.some(
+      ({ effect, application }) => effect === "silence" || (effect === "outage" && application !== undefined),
+    );
+    return this.#application.plan.role === "consumer" && wasSilent;
+  }
 
-#mayReport(place: Place, partition: string): boolean {
+  #mayReport(place: Place, partition: string): boolean {
     const { last, call } = place;
     const isGone = (one: Stored): boolean => one.ledger.removedMs <= this.#nowMs || this.#isCompactedAway(one);
     if (clustersIn(this.#application, this.#since(Math.max(call.fromMs, last?.storedMs ?? 0))).length > 1) return true;
@@ -218,9 +237,7 @@ return this.#application.plan.role === "consumer" && wasSilent;
   }
 
   #placeOf(partition: string, places: Places = this.#places): Place {
-    return (
-      places.get(partition) ?? places.get(ALL) ?? { target: { kind: "earliest" }, call: END, reports: [] }
-    );
+    return places.get(partition) ?? places.get(ALL) ?? { target: { kind: "earliest" }, call: END, reports: [] };
   }
 
   #set(partition: string, place: Place): void {

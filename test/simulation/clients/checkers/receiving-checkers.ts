@@ -96,11 +96,14 @@ function* wrongKeys(
         ({ storedMs, ledger }) => storedMs < call.fromMs - WRITE_MS && ledger.removedMs > call.untilMs,
       );
       isDue ||= due >= 0;
-allowed.push(...versions.slice(Math.max(0, due)));
-}
-const value = values.get(key);
-if ((value === undefined && !isDue) || allowed.some((one) => value === (one.isTombstone ? undefined : one.label))) continue;
-const expected = allowed.map(({ label, isTombstone }) => (isTombstone ? `the tombstone ${label}` : label)).join(" or ");
-yield { text: `has ${key} = ${value} instead of ${expected || "nothing"}`, atMs: call.untilMs, partition: "" };
-}
+      allowed.push(...versions.slice(Math.max(0, due)));
+    }
+    const value = values.get(key);
+    if ((value === undefined && !isDue) || allowed.some((one) => value === (one.isTombstone ? undefined : one.label)))
+      continue;
+    const expected = allowed
+      .map(({ label, isTombstone }) => (isTombstone ? `the tombstone ${label}` : label))
+      .join(" or ");
+    yield { text: `has ${key} = ${value} instead of ${expected || "nothing"}`, atMs: call.untilMs, partition: "" };
+  }
 }

@@ -167,7 +167,8 @@ export class ReaderRole implements Role {
     const position = this.#stored?.position;
     const id = this.#drawId(false)?.[1];
     const starts: [string, Start][] = [];
-    if (id !== undefined && world.plan.partitions > 1 && !world.plan.reshapes) starts.push(["one partition's id", { startMessageId: id }]);
+    if (id !== undefined && world.plan.partitions > 1 && !world.plan.reshapes)
+      starts.push(["one partition's id", { startMessageId: id }]);
     if (position !== undefined) {
       const at = random.integer(position.length - 1);
       const changed = position.slice(0, at) + (position[at] === "1" ? "2" : "1") + position.slice(at + 1);
