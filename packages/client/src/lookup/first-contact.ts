@@ -1,4 +1,4 @@
-import type { Clock } from "@pulsewire/runtime";
+import { type Clock, TimeLimit } from "@pulsewire/runtime";
 import type { CurrentService } from "../connection/current-service.ts";
 import { hostAndPort } from "../connection/service-url.ts";
 import { type PulsarErrorCode, toPulsarError } from "../errors/errors.ts";
@@ -28,7 +28,9 @@ export class FirstContact {
     if (this.#isDecided) return;
     const startMs = this.#startMs ?? this.#clock.monotonicMs();
     this.#startMs = startMs;
-    const timer = this.#clock.setTimer(SILENT_MS, () => this.#report(`no response within ${SILENT_MS} ms`));
+    const timer = new TimeLimit(this.#clock, SILENT_MS, () =>
+      this.#report(`no response within ${SILENT_MS} ms`),
+    ).start();
     const onAnswer = (): void => {
       timer.cancel();
       this.#isDecided = true;
