@@ -14,13 +14,19 @@ import { MessageId } from "../messages/message-id.ts";
 import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
 import { type Gap, gapOf } from "./options/gap.ts";
 import { PartitionConsumer, type SubscriptionSink } from "./partition/partition-consumer.ts";
-import { AT_EARLIEST, isAtEnd, isAtMessage, type StartPosition } from "./partition/position/start-position.ts";
+import {
+  AT_EARLIEST,
+  isAtEnd,
+  isAtMessage,
+  type Positions,
+  type StartPosition,
+} from "./partition/position/start-position.ts";
 import type { ConsumedPartition } from "./partition/wire/partition-scope.ts";
 import { LetterProducers, type OpenLetterProducer } from "./subscription/letters/letter-producers.ts";
 import { Letters } from "./subscription/letters/letters.ts";
 import { topicSource } from "./subscription/topics/consumed-topics.ts";
 import type { CheckedPartitions, PartitionSource } from "./subscription/topics/consumer-partitions.ts";
-import type { Partition, Positions, SegmentSupport, TopicSource } from "./subscription/topics/topic-source.ts";
+import type { Partition, SegmentSupport, TopicSource } from "./subscription/topics/topic-source.ts";
 import { SubscriptionConsumer } from "./subscription-consumer.ts";
 
 /** Delays in ms after which a stream consumer tries again to subscribe to a segment of another consumer. */

@@ -40,6 +40,7 @@ import type { ReconsumeOptions } from "./options/reconsume-options.ts";
 import { type RunBatchesOptions, type RunOptions, resolveRunOptions } from "./options/run-options.ts";
 import type { ReceivedMessage } from "./partition/entries/received-message.ts";
 import type { PartitionConsumer, SubscriptionSink } from "./partition/partition-consumer.ts";
+import type { Positions } from "./partition/position/start-position.ts";
 import type { EndMarks } from "./partition/topic-end.ts";
 import type { ConsumedPartition } from "./partition/wire/partition-scope.ts";
 import { ConsumerHooks } from "./subscription/consumer-hooks.ts";
@@ -47,7 +48,6 @@ import { Inbox } from "./subscription/inbox.ts";
 import type { Letters } from "./subscription/letters/letters.ts";
 import { NO_OPTIONS } from "./subscription/receive-queue.ts";
 import { ConsumerPartitions, type PartitionSource } from "./subscription/topics/consumer-partitions.ts";
-import type { Positions } from "./subscription/topics/topic-source.ts";
 
 export interface SubscriptionConsumerParts {
   readonly source: PartitionSource;

@@ -9,8 +9,12 @@ import type { Gap } from "../consuming/options/gap.ts";
 import { checkHashRanges, type KeySharedPolicy } from "../consuming/options/key-shared-policy.ts";
 import { type ConsumerPayloadOptions, PAYLOAD_OPTIONS } from "../consuming/options/payload-options.ts";
 import { resolveConsumerOptions } from "../consuming/options/resolve-consumer-options.ts";
-import { AT_EARLIEST, positionAt, type StartPosition } from "../consuming/partition/position/start-position.ts";
-import type { Positions } from "../consuming/subscription/topics/topic-source.ts";
+import {
+  AT_EARLIEST,
+  type Positions,
+  positionAt,
+  type StartPosition,
+} from "../consuming/partition/position/start-position.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";

@@ -5,10 +5,10 @@ import { fromAnyBase64, toBase64 } from "@pulsewire/runtime";
 import {
   isEarliest,
   isLatest,
+  type Positions,
   type StartPosition,
   type Witness,
 } from "../consuming/partition/position/start-position.ts";
-import type { Positions } from "../consuming/subscription/topics/topic-source.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { MessageId } from "../messages/message-id.ts";
 

@@ -3,11 +3,11 @@ import {
   AT_EARLIEST,
   isAtEnd,
   isAtMessage,
+  type Positions,
   type StartPosition,
 } from "../consuming/partition/position/start-position.ts";
 import type {
   Partition,
-  Positions,
   SegmentSourceOptions,
   StartOf,
   TopicSource,

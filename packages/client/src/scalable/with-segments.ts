@@ -1,6 +1,6 @@
+import type { Positions } from "../consuming/partition/position/start-position.ts";
 import type {
   Partition,
-  Positions,
   SegmentSourceOptions,
   StartOf,
   TopicSource,

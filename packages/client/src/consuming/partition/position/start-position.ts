@@ -31,6 +31,9 @@ export interface Witness extends ChunkPlace {
   readonly lastAtMs?: number | undefined;
 }
 
+/** A reader's positions, by the `index` of their partitions. Other partitions are read from their start. */
+export type Positions = ReadonlyMap<number, StartPosition>;
+
 export const AT_EARLIEST: StartPosition = { kind: "id", id: MessageId.earliest, inclusive: true };
 
 /** Returns the position at or after an id. The id of a received message is its own witness. */

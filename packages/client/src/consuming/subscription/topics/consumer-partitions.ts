@@ -10,13 +10,13 @@ import { gapOf } from "../../options/gap.ts";
 import type { TopicsPattern } from "../../options/topics-pattern.ts";
 import { ReceivedMessage } from "../../partition/entries/received-message.ts";
 import { PartitionConsumer, type SubscriptionSink } from "../../partition/partition-consumer.ts";
-import { AT_EARLIEST } from "../../partition/position/start-position.ts";
+import { AT_EARLIEST, type Positions } from "../../partition/position/start-position.ts";
 import type { EndMarks } from "../../partition/topic-end.ts";
 import type { ConsumedPartition } from "../../partition/wire/partition-scope.ts";
 import type { MessageSource } from "../receive-queue.ts";
 import { Handovers } from "./handovers.ts";
 import { type OwnerOf, seekTargets, startOfSegment } from "./seek-targets.ts";
-import type { Positions, TopicSource } from "./topic-source.ts";
+import type { TopicSource } from "./topic-source.ts";
 
 /** The result of a check for new and deleted topics and partitions. */
 export interface CheckedPartitions {

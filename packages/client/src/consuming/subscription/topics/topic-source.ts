@@ -2,7 +2,7 @@ import type { TopicName } from "@pulsewire/protocol";
 import type { ClientContext } from "../../../context/client-context.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
 import type { Gap } from "../../options/gap.ts";
-import type { StartPosition } from "../../partition/position/start-position.ts";
+import type { Positions, StartPosition } from "../../partition/position/start-position.ts";
 import type { FindUnfinishedChunks } from "../../partition/wire/partition-scope.ts";
 
 /** A partition, or a topic without partitions. */
@@ -25,9 +25,6 @@ export interface Partition {
 
 /** Returns the start position of a topic or partition. */
 export type StartOf = (topic: string) => StartPosition;
-
-/** A reader's positions, by the `index` of their partitions. Other partitions are read from their start. */
-export type Positions = ReadonlyMap<number, StartPosition>;
 
 /** The topics of a consumer, which can change over time. */
 export interface TopicSource {
