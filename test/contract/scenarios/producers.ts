@@ -76,18 +76,20 @@ export const PRODUCERS: readonly Scenario<Sender>[] = [
       const writers: Producer<string>[] = [];
       const start = async () =>
         writers.push(await scene.connect().createProducer({ topic, schema, accessMode: "WaitForExclusive" }));
-      const starting = [start(), start()];
+      const starting = [start(), start(), start()];
       await Promise.race(starting);
       await scene.until(
-        async () => Reflect.get(await admin.topics.stats(`${topic}-partition-0`), "waitingPublishers") === 1,
+        async () => Reflect.get(await admin.topics.stats(`${topic}-partition-0`), "waitingPublishers") === 2,
       );
       await admin.topics.unload(`${topic}-partition-0`);
-      // Either instance can get the partition that has moved.
+      // Any instance can get the partition that has moved.
       await scene.until(() => writers.some(({ isConnected }) => isConnected));
-      await writers[0]?.close();
-      await Promise.all(starting);
-      await Promise.all(messages.map((message) => writers[1]?.send(message)));
-      await writers[1]?.close();
+      for (const turn of [1, 2]) {
+        await writers[turn - 1]?.close();
+        await scene.until(() => writers.length > turn);
+      }
+      await Promise.all(messages.map((message) => writers[2]?.send(message)));
+      await writers[2]?.close();
       expect(await scene.take(topic)).toHaveLength(messages.length);
     },
   },

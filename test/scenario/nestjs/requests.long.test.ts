@@ -211,3 +211,11 @@ it("fails waiting requests when the caller closes, and connects again for the ne
   await scene.serve([[MessagePattern("echo"), (data) => data]]);
   expect(await lastValueFrom(caller.send("echo", 2))).toBe(2);
 });
+
+it("starts the time limit of a first request before the cluster answers", async () => {
+  const scene = await Scene.start();
+  await scene.t.cluster.faults.broker(0).kill();
+  const outcome = outcomeOf(scene.caller().send("total", new PulsarRecord({}, { timeoutMs: 1000 })));
+  await scene.t.time.advance(1000);
+  expect(await outcome).toEqual([failureWith("Timeout")]);
+});

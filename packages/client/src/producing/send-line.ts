@@ -50,7 +50,9 @@ export class SendLine {
   constructor(context: ClientContext, { topic, sendTimeoutMs }: SendLineOptions, awaited: string) {
     this.#limit = sendLimit(context.runtime.clock, sendTimeoutMs, () => {
       const detail = `messages to ${topic} waited ${sendTimeoutMs} ms for ${awaited}, and were not sent`;
-      if (this.#limit.endsWaitOf(this.#oldestMs)) this.#rejectAll(timedOut(detail, context.pool.lastError));
+      if (!this.#limit.endsWaitOf(this.#oldestMs)) return;
+      context.pool.doubt();
+      this.#rejectAll(timedOut(detail, context.pool.lastError));
     });
   }
 

@@ -351,6 +351,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
   onQueued(): void {
     this.#attachment.onAccepted();
     if (this.ended === undefined) this.#access?.set(this, false);
+    else this.#registration.leaveQueue();
   }
 
   onSendError(sendError: CommandSendError): void {
@@ -513,6 +514,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     if (this.#opened) this.#onEnded?.(error);
     if (this.#opened && error.code === "ProducerFenced") this.#access?.fence(error);
     this.#access?.leave(this);
+    this.#registration.leaveQueue();
     this.#telemetry?.closed();
     const { connection } = this.#attachment;
     connection?.detachProducer(this.#registration.producerId);

@@ -1,10 +1,11 @@
 import {
+  type Command,
   type CommandProducer,
   type CommandProducerSuccess,
   CommandType,
   ProducerAccessMode,
 } from "@pulsewire/protocol";
-import type { Clock } from "@pulsewire/runtime";
+import { deferred, type Timer } from "@pulsewire/runtime";
 import { canFence, isPulsar2 } from "../../connection/broker-abilities.ts";
 import type { Connection } from "../../connection/connection.ts";
 import type { ProducerHandler } from "../../connection/handlers.ts";
@@ -13,6 +14,7 @@ import { connectionLost, PulsarError, type PulsarErrorCode, toPulsarError } from
 import type { Logger } from "../../kit/logger.ts";
 import { schemaMessage } from "../../schema/schema-info.ts";
 import type { ResolvedProducerOptions } from "../options/producer-options.ts";
+import { watchQueue } from "./queue-watch.ts";
 
 /** Errors that a retry cannot resolve. */
 export const FINAL_FOR_PRODUCER: ReadonlySet<PulsarErrorCode> = new Set<PulsarErrorCode>([
@@ -39,23 +41,25 @@ export class ProducerRegistration {
   readonly #logger: Logger;
   readonly #options: ResolvedProducerOptions;
   readonly #topic: string;
-  readonly #clock: Clock;
+  readonly #context: ClientContext;
   /** `undefined` lets the broker assign a name. */
   #name: string | undefined;
   #nameTakenSinceMs: number | undefined;
+  /** Set while the producer waits for exclusive access. */
+  #leaveQueue: (() => void) | undefined;
   #epoch = 0;
   #topicEpoch: number | undefined;
 
   constructor(
-    { logger, runtime }: ClientContext,
+    context: ClientContext,
     options: ResolvedProducerOptions,
     topic: string,
     producerId: number,
     name: string | undefined,
   ) {
-    this.#clock = runtime.clock;
+    this.#context = context;
     this.#name = name;
-    this.#logger = logger;
+    this.#logger = context.logger;
     this.#options = options;
     this.#topic = topic;
     this.producerId = producerId;
@@ -87,7 +91,7 @@ export class ProducerRegistration {
     } catch (error) {
       const { code, message } = toPulsarError(error);
       if (code !== "ProducerBusy" || !message.includes("already connected")) throw error;
-      const nowMs = this.#clock.monotonicMs();
+      const nowMs = this.#context.runtime.clock.monotonicMs();
       this.#nameTakenSinceMs ??= nowMs;
       const mayBeOwn = nowMs - this.#nameTakenSinceMs < STALE_HOLDER_MS[isPulsar2(connection) ? "pulsar2" : "current"];
       if ((inLimbo && mayBeOwn) || !this.forgetName()) throw error;
@@ -102,15 +106,7 @@ export class ProducerRegistration {
     }
     connection.attachProducer(this.producerId, handler);
     try {
-      const answer = await connection.request(
-        `creating a producer on ${this.#topic}`,
-        (requestId) => ({
-          type: CommandType.PRODUCER,
-          body: this.#command(requestId),
-        }),
-        undefined,
-        () => handler.onQueued?.(),
-      );
+      const answer = await this.#ask(connection, handler);
       if (answer.type !== CommandType.PRODUCER_SUCCESS) {
         throw new PulsarError(
           "ProtocolViolation",
@@ -133,6 +129,41 @@ export class ProducerRegistration {
     }
   }
 
+  /** Sends PRODUCER, and waits in the broker's queue if necessary. */
+  async #ask(connection: Connection, handler: ProducerHandler): Promise<Command> {
+    const topic = this.#topic;
+    const body = this.#command();
+    const left = deferred<never>();
+    const leave = (): void => {
+      if (this.#leaveQueue !== leave) return;
+      void this.withdraw(connection);
+      left.reject(connectionLost(`${topic}: the producer is no longer in the broker's queue`));
+    };
+    let watch: Timer | undefined;
+    const onQueued = (): void => {
+      this.#leaveQueue = leave;
+      watch ??= watchQueue(this.#context, connection, { topic, schema: body.schema, encrypted: body.encrypted }, leave);
+      handler.onQueued?.();
+    };
+    const answer = connection.request(
+      `creating a producer on ${topic}`,
+      (requestId) => ({ type: CommandType.PRODUCER, body: { requestId, ...body } }),
+      undefined,
+      onQueued,
+    );
+    try {
+      return await Promise.race([answer, left.promise]);
+    } finally {
+      this.#leaveQueue = undefined;
+      watch?.cancel();
+    }
+  }
+
+  /** Ends a wait for exclusive access, if any. */
+  leaveQueue(): void {
+    this.#leaveQueue?.();
+  }
+
   /** Closes the broker's producer. Never rejects: if the request fails, the producer ends with the connection. */
   async withdraw(connection: Connection): Promise<void> {
     connection.detachProducer(this.producerId);
@@ -146,12 +177,11 @@ export class ProducerRegistration {
     }
   }
 
-  #command(requestId: number): CommandProducer {
+  #command(): Omit<CommandProducer, "requestId"> {
     const { producerName, properties, accessMode, initialSubscriptionName, schema } = this.#options;
     return {
       topic: this.#topic,
       producerId: this.producerId,
-      requestId,
       producerName: this.#name,
       userProvidedProducerName: producerName !== undefined,
       metadata: Object.entries(properties ?? {}).map(([key, value]) => ({ key, value })),
