@@ -161,6 +161,11 @@ export class ConnectionPool {
     for (const connection of this.#open.keys()) connection.doubt();
   }
 
+  /** Tests the connections that owe a response, because a call has timed out before it had a connection of its own. */
+  testAwaited(): void {
+    for (const connection of this.#open.keys()) if (connection.owesResponse) connection.test();
+  }
+
   /** Ends all connections, including those being opened. Later requests open new ones. */
   endAll(error: PulsarError): void {
     const opening = [...this.#connections.values()];

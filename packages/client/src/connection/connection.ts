@@ -124,6 +124,11 @@ export class Connection implements FrameSink {
     return this.#channel.queuedBytes >= QUEUED_BYTES_MAX;
   }
 
+  /** Whether a request with a time limit is unanswered. */
+  get owesResponse(): boolean {
+    return this.#requests.isAwaiting;
+  }
+
   /** The size of all frames so far, without answers to pings. */
   get writtenBytes(): number {
     return this.#writtenBytes;

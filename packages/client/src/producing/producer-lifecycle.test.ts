@@ -1,4 +1,4 @@
-import { CommandType, ServerError } from "@pulsewire/protocol";
+import { CommandType, ProducerAccessMode, ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { isSettled, outcome, startFixture } from "../testing/fixture.ts";
 import { start } from "../testing/producer-fixture.ts";
@@ -40,7 +40,14 @@ describe("a producer that connects", () => {
   it("waits indefinitely in WaitForExclusive mode", async () => {
     const { client, broker, clock } = await startFixture({ operationTimeoutMs: 1000 });
     let ready: () => void = () => undefined;
-    broker.on(CommandType.PRODUCER, ({ requestId }, connection) => {
+    broker.on(CommandType.PRODUCER, ({ requestId, producerAccessMode }, connection) => {
+      if (producerAccessMode !== ProducerAccessMode.WaitForExclusive) {
+        connection.send({
+          type: CommandType.ERROR,
+          body: { requestId, error: ServerError.ProducerBusy, message: "taken" },
+        });
+        return true;
+      }
       const answer = (producerReady: boolean): void =>
         connection.send({ type: CommandType.PRODUCER_SUCCESS, body: { requestId, producerName: "n", producerReady } });
       answer(false);

@@ -51,7 +51,7 @@ export class SendLine {
     this.#limit = sendLimit(context.runtime.clock, sendTimeoutMs, () => {
       const detail = `messages to ${topic} waited ${sendTimeoutMs} ms for ${awaited}, and were not sent`;
       if (!this.#limit.endsWaitOf(this.#oldestMs)) return;
-      context.pool.doubt();
+      context.pool.testAwaited();
       this.#rejectAll(timedOut(detail, context.pool.lastError));
     });
   }

@@ -131,3 +131,17 @@ it("keeps a key behind an earlier producer after a message has timed out while i
   await outcome(turns.take(["k", undefined], second, () => Promise.reject({ code: "Timeout" })));
   expect(await turns.take(["k", undefined], second, async (ready) => ready !== undefined)).toBe(true);
 });
+
+it("replaces a silent connection after a send has timed out before its producer was open", async () => {
+  const { broker, client, producer, clock } = await start(OPTIONS);
+  await producer.send("a broker can throttle this connection");
+  const silent = broker.connection;
+  for (const type of [CommandType.PING, CommandType.PARTITIONED_METADATA])
+    broker.on(type, (_, from) => from === silent);
+  const results: string[] = [];
+  for (const text of "ab") {
+    void outcome(client.send(defineTopic("other", OPTIONS), text)).then((result) => results.push(result));
+    await clock.advance(5000);
+  }
+  expect(results).toEqual(["Timeout", "resolved"]);
+});

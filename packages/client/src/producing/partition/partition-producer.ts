@@ -438,6 +438,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     const { connection } = this.#wire;
     if (connection !== undefined) countUntilSent(this.#context, connection, this.#queue.writtenBytes);
     if (error.code === "Timeout") this.#attachment.connection?.test();
+    if (error.code === "Timeout" && !this.connected) this.#context.pool.testAwaited();
     const rejectWaiting = this.#admission.withdraw(error);
     for (const send of this.#batcher.withdraw()) this.#queue.push(send);
     this.#queue.rejectAll(error);
