@@ -54,6 +54,7 @@ it("applies no acknowledgement or seek to a server that has restarted without it
   await send(client, "a");
   const old = await consumer.receive();
   await first.close();
+  await expect.poll(() => consumer.isConnected).toBe(false);
   await consumer.acknowledge(old);
   await using second = await startCluster({ port: Number(new URL(serviceUrl).port) });
   await using other = new PulsarClient({ serviceUrl: second.serviceUrl });

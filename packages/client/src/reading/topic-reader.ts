@@ -122,9 +122,11 @@ export async function openReader<T>(
     reader ??= new TopicReader(resolved.topics[0] as string, consumer);
     return reader;
   };
+  // Only a seek finds the last message. A listener must not get messages before it.
+  const seeks = start.kind === "id" && start.inclusive && isLatest(start.id);
   const consumer = await openConsumer(
     context,
-    { ...resolved, keepsKeys },
+    { ...resolved, keepsKeys, startPaused: seeks },
     {
       start,
       stored,
@@ -133,9 +135,10 @@ export async function openReader<T>(
       onClosed,
     },
   );
+  if (!seeks) return readerOf(consumer);
   try {
-    if (start.kind === "id" && start.inclusive && isLatest(start.id))
-      await consumer.seek(start.id, { inclusive: true });
+    await consumer.seek(start.id, { inclusive: true });
+    consumer.resume();
   } catch (error) {
     await consumer.close();
     throw error;

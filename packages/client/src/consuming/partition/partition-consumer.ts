@@ -10,7 +10,6 @@ import {
   ConnectionError,
   connectionLost,
   consumerClosed,
-  InvalidConfigurationError,
   type PulsarError,
   toPulsarError,
 } from "../../errors/errors.ts";
@@ -289,16 +288,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
    */
   async seek(position: StartPosition): Promise<void> {
     this.#throwIfEnded();
-    const continuity = this.#continuity;
-    if (continuity instanceof DurablePlace && position.kind === "id" && (position.id.life ?? this.life) !== this.life) {
-      await this.whenAttached();
-      const { connection } = this.#wire;
-      if (connection === undefined || (await continuity.isForeign(connection, position.witness))) {
-        throw new InvalidConfigurationError(
-          `${this.topic}: ${position.id} is an id of another cluster; seek to a time instead`,
-        );
-      }
-    }
+    if (this.#continuity instanceof DurablePlace) await this.#continuity.checkSeek(position);
     await this.#seeker.to(position);
   }
 

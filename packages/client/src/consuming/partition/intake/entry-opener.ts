@@ -128,7 +128,7 @@ export class EntryOpener {
     try {
       const schema = this.#parts.origin.values?.prepare(entry.parsed.metadata);
       const proof = this.#parts.splitBatches.prepare(entry);
-      const check = this.#parts.gaps?.checking;
+      const check = this.#parts.gaps?.checkBefore(entry);
       const ready = proof === undefined && check === undefined ? schema : Promise.all([schema, proof, check]);
       if (ready !== undefined) {
         void this.#takeLater(

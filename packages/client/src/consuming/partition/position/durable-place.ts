@@ -1,12 +1,13 @@
 import { EARLIEST } from "@pulsewire/protocol";
 import type { Connection } from "../../../connection/connection.ts";
-import { connectionLost, toPulsarError } from "../../../errors/errors.ts";
+import { retrying } from "../../../context/retry.ts";
+import { connectionLost, InvalidConfigurationError } from "../../../errors/errors.ts";
 import type { InitialPosition } from "../../options/consumer-options.ts";
 import type { AckTracker } from "../acknowledging/ack-tracker.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 import { findWitness, isRefusal, look } from "./position-check.ts";
 import type { ReadingPlace } from "./reading-place.ts";
-import { AT_EARLIEST, type Witness } from "./start-position.ts";
+import { AT_EARLIEST, type StartPosition, type Witness } from "./start-position.ts";
 
 /** Notices that the consumer of a durable subscription returns to a new topic of the same name. */
 export class DurablePlace {
@@ -55,7 +56,7 @@ export class DurablePlace {
     const { context, consumer, topic } = this.#scope;
     const isInDoubt =
       this.#previous?.connection.open === false && (this.#acks.pending || consumer.messages.unsettled > 0);
-    if (isInDoubt && (await this.isForeign(connection, this.#place.current.witness))) {
+    if (isInDoubt && (await this.#isForeign(connection, this.#place.current.witness))) {
       consumer.restart(AT_EARLIEST);
       throw connectionLost(`${topic}: the topic has been replaced`);
     }
@@ -64,13 +65,25 @@ export class DurablePlace {
     begin();
   }
 
+  /** Rejects with `InvalidConfigurationError` for the id of a message that was received from another cluster. */
+  async checkSeek({ witness }: StartPosition): Promise<void> {
+    const { context, consumer, topic } = this.#scope;
+    if (witness === undefined || (consumer.life === 0 && context.pool.losses === 0)) return;
+    const isForeign = await retrying(context, async () => {
+      await consumer.whenAttached();
+      return this.#previous !== undefined && this.#isForeign(this.#previous.connection, witness);
+    });
+    if (isForeign)
+      throw new InvalidConfigurationError(`${topic}: the id belongs to another cluster; seek to a time instead`);
+  }
+
   /** Resolves with whether an entry is known to belong to another topic. Rejects with a `PulsarError`. */
-  async isForeign(connection: Connection, witness: Witness | undefined): Promise<boolean> {
+  async #isForeign(connection: Connection, witness: Witness | undefined): Promise<boolean> {
     try {
       return witness !== undefined && (await findWitness(this.#scope, connection, witness)).kind === "replaced";
     } catch (error) {
       if (isRefusal(error)) return false;
-      throw toPulsarError(error);
+      throw error;
     }
   }
 }

@@ -1,6 +1,7 @@
+import { EARLIEST } from "@pulsewire/protocol";
 import { type Deferred, deferred, type Timer } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
-import { ConnectionError, connectionLost, toPulsarError } from "../../../errors/errors.ts";
+import { ConnectionError, connectionLost } from "../../../errors/errors.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { type Gap, gapOf } from "../../options/gap.ts";
 import type { ReceivedEntry } from "../entries/entry-reader.ts";
@@ -8,24 +9,22 @@ import { compareEntries } from "../entries/places.ts";
 import type { ConsumerWire } from "../wire/consumer-wire.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 import type { Permits } from "../wire/permits.ts";
+import { JumpWatch } from "./jump-watch.ts";
 import {
   briefly,
   compareWith,
   type Finding,
   findWitness,
   isBehind,
-  isRefusal,
-  isSkipped,
   type SeenEntry,
+  unlessRefused,
   witnessOf,
 } from "./position-check.ts";
 import type { ReadingPlace } from "./reading-place.ts";
-import { AT_EARLIEST, isAfterEntry, isAtEnd, type StartPosition, type Witness } from "./start-position.ts";
+import { AT_EARLIEST, isAfterEntry, isAtEnd, isAtMessage, type StartPosition, type Witness } from "./start-position.ts";
 
 /** Time in ms without an entry after which the client reads its witness. Most readers get an entry or close earlier. */
 const READ_WITNESS_MS = 500;
-/** Age in ms from which an arriving entry shows that the subscription is behind. */
-const BEHIND_MS = 5000;
 /** Maximum time in ms of an unload during which a topic that was empty cannot have got messages and lost them again. */
 const UNLOAD_MS_MAX = 1000;
 
@@ -40,21 +39,16 @@ export interface GapWatchParts {
  *
  * 1. The first attachment asks where the subscription is. That makes the position concrete, and gives it a witness.
  * 2. Each later attachment checks the witness. A reader receives it as its first entry, so this costs no round trip.
- * 3. Retention and expiry also move an attached subscription that is behind. So the client checks where its ids jump.
+ * 3. `JumpWatch` checks the entries of each attachment.
  */
 export class GapWatch {
   readonly #scope: PartitionScope;
   readonly #parts: GapWatchParts;
   /** Set while entries have to wait for a check. Never rejects. */
-  checking: Promise<void> | undefined;
+  #checking: Promise<void> | undefined;
   /** Set until the first entry of an attachment has arrived. */
   #first: Deferred<SeenEntry> | undefined;
-  /** The furthest entry of the attachment. The ledger id is -1 if it is unknown. */
-  readonly #latest = { ledgerId: -1, entryId: -1 };
-  /** Whether hidden markers of a transaction are likely to follow that entry. */
-  #isInTransaction = false;
-  /** The last entry that can have been compacted when a table view started. */
-  #compactedUpTo: ChunkPlace | undefined;
+  #jumps: JumpWatch | undefined;
   /** The latest attempt to subscribe. */
   #previous: { readonly connection: Connection; readonly life: number } | undefined;
   #renamings = 0;
@@ -78,6 +72,7 @@ export class GapWatch {
   subscriptionOn(connection: Connection): string {
     const { options, consumer } = this.#scope;
     const previous = this.#previous;
+    this.#end();
     this.#previous = { connection, life: consumer.life };
     if (previous !== undefined && !this.#parts.place.isMigrating) {
       const hasRestarted = previous.life !== consumer.life;
@@ -96,7 +91,10 @@ export class GapWatch {
     const start = place.current;
     const first = deferred<SeenEntry>();
     this.#first = first;
-    this.#latest.ledgerId = -1;
+    const jumps = new JumpWatch(this.#scope, this.#parts.permits, connection);
+    // A table view that continues reads no compacted entries.
+    if (this.#scope.options.keepsKeys && isAtMessage(start)) jumps.compactedUpTo = EARLIEST;
+    this.#jumps = jumps;
     if (this.#renews) {
       this.#renews = false;
       throw connectionLost(`${this.#scope.topic}: the consumer starts again`);
@@ -108,14 +106,11 @@ export class GapWatch {
     );
     const located = place.current;
     const { witness } = located;
-    if (this.#latest.ledgerId < 0 && witness !== undefined) {
-      const { ledgerId, entryId } =
-        located.kind === "id" && compareEntries(located.id, witness) > 0 ? located.id : witness;
-      Object.assign(this.#latest, { ledgerId, entryId });
-    }
+    if (witness !== undefined)
+      jumps.startAt(located.kind === "id" && compareEntries(located.id, witness) > 0 ? located.id : witness);
     if (witness === undefined || witness.fingerprint !== undefined) return;
     void first.promise.then(async (entry) => {
-      await this.checking;
+      await this.#checking;
       if (place.current === located) place.onWitness(witnessOf(entry));
     });
     if (witness.entryId < 0) return;
@@ -125,54 +120,36 @@ export class GapWatch {
   }
 
   /** Called for each entry, before its permits are counted. */
-  onEntry({ command: { messageId }, parsed: { metadata } }: ReceivedEntry): void {
-    const { ledgerId, entryId } = messageId;
-    this.#first?.resolve({ ledgerId, entryId, metadata });
+  onEntry(entry: ReceivedEntry): void {
+    this.#jumps?.onEntry(entry);
+    if (this.#first === undefined) return;
+    const { ledgerId, entryId } = entry.command.messageId;
+    this.#first.resolve({ ledgerId, entryId, metadata: entry.parsed.metadata });
     this.#first = undefined;
-    const latest = this.#latest;
-    if (compareEntries(messageId, latest) <= 0) return;
-    const isInTransaction = metadata.txnidLeastBits !== undefined;
-    const isNext =
-      ledgerId === latest.ledgerId && (entryId === latest.entryId + 1 || isInTransaction || this.#isInTransaction);
-    if (!isNext && latest.ledgerId >= 0) this.#onJump({ ...latest }, { ledgerId, entryId }, metadata.publishTime);
-    latest.ledgerId = ledgerId;
-    latest.entryId = entryId;
-    this.#isInTransaction = isInTransaction;
   }
 
-  #onJump(from: ChunkPlace, to: ChunkPlace, publishTime: number): void {
-    const { context, options, consumer } = this.#scope;
-    const { wire, permits } = this.#parts;
-    const { connection } = wire;
-    const getsAll = options.type === "Exclusive" && options.keySharedPolicy === undefined;
-    const isOld = (): boolean => context.runtime.clock.now() - publishTime > BEHIND_MS;
-    // Markers also cause jumps within a ledger, which are too many to check all of them.
-    const isSuspect =
-      from.ledgerId === to.ledgerId ? getsAll && permits.mayHaveRunOut : permits.mayHaveRunOut || isOld();
-    const isCompacted = options.readCompacted && compareEntries(from, this.#compactedUpTo ?? from) <= 0;
-    if (!isSuspect || isCompacted || connection === undefined) return;
-    const check = async (): Promise<void> => {
-      await this.checking;
-      const isLost = await this.#unlessRefused(isSkipped(this.#scope, connection, { from, to, getsAll }));
-      if (isLost && consumer.generation === generation)
-        this.#report("removed", "the broker has moved the subscription ahead");
-    };
-    const { generation } = consumer;
-    this.#hold(check()).catch(() => {
-      if (consumer.generation === generation + 1) void consumer.reattach("the position could not be checked");
-    });
+  /** Returns the checks that an entry has to wait for, if any. The promise never rejects. */
+  checkBefore({ command }: ReceivedEntry): Promise<unknown> | undefined {
+    const jump = this.#jumps?.checkBefore(command.messageId);
+    return this.#checking === undefined ? jump : Promise.all([this.#checking, jump]);
   }
 
   onDetached(isOrderly: boolean): void {
-    this.#timer?.cancel();
+    this.#end();
     const hasWatched = isOrderly && this.#first !== undefined && !this.#parts.permits.exhausted;
     this.#unloadedAtMs = hasWatched ? this.#scope.context.runtime.clock.now() : Number.NEGATIVE_INFINITY;
   }
 
   /** Resolves once no temporary subscription is left. */
   async close(): Promise<void> {
-    this.#timer?.cancel();
+    this.#end();
     await this.#reading;
+  }
+
+  /** Ends the checks of the attachment. */
+  #end(): void {
+    this.#timer?.cancel();
+    if (this.#jumps !== undefined) this.#jumps.isEnded = true;
   }
 
   /** Keeps entries from the application during a check, and drops them if it fails. */
@@ -180,15 +157,14 @@ export class GapWatch {
     const { consumer } = this.#scope;
     const { generation } = consumer;
     const done = deferred<void>();
-    const earlier = this.checking;
-    this.checking = done.promise;
+    this.#checking = done.promise;
     try {
-      await Promise.all([check, earlier]);
+      await check;
     } catch (error) {
       if (consumer.generation === generation) consumer.dropReceived();
       throw error;
     } finally {
-      if (this.checking === done.promise) this.checking = undefined;
+      if (this.#checking === done.promise) this.#checking = undefined;
       done.resolve();
     }
   }
@@ -198,14 +174,13 @@ export class GapWatch {
     const { wire, place } = this.#parts;
     const { clock } = context.runtime;
     const timestampMs = clock.now();
-    this.#compactedUpTo = undefined;
     begin();
     const answer = await wire.lastMessageId().catch((error) => {
       if (error instanceof ConnectionError) throw error;
       context.logger.warn(`${topic}: the broker does not say where the subscription is: ${String(error)}`);
     });
     wire.throwIfClosedMeanwhile(connection);
-    if (this.#scope.options.keepsKeys) this.#compactedUpTo = answer?.last;
+    if (this.#scope.options.keepsKeys && this.#jumps !== undefined) this.#jumps.compactedUpTo = answer?.last;
     if (answer?.markDelete !== undefined) place.onLocated(answer.markDelete, answer.last, clock.now());
     else if (isAtEnd(start)) place.restart({ kind: "time", timestampMs }, false);
   }
@@ -220,7 +195,7 @@ export class GapWatch {
     // A consumer can share its subscription, so its acknowledgements have to wait for the result.
     if (options.isReader) begin();
     const received = options.isReader ? await this.#receiveWitness(witness, first) : undefined;
-    const finding = received ?? (await this.#unlessRefused(findWitness(this.#scope, connection, witness)));
+    const finding = received ?? (await unlessRefused(this.#scope, findWitness(this.#scope, connection, witness)));
     wire.throwIfClosedMeanwhile(connection);
     if (finding?.kind === "replaced") {
       // A producer's clock can be ahead. That must not repeat the whole topic.
@@ -264,16 +239,7 @@ export class GapWatch {
     }
   }
 
-  /** Reports a possible gap if the broker allows no temporary subscription. */
-  #unlessRefused<T>(check: Promise<T>): Promise<T | undefined> {
-    return check.catch((error) => {
-      if (!isRefusal(error)) throw error;
-      this.#report("removed", `the position cannot be checked: ${toPulsarError(error).message}`);
-      return undefined;
-    });
-  }
-
-  #report(reason: Gap["reason"], explanation?: string): void {
-    this.#scope.sink.onGap(gapOf(this.#scope.topic, reason, explanation));
+  #report(reason: Gap["reason"]): void {
+    this.#scope.sink.onGap(gapOf(this.#scope.topic, reason));
   }
 }

@@ -1,5 +1,6 @@
 // Pulsar's protocol has no identity for a topic, and brokers silently replace a position that they do not have. These
 // functions find out with temporary subscriptions what has become of a position.
+
 import {
   CommandSubscribeInitialPosition,
   CommandSubscribeSubType,
@@ -13,6 +14,7 @@ import type { Connection } from "../../../connection/connection.ts";
 import type { ConsumerHandler } from "../../../connection/handlers.ts";
 import { TimeoutError, toPulsarError } from "../../../errors/errors.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
+import { gapOf } from "../../options/gap.ts";
 import { fingerprintOf } from "../entries/fingerprint.ts";
 import { compareEntries } from "../entries/places.ts";
 import { ConsumerWire, type LastMessage } from "../wire/consumer-wire.ts";
@@ -63,22 +65,6 @@ export async function findWitness(scope: PartitionScope, connection: Connection,
   // Some versions name the last compacted message as the last one, although later entries exist.
   const first = there.first ?? (await look(scope, connection, { ledgerId, entryId }, "briefly")).first;
   return compareWith(witness, first) ?? { kind: "replaced" };
-}
-
-/**
- * Resolves with whether the broker may have skipped messages between two entries of a subscription. `getsAll` tells
- * whether the consumer receives every message. Rejects with a `PulsarError`.
- */
-export async function isSkipped(
-  scope: PartitionScope,
-  connection: Connection,
-  { from, to, getsAll }: { from: ChunkPlace; to: ChunkPlace; getsAll: boolean },
-): Promise<boolean> {
-  const next = getsAll ? await look(scope, connection, { ...from, entryId: from.entryId + 1 }, "last") : undefined;
-  if (next?.first !== undefined && compareEntries(next.first, to) < 0) return true;
-  if (next?.first?.ledgerId === from.ledgerId) return false;
-  const { markDelete: head = from } = await look(scope, connection, EARLIEST);
-  return from.ledgerId < head.ledgerId;
 }
 
 /** Compares a witness with an entry. Returns `undefined` if the entry has another id. */
@@ -165,4 +151,13 @@ export function isRefusal(error: unknown): boolean {
   return ["AuthorizationError", "ConsumerBusy", "IncompatibleSchema", "NotAllowedError"].includes(
     toPulsarError(error).code,
   );
+}
+
+/** Resolves with the result of a check. If the broker forbids the check, reports a possible gap instead. */
+export function unlessRefused<T>({ topic, sink }: PartitionScope, check: Promise<T>): Promise<T | undefined> {
+  return check.catch((error) => {
+    if (!isRefusal(error)) throw error;
+    sink.onGap(gapOf(topic, "removed", `the position cannot be checked: ${toPulsarError(error).message}`));
+    return undefined;
+  });
 }

@@ -1,0 +1,112 @@
+import { EARLIEST } from "@pulsewire/protocol";
+import type { Connection } from "../../../connection/connection.ts";
+import type { ChunkPlace } from "../../../messages/message-id.ts";
+import { gapOf } from "../../options/gap.ts";
+import type { ReceivedEntry } from "../entries/entry-reader.ts";
+import { compareEntries } from "../entries/places.ts";
+import type { PartitionScope } from "../wire/partition-scope.ts";
+import type { Permits } from "../wire/permits.ts";
+import { look, unlessRefused } from "./position-check.ts";
+
+/** Age in ms from which an arriving entry shows that the subscription is behind. */
+const BEHIND_MS = 5000;
+
+interface Jump {
+  readonly from: ChunkPlace;
+  readonly to: ChunkPlace;
+  /** Whether to also look for entries in between that still exist. */
+  readonly looksBetween: boolean;
+}
+
+/**
+ * Retention and expiry silently move a non-durable subscription that is behind. This class finds that out where the ids
+ * of one attachment jump. New ledgers and hidden markers also cause jumps, so it checks only the suspicious ones.
+ */
+export class JumpWatch {
+  readonly #scope: PartitionScope;
+  readonly #permits: Permits;
+  readonly #connection: Connection;
+  /** The furthest entry. The ledger id is -1 while it is unknown. */
+  readonly #latest = { ledgerId: -1, entryId: -1 };
+  /** Whether hidden markers of a transaction are likely to follow that entry. */
+  #isInTransaction = false;
+  /** The checks that have not ended, oldest first. Only the first one has begun. They never reject. */
+  readonly #checks: { readonly jumps: [Jump, ...Jump[]]; readonly done: Promise<void> }[] = [];
+  /** The last entry that can be compacted. `undefined` if any entry can. */
+  compactedUpTo: ChunkPlace | undefined;
+  isEnded = false;
+
+  constructor(scope: PartitionScope, permits: Permits, connection: Connection) {
+    this.#scope = scope;
+    this.#permits = permits;
+    this.#connection = connection;
+  }
+
+  /** Records where the subscription starts, unless an entry has shown that. */
+  startAt({ ledgerId, entryId }: ChunkPlace): void {
+    if (this.#latest.ledgerId < 0) Object.assign(this.#latest, { ledgerId, entryId });
+  }
+
+  /** Called for each entry, before its permits are counted. */
+  onEntry({ command: { messageId }, parsed: { metadata } }: ReceivedEntry): void {
+    const { ledgerId, entryId } = messageId;
+    const latest = this.#latest;
+    if (ledgerId < latest.ledgerId || (ledgerId === latest.ledgerId && entryId <= latest.entryId)) return;
+    const isInTransaction = metadata.txnidLeastBits !== undefined;
+    const isNext =
+      ledgerId === latest.ledgerId && (entryId === latest.entryId + 1 || isInTransaction || this.#isInTransaction);
+    if (!isNext && latest.ledgerId >= 0) this.#onJump({ ...latest }, { ledgerId, entryId }, metadata.publishTime);
+    latest.ledgerId = ledgerId;
+    latest.entryId = entryId;
+    this.#isInTransaction = isInTransaction;
+  }
+
+  /** Returns the check that an entry has to wait for, if any. */
+  checkBefore(place: ChunkPlace): Promise<void> | undefined {
+    let check: Promise<void> | undefined;
+    for (const { jumps, done } of this.#checks) if (compareEntries(jumps[0].to, place) <= 0) check = done;
+    return check;
+  }
+
+  #onJump(from: ChunkPlace, to: ChunkPlace, publishTime: number): void {
+    const { context, options } = this.#scope;
+    if (options.readCompacted && compareEntries(from, this.compactedUpTo ?? from) <= 0) return;
+    const { mayHaveRunOut } = this.#permits;
+    const looksBetween = mayHaveRunOut && options.type === "Exclusive" && options.keySharedPolicy === undefined;
+    if (from.ledgerId === to.ledgerId && !looksBetween) return;
+    // A Failover subscription also waits while the broker chooses its consumer.
+    if (!mayHaveRunOut && options.type !== "Failover" && context.runtime.clock.now() - publishTime <= BEHIND_MS) return;
+    const jump = { from, to, looksBetween };
+    const [running, next] = this.#checks;
+    if (next !== undefined) return void next.jumps.push(jump);
+    const jumps: [Jump] = [jump];
+    this.#checks.push({ jumps, done: this.#check(jumps, running?.done) });
+  }
+
+  async #check(jumps: readonly [Jump, ...Jump[]], earlier: Promise<void> | undefined): Promise<void> {
+    const { topic, sink, consumer } = this.#scope;
+    try {
+      await earlier;
+      const isSkipped = !this.isEnded && (await unlessRefused(this.#scope, this.#isSkipped(jumps)));
+      if (isSkipped && !this.isEnded)
+        sink.onGap(gapOf(topic, "removed", "the broker has moved the subscription ahead"));
+    } catch (error) {
+      if (this.isEnded) return;
+      this.isEnded = true;
+      consumer.dropReceived();
+      void consumer.reattach(`cannot check the position: ${String(error)}`);
+    } finally {
+      this.#checks.shift();
+    }
+  }
+
+  async #isSkipped(jumps: readonly [Jump, ...Jump[]]): Promise<boolean> {
+    for (const { from, to } of jumps.filter(({ looksBetween }) => looksBetween)) {
+      const { first } = await look(this.#scope, this.#connection, { ...from, entryId: from.entryId + 1 }, "last");
+      if (first !== undefined && compareEntries(first, to) < 0) return true;
+    }
+    const [{ from }] = jumps;
+    const { markDelete: head = from } = await look(this.#scope, this.#connection, EARLIEST);
+    return from.ledgerId < head.ledgerId;
+  }
+}
