@@ -24,7 +24,7 @@ export interface Role {
   save?(): void;
   /** Called before the checkers look at the final state. */
   onSettling?(): void;
-  onLoggedError?(text: string): void;
+  onLog?(level: string, text: string): void;
 }
 
 /** A process with one client. It records its calls and what it receives. */
@@ -62,10 +62,9 @@ export class Application {
   start(site: Site): void {
     const { plan, issuer, simulation } = this.world;
     const own = this.record.plan;
-    const log = (text: string): void => this.note(`# ${text}`);
-    const error = (text: string): void => {
-      log(text);
-      this.role.onLoggedError?.(text);
+    const log = (level: string) => (text: string) => {
+      this.note(`# ${text}`);
+      this.role.onLog?.(level, text);
     };
     this.#use(site);
     this.client = new PulsarClient({
@@ -73,11 +72,18 @@ export class Application {
       ...issuer.clientOptions(plan),
       ...(own.role === "sender" && own.way === "flood" ? { memoryLimitBytes: FLOOD_LIMIT_BYTES } : {}),
       runtime: this.#watchedRuntime(),
-      logger: { debug: (text) => simulation.trace.note(this.name, `# ${text}`), info: log, warn: log, error },
+      logger: {
+        debug: (text) => simulation.trace.note(this.name, `# ${text}`),
+        info: log("info"),
+        warn: log("warn"),
+        error: log("error"),
+      },
       onConnectionChange: (change) => this.#onConnectionChange(change),
       operationTimeoutMs: plan.operationTimeoutMs,
       connectionTimeoutMs: CONNECTION_TIMEOUT_MS,
       producerIdleTimeoutMs: 2_000,
+      // On one connection, the requests of two leaders would reach all partitions in the same order.
+      connectionsPerBroker: own.role === "leader" ? 2 : 1,
     });
     void this.#run();
   }

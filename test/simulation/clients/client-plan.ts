@@ -114,6 +114,7 @@ export function drawClientPlan(random: Random): ClientPlan {
     ]),
   ];
   const roles = drawRoles(random, faults.includes("topicCompacted"));
+  if (roles.some((one) => one.role === "sender" && one.way === "flood")) faults.push("connectionsStalled");
   // A dead connection keeps its share of a shared subscription for a while, which leaves no order to check.
   if (faults.includes("connectionsStalled") || faults.includes("clientCutOff")) {
     for (const one of roles)

@@ -136,8 +136,8 @@ export const CLIENT_MUTATIONS: readonly Mutation[] = [
     [PRODUCER, 'options.accessMode === "Shared" ? undefined : own.access', "undefined"],
   ),
   defect("limit the wait of a standby", "a producer that waits for exclusive access rejects when its topic moves", [
-    "client/src/context/attachment.ts",
-    "onAccepted(): void {",
-    "onAccepted(): void { return;",
+    PRODUCER,
+    "onQueued(): void {\n    this.#attachment.onAccepted();",
+    "onQueued(): void {",
   ]),
 ];

@@ -8,6 +8,7 @@ import {
   isSteady,
   livesIn,
   nameOf,
+  overlap,
   topicsOf,
   type Violation,
   WRITE_MS,
@@ -101,9 +102,31 @@ function* wrongKeys(
     const value = values.get(key);
     if ((value === undefined && !isDue) || allowed.some((one) => value === (one.isTombstone ? undefined : one.label)))
       continue;
+    if (allowed.some((one) => mayBeHidden(history, application, one, value))) continue;
     const expected = allowed
       .map(({ label, isTombstone }) => (isTombstone ? `the tombstone ${label}` : label))
       .join(" or ");
     yield { text: `has ${key} = ${value} instead of ${expected || "nothing"}`, atMs: call.untilMs, partition: "" };
   }
+}
+
+/** Returns whether a compaction can have removed a tombstone while a view was loading, after it had read the value. */
+function mayBeHidden(
+  history: ClientHistory,
+  { calls, observations }: ApplicationRecord,
+  tombstone: Stored,
+  value: string | undefined,
+): boolean {
+  const { life, isTombstone, storedMs } = tombstone;
+  if (!isTombstone || !life.messages.some(({ label }) => label === value)) return false;
+  const reloads = observations
+    .filter(({ kind }) => kind === "gap")
+    .map(({ atMs }) => ({
+      fromMs: atMs,
+      untilMs: observations.find((seen) => seen.kind === "table" && seen.atMs > atMs)?.atMs ?? NEVER,
+    }));
+  const loads = [...calls.filter(({ what }) => what === "open"), ...reloads];
+  return history.incidents
+    .filter(({ effect, cluster, untilMs }) => effect === "compaction" && cluster === life.cluster && storedMs < untilMs)
+    .some((compaction) => loads.some((load) => overlap(load, compaction)));
 }

@@ -48,9 +48,10 @@ export class ReaderRole implements Role {
     this.#reader = undefined;
   }
 
-  onLoggedError(text: string): void {
+  onLog(level: string, text: string): void {
     const partition = LOGGED_GAP.exec(text)?.[1];
-    if (partition !== undefined) this.#application.observe({ kind: "gap", partition, reason: "logged" });
+    if (level === "error" && partition !== undefined)
+      this.#application.observe({ kind: "gap", partition, reason: "logged" });
   }
 
   #open(): Promise<[Reader<unknown>, Call]> {

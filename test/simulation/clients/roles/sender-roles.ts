@@ -12,23 +12,24 @@ interface Sending {
   send(item: Item): Promise<MessageId>;
   sendTimeoutMs: number;
   untilMs?: number;
-  bytesMin?: number;
+  /** Whether each burst nearly fills the memory limit. */
+  floods?: boolean;
 }
 
 /** Sends bursts without waiting for their receipts. Rejects with the first error that needs a new producer. */
 async function keepSending(application: Application, sending: Sending): Promise<void> {
   const { world, random, record, name } = application;
-  const { send, sendTimeoutMs, untilMs = Number.POSITIVE_INFINITY, bytesMin } = sending;
+  const { send, sendTimeoutMs, untilMs = Number.POSITIVE_INFINITY, floods } = sending;
   const sends: Promise<unknown>[] = [];
   let failure: PulsarError | undefined;
   const onError = (error: PulsarError): void => {
     if (!["Timeout", "MemoryBufferIsFull"].includes(error.code)) failure ??= error;
   };
   while (world.isActive && world.nowMs < untilMs && failure === undefined) {
-    for (let left = 1 + random.integer(3); left > 0; left--) {
+    for (let left = floods ? 4 : 1 + random.integer(3); left > 0; left--) {
       const order = record.calls.length;
       const label = `${name}#${order}`;
-      const item = drawItem(random, world.plan, label, VERSION, bytesMin);
+      const item = drawItem(random, world.plan, label, VERSION, floods ? FLOOD_LIMIT_BYTES / 5 : 0);
       const sent = application.call("send", label, () => send(item), sendTimeoutMs);
       sends.push(sent.then((id) => record.receipts.push({ label, place: placeOf(id), order }), onError));
     }
@@ -56,8 +57,8 @@ export function senderRole(application: Application, { way, sendTimeoutMs }: Sen
       await using producer = await application.call("open", "a producer", () =>
         client.createProducer<unknown>({ topic: MAIN, lazyStartPartitionedProducers: way === "lazy", ...options }),
       );
-      const bytesMin = way === "flood" ? FLOOD_LIMIT_BYTES / 5 : 0;
-      await keepSending(application, { send: (item) => producer.send(item), sendTimeoutMs, bytesMin });
+
+      await keepSending(application, { send: (item) => producer.send(item), sendTimeoutMs, floods: way === "flood" });
     },
   };
 }

@@ -32,6 +32,10 @@ export function tableRole(application: Application, receiverQueueSize: number): 
       }
       await application.failure();
     },
+    onLog(_level, text) {
+      if (text.includes("reads the topic again"))
+        application.observe({ kind: "gap", partition: MAIN, reason: "logged" });
+    },
     onSettling() {
       application.record.table = values();
     },
