@@ -71,3 +71,11 @@ describe("as in release 0.1.0", () => {
     expect(damage).toMatchObject({ "127.0.0.1:3181": { ledgersInDoubt: 0, doubtfulLedgers: [] } });
   });
 });
+
+it("stores the schema version that a forwarded message names", async () => {
+  await using t = await startTestCluster();
+  const consumer = await t.client.subscribe({ topic: "t", subscription: "s" });
+  const producer = await t.client.createProducer({ topic: "t" });
+  await Promise.all([1, 2].map((version) => producer.send({ data: "a", schemaVersion: Uint8Array.of(version) })));
+  for (const version of [1, 2]) expect([...(await consumer.receive()).schemaVersion]).toEqual([version]);
+});

@@ -63,6 +63,11 @@ export type BareMessage<T = Uint8Array> = unknown extends T
     ? string | Uint8Array
     : never;
 
+/** A forwarded message, which names the schema version of its bytes itself. */
+export interface VersionedMessage extends ProducerMessage {
+  readonly schemaVersion?: Uint8Array | undefined;
+}
+
 const utf8 = new TextEncoder();
 const EMPTY = new Uint8Array(0);
 
@@ -75,7 +80,7 @@ export function payloadOf(message: ProducerMessage): Uint8Array {
   throw new PulsarError("InvalidMessage", "data must be a Uint8Array, a string or null");
 }
 
-const FIELDS: Readonly<Record<keyof ProducerMessage, true>> = {
+const FIELDS: Readonly<Record<keyof VersionedMessage, true>> = {
   value: true,
   data: true,
   properties: true,
@@ -89,6 +94,7 @@ const FIELDS: Readonly<Record<keyof ProducerMessage, true>> = {
   disableReplication: true,
   transaction: true,
   schema: true,
+  schemaVersion: true,
 };
 
 /**

@@ -1,6 +1,6 @@
 import type { ClientRuntime, Clock, SpareBuffers, TimeLimit } from "@pulsewire/runtime";
 import type { MessageId } from "../../messages/message-id.ts";
-import { batchable, type ProducerMessage } from "../../messages/producer-message.ts";
+import { batchable, type ProducerMessage, type VersionedMessage } from "../../messages/producer-message.ts";
 import type { Transaction } from "../../transactions/transaction.ts";
 import type { ResolvedProducerOptions } from "../options/producer-options.ts";
 import type { BatchTimer } from "./batch-timer.ts";
@@ -45,7 +45,7 @@ export class Batcher {
   #waitedMs = 0;
   /** The transaction and schema of the open batch. */
   #transaction: Transaction | undefined;
-  #schema: OwnSchema | undefined;
+  #schema: OwnSchema | Uint8Array | undefined;
 
   constructor(parts: BatcherParts) {
     this.#parts = parts;
@@ -81,7 +81,7 @@ export class Batcher {
     const batches = this.#batches;
     // Start a new batch if the transaction or schema changes. All messages of a batch share both.
     const { transaction } = message;
-    const schema = ownSchema(message);
+    const schema = ownSchema(message) ?? (message as VersionedMessage).schemaVersion;
     const apart = transaction !== this.#transaction || schema !== this.#schema;
     if (batches.count > 0 && (apart || runtime.splitsBatch?.(topic, payload))) this.flush();
     this.#transaction = transaction;

@@ -1,7 +1,7 @@
 import { CommandType, CompressionType, type MessageFrameWriter, type MessageMetadata } from "@pulsewire/protocol";
 import type { Clock, CompressionName } from "@pulsewire/runtime";
 import type { Seal, Sealer } from "../../crypto/entry-encryptor.ts";
-import { keyBytes, type ProducerMessage, wireKey } from "../../messages/producer-message.ts";
+import { keyBytes, type ProducerMessage, type VersionedMessage, wireKey } from "../../messages/producer-message.ts";
 import type { PendingSend } from "./pending-send.ts";
 
 /** The fields that are the same in all frames of one producer. */
@@ -87,7 +87,7 @@ function metadataOf(send: PendingSend, source: FrameSource, publishTimeMs: numbe
     producerName: source.producerName,
     sequenceId: send.sequenceId,
     publishTime: publishTimeMs,
-    schemaVersion: source.schemaVersion,
+    schemaVersion: (send.first as VersionedMessage | undefined)?.schemaVersion ?? source.schemaVersion,
   };
   if (send.hashes !== undefined) {
     metadata.entryHashMin = send.hashes.min;
