@@ -207,3 +207,34 @@ it("tells a reader of the JSON WebSocket API about a gap", async () => {
   await send(t.client, "bc");
   await expect.poll(() => seen).toEqual([undefined, "removed", undefined]);
 });
+
+it.each(["skip", "truncate"])(
+  "reports a gap at the end of the topic after a %s, behind its queued messages",
+  async (how) => {
+    await using t = await startTestCluster();
+    await send(t.client, "abcd");
+    const seen = [];
+    const onGap = ({ reason }) => seen.push(reason);
+    const reader = await t.client.createReader({ topic, startMessageId: earliest, receiverQueueSize: 2, onGap });
+    await expect.poll(() => reader.queuedMessages).toBe(2);
+    const [subscription] = Object.keys((await t.admin.topics.stats(topic)).subscriptions);
+    await (how === "skip" ? t.admin.subscriptions.skipAll(topic, subscription) : t.admin.topics.truncate(topic));
+    while (await reader.hasMessageAvailable()) seen.push((await reader.readNext()).text());
+    await send(t.client, "e");
+    seen.push((await reader.readNext()).text());
+    expect(seen).toEqual(["a", "b", "removed", "e"]);
+  },
+);
+
+it("checks a stored id as far as that is possible without a fingerprint", async () => {
+  await using t = await startTestCluster();
+  const startMessageId = await t.client.send(topic, "a");
+  await send(t.client, "b");
+  const beyond = MessageId.of({ ledgerId: startMessageId.ledgerId, entryId: 9 });
+  expect(await read(t.client, { startMessageId: beyond })).toEqual(["replaced", "a", "b"]);
+  await t.admin.topics.delete(topic, { force: true });
+  await send(t.client, "x");
+  for (const startMessageIdInclusive of [false, true]) {
+    expect(await read(t.client, { startMessageId, startMessageIdInclusive })).toEqual(["removed", "x"]);
+  }
+});

@@ -48,11 +48,11 @@ interface ReaderSettings<T = Uint8Array, Topic = string> extends ConsumerPayload
     schema?: Schema<never, T> | undefined;
 }
 type ReaderStart = {
-    startPosition: string;
-} | {
     startMessageId: MessageId;
 } | {
     startMessageFromRollbackDurationMs: number;
+} | {
+    startPosition: string;
 };
 type ReaderOptions<T = Uint8Array, Topic = string> = ReaderSettings<T, Topic> & ReaderStart;
 interface TableViewOptions<T = Uint8Array, Topic = string> extends ConsumerPayloadOptions {

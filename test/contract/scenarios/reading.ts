@@ -150,6 +150,24 @@ export const POSITIONS: readonly Scenario<unknown>[] = withoutBacklog([
     },
   },
   {
+    name: "reports a gap on a topic that has lost all messages, unless it was after the last one",
+    async play(scene) {
+      const { client, topic, admin } = scene;
+      await scene.send("ab");
+      const reader = await client.createReader({ topic, startMessageId: earliest });
+      await reader.readNext();
+      const inside = reader.position;
+      await reader.readNext();
+      await reader.close();
+      await admin.topics.unload(topic);
+      await scene.until(async () => {
+        await admin.topics.truncate(topic);
+        return (await admin.topics.internalStats(topic)).ledgers.length === 1;
+      });
+      expect([await resume(scene, inside), await resume(scene, reader.position)]).toEqual([["", "removed"], [""]]);
+    },
+  },
+  {
     name: "reports messages that were removed while its slow reader was connected",
     async play(scene) {
       const { client, topic, admin } = scene;

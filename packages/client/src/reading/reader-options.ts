@@ -12,7 +12,7 @@ import { resolveConsumerOptions } from "../consuming/options/resolve-consumer-op
 import {
   AT_EARLIEST,
   type Positions,
-  positionAt,
+  readerStartAt,
   type StartPosition,
 } from "../consuming/partition/position/start-position.ts";
 import type { ClientContext } from "../context/client-context.ts";
@@ -96,16 +96,16 @@ export interface ReaderSettings<T = Uint8Array, Topic = string> extends Consumer
 /** The start position of a reader: after a message, at a time, or where another reader has stopped. */
 export type ReaderStart =
   | {
-      /** The `position` of an earlier reader of the topic. */
-      startPosition: string;
-    }
-  | {
       /** The message after which reading starts. */
       startMessageId: MessageId;
     }
   | {
       /** Duration in ms before now. Reading starts with the first message published since then. */
       startMessageFromRollbackDurationMs: number;
+    }
+  | {
+      /** The `position` of an earlier reader of the topic. */
+      startPosition: string;
     };
 
 /**
@@ -189,7 +189,7 @@ function startOf<T>(o: ReaderOptions<T, unknown>, nowMs: number): StartPosition 
   const { startMessageId, startMessageFromRollbackDurationMs: rollback } = o;
   const inclusive = trueOrFalse("startMessageIdInclusive", o.startMessageIdInclusive, false);
   if (rollback === undefined) {
-    if (startMessageId instanceof MessageId) return positionAt(startMessageId, inclusive);
+    if (startMessageId instanceof MessageId) return readerStartAt(startMessageId, inclusive);
     throw new InvalidConfigurationError(
       startMessageId === undefined
         ? "a reader needs startMessageId, such as MessageId.earliest, or startMessageFromRollbackDurationMs, or startPosition"

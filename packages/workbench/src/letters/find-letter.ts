@@ -27,6 +27,8 @@ export async function findLetter(cluster: Cluster, topic: string, message: SeenM
   // A letter is newer than its message. The time of the cluster can be ahead of this computer's.
   const ageMs = Math.max(1000, Date.now() - message.publishTime + 1000);
   await using reader = await client.createReader({
+    // A message that has been removed is simply not found.
+    onGap: () => undefined,
     topic,
     startMessageFromRollbackDurationMs: ageMs,
     schema: withWriter(autoConsumeSchema()),

@@ -90,6 +90,8 @@ async function* lettersOf(
   const { avroFormat } = await import("../messages/avro-format.ts");
   const client = await cluster.client();
   await using reader = await client.createReader({
+    // A message that has been removed is simply not found.
+    onGap: () => undefined,
     topic: name,
     startMessageId: MessageId.of(first),
     startMessageIdInclusive: true,

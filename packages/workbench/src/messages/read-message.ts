@@ -11,6 +11,8 @@ export async function readMessage(cluster: Cluster, topic: TopicRef, id: string)
   const { avroFormat } = await import("./avro-format.ts");
   const client = await cluster.client();
   await using reader = await client.createReader({
+    // A message that has been removed is simply not found.
+    onGap: () => undefined,
     topic: partition < 0 ? topic.name : partitionName(wholeName(topic.name), partition),
     startMessageId: MessageId.of({ ledgerId, entryId }),
     startMessageIdInclusive: true,

@@ -81,8 +81,9 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   readonly delivered: DeliveredEntries = new DeliveredEntries();
   readonly #openChunks = new OpenChunks();
   readonly #seeker: Seeker;
-  /** Checks that each attachment continues the previous one. Non-persistent topics have no positions to check. */
-  readonly #continuity: DurablePlace | GapWatch | undefined;
+  // One of these checks that each attachment continues the previous one. Non-persistent topics have neither.
+  readonly #gaps: GapWatch | undefined;
+  readonly #durable: DurablePlace | undefined;
   readonly #intake: MessageIntake;
   #state: State = { kind: "live" };
   /** Whether the broker sends messages to this consumer. Only one consumer of a Failover subscription is active. */
@@ -144,7 +145,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     const openChunks = this.#openChunks;
     this.acknowledger = new PartitionAcknowledger(scope, { wire, acks, delivered, openChunks, splitBatches });
     const gaps = redelivery.isPossible && !options.durable ? new GapWatch(scope, { wire, place, permits }) : undefined;
-    this.#continuity = redelivery.isPossible && options.durable ? new DurablePlace(scope, place, acks) : gaps;
+    this.#gaps = gaps;
+    this.#durable = redelivery.isPossible && options.durable ? new DurablePlace(scope, place, acks) : undefined;
     const intake = new MessageIntake(scope, {
       gaps,
       wire,
@@ -158,7 +160,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     });
     this.#intake = intake;
     const isLive = (): boolean => this.isLive;
-    this.end = new TopicEnd(scope, { wire, acks, place, seeker, intake, isLive, permits });
+    this.end = new TopicEnd(scope, { wire, acks, place, seeker, intake, isLive, permits, gaps });
     this.messages = sink.messagesOf(this);
   }
 
@@ -213,6 +215,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   /** Records a message that has left the receiver queue. */
   taken(message: ReceivedMessage): void {
     this.#used = true;
+    this.#gaps?.jumps?.onReached(message.entry);
     this.#place.onTaken(message);
     this.permits.onReleased(1);
   }
@@ -288,7 +291,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
    */
   async seek(position: StartPosition): Promise<void> {
     this.#throwIfEnded();
-    if (this.#continuity instanceof DurablePlace) await this.#continuity.checkSeek(position);
+    if (this.#durable !== undefined) await this.#durable.checkSeek(position);
     await this.#seeker.to(position);
   }
 
@@ -336,7 +339,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     const { connection } = this.#wire;
     this.#endWith(consumerClosed(this.topic));
     if (connection !== undefined && !(await this.#wire.close(connection))) this.acks.onLost(false);
-    if (this.#continuity instanceof GapWatch) await this.#continuity.close();
+    await this.#gaps?.close();
   }
 
   // ---- called by the connection
@@ -365,10 +368,10 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.acks.onLost(isOrderly);
     this.messages.onLost(isOrderly);
     // Another topic of the same name could answer an entry's request for its schema.
-    if (this.#continuity instanceof GapWatch) this.#intake.opener.clear();
+    if (this.#gaps !== undefined) this.#intake.opener.clear();
     if (this.#seeker.onDetached(detachment)) return;
     this.#place.onDetached();
-    if (this.connected) this.#continuity?.onDetached(isOrderly);
+    if (this.connected) (this.#gaps ?? this.#durable)?.onDetached(isOrderly);
     if (detachment.migratedToUrl !== undefined) this.onMigrated();
     this.#attachment.detached(detachment);
   }
@@ -467,7 +470,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
         const hasPosition = this.#hasPosition;
         this.isMigrated = false;
         this.restart(hasPosition ? AT_EARLIEST : this.#place.current);
-        if (hasPosition && this.#continuity instanceof GapWatch) sink.onGap(gapOf(topic, "replaced"));
+        if (hasPosition && this.#gaps !== undefined) sink.onGap(gapOf(topic, "replaced"));
       },
       onFailed: (error) => {
         this.#endWith(error);
@@ -478,11 +481,10 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
 
   async #attach(connection: Connection): Promise<void> {
     const { options, topic, consumerId } = this.#scope;
-    const continuity = this.#continuity;
-    const initialPosition =
-      continuity instanceof DurablePlace ? await continuity.initialPosition(connection) : undefined;
+    const continuity = this.#gaps ?? this.#durable;
+    const initialPosition = this.#durable && (await this.#durable.initialPosition(connection));
     const { life } = this;
-    const name = continuity instanceof GapWatch ? continuity.subscriptionOn(connection) : options.subscription;
+    const name = this.#gaps?.subscriptionOn(connection) ?? options.subscription;
     this.dropReceived();
     // A reader's acknowledgements would make the broker skip its witness.
     if (options.isReader) this.acks.onMoved();

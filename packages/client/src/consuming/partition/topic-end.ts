@@ -7,6 +7,7 @@ import type { StickyPolicy } from "../options/key-shared-policy.ts";
 import type { AckTracker } from "./acknowledging/ack-tracker.ts";
 import { compareEntries, wholeEntry } from "./entries/places.ts";
 import type { MessageIntake } from "./intake/message-intake.ts";
+import type { GapWatch } from "./position/gap-watch.ts";
 import type { ReadingPlace } from "./position/reading-place.ts";
 import type { Seeker } from "./position/seeker.ts";
 import type { ConsumerWire, LastMessage } from "./wire/consumer-wire.ts";
@@ -31,6 +32,7 @@ export interface TopicEndParts {
   readonly seeker: Seeker;
   readonly intake: MessageIntake;
   readonly permits: Permits;
+  readonly gaps: GapWatch | undefined;
   /** Returns false once the consumer is closing or has ended. */
   isLive(): boolean;
 }
@@ -139,7 +141,7 @@ export class TopicEnd {
     for (let quietMs = 0; quietMs < context.operationTimeoutMs && life === consumer.life; ) {
       if (!isLive()) await consumer.whenAttached();
       if (this.#isQueued(end) || intake.heldBack) return true;
-      if (!place.hasMore(last, end.markDelete)) return false;
+      if (!place.hasMore(last, end.markDelete)) return this.#afterEnd(end);
       // Without a receiver queue, the broker sends nothing before it is asked to.
       this.#parts.permits.demand(1);
       if (options.keySharedPolicy?.mode === "Sticky") this.#scanFor(options.keySharedPolicy, end, quietMs);
@@ -151,9 +153,15 @@ export class TopicEnd {
       end = { last, markDelete: now.markDelete };
       const isSkipped = now.markDelete !== undefined && compareEntries(now.markDelete, last) >= 0;
       const isGone = compareEntries(now.last, last) < 0 && !place.hasMore(now.last, now.markDelete);
-      if (isSkipped || isGone) return this.#isQueued(end);
+      if (isSkipped || isGone) return this.#isQueued(end) || this.#afterEnd(end);
     }
     return true;
+  }
+
+  /** Resolves with false once any gap before the end has been reported. */
+  async #afterEnd({ markDelete }: LastMessage): Promise<false> {
+    if (markDelete !== undefined) await this.#parts.gaps?.jumps?.onEnd(markDelete);
+    return false;
   }
 
   /** Resolves with whether an entry arrives soon. */

@@ -84,7 +84,8 @@ export class CursorRegistry {
     const last = host.ledger.lastConfirmed;
     const first = host.list.previous(host.list.first());
     const low = comparePositions(start, first) < 0 ? first : start;
-    const markDeleted = comparePositions(low, last) > 0 ? last : low;
+    // The last entry can have been deleted. A cursor from the earliest one still starts in the first ledger, as in Pulsar.
+    const markDeleted = start.ledgerId >= 0 && comparePositions(low, last) > 0 ? last : low;
     const cursor = new LedgerCursor({ name, host, record: this.#newRecord(markDeleted, {}) });
     this.cursors.set(name, cursor);
     return cursor;

@@ -5,7 +5,6 @@ import { ConnectionError, connectionLost } from "../../../errors/errors.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { type Gap, gapOf } from "../../options/gap.ts";
 import type { ReceivedEntry } from "../entries/entry-reader.ts";
-import { compareEntries } from "../entries/places.ts";
 import type { ConsumerWire } from "../wire/consumer-wire.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 import type { Permits } from "../wire/permits.ts";
@@ -48,7 +47,8 @@ export class GapWatch {
   #checking: Promise<void> | undefined;
   /** Set until the first entry of an attachment has arrived. */
   #first: Deferred<SeenEntry> | undefined;
-  #jumps: JumpWatch | undefined;
+  /** Watches the entries of the latest attachment. */
+  jumps: JumpWatch | undefined;
   /** The latest attempt to subscribe. */
   #previous: { readonly connection: Connection; readonly life: number } | undefined;
   #renamings = 0;
@@ -94,7 +94,7 @@ export class GapWatch {
     const jumps = new JumpWatch(this.#scope, this.#parts.permits, connection);
     // A table view that continues reads no compacted entries.
     if (this.#scope.options.keepsKeys && isAtMessage(start)) jumps.compactedUpTo = EARLIEST;
-    this.#jumps = jumps;
+    this.jumps = jumps;
     if (this.#renews) {
       this.#renews = false;
       throw connectionLost(`${this.#scope.topic}: the consumer starts again`);
@@ -106,8 +106,7 @@ export class GapWatch {
     );
     const located = place.current;
     const { witness } = located;
-    if (witness !== undefined)
-      jumps.startAt(located.kind === "id" && compareEntries(located.id, witness) > 0 ? located.id : witness);
+    jumps.startAt(located);
     if (witness === undefined || witness.fingerprint !== undefined) return;
     void first.promise.then(async (entry) => {
       await this.#checking;
@@ -121,7 +120,7 @@ export class GapWatch {
 
   /** Called for each entry, before its permits are counted. */
   onEntry(entry: ReceivedEntry): void {
-    this.#jumps?.onEntry(entry);
+    this.jumps?.onEntry(entry);
     if (this.#first === undefined) return;
     const { ledgerId, entryId } = entry.command.messageId;
     this.#first.resolve({ ledgerId, entryId, metadata: entry.parsed.metadata });
@@ -130,7 +129,7 @@ export class GapWatch {
 
   /** Returns the checks that an entry has to wait for, if any. The promise never rejects. */
   checkBefore({ command }: ReceivedEntry): Promise<unknown> | undefined {
-    const jump = this.#jumps?.checkBefore(command.messageId);
+    const jump = this.jumps?.checkBefore(command.messageId);
     return this.#checking === undefined ? jump : Promise.all([this.#checking, jump]);
   }
 
@@ -149,7 +148,7 @@ export class GapWatch {
   /** Ends the checks of the attachment. */
   #end(): void {
     this.#timer?.cancel();
-    if (this.#jumps !== undefined) this.#jumps.isEnded = true;
+    if (this.jumps !== undefined) this.jumps.isEnded = true;
   }
 
   /** Keeps entries from the application during a check, and drops them if it fails. */
@@ -180,7 +179,10 @@ export class GapWatch {
       context.logger.warn(`${topic}: the broker does not say where the subscription is: ${String(error)}`);
     });
     wire.throwIfClosedMeanwhile(connection);
-    if (this.#scope.options.keepsKeys && this.#jumps !== undefined) this.#jumps.compactedUpTo = answer?.last;
+    if (this.#scope.options.keepsKeys && this.jumps !== undefined) this.jumps.compactedUpTo = answer?.last;
+    const head =
+      answer?.markDelete?.entryId === -1 && !this.#scope.options.readCompacted ? answer.markDelete : undefined;
+    if (head && start.kind === "id" && isAtMessage(start) && start.id.ledgerId < head.ledgerId) this.#report("removed");
     if (answer?.markDelete !== undefined) place.onLocated(answer.markDelete, answer.last, clock.now());
     else if (isAtEnd(start)) place.restart({ kind: "time", timestampMs }, false);
   }

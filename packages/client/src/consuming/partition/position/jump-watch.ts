@@ -7,6 +7,7 @@ import { compareEntries } from "../entries/places.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 import type { Permits } from "../wire/permits.ts";
 import { look, unlessRefused } from "./position-check.ts";
+import type { StartPosition } from "./start-position.ts";
 
 /** Age in ms from which an arriving entry shows that the subscription is behind. */
 const BEHIND_MS = 5000;
@@ -34,6 +35,8 @@ export class JumpWatch {
   readonly #checks: { readonly jumps: [Jump, ...Jump[]]; readonly done: Promise<void> }[] = [];
   /** The last entry that can be compacted. `undefined` if any entry can. */
   compactedUpTo: ChunkPlace | undefined;
+  /** The first entries after gaps that the application has yet to reach. */
+  #unreported: ChunkPlace[] = [];
   isEnded = false;
 
   constructor(scope: PartitionScope, permits: Permits, connection: Connection) {
@@ -43,8 +46,15 @@ export class JumpWatch {
   }
 
   /** Records where the subscription starts, unless an entry has shown that. */
-  startAt({ ledgerId, entryId }: ChunkPlace): void {
-    if (this.#latest.ledgerId < 0) Object.assign(this.#latest, { ledgerId, entryId });
+  startAt(start: StartPosition): void {
+    const { witness } = start;
+    if (this.#latest.ledgerId >= 0 || witness === undefined) return;
+    const isById = start.kind === "id" && start.id.ledgerId >= witness.ledgerId;
+    const { ledgerId, entryId } = isById ? start.id : witness;
+    Object.assign(this.#latest, {
+      ledgerId,
+      entryId: isById && !start.inclusive ? entryId : Math.max(-1, entryId - 1),
+    });
   }
 
   /** Called for each entry, before its permits are counted. */
@@ -61,8 +71,28 @@ export class JumpWatch {
     this.#isInTransaction = isInTransaction;
   }
 
+  /** Reports the gaps before a message that the application is about to receive. */
+  onReached(place: ChunkPlace): void {
+    if (this.#unreported.length === 0 || compareEntries(place, this.#unreported[0] as ChunkPlace) < 0) return;
+    this.#unreported = this.#unreported.filter((to) => compareEntries(place, to) < 0);
+    this.#scope.sink.onGap(gapOf(this.#scope.topic, "removed", "the broker has moved the subscription ahead"));
+  }
+
+  /** Checks a subscription that is at the end of its topic, where no entry shows a jump. Never rejects. */
+  async onEnd({ ledgerId, entryId }: ChunkPlace): Promise<void> {
+    const latest = this.#latest;
+    const to = { ledgerId, entryId: entryId + 1 };
+    if (latest.ledgerId >= 0 && compareEntries({ ledgerId, entryId }, latest) > 0) {
+      this.#onJump({ ...latest }, to, Number.POSITIVE_INFINITY);
+      Object.assign(latest, { ledgerId, entryId });
+    }
+    await this.checkBefore(to);
+    this.onReached(to);
+  }
+
   /** Returns the check that an entry has to wait for, if any. */
   checkBefore(place: ChunkPlace): Promise<void> | undefined {
+    if (this.#checks.length === 0) return undefined;
     let check: Promise<void> | undefined;
     for (const { jumps, done } of this.#checks) if (compareEntries(jumps[0].to, place) <= 0) check = done;
     return check;
@@ -84,12 +114,14 @@ export class JumpWatch {
   }
 
   async #check(jumps: readonly [Jump, ...Jump[]], earlier: Promise<void> | undefined): Promise<void> {
-    const { topic, sink, consumer } = this.#scope;
+    const { options, consumer } = this.#scope;
     try {
       await earlier;
       const isSkipped = !this.isEnded && (await unlessRefused(this.#scope, this.#isSkipped(jumps)));
-      if (isSkipped && !this.isEnded)
-        sink.onGap(gapOf(topic, "removed", "the broker has moved the subscription ahead"));
+      if (!isSkipped || this.isEnded) return;
+      this.#unreported.push(jumps[0].to);
+      // A table view starts again, so it does not need the messages before the gap.
+      if (options.keepsKeys) this.onReached(jumps[0].to);
     } catch (error) {
       if (this.isEnded) return;
       this.isEnded = true;
@@ -106,7 +138,7 @@ export class JumpWatch {
       if (first !== undefined && compareEntries(first, to) < 0) return true;
     }
     const [{ from }] = jumps;
-    const { markDelete: head = from } = await look(this.#scope, this.#connection, EARLIEST);
-    return from.ledgerId < head.ledgerId;
+    const { markDelete: head = from, last } = await look(this.#scope, this.#connection, EARLIEST);
+    return from.ledgerId < head.ledgerId || last.entryId < 0;
   }
 }

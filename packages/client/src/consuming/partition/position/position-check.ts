@@ -54,6 +54,16 @@ export async function findWitness(scope: PartitionScope, connection: Connection,
   if (head === undefined || (entryId < 0 && head.ledgerId === ledgerId && last.entryId >= 0)) return same;
   const { markDelete: end = head } = await look(scope, connection, LATEST);
   if (ledgerId < head.ledgerId) return { kind: "gone", head: { ledgerId: head.ledgerId, entryId: -1 }, end };
+  // Pulsar 2.10 names the ledger of the last entry as the first one, even after it has been removed.
+  if (
+    there !== undefined &&
+    last.entryId < 0 &&
+    ledgerId === end.ledgerId &&
+    entryId <= end.entryId &&
+    fingerprint !== undefined
+  ) {
+    return { kind: "gone", head: { ledgerId, entryId: -1 }, end };
+  }
   // Brokers remove entries only from the head, so a topic with earlier entries must have the witness too.
   if (there === undefined) return ledgerId === head.ledgerId ? same : { kind: "replaced" };
   if (compareEntries(end, witness) < 0) return { kind: "replaced" };

@@ -56,6 +56,8 @@ export class ReadingPlace {
   #passed: { ledgerId: number; entryId: number } | undefined;
   #atTime: AtTime = "no";
   #movesAgain = 0;
+  /** Set if the last message exists only in the compacted topic, where it cannot be a witness. */
+  #compacted: { readonly last: MessageId; readonly after: StartPosition } | undefined;
   /** Whether a reader has moved to a broker that may know its position. */
   isMigrating = false;
 
@@ -67,6 +69,9 @@ export class ReadingPlace {
   /** The position after everything that the application has received. */
   get current(): StartPosition {
     const next = this.#returned ?? this.#lastTaken;
+    const compacted = this.#returned === undefined ? this.#compacted : undefined;
+    if (next && compacted && compareEntries(next, compacted.last) === 0 && next.batchIndex >= compacted.last.batchIndex)
+      return compacted.after;
     return next === undefined ? (this.#start ?? AT_EARLIEST) : positionAt(next.messageId, this.#returned !== undefined);
   }
 
@@ -135,6 +140,7 @@ export class ReadingPlace {
   restart(start: StartPosition, isMigrating: boolean): void {
     this.#start = this.#durable ? undefined : start;
     this.isMigrating = isMigrating;
+    this.#compacted = undefined;
     this.#lastTaken = undefined;
     this.#returned = undefined;
     this.#passed = undefined;
@@ -149,6 +155,15 @@ export class ReadingPlace {
     const isAtHead = markDelete.entryId < 0;
     const witness =
       isAtHead && last.ledgerId < markDelete.ledgerId ? { ledgerId: markDelete.ledgerId, entryId: -1 } : found.witness;
+    if (
+      isAtHead &&
+      last.entryId >= 0 &&
+      last.ledgerId < markDelete.ledgerId &&
+      start.kind === "id" &&
+      isEarliest(start.id)
+    ) {
+      this.#compacted = { last, after: { ...found, witness } };
+    }
     // A subscription at the head may have lost its time. `earliest` stays, because compacted entries can have lower ids.
     if (start.kind === "time")
       this.#start = isAtHead && this.#atTime === "kept" && last.entryId >= 0 ? { ...start, witness } : found;

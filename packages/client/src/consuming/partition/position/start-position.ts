@@ -44,6 +44,13 @@ export function positionAt(id: MessageId, inclusive: boolean): StartPosition {
   return { kind: "id", id, inclusive, witness: { ledgerId, entryId, fingerprint } };
 }
 
+/** Returns the start of a reader. If it continues after a message, the topic must have had that message. */
+export function readerStartAt(id: MessageId, inclusive: boolean): StartPosition {
+  const start = positionAt(id, inclusive);
+  const { ledgerId, entryId } = id.chunks?.[0] ?? id;
+  return inclusive || entryId < 0 || !isAtMessage(start) ? start : { witness: { ledgerId, entryId }, ...start };
+}
+
 export function isAtEnd(start: StartPosition | undefined): boolean {
   return start?.kind === "id" && isLatest(start.id);
 }
