@@ -184,6 +184,7 @@ export class Attachment {
   onAccepted(): void {
     this.#firstLimit?.cancel();
     this.#firstLimit = undefined;
+    this.#connectionError = undefined;
     this.#backoff.reset();
   }
 
@@ -259,7 +260,6 @@ export class Attachment {
       this.#throwIfMoved(generation);
       if (this.#missed !== undefined) throw this.#missed;
       this.#state = { kind: "attached", connection };
-      this.#connectionError = undefined;
       this.#attachedAtMs = this.#context.runtime.clock.monotonicMs();
       this.#everAttached = true;
       this.#migrating = false;

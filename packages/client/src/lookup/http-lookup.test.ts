@@ -127,3 +127,23 @@ describe("a client with an HTTP service URL", () => {
     expect(asked.at(-1)?.path).toBe("/admin/v2/schemas/public/default/t/schema/3");
   });
 });
+
+it("lets many lookups share one attempt while their credentials are rejected", async () => {
+  let isValid = false;
+  const { client, asked, clock } = await start(() => (isValid ? undefined : new Response(null, { status: 401 })));
+  const round = async () => {
+    const results = Array.from({ length: 20 }, (_, i) =>
+      client.getPartitionsForTopic(`t${i}`).then(
+        () => "found",
+        ({ code }) => code,
+      ),
+    );
+    await clock.advance(1000);
+    return new Set(await Promise.all(results));
+  };
+  await round();
+  asked.length = 0;
+  expect([await round(), asked.length]).toEqual([new Set(["AuthenticationError"]), 1]);
+  isValid = true;
+  expect(await round()).toEqual(new Set(["found"]));
+});

@@ -17,10 +17,17 @@ export interface HttpRequestsOptions {
   readonly authenticateRedirects: boolean;
 }
 
+/** Number of failed authentications in a row after which lookups take turns, and the length of a turn in ms. */
+const FREE_REJECTIONS = 4;
+const TURN_MS = 1000;
+
 /** Sends the GET requests of lookups, and reads their responses. */
 export class HttpRequests {
   readonly #service: WebService;
   readonly #clock: Clock;
+  #rejections = 0;
+  /** The lookup that tries the credentials for all others, so that many topics do not overload their issuer. */
+  #trial: Promise<unknown> | undefined;
 
   constructor(options: HttpRequestsOptions) {
     const { network, operationTimeoutMs: timeoutMs, maxLookupRedirects: redirectsMax } = options;
@@ -30,6 +37,28 @@ export class HttpRequests {
 
   /** Resolves with the JSON response. Rejects with a `PulsarError` whose code corresponds to the HTTP status. */
   async get(path: string, what: string): Promise<Record<string, unknown>> {
+    if (this.#trial !== undefined) await this.#trial.catch((error) => isOfCredentials(error) && Promise.reject(error));
+    const isTrial = this.#rejections >= FREE_REJECTIONS;
+    const asking = isTrial ? this.#getLater(path, what) : this.#get(path, what);
+    if (isTrial) this.#trial = asking;
+    try {
+      const answer = await asking;
+      this.#rejections = 0;
+      return answer;
+    } catch (error) {
+      this.#rejections = isOfCredentials(error) ? this.#rejections + 1 : 0;
+      throw error;
+    } finally {
+      if (this.#trial === asking) this.#trial = undefined;
+    }
+  }
+
+  async #getLater(path: string, what: string): Promise<Record<string, unknown>> {
+    await new Promise<void>((resolve) => this.#clock.setTimer(TURN_MS, resolve, { keepAlive: true }));
+    return this.#get(path, what);
+  }
+
+  async #get(path: string, what: string): Promise<Record<string, unknown>> {
     const request = { method: "GET", path, headers: { accept: "application/json" } };
     let toAll: Promise<Response> | undefined;
     const hedge = { delayMs: () => DIAL_MS_MAX, again: () => (toAll ??= this.#service.sendToAll(request)) };
@@ -43,6 +72,10 @@ export class HttpRequests {
       throw new PulsarError("ProtocolViolation", `the response to ${what} is not JSON`, { cause: error });
     }
   }
+}
+
+function isOfCredentials(error: unknown): boolean {
+  return toPulsarError(error).code === "AuthenticationError";
 }
 
 /** Requests the status page of a cluster. */
