@@ -73,13 +73,15 @@ class Comparison {
       const { name } = exported;
       const found = after.find((symbol) => symbol.name === name);
       const [old, now] = [resolved(exported), found && resolved(found)];
+      // A program also writes options that are a union, so they can get further alternatives.
+      const role = name.endsWith("Options") ? "provides" : "receives";
       const kinds = [
         [ts.SymbolFlags.Value, checker.getTypeOfSymbol],
         [ts.SymbolFlags.Type, checker.getDeclaredTypeOfSymbol],
       ] as const;
       return kinds.flatMap(([kind, typeOf]) => {
         if (!(old.flags & kind)) return [];
-        if (now !== undefined && now.flags & kind) return this.#compare(typeOf(old), typeOf(now), "receives", name);
+        if (now !== undefined && now.flags & kind) return this.#compare(typeOf(old), typeOf(now), role, name);
         // The reports do not show that only the type of a class is exported. The surface lists the exported values.
         return now !== undefined && old.flags & ts.SymbolFlags.Class ? [] : [`export ${name} is missing`];
       });

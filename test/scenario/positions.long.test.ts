@@ -238,3 +238,31 @@ it("checks a stored id as far as that is possible without a fingerprint", async 
     expect(await read(t.client, { startMessageId, startMessageIdInclusive })).toEqual(["removed", "x"]);
   }
 });
+
+it("opens and crosses ledgers under a rate limit, without reading anything twice", async () => {
+  await using t = await startTestCluster({ clock: "virtual" });
+  await t.admin.subscriptions.create(topic, "keep", "earliest");
+  for (const text of "ab") {
+    await Promise.all(Array.from({ length: 100 }, () => t.client.send(topic, text)));
+    await t.admin.topics.unload(topic);
+    await t.time.advance(10_000);
+  }
+  const rate = { dispatchThrottlingRateInMsg: 2, dispatchThrottlingRateInByte: -1, ratePeriodInSecond: 1 };
+  await t.admin.namespaces.setPolicy("public/default", "dispatchRate", rate);
+  await t.time.advance(1000);
+  const first = await t.client.createReader({
+    topic,
+    startPosition: null,
+    startMessageId: earliest,
+    receiverQueueSize: 10,
+  });
+  await first.readNext();
+  await first.close();
+  const seen = [];
+  const note = (event) => seen.push(event);
+  const opening = t.client.createReader({ topic, startPosition: first.position, onGap: note, readerListener: note });
+  await t.time.advance(2000);
+  await opening;
+  await t.time.advance(120_000);
+  expect([seen.length, (await t.admin.topics.stats(topic)).msgOutCounter]).toEqual([199, 300]);
+});

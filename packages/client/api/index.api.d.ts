@@ -32,7 +32,7 @@ interface ClientHealth {
 interface ReaderSettings<T = Uint8Array, Topic = string> extends ConsumerPayloadOptions {
     topic: Topic;
     startMessageId?: MessageId | undefined;
-    startPosition?: string | undefined;
+    startPosition?: string | null | undefined;
     onGap?: ((gap: Gap) => unknown) | undefined;
     startMessageFromRollbackDurationMs?: number | undefined;
     startMessageIdInclusive?: boolean | undefined;
@@ -51,10 +51,10 @@ type ReaderStart = {
     startMessageId: MessageId;
 } | {
     startMessageFromRollbackDurationMs: number;
-} | {
-    startPosition: string;
 };
-type ReaderOptions<T = Uint8Array, Topic = string> = ReaderSettings<T, Topic> & ReaderStart;
+type ReaderOptions<T = Uint8Array, Topic = string> = ReaderSettings<T, Topic> & (ReaderStart | {
+    startPosition: string;
+});
 interface TableViewOptions<T = Uint8Array, Topic = string> extends ConsumerPayloadOptions {
     topic: Topic;
     schema?: Schema<never, T> | undefined;

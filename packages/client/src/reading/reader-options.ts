@@ -47,9 +47,9 @@ export interface ReaderSettings<T = Uint8Array, Topic = string> extends Consumer
   startMessageId?: MessageId;
   /**
    * The `position` of an earlier reader of the topic. It takes precedence over `startMessageId` and
-   * `startMessageFromRollbackDurationMs`, which then say where to start if it is `undefined`.
+   * `startMessageFromRollbackDurationMs`, which then say where to start if it is `undefined` or `null`.
    */
-  startPosition?: string | undefined;
+  startPosition?: string | null | undefined;
   /**
    * Called when the reader may have missed messages, before the first message after the gap. The reader continues with the
    * messages that exist. Default: log an error.
@@ -93,7 +93,7 @@ export interface ReaderSettings<T = Uint8Array, Topic = string> extends Consumer
   schema?: Schema<never, T>;
 }
 
-/** The start position of a reader: after a message, at a time, or where another reader has stopped. */
+/** The start position of a reader: after a message, or at a time. */
 export type ReaderStart =
   | {
       /** The message after which reading starts. */
@@ -102,10 +102,6 @@ export type ReaderStart =
   | {
       /** Duration in ms before now. Reading starts with the first message published since then. */
       startMessageFromRollbackDurationMs: number;
-    }
-  | {
-      /** The `position` of an earlier reader of the topic. */
-      startPosition: string;
     };
 
 /**
@@ -117,7 +113,14 @@ export type ReaderStart =
  * @example
  * const reader = await client.createReader({ topic: "orders", startMessageId: MessageId.earliest });
  */
-export type ReaderOptions<T = Uint8Array, Topic = string> = ReaderSettings<T, Topic> & ReaderStart;
+export type ReaderOptions<T = Uint8Array, Topic = string> = ReaderSettings<T, Topic> &
+  (
+    | ReaderStart
+    | {
+        /** The `position` of an earlier reader of the topic. */
+        startPosition: string;
+      }
+  );
 
 const READER_OPTIONS: Readonly<Record<keyof ReaderOptions, true>> = {
   topic: true,
@@ -155,7 +158,7 @@ export function resolveReaderOptions<T>(
     );
   }
   knownOptions("a reader", o, READER_OPTIONS);
-  const position = optionalText("startPosition", o.startPosition);
+  const position = optionalText("startPosition", o.startPosition ?? undefined);
   const start = position === undefined ? startOf(o, context.runtime.clock.now()) : AT_EARLIEST;
   const prefix = optionalText("subscriptionRolePrefix", o.subscriptionRolePrefix) ?? "reader";
   const readerName = optionalText("readerName", o.readerName);

@@ -176,6 +176,9 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
     const load = this.#load;
     if (load === undefined) return;
     this.#load = undefined;
+    const lost = [...this.#values.keys()].filter((key) => !load.has(key)).length;
+    if (lost > 0)
+      this.#logger.error(`the table view of ${this.topic} removes keys that the topic no longer has: ${lost}`);
     for (const key of this.#values.keys()) if (load.get(key)?.value === undefined) this.#set(key, undefined);
     for (const [key, { value }] of load) if (value !== undefined) this.#set(key, value);
   }

@@ -160,7 +160,7 @@ export class TopicEnd {
 
   /** Resolves with false once any gap before the end has been reported. */
   async #afterEnd({ markDelete }: LastMessage): Promise<false> {
-    if (markDelete !== undefined) await this.#parts.gaps?.jumps?.onEnd(markDelete);
+    if (markDelete !== undefined) await this.#parts.gaps?.onEnd(markDelete);
     return false;
   }
 

@@ -1,7 +1,7 @@
 import { EARLIEST } from "@pulsewire/protocol";
 import type { Connection } from "../../../connection/connection.ts";
 import { retrying } from "../../../context/retry.ts";
-import { connectionLost, InvalidConfigurationError } from "../../../errors/errors.ts";
+import { connectionLost, InvalidConfigurationError, toPulsarError } from "../../../errors/errors.ts";
 import type { InitialPosition } from "../../options/consumer-options.ts";
 import type { AckTracker } from "../acknowledging/ack-tracker.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
@@ -56,9 +56,14 @@ export class DurablePlace {
     const { context, consumer, topic } = this.#scope;
     const isInDoubt =
       this.#previous?.connection.open === false && (this.#acks.pending || consumer.messages.unsettled > 0);
-    if (isInDoubt && (await this.#isForeign(connection, this.#place.current.witness))) {
+    // Without an answer, the broker delivers the messages again. That is safer than acknowledging others.
+    const ifSilent = (error: unknown): true => {
+      if (toPulsarError(error).code === "Timeout") return true;
+      throw error;
+    };
+    if (isInDoubt && (await this.#isForeign(connection, this.#place.current.witness).catch(ifSilent))) {
       consumer.restart(AT_EARLIEST);
-      throw connectionLost(`${topic}: the topic has been replaced`);
+      throw connectionLost(`${topic}: the topic may have been replaced`);
     }
     this.#previous = { connection, life: consumer.life, atMs: context.runtime.clock.now() };
     this.#isClosed = false;

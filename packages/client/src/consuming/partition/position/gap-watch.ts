@@ -5,16 +5,14 @@ import { ConnectionError, connectionLost } from "../../../errors/errors.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { type Gap, gapOf } from "../../options/gap.ts";
 import type { ReceivedEntry } from "../entries/entry-reader.ts";
-import type { ConsumerWire } from "../wire/consumer-wire.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
-import type { Permits } from "../wire/permits.ts";
-import { JumpWatch } from "./jump-watch.ts";
+import { JumpWatch, type JumpWatchParts } from "./jump-watch.ts";
 import {
   briefly,
   compareWith,
   type Finding,
   findWitness,
-  isBehind,
+  firstEntry,
   type SeenEntry,
   unlessRefused,
   witnessOf,
@@ -27,10 +25,8 @@ const READ_WITNESS_MS = 500;
 /** Maximum time in ms of an unload during which a topic that was empty cannot have got messages and lost them again. */
 const UNLOAD_MS_MAX = 1000;
 
-export interface GapWatchParts {
-  readonly wire: ConsumerWire;
+export interface GapWatchParts extends JumpWatchParts {
   readonly place: ReadingPlace;
-  readonly permits: Permits;
 }
 
 /**
@@ -91,7 +87,7 @@ export class GapWatch {
     const start = place.current;
     const first = deferred<SeenEntry>();
     this.#first = first;
-    const jumps = new JumpWatch(this.#scope, this.#parts.permits, connection);
+    const jumps = new JumpWatch(this.#scope, this.#parts, connection);
     // A table view that continues reads no compacted entries.
     if (this.#scope.options.keepsKeys && isAtMessage(start)) jumps.compactedUpTo = EARLIEST;
     this.jumps = jumps;
@@ -99,17 +95,27 @@ export class GapWatch {
       this.#renews = false;
       throw connectionLost(`${this.#scope.topic}: the consumer starts again`);
     }
-    await this.#hold(
+    const checked = this.#hold(
       start.witness === undefined
         ? this.#locate(connection, start, begin)
         : this.#verify(connection, { start, witness: start.witness, first: first.promise }, begin),
-    );
+    ).then(() => this.#onChecked(connection, jumps, first.promise));
+    if (start.witness === undefined || !this.#scope.options.isReader) return checked;
+    // A rate limit can delay the witness for longer than a call may take. The check then goes on in the background.
+    await Promise.race([checked, briefly(this.#scope, checked)]);
+    checked.catch((error) => {
+      if (!jumps.isEnded) void this.#scope.consumer.reattach(`checking the position: ${String(error)}`);
+    });
+  }
+
+  /** Gets the fingerprint of a witness that has none: from the first entry, or else by reading it. */
+  #onChecked(connection: Connection, jumps: JumpWatch, first: Promise<SeenEntry>): void {
+    const { place } = this.#parts;
     const located = place.current;
     const { witness } = located;
     jumps.startAt(located);
     if (witness === undefined || witness.fingerprint !== undefined) return;
-    void first.promise.then(async (entry) => {
-      await this.#checking;
+    void first.then((entry) => {
       if (place.current === located) place.onWitness(witnessOf(entry));
     });
     if (witness.entryId < 0) return;
@@ -131,6 +137,13 @@ export class GapWatch {
   checkBefore({ command }: ReceivedEntry): Promise<unknown> | undefined {
     const jump = this.jumps?.checkBefore(command.messageId);
     return this.#checking === undefined ? jump : Promise.all([this.#checking, jump]);
+  }
+
+  /** Resolves once any gap before the end of the topic has been reported. Never rejects. */
+  async onEnd(markDelete: ChunkPlace): Promise<void> {
+    const { jumps } = this;
+    await this.#checking;
+    if (jumps?.isEnded === false) await jumps.onEnd(markDelete);
   }
 
   onDetached(isOrderly: boolean): void {
@@ -194,11 +207,14 @@ export class GapWatch {
   ): Promise<void> {
     const { options, consumer, topic } = this.#scope;
     const { wire, place } = this.#parts;
+    const { jumps } = this;
+    const isUnload = this.#scope.context.runtime.clock.now() - this.#unloadedAtMs <= UNLOAD_MS_MAX;
     // A consumer can share its subscription, so its acknowledgements have to wait for the result.
     if (options.isReader) begin();
     const received = options.isReader ? await this.#receiveWitness(witness, first) : undefined;
     const finding = received ?? (await unlessRefused(this.#scope, findWitness(this.#scope, connection, witness)));
     wire.throwIfClosedMeanwhile(connection);
+    if (jumps?.isEnded) throw connectionLost(`${topic}: the consumer has moved`);
     if (finding?.kind === "replaced") {
       // A producer's clock can be ahead. That must not repeat the whole topic.
       const { lastAtMs: timestampMs } = witness;
@@ -207,7 +223,11 @@ export class GapWatch {
       throw connectionLost(`${topic}: the topic has been replaced`);
     }
     if (finding !== undefined) place.onWitness(finding.kind === "same" ? finding.witness : finding.head);
-    if (finding?.kind === "gone" && !this.#hasMissedNothing(start, finding.head, finding.end)) this.#report("removed");
+    if (finding?.kind === "gone") {
+      // An unload deletes an empty ledger.
+      const wasEmpty = witness.entryId < 0 && isUnload && finding.end.ledgerId >= finding.head.ledgerId;
+      if (!wasEmpty && !isAfterEntry(start, finding.end)) this.#report("removed");
+    }
     if (!options.isReader) begin();
   }
 
@@ -218,14 +238,10 @@ export class GapWatch {
     const answer = await wire.lastMessageId();
     if (answer.markDelete === undefined) return { kind: "same", witness };
     if (!canReceive || witness.entryId < 0) return undefined;
-    const isExpected = this.#first === undefined || isBehind(answer);
-    return isExpected ? compareWith(witness, await briefly(this.#scope, first)) : undefined;
-  }
-
-  /** Returns whether nothing was written after a position whose ledger is gone. An unload deletes an empty ledger. */
-  #hasMissedNothing(start: StartPosition, head: Witness, end: ChunkPlace): boolean {
-    const isUnload = this.#scope.context.runtime.clock.now() - this.#unloadedAtMs <= UNLOAD_MS_MAX;
-    return isAfterEntry(start, end) || (start.witness?.entryId === -1 && isUnload && end.ledgerId >= head.ledgerId);
+    return compareWith(
+      witness,
+      await (this.#first === undefined ? first : firstEntry(this.#scope, wire, answer, first)),
+    );
   }
 
   async #readWitness(connection: Connection, start: StartPosition, { ledgerId, entryId }: Witness): Promise<void> {

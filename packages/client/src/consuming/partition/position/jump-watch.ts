@@ -4,6 +4,7 @@ import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { gapOf } from "../../options/gap.ts";
 import type { ReceivedEntry } from "../entries/entry-reader.ts";
 import { compareEntries } from "../entries/places.ts";
+import type { ConsumerWire } from "../wire/consumer-wire.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 import type { Permits } from "../wire/permits.ts";
 import { look, unlessRefused } from "./position-check.ts";
@@ -11,6 +12,11 @@ import type { StartPosition } from "./start-position.ts";
 
 /** Age in ms from which an arriving entry shows that the subscription is behind. */
 const BEHIND_MS = 5000;
+
+export interface JumpWatchParts {
+  readonly wire: ConsumerWire;
+  readonly permits: Permits;
+}
 
 interface Jump {
   readonly from: ChunkPlace;
@@ -25,7 +31,7 @@ interface Jump {
  */
 export class JumpWatch {
   readonly #scope: PartitionScope;
-  readonly #permits: Permits;
+  readonly #parts: JumpWatchParts;
   readonly #connection: Connection;
   /** The furthest entry. The ledger id is -1 while it is unknown. */
   readonly #latest = { ledgerId: -1, entryId: -1 };
@@ -39,9 +45,9 @@ export class JumpWatch {
   #unreported: ChunkPlace[] = [];
   isEnded = false;
 
-  constructor(scope: PartitionScope, permits: Permits, connection: Connection) {
+  constructor(scope: PartitionScope, parts: JumpWatchParts, connection: Connection) {
     this.#scope = scope;
-    this.#permits = permits;
+    this.#parts = parts;
     this.#connection = connection;
   }
 
@@ -101,7 +107,7 @@ export class JumpWatch {
   #onJump(from: ChunkPlace, to: ChunkPlace, publishTime: number): void {
     const { context, options } = this.#scope;
     if (options.readCompacted && compareEntries(from, this.compactedUpTo ?? from) <= 0) return;
-    const { mayHaveRunOut } = this.#permits;
+    const { mayHaveRunOut } = this.#parts.permits;
     const looksBetween = mayHaveRunOut && options.type === "Exclusive" && options.keySharedPolicy === undefined;
     if (from.ledgerId === to.ledgerId && !looksBetween) return;
     // A Failover subscription also waits while the broker chooses its consumer.
@@ -133,11 +139,15 @@ export class JumpWatch {
   }
 
   async #isSkipped(jumps: readonly [Jump, ...Jump[]]): Promise<boolean> {
-    for (const { from, to } of jumps.filter(({ looksBetween }) => looksBetween)) {
+    const [{ from }] = jumps;
+    // The entries after the jump are waiting, so only the broker can have acknowledged more.
+    const { markDelete = from } = await this.#parts.wire.lastMessageId();
+    if (compareEntries(markDelete, from) <= 0) return false;
+    for (const { from, to, looksBetween } of jumps) {
+      if (!looksBetween || compareEntries(markDelete, from) <= 0) continue;
       const { first } = await look(this.#scope, this.#connection, { ...from, entryId: from.entryId + 1 }, "last");
       if (first !== undefined && compareEntries(first, to) < 0) return true;
     }
-    const [{ from }] = jumps;
     const { markDelete: head = from, last } = await look(this.#scope, this.#connection, EARLIEST);
     return from.ledgerId < head.ledgerId || last.entryId < 0;
   }

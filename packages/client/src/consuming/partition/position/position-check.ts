@@ -12,7 +12,7 @@ import {
 import { deferred } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
 import type { ConsumerHandler } from "../../../connection/handlers.ts";
-import { TimeoutError, toPulsarError } from "../../../errors/errors.ts";
+import { consumerClosed, TimeoutError, toPulsarError } from "../../../errors/errors.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { gapOf } from "../../options/gap.ts";
 import { fingerprintOf } from "../entries/fingerprint.ts";
@@ -24,6 +24,8 @@ import type { Witness } from "./start-position.ts";
 
 /** Time in ms without an entry after which the client asks whether the broker has skipped the rest. */
 const QUIET_MS = 1000;
+/** Maximum time in ms for which the consumer of a durable subscription waits for an entry. */
+const DURABLE_MS_MAX = 3000;
 
 /** An entry that has arrived. A damaged one has no metadata. */
 export interface SeenEntry extends ChunkPlace {
@@ -129,13 +131,7 @@ export async function look(
     wire.flow(1);
     const initial = await asking;
     if (awaits === "briefly") return { ...initial, first: await briefly(scope, arrived.promise) };
-    for (let now = initial, waitedMs = 0; isBehind(now); waitedMs += QUIET_MS) {
-      if (waitedMs >= context.operationTimeoutMs) throw new TimeoutError(`${topic}: the broker sent no entry`);
-      const first = await briefly(scope, arrived.promise);
-      if (first !== undefined) return { ...initial, first };
-      now = await wire.lastMessageId();
-    }
-    return { ...initial, first: undefined };
+    return { ...initial, first: await firstEntry(scope, wire, initial, arrived.promise) };
   };
   try {
     return await Promise.race([read(), detached.promise]);
@@ -145,15 +141,35 @@ export async function look(
   }
 }
 
-/** Returns whether a subscription has an entry to receive. */
-export function isBehind({ last, markDelete }: LastMessage): boolean {
+/**
+ * Waits for the first entry of a subscription while it has one, which can take long under a rate limit. A durable consumer
+ * rejects with code `Timeout` instead, because its acknowledgements are waiting.
+ */
+export async function firstEntry(
+  scope: PartitionScope,
+  wire: ConsumerWire,
+  initial: LastMessage,
+  arrived: Promise<SeenEntry>,
+): Promise<SeenEntry | undefined> {
+  const { topic, options, consumer } = scope;
+  for (let now = initial, waitedMs = 0; isBehind(now); waitedMs += QUIET_MS) {
+    if (options.durable && waitedMs >= DURABLE_MS_MAX) throw new TimeoutError(`${topic}: the broker sent no entry`);
+    const first = await briefly(scope, arrived);
+    if (first !== undefined) return first;
+    if (!consumer.isLive) throw consumerClosed(topic);
+    now = await wire.lastMessageId();
+  }
+  return undefined;
+}
+
+function isBehind({ last, markDelete }: LastMessage): boolean {
   return last.entryId >= 0 && markDelete !== undefined && compareEntries(markDelete, last) < 0;
 }
 
-/** Resolves with an entry, or with `undefined` if it does not arrive soon. */
-export function briefly({ context, topic }: PartitionScope, entry: Promise<SeenEntry>): Promise<SeenEntry | undefined> {
+/** Resolves with a result, or with `undefined` if it does not come soon. */
+export function briefly<T>({ context, topic }: PartitionScope, result: Promise<T>): Promise<T | undefined> {
   const late = (): TimeoutError => new TimeoutError(`${topic}: no entry arrived`);
-  return context.waits.bounded(entry, QUIET_MS, late).catch(() => undefined);
+  return context.waits.bounded(result, QUIET_MS, late).catch(() => undefined);
 }
 
 /** Returns whether the limits or permissions of a topic forbid a temporary subscription. */

@@ -51,6 +51,8 @@ export interface SegmentEnd {
 /** The methods of a partition's consumer that its parts can call. */
 export interface PartitionControl extends MessageOwner {
   readonly observer: AttemptObserver;
+  /** False once the consumer is closing or has ended. */
+  readonly isLive: boolean;
   /** Whether the topic has left the cluster that the client uses for transactions. */
   readonly isMigrated: boolean;
   /** Resolves when the consumer is attached to its broker. Rejects with a `PulsarError` if the consumer has ended. */
