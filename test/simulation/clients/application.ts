@@ -16,6 +16,9 @@ import { type ApplicationPlan, CONNECTION_TIMEOUT_MS, FLOOD_LIMIT_BYTES, PREFIX 
 import type { ClientWorld } from "./client-world.ts";
 import type { Site } from "./site.ts";
 
+/** The `operationTimeoutMs` of leaders, which their waits often exceed. */
+const STANDBY_TIMEOUT_MS = 4_500;
+
 /** What an application does with its client. Its state survives a crash. */
 export interface Role {
   /** Opens something, and uses it. Called again if it rejects, and after a restart. */
@@ -79,7 +82,7 @@ export class Application {
         error: log("error"),
       },
       onConnectionChange: (change) => this.#onConnectionChange(change),
-      operationTimeoutMs: plan.operationTimeoutMs,
+      operationTimeoutMs: own.role === "leader" ? STANDBY_TIMEOUT_MS : plan.operationTimeoutMs,
       connectionTimeoutMs: CONNECTION_TIMEOUT_MS,
       producerIdleTimeoutMs: 2_000,
       // On one connection, the requests of two leaders would reach all partitions in the same order.
