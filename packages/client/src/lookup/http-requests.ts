@@ -75,7 +75,8 @@ export class HttpRequests {
 }
 
 function isOfCredentials(error: unknown): boolean {
-  return toPulsarError(error).code === "AuthenticationError";
+  // The second code is that of a token function that returns no token.
+  return ["AuthenticationError", "InvalidConfiguration"].includes(toPulsarError(error).code);
 }
 
 /** Requests the status page of a cluster. */
