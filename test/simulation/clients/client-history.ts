@@ -60,7 +60,7 @@ export type Observation =
   | Delivery
   | { kind: "start" | "seek"; target: Target; call: Call }
   /** The application continues from the position that it stored after this number of observations. */
-  | { kind: "resume"; after: number; call: Call }
+  | { kind: "resume"; after: number; storedMs: number; call: Call }
   | { kind: "gap"; partition: string; reason: "removed" | "replaced" | "logged" }
   /** `hasMessageAvailable` has returned false. */
   | { kind: "end"; call: Call }

@@ -27,6 +27,8 @@ interface Place {
 /** The places by partition. The key `ALL` stands for the partitions without one of their own. */
 type Places = ReadonlyMap<string, Place>;
 const ALL = "";
+/** The time after a start in which a client reads the entry at its position. */
+const PROOF_MS = 1_000;
 
 /** The first message that a reader may get next, and the first one that it must get. */
 type Range = readonly [first: number, due: number];
@@ -41,6 +43,8 @@ export class ReadingModel {
   #places: Places = new Map();
   /** The places before the last seek. They apply until the seek takes effect. */
   #beforeSeek: Places = new Map();
+  /** The starts and seeks whose position was stored before the client had read the entry there. */
+  readonly #unproven = new Set<Span>();
   #nowMs = 0;
   #openedMs = 0;
   #startedMs = 0;
@@ -57,7 +61,7 @@ export class ReadingModel {
       this.#nowMs = seen.atMs;
       if (seen.kind === "start" || seen.kind === "resume") this.#openedMs = seen.atMs;
       if (seen.kind === "start") this.#startedMs = seen.atMs;
-      if (seen.kind === "resume") this.#places = earlier[seen.after] as Places;
+      if (seen.kind === "resume") this.#onResume(earlier[seen.after] as Places, seen.storedMs);
       else if (seen.kind === "start" || seen.kind === "seek") this.#onMove(seen.kind, seen.target, seen.call);
       else if (seen.kind === "message") this.#onMessage(seen);
       else if (seen.kind === "gap") this.#onGap(seen.partition, seen.reason);
@@ -67,6 +71,11 @@ export class ReadingModel {
     for (const life of livesIn(this.#history, this.#application, END))
       this.#requireRead(life, END.fromMs, "unread", "never gets");
     return this;
+  }
+
+  #onResume(places: Places, storedMs: number): void {
+    this.#places = places;
+    for (const { call } of places.values()) if (storedMs < call.untilMs + PROOF_MS) this.#unproven.add(call);
   }
 
   #onMove(kind: "start" | "seek", target: Target, call: Span): void {
@@ -120,7 +129,8 @@ export class ReadingModel {
   #onEnd(call: Span): void {
     if (!isSteady(this.#history, this.#application, call)) return;
     for (const life of livesIn(this.#history, this.#application, call)) {
-      const mayBeNew = this.#history.plan.reshapes && life.fromMs > this.#openedMs;
+      const mayBeDropped = this.#history.plan.reshapes || this.#placeOf(life.partition).reports.length > 0;
+      const mayBeNew = mayBeDropped && life.fromMs > this.#openedMs;
       if (!mayBeNew && this.#existedAt(life.partition, this.#openedMs))
         this.#requireRead(life, call.fromMs - WRITE_MS, "early end", "is told that nothing is available before");
     }
@@ -134,13 +144,25 @@ export class ReadingModel {
     if (unread !== undefined) this.#report(kind, life.partition, `${text} ${nameOf(unread)}`);
   }
 
-  #rangeOf({ target, call, last, reports }: Place, life: Life): Range {
+  /** Returns the message of another life that an unproven position takes for its own: it has the same id, and is older. */
+  #twinOf(place: Place, life: Life): Stored | undefined {
+    const left = this.#livesOf(life.partition, place.call).at(-1);
+    if (left === undefined || !this.#unproven.has(place.call)) return undefined;
+    const [first, due] = this.#rangeOf(place, left);
+    const entryOf = (one: Stored): string => one.place.replace(/:\d+$/, "");
+    const entries = left.messages.slice(Math.max(0, first - 1), due + 1).map(entryOf);
+    return life.messages.findLast((one) => entries.includes(entryOf(one)) && one.publishedMs <= place.call.untilMs);
+  }
+
+  #rangeOf(place: Place, life: Life): Range {
+    const { target, call, last, reports } = place;
     const { messages, partition } = life;
     if (reports.includes("replaced")) return [0, 0];
     if (last !== undefined) return last.life === life ? [last.index + 1, last.index + 1] : [0, 0];
     const indexOf = (matches: (one: Stored) => boolean): number => messages.find(matches)?.index ?? messages.length;
     const met = this.#livesOf(partition, call);
-    if (target.kind === "earliest" || !met.includes(life)) return [0, 0];
+    if (target.kind === "earliest") return [0, 0];
+    if (!met.includes(life)) return [0, (this.#twinOf(place, life)?.index ?? -1) + 1];
     if (target.kind === "id") {
       const start = copiesOf(this.#history, target.copy).find((one) => one.life === life);
       // A bare id does not say which life it is from.
@@ -187,13 +209,13 @@ export class ReadingModel {
     if (place.last !== undefined) return place.last.life === life ? undefined : place.last;
     const met = this.#livesOf(life.partition, place.call);
     const left = met.includes(life) ? undefined : met.at(-1);
-    if (left === undefined) return undefined;
+    if (left === undefined || this.#twinOf(place, life) !== undefined) return undefined;
     const [first, due] = this.#rangeOf(place, left);
     // An empty partition has only the id of its ledger, and a cluster that has lost its data can use that id again.
     const looksAlike = first === 0 && left.ledgers.some(({ ledgerId }) => ledgerId === life.ledgers[0]?.ledgerId);
     return looksAlike && clustersIn(this.#application, this.#since(this.#openedMs)).length === 1
       ? undefined
-      : left.messages[due];
+      : left.messages.slice(due).find(({ ledger }) => ledger.removedMs > place.call.untilMs);
   }
 
   /** Returns whether a consumer's acknowledgement can have been lost on a dead connection, which keeps the subscription alive. */
@@ -206,10 +228,11 @@ export class ReadingModel {
   }
 
   #mayReport(place: Place, partition: string): boolean {
-    const { last, call } = place;
+    const { last, call, target } = place;
     const isGone = (one: Stored): boolean => one.ledger.removedMs <= this.#nowMs || this.#isCompactedAway(one);
     if (clustersIn(this.#application, this.#since(Math.max(call.fromMs, last?.storedMs ?? 0))).length > 1) return true;
     if (last !== undefined) return isGone(last);
+    if (target.kind === "id" && copiesOf(this.#history, target.copy).some(isGone)) return true;
     return this.#livesOf(partition, this.#since(call.fromMs)).some((life) => {
       const [first, due] = this.#rangeOf({ ...place, reports: [] }, life);
       if (life.untilMs <= this.#nowMs || life.messages.slice(Math.max(0, first - 1), due + 1).some(isGone)) return true;

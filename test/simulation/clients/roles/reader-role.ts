@@ -18,7 +18,7 @@ export class ReaderRole implements Role {
   readonly #plan: ReaderPlan;
   /** The open reader, unless it is seeking. */
   #reader: Reader<unknown> | undefined;
-  #stored: { position: string; after: number } | undefined;
+  #stored: { position: string; after: number; storedMs: number } | undefined;
   #seeks = 0;
 
   constructor(application: Application, plan: ReaderPlan) {
@@ -59,7 +59,7 @@ export class ReaderRole implements Role {
     const stored = this.#stored;
     const [target, start] = this.#drawStart();
     return application.call("open", stored ? `at position ${stored.after}` : JSON.stringify(target), async (call) => {
-      application.observe(stored ? { kind: "resume", after: stored.after, call } : { kind: "start", target, call });
+      application.observe(stored ? { kind: "resume", ...stored, call } : { kind: "start", target, call });
       return [await this.#create(stored ? { startPosition: stored.position } : start), call];
     });
   }
@@ -157,7 +157,7 @@ export class ReaderRole implements Role {
     const application = this.#application;
     if (this.#reader === undefined || application.random.float() >= probability) return;
     const { position } = this.#reader;
-    this.#stored = { position, after: application.record.observations.length };
+    this.#stored = { position, after: application.record.observations.length, storedMs: application.world.nowMs };
     application.note(`stores position ${this.#stored.after}`);
   }
 
