@@ -144,25 +144,27 @@ export class ReadingModel {
     if (unread !== undefined) this.#report(kind, life.partition, `${text} ${nameOf(unread)}`);
   }
 
-  /** Returns the message of another life that an unproven position takes for its own: it has the same id, and is older. */
+  /** Returns the message of another life that has the id of an unproven position. */
   #twinOf(place: Place, life: Life): Stored | undefined {
     const left = this.#livesOf(life.partition, place.call).at(-1);
-    if (left === undefined || !this.#unproven.has(place.call)) return undefined;
-    const [first, due] = this.#rangeOf(place, left);
+    const isUnproven = place.last === undefined && place.target.kind !== "earliest" && this.#unproven.has(place.call);
+    if (left === undefined || left === life || !isUnproven) return undefined;
+    const [first, due] = this.#rangeOf({ ...place, reports: [] }, left);
     const entryOf = (one: Stored): string => one.place.replace(/:\d+$/, "");
     const entries = left.messages.slice(Math.max(0, first - 1), due + 1).map(entryOf);
-    return life.messages.findLast((one) => entries.includes(entryOf(one)) && one.publishedMs <= place.call.untilMs);
+    return life.messages.findLast((one) => entries.includes(entryOf(one)));
   }
 
   #rangeOf(place: Place, life: Life): Range {
     const { target, call, last, reports } = place;
     const { messages, partition } = life;
+    if (this.#twinOf(place, life))
+      return [0, messages.findLastIndex(({ publishedMs }) => publishedMs <= call.untilMs) + 1];
     if (reports.includes("replaced")) return [0, 0];
     if (last !== undefined) return last.life === life ? [last.index + 1, last.index + 1] : [0, 0];
     const indexOf = (matches: (one: Stored) => boolean): number => messages.find(matches)?.index ?? messages.length;
     const met = this.#livesOf(partition, call);
-    if (target.kind === "earliest") return [0, 0];
-    if (!met.includes(life)) return [0, (this.#twinOf(place, life)?.index ?? -1) + 1];
+    if (target.kind === "earliest" || !met.includes(life)) return [0, 0];
     if (target.kind === "id") {
       const start = copiesOf(this.#history, target.copy).find((one) => one.life === life);
       // A bare id does not say which life it is from.
@@ -209,7 +211,8 @@ export class ReadingModel {
     if (place.last !== undefined) return place.last.life === life ? undefined : place.last;
     const met = this.#livesOf(life.partition, place.call);
     const left = met.includes(life) ? undefined : met.at(-1);
-    if (left === undefined || this.#twinOf(place, life) !== undefined) return undefined;
+    const twin = this.#twinOf(place, life);
+    if (left === undefined || (twin !== undefined && twin.publishedMs <= place.call.untilMs)) return undefined;
     const [first, due] = this.#rangeOf(place, left);
     // An empty partition has only the id of its ledger, and a cluster that has lost its data can use that id again.
     const looksAlike = first === 0 && left.ledgers.some(({ ledgerId }) => ledgerId === life.ledgers[0]?.ledgerId);
