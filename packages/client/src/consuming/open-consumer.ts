@@ -86,8 +86,7 @@ class OpeningSource implements PartitionSource {
   #retry: { readonly timer: Timer; readonly atMs: number } | undefined;
   /** The latest error of subscribing to a later topic, and the time of the first one. */
   #failure: { readonly error: PulsarError; readonly sinceMs: number } | undefined;
-  /** The partitions of a reader by their index, also while they open. */
-  readonly #readers = new Map<number, PartitionConsumer>();
+  readonly readers: Map<number, PartitionConsumer> = new Map();
   readonly #openedAtMs: number;
   #closed = false;
 
@@ -186,7 +185,7 @@ class OpeningSource implements PartitionSource {
 
   positions(): Positions {
     const positions = new Map(this.topics.positions?.());
-    for (const [index, { readUpTo }] of this.#readers) {
+    for (const [index, { readUpTo }] of this.readers) {
       if (this.topics.isPartial && (!positions.has(index) || isAtEnd(positions.get(index)))) continue;
       // A listener can run while the broker of another partition has yet to say where `latest` is.
       positions.set(index, isAtEnd(readUpTo) ? { kind: "time", timestampMs: this.#openedAtMs } : readUpTo);
@@ -195,7 +194,7 @@ class OpeningSource implements PartitionSource {
   }
 
   onDropped(partition: ConsumedPartition): void {
-    if (this.#readers.get(partition.partition) === partition) this.#readers.delete(partition.partition);
+    if (this.readers.get(partition.partition) === partition) this.readers.delete(partition.partition);
   }
 
   /** Throws if a reader's start does not fit the partitions of its topic, and reports stored ones that are gone. */
@@ -290,7 +289,7 @@ class OpeningSource implements PartitionSource {
     const { unfinishedChunks } = this.#open.segments;
     const own = { topic, base, partition: index, consumerName, receiverQueueSize, start, unfinishedChunks };
     const made = new PartitionConsumer(this.#context, options, own, sink);
-    if (options.isReader) this.#readers.set(index, made);
+    if (options.isReader) this.readers.set(index, made);
     return made;
   }
 

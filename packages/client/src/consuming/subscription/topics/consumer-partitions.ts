@@ -49,6 +49,8 @@ export interface PartitionSource {
   check(known: ReadonlySet<string>, sink: SubscriptionSink): Promise<CheckedPartitions>;
   /** Starts to call `check` whenever topics or partitions may have changed. */
   start(check: () => void): void;
+  /** The partitions of a reader by their index, also while they open. */
+  readonly readers: ReadonlyMap<number, PartitionConsumer>;
   /** Returns how far a reader has read each partition. */
   positions(): Positions;
   onDropped(partition: ConsumedPartition): void;
@@ -239,6 +241,8 @@ export class ConsumerPartitions implements MessageSource {
   /** Moves partitions to a position. */
   async seek(position: SeekPosition | SeekFunction, inclusive: boolean, ownerOf: OwnerOf): Promise<void> {
     if (!this.#readsSegments) {
+      // A new partition delivers messages before it is in the list.
+      if (this.#checking !== undefined) await this.#checking.done.promise;
       const targets = seekTargets(this.whole("seek"), position, inclusive, ownerOf);
       await Promise.all(targets.map(([partition, start]) => partition.seek(start)));
       return;
@@ -250,7 +254,7 @@ export class ConsumerPartitions implements MessageSource {
 
   /** Lets a reader start again at the earliest message of each partition. */
   readAgain(): void {
-    for (const partition of this.#byTopic.values()) partition.readAgain();
+    for (const partition of this.#options.source.readers.values()) partition.readAgain();
     this.#options.source.topics.restart?.(() => AT_EARLIEST);
     this.#restarts = this.#readsSegments;
     void this.#check();
