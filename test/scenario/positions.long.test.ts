@@ -266,3 +266,24 @@ it("opens and crosses ledgers under a rate limit, without reading anything twice
   await t.time.advance(120_000);
   expect([seen.length, (await t.admin.topics.stats(topic)).msgOutCounter]).toEqual([199, 300]);
 });
+
+it("notices another cluster whose first message arrives during the check", async () => {
+  await using east = await startTestCluster();
+  await using west = await startTestCluster();
+  await send(east.client, "a");
+  const reader = await east.client.createReader({ topic, startMessageId: earliest });
+  await reader.readNext();
+  const hold = () => west.faults.commands.hold("GET_LAST_MESSAGE_ID_RESPONSE");
+  let held = hold();
+  const reading = read(west.client, { startPosition: reader.position });
+  // The third answer describes the head of the topic, which is still empty.
+  for (let answer = 1; answer < 3; answer++) {
+    await held.arrived();
+    held.release();
+    held = hold();
+  }
+  await held.arrived();
+  await send(west.client, "x");
+  held.release();
+  expect(await reading).toEqual(["replaced", "x"]);
+});

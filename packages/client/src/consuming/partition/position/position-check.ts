@@ -54,16 +54,11 @@ export async function findWitness(scope: PartitionScope, connection: Connection,
   if (compared !== undefined) return compared;
   const { markDelete: head, last } = await look(scope, connection, EARLIEST);
   if (head === undefined || (entryId < 0 && head.ledgerId === ledgerId && last.entryId >= 0)) return same;
-  const { markDelete: end = head } = await look(scope, connection, LATEST);
+  const { markDelete: end = head, last: lastAtEnd } = await look(scope, connection, LATEST);
   if (ledgerId < head.ledgerId) return { kind: "gone", head: { ledgerId: head.ledgerId, entryId: -1 }, end };
   // Pulsar 2.10 names the ledger of the last entry as the first one, even after it has been removed.
-  if (
-    there !== undefined &&
-    last.entryId < 0 &&
-    ledgerId === end.ledgerId &&
-    entryId <= end.entryId &&
-    fingerprint !== undefined
-  ) {
+  const isInLastLedger = ledgerId === end.ledgerId && entryId <= end.entryId;
+  if (fingerprint !== undefined && isInLastLedger && lastAtEnd.entryId < 0) {
     return { kind: "gone", head: { ledgerId, entryId: -1 }, end };
   }
   // Brokers remove entries only from the head, so a topic with earlier entries must have the witness too.
