@@ -273,7 +273,7 @@ it("notices another cluster whose first message arrives during the check", async
   await send(east.client, "a");
   const reader = await east.client.createReader({ topic, startMessageId: earliest });
   await reader.readNext();
-  const hold = () => west.faults.commands.hold("GET_LAST_MESSAGE_ID_RESPONSE");
+  const hold = () => west.cluster.faults.commands.hold("GET_LAST_MESSAGE_ID_RESPONSE");
   let held = hold();
   const reading = read(west.client, { startPosition: reader.position });
   // The third answer describes the head of the topic, which is still empty.

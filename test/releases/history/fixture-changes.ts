@@ -17,6 +17,26 @@ const CHANGES: readonly FixtureChange[] = [
     from: 'serverVersion: "fake",',
     to: "$& featureFlags: { supportsGetPartitionedMetadataWithoutAutoCreation: true },",
   },
+  // Unlike any broker, this fake one never names its last message. It also takes a temporary subscription for the consumer.
+  ...[
+    {
+      from: "      case CommandType.SUBSCRIBE:",
+      to: `case CommandType.GET_LAST_MESSAGE_ID:
+        return connection.send({ type: CommandType.GET_LAST_MESSAGE_ID_RESPONSE, body: { ...command.body, lastMessageId: { ledgerId: -1, entryId: -1 } } });
+        $&`,
+    },
+    {
+      from: "this.#received.push(command);",
+      to: `this.checks ??= new Set();
+        if (command.body.subscription?.includes("-check-")) this.checks.add(command.body.consumerId);
+        if (this.checks.has(command.body.consumerId)) return this.#answer(connection, command);
+        $&`,
+    },
+  ].map((change) => ({
+    releases: ["0.1.0", "0.1.0+380a327", "0.1.0+05adf8c", "0.1.0+ef05bc8"],
+    file: "packages/client/src/testing/fake-broker.ts",
+    ...change,
+  })),
   // The client first tries to read missing chunks from the topic, which this fake broker would never deliver.
   {
     releases: ["0.1.0+380a327"],
