@@ -144,9 +144,12 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     const delivered = this.delivered;
     const openChunks = this.#openChunks;
     this.acknowledger = new PartitionAcknowledger(scope, { wire, acks, delivered, openChunks, splitBatches });
-    const gaps = redelivery.isPossible && !options.durable ? new GapWatch(scope, { wire, place, permits }) : undefined;
+    const restart = (start: StartPosition): void => this.#restart(start);
+    const gaps =
+      redelivery.isPossible && !options.durable ? new GapWatch(scope, { wire, place, permits, restart }) : undefined;
     this.#gaps = gaps;
-    this.#durable = redelivery.isPossible && options.durable ? new DurablePlace(scope, place, acks) : undefined;
+    this.#durable =
+      redelivery.isPossible && options.durable ? new DurablePlace(scope, { place, acks, restart }) : undefined;
     const intake = new MessageIntake(scope, {
       gaps,
       wire,
@@ -297,7 +300,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
 
   /** Lets a reader start again at the earliest message. Unlike a seek, this needs no connection. */
   readAgain(): void {
-    this.restart(AT_EARLIEST);
+    this.#restart(AT_EARLIEST);
     void this.reattach("reading the topic again", true);
   }
 
@@ -407,10 +410,11 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.isMigrated = true;
     this.acks.onMoved();
     // Producers may have moved first.
-    this.restart(this.#hasPosition ? AT_EARLIEST : this.#place.current);
+    this.#restart(this.#hasPosition ? AT_EARLIEST : this.#place.current);
   }
 
-  restart(start: StartPosition): void {
+  /** Drops everything that refers to the ids of another topic. The next attachment begins at `start`. */
+  #restart(start: StartPosition): void {
     this.life++;
     this.acks.dropAfterLoss(false);
     this.onMoved(false);
@@ -469,7 +473,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       onSwitched: () => {
         const hasPosition = this.#hasPosition;
         this.isMigrated = false;
-        this.restart(hasPosition ? AT_EARLIEST : this.#place.current);
+        this.#restart(hasPosition ? AT_EARLIEST : this.#place.current);
         if (hasPosition && this.#gaps !== undefined) sink.onGap(gapOf(topic, "replaced"));
       },
       onFailed: (error) => {

@@ -9,20 +9,24 @@ import { findWitness, isRefusal, look } from "./position-check.ts";
 import type { ReadingPlace } from "./reading-place.ts";
 import { AT_EARLIEST, type StartPosition, type Witness } from "./start-position.ts";
 
+export interface DurablePlaceParts {
+  readonly place: ReadingPlace;
+  readonly acks: AckTracker;
+  restart(start: StartPosition): void;
+}
+
 /** Notices that the consumer of a durable subscription returns to a new topic of the same name. */
 export class DurablePlace {
   readonly #scope: PartitionScope;
-  readonly #place: ReadingPlace;
-  readonly #acks: AckTracker;
+  readonly #parts: DurablePlaceParts;
   /** The latest attachment. */
   #previous: { readonly connection: Connection; readonly life: number; readonly atMs: number } | undefined;
   /** Whether the broker has closed the consumer of its own accord. */
   #isClosed = false;
 
-  constructor(scope: PartitionScope, place: ReadingPlace, acks: AckTracker) {
+  constructor(scope: PartitionScope, parts: DurablePlaceParts) {
     this.#scope = scope;
-    this.#place = place;
-    this.#acks = acks;
+    this.#parts = parts;
   }
 
   onDetached(isOrderly: boolean): void {
@@ -43,7 +47,7 @@ export class DurablePlace {
       () => undefined,
     );
     if (first === undefined) return "Earliest";
-    const { witness } = this.#place.current;
+    const { witness } = this.#parts.place.current;
     const isOld = witness ? first.ledgerId <= witness.ledgerId : (first.metadata?.publishTime ?? 0) < previous.atMs;
     return isOld ? "Latest" : "Earliest";
   }
@@ -55,14 +59,14 @@ export class DurablePlace {
   async onSubscribed(connection: Connection, begin: () => void): Promise<void> {
     const { context, consumer, topic } = this.#scope;
     const isInDoubt =
-      this.#previous?.connection.open === false && (this.#acks.pending || consumer.messages.unsettled > 0);
+      this.#previous?.connection.open === false && (this.#parts.acks.pending || consumer.messages.unsettled > 0);
     // Without an answer, the broker delivers the messages again. That is safer than acknowledging others.
     const ifSilent = (error: unknown): true => {
       if (toPulsarError(error).code === "Timeout") return true;
       throw error;
     };
-    if (isInDoubt && (await this.#isForeign(connection, this.#place.current.witness).catch(ifSilent))) {
-      consumer.restart(AT_EARLIEST);
+    if (isInDoubt && (await this.#isForeign(connection, this.#parts.place.current.witness).catch(ifSilent))) {
+      this.#parts.restart(AT_EARLIEST);
       throw connectionLost(`${topic}: the topic may have been replaced`);
     }
     this.#previous = { connection, life: consumer.life, atMs: context.runtime.clock.now() };

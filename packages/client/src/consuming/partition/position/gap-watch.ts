@@ -27,6 +27,7 @@ const UNLOAD_MS_MAX = 1000;
 
 export interface GapWatchParts extends JumpWatchParts {
   readonly place: ReadingPlace;
+  restart(start: StartPosition): void;
 }
 
 /**
@@ -205,7 +206,7 @@ export class GapWatch {
     { start, witness, first }: { start: StartPosition; witness: Witness; first: Promise<SeenEntry> },
     begin: () => void,
   ): Promise<void> {
-    const { options, consumer, topic } = this.#scope;
+    const { options, topic } = this.#scope;
     const { wire, place } = this.#parts;
     const { jumps } = this;
     const isUnload = this.#scope.context.runtime.clock.now() - this.#unloadedAtMs <= UNLOAD_MS_MAX;
@@ -218,7 +219,7 @@ export class GapWatch {
     if (finding?.kind === "replaced") {
       // A producer's clock can be ahead. That must not repeat the whole topic.
       const { lastAtMs: timestampMs } = witness;
-      consumer.restart(timestampMs === undefined || !finding.isByTime ? AT_EARLIEST : { kind: "time", timestampMs });
+      this.#parts.restart(timestampMs === undefined || !finding.isByTime ? AT_EARLIEST : { kind: "time", timestampMs });
       this.#report("replaced");
       throw connectionLost(`${topic}: the topic has been replaced`);
     }

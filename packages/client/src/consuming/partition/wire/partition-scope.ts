@@ -8,7 +8,6 @@ import type { ConsumerTelemetry } from "../../../observability/telemetry.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
 import type { Gap } from "../../options/gap.ts";
 import type { MessageOwner } from "../entries/received-message.ts";
-import type { StartPosition } from "../position/start-position.ts";
 
 /** The objects shared by all parts of one partition's consumer. */
 export interface PartitionScope {
@@ -75,8 +74,6 @@ export interface PartitionControl extends MessageOwner {
   onMoved(attached: boolean): void;
   /** Drops all state of the old cluster after the topic was migrated to another one. */
   onMigrated(): void;
-  /** Drops everything that refers to the ids of another topic. The next attachment begins at `start`. */
-  restart(start: StartPosition): void;
 }
 
 /** A topic or partition that a consumer reads. */
