@@ -287,3 +287,15 @@ it("notices another cluster whose first message arrives during the check", async
   held.release();
   expect(await reading).toEqual(["replaced", "x"]);
 });
+
+it("notices another cluster whose ledger ends before a position from `latest`", async () => {
+  await using east = await startTestCluster();
+  await using west = await startTestCluster();
+  await send(east.client, "abc");
+  const { position } = await east.client.createReader({ topic, startMessageId: latest });
+  await send(west.client, "x");
+  await west.admin.subscriptions.create(topic, "keep", "earliest");
+  await west.admin.topics.unload(topic);
+  await send(west.client, "y");
+  expect(await read(west.client, { startPosition: position })).toEqual(["replaced", "x", "y"]);
+});

@@ -93,6 +93,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   isMigrated = false;
   /** Whether the application has received a message. */
   #used = false;
+  /** Set until the consumer is attached after a restart, which can take several attempts on a healthy cluster. */
+  #isRestarting = false;
 
   constructor(
     context: ClientContext,
@@ -416,6 +418,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   /** Drops everything that refers to the ids of another topic. The next attachment begins at `start`. */
   #restart(start: StartPosition): void {
     this.life++;
+    this.#isRestarting = true;
     this.acks.dropAfterLoss(false);
     this.onMoved(false);
     this.delivered.clear();
@@ -468,7 +471,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       topic,
       subscription: options.subscription,
       attach: (connection) => this.#attach(connection),
-      isAwaited: () => sink.waiting() > 0 || this.acks.pending,
+      isAwaited: () => this.#isRestarting || sink.waiting() > 0 || this.acks.pending,
       isFinal: (error, everAttached) => this.#isFinal(error, everAttached),
       onSwitched: () => {
         const hasPosition = this.#hasPosition;
@@ -529,6 +532,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       if (continuity === undefined) begin();
       else await continuity.onSubscribed(connection, begin);
       throwIfStale();
+      this.#isRestarting = false;
     } catch (error) {
       if (this.#wire.connection === connection) this.#wire.detach();
       if (connection.hasConsumer(consumerId)) await this.#wire.close(connection);

@@ -40,7 +40,7 @@ export interface Sight extends LastMessage {
 /** What has become of a witness. */
 export type Finding =
   | { readonly kind: "same"; readonly witness: Witness }
-  /** `isByTime` is set if only the publish time of the entry says so. */
+  /** `isByTime` is set if that is only likely, so that reading continues at the witness's time. */
   | { readonly kind: "replaced"; readonly isByTime?: boolean }
   /** The topic starts after it, with the ledger of `head`. `end` is the last entry that the broker has written. */
   | { readonly kind: "gone"; readonly head: Witness; readonly end: ChunkPlace };
@@ -66,8 +66,9 @@ export async function findWitness(scope: PartitionScope, connection: Connection,
   if (compareEntries(end, witness) < 0) return { kind: "replaced" };
   if (fingerprint === undefined) {
     // An entry that the client has never read can be hidden, such as a marker.
-    const isInLedger = (there.first?.ledgerId ?? ledgerId) === ledgerId || there.markDelete?.ledgerId === ledgerId;
-    return isInLedger ? same : { kind: "replaced" };
+    if ((there.first?.ledgerId ?? ledgerId) === ledgerId) return same;
+    if (witness.lastAtMs !== undefined) return { kind: "replaced", isByTime: true };
+    return there.markDelete?.ledgerId === ledgerId ? same : { kind: "replaced" };
   }
   // Some versions name the last compacted message as the last one, although later entries exist.
   const first = there.first ?? (await look(scope, connection, { ledgerId, entryId }, "briefly")).first;
