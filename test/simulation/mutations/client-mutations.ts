@@ -48,15 +48,15 @@ export const CLIENT_MUTATIONS: readonly Mutation[] = [
     'if (finding?.kind === "replaced") {',
     'this.#report("removed"); if (finding?.kind === "replaced") {',
   ]),
-  defect("store a position without its batch index", "a reader that resumes skips the rest of a batch", [
-    "client/src/reading/stored-position.ts",
-    "partition, batchIndex, batchSize, undefined",
-    "partition, -1, 0, undefined",
-  ]),
   defect("reuse a reader's subscription", "a reader continues at the cursor of its dead connection", [
     `${POSITION}/gap-watch.ts`,
     "this.#renamings++;",
     ";",
+  ]),
+  defect("store a position without its batch index", "a reader that resumes skips the rest of a batch", [
+    "client/src/reading/stored-position.ts",
+    "partition, batchIndex, batchSize, undefined",
+    "partition, -1, 0, undefined",
   ]),
   defect(
     "acknowledge on another cluster",

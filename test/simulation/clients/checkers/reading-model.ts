@@ -152,7 +152,7 @@ export class ReadingModel {
     const [first, due] = this.#rangeOf({ ...place, reports: [] }, left);
     const entryOf = (one: Stored): string => one.place.replace(/:\d+$/, "");
     const entries = left.messages.slice(Math.max(0, first - 1), due + 1).map(entryOf);
-    return life.messages.findLast((one) => entries.includes(entryOf(one)));
+    return life.messages.find((one) => entries.includes(entryOf(one)));
   }
 
   #rangeOf(place: Place, life: Life): Range {

@@ -10,7 +10,7 @@ import { deliveryOf, schemaOf } from "../feed-values.ts";
 const LOGGED_GAP = /(feed-a(?:-partition-\d+)?): messages may be missing/;
 const SEEKS_MAX = 3;
 
-type Start = ReaderStart & { topic?: string; startMessageIdInclusive?: boolean };
+type Start = (ReaderStart | { startPosition: string }) & { topic?: string; startMessageIdInclusive?: boolean };
 
 /** Reads the main topic, sometimes stores its position, and continues there after a crash or an error. */
 export class ReaderRole implements Role {
