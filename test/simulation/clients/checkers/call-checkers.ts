@@ -99,6 +99,9 @@ function mayFail(history: ClientHistory, application: ApplicationRecord, call: C
   const { what, outcome, untilMs, detail, limitMs } = call;
   if (outcome === "InvalidConfiguration" && (what === "misuse" || hasGrown(history, call))) return true;
   if (application.plan.role === "leader" && detail !== "WaitForExclusive" && CONTENTION.includes(outcome)) return true;
+  // Fencing also rejects the producers that wait.
+  const fences = (other: Call): boolean => other.detail === "ExclusiveWithFencing" && overlap(other, call);
+  if (outcome === "ProducerFenced" && history.applications.some(({ calls }) => calls.some(fences))) return true;
   if (outcome === "MemoryBufferIsFull" && application.calls.filter((other) => overlap(other, call)).length > 4)
     return true;
   const opening = application.calls.findLast(

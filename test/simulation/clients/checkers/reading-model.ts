@@ -176,8 +176,11 @@ export class ReadingModel {
     const first =
       life.fromMs >= call.fromMs - WRITE_MS ? 0 : indexOf(({ storedMs }) => storedMs >= call.fromMs - WRITE_MS);
     const due = (messages.findLast(({ begunMs }) => begunMs <= call.untilMs)?.index ?? -1) + 1;
-    if (target.kind !== "time")
-      return target.kind === "last" ? [Math.max(0, first - 1), Math.max(0, due - 1)] : [first, due];
+    if (target.kind === "last") {
+      const visible = messages.slice(0, first).findLast((one) => !this.#isCompactedAway(one));
+      return [visible?.index ?? 0, Math.max(0, due - 1)];
+    }
+    if (target.kind !== "time") return [first, due];
     // The broker's binary search can end at any crossing of the time, and it measures a rollback when the request arrives.
     const lateMs = target.timeMs + call.untilMs - call.fromMs;
     const older = messages.slice(0, due).findLast(({ publishedMs }) => publishedMs <= lateMs);
