@@ -46,7 +46,8 @@ export class TopicReader implements Reader<unknown> {
   }
 
   readNext(options?: number | ReceiveOptions): Promise<Message<unknown>> {
-    return this.#read(this.#consumer.receive(options));
+    const queued = options === undefined ? this.#consumer.poll() : undefined;
+    return queued === undefined ? this.#read(this.#consumer.receive(options)) : Promise.resolve(this.onRead(queued));
   }
 
   async #read(receive: Promise<ReceivedMessage>): Promise<Message<unknown>> {
