@@ -1,3 +1,3 @@
-import { testOurServer } from "./contract.ts";
+import { testDefaultServer } from "./contract.ts";
 
-testOurServer({ version: undefined, hasTransactions: true });
+testDefaultServer("sample");

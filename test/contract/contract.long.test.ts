@@ -1,0 +1,3 @@
+import { testDefaultServer } from "./contract.ts";
+
+testDefaultServer("rest");
