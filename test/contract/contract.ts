@@ -75,7 +75,7 @@ export function casesOf(setUp: SetUp): Case[] {
     ...FOLLOWING.flatMap((scenario) =>
       Object.entries(FOLLOWERS).flatMap(([way, follow]) => caseOf(way, scenario, run, follow)),
     ),
-    ...POSITIONS.flatMap((scenario) => caseOf("a position", scenario, run, undefined)),
+    ...POSITIONS.flatMap((scenario) => caseOf("a position", scenario, run, setUp)),
   ];
   return [...consuming, ...sending, ...reading].sort((a, b) => Number(b.isSlow) - Number(a.isSlow));
 }

@@ -1,6 +1,7 @@
 import { defineTopic, type Gap, MessageId, PulsarClient, type Reader } from "@pulsewire/client";
 import { avroSchema } from "@pulsewire/client/avro";
 import { expect } from "vitest";
+import type { SetUp } from "../broker.ts";
 import { SUBSCRIPTION } from "../drivers/driver.ts";
 import type { Follower } from "../drivers/readers.ts";
 import { NEVER_MS, type Scene } from "../scene.ts";
@@ -81,7 +82,7 @@ export const FOLLOWING: readonly Scenario<Follower>[] = withoutBacklog([
   },
 ]);
 
-export const POSITIONS: readonly Scenario<unknown>[] = withoutBacklog([
+export const POSITIONS: readonly Scenario<SetUp>[] = withoutBacklog<SetUp>([
   {
     name: "continues after each message, across partitions, batches and chunks",
     partitions: 3,
@@ -145,12 +146,15 @@ export const POSITIONS: readonly Scenario<unknown>[] = withoutBacklog([
       await trim(scene);
       expect(await resume(scene, ofEmpty)).toEqual(["z", "removed"]);
       await using again = await client.createReader({ topic, startPosition: reader.position });
+      await again.hasMessageAvailable();
       expect(scene.errors).toEqual([expect.stringContaining("messages may be missing")]);
       expect(await resume(scene, again.position)).toEqual(["z"]);
     },
   },
   {
     name: "reports a gap on a topic that has lost all messages, unless it was after the last one",
+    // That version keeps the last ledger with entries when it truncates a topic.
+    applies: ({ version }) => version !== "2.10.2",
     async play(scene) {
       const { client, topic, admin } = scene;
       await scene.send("ab");
@@ -210,8 +214,8 @@ export const POSITIONS: readonly Scenario<unknown>[] = withoutBacklog([
       const view = await client.createTableView({ topic: current });
       const consumer = await client.subscribe({ topic, subscription: "from-latest" });
       await reader.readNext();
+      await admin.schemas.delete(topic, { force: true });
       await admin.topics.delete(topic, { force: true });
-      await admin.schemas.delete(topic, { force: true }).catch(() => undefined);
       const value = { note: "new", id: "b" };
       await send(current, "new", value);
       client.reconnect();
