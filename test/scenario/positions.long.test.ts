@@ -299,3 +299,15 @@ it("notices another cluster whose ledger ends before a position from `latest`", 
   await send(west.client, "y");
   expect(await read(west.client, { startPosition: position })).toEqual(["replaced", "x", "y"]);
 });
+
+it("keeps a gap in its position until it has reported it", async () => {
+  await using t = await startTestCluster();
+  await send(t.client, "a");
+  await t.admin.subscriptions.create(topic, "keep", "earliest");
+  await t.admin.topics.unload(topic);
+  const reader = await t.client.createReader({ topic, startMessageId: earliest, receiverQueueSize: 0 });
+  await t.admin.topics.truncate(topic);
+  await send(t.client, "b");
+  await reader.hasMessageAvailable();
+  expect(await read(t.client, { startPosition: reader.position })).toEqual(["removed", "b"]);
+});

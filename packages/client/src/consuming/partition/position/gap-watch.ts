@@ -117,7 +117,8 @@ export class GapWatch {
     jumps.startAt(located);
     if (witness === undefined || witness.fingerprint !== undefined) return;
     void first.then((entry) => {
-      if (place.current === located) place.onWitness(witnessOf(entry));
+      // An entry of a later ledger can follow a gap that has yet to be reported.
+      if (place.current === located && entry.ledgerId === witness.ledgerId) place.onWitness(witnessOf(entry));
     });
     if (witness.entryId < 0) return;
     this.#timer = this.#scope.context.runtime.clock.setTimer(READ_WITNESS_MS, () => {

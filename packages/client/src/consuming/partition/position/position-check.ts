@@ -56,7 +56,7 @@ export async function findWitness(scope: PartitionScope, connection: Connection,
   if (head === undefined || (entryId < 0 && head.ledgerId === ledgerId && last.entryId >= 0)) return same;
   const { markDelete: end = head, last: lastAtEnd } = await look(scope, connection, LATEST);
   if (ledgerId < head.ledgerId) return { kind: "gone", head: { ledgerId: head.ledgerId, entryId: -1 }, end };
-  // Pulsar 2.10 names the ledger of the last entry as the first one, even after it has been removed.
+  // The topic has written the witness's id and has no message left, whichever ledger the broker names as its first.
   const isInLastLedger = ledgerId === end.ledgerId && entryId <= end.entryId;
   if (fingerprint !== undefined && isInLastLedger && lastAtEnd.entryId < 0) {
     return { kind: "gone", head: { ledgerId, entryId: -1 }, end };
