@@ -1,5 +1,6 @@
 import type { Disconnection } from "./connection/disconnection.ts";
 import type { BlockedKey } from "./observability/blocked-key.ts";
+import type { Stall } from "./observability/stall.ts";
 
 /** The result of `client.health()`. */
 export interface ClientHealth {
@@ -17,4 +18,6 @@ export interface ClientHealth {
    * They do not affect `ready`, because another process would fail in the same way.
    */
   readonly blockedKeys?: readonly BlockedKey[];
+  /** Whatever stops progress, and since when. Missing if nothing does. */
+  readonly stalls?: readonly Stall[];
 }

@@ -39,6 +39,7 @@ import { ServiceLookup } from "./lookup/service-lookup.ts";
 import type { MessageId } from "./messages/message-id.ts";
 import { parseTopic } from "./messages/parse-topic.ts";
 import type { SendOptions } from "./messages/producer-message.ts";
+import { Stalls } from "./observability/stalls.ts";
 import { isStrayArgument, trueOrFalse } from "./options/check-options.ts";
 import { checkTls } from "./options/check-tls.ts";
 import { type OpenSegments, openProducer } from "./producing/open-producer.ts";
@@ -136,6 +137,7 @@ export class CoreClient implements AsyncDisposable {
       operationTimeoutMs: o.operationTimeoutMs,
       maxPartitions: o.maxPartitions,
       telemetry: o.telemetry,
+      stalls: new Stalls(clock, logger),
       waits,
       turn: new Turn(clock),
       pace: new FailurePace(clock),
@@ -266,7 +268,14 @@ export class CoreClient implements AsyncDisposable {
     const disconnected = [...this.#open].flatMap((open) => open.disconnected());
     const ready = state === "open" && disconnected.length === 0 && this.#opening.size === 0;
     const blockedKeys = this.#consumers().flatMap((consumer) => consumer.blockedKeys());
-    return { ready, state, disconnected, ...(blockedKeys.length > 0 ? { blockedKeys } : {}) };
+    const stalls = this.#context.stalls.list();
+    return {
+      ready,
+      state,
+      disconnected,
+      ...(blockedKeys.length > 0 ? { blockedKeys } : {}),
+      ...(stalls.length > 0 ? { stalls } : {}),
+    };
   }
 
   close(options: DrainOptions): Promise<CloseResult>;

@@ -76,6 +76,7 @@ export {
   TimeoutError,
 } from "./errors/errors.ts";
 export { FinalError } from "./errors/final-error.ts";
+export { UnavailableError, type UnavailableErrorOptions } from "./errors/unavailable-error.ts";
 export { type AutoClusterFailoverOptions, autoClusterFailover } from "./failover/auto-cluster-failover.ts";
 export {
   type ControlledClusterFailoverOptions,
@@ -90,6 +91,7 @@ export type { BareMessage, ProducerMessage, SendOptions } from "./messages/produ
 export type { BlockedKey } from "./observability/blocked-key.ts";
 export type { ConsumerStats } from "./observability/consumer-stats.ts";
 export type { ProducerStats } from "./observability/producer-stats.ts";
+export type { Stall, StallKind } from "./observability/stall.ts";
 export type {
   Amount,
   ConsumerTelemetry,

@@ -1,0 +1,34 @@
+/**
+ * What stops progress:
+ *
+ * - `outage`: a consumer pauses, because of an `UnavailableError`, its circuit breaker, or trouble with the cluster.
+ * - `paused`: the application has called `pause`.
+ * - `slowHandler`: a call of a handler has not returned.
+ * - `deadLetterTopic`, `retryTopic`: failed messages cannot be stored there.
+ * - `decryption`, `schema`, `codec`: a partition waits for a key, a schema, or the code for a compression type.
+ */
+export type StallKind =
+  | "outage"
+  | "paused"
+  | "slowHandler"
+  | "deadLetterTopic"
+  | "retryTopic"
+  | "decryption"
+  | "schema"
+  | "codec";
+
+/** Something that stops progress. It consists of texts and numbers, so `JSON.stringify` shows all of it. */
+export interface Stall {
+  /** The kind of the cause. */
+  readonly kind: StallKind;
+  /** The full name of the topic or partition. */
+  readonly topic: string;
+  /** The name of the subscription, if a consumer is affected. */
+  readonly subscription?: string;
+  /** The key whose messages wait, if only one is affected. */
+  readonly key?: string;
+  /** What has stopped and why, with the latest error. */
+  readonly reason: string;
+  /** When it began, in ms since 1970. */
+  readonly since: number;
+}
