@@ -1,3 +1,4 @@
+import { deferred } from "@pulsewire/runtime";
 import { textOf } from "../errors/errors.ts";
 import type { Logger } from "../kit/logger.ts";
 import type { Message } from "../messages/message.ts";
@@ -11,6 +12,14 @@ interface Call {
   readonly attempt: number;
 }
 
+/** A failed message on its way to another topic. */
+interface Letter {
+  readonly kind: "retry" | "dead-letter";
+  readonly topic: string;
+  readonly attempts: number;
+  readonly reason: { readonly name: string; readonly text: string | undefined };
+}
+
 /**
  * Learns from the engine what happens to the messages of one partition, in every way of consuming, and passes it on to the
  * log, the statistics and the telemetry.
@@ -20,7 +29,12 @@ export class AttemptObserver {
   readonly #stats: ConsumerStatsRecorder;
   readonly #telemetry: ConsumerTelemetry | undefined;
 
-  constructor(logger: Logger, stats: ConsumerStatsRecorder, telemetry: ConsumerTelemetry | undefined) {
+  constructor(
+    { logger }: { readonly logger: Logger },
+    _subscription: string,
+    stats: ConsumerStatsRecorder,
+    telemetry: ConsumerTelemetry | undefined,
+  ) {
     this.#logger = logger;
     this.#stats = stats;
     this.#telemetry = telemetry;
@@ -47,6 +61,21 @@ export class AttemptObserver {
   ): unknown {
     const telemetry = this.#telemetry;
     return telemetry === undefined ? run(message, context) : telemetry.processing(message, () => run(message, context));
+  }
+
+  /** Runs the application's code for several messages, which can be of other partitions, and returns its result. */
+  processingBatch(calls: readonly (Call & { readonly observer: AttemptObserver })[], run: () => unknown): unknown {
+    if (this.#telemetry === undefined) return run();
+    const done = deferred<unknown>();
+    void Promise.allSettled(calls.map(({ observer, message }) => observer.processing(message, () => done.promise, 0)));
+    const result = (async (): Promise<unknown> => run())();
+    result.then(done.resolve, done.reject);
+    return result;
+  }
+
+  /** Stores a message in the retry or dead-letter topic by calling `store`. */
+  forwarding(_message: Message<unknown>, _letter: Letter, store: () => Promise<void>): Promise<void> {
+    return store();
   }
 
   /** Called when the application's code has thrown. `isReported` tells whether the application gets the error itself. */

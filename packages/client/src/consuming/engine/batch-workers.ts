@@ -218,9 +218,8 @@ export class BatchWorkers extends Scheduler<BatchWork> {
 
   #handle(call: BatchCall): unknown {
     const { handler } = this.work;
-    return this.isolated(() =>
-      this.parts.context.telemetry === undefined ? handler(call.messages(), call) : traced(call, handler),
-    );
+    const { observer } = call.attempts[0] as LoanAttempt;
+    return this.isolated(() => observer.processingBatch(call.attempts, () => handler(call.messages(), call)));
   }
 
   /** Ends attempts in their order. Returns those to the receiver queue that follow a failed one of their key. */
@@ -289,18 +288,4 @@ function successorsOf(attempts: readonly LoanAttempt[]): Map<LoanAttempt, LoanAt
     latest.set(key, attempt);
   }
   return successors;
-}
-
-/** Calls a handler, and reports the call as the processing of each of its messages. */
-async function traced(call: BatchCall, handler: BatchWork["handler"]): Promise<void> {
-  const done = deferred<unknown>();
-  void Promise.allSettled(
-    call.attempts.map(({ observer, message }) => observer.processing(message, () => done.promise, undefined)),
-  );
-  try {
-    done.resolve(await handler(call.messages(), call));
-  } catch (error) {
-    done.reject(error);
-    throw error;
-  }
 }

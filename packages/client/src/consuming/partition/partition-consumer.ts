@@ -110,7 +110,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.#own = own;
     this.life = context.service.switches;
     const telemetry = context.telemetry?.consumer({ topic, subscription: options.subscription });
-    this.observer = new AttemptObserver(context.logger, sink.stats, telemetry);
+    this.observer = new AttemptObserver(context, options.subscription, sink.stats, telemetry);
     const scope = {
       context,
       options,

@@ -13,6 +13,7 @@ import { shortTextBytes } from "../../../kit/short-text.ts";
 import { type EncryptionContext, encryptionContextOf } from "../../../messages/encryption-context.ts";
 import type { Message } from "../../../messages/message.ts";
 import { type ChunkPlace, MessageId } from "../../../messages/message-id.ts";
+import type { AttemptObserver } from "../../../observability/attempt-observer.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
 import { fingerprintOf } from "./fingerprint.ts";
 import type { AckPlace } from "./places.ts";
@@ -61,6 +62,7 @@ export interface MessageOwner {
   dataKeyOf(message: ReceivedMessage): Promise<DataKey>;
   /** Keeps the partition's messages. */
   readonly messages: MessageSink;
+  readonly observer: AttemptObserver;
   /** Counts the messages that wait in the client. */
   readonly memory: MemoryShare;
   /** See `decodeBatchedMetadata`. */

@@ -30,7 +30,9 @@ export class Letters {
     const all = { ...cause, attempts: cause.attempts + retriesOf(message) };
     const why = saysWhy(policy, message) ? reasonProperties(all, this.#consumerName, this.#clock.now()) : undefined;
     const letter = letterOf(message, subscription, { ...extra, ...why });
-    return this.#producers.send(topic, message, letter, policy?.initialSubscriptionName);
+    return message.entry.owner.observer.forwarding(message, { kind: "dead-letter", topic, ...all }, () =>
+      this.#producers.send(topic, message, letter, policy?.initialSubscriptionName),
+    );
   }
 
   /** Stores a message in the retry topic, and after the maximum number of retries in the dead-letter topic. */
@@ -44,10 +46,8 @@ export class Letters {
     const extra = { ...properties, [LETTER.delayMs]: String(delayMs), [LETTER.retries]: String(times) };
     if (times > maxRedeliverCount) return this.sendDead(message, cause, extra);
     const letter = letterOf(message, this.#options.subscription, extra);
-    return this.#producers.send(
-      retryLetterTopic,
-      message,
-      delayMs > 0 ? { ...letter, deliverAfterMs: delayMs } : letter,
+    return message.entry.owner.observer.forwarding(message, { kind: "retry", topic: retryLetterTopic, ...cause }, () =>
+      this.#producers.send(retryLetterTopic, message, delayMs > 0 ? { ...letter, deliverAfterMs: delayMs } : letter),
     );
   }
 
