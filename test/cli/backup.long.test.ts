@@ -10,8 +10,8 @@ let root: string;
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), "pulsewire-backup-command-"));
 });
-afterEach(() => {
-  killAll();
+afterEach(async () => {
+  await killAll();
   rmSync(root, { recursive: true, force: true });
 });
 

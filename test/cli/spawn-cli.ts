@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { CLI_PROGRAM } from "./program.ts";
 
-const running: ChildProcess[] = [];
+const running: Pick<Cli, "child" | "exit">[] = [];
 
 /** The command line in a process of its own. */
 export interface Cli {
@@ -17,17 +17,20 @@ export function spawnCli(...args: string[]): Cli {
   const child = spawn(process.execPath, [...CLI_PROGRAM, ...args], {
     stdio: ["ignore", "pipe", "pipe"],
   });
-  running.push(child);
   let errors = "";
   child.stderr?.on("data", (chunk: Buffer) => {
     errors += chunk.toString();
   });
   const lines = createInterface({ input: child.stdout as NodeJS.ReadableStream })[Symbol.asyncIterator]();
   const exit = new Promise<number | null>((resolve) => child.once("close", resolve));
+  running.push({ child, exit });
   return { child, line: async () => (await lines.next()).value, errors: () => errors, exit };
 }
 
-/** Kills all processes that `spawnCli` has started. */
-export function killAll(): void {
-  for (const child of running.splice(0)) child.kill("SIGKILL");
+/** Kills all processes that `spawnCli` has started, and waits for their end. */
+export async function killAll(): Promise<void> {
+  for (const { child, exit } of running.splice(0)) {
+    child.kill("SIGKILL");
+    await exit;
+  }
 }

@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import { MessageId, PulsarClient } from "@pulsewire/client";
 import { type Cluster, StorageError, startCluster } from "@pulsewire/server";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { EndMark } from "../../packages/server/src/cluster/data-folder/end-mark.ts";
 import { isFull } from "./full-size.ts";
 
 const TOPICS = ["a", "b", "c"];
@@ -49,20 +50,13 @@ beforeAll(async () => {
     await using cluster = await startCluster({ dataDir });
     await publish(cluster, TOPICS, "new");
   }
+  using moves = vi.spyOn(EndMark.prototype, "move");
   await using cluster = await startCluster({ dataDir });
   // The last messages have only two copies, the minimum for an acknowledgement.
   using _paused = cluster.faults.bookie(2).pause();
   await publish(cluster, TOPICS, "last");
-  const ends = ["0.end", "1.end"].map((name) => join(dataDir, "bookies", name));
-  const sizes = (): number[] => ends.map((path) => readFileSync(path).length);
-  // Waits until the end marks of the journals are written.
-  let last = "";
-  const hasSettled = (): boolean => {
-    const before = last;
-    last = sizes().join();
-    return last === before;
-  };
-  await vi.waitUntil(hasSettled, { interval: 50 });
+  // End marks are written in the background. A cut behind an outdated mark looks like a write that a crash has interrupted.
+  for (const mark of new Set(moves.mock.contexts as EndMark[])) await mark.close();
   cpSync(dataDir, today, { recursive: true });
   await using stranger = await startCluster({ dataDir: other });
   await publish(stranger, ["a"], "theirs");

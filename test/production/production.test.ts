@@ -51,7 +51,7 @@ beforeAll(async () => {
   await run("context use prod");
 });
 afterAll(async () => {
-  killAll();
+  await killAll();
   for (const stop of stops) await stop();
 });
 

@@ -60,12 +60,13 @@ async function terminal(shell: string): Promise<{ type(keys: string): Promise<st
       .toMatch(new RegExp(`done${count}\\s.*ready>`, "s"));
     return output;
   };
-  await type("PS1='ready> '");
+  const shellPid = Number(/pid:(\d+)/.exec(await type("PS1='ready> '; echo pid:$$"))?.[1]);
   return {
     type,
     async [Symbol.asyncDispose]() {
       const closed = once(child, "close");
-      child.kill("SIGKILL");
+      // `script` ends after its shell. A shell that outlived it would write its history while the folder is removed.
+      process.kill(shellPid, "SIGKILL");
       await closed;
     },
   };

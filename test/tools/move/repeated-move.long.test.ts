@@ -20,7 +20,7 @@ beforeEach(async () => {
   [source, target] = await Promise.all([startSide("standalone"), startSide("standalone")]);
 });
 afterEach(async () => {
-  killAll();
+  await killAll();
   await source[Symbol.asyncDispose]();
   await target[Symbol.asyncDispose]();
 });
