@@ -50,7 +50,7 @@ function needsCare(value: unknown, depth: number): boolean {
 }
 
 function scalarText(value: unknown): string {
-  if (typeof value !== "number" || isPlainNumber(value) || Number.isNaN(value)) return JSON.stringify(value);
+  if (typeof value !== "number" || isPlainNumber(value) || !Number.isFinite(value)) return JSON.stringify(value);
   // The exponent tells readers that a large number is a double and not an integer.
   return value === 0 ? "-0.0" : value.toExponential();
 }

@@ -255,13 +255,39 @@ it("leaves the handlers of other transports alone", async () => {
   expect(await scene.t.admin.topics.list("public/default")).toEqual(["persistent://public/default/ours"]);
 });
 
+it.each(["users/get", "/users/get", "a/b/c/d"])("keeps the pattern %s in its namespace", async (pattern) => {
+  const scene = await Scene.start();
+  await scene.serve([[MessagePattern(pattern), (_, context) => context.getTopic()]]);
+  const topic = await lastValueFrom(scene.caller().send(pattern, 1));
+  expect(topic).toBe(`persistent://public/default/${pattern.replaceAll("/", "~002f")}`);
+});
+
+it("sends null for numbers that JSON lacks", async () => {
+  const scene = await Scene.start();
+  await scene.serve([[MessagePattern("t"), (data) => [data, -1 / 0]]]);
+  expect(await lastValueFrom(scene.caller().send("t", [1 / 0, Number.NaN]))).toEqual([[null, null], null]);
+});
+
+it.each<[string, object, number]>([
+  ["does not keep their order", {}, 1],
+  ["does not keep their order", { type: "Shared" }, 0],
+  ["Give the handler a deadLetterPolicy", {}, 1],
+  ["Give the handler a deadLetterPolicy", { deadLetterPolicy }, 0],
+])("warns '%s' with the options %j %i times", async (text, options, times) => {
+  const scene = await Scene.start();
+  await scene.serve([[EventPattern("t", options), () => Promise.reject(new FinalError("never"))]]);
+  for (const key of "ab") await scene.t.client.send("t", "1", { key });
+  await scene.t.settle();
+  expect(scene.log.filter((line) => line.includes(text))).toHaveLength(times);
+});
+
 describe("rejects", () => {
   const idle = (): void => undefined;
   it.each<[string, MethodDecorator[], RegExp]>([
     ["an unknown option", [EventPattern("t", { subscriptionType: "Shared" })], /did you mean type/],
     ["an invalid option of run", [EventPattern("t", { concurrency: 0 })], /concurrency must be/],
     ["a schema beside the pattern", [EventPattern("t", { schema: orders.schema })], /has no option schema/],
-    ["a pattern that is no topic", [EventPattern("a/b")], /is not a topic name/],
+    ["a pattern that is no topic", [EventPattern("persistent://a/b")], /is not a topic name/],
     ["a transaction for a request", [MessagePattern("t", { transaction: true })], /cannot have the option transaction/],
     ["an invalid transaction", [EventPattern("t", { transaction: "yes" })], /transaction must be/],
     ["an onError that is no function", [EventPattern("t", { onError: "stop" })], /onError must be/],

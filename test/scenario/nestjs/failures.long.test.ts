@@ -9,9 +9,9 @@ import {
   UsePipes,
 } from "@nestjs/common";
 import { APP_GUARD, APP_INTERCEPTOR } from "@nestjs/core";
-import { EventPattern, RpcException } from "@nestjs/microservices";
-import { FinalError } from "@pulsewire/client";
-import { catchError, EMPTY, mergeWith, NEVER, of, retry, throwError } from "rxjs";
+import { EventPattern, MessagePattern, RpcException } from "@nestjs/microservices";
+import { FinalError, UnavailableError } from "@pulsewire/client";
+import { catchError, EMPTY, lastValueFrom, mergeWith, NEVER, of, retry, throwError } from "rxjs";
 import { describe, expect, it } from "vitest";
 import { filter, type Method, Scene } from "./application.ts";
 
@@ -113,3 +113,35 @@ it("gives onError an HttpException as it was thrown", async () => {
     DEAD_LETTER_MESSAGE: "id is empty",
   });
 });
+
+describe.each<[string, Parameters<typeof filter>[0]]>([
+  ["is made for HTTP", (_, host) => host.switchToHttp().getResponse().status(500)],
+  ["rejects", () => Promise.reject(new TypeError("of the filter"))],
+])("behind a filter that %s", (_, handle) => {
+  it.each([
+    [new Error("down"), "2: down"],
+    [new FinalError("never"), "1: never"],
+  ])("an event fails with %s", async (error, letter) => {
+    const scene = await Scene.start();
+    expect(await lettersOf(scene, [on, filter(handle), throwing(error)])).toEqual([letter]);
+    expect(scene.log.filter((line) => line.includes("an exception filter has thrown"))).toHaveLength(1);
+  });
+
+  it("a request's error reaches the caller or the log", async () => {
+    const scene = await Scene.start();
+    const errors = [new RpcException("no stock"), new Error("secret")];
+    await scene.serve([[MessagePattern("t"), filter(handle), (n: number) => throwError(() => errors[n])]]);
+    const caller = scene.caller();
+    await expect(lastValueFrom(caller.send("t", 0))).rejects.toMatchObject({ message: "no stock" });
+    await expect(lastValueFrom(caller.send("t", 1))).rejects.toMatchObject({ message: "Internal server error" });
+    expect(scene.log.join()).toContain("secret");
+  });
+});
+
+it.each([new RpcException("other"), new UnavailableError("other")])(
+  "keeps a FinalError if a filter reports %s",
+  async (other) => {
+    const method: Method = [on, filter(() => throwError(() => other)), throwing(new FinalError("never"))];
+    expect(await lettersOf(await Scene.start(), method)).toEqual(["1: never"]);
+  },
+);

@@ -1,11 +1,19 @@
 import { Global, Module, type ModuleMetadata, type Type } from "@nestjs/common";
-import { type ClientProxy, ClientsModule, EventPattern, type NestMicroservice } from "@nestjs/microservices";
+import { ModulesContainer } from "@nestjs/core";
+import {
+  type ClientProxy,
+  ClientsModule,
+  EventPattern,
+  MessagePattern,
+  type NestMicroservice,
+} from "@nestjs/microservices";
+import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-exceptions-handler.js";
 import type { PulsarClient } from "@pulsewire/client";
 import { ClientPulsar, PulsarModule, ServerPulsar } from "@pulsewire/client/nestjs";
 import { deferred } from "@pulsewire/runtime";
 import { lastValueFrom } from "rxjs";
 import { expect, it, onTestFinished } from "vitest";
-import { Scene } from "./application.ts";
+import { type Method, Scene } from "./application.ts";
 
 function moduleOf(metadata: ModuleMetadata): Type {
   class Part {}
@@ -143,4 +151,86 @@ it("runs each handler between the hooks of instrumentation", async () => {
   await scene.t.client.send("t", "1");
   expect(await scene.backlog("t")).toBe(0);
   expect(steps).toEqual(["start", "handler", "end"]);
+});
+
+/** Returns a handler that answers with `name`, and waits for `finish` if its data is "slow". */
+function slowly(name: string): { handler: (data: string) => unknown; started: Promise<void>; finish: () => void } {
+  const started = deferred<void>();
+  const finished = deferred<string>();
+  const handler = (data: string): unknown => {
+    if (data !== "slow") return name;
+    started.resolve();
+    return finished.promise;
+  };
+  return { handler, started: started.promise, finish: () => finished.resolve(name) };
+}
+
+it.each<[object, string]>([
+  [{}, "new"],
+  [{ concurrency: 1 }, "new"],
+  [{ type: "Failover" }, "old"],
+])("with %j, the %s instance answers while the old one finishes a request", async (options, answering) => {
+  const scene = await Scene.start();
+  const caller = scene.caller();
+  const { handler, started, finish } = slowly("old");
+  const old = await scene.serve([[MessagePattern("t", options), handler]]);
+  const slow = lastValueFrom(caller.send("t", "slow"));
+  await started;
+  await scene.serve([[MessagePattern("t", options), () => "new"]]);
+  const closing = old.close();
+  for (let n = 0; n < 10; n++) expect(await lastValueFrom(caller.send("t", "quick"))).toBe(answering);
+  finish();
+  await closing;
+  expect([await slow, await scene.backlog("t"), scene.log]).toEqual(["old", 0, []]);
+});
+
+it.each(["emit", "send"] as const)(
+  "the only instance answers its own handler of %s during the shutdown",
+  async (call) => {
+    const scene = await Scene.start();
+    const caller = scene.caller();
+    const { handler, started, finish } = slowly("answer");
+    const answers: unknown[] = [];
+    const asking: Method = [
+      call === "emit" ? EventPattern("t") : MessagePattern("t"),
+      async () => answers.push(await lastValueFrom(caller.send("ask", await handler("slow")))),
+    ];
+    const app = await scene.serve([asking, [MessagePattern("ask"), handler]], { client: scene.t.client });
+    const sent = lastValueFrom(caller[call]("t", 1));
+    await started;
+    const closing = app.close();
+    finish();
+    await Promise.all([closing, sent]);
+    expect([answers, await scene.backlog("t"), await scene.backlog("ask")]).toEqual([["answer"], 0, 0]);
+    expect((await scene.t.admin.topics.stats("ask")).subscriptions.s?.consumers).toEqual([]);
+  },
+);
+
+it("passes a request to the next instance after drainTimeoutMs", async () => {
+  const scene = await Scene.start();
+  const { handler, started } = slowly("old");
+  const old = await scene.serve([[MessagePattern("t"), handler]], { drainTimeoutMs: 50 });
+  const slow = lastValueFrom(scene.caller().send("t", "slow"));
+  await started;
+  await old.close();
+  expect(await scene.backlog("t")).toBe(1);
+  await scene.serve([[MessagePattern("t"), (data) => `new ${data}`]]);
+  expect(await slow).toBe("new slow");
+});
+
+it("refuses to start if Nest lacks the method that it wraps", async () => {
+  const scene = await Scene.start();
+  const { prototype } = RpcExceptionsHandler;
+  const { handle } = prototype;
+  onTestFinished(() => void Object.assign(prototype, { handle }));
+  Object.assign(prototype, { handle: undefined });
+  expect(() => scene.server()).toThrow(/has no RpcExceptionsHandler.handle/);
+});
+
+it("warns if Nest has no registry of servers, and no provider has the server", async () => {
+  const scene = await Scene.start();
+  const module = await scene.compile([]);
+  Object.assign(module.get(ModulesContainer), { getRpcTargetRegistry: undefined });
+  await module.init();
+  expect(scene.log).toEqual([expect.stringContaining("add { provide: ServerPulsar")]);
 });

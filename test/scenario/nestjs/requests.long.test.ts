@@ -10,6 +10,7 @@ import {
   type Observable,
   of,
   range,
+  take,
   tap,
   throwError,
   toArray,
@@ -218,4 +219,46 @@ it("starts the time limit of a first request before the cluster answers", async 
   const outcome = outcomeOf(scene.caller().send("total", new PulsarRecord({}, { timeoutMs: 1000 })));
   await scene.t.time.advance(1000);
   expect(await outcome).toEqual([failureWith("Timeout")]);
+});
+
+it("emits the replies of all subscriptions", async () => {
+  const scene = await Scene.start();
+  for (const subscription of "ab") {
+    await scene.serve([[MessagePattern("who"), () => concat(of(subscription), NEVER)]], {
+      subscription,
+      drainTimeoutMs: 0,
+    });
+  }
+  expect((await outcomeOf(scene.caller().send("who", 0).pipe(take(2)))).sort()).toEqual(["a", "b"]);
+});
+
+it("stores requests and events in call order, before and after the first reply", async () => {
+  const scene = await Scene.start();
+  const seen: number[] = [];
+  await scene.serve([[MessagePattern("t"), (n) => seen.push(n)]]);
+  const caller = scene.caller();
+  let n = 0;
+  for (let round = 0; round < 2; round++) {
+    const calls = ["emit", "send", "emit", "emit", "send"] as const;
+    await Promise.all(calls.map((call) => lastValueFrom(caller[call]("t", new PulsarRecord(n++, { key: "k" })))));
+  }
+  expect(seen).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
+});
+
+it("does not repeat a request that its handler has acknowledged when the topic moves", async () => {
+  const scene = await Scene.start();
+  const started = deferred<void>();
+  const finish = deferred<void>();
+  const handler = async (_: never, context: PulsarContext): Promise<string> => {
+    await context.getConsumer().acknowledge(context.getMessage());
+    started.resolve();
+    return finish.promise.then(() => "created");
+  };
+  await scene.serve([[MessagePattern("t", { ackReceiptEnabled: true }), handler]]);
+  const outcome = outcomeOf(scene.caller().send("t", 1));
+  await started.promise;
+  await scene.t.admin.topics.unload("t");
+  expect((await scene.t.admin.topics.stats("t")).subscriptions.s?.msgBacklog).toBe(0);
+  finish.resolve();
+  expect(await outcome).toEqual(["created"]);
 });

@@ -6,13 +6,14 @@ import {
   type ReadPacket,
   type WritePacket,
 } from "@nestjs/microservices";
-import { isBytes, randomUuid, TimeLimit } from "@pulsewire/runtime";
+import { deferred, isBytes, randomUuid, TimeLimit } from "@pulsewire/runtime";
 import { lastValueFrom, type Observable } from "rxjs";
 import { AlreadyClosedError, ConnectionError, InvalidConfigurationError, TimeoutError } from "../errors/errors.ts";
 import type { PulsarClient, PulsarError } from "../index.ts";
 import { type Snapshot, snapshotOf } from "../kit/snapshot.ts";
 import type { Message } from "../messages/message.ts";
 import type { MessageId } from "../messages/message-id.ts";
+import { parseTopic } from "../messages/parse-topic.ts";
 import { copyOfMessage } from "../messages/producer-message.ts";
 import { checkOptions, describe, optionalText, wholeNumber } from "../options/check-options.ts";
 import { isDefinition } from "../producing/options/topic-definition.ts";
@@ -59,8 +60,8 @@ const ROLLBACK_MS = 5000;
 /** A request whose caller waits. */
 interface Pending {
   readonly callback: (packet: WritePacket) => void;
-  /** The number of replies so far. */
-  replies: number;
+  /** The number of replies so far, by the subscription that has sent them. */
+  readonly replies: Map<string, number>;
 }
 
 /**
@@ -79,6 +80,8 @@ export class ClientPulsar extends ClientProxy {
   readonly #pending = new Map<string, Pending>();
   /** Events that are not stored yet. These promises never reject. */
   readonly #emitting = new Set<Promise<unknown>>();
+  /** The latest call of each topic that has yet to reach the client. These promises never reject. */
+  readonly #turns = new Map<string, Promise<unknown>>();
   #connecting: Promise<PulsarClient> | undefined;
   #replies: Promise<Reader<unknown>> | undefined;
   #closing: Promise<void> | undefined;
@@ -176,7 +179,9 @@ export class ClientPulsar extends ClientProxy {
 
   /** Sends an event. */
   protected override async dispatchEvent<T>(packet: ReadPacket): Promise<T> {
-    return (await this.#send(packet)) as T;
+    if (this.#turns.size === 0) return (await this.#send(packet)) as T;
+    const data = snapshotOfData(packet.data);
+    return (await this.#inTurn(packet, undefined, () => this.#send({ ...packet, data: data() }))) as T;
   }
 
   /** Sends a request. Returns a function that stops waiting for its replies. */
@@ -190,19 +195,33 @@ export class ClientPulsar extends ClientProxy {
     const timer = new TimeLimit(clock, timeoutMs, () => {
       callback({ err: new TimeoutError(`the request to ${name} was not answered within ${timeoutMs} ms`) });
     }).start();
-    this.#pending.set(correlationId, { callback, replies: 0 });
+    this.#pending.set(correlationId, { callback, replies: new Map() });
     const data = snapshotOfData(packet.data);
     this.#replies ??= this.#receiveReplies();
-    this.#replies
-      .then(() => {
-        const request = { correlationId, replyTopic: this.#replyTopic, expiresAt };
-        return this.#pending.has(correlationId) ? this.#send({ ...packet, data: data() }, request) : undefined;
-      })
-      .catch((err: unknown) => callback({ err }));
+    const ready = deferred<unknown>();
+    // If the reader cannot open, the request fails and ends its turn.
+    this.#replies.then(ready.resolve, (err: unknown) => callback({ err }));
+    this.#inTurn(packet, ready.promise, () => {
+      const request = { correlationId, replyTopic: this.#replyTopic, expiresAt };
+      return this.#pending.has(correlationId) ? this.#send({ ...packet, data: data() }, request) : undefined;
+    }).catch((err: unknown) => callback({ err }));
     return () => {
       timer.cancel();
       this.#pending.delete(correlationId);
+      ready.resolve(undefined);
     };
+  }
+
+  /** Sends after `ready` and after the earlier calls for the same topic, which can be waiting for the reader of replies. */
+  #inTurn({ pattern }: ReadPacket, ready: Promise<unknown> | undefined, send: () => unknown): Promise<unknown> {
+    const topic = parseTopic(this.#topics.of(pattern).name).toString();
+    // The turn has no value, because each one would otherwise keep all earlier ones in memory.
+    const turn = Promise.all([this.#turns.get(topic), ready]).then(() => undefined);
+    this.#turns.set(topic, turn);
+    return turn.then(() => {
+      if (this.#turns.get(topic) === turn) this.#turns.delete(topic);
+      return send();
+    });
   }
 
   async #connect(): Promise<PulsarClient> {
@@ -262,17 +281,18 @@ export class ClientPulsar extends ClientProxy {
   }
 
   async #onReply(message: Message<unknown>): Promise<void> {
-    const { correlationId, replyIndex } = replyPlaceOf(message);
+    const { correlationId, replyIndex, replyFrom } = replyPlaceOf(message);
     const pending = this.#pending.get(correlationId);
     if (pending === undefined) return;
+    const expected = pending.replies.get(replyFrom) ?? 0;
     try {
-      if (replyIndex > pending.replies) {
+      if (replyIndex > expected) {
         throw new ConnectionError("ConnectionClosed", `a reply was lost in ${message.topic}`, { retryable: true });
       }
       const value = receivedValue(message, this.#options.deserializer !== undefined);
       const packet = await this.deserializer.deserialize(value, { message });
-      if (replyIndex === pending.replies) {
-        pending.replies++;
+      if (replyIndex === expected) {
+        pending.replies.set(replyFrom, expected + 1);
         pending.callback(packet);
       } else if (packet.isDisposed || packet.err) {
         // The request was delivered again, and the caller already has these values.

@@ -2,6 +2,7 @@ import type { LoggerService } from "@nestjs/common";
 import type { ClientRuntime } from "@pulsewire/runtime";
 import { distinctUntilChanged, type Observable, ReplaySubject } from "rxjs";
 import type { CoreClient } from "../client.ts";
+import type { ClientHealth } from "../client-health.ts";
 import { type PulsarClientOptions, resolveClientOptions } from "../client-options.ts";
 import type { CloseOptions } from "../consuming/options/close-options.ts";
 import { InvalidConfigurationError, textOf } from "../errors/errors.ts";
@@ -39,6 +40,18 @@ export type PulsarEvents = {
 };
 
 const EVENTS = ["connected", "reconnecting", "disconnected", "error"] as const;
+
+/** A client that belongs to a transport. It stays open while the transport drains, because handlers still reply. */
+class OwnClient extends PulsarClient {
+  isTransportDraining = false;
+
+  override health(): ClientHealth {
+    const health = super.health();
+    return this.isTransportDraining && health.state === "open"
+      ? { ...health, ready: false, state: "draining" }
+      : health;
+  }
+}
 
 /** The client of a transport, and what the application learns about its state. */
 export class Connection {
@@ -97,6 +110,11 @@ export class Connection {
     this.#notify("error", error);
   }
 
+  /** Shows a drain in the health of the client, unless it belongs to the application. */
+  announceDrain(): void {
+    if (this.#client !== this.#given && this.#client instanceof OwnClient) this.#client.isTransportDraining = true;
+  }
+
   /** Closes the client, unless it belongs to the application. */
   async close(options?: CloseOptions): Promise<void> {
     if (this.#client !== this.#given) await this.#client?.close(options);
@@ -106,7 +124,7 @@ export class Connection {
 
   #create(options: PulsarClientOptions): PulsarClient {
     const logger = this.#logger;
-    const client: PulsarClient = new PulsarClient({
+    const client: PulsarClient = new OwnClient({
       ...options,
       logger: options.logger ?? {
         // Nest prints all levels by default, and the client's details would flood its log.

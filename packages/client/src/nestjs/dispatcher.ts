@@ -5,12 +5,13 @@ import { catchError, defer, mergeMap, type Observable, type Subscription, throwE
 import type { Consumer } from "../consuming/options/consumer.ts";
 import type { HandlerContext } from "../consuming/options/run-options.ts";
 import { PulsarError, reasonOf, TimeoutError, textOf } from "../errors/errors.ts";
+import { FinalError } from "../errors/final-error.ts";
 import type { PulsarClient } from "../index.ts";
 import type { Message } from "../messages/message.ts";
 import { explained } from "./explained-error.ts";
 import { flattened } from "./flattened.ts";
 import type { Topics } from "./patterns.ts";
-import { EventContext, PulsarContext } from "./pulsar-context.ts";
+import { EventContext, type PulsarContext, RequestContext } from "./pulsar-context.ts";
 import { isReplyTopic, propertiesOf, type Request, requestOf } from "./request.ts";
 import type { Handler, Route } from "./routes.ts";
 import { receivedValue } from "./serializers.ts";
@@ -31,9 +32,16 @@ export interface DispatcherParts {
 /** What Nest's default filter says about every error that is not an `RpcException`. */
 const HIDDEN_ERROR = "Internal server error";
 
+const ADVICE = {
+  keys: 'events have keys, but a Shared subscription does not keep their order. Give the handler the option type: "Key_Shared", or "Shared" if the order does not matter',
+  final:
+    "an event has failed with a FinalError, but is delivered again because it has no other place. Give the handler a deadLetterPolicy",
+} as const;
+
 /** Passes the messages of one subscription to their handlers. `consumer.run` decides what follows from the outcome. */
 export class Dispatcher {
   readonly #parts: DispatcherParts;
+  readonly #advised = new Set<keyof typeof ADVICE>();
 
   constructor(parts: DispatcherParts) {
     this.#parts = parts;
@@ -45,8 +53,23 @@ export class Dispatcher {
     return request === undefined ? this.#handleEvent(message, attempt) : this.#handleRequest(message, attempt, request);
   };
 
+  /** Stores a request in its topic again, with its time limit. */
+  async sendAgain(request: Message<unknown>): Promise<void> {
+    const { client, route } = this.#parts;
+    const { key, properties } = request;
+    const value = receivedValue(request, true);
+    await client.send(route.topic, value, { properties, ...(key !== undefined && { key }) });
+  }
+
+  #adviseOnce(subject: keyof typeof ADVICE): void {
+    if (this.#advised.has(subject)) return;
+    this.#advised.add(subject);
+    this.#parts.logger.warn(`${this.#parts.route.topic.name}: ${ADVICE[subject]}`);
+  }
+
   async #handleEvent(message: Message<unknown>, attempt: HandlerContext): Promise<void> {
     const { route, consumer, withHooks } = this.#parts;
+    if (route.ignoresKeysByDefault && message.key !== undefined) this.#adviseOnce("keys");
     const calls = route.handlers.map(async (handler) => {
       // Each handler gets a value of its own, because pipes and handlers can change it.
       const data = await this.#dataOf(message);
@@ -58,7 +81,11 @@ export class Dispatcher {
     });
     // Wait for all handlers, so that the next attempt does not overlap with one of them.
     const failed = (await Promise.allSettled(calls)).find((result) => result.status === "rejected");
-    if (failed !== undefined) throw explained(failed.reason);
+    if (failed === undefined) return;
+    const error = explained(failed.reason);
+    const canGiveUp = route.consumer.deadLetterPolicy || route.consumer.retryEnable || route.run.onError;
+    if (error instanceof FinalError && !canGiveUp) this.#adviseOnce("final");
+    throw error;
   }
 
   async #handleRequest(message: Message<unknown>, attempt: HandlerContext, request: Request): Promise<void> {
@@ -75,7 +102,7 @@ export class Dispatcher {
     attempt.signal.addEventListener("abort", () => controller.abort(attempt.signal.reason));
     const [handler] = route.handlers;
     const { signal } = controller;
-    const call = new PulsarContext([message, consumer, handler.pattern, { attempt: attempt.attempt, signal }]);
+    const call = new RequestContext([message, consumer, handler.pattern, { attempt: attempt.attempt, signal }]);
     const results = defer(() => this.#dataOf(message)).pipe(
       catchError((error: unknown) => throwError(() => errorReply(reasonOf(error)))),
       mergeMap((data) => resultsOf(handler, data, call, (error) => this.#hidden(about, error))),
@@ -114,14 +141,15 @@ export class Dispatcher {
   }
 
   async #reply(request: Request, replyIndex: number, packet: WritePacket): Promise<void> {
-    const { client, topics, coders } = this.#parts;
+    const { client, topics, coders, consumer } = this.#parts;
     const { correlationId, replyTopic } = request;
     const topic = topics.of(replyTopic);
+    const properties = propertiesOf({ correlationId, replyIndex, replyFrom: consumer.subscription });
     const send = async (content: WritePacket): Promise<void> => {
       const reply = { ...content, id: correlationId };
       const value: unknown = coders.serializer === undefined ? reply : coders.serializer.serialize(reply);
       // The key keeps the replies to a request in one partition, and so in order.
-      await client.send(topic, value, { key: correlationId, properties: propertiesOf({ correlationId, replyIndex }) });
+      await client.send(topic, value, { key: correlationId, properties });
     };
     try {
       // Nest's client would take a falsy error for a success.
@@ -140,7 +168,7 @@ export class Dispatcher {
     return (await deserializer.deserialize(value, { channel: this.#parts.route.topic.name, message })).data;
   }
 
-  /** Logs what a filter has thrown, and returns what the caller may know about it. */
+  /** Logs an error that no filter has handled, and returns what the caller may know about it. */
   #hidden(about: string, error: unknown): unknown {
     this.#parts.logger.error(`${about} failed: ${textOf(error)}`);
     return errorReply(HIDDEN_ERROR);
@@ -149,7 +177,7 @@ export class Dispatcher {
 
 /**
  * Calls a handler. Nest reports its error as an Observable that fails, which an asynchronous filter wraps in another.
- * @param replace Replaces an error that a filter has thrown.
+ * @param replace Replaces an error that no filter has handled.
  */
 function resultsOf(
   handler: Handler,

@@ -19,6 +19,9 @@ const PLAIN_JSON: Schema<unknown> = {
 /** The wildcards of NATS, MQTT, RabbitMQ and Redis. Pulsar would take them for a part of the name. */
 const WILDCARD = /\*|(^|[./])[>#+]($|[./])/;
 
+/** A name with a domain, or `tenant/namespace/topic`. Other slashes, as in `users/get`, are a part of the local name. */
+const FULL_NAME = /:\/\/|^[^/]+\/[^/]+\/[^/]+$/;
+
 /** The number of definitions to remember. Creating one takes longer than sending a message. */
 const DEFINITIONS_MAX = 1000;
 
@@ -47,7 +50,7 @@ export class Topics {
         `the pattern ${describe(name)} has a wildcard, but a pattern names one topic; list the topics, as in @EventPattern(["a", "b"])`,
       );
     }
-    const topic = parseTopic(name.includes("/") ? name : `${this.#namespace}/${name}`);
+    const topic = parseTopic(FULL_NAME.test(name) ? name : `${this.#namespace}/${name.replaceAll("/", escaped)}`);
     const definition = defineTopic(topic.toString(), { schema: PLAIN_JSON });
     if (this.#defined.size === DEFINITIONS_MAX) this.#defined.clear();
     this.#defined.set(name, definition);

@@ -66,3 +66,6 @@ export class PulsarContext<T = unknown> extends BaseRpcContext<
 
 /** The context of a message for which no caller waits. */
 export class EventContext extends PulsarContext {}
+
+/** The context of a message whose caller waits for a reply. */
+export class RequestContext extends PulsarContext {}

@@ -8,6 +8,7 @@ import {
 } from "@nestjs/common";
 import { ModulesContainer } from "@nestjs/core";
 import type { PulsarStatus } from "./connection.ts";
+import { unsupportedNest } from "./handler-errors.ts";
 import { ServerPulsar } from "./server-pulsar.ts";
 
 /**
@@ -28,13 +29,18 @@ class PulsarDrainModule {}
  */
 function drainingAt(module: Type, distance: number): FactoryProvider {
   const create = (modules: ModulesContainer): OnModuleDestroy => {
-    for (const found of modules.values()) if (found.metatype === module) found.distance = distance;
+    const own = [...modules.values()].filter(({ metatype }) => metatype === module);
+    if (!own.some((found) => "distance" in found)) throw unsupportedNest("Module.distance");
+    for (const found of own) found.distance = distance;
     return { onModuleDestroy: () => Promise.all(serversOf(modules).map((server) => server.close())) };
   };
   return { provide: "PULSAR_DRAIN", inject: [ModulesContainer], useFactory: create };
 }
 
-/** Warns of a server that runs before `onModuleInit`. It cannot wait, because an application may never call `init`. */
+/**
+ * Warns of a server that cannot be found, or that runs before `onModuleInit`. Such a server cannot wait, because an
+ * application may never call `init`.
+ */
 function startCheckOf(modules: ModulesContainer): OnModuleInit {
   const warn = (status: PulsarStatus): void => {
     if (status === "disconnected") return;
@@ -44,7 +50,12 @@ function startCheckOf(modules: ModulesContainer): OnModuleInit {
   };
   return {
     onModuleInit: () => {
-      for (const server of new Set(serversOf(modules))) server.status.subscribe(warn).unsubscribe();
+      const servers = new Set(serversOf(modules));
+      for (const server of servers) server.status.subscribe(warn).unsubscribe();
+      if (servers.size > 0 || modules.getRpcTargetRegistry !== undefined) return;
+      new Logger("PulsarModule").warn(
+        "cannot find a ServerPulsar, so providers can be destroyed while handlers run; with this version of Nest, add { provide: ServerPulsar, useValue: strategy } to your providers",
+      );
     },
   };
 }

@@ -13,6 +13,8 @@ export interface Request {
 export interface ReplyPlace {
   readonly correlationId: string;
   readonly replyIndex: number;
+  /** The subscription that answers. Each one counts its own replies. */
+  readonly replyFrom: string;
 }
 
 /** Returns the properties of a request or a reply. */
@@ -28,7 +30,8 @@ export function requestOf({ properties }: Message<unknown>): Request | undefined
 }
 
 export function replyPlaceOf({ properties }: Message<unknown>): ReplyPlace {
-  return { correlationId: properties.correlationId ?? "", replyIndex: Number(properties.replyIndex) || 0 };
+  const { correlationId = "", replyFrom = "" } = properties;
+  return { correlationId, replyFrom, replyIndex: Number(properties.replyIndex) || 0 };
 }
 
 /**

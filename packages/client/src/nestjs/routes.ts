@@ -45,6 +45,10 @@ export interface Route {
   readonly handlers: readonly [Handler, ...Handler[]];
   readonly consumer: ConsumerOptions<unknown, TopicDefinition<unknown>>;
   readonly run: RunOptions<unknown>;
+  /** Whether the messages are requests that any instance can answer, in any order. */
+  readonly sharesRequests: boolean;
+  /** Whether the order of keys is lost only because the application has not chosen a type. */
+  readonly ignoresKeysByDefault: boolean;
 }
 
 /** Groups handlers by topic and subscription. Throws `InvalidConfigurationError` if handlers contradict each other. */
@@ -112,5 +116,14 @@ function routeOf(topic: TopicDefinition<unknown>, handlers: Route["handlers"], d
     handlerTimeoutMs,
     transaction,
   } as RunOptions<unknown>;
-  return { topic, handlers, consumer: { ...consumer, topic } as Route["consumer"], run };
+  const isShared = consumer.type === "Shared";
+  const { isEventHandler } = handlers[0];
+  return {
+    topic,
+    handlers,
+    consumer: { ...consumer, topic } as Route["consumer"],
+    run,
+    sharesRequests: !isEventHandler && isShared && !orderedByKey && consumer.subscriptionMode !== "NonDurable",
+    ignoresKeysByDefault: isEventHandler && isShared && layers.slice(1).every((layer) => layer.type === undefined),
+  };
 }

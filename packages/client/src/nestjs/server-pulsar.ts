@@ -8,18 +8,18 @@ import {
 } from "@nestjs/microservices";
 import { shareIdentity } from "@pulsewire/runtime";
 import type { Observable } from "rxjs";
-import type { Consumer } from "../consuming/options/consumer.ts";
 import { resolveRunOptions } from "../consuming/options/run-options.ts";
-import { AlreadyClosedError, InvalidConfigurationError } from "../errors/errors.ts";
+import { AlreadyClosedError, InvalidConfigurationError, textOf } from "../errors/errors.ts";
 import type { PulsarClient } from "../index.ts";
 import { describe, wholeNumber } from "../options/check-options.ts";
 import { Connection, type PulsarEvents, type PulsarStatus, type PulsarTransportOptions } from "./connection.ts";
-import { Dispatcher } from "./dispatcher.ts";
-import { keepEventErrors } from "./event-errors.ts";
+import { keepHandlerErrors } from "./handler-errors.ts";
 import { Topics } from "./patterns.ts";
 import type { PulsarContext } from "./pulsar-context.ts";
-import { type Handler, type PulsarHandlerOptions, routesOf } from "./routes.ts";
+import { RouteConsumer } from "./route-consumer.ts";
+import { type Handler, type PulsarHandlerOptions, type Route, routesOf } from "./routes.ts";
 import { checkCoders } from "./serializers.ts";
+import { Shutdown } from "./shutdown.ts";
 
 /**
  * The id of this transport. In an application with several transports, it keeps a handler from the others.
@@ -67,7 +67,7 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
   readonly #drainTimeoutMs: number;
   readonly #connection: Connection;
   readonly #handlers: Handler[] = [];
-  readonly #consumers: Consumer<unknown>[] = [];
+  readonly #consumers: RouteConsumer[] = [];
   #closing: Promise<void> | undefined;
 
   /** Creates the server. Throws `InvalidConfigurationError` for an invalid option; `listen` checks those of handlers. */
@@ -83,7 +83,7 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
     this.#topics = new Topics(namespace);
     this.#drainTimeoutMs = wholeNumber("drainTimeoutMs", drainTimeoutMs, 20_000);
     this.#connection = new Connection(options, this.logger);
-    keepEventErrors();
+    keepHandlerErrors();
   }
 
   /** Emits the current status and its changes. */
@@ -124,7 +124,7 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
     callback();
   }
 
-  /** Starts no more messages, waits for the running handlers and their acknowledgements, and closes. */
+  /** Leaves new messages to other instances, waits for the running handlers and their acknowledgements, and closes. */
   override close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -132,38 +132,43 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
 
   async #start(): Promise<void> {
     const routes = routesOf(this.#handlers, this.#defaults, this.#topics);
-    const connection = this.#connection;
-    const client = connection.open();
-    const starts: (() => void)[] = [];
+    this.#connection.open();
     // No handler starts before all subscriptions exist, because it may emit an event for another one.
     for (const route of routes) {
-      const consumer = await client.subscribe(route.consumer);
+      const consumer = await this.#subscribe(route);
       if (this.#closing !== undefined) {
-        await consumer.close();
+        await consumer.close(this.#drainTimeoutMs);
         throw new AlreadyClosedError("the server was closed while it subscribed");
       }
       this.#consumers.push(consumer);
-      const { handle } = new Dispatcher({
-        route,
-        client,
-        consumer,
-        topics: this.#topics,
-        coders: this.#coders,
-        clock: connection.runtime.clock,
-        logger: this.logger,
-        toPackets: (stream, respond) => this.send(stream, respond),
-        withHooks: (context, work) => this.#withHooks(context, work),
-      });
-      resolveRunOptions("run", handle, route.run, { type: "Shared" });
-      starts.push(() => {
-        consumer.run(handle, route.run).catch((error: unknown) => {
-          connection.report(`${route.topic.name}: the subscription ${consumer.subscription} has ended`, error);
-          connection.setStatus("disconnected");
-        });
-      });
+      resolveRunOptions("run", consumer.handle, route.run, { type: "Shared" });
     }
-    for (const start of starts) start();
-    connection.setStatus("connected");
+    for (const consumer of this.#consumers) this.#run(consumer);
+    this.#connection.setStatus("connected");
+  }
+
+  async #subscribe(route: Route): Promise<RouteConsumer> {
+    const client = this.#connection.open();
+    const { clock } = this.#connection.runtime;
+    return new RouteConsumer({
+      route,
+      client,
+      consumer: await client.subscribe(route.consumer),
+      topics: this.#topics,
+      coders: this.#coders,
+      clock,
+      logger: this.logger,
+      toPackets: (stream, respond) => this.send(stream, respond),
+      withHooks: (context, work) => this.#withHooks(context, work),
+    });
+  }
+
+  #run(consumer: RouteConsumer): void {
+    const { topic, consumer: options } = consumer.route;
+    consumer.run().catch((error: unknown) => {
+      this.#connection.report(`${topic.name}: the subscription ${options.subscription} has ended`, error);
+      this.#connection.setStatus("disconnected");
+    });
   }
 
   /** Runs a handler between the hooks that instrumentation can set from Nest 11 on. */
@@ -179,9 +184,28 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
   }
 
   async #close(): Promise<void> {
-    const drain = { drain: true, timeoutMs: this.#drainTimeoutMs } as const;
-    // The consumers have to be closed separately, because an existing client stays open.
-    const closing = this.#consumers.splice(0).map((consumer) => consumer.close(drain));
-    await Promise.allSettled([...closing, this.#connection.close(drain)]);
+    const connection = this.#connection;
+    let timeoutMs = this.#drainTimeoutMs;
+    if (this.#consumers.length > 0) {
+      connection.announceDrain();
+      const serve = (route: Route): Promise<RouteConsumer | undefined> => this.#serveAtShutdown(route);
+      const shutdown = new Shutdown(this.#consumers.splice(0), { clock: connection.runtime.clock, timeoutMs, serve });
+      await shutdown.run();
+      timeoutMs = shutdown.remainingMs;
+    }
+    await Promise.allSettled([connection.close({ drain: true, timeoutMs })]);
+  }
+
+  async #serveAtShutdown(route: Route): Promise<RouteConsumer | undefined> {
+    try {
+      const consumer = await this.#subscribe(route);
+      this.#run(consumer);
+      return consumer;
+    } catch (error) {
+      if (!(error instanceof AlreadyClosedError)) {
+        this.logger.warn(`${route.topic.name}: cannot answer requests during the shutdown: ${textOf(error)}`);
+      }
+      return undefined;
+    }
   }
 }
