@@ -124,6 +124,8 @@ describe("runBatches", () => {
       (messages, { signal }) => signals.push(signal) && amounts(messages).includes(1) && new Promise(() => undefined),
       { handlerTimeoutMs: 1000, onError: (error, { value }) => void failed.push(String(error), value.amount) },
     );
+    await t.time.advance(60_000);
+    expect(signals).toHaveLength(1);
     await t.time.advance(5000);
     expect(signals.map(({ aborted }) => aborted)).toEqual([true, false, true]);
     expect(failed).toEqual([expect.stringContaining("within 1000 ms"), 1]);

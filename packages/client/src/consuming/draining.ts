@@ -11,13 +11,15 @@ export interface DrainingParts {
   remaining(): number;
   /** Resolves with whether the broker has confirmed all acknowledgements. */
   confirm(): Promise<boolean>;
+  /** Resolves with whether the calls that have exceeded their time limits have ended. */
+  whenLateEnded(): Promise<boolean>;
   /** Called once if draining takes long. */
   onSlow(): void;
 }
 
 /**
- * How draining has ended. `incomplete` means that the application has stopped in the middle of a batch, or that the
- * broker has not confirmed all acknowledgements. `late` means that the time limit has passed.
+ * How draining has ended. `incomplete` means that the application has stopped in the middle of a batch, that a
+ * call hangs, or that the broker has not confirmed all acknowledgements. `late` means that the time limit has passed.
  */
 export type DrainOutcome = "drained" | "incomplete" | "late";
 
@@ -79,7 +81,8 @@ export class Draining {
       if (!isIdle()) await this.#settled.promise;
       else if (remaining() === 0 || !(await this.#receivesAgain())) break;
     }
-    return (await confirm()) && remaining() === 0 ? "drained" : "incomplete";
+    const results = await Promise.all([confirm(), this.#parts.whenLateEnded()]);
+    return results.every(Boolean) && remaining() === 0 ? "drained" : "incomplete";
   }
 
   /** Resolves with whether the application receives and settles another message of its last batch. */

@@ -11,6 +11,7 @@ import {
   type PulsarError,
   toPulsarError,
 } from "../errors/errors.ts";
+import { warnAloud } from "../kit/logger.ts";
 import type { Message } from "../messages/message.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { BlockedKey } from "../observability/blocked-key.ts";
@@ -127,6 +128,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       await this.#partitions.stopFollowing();
       throw error;
     }
+    this.#reportPause();
     this.#partitions.follow();
     this.#partitions.demand();
     this.#inbox.workers?.wake();
@@ -285,10 +287,20 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     if (trueOrFalse("handlers", given?.handlers, false)) this.handlers.setPaused(true);
     this.#paused = true;
     for (const partition of this.#partitions) partition.pause();
+    this.#reportPause();
+  }
+
+  #reportPause(): void {
+    const { stalls } = this.#context;
+    const { subscription, topics } = this;
+    const reason = `the application has paused the consumer of ${subscription}`;
+    if (!this.#paused || this.#state.kind !== "live") stalls.forget(this);
+    else stalls.report(this, { kind: "paused", topic: topics[0] ?? "", subscription, reason });
   }
 
   resume(): void {
     this.#paused = false;
+    this.#reportPause();
     for (const partition of this.#partitions) partition.resume();
     this.handlers.setPaused(false);
   }
@@ -399,6 +411,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
         isIdle: () => this.handlers.running === 0 && this.#core.unsettled === 0,
         remaining: () => this.#core.reserved + (this.handlers.isReceiving ? this.queuedMessages : 0),
         confirm: () => partitions.confirmAcknowledgements(),
+        whenLateEnded: () => this.handlers.lateCalls.whenEnded(),
         onSlow: () => this.#warnOfSlowHandlers(),
       },
       timeoutMs,
@@ -417,7 +430,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   /** The client cannot always know whether a handler awaits `close`, so it describes the symptom. */
   #warnOfSlowHandlers(): void {
-    const { running } = this.handlers;
+    const running = this.handlers.running + this.handlers.lateCalls.count;
     if (running === 0) return;
     this.#context.logger.warn(
       `${this.subscription}: close({ drain: true }) is waiting for running handlers: ${running}. If one of them waits for this call, call close without await there`,
@@ -426,6 +439,13 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   async #closeAfter(draining: Draining): Promise<CloseResult> {
     const outcome = await draining.run();
+    const { count } = this.handlers.lateCalls;
+    if (count > 0) {
+      warnAloud(
+        this.#context.logger,
+        `${this.subscription}: closing the consumer although ${count} calls of the handler still run after their time limit`,
+      );
+    }
     if (outcome === "late") {
       const { unsettled } = this.#core;
       this.#context.logger.warn(
@@ -457,6 +477,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     await this.#partitions.stopFollowing();
     await Promise.all([...this.#partitions].map((p) => p.close()));
     await this.#parts.letters.close();
+    this.#context.stalls.forget(this);
     this.#hooks.closed();
     this.#parts.onClosed(this);
   }

@@ -1,5 +1,6 @@
 import { type Clock, shareIdentity, type Timer } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, switchedError, toPulsarError } from "../errors/errors.ts";
+import { ownTrouble, troubleOf } from "../errors/trouble.ts";
 import { checkOptions, wholeNumber } from "../options/check-options.ts";
 import type { Transaction, TransactionOptions, TransactionState } from "../transactions/transaction.ts";
 import type { TransactionId } from "../transactions/transaction-id.ts";
@@ -21,6 +22,7 @@ export class CoordinatedTransaction implements Transaction {
   isOfConsumer = false;
   mayHaveDuplicates = false;
   readonly #coordinators: TransactionCoordinators;
+  readonly #clock: Clock;
   readonly #timeoutMs: number;
   readonly #timer: Timer;
   readonly #joined = new Map<string, Promise<void>>();
@@ -34,10 +36,16 @@ export class CoordinatedTransaction implements Transaction {
   #failure: PulsarError | undefined;
   /** The number of messages that `produceLater` has accepted, and that are not stored yet. */
   #later = 0;
+  /** The number of requests that the cluster has yet to answer, and the time in ms that they have taken together. */
+  #requests = 0;
+  #waitedMs = 0;
+  #waitsSinceMs = 0;
+  #hasTrouble = false;
 
   constructor(coordinators: TransactionCoordinators, clock: Clock, id: TransactionId, timeoutMs: number) {
     this.id = id;
     this.#coordinators = coordinators;
+    this.#clock = clock;
     this.#timeoutMs = timeoutMs;
     this.#timer = clock.setTimer(timeoutMs, () => void this.#onTimeout());
   }
@@ -49,6 +57,12 @@ export class CoordinatedTransaction implements Transaction {
   /** Whether the client has switched away from the cluster of this transaction. */
   get isLeft(): boolean {
     return this.#coordinators.areLeft;
+  }
+
+  /** Returns whether the cluster has failed a request of this transaction, or has used most of a time limit for them. */
+  isTroubled(limitMs: number = this.#timeoutMs): boolean {
+    const waitedMs = this.#waitedMs + (this.#requests > 0 ? this.#clock.monotonicMs() - this.#waitsSinceMs : 0);
+    return this.#hasTrouble || waitedMs > limitMs / 2;
   }
 
   async commit(): Promise<void> {
@@ -121,7 +135,7 @@ export class CoordinatedTransaction implements Transaction {
   /** Sends an acknowledgement as part of the transaction, after registering the subscription with the coordinator. */
   acknowledge<T>(topic: string, subscription: string, send: () => Promise<T>): Promise<T> {
     const join = (): Promise<void> => this.#coordinators.addSubscription(this.id, topic, subscription);
-    return this.#take(() => this.#join(`${topic} ${subscription}`, join).then(send), false);
+    return this.#take(() => this.#awaited(this.#join(`${topic} ${subscription}`, join).then(send)), false);
   }
 
   /** Rejects with the error of an operation that cannot start, and makes `commit` fail. */
@@ -176,6 +190,19 @@ export class CoordinatedTransaction implements Transaction {
     return done;
   }
 
+  /** Records the duration and the result of a request, for `isTroubled`. */
+  #awaited<T>(request: Promise<T>): Promise<T> {
+    if (this.#requests++ === 0) this.#waitsSinceMs = this.#clock.monotonicMs();
+    const ended = (): void => {
+      if (--this.#requests === 0) this.#waitedMs += this.#clock.monotonicMs() - this.#waitsSinceMs;
+    };
+    request.then(ended, (error: unknown) => {
+      ended();
+      if (toPulsarError(error).retryable || troubleOf(error) !== undefined) this.#hasTrouble = true;
+    });
+    return request;
+  }
+
   /** Adds all topics that are used for the first time in the same turn with one request. */
   #addTopic(topic: string): Promise<void> {
     this.#added.push(topic);
@@ -183,7 +210,7 @@ export class CoordinatedTransaction implements Transaction {
       const topics = this.#added;
       this.#added = [];
       this.#adding = undefined;
-      return this.#coordinators.addTopics(this.id, topics);
+      return this.#awaited(this.#coordinators.addTopics(this.id, topics));
     });
     return this.#adding;
   }
@@ -200,7 +227,7 @@ export class CoordinatedTransaction implements Transaction {
   async #end(action: "COMMIT" | "ABORT"): Promise<void> {
     this.#timer.cancel();
     try {
-      await this.#coordinators.end(this.id, action);
+      await this.#awaited(this.#coordinators.end(this.id, action));
       this.#state = action === "COMMIT" ? "COMMITTED" : "ABORTED";
       this.#notify(action === "COMMIT" ? "committed" : "aborted");
     } catch (error) {
@@ -237,8 +264,6 @@ export function checkTransaction(value: unknown): CoordinatedTransaction | undef
  * can have another one with the same id.
  */
 export function migratedError(topic: string): PulsarError {
-  return new PulsarError(
-    "InvalidTxnStatus",
-    `${topic} was migrated to another cluster, which has its own transactions`,
-  );
+  const detail = `${topic} was migrated to another cluster, which has its own transactions; change the serviceUrl to that cluster`;
+  return ownTrouble(new PulsarError("InvalidTxnStatus", detail), { isPermanent: true });
 }

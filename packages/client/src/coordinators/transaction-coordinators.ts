@@ -3,6 +3,7 @@ import type { Connection } from "../connection/connection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { retrying } from "../context/retry.ts";
 import { PulsarError, switchedError, toPulsarError } from "../errors/errors.ts";
+import { ownTrouble } from "../errors/trouble.ts";
 import { bits, TransactionId } from "../transactions/transaction-id.ts";
 
 /**
@@ -83,7 +84,7 @@ export class TransactionCoordinators {
     const { lookup } = this.#context;
     this.#count = await retrying(this.#context, () => lookup.partitionCount(ASSIGN_TOPIC, false)).catch((error) => {
       if (toPulsarError(error).code === "TopicNotFound") return 0;
-      throw error;
+      throw blamed(toPulsarError(error));
     });
     if (this.#count > 0) return this.#count;
     throw new PulsarError("TransactionCoordinatorNotFound", DISABLED);
@@ -96,7 +97,7 @@ export class TransactionCoordinators {
         if (this.areLeft) throw switchedError();
         return await connection.request(what, make);
       } catch (error) {
-        throw this.#movedOr(tcId, toPulsarError(error));
+        throw blamed(this.#movedOr(tcId, toPulsarError(error)));
       }
     });
   }
@@ -135,6 +136,11 @@ export class TransactionCoordinators {
       body: { requestId, tcId },
     }));
   }
+}
+
+/** Marks the error of a coordinator that cannot work now. Other errors are about the transaction, such as its timeout. */
+function blamed(error: PulsarError): PulsarError {
+  return error.retryable || error.code === "UnknownError" ? ownTrouble(error) : error;
 }
 
 function unexpected(answer: Command): PulsarError {

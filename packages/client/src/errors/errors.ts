@@ -1,6 +1,7 @@
 import { ProtocolError, SERVER_ERRORS, serverErrorName } from "@pulsewire/protocol";
 import { NetworkError, ReachError, shareIdentity } from "@pulsewire/runtime";
 import type { ClientErrorCode, ServerErrorName } from "./error-codes.ts";
+import { ownTrouble } from "./trouble.ts";
 
 /** Every code of a `PulsarError`: the client's own codes, and the names of the broker's errors. */
 export type PulsarErrorCode = ClientErrorCode | ServerErrorName;
@@ -206,9 +207,11 @@ export function consumerClosed(name: string): AlreadyClosedError {
 
 /** Returns the error for a transaction, or a message in one, that belongs to the cluster that the client has left. */
 export function switchedError(): PulsarError {
-  return new PulsarError(
-    "InvalidTxnStatus",
-    "the client has switched to another cluster, which has its own transactions and message ids",
+  return ownTrouble(
+    new PulsarError(
+      "InvalidTxnStatus",
+      "the client has switched to another cluster, which has its own transactions and message ids",
+    ),
   );
 }
 

@@ -4,7 +4,7 @@ import { shareIdentity } from "@pulsewire/runtime";
 export interface UnavailableErrorOptions extends ErrorOptions {
   /**
    * Time in ms until the next try, for example from a `Retry-After` header. Without a positive number of at most one day,
-   * the consumer waits longer after each try, up to 20 seconds.
+   * the consumer waits longer after each try, up to 15 seconds.
    */
   retryAfterMs?: number | undefined;
 }

@@ -1,5 +1,8 @@
 import { Heap, Ring } from "@pulsewire/runtime";
 
+/** Larger than the number of values that are ever added. */
+const AHEAD = 2 ** 50;
+
 /** The values of one key. The waiting ones are a linked list, because a failing key can collect very many. */
 export interface Lane<T> {
   readonly owner: object;
@@ -12,6 +15,8 @@ export interface Lane<T> {
   isHeld: boolean;
   /** Whether the lane is in the list of those that may have a value to start. */
   isListed: boolean;
+  /** See `markSlow`. */
+  isSlow: boolean;
 }
 
 /** A waiting value, between its neighbours in its lane (`previous`, `next`) and among all values (`older`, `newer`). */
@@ -46,6 +51,7 @@ export class KeyLanes<T extends LaneValue<T>> {
   readonly #listedLate = new Heap<Listing<T>>((a, b) => a.order < b.order);
   #newest: LaneNode<T> | undefined;
   #added = 0;
+  #addedAtMark = 0;
   #waiting = 0;
   #running = 0;
   #held = 0;
@@ -81,14 +87,34 @@ export class KeyLanes<T extends LaneValue<T>> {
     for (let place = this.#placeOf(value)?.lane.last; place !== undefined; place = place.previous) yield place.value;
   }
 
-  /** Adds a value before the last ones that it `precedes`. Default: after all others. */
-  add(key: unknown, value: T, precedes?: (value: T, other: T) => boolean): void {
+  /** Marks the keys that have a value waiting since the previous call, if `isWanted`. Returns a value of each. */
+  markSlow(isWanted: boolean): T[] {
+    const values: T[] = [];
+    for (const lane of this.#byKey.values()) {
+      const { first } = lane;
+      lane.isSlow = isWanted && first !== undefined && first.order < this.#addedAtMark;
+      if (lane.isSlow) values.push((first as LaneNode<T>).value);
+    }
+    this.#addedAtMark = this.#added;
+    return values;
+  }
+
+  isSlow(value: T): boolean {
+    return this.#placeOf(value)?.lane.isSlow === true;
+  }
+
+  /**
+   * Adds a value before the last ones of its key that it `precedes`. Default: after all others. With `isUrgent`, it starts
+   * before the older values of other keys.
+   */
+  add(key: unknown, value: T, precedes?: (value: T, other: T) => boolean, isUrgent = false): void {
     const lane = this.#laneOf(key);
     let previous = lane.first && precedes?.(value, lane.first.value) ? undefined : lane.last;
     while (previous !== undefined && precedes?.(value, previous.value)) previous = previous.previous;
     const next = previous === undefined ? lane.first : previous.next;
     const older = this.#newest;
-    const place: LaneNode<T> = { value, lane, order: this.#added++, previous, next, older, newer: undefined };
+    const order = isUrgent ? this.#added++ - AHEAD : this.#added++;
+    const place: LaneNode<T> = { value, lane, order, previous, next, older, newer: undefined };
     join(lane, previous, place);
     join(lane, place, next);
     if (older !== undefined) older.newer = place;
@@ -184,6 +210,7 @@ export class KeyLanes<T extends LaneValue<T>> {
       current: undefined,
       isHeld: false,
       isListed: false,
+      isSlow: false,
     };
     if (key !== undefined) this.#byKey.set(key, lane);
     return lane;

@@ -22,6 +22,8 @@ export interface AcknowledgingOptions<T = Uint8Array> {
   onError?: (error: unknown, message: Message<T>) => void;
   /** Whether the first error ends the stream, after the negative acknowledgement. Default false. */
   stopOnError?: boolean;
+  /** Pauses when different messages keep failing and none succeeds, as in `consumer.run`. Default: the consumer's option. */
+  circuitBreaker?: boolean;
 }
 
 const OPTIONS: Readonly<Record<keyof AcknowledgingOptions, true>> = {
@@ -29,6 +31,7 @@ const OPTIONS: Readonly<Record<keyof AcknowledgingOptions, true>> = {
   order: true,
   onError: true,
   stopOnError: true,
+  circuitBreaker: true,
 };
 
 /**
@@ -58,9 +61,12 @@ export function acknowledging<Out, T = Uint8Array>(
   };
   const orderedByKey = oneOf("order", options.order, ["none", "key"] as const, "none") === "key";
   const reportsErrors = stopOnError || onError !== undefined;
+  const circuitBreaker =
+    options.circuitBreaker === undefined ? undefined : trueOrFalse("circuitBreaker", options.circuitBreaker, false);
+  const processing = { project, failed, reportsErrors, concurrency, orderedByKey, circuitBreaker };
   return (source) =>
     new Observable((subscriber) => {
-      const work = new DeliveryWork({ project, failed, reportsErrors, concurrency, orderedByKey }, subscriber);
+      const work = new DeliveryWork(processing, subscriber);
       const observer = {
         next: (delivery: Delivery<T>) => work.add(delivery),
         error: (error: unknown) => subscriber.error(error),

@@ -21,6 +21,7 @@ export interface Processing<Out, T> {
   readonly reportsErrors: boolean;
   readonly concurrency: number;
   readonly orderedByKey: boolean;
+  readonly circuitBreaker: boolean | undefined;
 }
 
 /** An observable of `project` that has not ended. */
@@ -67,11 +68,14 @@ export class DeliveryWork<Out, T> {
   }
 
   #start(engine: Engine): Operator {
-    const { concurrency, orderedByKey, reportsErrors } = this.#processing;
+    const { concurrency, orderedByKey, reportsErrors, circuitBreaker } = this.#processing;
     const handler = (message: Message<unknown>, attempt: Attempt): Promise<void> =>
       this.#process(attempt, this.#deliveryOf(message as Message<T>, attempt));
     const onIdle = (): void => this.#completeIfDone();
-    return engine.startOperator({ way: "acknowledging", concurrency, orderedByKey, reportsErrors, handler }, onIdle);
+    return engine.startOperator(
+      { way: "acknowledging", concurrency, orderedByKey, reportsErrors, circuitBreaker, handler },
+      onIdle,
+    );
   }
 
   #completeIfDone(): void {

@@ -12,6 +12,7 @@ export class BatchCall implements BatchContext {
   readonly #failures = new Map<LoanAttempt, unknown>();
   #byMessage: Map<Message<unknown>, LoanAttempt> | undefined;
   #hasEnded = false;
+  #mayHaveGivenUp = false;
 
   constructor(attempts: readonly LoanAttempt[]) {
     const controller = new AbortController();
@@ -26,6 +27,20 @@ export class BatchCall implements BatchContext {
 
   get hasFailures(): boolean {
     return this.#failures.size > 0;
+  }
+
+  /** Whether the handler has used `signal` or `fail` since `watchSignal`, so that a late return proves nothing. */
+  get mayHaveGivenUp(): boolean {
+    return this.#mayHaveGivenUp;
+  }
+
+  watchSignal(): void {
+    const { signal } = this;
+    const get = (): AbortSignal => {
+      this.#mayHaveGivenUp = true;
+      return signal;
+    };
+    Object.defineProperty(this, "signal", { get });
   }
 
   /** Returns a new array, which the application can change. */
@@ -47,7 +62,7 @@ export class BatchCall implements BatchContext {
   };
 
   /** Returns the errors of the messages that the handler has failed. */
-  end(): ReadonlyMap<LoanAttempt, unknown> {
+  end(): Map<LoanAttempt, unknown> {
     this.#hasEnded = true;
     return this.#failures;
   }

@@ -1,11 +1,13 @@
 import { deferred, type Timer } from "@pulsewire/runtime";
 import { orderKeyOf } from "../../messages/message.ts";
+import { negativeAckDelayMs } from "../options/redelivery-backoff.ts";
 import type { ReceiveQueue } from "../subscription/receive-queue.ts";
 import { named } from "./awaiting-calls.ts";
 import { BatchCall } from "./batch-call.ts";
 import type { LoanAttempt } from "./loan-attempt.ts";
 import { putBack, statesOf } from "./message-states.ts";
 import { Scheduler, type WorkerParts } from "./scheduler.ts";
+import { type Call, LATE_MS_MAX } from "./slow-calls.ts";
 import type { BatchWork } from "./way-in.ts";
 
 /** The messages that one worker has started together. */
@@ -14,6 +16,8 @@ interface Batch {
   readonly attempts: readonly LoanAttempt[];
   /** The attempts behind one of their key that has not succeeded. Their messages have to follow it again. */
   readonly blocked: Set<LoanAttempt>;
+  /** The attempts of the call in progress. */
+  call?: Call | undefined;
   /** Created when the first message does not succeed. */
   successors?: Map<LoanAttempt, LoanAttempt>;
   /** Whether the handler waits for the consumer to close, so that closing must not wait for it. */
@@ -59,7 +63,12 @@ export class BatchWorkers extends Scheduler<BatchWork> {
   /** The number of messages that the next batch lacks, but at least 1 while a worker is free. */
   get idle(): number {
     const { concurrency, batches } = this.work;
-    return this.isOpen && this.#batches.size < concurrency ? Math.max(1, batches.maxMessages - this.#queue.length) : 0;
+    if (!this.isOpen || this.#batches.size >= concurrency) return 0;
+    return this.outage.isOn ? 1 : Math.max(1, batches.maxMessages - this.#queue.length);
+  }
+
+  protected calls(): Call[] {
+    return [...this.#batches].flatMap(({ call }) => (call === undefined ? [] : [call]));
   }
 
   running(): LoanAttempt[] {
@@ -108,8 +117,9 @@ export class BatchWorkers extends Scheduler<BatchWork> {
   #isReady(): boolean {
     const queue = this.#queue;
     const { maxMessages, maxBytes, maxWaitMs } = this.work.batches;
-    const waiting = Math.max(queue.length, this.lanes.waitingCount);
+    const { waiting } = this;
     if (waiting === 0) return false;
+    if (this.outage.isOn) return true;
     if (this.#isDue || maxWaitMs === 0 || waiting >= maxMessages || queue.bytes >= maxBytes || queue.isEnding)
       return true;
     this.#timer ??= this.parts.context.runtime.clock.setTimer(maxWaitMs, this.#onDue, { collects: true });
@@ -129,7 +139,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     this.#timer = undefined;
     this.#isDue = false;
     const attempts: LoanAttempt[] = [];
-    for (let bytes = 0; attempts.length < maxMessages && bytes < maxBytes; ) {
+    for (let bytes = 0; attempts.length < maxMessages && bytes < maxBytes && this.outage.allowed > 0; ) {
       const attempt = this.startNext(true);
       if (attempt === undefined) break;
       bytes += attempt.message.size;
@@ -155,8 +165,11 @@ export class BatchWorkers extends Scheduler<BatchWork> {
   /** Calls the handler for a part of a batch, and ends all its attempts. Never rejects. */
   async #process(batch: Batch, attempts: readonly LoanAttempt[]): Promise<void> {
     const call = new BatchCall(attempts);
-    const thrown = await this.#call(call);
+    const thrown = await this.#call(batch, call);
     const failures = call.end();
+    // The first message stands for all in an outage, and the others return without another call.
+    const first = thrown?.isAlone === false ? attempts.find(({ canSucceed }) => canSucceed) : undefined;
+    if (first?.troubleOf(thrown?.error) !== undefined) failures.set(first, thrown?.error);
     // After an error, or if the transaction was not committed, the other messages need another call.
     const repeats = thrown === undefined ? this.transactions !== undefined : !thrown.isAlone;
     const isOpen = (attempt: LoanAttempt): boolean => attempt.canSucceed && !failures.has(attempt);
@@ -167,18 +180,20 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     });
     if (thrown === undefined && open.length === attempts.length) return this.#giveBack(batch, open);
     const splits = thrown !== undefined && failures.size === 0;
-    if (splits && attempts === batch.attempts) open[0]?.observer.split(open[0].message, open.length, thrown.error);
+    if (splits && attempts === batch.attempts && !this.outage.isOn)
+      open[0]?.observer.split(open[0].message, open.length, thrown.error);
     const middle = splits ? open.length >> 1 : 0;
     for (const part of [open.slice(0, middle), open.slice(middle)].filter(({ length }) => length > 0)) {
       // A handler that fails without any I/O would otherwise block the event loop.
       await this.parts.context.pace.wait();
       const wanted = this.#stillWanted(batch, part);
+      for (const attempt of wanted) attempt.onRepeated();
       if (wanted.length > 0) await this.#process(batch, wanted);
     }
   }
 
   /** Calls the handler within its time limit. Resolves with its error, if any. */
-  async #call(call: BatchCall): Promise<Thrown | undefined> {
+  async #call(batch: Batch, call: BatchCall): Promise<Thrown | undefined> {
     const first = call.attempts[0] as LoanAttempt;
     const { limitMs } = first;
     const late = deferred<never>();
@@ -190,14 +205,26 @@ export class BatchWorkers extends Scheduler<BatchWork> {
       first.abort(error);
     };
     const timer = limitMs === undefined ? undefined : this.parts.context.runtime.clock.setTimer(limitMs, onLate);
+    if (timer !== undefined) call.watchSignal();
+    batch.call = call.attempts;
+    this.slowCalls.onStarted();
+    let result: unknown;
     try {
-      const result = this.#callNow(call);
+      result = this.#callNow(call);
       await (timer === undefined ? result : Promise.race([result, late.promise]));
       return undefined;
     } catch (error) {
-      return { error, isExpired, isAlone: call.attempts.length === 1 };
+      const isAlone = call.attempts.length === 1;
+      if (!isExpired || batch.isExcused) return { error, isExpired, isAlone };
+      const waitMs = Math.max(LATE_MS_MAX, negativeAckDelayMs(this.parts.options, first.failures));
+      const returned = this.parts.lateCalls.add(result, waitMs);
+      // A timeout is no rollback, so the halves wait for the call. If it knew nothing of its limit, its return is a success.
+      const hasSucceeded = !isAlone && (await returned) && !call.mayHaveGivenUp;
+      return hasSucceeded ? undefined : { error, isExpired, isAlone };
     } finally {
       timer?.cancel();
+      batch.call = undefined;
+      this.slowCalls.onEnded(first);
     }
   }
 
@@ -252,7 +279,12 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     const returned: LoanAttempt[] = [];
     for (const attempt of attempts) {
       const { canSucceed, message } = attempt;
-      const isWanted = canSucceed && this.isOpen && !batch.blocked.has(attempt) && statesOf(message).mayStart(message);
+      const isWanted =
+        canSucceed &&
+        this.isOpen &&
+        !this.outage.isOn &&
+        !batch.blocked.has(attempt) &&
+        statesOf(message).mayStart(message);
       (isWanted ? wanted : returned).push(attempt);
       if (!isWanted && attempt.loan.stage !== "acknowledged") this.#blockAfter(batch, attempt);
     }

@@ -57,6 +57,7 @@ export class ConsumerCore {
 
   /** Drops the messages that the application does not have to finish before the consumer closes. */
   drain(): void {
+    this.handlers.onDraining();
     for (const states of this.#states()) states.drain(states.partition.repeatsBatches);
   }
 

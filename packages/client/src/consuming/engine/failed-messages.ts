@@ -1,9 +1,9 @@
-import { FinalError } from "../../errors/final-error.ts";
 import { negativeAckDelayMs } from "../options/redelivery-backoff.ts";
 import { type AckPlace, compareEntries, comparePlaces, entryKey, placeOf } from "../partition/entries/places.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { retriesOf } from "../subscription/letters/letter.ts";
 import { type Reason, reasonFor, saysWhy } from "../subscription/letters/letter-reason.ts";
+import { isFinalFor } from "./failure-policy.ts";
 import type { Failure, FailureCause, Loan } from "./loan.ts";
 import type { Loans } from "./loans.ts";
 import type { SubscriptionWatch } from "./subscription-watch.ts";
@@ -42,8 +42,27 @@ export class FailedMessages {
     const { deadLetterPolicy, retryPolicy } = this.#loans.partition.options;
     const policy = retryPolicy ?? deadLetterPolicy;
     if (policy === undefined) return;
-    const isFinal = error instanceof FinalError || message.entry.values?.isUndecodable(message, error) === true;
-    loan.verdict = { isFinal, reason: saysWhy(policy, message) ? reasonFor(error, policy.reason ?? true) : undefined };
+    const reason = saysWhy(policy, message) ? reasonFor(error, policy.reason ?? true) : undefined;
+    loan.verdict = { isFinal: isFinalFor(message, error), reason };
+  }
+
+  /**
+   * Ends an attempt without counting it. With `requeues`, the message returns to its place in the receiver queue.
+   * Otherwise, it waits in its processor, and takes no other message's place.
+   */
+  postpone(loan: Loan, requeues: boolean): void {
+    const loans = this.#loans;
+    const { message, stage, processor } = loan;
+    loan.verdict = { isFinal: false, isExcused: true, reason: undefined };
+    // The end of its transaction decides where the message goes, in `fail`.
+    if (stage !== "application") return;
+    loans.endAttempt(loan, "returned");
+    // The handler can have changed the value, and can still try to settle it.
+    loan.message = message?.again(message.redeliveryCount);
+    if (requeues || loan.message === undefined || loans.isStale(loan) || processor?.isStopped !== false)
+      loans.requeue([loan]);
+    else this.#keep(loan);
+    this.#watch.onWaiting(loan);
   }
 
   /** Counts the failure of an attempt. Returns the message if it is due at once, for `retry`. */
@@ -52,10 +71,12 @@ export class FailedMessages {
     const { options } = loans.partition;
     const { processor, message, place, verdict } = loan;
     const keeper = processor?.keepsFailed === true ? processor : undefined;
-    const waits = verdict?.isFinal !== true && (cause === "negative" || (cause === "aborted" && options.delaysAborted));
+    const counts = verdict?.isExcused !== true;
+    const waits =
+      counts && verdict?.isFinal !== true && (cause === "negative" || (cause === "aborted" && options.delaysAborted));
     const delayMs = waits ? Math.min(negativeAckDelayMs(options, failuresOf(loan)), delayMsMax) : 0;
-    loans.endAttempt(loan, cause);
-    loan.failures++;
+    loans.endAttempt(loan, counts ? cause : "returned");
+    if (counts) loan.failures++;
     loan.failure = { cause, keeper, dueMs: this.#nowMs() + delayMs, verdict };
     loan.verdict = undefined;
     if (cause === "timeout" && loan.attempt !== undefined) {
@@ -141,12 +162,14 @@ export class FailedMessages {
   offer(offered: readonly Loan[]): void {
     const loans = this.#loans;
     const isKept = ({ processor }: Loan): boolean => processor?.keepsFailed === true && !processor.isStopped;
-    for (const loan of loans.isDraining ? [] : offered.filter(isKept)) {
-      loans.settle(loan.place);
-      loan.link(loan.message as ReceivedMessage);
-      loans.enter(loan, "ready");
-    }
+    for (const loan of loans.isDraining ? [] : offered.filter(isKept)) this.#keep(loan);
     loans.requeue(offered.filter(({ stage }) => stage !== "ready"));
+  }
+
+  #keep(loan: Loan): void {
+    this.#loans.settle(loan.place);
+    loan.link(loan.message as ReceivedMessage);
+    this.#loans.enter(loan, "ready");
   }
 
   /** Marks a message that is about to be stored in another topic. */
@@ -159,7 +182,7 @@ export class FailedMessages {
   }
 
   isExhausted(loan: Loan): boolean {
-    if (loan.message === undefined || loan.failure === undefined) return false;
+    if (loan.message === undefined || loan.failure === undefined || loan.failure.verdict?.isExcused) return false;
     return loan.failure.verdict?.isFinal === true || failuresOf(loan) > this.#loans.failuresMax;
   }
 

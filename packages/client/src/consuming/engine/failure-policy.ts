@@ -1,10 +1,13 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
+import { FinalError } from "../../errors/final-error.ts";
+import { findInCauses, type Trouble } from "../../errors/trouble.ts";
 import { describe } from "../../options/check-options.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { type ReconsumeOptions, resolveReconsume, retriesDisabled } from "../options/reconsume-options.ts";
 import { ackTimeoutMsOf, negativeAckDelayMs } from "../options/redelivery-backoff.ts";
 import type { FailureAction, FailureDecision } from "../options/run-options.ts";
 import { isShared } from "../options/subscription-type.ts";
+import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { Way, Work } from "./way-in.ts";
 
 interface WayRules {
@@ -18,6 +21,8 @@ interface WayRules {
   readonly prefersCopies: boolean;
   /** Whether a failed message returns after the ack timeout at the latest. */
   readonly retriesAtAckTimeout: boolean;
+  /** Whether the application learns of an error that ends the work. */
+  readonly canEnd: boolean;
 }
 
 /** Where the ways of consuming differ. Programs rely on each of these differences. */
@@ -28,6 +33,7 @@ export const WAYS: Readonly<Record<Way, WayRules>> = {
     usesRetryTopic: true,
     prefersCopies: true,
     retriesAtAckTimeout: false,
+    canEnd: true,
   },
   listener: {
     acknowledgesOnReturn: false,
@@ -35,6 +41,7 @@ export const WAYS: Readonly<Record<Way, WayRules>> = {
     usesRetryTopic: false,
     prefersCopies: false,
     retriesAtAckTimeout: true,
+    canEnd: false,
   },
   // The operator calls `succeed` itself, because it emits its value after the acknowledgement.
   acknowledging: {
@@ -43,11 +50,26 @@ export const WAYS: Readonly<Record<Way, WayRules>> = {
     usesRetryTopic: false,
     prefersCopies: false,
     retriesAtAckTimeout: false,
+    canEnd: false,
   },
 };
 
+export function hasCircuitBreaker(work: Work, options: ResolvedConsumerOptions): boolean {
+  return work.circuitBreaker ?? options.circuitBreaker;
+}
+
+/** Returns whether an error says that its message can never succeed. */
+export function isFinalFor(message: ReceivedMessage, error: unknown): boolean {
+  const isDeclared = findInCauses(error, (outermost) => outermost instanceof FinalError) === true;
+  return isDeclared || message.entry.values?.isUndecodable(message, error) === true;
+}
+
 /** Returns whether failed messages wait in their workers for the next attempt. */
-export function keepsFailed({ way, orderedByKey }: Work, { type, durable }: ResolvedConsumerOptions): boolean {
+export function keepsFailed(work: Work, options: ResolvedConsumerOptions): boolean {
+  const { way, orderedByKey } = work;
+  const { type, durable } = options;
+  // The circuit breaker of another consumer would not know what has happened since the message first failed.
+  if (hasCircuitBreaker(work, options) && isShared(type)) return true;
   // On Exclusive and Failover subscriptions, the broker would also redeliver all other unacknowledged messages.
   return orderedByKey || (WAYS[way].prefersCopies && !(isShared(type) && durable));
 }
@@ -61,12 +83,11 @@ export interface Choice {
 /** What is known about a failed attempt. */
 export interface FailedAttempt {
   /**
-   * - `unstarted`: the application's code was not called, because its transaction could not begin.
    * - `open`: nothing has settled the message.
    * - `transaction`: an open transaction has acknowledged it. `aborted`: that transaction has failed.
    * - `settled`: the application, a timeout or a seek has already decided about it.
    */
-  readonly state: "unstarted" | "open" | "transaction" | "aborted" | "settled";
+  readonly state: "open" | "transaction" | "aborted" | "settled";
   /** 1 for the first attempt. */
   readonly attempt: number;
   /** The number of earlier failures since the message came from its topic or from the retry topic. */
@@ -76,27 +97,28 @@ export interface FailedAttempt {
   /** Whether the call has exceeded the ack timeout. */
   readonly isAckTimeout: boolean;
   readonly choice: Choice | undefined;
+  /** Set if nothing can work now, so that the message is not to blame. */
+  readonly trouble: Trouble | undefined;
 }
 
 /** What happens to the message. `negativeAcknowledge` and `timeOut` lead to the dead-letter topic after the last attempt. */
 export type Consequence =
-  | { readonly action: "nothing" | "giveBack" | "stop" | "acknowledge" | "deadLetter" | "timeOut" }
+  | { readonly action: "nothing" | "postpone" | "stop" | "acknowledge" | "deadLetter" | "timeOut" }
   | { readonly action: "negativeAcknowledge"; readonly delayMsMax: number | undefined; readonly isFinal: boolean }
   | { readonly action: "reconsumeLater"; readonly reconsume: ReconsumeOptions };
 
 /** Decides what a failed attempt means, for every way of consuming. */
 export function consequenceOf(failed: FailedAttempt, work: Work, options: ResolvedConsumerOptions): Consequence {
-  const { state, choice } = failed;
+  const { state, choice, trouble } = failed;
   const way = WAYS[work.way];
-  // An unreachable coordinator must not use up the attempts of a message.
-  if (state === "unstarted") return { action: "giveBack" };
+  if (choice?.action === "stop" || (trouble?.isPermanent && way.canEnd)) return { action: "stop" };
+  if (state === "settled") return { action: "nothing" };
+  if (trouble !== undefined) return { action: "postpone" };
   // After an abort, a Shared broker redelivers the message by itself. A retry letter would be a second copy.
   const isRedelivered = state === "aborted" && isShared(options.type);
   const hasRetryTopic = way.usesRetryTopic && options.retryPolicy !== undefined && !work.orderedByKey;
   const action =
     choice?.action ?? (hasRetryTopic && !isRedelivered && !failed.isFinal ? "reconsumeLater" : "negativeAcknowledge");
-  if (action === "stop") return { action };
-  if (state === "settled") return { action: "nothing" };
   const negative: Consequence = {
     action: "negativeAcknowledge",
     delayMsMax: way.retriesAtAckTimeout ? ackTimeoutMsOf(options, failed.failures) : undefined,

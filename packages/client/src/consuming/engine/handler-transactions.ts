@@ -1,23 +1,17 @@
-import type { ClientContext } from "../../context/client-context.ts";
 import type { BeginTransaction, CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
 import { textOf } from "../../errors/errors.ts";
+import { UnavailableError } from "../../errors/unavailable-error.ts";
 import type { Transaction } from "../../transactions/transaction.ts";
 import type { LoanAttempt } from "./loan-attempt.ts";
 import { statesOf } from "./message-states.ts";
 
-/** Time in ms before the messages of a transaction that could not begin start again. */
-const BEGIN_AGAIN_MS = 1000;
-
 interface TransactionParts {
-  readonly context: ClientContext;
-  readonly options: { readonly subscription: string };
   readonly beginTransaction: BeginTransaction | undefined;
 }
 
 /** The state of the workers, which can change while a transaction begins. */
 interface WorkersState {
   readonly isPaused: boolean;
-  readonly isStopped: boolean;
 }
 
 /** A call of a handler that gets a transaction. */
@@ -52,7 +46,6 @@ export class HandlerTransactions {
     const { attempts, signal } = call;
     for (const attempt of attempts) attempt.awaitsTransaction = true;
     const transaction = await this.#begin();
-    if (transaction === undefined) return;
     transaction.isOfConsumer = true;
     const abort = async (): Promise<void> => {
       // Ignore a failure. The coordinator aborts the transaction at its timeout, and the first error says more.
@@ -84,16 +77,11 @@ export class HandlerTransactions {
     }
   }
 
-  /** Resolves with `undefined` if the transaction cannot begin. */
-  async #begin(): Promise<CoordinatedTransaction | undefined> {
-    const { beginTransaction, context, options } = this.#parts;
+  async #begin(): Promise<CoordinatedTransaction> {
     try {
-      return await (beginTransaction as BeginTransaction)(this.#timeoutMs);
-    } catch (error) {
-      if (this.#workers.isStopped) return undefined;
-      context.logger.error(`${options.subscription}: cannot start a transaction, retrying: ${textOf(error)}`);
-      await context.waits.pause(BEGIN_AGAIN_MS).catch(() => undefined);
-      return undefined;
+      return await (this.#parts.beginTransaction as BeginTransaction)(this.#timeoutMs);
+    } catch (cause) {
+      throw new UnavailableError(`cannot start a transaction, retrying: ${textOf(cause)}`, { cause });
     }
   }
 }

@@ -6,10 +6,11 @@ import { BatchWorkers } from "./batch-workers.ts";
 import type { LoanAttempt } from "./loan-attempt.ts";
 import { statesOf } from "./message-states.ts";
 import type { Scheduler, WorkerParts } from "./scheduler.ts";
+import { LateCalls } from "./slow-calls.ts";
 import type { BatchWork, Engine, MessageWork, Operator, WorkFailure } from "./way-in.ts";
 import { Workers } from "./workers.ts";
 
-export interface HandlersParts extends Omit<WorkerParts, "queue"> {
+export interface HandlersParts extends Omit<WorkerParts, "queue" | "lateCalls"> {
   readonly inbox: Inbox;
 }
 
@@ -22,6 +23,7 @@ interface Waiter {
 /** The application's code that a consumer calls: its message listener or the handler of `run`, and RxJS operators. */
 export class Handlers implements Engine {
   awaitsOperators = false;
+  readonly lateCalls: LateCalls;
   readonly #parts: HandlersParts;
   readonly #waiters = new Set<Waiter>();
   /** The workers of RxJS operators. */
@@ -37,6 +39,7 @@ export class Handlers implements Engine {
   constructor(parts: HandlersParts) {
     const { context } = parts;
     this.#parts = parts;
+    this.lateCalls = new LateCalls(context);
     this.#endObservation = context.runtime.observeWork?.(
       (withOperators = false) =>
         this.running + this.#busyLoops > 0 ||
@@ -76,7 +79,7 @@ export class Handlers implements Engine {
   }
 
   async start(work: MessageWork | BatchWork): Promise<WorkFailure | undefined> {
-    const parts = { queue: this.#parts.inbox.queue, ...this.#parts };
+    const parts = { queue: this.#parts.inbox.queue, lateCalls: this.lateCalls, ...this.#parts };
     const workers = work.batches === undefined ? new Workers(parts, work) : new BatchWorkers(parts, work);
     const ended = deferred<void>();
     const stop = (): void => workers.stop();
@@ -92,13 +95,14 @@ export class Handlers implements Engine {
       return workers.failure;
     } finally {
       work.signal?.removeEventListener("abort", stop);
+      workers.slowCalls.close();
       this.#use(undefined);
       ended.resolve();
     }
   }
 
   startOperator(work: MessageWork, onIdle: () => void): Operator {
-    return new Workers({ queue: undefined, ...this.#parts, onIdle }, work);
+    return new Workers({ queue: undefined, lateCalls: this.lateCalls, ...this.#parts, onIdle }, work);
   }
 
   giveBack(message: ReceivedMessage): void {
@@ -139,9 +143,15 @@ export class Handlers implements Engine {
     this.#busyLoops += isBusy ? 1 : -1;
   }
 
+  /** Ends the probes of an outage. A drain gives their messages up, so later ones of their keys would pass them. */
+  onDraining(): void {
+    this.#workers?.outage.stop();
+  }
+
   /** Starts no more messages. A closed consumer ends a run normally. */
   end(error: PulsarError): void {
     this.#workers?.stop([], error.code === "AlreadyClosed" ? undefined : { error });
+    for (const workers of this.#operators) workers.slowCalls.close();
     this.#endObservation?.();
   }
 

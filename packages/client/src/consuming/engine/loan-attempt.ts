@@ -1,21 +1,35 @@
-import { TimeoutError } from "../../errors/errors.ts";
+import { type PulsarError, TimeoutError } from "../../errors/errors.ts";
+import { findInCauses, type Trouble, troubleOf } from "../../errors/trouble.ts";
 import type { AttemptObserver } from "../../observability/attempt-observer.ts";
 import { resolveReconsume } from "../options/reconsume-options.ts";
 import { ackTimeoutMsOf } from "../options/redelivery-backoff.ts";
 import { UNCONFIRMED } from "../partition/acknowledging/ack-tracker.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { retriesOf } from "../subscription/letters/letter.ts";
-import { type Choice, choiceOf, consequenceOf, type FailedAttempt } from "./failure-policy.ts";
+import { type Choice, choiceOf, consequenceOf, type FailedAttempt, isFinalFor } from "./failure-policy.ts";
 import type { Loan } from "./loan.ts";
 import { type MessageStates, statesOf } from "./message-states.ts";
+import type { Outage } from "./outage.ts";
 import type { Attempt, Reservation, Settler, Work, WorkFailure } from "./way-in.ts";
 
 /** The workers of an attempt. */
 export interface AttemptOwner {
   readonly work: Work;
+  readonly outage: Outage;
+  /** Whether a message that an outage has failed returns to the receiver queue. */
+  readonly requeues: boolean;
+  /** Returns whether the circuit breaker takes a failure for an outage, which then begins. */
+  suspectsOutage(attempt: LoanAttempt, error: unknown): boolean;
   stop(interrupted: readonly LoanAttempt[], failure: WorkFailure): void;
   /** Makes the end of the work wait for the broker to confirm an acknowledgement. */
   awaitReceipt(message: ReceivedMessage, sent: Promise<void> | undefined): void;
+}
+
+/** How a call has failed. */
+interface Thrown {
+  readonly error: unknown;
+  readonly isExpired: boolean;
+  readonly trouble: Trouble | undefined;
 }
 
 /** Turns the verbs of an attempt into changes of its loan. */
@@ -30,6 +44,8 @@ export class LoanAttempt implements Attempt {
   readonly #reservation: Reservation | undefined;
   #controller: AbortController | undefined;
   #settler: Settler | undefined;
+  #serial: number;
+  #blame: "message" | "outage" | undefined;
   /** Set while the handler has not been called, because its transaction has yet to begin. */
   declare awaitsTransaction?: boolean;
 
@@ -40,11 +56,41 @@ export class LoanAttempt implements Attempt {
     this.#states = statesOf(loan.message as ReceivedMessage);
     this.#reservation = loan.takeReservation();
     this.failures = loan.failures;
+    this.#serial = owner.outage.onStarted();
     this.message = this.#states.start(loan, this);
   }
 
   get loan(): Readonly<Loan> {
     return this.#loan;
+  }
+
+  get serial(): number {
+    return this.#serial;
+  }
+
+  /** What an attempt that has ended says about an outage. */
+  get outcome(): "succeeded" | "failed" | "outage" | "unknown" {
+    const { stage, failures } = this.#loan;
+    if (this.#blame === "outage") return "outage";
+    if (this.#blame === "message" || failures > this.failures) return "failed";
+    return stage === "acknowledged" || stage === "application" || stage === "transaction" ? "succeeded" : "unknown";
+  }
+
+  /** Called before the message of a failed batch gets another call. */
+  onRepeated(): void {
+    this.#serial = this.#owner.outage.onStarted();
+  }
+
+  /** Returns why nothing can work now, if an error or the transaction of this attempt shows that. */
+  troubleOf(error: unknown): Trouble | undefined {
+    const { managed, pending, failure } = this.#loan;
+    // A transaction that could not be ended keeps the message until its timeout.
+    const isOwnConflict =
+      failure?.verdict?.isExcused &&
+      findInCauses(error, (cause) => (cause as PulsarError).code === "TransactionConflict" || undefined);
+    const isTroubled =
+      this.awaitsTransaction || isOwnConflict || (managed ?? pending?.transaction)?.isTroubled(this.limitMs);
+    return troubleOf(error) ?? (isTroubled ? {} : undefined);
   }
 
   get reservation(): Reservation | undefined {
@@ -89,6 +135,9 @@ export class LoanAttempt implements Attempt {
   /** Returns the error for a call that has exceeded its time limit. */
   timeoutError(limitMs: number): TimeoutError {
     const { topic, messageId } = this.message;
+    if (this.troubleOf(undefined) !== undefined) {
+      return new TimeoutError(`the cluster did not answer the requests of a transaction within ${limitMs} ms`);
+    }
     return new TimeoutError(`the handler did not finish ${messageId} of ${topic} within ${limitMs} ms`);
   }
 
@@ -100,11 +149,17 @@ export class LoanAttempt implements Attempt {
 
   /** `isExpired` tells whether the call has exceeded its time limit. */
   fail(error: unknown, isExpired = false): Promise<void> | undefined {
-    const { way, onError, reportsErrors = false } = this.#owner.work;
-    if (this.awaitsTransaction === true) return this.#settle(error, isExpired, undefined);
-    if (this.canFail) this.#states.failures.onError(this.#loan, this.message, error);
-    this.observer.threw(this, way === "listener", error, reportsErrors || onError !== undefined);
-    return onError === undefined ? this.#settle(error, isExpired, undefined) : this.#ask(onError, error, isExpired);
+    const { work, outage } = this.#owner;
+    const { way, onError, reportsErrors = false } = work;
+    const trouble = this.troubleOf(error);
+    const thrown = { error, isExpired, trouble };
+    this.#blame = "message";
+    if (trouble !== undefined) outage.onFailure(this, error, trouble);
+    if (this.awaitsTransaction === true) return this.#settle(thrown, undefined);
+    if (this.canFail && trouble === undefined) this.#states.failures.onError(this.#loan, this.message, error);
+    const isOfOutage = trouble !== undefined || (outage.isSuspected && !isFinalFor(this.message, error));
+    this.observer.threw(this, way === "listener", error, reportsErrors || onError !== undefined || isOfOutage);
+    return onError === undefined ? this.#settle(thrown, undefined) : this.#ask(onError, thrown);
   }
 
   settleThrough(settler: Settler): void {
@@ -121,23 +176,27 @@ export class LoanAttempt implements Attempt {
     this.#controller.abort(reason);
   }
 
-  async #ask(onError: NonNullable<Work["onError"]>, error: unknown, isExpired: boolean): Promise<void> {
+  async #ask(onError: NonNullable<Work["onError"]>, thrown: Thrown): Promise<void> {
     let choice: Choice | undefined;
     try {
-      choice = choiceOf(await onError(error, this.message, this), this.#states.partition.options);
+      choice = choiceOf(await onError(thrown.error, this.message, this), this.#states.partition.options);
     } catch (failure) {
       this.observer.onErrorThrew(this, failure);
     }
-    await this.#settle(error, isExpired, choice);
+    await this.#settle(thrown, choice);
   }
 
   /** Does what the failure policy says. */
-  #settle(error: unknown, isExpired: boolean, choice: Choice | undefined): Promise<void> | undefined {
+  #settle({ error, isExpired, trouble: reported }: Thrown, choice: Choice | undefined): Promise<void> | undefined {
     const states = this.#states;
     const { work } = this.#owner;
     const { message, attempt, failures } = this;
     const { verdict } = this.#loan;
     const isAckTimeout = isExpired && work.handlerTimeoutMs === undefined && this.limitMs === this.#ackTimeoutMs();
+    const retries =
+      choice === undefined || choice.action === "negativeAcknowledge" || choice.action === "reconsumeLater";
+    const trouble = reported ?? (retries && this.#owner.suspectsOutage(this, error) ? {} : undefined);
+    if (trouble !== undefined) this.#blame = "outage";
     const failed = {
       state: this.#state(),
       attempt,
@@ -145,13 +204,14 @@ export class LoanAttempt implements Attempt {
       isFinal: verdict?.isFinal === true,
       isAckTimeout,
       choice,
+      trouble,
     };
     const next = consequenceOf(failed, work, states.partition.options);
     switch (next.action) {
       case "nothing":
         return undefined;
-      case "giveBack":
-        return void states.putBack(this.decides ? [message] : []);
+      case "postpone":
+        return void states.failures.postpone(this.#loan, this.#owner.requeues);
       case "stop":
         return void this.#owner.stop([this], { error });
       case "acknowledge":
@@ -172,7 +232,6 @@ export class LoanAttempt implements Attempt {
 
   #state(): FailedAttempt["state"] {
     const { stage } = this.#loan;
-    if (this.awaitsTransaction === true) return "unstarted";
     if (this.#settler?.isSettled === true || !this.canFail) return "settled";
     return stage === "transaction" || stage === "aborted" ? stage : "open";
   }

@@ -32,7 +32,7 @@ export const TRANSITIONS: Readonly<Record<Stage, readonly Stage[]>> = {
   claimed: ["application", "ready", "queued", ...SETTLED],
   // The same in an RxJS operator, where it counts as a delivery in flight.
   reserved: ["application", "ready", "queued", ...SETTLED],
-  // A due retry, or a message behind a failed one of its key. It counts only as memory, so that other keys go on.
+  // A due retry, or a message behind a failed or slow one of its key. It counts only as memory, so that other keys go on.
   ready: ["application", "queued", ...SETTLED],
   // Has arrived before its retry is due.
   early: ["queued", ...SETTLED],
@@ -59,7 +59,7 @@ export interface Failure {
   dueMs: number;
   /** The processor that retries the message itself, if any. */
   readonly keeper: Processor | undefined;
-  /** Set if the application's code has thrown an error, and the consumer has a dead-letter topic. */
+  /** Set after an outage, or if the application's code has thrown an error and the consumer has a dead-letter topic. */
   readonly verdict?: Verdict | undefined;
 }
 
@@ -67,6 +67,8 @@ export interface Failure {
 export interface Verdict {
   /** Whether another attempt is useless. */
   isFinal: boolean;
+  /** Whether an outage has failed the attempt, so that it does not count. */
+  readonly isExcused?: true;
   /** Set if dead letters say why they have failed. */
   readonly reason: Reason | undefined;
 }

@@ -258,7 +258,7 @@ export class MessageStates implements MessageSink {
     return this.#loans.isShared && this.#loans.isStale(entry);
   }
 
-  /** Lets a claimed or reserved message wait behind a failed one, without taking the place of other keys' messages. */
+  /** Lets a claimed or reserved message wait behind a failed or slow one, without taking the place of other keys' messages. */
   holdBack(loan: Loan): void {
     const message = loan.message as ReceivedMessage;
     const copy = message.again(message.redeliveryCount);
@@ -275,7 +275,7 @@ export class MessageStates implements MessageSink {
     const message = loan.message as ReceivedMessage;
     this.#processor = loan.processor;
     loan.attempt = attempt;
-    loan.verdict = undefined;
+    loan.verdict = loan.managed = undefined;
     if (stage === "queued" || stage === "claimed") return inbox.queue.takeClaimed(message);
     message.entry.started.count++;
     loan.pending = undefined;

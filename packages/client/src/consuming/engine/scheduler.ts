@@ -8,11 +8,14 @@ import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { comparePlaces } from "../partition/entries/places.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { ReceiveQueue } from "../subscription/receive-queue.ts";
-import { keepsFailed, WAYS } from "./failure-policy.ts";
+import { CircuitBreaker } from "./circuit-breaker.ts";
+import { hasCircuitBreaker, isFinalFor, keepsFailed, WAYS } from "./failure-policy.ts";
 import { HandlerTransactions } from "./handler-transactions.ts";
 import type { Loan, Pending, Processor } from "./loan.ts";
 import { type AttemptOwner, LoanAttempt } from "./loan-attempt.ts";
 import { putBack, statesOf } from "./message-states.ts";
+import { Outage } from "./outage.ts";
+import { type Call, type LateCalls, SlowCalls } from "./slow-calls.ts";
 import type { Work, WorkFailure } from "./way-in.ts";
 
 /**
@@ -21,6 +24,9 @@ import type { Work, WorkFailure } from "./way-in.ts";
  */
 const OPEN_TRANSACTION_MS_MAX = 5000;
 
+/** Number of waiting messages up to which a circuit breaker fetches more, to find one of another key. */
+const SEARCHED_MAX = 1000;
+
 /** What workers need of their consumer. */
 export interface WorkerParts {
   readonly context: ClientContext;
@@ -28,6 +34,7 @@ export interface WorkerParts {
   readonly beginTransaction: BeginTransaction | undefined;
   /** The source of the messages. An operator has none. */
   readonly queue: ReceiveQueue | undefined;
+  readonly lateCalls: LateCalls;
   /** Called when a worker waits for a message. */
   onIdle(): void;
 }
@@ -46,6 +53,8 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   readonly unconfirmed: Set<Promise<void>> = new Set();
   /** Each is called when an attempt has ended or settled its message. */
   readonly progressListeners: (() => void)[] = [];
+  readonly outage: Outage;
+  readonly slowCalls: SlowCalls;
   protected readonly parts: WorkerParts;
   /** Set if each call has a transaction. */
   protected readonly transactions: HandlerTransactions | undefined;
@@ -63,6 +72,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   /** Without order by key, retries and new messages take turns, so that failing messages cannot occupy all workers. */
   #prefersRetry = false;
   #isWaking = false;
+  readonly #breaker: CircuitBreaker | undefined;
 
   constructor(parts: WorkerParts, work: W) {
     this.parts = parts;
@@ -71,6 +81,10 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     this.orderedByKey = work.orderedByKey;
     this.limitsTime = WAYS[work.way].limitsTime;
     this.#inContext = parts.context.runtime.captureContext?.() ?? ((run) => run());
+    this.#breaker = hasCircuitBreaker(work, parts.options) ? new CircuitBreaker(work.concurrency) : undefined;
+    const hasWork = (): boolean => this.waiting > 0 || this.calls().length > 0;
+    this.outage = new Outage({ context: parts.context, wake: this.#onAllowed, hasWork });
+    this.slowCalls = new SlowCalls(parts.context, this.#checkCalls);
     const { transactionTimeoutMs } = work;
     this.transactions =
       transactionTimeoutMs === undefined ? undefined : new HandlerTransactions(parts, transactionTimeoutMs, this);
@@ -84,13 +98,44 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   abstract running(): LoanAttempt[];
   /** Records and returns the attempts that are among the calls that wait for the consumer to close. */
   abstract stopWaitingFor(calls: string): LoanAttempt[];
+  /** Returns the calls that have not returned. */
+  protected abstract calls(): Call[];
   /** Starts as many messages as possible, while `isFilling` is set. */
   protected abstract fill(): void;
 
   /** Whether more messages may start. */
   protected get isOpen(): boolean {
-    return !this.isStopped && !this.isPaused;
+    return !this.isStopped && !this.isPaused && this.outage.allowed > 0;
   }
+
+  /** The number of messages that wait. Claimed ones are in the lanes, and also count as part of the queue. */
+  protected get waiting(): number {
+    return Math.max(this.parts.queue?.length ?? 0, this.lanes.waitingCount);
+  }
+
+  get requeues(): boolean {
+    return this.parts.queue !== undefined && !this.outage.isSuspected;
+  }
+
+  suspectsOutage(attempt: LoanAttempt, error: unknown): boolean {
+    const { outage } = this;
+    if (this.#breaker === undefined || isFinalFor(attempt.message, error)) return false;
+    const opens = this.#breaker.onFailure(attempt, error, { started: outage.started, waiting: this.waiting });
+    if (opens || outage.isSuspected) outage.onFailure(attempt, error, undefined);
+    return opens || outage.isSuspected;
+  }
+
+  readonly #onAllowed = (): void => {
+    // The messages that are here may all be poison.
+    if (this.outage.isSuspected && this.idle > 0) this.parts.onIdle();
+    this.wake();
+  };
+
+  /** Makes room for other keys if workers are idle while messages wait for a slow one. */
+  readonly #checkCalls = (): Call[] => {
+    for (const loan of this.lanes.markSlow(this.idle > 0 && !this.outage.isOn)) this.#holdBackKeyOf(loan);
+    return this.calls();
+  };
 
   get isBusyWithRetries(): boolean {
     return this.isOpen && this.idle <= 0 && this.running().every(({ failures }) => failures > 0);
@@ -116,6 +161,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   stop(interrupted: readonly LoanAttempt[] = [], failure?: WorkFailure): void {
     this.failure ??= failure;
     this.isStopped = true;
+    this.outage.stop();
     const waiting = this.lanes.waiting().flatMap(({ message }) => message ?? []);
     putBack([...interrupted.flatMap(({ decides, message }) => (decides ? [message] : [])), ...waiting]);
     this.stopped.resolve();
@@ -160,11 +206,36 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
 
   /** Makes a message wait in the lane of its key. */
   #addToLane(loan: Loan): void {
-    const lanes = this.lanes;
-    if (!lanes.review(loan))
-      lanes.add(this.orderedByKey ? orderKeyOf(loan.message as ReceivedMessage) : undefined, loan, precedes);
-    if (!this.orderedByKey || loan.stage === "ready" || lanes.headOf(loan)?.failure === undefined) return;
-    for (const later of lanes.backwards(loan)) {
+    const { lanes, outage } = this;
+    if (!lanes.review(loan)) {
+      const key = this.orderedByKey ? orderKeyOf(loan.message as ReceivedMessage) : undefined;
+      const isPostponed = loan.verdict?.isExcused === true;
+      // A circuit breaker tries new messages first. In other outages, keys take turns, and a message without one stays first.
+      lanes.add(
+        key,
+        loan,
+        precedes,
+        outage.isSuspected ? !isPostponed && loan.failure === undefined : isPostponed && key === undefined,
+      );
+    }
+    if (!this.orderedByKey) return;
+    if (
+      outage.isOn
+        ? this.#searchesPast(loan)
+        : loan.stage !== "ready" && (lanes.isSlow(loan) || lanes.headOf(loan)?.failure !== undefined)
+    )
+      this.#holdBackKeyOf(loan);
+  }
+
+  /** Returns whether the circuit breaker looks for other messages than those with this key, which has failed. */
+  #searchesPast(loan: Loan): boolean {
+    const head = this.lanes.headOf(loan);
+    if (!this.outage.isSuspected || this.lanes.waitingCount >= SEARCHED_MAX) return false;
+    return (loan.stage !== "ready" || loan === head) && (head?.failure ?? head?.verdict) !== undefined;
+  }
+
+  #holdBackKeyOf(loan: Loan): void {
+    for (const later of this.lanes.backwards(loan)) {
       if (later.stage !== "claimed" && later.stage !== "reserved") break;
       statesOf(later.message as ReceivedMessage).holdBack(later);
     }
@@ -184,7 +255,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   /** Starts the next message, if any. With `sharesKeys`, it does not hold back later ones of its key. */
   protected startNext(sharesKeys = false): LoanAttempt | undefined {
     const { queue } = this.parts;
-    this.#prefersRetry = !this.#prefersRetry && !this.orderedByKey;
+    this.#prefersRetry = !this.#prefersRetry && !this.orderedByKey && !this.outage.isOn;
     let loan = this.#prefersRetry ? this.lanes.next() : undefined;
     // With order by key, this claims all messages. They still count as part of the queue, so that no more are fetched.
     for (let message = loan ? undefined : queue?.claim(); message !== undefined; message = queue?.claim()) {
@@ -200,9 +271,16 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
 
   protected finish(attempt: LoanAttempt): void {
     const { loan, message } = attempt;
+    if (this.#breaker !== undefined || this.outage.isOn) this.#judge(attempt);
     if (this.orderedByKey && loan.stage === "transaction" && loan.attempt === attempt) this.#holdKey(loan);
     statesOf(message).finish(loan, attempt);
     this.onProgress();
+  }
+
+  #judge(attempt: LoanAttempt): void {
+    const { outcome } = attempt;
+    if (outcome === "succeeded") this.#breaker?.onSuccess(attempt);
+    if (outcome !== "outage") this.outage.onEnded(attempt, outcome);
   }
 
   /**

@@ -30,6 +30,8 @@ export interface Work {
   /** Maximum number of calls at the same time. */
   readonly concurrency: number;
   readonly orderedByKey: boolean;
+  /** `undefined` stands for the consumer's option. */
+  readonly circuitBreaker?: boolean | undefined;
   /** Lets the application choose what happens to a failed message. */
   readonly onError?: RunOptions<unknown>["onError"];
   /** Whether the application learns of errors in another way, so that they are not logged. */

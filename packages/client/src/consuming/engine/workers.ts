@@ -7,6 +7,7 @@ import type { HandlerTransactions } from "./handler-transactions.ts";
 import type { LoanAttempt } from "./loan-attempt.ts";
 import { putBack, statesOf } from "./message-states.ts";
 import { Scheduler } from "./scheduler.ts";
+import type { Call } from "./slow-calls.ts";
 import type { MessageWork, Operator, Reservation } from "./way-in.ts";
 
 /** Awaits one handler's promise at a time. */
@@ -33,7 +34,8 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
   #calling: LoanAttempt | undefined;
 
   get idle(): number {
-    return this.isOpen ? this.work.concurrency - this.#busy : 0;
+    const free = this.isOpen ? this.work.concurrency - this.#busy : 0;
+    return this.outage.isOn ? Math.min(free, 1) : free;
   }
 
   get calling(): readonly LoanAttempt[] {
@@ -53,6 +55,10 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
   running(): LoanAttempt[] {
     const attempts = [...this.#workers].flatMap(({ attempt, isExcused }) => (attempt && !isExcused ? [attempt] : []));
     return [...attempts, ...this.calling];
+  }
+
+  protected calls(): Call[] {
+    return [...this.#workers].flatMap(({ attempt }) => (attempt === undefined ? [] : [[attempt]]));
   }
 
   stopWaitingFor(calls: string): LoanAttempt[] {
@@ -115,6 +121,7 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
   #assign(worker: Worker, attempt: LoanAttempt, result: unknown): void {
     worker.attempt = attempt;
     worker.result = result;
+    this.slowCalls.onStarted();
     const limitMs = this.limitsTime && !worker.isExpired ? attempt.limitMs : undefined;
     if (limitMs === undefined) return;
     worker.timer = this.parts.context.runtime.clock.setTimer(limitMs, () => {
@@ -122,6 +129,7 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
       // The worker still waits for the handler, and ignores its result.
       worker.attempt = undefined;
       this.#workers.delete(worker);
+      if (!worker.isExcused) void this.parts.lateCalls.add(result);
       attempt.abort(error);
       this.#launch(attempt, Promise.reject(error), true);
     });
@@ -164,6 +172,7 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
 
   #finish(attempt: LoanAttempt): void {
     this.#busy--;
+    this.slowCalls.onEnded(attempt);
     this.finish(attempt);
   }
 }

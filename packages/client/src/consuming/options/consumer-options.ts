@@ -190,6 +190,11 @@ export interface ConsumerOptions<T = Uint8Array, Topic = string> extends Consume
    * subscription, messages with the same key are processed in order, and wait while an earlier one is retried. Default 1.
    */
   messageListenerConcurrency?: number;
+  /**
+   * Pauses `messageListener`, `run`, `runBatches` and `acknowledging` when they keep throwing for different messages and
+   * none succeeds, so that an outage makes no dead letters. Default false. Pulsewire only.
+   */
+  circuitBreaker?: boolean;
   /** The schema that decodes `message.value`. Without a schema, `message.value` is the payload. */
   schema?: Schema<never, T>;
   /** Called when this consumer becomes active or inactive for a partition of a Failover subscription. */
@@ -246,6 +251,7 @@ export interface ResolvedConsumerOptions extends ResolvedConsumerPayloadOptions,
   readonly messageListenerConcurrency: number;
   /** Whether the listener gets the messages of a key in order, even after a failure. */
   readonly messageListenerOrdered: boolean;
+  readonly circuitBreaker: boolean;
   readonly schema: Schema<never, unknown> | undefined;
   /** The schemas of the topics that have definitions, by their full names. They replace `schema`. */
   readonly schemas: ReadonlyMap<string, Schema<never, unknown> | undefined>;

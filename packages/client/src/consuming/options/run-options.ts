@@ -105,7 +105,7 @@ export interface RunOptions<T = Uint8Array> {
    * Decides what happens to a message whose handler has failed. Default: `reconsumeLater` if the consumer has
    * `retryEnable` and messages are not ordered by key, and otherwise `negativeAcknowledge`. A `FinalError`
    * and a value that cannot be decoded go to the dead-letter topic, if there is one. Without this function, the client
-   * logs each failure.
+   * logs each failure. After an `UnavailableError`, only `stop` has an effect.
    */
   onError?: (
     error: unknown,
@@ -115,8 +115,14 @@ export interface RunOptions<T = Uint8Array> {
   /**
    * Time limit in ms for each call of the handler. After this time, its signal is aborted, the message counts as failed
    * with code `Timeout`, and the next message starts. Replaces the consumer's `ackTimeoutMs`, which is the default.
+   * A batch of several messages first waits for its call to end, for a minute or the retry delay, whichever is longer.
    */
   handlerTimeoutMs?: number;
+  /**
+   * Pauses the consumer when different messages keep failing and none succeeds, as if the handler had thrown an
+   * `UnavailableError`. A few bad messages among good ones still become dead letters. Default: the consumer's option.
+   */
+  circuitBreaker?: boolean;
   /** Ends `run` when it is aborted: no more messages start, and `run` resolves once the running handlers are done. */
   signal?: AbortSignal;
 }
@@ -140,6 +146,7 @@ export type BatchLimits = Required<Pick<RunBatchesOptions, "maxMessages" | "maxB
 export interface ResolvedRunOptions {
   readonly concurrency: number;
   readonly orderedByKey: boolean;
+  readonly circuitBreaker: boolean;
   readonly onError: RunOptions<unknown>["onError"];
   /** `undefined` stands for the ack timeout. */
   readonly handlerTimeoutMs: number | undefined;
@@ -153,6 +160,7 @@ export interface ResolvedRunOptions {
 const OPTIONS: Readonly<Record<keyof (RunOptions & TransactionalOptions), true>> = {
   concurrency: true,
   orderedByKey: true,
+  circuitBreaker: true,
   onError: true,
   handlerTimeoutMs: true,
   signal: true,
@@ -166,7 +174,7 @@ export function resolveRunOptions(
   call: "run" | "runBatches",
   handler: unknown,
   options: RunBatchesOptions<unknown> & { transaction?: unknown },
-  consumer: { readonly type: SubscriptionType },
+  consumer: { readonly type: SubscriptionType; readonly circuitBreaker?: boolean },
 ): ResolvedRunOptions {
   if (typeof handler !== "function") {
     throw new InvalidConfigurationError(
@@ -180,6 +188,7 @@ export function resolveRunOptions(
   return {
     concurrency: wholeNumber("concurrency", options.concurrency, 1, 1),
     orderedByKey: trueOrFalse("orderedByKey", options.orderedByKey, consumer.type === "Key_Shared"),
+    circuitBreaker: trueOrFalse("circuitBreaker", options.circuitBreaker, consumer.circuitBreaker === true),
     onError: optionalFunction("onError", options.onError),
     handlerTimeoutMs:
       options.handlerTimeoutMs === undefined ? undefined : wholeNumber("handlerTimeoutMs", options.handlerTimeoutMs, 0),

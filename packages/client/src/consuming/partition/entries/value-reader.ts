@@ -2,6 +2,7 @@ import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
 import type { ClientContext } from "../../../context/client-context.ts";
 import { fetchSchema } from "../../../context/retry.ts";
 import { PulsarError, reasonOf, SchemaError, switchedError, toPulsarError } from "../../../errors/errors.ts";
+import { findInCauses } from "../../../errors/trouble.ts";
 import type { Logger } from "../../../kit/logger.ts";
 import { isTextDecoder } from "../../../kit/text-codec.ts";
 import type { Message } from "../../../messages/message.ts";
@@ -23,9 +24,6 @@ type Known =
 interface Entry {
   readonly metadata: Decoded<MessageMetadata>;
 }
-
-/** Maximum number of causes of an error to look at. They can form a cycle. */
-const CAUSES_MAX = 10;
 
 /** Decodes the values of one partition's messages. If necessary, uses the schema that each message was written with. */
 export class ValueReader {
@@ -85,7 +83,7 @@ export class ValueReader {
 
   /** Returns whether an error, or one of its causes, says that this consumer can never decode the value of a message. */
   isUndecodable(message: Message<unknown> & { readonly entry: Entry }, error: unknown): boolean {
-    if (!isCausedBySchema(error)) return false;
+    if (!findInCauses(error, (cause) => cause instanceof SchemaError || undefined)) return false;
     const known = this.#knownOf(message.entry.metadata);
     if (known?.kind === "failed") return known.isIncompatible;
     // The error can be about another message, for example one of a table view.
@@ -146,11 +144,6 @@ export class ValueReader {
   #where(message: Message<unknown>): string {
     return `the value of ${message.messageId} of ${this.#topic}`;
   }
-}
-
-function isCausedBySchema(error: unknown, depth = 0): boolean {
-  if (error instanceof SchemaError) return true;
-  return depth < CAUSES_MAX && error instanceof Error && isCausedBySchema(error.cause, depth + 1);
 }
 
 /** Returns a reader for a topic's values that loads schema versions from the topic's registry. */

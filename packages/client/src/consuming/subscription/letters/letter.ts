@@ -67,3 +67,9 @@ export function retriesOf(message: ReceivedMessage): number {
 export function retryDelayMs({ entry: { metadata } }: ReceivedMessage, nowMs: number): number {
   return Math.max(0, (metadata.deliverAtTime ?? 0) - Math.max(nowMs, metadata.publishTime));
 }
+
+/** Returns a text that identifies a message, also after it has gone through the retry topic. */
+export function originOf(message: ReceivedMessage): string {
+  const earlier = isFromRetryTopic(message) ? message.properties : {};
+  return `${earlier[LETTER.topic] ?? wholeTopic(message.topic)} ${earlier[LETTER.originId] ?? message.messageId}`;
+}

@@ -1,0 +1,134 @@
+import type { Timer } from "@pulsewire/runtime";
+import type { ClientContext } from "../../context/client-context.ts";
+import type { Trouble } from "../../errors/trouble.ts";
+import type { NumberedCall } from "./circuit-breaker.ts";
+
+/** The limits of the time between two probes, in ms. */
+const PROBE_MS_MIN = 100;
+const PROBE_MS_MAX = 15_000;
+/**
+ * The time between two probes of the circuit breaker, as a part of the outage so far. It grows slowly, so that a row of
+ * poison messages is soon passed. After a reported outage, the time doubles.
+ */
+const SUSPECTED_PACE = 1 / 10;
+
+export interface OutageParts {
+  readonly context: ClientContext;
+  /** Called when a probe can start, and when the outage has ended. */
+  wake(): void;
+  /** Returns whether any message waits or is in progress. */
+  hasWork(): boolean;
+}
+
+interface Pause {
+  readonly sinceMs: number;
+  /** Whether the circuit breaker has inferred the outage. Otherwise, an error has reported it. */
+  isSuspected: boolean;
+  /** The serial number above which a success ends the outage. */
+  endsAfter: number;
+  /** The time before which an error has asked for no further call. */
+  requestedMs: number;
+}
+
+/** Pauses some workers while no message can succeed, and lets them try one from time to time. */
+export class Outage {
+  /** The number of messages that can start now. */
+  allowed: number = Number.POSITIVE_INFINITY;
+  /** The serial number of the latest call. */
+  started = 0;
+  readonly #parts: OutageParts;
+  #pause: Pause | undefined;
+  #timer: Timer | undefined;
+  #isStopped = false;
+
+  constructor(parts: OutageParts) {
+    this.#parts = parts;
+  }
+
+  get isOn(): boolean {
+    return this.#pause !== undefined;
+  }
+
+  get isSuspected(): boolean {
+    return this.#pause?.isSuspected === true;
+  }
+
+  /** Records the start of a call, and returns its serial number. */
+  onStarted(): number {
+    // A probe that hangs must not be the last one.
+    if (this.#pause !== undefined) this.#probeIn(PROBE_MS_MAX);
+    return ++this.started;
+  }
+
+  /** Begins or continues the outage. Without `trouble`, it is the conclusion of the circuit breaker. */
+  onFailure({ message, serial }: NumberedCall, error: unknown, trouble: Trouble | undefined): void {
+    const { runtime, stalls } = this.#parts.context;
+    const nowMs = runtime.clock.monotonicMs();
+    const isSuspected = trouble === undefined;
+    const isProbe = this.#pause === undefined || serial > this.#pause.endsAfter;
+    const pause = this.#pause ?? { sinceMs: nowMs, isSuspected, endsAfter: serial, requestedMs: nowMs };
+    this.#pause = pause;
+    if (isProbe || !isSuspected) pause.isSuspected = isSuspected;
+    // Under a rate limit, the calls in progress can still succeed.
+    if (!isSuspected) pause.endsAfter = this.started;
+    pause.requestedMs = Math.max(pause.requestedMs, nowMs + (trouble?.retryAfterMs ?? 0));
+    const paceMs = (nowMs - pause.sinceMs) * (isSuspected ? SUSPECTED_PACE : 1);
+    const backoffMs = Math.max(PROBE_MS_MIN, Math.min(PROBE_MS_MAX, paceMs) * (1 - runtime.random.float() / 10));
+    this.#probeIn(pause.requestedMs > nowMs ? pause.requestedMs - nowMs : backoffMs);
+    if (this.#isStopped) return;
+    const { base: topic, options } = message.entry.owner;
+    const { subscription } = options;
+    const why = pause.isSuspected
+      ? "messages keep failing and none succeeds"
+      : "something that it needs is unavailable";
+    const reason = `the consumer of ${subscription} pauses and tries one message at a time, because ${why}`;
+    stalls.report(this, { kind: "outage", topic, subscription, reason, error });
+  }
+
+  /** Records a call that the outage has not failed. `failed` means that its message has got the blame. */
+  onEnded({ serial }: NumberedCall, outcome: "succeeded" | "failed" | "unknown"): void {
+    const pause = this.#pause;
+    if (pause === undefined || serial <= pause.endsAfter || this.#isStopped) return;
+    if (outcome === "succeeded" || (outcome === "failed" && !pause.isSuspected)) {
+      this.#parts.context.stalls.resolve(this);
+      this.#resume();
+    } else this.#probeIn(PROBE_MS_MIN);
+  }
+
+  /** Makes this outage, or a later one, last until the workers end. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#timer?.cancel();
+    if (this.#pause !== undefined) this.allowed = 0;
+    this.#parts.context.stalls.forget(this);
+  }
+
+  #probeIn(delayMs: number): void {
+    this.allowed = 0;
+    this.#setTimer(delayMs);
+  }
+
+  #setTimer(delayMs: number): void {
+    this.#timer?.cancel();
+    if (!this.#isStopped) this.#timer = this.#parts.context.runtime.clock.setTimer(delayMs, this.#onDue);
+  }
+
+  readonly #onDue = (): void => {
+    // The messages have gone to another consumer, or were skipped, so no probe can tell how things are.
+    if (this.allowed > 0 && !this.#parts.hasWork()) {
+      this.#parts.context.stalls.forget(this);
+      this.#resume();
+      return;
+    }
+    this.allowed = 1;
+    this.#setTimer(PROBE_MS_MAX);
+    this.#parts.wake();
+  };
+
+  #resume(): void {
+    this.#timer?.cancel();
+    this.#pause = undefined;
+    this.allowed = Number.POSITIVE_INFINITY;
+    void Promise.resolve().then(this.#parts.wake);
+  }
+}
