@@ -1,4 +1,4 @@
-import { FinalError, UnavailableError } from "@pulsewire/client";
+import { FinalError, MessageId, UnavailableError } from "@pulsewire/client";
 import { describe, expect, it } from "vitest";
 import { range } from "../service-fixture.ts";
 import { byKey, jobs, sorted, startJobs, WAYS } from "./outage-fixture.ts";
@@ -156,7 +156,7 @@ it("makes the listener of a reader wait at its message, also over a reconnection
   let isDown = true;
   const readerListener = ({ value }) =>
     failIf(isDown && value === "2", new UnavailableError("busy")) ?? read.push(Number(value));
-  await client.createReader({ topic: jobs, readerListener });
+  await client.createReader({ topic: jobs, startMessageId: MessageId.earliest, readerListener });
   await send(5, 0);
   await t.time.advance(5000);
   await t.admin.topics.unload("jobs");
