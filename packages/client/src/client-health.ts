@@ -6,7 +6,8 @@ import type { Stall } from "./observability/stall.ts";
 export interface ClientHealth {
   /**
    * Whether the client is open, and all its producers, consumers and readers are connected. False while one of them is
-   * being created.
+   * being created, once an outage or the wait for a key, schema or codec has lasted 5 s, and while the broker keeps
+   * rejecting a schema of `client.send`. The producers of letters and idle ones of `client.send` do not count.
    */
   readonly ready: boolean;
   /** `draining` after a call of `close({ drain: true })`, until all messages are finished. */
@@ -18,6 +19,6 @@ export interface ClientHealth {
    * They do not affect `ready`, because another process would fail in the same way.
    */
   readonly blockedKeys?: readonly BlockedKey[];
-  /** Whatever stops progress, and since when. Missing if nothing does. */
+  /** Whatever stops progress, and since when: at most 100 entries. Missing if nothing does. */
   readonly stalls?: readonly Stall[];
 }

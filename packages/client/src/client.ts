@@ -21,6 +21,7 @@ import { resolveConsumerOptions } from "./consuming/options/resolve-consumer-opt
 import type { LetterProducerOptions } from "./consuming/subscription/letters/letter-producers.ts";
 import { SubscriptionConsumer } from "./consuming/subscription-consumer.ts";
 import { SubscriptionQueue } from "./consuming/subscription-queue.ts";
+import { BrokerWatch } from "./context/broker-watch.ts";
 import type { ClientContext } from "./context/client-context.ts";
 import { FailurePace } from "./context/failure-pace.ts";
 import { MemoryLimit } from "./context/memory-limit.ts";
@@ -29,7 +30,7 @@ import { Turn } from "./context/turn.ts";
 import { CoordinatedTransaction, resolveTransactionTimeout } from "./coordinators/coordinated-transaction.ts";
 import { TransactionCoordinators } from "./coordinators/transaction-coordinators.ts";
 import { forCaller, forCallerOf } from "./errors/caller-errors.ts";
-import { AlreadyClosedError } from "./errors/errors.ts";
+import { AlreadyClosedError, ConnectionError } from "./errors/errors.ts";
 import { ServiceSwitch } from "./failover/service-switch.ts";
 import type { ServiceUrlProvider } from "./failover/service-url-provider.ts";
 import { loaded } from "./kit/loaded.ts";
@@ -39,6 +40,8 @@ import { ServiceLookup } from "./lookup/service-lookup.ts";
 import type { MessageId } from "./messages/message-id.ts";
 import { parseTopic } from "./messages/parse-topic.ts";
 import type { SendOptions } from "./messages/producer-message.ts";
+import { FailureLog } from "./observability/failure-log.ts";
+import { LogLimiter } from "./observability/log-limiter.ts";
 import { Stalls } from "./observability/stalls.ts";
 import { isStrayArgument, trueOrFalse } from "./options/check-options.ts";
 import { checkTls } from "./options/check-tls.ts";
@@ -74,6 +77,8 @@ interface Opened {
   close(): Promise<void>;
 }
 
+type Purpose = "send" | "letters";
+
 const NOT_DRAINED: CloseResult = { drained: false };
 
 /** Loads the code for scalable topics on demand, because few applications have them. */
@@ -87,8 +92,12 @@ export class CoreClient implements AsyncDisposable {
   readonly #context: ClientContext;
   readonly #serviceUrlProvider: ServiceUrlProvider | undefined;
   readonly #open = new Set<Opened>();
+  /** The producers that the client has opened by itself, and what for. */
+  readonly #helpers = new WeakMap<Opened, Purpose>();
+  readonly #log: LogLimiter;
+  readonly #watch: BrokerWatch;
   /** Producers and consumers that are being opened. */
-  readonly #opening = new Set<Promise<unknown>>();
+  readonly #opening = new Map<Promise<unknown>, { readonly delaysReady: boolean }>();
   readonly #waits: Waits;
   readonly #sender: Sender;
   readonly #subscriptions: SubscriptionQueue;
@@ -121,11 +130,21 @@ export class CoreClient implements AsyncDisposable {
       logger.warn(`the option tls has no effect with ${o.serviceUrl.scheme}:// URLs`);
     }
     const firstContact = new FirstContact(service, clock, logger);
+    this.#log = new LogLimiter(clock, logger);
+    const stalls = new Stalls(clock, this.#log, o.telemetry);
+    this.#watch = new BrokerWatch(clock, stalls, {
+      isEmpty: () => this.#open.size === 0,
+      disconnected: () => this.#needed().flatMap((open) => open.disconnected()),
+      sends: () => [...this.#open].flatMap((open) => (open instanceof TopicProducer ? open.sends : [])),
+    });
     let nextId = 0;
     this.#context = {
       runtime,
       logger: o.logger,
-      onConnectionChange: o.onConnectionChange,
+      onConnectionChange: (change) => {
+        this.#watch.onChange(change);
+        o.onConnectionChange?.(change);
+      },
       pool,
       service,
       lookup: new ServiceLookup(pool, runtime, service, { ...o, clock, firstContact }),
@@ -137,19 +156,14 @@ export class CoreClient implements AsyncDisposable {
       operationTimeoutMs: o.operationTimeoutMs,
       maxPartitions: o.maxPartitions,
       telemetry: o.telemetry,
-      stalls: new Stalls(clock, logger),
+      stalls,
+      failureLog: new FailureLog(this.#log),
       waits,
       turn: new Turn(clock),
       pace: new FailurePace(clock),
       nextId: () => nextId++,
     };
-    // Unlike `createProducer`, this still works while the client closes, because a running handler can need it.
-    const open = async (resolved: ResolvedProducerOptions): Promise<TopicProducer> => {
-      const producer = await this.#openProducer(resolved);
-      this.#open.add(producer);
-      return producer;
-    };
-    this.#sender = new Sender(this.#context, open, o.producerIdleTimeoutMs);
+    this.#sender = new Sender(this.#context, (resolved) => this.#openHelper(resolved, "send"), o.producerIdleTimeoutMs);
     runtime.observeClient?.(this);
   }
 
@@ -163,10 +177,6 @@ export class CoreClient implements AsyncDisposable {
   }
 
   createProducer<T = Uint8Array>(options: ProducerOptions<T, TopicToWrite<T>>): Promise<Producer<T>> {
-    return this.#createProducer(options);
-  }
-
-  #createProducer<T>(options: ProducerOptions<T, TopicToWrite<T>>): Promise<TopicProducer> {
     return this.#call(() => {
       const resolved = resolveProducerOptions(producerOptionsOf(options), this.#context.runtime.codec.compressions);
       const key = isDefinition(options.topic) ? options.topic.key : undefined;
@@ -218,7 +228,7 @@ export class CoreClient implements AsyncDisposable {
         keepsKeys,
       );
       const reader = await this.#whileOpen(opening, (late) => late.close());
-      this.#open.add(reader.consumer);
+      this.#add(reader.consumer);
       return reader as Reader<T>;
     });
   }
@@ -265,8 +275,14 @@ export class CoreClient implements AsyncDisposable {
 
   health(): ClientHealth {
     const state = this.#closing !== undefined ? "closed" : this.#draining !== undefined ? "draining" : "open";
-    const disconnected = [...this.#open].flatMap((open) => open.disconnected());
-    const ready = state === "open" && disconnected.length === 0 && this.#opening.size === 0;
+    const needed = new Set(this.#needed());
+    const disconnected = [...this.#open].flatMap((open) =>
+      open.disconnected().filter(({ error }) => needed.has(open) || error instanceof ConnectionError),
+    );
+    const isConnected = [...needed].every((open) => open.disconnected().length === 0);
+    this.#watch.check();
+    const isOpening = [...this.#opening.values()].some(({ delaysReady }) => delaysReady);
+    const ready = state === "open" && isConnected && !isOpening && !this.#context.stalls.isUnready;
     const blockedKeys = this.#consumers().flatMap((consumer) => consumer.blockedKeys());
     const stalls = this.#context.stalls.list();
     return {
@@ -276,6 +292,14 @@ export class CoreClient implements AsyncDisposable {
       ...(blockedKeys.length > 0 ? { blockedKeys } : {}),
       ...(stalls.length > 0 ? { stalls } : {}),
     };
+  }
+
+  /** Leaves out the producers of letters, whose trouble stops only failed messages, and the idle ones of `send`. */
+  #needed(): Opened[] {
+    return [...this.#open].filter((open) => {
+      const purpose = this.#helpers.get(open);
+      return purpose === undefined || (purpose === "send" && !(open as TopicProducer).isIdle);
+    });
   }
 
   close(options: DrainOptions): Promise<CloseResult>;
@@ -336,6 +360,8 @@ export class CoreClient implements AsyncDisposable {
 
   async #close(): Promise<void> {
     this.#serviceUrlProvider?.close();
+    this.#watch.stop();
+    this.#context.stalls.close();
     const error = new AlreadyClosedError("the client was closed in the meantime");
     for (const refuse of [...this.#refusals]) refuse(error);
     // Close consumers first, because a running message listener may still send messages.
@@ -344,28 +370,42 @@ export class CoreClient implements AsyncDisposable {
     await Promise.allSettled([...this.#open].map((open) => open.close()));
     this.#waits.end(error);
     await this.#context.pool.close();
-    await Promise.allSettled(this.#opening);
+    await Promise.allSettled(this.#opening.keys());
     this.#context.spareBuffers?.clear();
+    this.#log.flush();
     this.#context.telemetry?.close();
   }
 
   async #track<T extends Opened>(opening: Promise<T>): Promise<T> {
     const opened = await this.#whileOpen(opening, (late) => late.close());
-    this.#open.add(opened);
+    this.#add(opened);
     return opened;
+  }
+
+  #add(opened: Opened): void {
+    this.#open.add(opened);
+    if (this.#closing === undefined) this.#watch.start();
+  }
+
+  /** Unlike `createProducer`, this still works while the client closes, because a running handler can need it. */
+  async #openHelper(options: ResolvedProducerOptions, purpose: Purpose): Promise<TopicProducer> {
+    const producer = await this.#openProducer(options);
+    this.#helpers.set(producer, purpose);
+    this.#add(producer);
+    return producer;
   }
 
   /**
    * Resolves with the opened producer or consumer. If the client is closed in the meantime, rejects and calls
    * `closeLate` once the object has been opened.
    */
-  async #whileOpen<T>(opening: Promise<T>, closeLate: (late: T) => Promise<void>): Promise<T> {
+  async #whileOpen<T>(opening: Promise<T>, closeLate: (late: T) => Promise<void>, delaysReady = true): Promise<T> {
     const settled = opening.then(async (opened) => {
       if (this.#closing === undefined) return opened;
       await closeLate(opened);
       throw new AlreadyClosedError("the client was closed in the meantime");
     });
-    this.#opening.add(settled);
+    this.#opening.set(settled, { delaysReady });
     const refused = deferred<never>();
     this.#refusals.add(refused.reject);
     try {
@@ -380,13 +420,17 @@ export class CoreClient implements AsyncDisposable {
   }
 
   #letterProducer({ topic, initialSubscriptionName, schema }: LetterProducerOptions): Promise<TopicProducer> {
-    return this.#createProducer({
+    const options = {
       topic,
       batchingEnabled: false,
       chunkingEnabled: true,
       blockIfQueueFull: true,
       ...(initialSubscriptionName === undefined ? {} : { initialSubscriptionName }),
       ...(schema === undefined ? {} : { schema }),
+    };
+    return this.#call(() => {
+      const resolved = resolveProducerOptions(producerOptionsOf(options), this.#context.runtime.codec.compressions);
+      return this.#whileOpen(this.#openHelper(resolved, "letters"), (late) => late.close(), false);
     });
   }
 

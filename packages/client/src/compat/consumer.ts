@@ -146,7 +146,8 @@ export function subscribe(
     ...options,
     // A message that waited here for the other partitions could belong to another consumer by then.
     startPaused: true,
-    messageListener: (message, core) => listening.call(() => listener(wrapReceived(message, core), consumer)),
+    messageListener: (message, core) =>
+      listening.call({ message, run: () => listener(wrapReceived(message, core), consumer) }),
   });
   opening.catch(() => listening.stop());
   return settled(session.hold, what, opening, (core) => {

@@ -1,6 +1,9 @@
 import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
-import { textOf } from "../errors/errors.ts";
+import { ErrorReport } from "../kit/error-report.ts";
 import type { Logger } from "../kit/logger.ts";
+import type { Message } from "../messages/message.ts";
+import { FAILURE_LINES } from "../observability/failure-log.ts";
+import { LogLimiter } from "../observability/log-limiter.ts";
 import type { ProcessHold } from "./process-hold.ts";
 
 /** Stands for a listener thread of the official client, on which listeners take turns. */
@@ -16,6 +19,11 @@ class Lane {
     this.waiting.delete(next);
     next.resolve(true);
   }
+}
+
+interface ListenerCall {
+  readonly message: Message<unknown>;
+  run(): unknown;
 }
 
 interface ListenersParts {
@@ -64,6 +72,7 @@ export class Listeners {
 export class Listening {
   readonly #name: string;
   readonly #parts: ListenersParts;
+  readonly #log: LogLimiter;
   readonly #onStopped: () => void;
   readonly #assignedLane: Lane;
   #lane: Lane;
@@ -75,6 +84,7 @@ export class Listening {
   constructor(name: string, parts: ListenersParts, lane: Lane, onStopped: () => void) {
     this.#name = name;
     this.#parts = parts;
+    this.#log = new LogLimiter(parts.clock, parts.logger);
     this.#assignedLane = lane;
     this.#lane = lane;
     this.#onStopped = onStopped;
@@ -90,7 +100,7 @@ export class Listening {
   }
 
   /** Calls the listener in its turn. Returns a promise if the call has not ended yet. Never rejects. */
-  call(listener: () => unknown): Promise<void> | undefined {
+  call(listener: ListenerCall): Promise<void> | undefined {
     if (this.#isStopped) return undefined;
     if (this.#starting !== undefined) return this.#callAfter(this.#starting.promise, listener);
     const lane = this.#lane;
@@ -115,15 +125,16 @@ export class Listening {
     this.#isStopped = true;
     this.leaveLane();
     this.#parts.hold.drop(this);
+    this.#log.flush();
     this.#onStopped();
   }
 
-  async #callAfter(started: Promise<void>, listener: () => unknown): Promise<void> {
+  async #callAfter(started: Promise<void>, listener: ListenerCall): Promise<void> {
     await started;
     await this.call(listener);
   }
 
-  async #callInTurn(lane: Lane, listener: () => unknown): Promise<void> {
+  async #callInTurn(lane: Lane, listener: ListenerCall): Promise<void> {
     this.#turn = deferred();
     lane.waiting.add(this.#turn);
     if (!(await this.#turn.promise)) await this.call(listener);
@@ -131,28 +142,31 @@ export class Listening {
     else await this.#run(lane, listener);
   }
 
-  #run(lane: Lane, listener: () => unknown): Promise<void> | undefined {
+  #run(lane: Lane, listener: ListenerCall): Promise<void> | undefined {
     try {
-      const result = listener() as PromiseLike<unknown> | undefined;
-      if (typeof result?.then === "function") return this.#finish(lane, result);
+      const result = listener.run() as PromiseLike<unknown> | undefined;
+      if (typeof result?.then === "function") return this.#finish(lane, listener, result);
     } catch (error) {
-      this.#report(error);
+      this.#report(error, listener.message);
     }
     lane.leave();
     return undefined;
   }
 
-  async #finish(lane: Lane, result: PromiseLike<unknown>): Promise<void> {
+  async #finish(lane: Lane, listener: ListenerCall, result: PromiseLike<unknown>): Promise<void> {
     try {
       await result;
     } catch (error) {
-      this.#report(error);
+      this.#report(error, listener.message);
     } finally {
       lane.leave();
     }
   }
 
-  #report(error: unknown): void {
-    this.#parts.logger.error(`${this.#name} listener error in processing message: ${textOf(error)}`);
+  #report(thrown: unknown, { topic, messageId, redeliveryCount, data }: Message<unknown>): void {
+    const error = new ErrorReport(thrown, data);
+    const about = `${messageId} of ${topic}, attempt ${redeliveryCount + 1}`;
+    const text = `${this.#name} listener error in processing message: ${error.headline} (${about})`;
+    this.#log.write({ ...FAILURE_LINES, series: error.origin, variant: error.summary, text, error });
   }
 }

@@ -118,7 +118,7 @@ async function listen(reader: Reader, listener: ReaderListener, name: string): P
     for await (const message of core) {
       // A listener that has caught up gets new messages without a request to the broker.
       if (state.position === "behind" && core.queuedMessages === 0) await checkAfterRead(state);
-      await listening.call(() => listener(wrapReceived(message, core), reader));
+      await listening.call({ message, run: () => listener(wrapReceived(message, core), reader) });
     }
   } catch (error) {
     session.logger.error(`the reader ended: ${textOf(error)}`);

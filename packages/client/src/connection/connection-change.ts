@@ -1,5 +1,6 @@
 import type { Clock } from "@pulsewire/runtime";
 import type { PulsarError } from "../errors/errors.ts";
+import { ErrorReport } from "../kit/error-report.ts";
 import type { Logger } from "../kit/logger.ts";
 
 /** The producer or consumer that a `ConnectionChange` is about. */
@@ -128,7 +129,7 @@ export class ConnectionReporter {
     try {
       this.#options.onConnectionChange?.(change);
     } catch (error) {
-      this.#options.logger.error(`onConnectionChange failed: ${String(error)}`);
+      this.#options.logger.error(`onConnectionChange failed: ${new ErrorReport(error).summary}`);
     }
   }
 }

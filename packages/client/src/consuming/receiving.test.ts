@@ -186,7 +186,7 @@ describe("a consumer", () => {
     broker.deliver({ entryId: 4, texts: ["a"] });
     await settle();
     expect(errors).toEqual([
-      "persistent://public/default/t: the message listener failed for 1:4:-1: Error: on purpose",
+      expect.stringContaining("/t: the message listener failed for 1:4:-1: Error: on purpose (attempt 1, "),
     ]);
     await clock.advance(60_000);
     expect(broker.of(CommandType.REDELIVER_UNACKNOWLEDGED_MESSAGES)).toHaveLength(1);

@@ -352,6 +352,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   onGap(gap: Gap): void {
+    this.#context.telemetry?.gap?.(gap.topic, gap.reason);
     if (this.#state.kind === "live" || this.#state.kind === "draining") this.#hooks.gap(gap);
     // Another topic can have more partitions.
     if (this.#options.autoUpdatePartitionsIntervalMs > 0) this.#partitions.check();

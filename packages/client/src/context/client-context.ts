@@ -5,6 +5,7 @@ import type { CurrentService } from "../connection/current-service.ts";
 import type { Logger } from "../kit/logger.ts";
 import type { Waits } from "../kit/waits.ts";
 import type { Lookup } from "../lookup/lookup.ts";
+import type { FailureLog } from "../observability/failure-log.ts";
 import type { Stalls } from "../observability/stalls.ts";
 import type { Telemetry } from "../observability/telemetry.ts";
 import type { FailurePace } from "./failure-pace.ts";
@@ -42,6 +43,7 @@ export interface ClientContext {
   /** Optional telemetry. */
   readonly telemetry: Telemetry | undefined;
   readonly stalls: Stalls;
+  readonly failureLog: FailureLog;
   /** Limits how long the client waits for the application's code, such as a key reader. */
   readonly waits: Waits;
   /** Keeps consumers from blocking the event loop. */

@@ -1,6 +1,7 @@
 import { isThenable } from "@pulsewire/runtime";
-import { InvalidConfigurationError, textOf } from "../errors/errors.ts";
+import { InvalidConfigurationError } from "../errors/errors.ts";
 import { describe, knownFunctions } from "../options/check-options.ts";
+import { ErrorReport } from "./error-report.ts";
 import type { Logger } from "./logger.ts";
 
 /**
@@ -42,7 +43,7 @@ export class InterceptorChain<I extends object> {
   }
 
   #failed(hook: string, error: unknown): void {
-    this.#logger.error(`an interceptor threw in ${hook}: ${textOf(error)}`);
+    this.#logger.error(`an interceptor threw in ${hook}: ${new ErrorReport(error)}`);
   }
 }
 

@@ -1,4 +1,5 @@
 import { isThenable } from "@pulsewire/runtime";
+import { logText } from "./redaction.ts";
 
 /** Receives the client's log messages. `console` and pino loggers have this interface. */
 export interface Logger {
@@ -12,24 +13,32 @@ export interface Logger {
   error(text: string): void;
 }
 
+/** Returns a text as one entry of the log. Only its indented lines stay lines, so that it cannot forge another entry. */
+function entryOf(text: string): string {
+  return text
+    .split(/\n(?= {2})/)
+    .map((line) => logText(line))
+    .join("\n");
+}
+
 function ignore(_text: string): void {
   // Drop the message. Errors still reach the application through rejected promises.
 }
 
 /**
- * The logger of clients that have none. Prints only errors, because they are often in the application's own code, such
+ * The logger of clients that have none. Prints errors, because they are often in the application's own code, such
  * as a message handler that throws.
  */
 export const ERRORS_ONLY: Logger = Object.freeze({
   debug: ignore,
   info: ignore,
   warn: ignore,
-  error: (text: string) => console.error(text),
+  error: (text: string) => console.error(entryOf(text)),
 });
 
-/** Warns of a mistake in the application. Also prints it if the application has no logger. */
+/** Logs a warning that is also printed if the application has no logger. */
 export function warnAloud(logger: Logger, text: string): void {
-  if (logger === ERRORS_ONLY) console.warn(text);
+  if (logger === ERRORS_ONLY) console.warn(entryOf(text));
   else logger.warn(text);
 }
 
@@ -39,7 +48,7 @@ export function guardedLogger(logger: Logger): Logger {
     (level: keyof Logger) =>
     (text: string): void => {
       try {
-        const result: unknown = logger[level](text);
+        const result: unknown = logger[level](entryOf(text));
         if (isThenable(result)) result.then(undefined, ignoreFailure);
       } catch {
         // Ignore an error of the logger, because there is no other place to report it.

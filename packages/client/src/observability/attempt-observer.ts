@@ -1,8 +1,8 @@
 import { deferred } from "@pulsewire/runtime";
-import { textOf } from "../errors/errors.ts";
-import type { Logger } from "../kit/logger.ts";
+import { ErrorReport } from "../kit/error-report.ts";
 import type { Message } from "../messages/message.ts";
 import type { ConsumerStatsRecorder } from "./consumer-stats.ts";
+import type { FailureLog } from "./failure-log.ts";
 import type { AttemptOutcome, ConsumerTelemetry, MessagePlace } from "./telemetry.ts";
 
 /** A call of the application's code. */
@@ -10,6 +10,11 @@ interface Call {
   readonly message: Message<unknown>;
   /** 1 for the first attempt. */
   readonly attempt: number;
+}
+
+interface BatchMember extends Call {
+  readonly observer: AttemptObserver;
+  readonly signal: AbortSignal;
 }
 
 /** A failed message on its way to another topic. */
@@ -25,17 +30,19 @@ interface Letter {
  * log, the statistics and the telemetry.
  */
 export class AttemptObserver {
-  readonly #logger: Logger;
+  readonly #log: FailureLog;
+  readonly #subscription: string;
   readonly #stats: ConsumerStatsRecorder;
   readonly #telemetry: ConsumerTelemetry | undefined;
 
   constructor(
-    { logger }: { readonly logger: Logger },
-    _subscription: string,
+    { failureLog }: { readonly failureLog: FailureLog },
+    subscription: string,
     stats: ConsumerStatsRecorder,
     telemetry: ConsumerTelemetry | undefined,
   ) {
-    this.#logger = logger;
+    this.#log = failureLog;
+    this.#subscription = subscription;
     this.#stats = stats;
     this.#telemetry = telemetry;
   }
@@ -50,6 +57,7 @@ export class AttemptObserver {
    * message that the application receives and never settles has none.
    */
   ended(place: MessagePlace, outcome: AttemptOutcome, cumulative = false): void {
+    if (outcome !== "succeeded" && outcome !== "returned") this.#stats.failedAttempts++;
     this.#telemetry?.attemptEnded?.(place, outcome, cumulative);
   }
 
@@ -64,63 +72,98 @@ export class AttemptObserver {
   }
 
   /** Runs the application's code for several messages, which can be of other partitions, and returns its result. */
-  processingBatch(calls: readonly (Call & { readonly observer: AttemptObserver })[], run: () => unknown): unknown {
+  processingBatch(calls: readonly BatchMember[], run: () => unknown): unknown {
     if (this.#telemetry === undefined) return run();
-    const done = deferred<unknown>();
-    void Promise.allSettled(calls.map(({ observer, message }) => observer.processing(message, () => done.promise, 0)));
-    const result = (async (): Promise<unknown> => run())();
-    result.then(done.resolve, done.reject);
-    return result;
+    const messages = calls.map(({ message }) => message);
+    const traced = this.#telemetry.batchStarted?.(messages, (calls[0] as BatchMember).signal);
+    return traced === undefined ? processingEach(calls, run) : traced(run);
+  }
+
+  /** Returns the properties that keep a retry or a dead letter in the trace of its message. */
+  letterProperties(message: Message<unknown>): Record<string, string> | undefined {
+    return this.#telemetry?.letterProperties?.(message);
   }
 
   /** Stores a message in the retry or dead-letter topic by calling `store`. */
-  forwarding(_message: Message<unknown>, _letter: Letter, store: () => Promise<void>): Promise<void> {
-    return store();
+  async forwarding(message: Message<unknown>, letter: Letter, store: () => Promise<void>): Promise<void> {
+    const { kind, topic, attempts, reason } = letter;
+    const subject = { message, subscription: this.#subscription, attempt: attempts };
+    const thrown = this.#log.recall(subject);
+    await store();
+    this.#telemetry?.forwarded?.(message, kind);
+    this.#stats[kind === "retry" ? "retryLetters" : "deadLetters"]++;
+    if (kind === "retry") return;
+    const error = thrown ?? new ErrorReport({ name: reason.name, message: reason.text ?? "" }, message.data);
+    const what = `${message.topic}: ${message.messageId} is now a dead letter in ${topic}`;
+    this.#log.write("deadLetter", what, error, subject);
   }
 
   /** Called when the application's code has thrown. `isReported` tells whether the application gets the error itself. */
-  threw(call: Call, isListener: boolean, error: unknown, isReported: boolean): void {
+  threw(call: Call, isListener: boolean, thrown: unknown, isReported: boolean): void {
+    const { message, attempt } = call;
+    const subject = { message, subscription: this.#subscription };
+    const error = new ErrorReport(thrown, message.data);
+    this.#telemetry?.failed?.(message, thrown);
+    this.#log.remember({ ...subject, attempt }, error);
     if (isReported) return;
-    const { topic, messageId } = call.message;
-    const about = isListener ? `${topic}: the message listener failed for ${messageId}` : handlerFailure(call);
-    this.#logger.error(`${about}: ${textOf(error)}`);
+    if (isListener) {
+      const what = `${message.topic}: the message listener failed for ${message.messageId}`;
+      this.#log.write("failure", what, error, { ...subject, attempt });
+    } else this.#log.write("failure", handlerFailure(call), error, subject);
   }
 
-  onErrorThrew(call: Call, error: unknown): void {
-    this.#logger.error(`${handlerFailure(call)}, and so did onError: ${textOf(error)}`);
+  onErrorThrew(call: Call, thrown: unknown): void {
+    const subject = { message: call.message, subscription: this.#subscription };
+    const error = new ErrorReport(thrown, call.message.data);
+    this.#log.write("failure", `${handlerFailure(call)}, and so did onError`, error, subject);
   }
 
   /** Called before a batch that has failed as a whole is processed in halves. */
   split(first: Message<unknown>, messages: number, error: unknown): void {
-    this.#logger.warn(
-      `${first.topic}: the handler failed for ${messages} messages, so it gets them again in halves: ${textOf(error)}`,
-    );
+    this.#warn(first, `the handler failed for ${messages} messages, so it gets them again in halves`, error);
   }
 
   /** Called when a failed message could not be stored in the retry or dead-letter topic. */
   notStored(message: Message<unknown>, topic: "retry" | "dead-letter", error: unknown): void {
-    this.#logger.warn(`${message.topic}: cannot store ${message.messageId} in the ${topic} topic: ${textOf(error)}`);
+    this.#warn(message, `cannot store ${message.messageId} in the ${topic} topic`, error);
   }
 
   /** Called when that happens to a message that has used all its attempts. */
   deadLetterFailed(message: Message<unknown>, error: unknown): void {
-    this.#logger.warn(
-      `${message.topic}: cannot send ${message.messageId} to the dead-letter topic, so it is tried again: ${textOf(error)}`,
-    );
+    this.#warn(message, `cannot send ${message.messageId} to the dead-letter topic, so it is tried again`, error);
   }
 
   /** Called for each acknowledgement, also for that of a failed message which has moved to another topic. */
-  acknowledged(place: MessagePlace, cumulative: boolean): void {
+  acknowledged(place: MessagePlace, cumulative: boolean, inTransaction = false): void {
     this.#stats.acknowledged++;
-    this.#telemetry?.acknowledged(place, cumulative);
+    this.#telemetry?.acknowledged(place, cumulative, inTransaction);
   }
 
   negativelyAcknowledged(place: MessagePlace): void {
     this.#stats.negativelyAcknowledged++;
     this.#telemetry?.negativelyAcknowledged(place);
   }
+
+  #warn(message: Message<unknown>, what: string, error: unknown): void {
+    const subject = { message, subscription: this.#subscription };
+    this.#log.write("warning", `${message.topic}: ${what}`, new ErrorReport(error, message.data), subject);
+  }
 }
 
 function handlerFailure({ message, attempt }: Call): string {
   return `${message.topic}: the handler failed for ${message.messageId} in attempt ${attempt}`;
+}
+
+/** Reports a call as the processing of each of its messages. */
+async function processingEach(calls: readonly BatchMember[], run: () => unknown): Promise<void> {
+  const done = deferred<unknown>();
+  void Promise.allSettled(
+    calls.map(({ observer, message }) => observer.processing(message, () => done.promise, undefined)),
+  );
+  try {
+    done.resolve(await run());
+  } catch (error) {
+    done.reject(error);
+    throw error;
+  }
 }

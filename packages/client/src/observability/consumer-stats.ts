@@ -13,6 +13,12 @@ export interface ConsumerStats {
   readonly acknowledged: number;
   /** Negative acknowledgements by the application. */
   readonly negativelyAcknowledged: number;
+  /** Attempts that have ended with an error, a negative acknowledgement or a timeout. An outage uses no attempts. */
+  readonly failedAttempts: number;
+  /** Messages stored in the retry topic. They also count as `acknowledged`. */
+  readonly retryLetters: number;
+  /** Messages stored in the dead-letter topic. They also count as `acknowledged`. */
+  readonly deadLetters: number;
   /** Messages in the receiver queue. */
   readonly queuedMessages: number;
   /** Messages received per second. */
@@ -28,6 +34,9 @@ export class ConsumerStatsRecorder {
   #bytes = 0;
   acknowledged = 0;
   negativelyAcknowledged = 0;
+  failedAttempts = 0;
+  retryLetters = 0;
+  deadLetters = 0;
 
   /** Starts measuring rates. */
   begin(nowMs: number): void {
@@ -46,6 +55,9 @@ export class ConsumerStatsRecorder {
       bytesReceived: this.#bytes,
       acknowledged: this.acknowledged,
       negativelyAcknowledged: this.negativelyAcknowledged,
+      failedAttempts: this.failedAttempts,
+      retryLetters: this.retryLetters,
+      deadLetters: this.deadLetters,
       queuedMessages,
       messagesPerSecond,
       bytesPerSecond,

@@ -6,6 +6,11 @@
  * - `slowHandler`: a call of a handler has not returned.
  * - `deadLetterTopic`, `retryTopic`: failed messages cannot be stored there.
  * - `decryption`, `schema`, `codec`: a partition waits for a key, a schema, or the code for a compression type.
+ * - `disconnected`: a producer, consumer or reader has had no connection for 5 s.
+ * - `producer`: `client.send` cannot open a producer.
+ * - `send`: the broker has not confirmed a message for 10 s.
+ * - `failingKey`: messages wait behind a failed one of their key.
+ * - `full`: failed messages and those behind them fill the memory limit, or the broker's limit.
  */
 export type StallKind =
   | "outage"
@@ -15,7 +20,12 @@ export type StallKind =
   | "retryTopic"
   | "decryption"
   | "schema"
-  | "codec";
+  | "codec"
+  | "disconnected"
+  | "producer"
+  | "send"
+  | "failingKey"
+  | "full";
 
 /** Something that stops progress. It consists of texts and numbers, so `JSON.stringify` shows all of it. */
 export interface Stall {
@@ -25,7 +35,7 @@ export interface Stall {
   readonly topic: string;
   /** The name of the subscription, if a consumer is affected. */
   readonly subscription?: string;
-  /** The key whose messages wait, if only one is affected. */
+  /** The key whose messages wait, if only one is affected. For `full`, the key with the most messages. */
   readonly key?: string;
   /** What has stopped and why, with the latest error. */
   readonly reason: string;

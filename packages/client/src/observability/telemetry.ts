@@ -1,6 +1,7 @@
 import type { Message } from "../messages/message.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { ProducerMessage } from "../messages/producer-message.ts";
+import type { Stall } from "./stall.ts";
 
 /** The position of a message in its topic. */
 export interface MessagePlace {
@@ -30,6 +31,8 @@ export interface Telemetry {
     readonly topic: string;
     /** The name of the subscription. */
     readonly subscription: string;
+    /** @internal The client's clock. */
+    readonly clock?: { monotonicMs(): number };
   }): ConsumerTelemetry;
   /**
    * Called when the receiver queue of a consumer is created. Returns a function that is called when the consumer is
@@ -51,6 +54,10 @@ export interface Telemetry {
   lookup(type: LookupType, transport: "binary" | "http", seconds: number, succeeded: boolean): void;
   /** Called once, with a function that returns the bytes counted by `memoryLimitBytes`. */
   memoryUsage(usedBytes: () => number, limitBytes: number): void;
+  /** Called when something stops progress. Returns a function that is called at its end, with its duration in seconds. */
+  stalled?(stall: Stall): ((seconds: number) => void) | undefined;
+  /** Called when a reader or consumer may have missed messages, with the `topic` and `reason` of the `Gap`. */
+  gap?(topic: string, reason: string): void;
   /** Called when the client is closed. */
   close(): void;
 }
@@ -109,8 +116,25 @@ export interface ConsumerTelemetry {
   attemptEnded?(place: MessagePlace, outcome: AttemptOutcome, cumulative: boolean): void;
   /** Runs the application's code for a message and returns its result. */
   processing<R>(message: Message<unknown>, run: () => R): R;
-  /** Called when the application acknowledges a message or, with `cumulative`, all messages up to it. */
-  acknowledged(place: MessagePlace, cumulative: boolean): void;
+  /**
+   * Called before the handler of `runBatches`, on the partition of its first message and with its signal. Returns a
+   * function that runs the handler and returns its result. Without one, `processing` is called for each message.
+   */
+  batchStarted?(
+    messages: readonly Message<unknown>[],
+    signal: AbortSignal,
+  ): ((run: () => unknown) => unknown) | undefined;
+  /** Called when a handler has thrown, exceeded its time limit, or called `fail` for a message. */
+  failed?(message: Message<unknown>, error: unknown): void;
+  /** Returns properties to add to a message on its way to the retry or dead-letter topic. */
+  letterProperties?(message: Message<unknown>): Record<string, string> | undefined;
+  /** Called when a message has been stored in the retry or dead-letter topic. */
+  forwarded?(message: Message<unknown>, to: "retry" | "dead-letter"): void;
+  /**
+   * Called when the application acknowledges a message or, with `cumulative`, all messages up to it. With `inTransaction`,
+   * the transaction can still fail.
+   */
+  acknowledged(place: MessagePlace, cumulative: boolean, inTransaction?: boolean): void;
   /** Called when the application negatively acknowledges a message. */
   negativelyAcknowledged(place: MessagePlace): void;
   /** Called when the consumer is closed. */

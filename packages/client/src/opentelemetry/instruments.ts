@@ -1,8 +1,13 @@
-import type { Attributes, Counter, Histogram, Meter, ObservableResult } from "@opentelemetry/api";
+import type { Attributes, Counter, Histogram, Meter, ObservableResult, UpDownCounter } from "@opentelemetry/api";
+import type { Stall } from "../observability/stall.ts";
 import type { Amount } from "../observability/telemetry.ts";
+import { topicAttributes } from "./topic-attributes.ts";
 
 /** Histogram boundaries for durations, in seconds. */
 const SECONDS = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5, 10, 30, 60];
+/** The boundaries that OpenTelemetry's conventions advise. */
+const CONVENTIONAL_SECONDS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10];
+const STALL_SECONDS = [1, 5, 15, 60, 300, 900, 3600];
 
 /** A value that is read when metrics are collected. */
 interface Observed {
@@ -10,7 +15,7 @@ interface Observed {
   read(): Amount;
 }
 
-/** The metrics of one client, under the names that Pulsar's Java client uses. */
+/** The metrics of one client, under the names of Pulsar's Java client and of OpenTelemetry's conventions. */
 export class Instruments {
   readonly connectionsOpened: Counter;
   readonly connectionsClosed: Counter;
@@ -27,6 +32,16 @@ export class Instruments {
   readonly receivedSize: Counter;
   readonly acks: Counter;
   readonly nacks: Counter;
+  readonly failures: Counter;
+  readonly retryLetters: Counter;
+  readonly deadLetters: Counter;
+  readonly gaps: Counter;
+  readonly sent: Counter;
+  readonly consumed: Counter;
+  readonly operationDuration: Histogram;
+  readonly processDuration: Histogram;
+  readonly #activeStalls: UpDownCounter;
+  readonly #stallDuration: Histogram;
   readonly #meter: Meter;
   readonly #queues = new Set<Observed>();
   readonly #pending = new Set<Observed>();
@@ -36,12 +51,12 @@ export class Instruments {
     this.#meter = meter;
     const count = (name: string, description: string, unit = "1"): Counter =>
       meter.createCounter(`pulsar.client.${name}`, { description, unit });
+    const messages = (name: string, description: string): Counter =>
+      meter.createCounter(name, { description, unit: "{message}" });
+    const seconds = (name: string, description: string, explicitBucketBoundaries: number[]): Histogram =>
+      meter.createHistogram(name, { description, unit: "s", advice: { explicitBucketBoundaries } });
     const time = (name: string, description: string): Histogram =>
-      meter.createHistogram(`pulsar.client.${name}`, {
-        description,
-        unit: "s",
-        advice: { explicitBucketBoundaries: SECONDS },
-      });
+      seconds(`pulsar.client.${name}`, description, SECONDS);
     this.connectionsOpened = count("connection.opened", "Opened connections");
     this.connectionsClosed = count("connection.closed", "Closed connections");
     this.connectionsFailed = count("connection.failed", "Failed attempts to connect");
@@ -57,6 +72,19 @@ export class Instruments {
     this.receivedSize = count("consumer.message.received.size", "Received bytes", "By");
     this.acks = count("consumer.message.ack", "Acknowledgements");
     this.nacks = count("consumer.message.nack", "Negative acknowledgements");
+    this.failures = count("consumer.message.failed", "Attempts that have failed", "{attempt}");
+    this.retryLetters = count("consumer.message.retry", "Messages stored in a retry topic", "{message}");
+    this.deadLetters = count("consumer.message.dlq", "Messages stored in a dead-letter topic", "{message}");
+    this.gaps = count("consumer.gap", "Places at which messages may be missing", "{gap}");
+    this.sent = messages("messaging.client.sent.messages", "Messages that producers have tried to send");
+    this.consumed = messages("messaging.client.consumed.messages", "Messages that the application has received");
+    this.operationDuration = seconds("messaging.client.operation.duration", "Duration of sends", CONVENTIONAL_SECONDS);
+    this.processDuration = seconds("messaging.process.duration", "Duration of handler calls", CONVENTIONAL_SECONDS);
+    this.#stallDuration = seconds("pulsar.client.stall.duration", "Duration of pauses and other stalls", STALL_SECONDS);
+    this.#activeStalls = meter.createUpDownCounter("pulsar.client.stall.active", {
+      description: "Pauses and other stalls that have not ended",
+      unit: "{stall}",
+    });
     this.#observe("consumer.receive_queue", "in receiver queues", this.#queues);
     this.#observe("producer.message.pending", "without a receipt", this.#pending);
   }
@@ -69,6 +97,17 @@ export class Instruments {
   /** Starts reporting the pending messages of a producer. Returns a function that stops reporting them. */
   pending(attributes: Attributes, read: () => Amount): () => void {
     return enlist(this.#pending, { attributes, read });
+  }
+
+  /** Counts a stall. Returns a function that ends it. */
+  stalled({ kind, topic, subscription }: Stall): (seconds: number) => void {
+    const attributes: Attributes = { ...topicAttributes(topic), "pulsar.stall.kind": kind };
+    if (subscription !== undefined) attributes["pulsar.subscription"] = subscription;
+    this.#activeStalls.add(1, attributes);
+    return (seconds) => {
+      this.#activeStalls.add(-1, attributes);
+      this.#stallDuration.record(seconds, attributes);
+    };
   }
 
   memory(usedBytes: () => number, limitBytes: number): void {

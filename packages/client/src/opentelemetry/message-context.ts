@@ -1,4 +1,13 @@
-import { type Context, context, type Span, type TextMapGetter, type TextMapSetter, trace } from "@opentelemetry/api";
+import {
+  type Context,
+  context,
+  ROOT_CONTEXT,
+  type Span,
+  type SpanContext,
+  type TextMapGetter,
+  type TextMapSetter,
+  trace,
+} from "@opentelemetry/api";
 import type { Message } from "../messages/message.ts";
 import { propagator } from "./trace-context.ts";
 
@@ -20,6 +29,18 @@ const SPAN = Symbol.for("pulsewire.span");
 /** Stores the span for work on a message. */
 export function setSpanOf(message: Message<unknown>, span: Span): void {
   Object.defineProperty(message, SPAN, { value: span, configurable: true });
+}
+
+/** Returns the span that the properties of a message name as its origin, if any. */
+export function creationContextOf(properties: Readonly<Record<string, string>>): SpanContext | undefined {
+  return trace.getSpanContext(propagator().extract(ROOT_CONTEXT, properties, getter));
+}
+
+/** Returns the properties that name a span as the origin of a message. */
+export function propertiesFor(span: SpanContext): Record<string, string> {
+  const properties = {};
+  propagator().inject(trace.setSpanContext(ROOT_CONTEXT, span), properties, setter);
+  return properties;
 }
 
 /** Returns the context in which a message was sent. */

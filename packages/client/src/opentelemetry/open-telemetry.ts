@@ -5,6 +5,7 @@ import { checkOptions } from "../options/check-options.ts";
 import { ConsumerInstruments } from "./consumer-instruments.ts";
 import { Instruments } from "./instruments.ts";
 import { ProducerInstruments } from "./producer-instruments.ts";
+import { topicAttributes } from "./topic-attributes.ts";
 
 /** Options of `openTelemetry`. */
 export interface OpenTelemetryOptions {
@@ -21,7 +22,8 @@ const NAME = "@pulsewire/client";
  *
  * Each sent message and each consumed message gets a span. The trace context is sent in the properties of the message.
  * It is written by the registered propagator or, if none is registered, as W3C trace context (`traceparent`,
- * `tracestate`). The metrics have the same names as in Pulsar's Java client.
+ * `tracestate`). A context that the properties already have is kept. The metrics have the names of Pulsar's Java client
+ * and of OpenTelemetry's messaging conventions.
  *
  * @example
  * const client = new PulsarClient({ serviceUrl, telemetry: openTelemetry() });
@@ -46,7 +48,7 @@ function telemetryOf(tracer: Tracer | undefined, meter: Meter | undefined): Tele
   const instruments = meter === undefined ? undefined : new Instruments(meter);
   return {
     producer: ({ topic, pending }) => new ProducerInstruments(topic, pending, tracer, instruments),
-    consumer: ({ topic, subscription }) => new ConsumerInstruments({ topic, subscription }, tracer, instruments),
+    consumer: (about) => new ConsumerInstruments(about, tracer, instruments),
     receiveQueue({ subscription, queued }): () => void {
       return instruments?.receiveQueue({ "pulsar.subscription": subscription }, queued) ?? nothing;
     },
@@ -61,6 +63,8 @@ function telemetryOf(tracer: Tracer | undefined, meter: Meter | undefined): Tele
       });
     },
     memoryUsage: (usedBytes, limitBytes) => instruments?.memory(usedBytes, limitBytes),
+    stalled: (stall) => instruments?.stalled(stall),
+    gap: (topic, reason) => instruments?.gaps.add(1, { ...topicAttributes(topic), "pulsar.gap.reason": reason }),
     close: () => instruments?.close(),
   };
 }

@@ -1,11 +1,13 @@
-import { type Attributes, context, type Span, SpanKind, SpanStatusCode, type Tracer, trace } from "@opentelemetry/api";
-import { PulsarError } from "../errors/errors.ts";
-import type { MessageId } from "../messages/message-id.ts";
+import { type Attributes, context, type Span, SpanKind, type Tracer, trace } from "@opentelemetry/api";
+import { withoutPartition } from "@pulsewire/protocol";
+import { LETTER } from "@pulsewire/protocol/letters";
+import { ErrorReport } from "../kit/error-report.ts";
 import type { ProducerMessage } from "../messages/producer-message.ts";
 import type { Amount, ProducerTelemetry, SendTelemetry } from "../observability/telemetry.ts";
 import type { Instruments } from "./instruments.ts";
-import { setter } from "./message-context.ts";
-import { spanAttributes, topicAttributes } from "./topic-attributes.ts";
+import { creationContextOf, setter } from "./message-context.ts";
+import { recordError } from "./operation.ts";
+import { spanAttributes, topicAttributes, withErrorType } from "./topic-attributes.ts";
 import { propagator } from "./trace-context.ts";
 
 /** Spans and metrics of the producer of one topic or partition. */
@@ -14,6 +16,8 @@ export class ProducerInstruments implements ProducerTelemetry {
   readonly #tracer: Tracer | undefined;
   readonly #instruments: Instruments | undefined;
   readonly #attributes: Attributes;
+  /** The attributes of the metrics that OpenTelemetry's conventions define. */
+  readonly #conventional: Attributes;
   readonly #succeeded: Attributes;
   readonly #failed: Attributes;
   readonly #stopPending: (() => void) | undefined;
@@ -23,6 +27,7 @@ export class ProducerInstruments implements ProducerTelemetry {
     this.#tracer = tracer;
     this.#instruments = instruments;
     this.#attributes = topicAttributes(topic);
+    this.#conventional = spanAttributes(withoutPartition(topic), "send");
     this.#succeeded = { ...this.#attributes, "pulsar.response.status": "success" };
     this.#failed = { ...this.#attributes, "pulsar.response.status": "failed" };
     instruments?.producersOpened.add(1, this.#attributes);
@@ -32,25 +37,43 @@ export class ProducerInstruments implements ProducerTelemetry {
   sending(message: ProducerMessage): { message: ProducerMessage; sending: SendTelemetry } {
     // The message can be invalid. The producer rejects it later.
     const bytes = sizeOf(message?.data);
-    const span = typeof message === "object" && message !== null ? this.#startSpan(bytes) : undefined;
+    const properties = { ...message?.properties };
+    const span = typeof message === "object" && message !== null ? this.#startSpan(bytes, properties) : undefined;
     const sending: SendTelemetry = {
       ended: (id, error, seconds = 0) => {
         this.#instruments?.sendDuration.record(seconds, id === undefined ? this.#failed : this.#succeeded);
         if (id !== undefined) this.#instruments?.sendSize.add(bytes ?? 0, this.#attributes);
-        if (span !== undefined) endSpan(span, id, error);
+        if (id !== undefined) span?.setAttribute("messaging.message.id", id.toString());
+        const type = id === undefined ? recordError(span, new ErrorReport(error)) : undefined;
+        const attributes = withErrorType(this.#conventional, type);
+        this.#instruments?.sent.add(1, attributes);
+        this.#instruments?.operationDuration.record(seconds, attributes);
+        span?.end();
       },
     };
     if (span === undefined) return { message, sending };
-    const properties = { ...message.properties };
-    propagator().inject(trace.setSpan(context.active(), span), properties, setter);
     return { message: Object.assign({}, message, { properties }), sending };
   }
 
-  #startSpan(bytes: number | undefined): Span | undefined {
+  /** Starts the span of a send, and writes it to the properties, unless they already name the origin of the message. */
+  #startSpan(bytes: number | undefined, properties: Record<string, string>): Span | undefined {
     if (this.#tracer === undefined) return undefined;
     const attributes = spanAttributes(this.#topic, "send");
     if (bytes !== undefined) attributes["messaging.message.body.size"] = bytes;
-    return this.#tracer.startSpan(`send ${this.#topic}`, { kind: SpanKind.PRODUCER, attributes });
+    const name = `send ${this.#topic}`;
+    const active = context.active();
+    const given = creationContextOf(properties);
+    if (given === undefined) {
+      const span = this.#tracer.startSpan(name, { kind: SpanKind.PRODUCER, attributes });
+      propagator().inject(trace.setSpan(active, span), properties, setter);
+      return span;
+    }
+    // A letter is sent by a timer or a worker, whose context can be that of another message.
+    const traceId = trace.getSpanContext(active)?.traceId;
+    const joins = traceId === undefined || (LETTER.originId in properties && traceId !== given.traceId);
+    // The conventions reserve the kind PRODUCER for the span that a message names.
+    const options = { kind: SpanKind.CLIENT, attributes, links: [{ context: given }] };
+    return this.#tracer.startSpan(name, options, joins ? trace.setSpanContext(active, given) : active);
   }
 
   entrySettled(seconds: number, succeeded: boolean): void {
@@ -61,17 +84,6 @@ export class ProducerInstruments implements ProducerTelemetry {
     this.#instruments?.producersClosed.add(1, this.#attributes);
     this.#stopPending?.();
   }
-}
-
-function endSpan(span: Span, id: MessageId | undefined, error: unknown): void {
-  if (id !== undefined) span.setAttribute("messaging.message.id", id.toString());
-  else {
-    const failure = error instanceof Error ? error : new Error(String(error));
-    span.recordException(failure);
-    span.setAttribute("error.type", failure instanceof PulsarError ? failure.code : failure.name);
-    span.setStatus({ code: SpanStatusCode.ERROR, message: failure.message });
-  }
-  span.end();
 }
 
 /** Returns the bytes of a payload. A string is sent as UTF-8. */

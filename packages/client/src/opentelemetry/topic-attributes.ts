@@ -19,3 +19,7 @@ export function spanAttributes(topic: string, operation: "send" | "process"): At
     ...(partition < 0 ? {} : { "messaging.destination.partition.id": String(partition) }),
   };
 }
+
+export function withErrorType(attributes: Attributes, type: string | undefined): Attributes {
+  return type === undefined ? attributes : { ...attributes, "error.type": type };
+}

@@ -1,4 +1,5 @@
 import type { Disconnection } from "../connection/disconnection.ts";
+import type { WatchedSends } from "../context/broker-watch.ts";
 import type { PulsarError } from "../errors/errors.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { ProducerMessage } from "../messages/producer-message.ts";
@@ -36,6 +37,7 @@ export interface ProducerPartitions {
   readonly pendingMessages: number;
   /** The error that has ended one of the partitions for good, if any. */
   readonly ended: PulsarError | undefined;
+  readonly sends: readonly WatchedSends[];
   /** Returns the partitions without a connection, except for those that start lazily. */
   disconnected(): Pick<Disconnection, "topic" | "error">[];
   /**

@@ -16,6 +16,7 @@ import {
 import { describe } from "../options/check-options.ts";
 import { KeptProducer } from "./kept-producer.ts";
 import { KeyTurns } from "./key-turns.ts";
+import { OpeningWatch } from "./opening-watch.ts";
 import { type ResolvedProducerOptions, resolveProducerOptions } from "./options/producer-options.ts";
 import {
   defineTopic,
@@ -232,8 +233,11 @@ export class Sender {
   #add(name: string, definition: Definition): Shared {
     const { clock, codec } = this.#context.runtime;
     const options = resolveProducerOptions(producerOptionsOf({ topic: definition }), codec.compressions);
+    const watch = new OpeningWatch(this.#context, name);
     const open = (): Promise<TopicProducer> =>
-      this.#open(Object.assign(options, { schema: shared.definition.schema, key: shared.definition.key }));
+      watch.observe(
+        this.#open(Object.assign(options, { schema: shared.definition.schema, key: shared.definition.key })),
+      );
     const producer = new KeptProducer(this.#context, options, open, options.accessMode !== "Shared");
     const topic: Topic = this.#topics.get(name) ?? { producers: new Set(), keys: new KeyTurns(), sentAlone: undefined };
     const [first, second] = topic.producers;

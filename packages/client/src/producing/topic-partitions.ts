@@ -1,5 +1,6 @@
 import type { Timer } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
+import type { WatchedSends } from "../context/broker-watch.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { retrying } from "../context/retry.ts";
 import { PulsarError, TimeoutError } from "../errors/errors.ts";
@@ -131,6 +132,10 @@ export class TopicPartitions implements ProducerPartitions {
   disconnected(): Pick<Disconnection, "topic" | "error">[] {
     const down = this.#partitions.filter((p) => (p.opened || isMissing(p.ended)) && !p.connected);
     return down.map(({ topic, connectionError: error }) => ({ topic, error }));
+  }
+
+  get sends(): readonly WatchedSends[] {
+    return this.#partitions;
   }
 
   whenCurrent(): Promise<void> | undefined {

@@ -1,5 +1,6 @@
 import { isBytes, type TimeLimit } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
+import type { WatchedSends } from "../context/broker-watch.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { checkTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
@@ -90,6 +91,10 @@ export class TopicProducer implements Producer<unknown> {
   /** Returns the topics and partitions without a connection, except for those that start lazily. */
   disconnected(): Disconnection[] {
     return this.#partitions.disconnected().map((partition) => ({ ...partition, subscription: undefined }));
+  }
+
+  get sends(): readonly WatchedSends[] {
+    return this.#partitions.sends;
   }
 
   /** The error that has ended one of the partitions for good, if any. */

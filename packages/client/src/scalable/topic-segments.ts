@@ -1,5 +1,6 @@
 import { Backoff, type Deferred, deferred, pause, TimeLimit } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
+import type { WatchedSends } from "../context/broker-watch.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { checkTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
@@ -114,6 +115,10 @@ export class TopicSegments implements ProducerPartitions {
       (s) => !s.acceptsNoMore && s.producer.opened && !s.producer.connected,
     );
     return down.map(({ producer: { topic, connectionError: error } }) => ({ topic, error }));
+  }
+
+  get sends(): readonly WatchedSends[] {
+    return Array.from(this.#senders.values(), ({ producer }) => producer);
   }
 
   whenRoom(): Promise<void> | undefined {

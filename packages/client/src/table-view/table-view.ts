@@ -9,6 +9,7 @@ import {
   textOf,
   toPulsarError,
 } from "../errors/errors.ts";
+import { ErrorReport } from "../kit/error-report.ts";
 import type { Logger } from "../kit/logger.ts";
 import type { Message } from "../messages/message.ts";
 import { optionalFunction } from "../options/check-options.ts";
@@ -228,7 +229,9 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
     try {
       value = keptValue(message);
     } catch (error) {
-      this.#logger.error(`${message.topic}: cannot read the value of ${message.messageId}: ${textOf(error)}`);
+      this.#logger.error(
+        `${message.topic}: cannot read the value of ${message.messageId}: ${new ErrorReport(error, message.data).summary}`,
+      );
       return;
     }
     if (this.#load === undefined) return void this.#set(key, value);
@@ -249,7 +252,7 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
     try {
       listener(key, value);
     } catch (error) {
-      this.#logger.error(`a listener of the table view of ${this.topic} threw: ${textOf(error)}`);
+      this.#logger.error(`a listener of the table view of ${this.topic} threw: ${new ErrorReport(error)}`);
     }
   }
 }

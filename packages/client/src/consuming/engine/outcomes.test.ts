@@ -54,7 +54,8 @@ describe("the observer", () => {
     const { consumer, clock, events, errors } = await observe({ deadLetterPolicy: { maxRedeliverCount: 3 } });
     consumer.run(handle, { onError: () => decision }).catch(() => undefined);
     await clock.advance(10);
-    expect([events[0], errors]).toEqual([["started", outcome], []]);
+    expect(events[0]).toEqual(["started", outcome]);
+    expect(errors).toEqual(decision === "deadLetter" ? [expect.stringMatching(/dead letter.*on purpose/)] : []);
   });
 
   it("learns of each retry from a copy, and of no outcome for the dead letter", async () => {

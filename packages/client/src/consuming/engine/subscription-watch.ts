@@ -1,4 +1,5 @@
 import type { Timer } from "@pulsewire/runtime";
+import { keyText } from "../../kit/redaction.ts";
 import type { ChunkPlace } from "../../messages/message-id.ts";
 import type { BlockedKey } from "../../observability/blocked-key.ts";
 import { compareEntries } from "../partition/entries/places.ts";
@@ -6,14 +7,19 @@ import type { Loan } from "./loan.ts";
 import type { Loans } from "./loans.ts";
 
 const INTERVAL_MS = 2000;
-/** Minimum time in ms between two warnings about blocked keys. */
-const WARNING_MS = 60_000;
 /** Maximum number of blocked keys to report for a partition. */
 const KEYS_MAX = 10;
 /** Number of open messages from which the broker's limit can explain a silence. Other consumers can also explain it. */
 const SUSPECT_MESSAGES = 20;
 /** Number of remembered failures from which the consumer asks which of them other consumers have finished. */
 const HISTORY_CHECKED = 1000;
+
+/** A failed message, and the number of messages with its key. */
+interface FailingKey {
+  readonly key: string;
+  readonly loan: Loan;
+  readonly messages: number;
+}
 
 /**
  * Asks the broker for the position of the subscription while failed messages wait in this client. The broker does not
@@ -27,7 +33,8 @@ export class SubscriptionWatch {
   #removed: { readonly after: ChunkPlace | undefined; readonly upTo: ChunkPlace } | undefined;
   /** What the broker has done since the previous check. `stopped`: no message arrived, although the topic has later ones. */
   #flow: "delivered" | "quiet" | "stopped" = "quiet";
-  #warnedMs = Number.NEGATIVE_INFINITY;
+  /** The failed messages whose keys are reported as stalls. */
+  #reported: Loan[] = [];
 
   constructor(loans: Loans) {
     this.#loans = loans;
@@ -61,17 +68,24 @@ export class SubscriptionWatch {
   blockedKeys(): BlockedKey[] {
     const { topic, options, memory } = this.#loans.partition;
     if (this.#loans.heldBytes === 0 || (this.#flow !== "stopped" && memory.roomBytes > 0)) return [];
-    const counts = new Map<string, number>();
-    const failing = new Set<string>();
-    for (const { message, processor, failure } of this.#loans.table.all()) {
-      const key = message?.orderingKey ? new TextDecoder().decode(message.orderingKey) : message?.key;
-      if (key === undefined || processor?.orderedByKey !== true) continue;
-      counts.set(key, (counts.get(key) ?? 0) + 1);
-      if (failure !== undefined) failing.add(key);
-    }
     const { subscription } = options;
-    const blocked = Array.from(failing, (key) => ({ topic, subscription, key, messages: counts.get(key) ?? 0 }));
-    return blocked.sort((a, b) => b.messages - a.messages).slice(0, KEYS_MAX);
+    return this.#failingKeys().map(({ key, messages }) => ({ topic, subscription, key, messages }));
+  }
+
+  /** Returns the failing keys with the most waiting messages. */
+  #failingKeys(): FailingKey[] {
+    const counts = new Map<string, number>();
+    const failing = new Map<string, Loan>();
+    for (const loan of this.#loans.table.all()) {
+      const { message, processor, failure } = loan;
+      if (processor?.orderedByKey !== true) continue;
+      const key = message?.orderingKey ? new TextDecoder().decode(message.orderingKey) : message?.key;
+      if (key === undefined) continue;
+      counts.set(key, (counts.get(key) ?? 0) + 1);
+      if (failure !== undefined && !failing.has(key)) failing.set(key, loan);
+    }
+    const keys = Array.from(failing, ([key, loan]) => ({ key, loan, messages: counts.get(key) ?? 0 }));
+    return keys.sort((a, b) => b.messages - a.messages).slice(0, KEYS_MAX);
   }
 
   get #fillsMemory(): boolean {
@@ -94,7 +108,8 @@ export class SubscriptionWatch {
         ? "stopped"
         : "quiet";
     if (position?.markDelete !== undefined) this.#release(position.markDelete);
-    this.#warn();
+    this.#reportKeys();
+    this.#reportFull();
     const isCopy = (loan: Loan): boolean => loan.message !== undefined && (loan.awaitsDelay || loan.stage === "ready");
     if (table.all().some(isCopy)) this.#checkIn(INTERVAL_MS);
   }
@@ -109,19 +124,40 @@ export class SubscriptionWatch {
     loans.history.forgetUpTo(upTo);
   }
 
-  #warn(): void {
-    const { logger, runtime } = this.#loans.parts.context;
-    const nowMs = runtime.clock.monotonicMs();
-    if (nowMs - this.#warnedMs < WARNING_MS) return;
-    const keys = this.blockedKeys().map(({ key, messages }) => `${JSON.stringify(key)} (${messages})`);
-    if (keys.length === 0 && !this.#fillsMemory) return;
-    this.#warnedMs = nowMs;
+  #reportKeys(): void {
+    const { stalls } = this.#loans.parts.context;
     const { topic, options } = this.#loans.partition;
+    const failing = this.#failingKeys().filter(({ messages }) => messages > 1);
+    const before = this.#reported;
+    this.#reported = failing.map(({ loan }) => loan);
+    for (const loan of before) if (!this.#reported.includes(loan)) stalls.forget(loan);
+    for (const { key, loan, messages } of failing) {
+      const reason = `${loan.message?.messageId} has failed in attempt ${loan.failures}, and holds back ${messages - 1} more of its key`;
+      const lasts = (): boolean => !loan.isOver;
+      stalls.report(loan, { kind: "failingKey", topic, subscription: options.subscription, key, reason, lasts });
+    }
+  }
+
+  #reportFull(): void {
+    const { stalls } = this.#loans.parts.context;
+    const lasts = (): boolean => this.#fillsMemory || this.blockedKeys().length > 0;
+    if (!lasts()) return void stalls.resolve(this);
+    const blocked = this.blockedKeys();
+    const keys = blocked.map(({ key, messages }) => `${keyText(key)} (${messages})`);
+    const { topic, options } = this.#loans.partition;
+    const { subscription } = options;
     const cause = keys.length > 0 ? `messages wait behind failing keys: ${keys.join(", ")}` : "failed messages wait";
-    logger.warn(
-      `${topic}: the consumer of ${options.subscription} has received no new messages while ${cause}. ` +
-        "These count toward memoryLimitBytes and the broker's limit of unacknowledged messages. " +
-        "Fix the handler, or skip the failing messages",
-    );
+    const reason =
+      `the consumer of ${subscription} has received no new messages while ${cause}. ` +
+      "These count toward memoryLimitBytes and the broker's limit of unacknowledged messages. " +
+      "Fix the handler, or skip the failing messages";
+    stalls.report(this, {
+      kind: "full",
+      topic,
+      subscription,
+      ...(blocked[0] && { key: blocked[0].key }),
+      reason,
+      lasts,
+    });
   }
 }

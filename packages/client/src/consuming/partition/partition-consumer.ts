@@ -109,7 +109,11 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.options = options;
     this.#own = own;
     this.life = context.service.switches;
-    const telemetry = context.telemetry?.consumer({ topic, subscription: options.subscription });
+    const telemetry = context.telemetry?.consumer({
+      topic,
+      subscription: options.subscription,
+      clock: context.runtime.clock,
+    });
     this.observer = new AttemptObserver(context, options.subscription, sink.stats, telemetry);
     const scope = {
       context,

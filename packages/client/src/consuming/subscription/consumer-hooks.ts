@@ -1,5 +1,6 @@
 import type { ClientContext } from "../../context/client-context.ts";
-import { type PulsarError, textOf, toPulsarError } from "../../errors/errors.ts";
+import { type PulsarError, toPulsarError } from "../../errors/errors.ts";
+import { ErrorReport } from "../../kit/error-report.ts";
 import { chainOf, type InterceptorChain } from "../../kit/interceptor-chain.ts";
 import { type Logger, warnAloud } from "../../kit/logger.ts";
 import { type Message, orderKeyOf } from "../../messages/message.ts";
@@ -142,7 +143,8 @@ export class ConsumerHooks {
 
   /** Calls a callback and logs any error, so that it does not affect the connection. */
   #call(callback: () => unknown): void {
-    const log = (error: unknown): void => this.#logger.error(`a callback of the application threw: ${textOf(error)}`);
+    const log = (error: unknown): void =>
+      this.#logger.error(`a callback of the application threw: ${new ErrorReport(error)}`);
     try {
       this.#inContext(() => void Promise.resolve(callback()).catch(log));
     } catch (error) {

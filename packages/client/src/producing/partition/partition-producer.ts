@@ -3,6 +3,7 @@ import type { TimeLimit } from "@pulsewire/runtime";
 import type { Connection } from "../../connection/connection.ts";
 import type { Detachment, ProducerHandler } from "../../connection/handlers.ts";
 import { Attachment } from "../../context/attachment.ts";
+import type { WatchedSends } from "../../context/broker-watch.ts";
 import type { ClientContext } from "../../context/client-context.ts";
 import { retrying } from "../../context/retry.ts";
 import { checkTransaction, migratedError } from "../../coordinators/coordinated-transaction.ts";
@@ -73,6 +74,9 @@ export interface StoredEntriesQuery {
   isNeeded(): boolean;
 }
 
+/** Time in ms for which rejected messages count as unconfirmed, if no others follow them. */
+const FAILING_MS = 30_000;
+
 type State = { kind: "live" } | { kind: "closing" } | { kind: "ended"; error: PulsarError };
 
 /**
@@ -116,6 +120,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
   #lastStored: StoredEntriesQuery["after"];
   /** Whether the topic accepts no more messages. */
   #terminated = false;
+  /** Set from a rejection of all pending messages until one is stored. */
+  #failing: { readonly sinceMs: number; readonly latestMs: number } | undefined;
 
   constructor(context: ClientContext, options: ResolvedProducerOptions, own: PartitionProducerOptions) {
     const { topic, partition, stats, bucketSplits } = own;
@@ -226,6 +232,20 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
   /** The number of accepted messages that are not yet stored or rejected. */
   get pendingMessages(): number {
     return this.#admission.pending.messages;
+  }
+
+  get isFailing(): boolean {
+    return this.#failing !== undefined;
+  }
+
+  get unconfirmed(): WatchedSends["unconfirmed"] {
+    if (this.#state.kind === "ended") return undefined;
+    const failing = this.#failing;
+    const sinceMs = this.#queue.firstCreatedMs;
+    if (failing && (sinceMs ?? this.#context.runtime.clock.monotonicMs()) - failing.latestMs < FAILING_MS) {
+      return { sinceMs: failing.sinceMs, error: this.lastRejection };
+    }
+    return sinceMs === undefined ? undefined : { sinceMs, error: this.connectionError };
   }
 
   /** Resolves when a send may have room. Returns `undefined` if no send has to wait for room. */
@@ -407,6 +427,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     this.#telemetry?.entrySettled(latencyMs / 1000, stored);
     if (stored) this.#sequenceIds.onStored(send.highestSequenceId);
     if (stored) this.#context.memoryLimit.storedEntries++;
+    if (stored) this.#failing = undefined;
     this.#timer.onSettled();
     this.#admission.release(send.count, send.reservedBytes);
     // An entry in limbo can still be in the queue of an earlier connection.
@@ -433,6 +454,10 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
   }
 
   rejectPending(error: PulsarError): void {
+    if (this.pendingMessages > 0) {
+      const latestMs = this.#context.runtime.clock.monotonicMs();
+      this.#failing = { sinceMs: this.unconfirmed?.sinceMs ?? latestMs, latestMs };
+    }
     this.lastRejection = error;
     this.#limit.cancel();
     const { connection } = this.#wire;

@@ -315,6 +315,12 @@ export class SendQueue {
     return oldestMs;
   }
 
+  /** When the first entry without a receipt was created. */
+  get firstCreatedMs(): number | undefined {
+    for (const { state, createdMs } of this.#sends) if (state !== "dropped") return createdMs;
+    return undefined;
+  }
+
   /** Rejects all messages of the producer, because one has reached its time limit. */
   expire(): void {
     const { sendTimeoutMs, topic } = this.#options;

@@ -67,7 +67,7 @@ export class PartitionAcknowledger {
     // After an abort, the broker redelivers the messages whose acknowledgements it has not received.
     acks.flush();
     await wire.acknowledgeIn(transaction, place, cumulative);
-    this.#scope.consumer.observer.acknowledged(place, cumulative);
+    this.#scope.consumer.observer.acknowledged(place, cumulative, true);
   }
 
   /** Records that a transaction has acknowledged a message for good. */

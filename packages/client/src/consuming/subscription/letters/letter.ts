@@ -16,7 +16,11 @@ export function letterOf(
   const sent = message.hasBase64EncodedKey ? keyBytes : key;
   return {
     data: message.hasNullValue ? null : message.payload,
-    properties: { ...propertiesOf(message, subscription), ...extra },
+    properties: {
+      ...propertiesOf(message, subscription),
+      ...message.entry.owner.observer.letterProperties(message),
+      ...extra,
+    },
     ...(sent === undefined ? {} : { key: sent }),
     ...(orderingKey === undefined ? {} : { orderingKey }),
     // Other clients can send an event time that a producer rejects.

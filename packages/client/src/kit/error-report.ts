@@ -1,0 +1,149 @@
+import { isBytes } from "@pulsewire/runtime";
+import { textOf } from "../errors/errors.ts";
+import { logText, withoutPayload } from "./redaction.ts";
+
+/** Maximum number of errors in a report, and of the members of one `AggregateError`. */
+const ERRORS_MAX = 8;
+const MEMBERS_MAX = 3;
+/** Maximum number of stack frames of the error itself, and of each cause. */
+const FRAMES_MAX = { own: 10, cause: 3 };
+/** Maximum lengths in characters. `read` applies before the redaction. */
+const LENGTH_MAX = { name: 100, frame: 300, text: 1000, read: 4000 };
+const PAYLOAD_BYTES_MAX = 16 * 1024;
+/** The only other fields whose values are shown. The rest can hold a request with its headers, or a message. */
+const FIELDS: readonly string[] = ["code", "status", "statusCode", "reason", "error"];
+/** A line of a stack, in V8 or in other engines. */
+const FRAME = /^\s+at \S|^[^\s@]*@\S+:\d+$/;
+
+/** An error, one of its causes, or a member of an `AggregateError`. */
+interface Part {
+  readonly relation: "" | "caused by " | "including ";
+  readonly text: string;
+  readonly frames: readonly string[];
+}
+
+/**
+ * Describes anything that was thrown, for logs, `health()` and spans. Its texts have a limited size, and contain no
+ * credentials, payloads or control characters. Never throws, and keeps no reference to the error.
+ */
+export class ErrorReport {
+  /** The class of the error, or the code of a `PulsarError`. `undefined` for other values. */
+  readonly type: string | undefined;
+  /** The headline without the name of the error. */
+  readonly message: string;
+  readonly #parts: Part[] = [];
+
+  /** @param payload The payload of the message that has failed, which the error may quote. */
+  constructor(error: unknown, payload?: Uint8Array) {
+    const quotable = payload?.length ? new TextDecoder().decode(payload.slice(0, PAYLOAD_BYTES_MAX)) : "";
+    const seen = new Set<unknown>();
+    const add = (value: unknown, relation: Part["relation"]): void => {
+      if (seen.has(value) || seen.size >= ERRORS_MAX) return;
+      seen.add(value);
+      const text = logText(withoutPayload(headlineOf(value).slice(0, LENGTH_MAX.read), quotable), LENGTH_MAX.text);
+      this.#parts.push({ relation, text, frames: framesOf(value, relation ? FRAMES_MAX.cause : FRAMES_MAX.own) });
+      // Such an error repeats the text of its cause, which can quote the payload.
+      if (/^Schema(De|En)coding$/.test(textField(value, "code"))) return;
+      const inner = field(value, "error");
+      const cause = field(value, "cause") ?? (isObject(inner) ? inner : undefined);
+      if (cause !== undefined) add(cause, "caused by ");
+      const members = field(value, "errors");
+      for (let i = 0; i < MEMBERS_MAX; i++) if (field(members, i) !== undefined) add(field(members, i), "including ");
+    };
+    add(error, "");
+    this.message = nameOf(error) === "" ? this.headline : this.headline.replace(`${nameOf(error)}: `, "");
+    const code = textField(error, "code");
+    const isCoded = code !== "" && typeof field(error, "retryable") === "boolean";
+    this.type = logText(isCoded ? code : nameOf(error), LENGTH_MAX.name) || undefined;
+  }
+
+  /** The name and the message of the error. */
+  get headline(): string {
+    return this.#parts[0]?.text ?? "";
+  }
+
+  /** The error and its causes in one line. */
+  get summary(): string {
+    return this.#parts.map(({ relation, text }) => `${relation}${text}`).join(", ");
+  }
+
+  /** The lines after the headline: the stack, and the causes with theirs. Each starts with a line break and is indented. */
+  get details(): string {
+    const lines = this.#parts.flatMap(({ relation, text, frames }) => [
+      relation && `\n  ${relation}${text}`,
+      ...frames.map((frame) => `\n    ${logText(frame, LENGTH_MAX.frame)}`),
+    ]);
+    return lines.join("");
+  }
+
+  /** A text that is the same for errors of one type from one place in the code. */
+  get origin(): string {
+    return `${this.type?.replace(/\d+/g, "")} ${this.#parts[0]?.frames[0]}`;
+  }
+
+  toString(): string {
+    return `${this.headline}${this.details}`;
+  }
+}
+
+function headlineOf(value: unknown): string {
+  if (!isObject(value)) return textOf(value);
+  const message = textField(value, "message");
+  const fields = FIELDS.flatMap((name) => {
+    const text = textField(value, name);
+    return message.includes(text) ? [] : [`${name}: ${text}`];
+  });
+  const title = [nameOf(value), message].filter(Boolean).join(": ");
+  return fields.length > 0 ? `${title || "an object"} (${fields.join(", ")})` : title || shapeOf(value);
+}
+
+/** Describes an object without its content. */
+function shapeOf(value: object): string {
+  try {
+    if (isBytes(value)) return `${value.length} bytes`;
+    if (Array.isArray(value)) return `an array of length ${value.length}`;
+    const names = Object.keys(value).slice(0, 10);
+    return names.length > 0 ? `an object with the fields ${names.join(", ")}` : "a value without a text";
+  } catch {
+    return "a value that cannot be read";
+  }
+}
+
+function nameOf(value: unknown): string {
+  // The name of another object can be that of a customer.
+  if (field(value, "message") === undefined && field(value, "stack") === undefined) return "";
+  const name = textField(value, "name");
+  // Many subclasses do not set a name.
+  const type = name === "Error" ? textField(field(value, "constructor"), "name") : "";
+  return type === "" || type === "Object" ? name : type;
+}
+
+function framesOf(value: unknown, count: number): string[] {
+  const stack = field(value, "stack");
+  if (typeof stack !== "string") return [];
+  // V8 puts the message first, whose lines can look like frames.
+  const message = field(value, "message");
+  const start = typeof message === "string" ? stack.indexOf(`: ${message}`) : -1;
+  const from = start < 0 ? 0 : start + `: ${message}`.length;
+  // Copy the lines, because a slice would keep a huge message in memory.
+  const lines = ` ${stack.slice(from, from + LENGTH_MAX.read)}`.slice(1).split("\n");
+  return lines.flatMap((line) => (FRAME.test(line) ? [line.trim()] : [])).slice(0, count);
+}
+
+function isObject(value: unknown): value is object {
+  return Object(value) === value;
+}
+
+function field(value: unknown, name: string | number): unknown {
+  try {
+    return isObject(value) ? Reflect.get(value, name) : undefined;
+  } catch {
+    // A getter or a proxy has thrown.
+    return undefined;
+  }
+}
+
+function textField(value: unknown, name: string): string {
+  const found = field(value, name);
+  return typeof found === "string" || typeof found === "number" ? String(found).slice(0, LENGTH_MAX.read) : "";
+}

@@ -1,0 +1,69 @@
+import type { ErrorReport } from "../kit/error-report.ts";
+import { keyText } from "../kit/redaction.ts";
+import type { Message } from "../messages/message.ts";
+import type { LogLimiter, LogLine } from "./log-limiter.ts";
+
+/** Number of failed messages whose errors are kept for the lines about their dead letters. */
+const REMEMBERED_MAX = 1000;
+
+type FailureEvent = "failure" | "deadLetter" | "warning";
+type Limit = Pick<LogLine, "level" | "burst">;
+
+export const FAILURE_LINES: Limit = { level: "error", burst: 10 };
+
+const EVENTS: Readonly<Record<FailureEvent, Limit>> = {
+  failure: FAILURE_LINES,
+  deadLetter: { level: "error", burst: 20 },
+  warning: { level: "warn", burst: 3 },
+};
+
+/** The message that a line is about. */
+interface Subject {
+  readonly message: Message<unknown>;
+  readonly subscription?: string;
+  readonly attempt?: number;
+}
+
+/** Logs the failed messages of one client. */
+export class FailureLog {
+  readonly #limiter: LogLimiter;
+  readonly #latest = new Map<string, ErrorReport>();
+
+  constructor(limiter: LogLimiter) {
+    this.#limiter = limiter;
+  }
+
+  /** Logs `what` has happened, followed by the error, the subject and the stack. */
+  write(event: FailureEvent, what: string, error: ErrorReport, subject: Subject): void {
+    const { message, subscription, attempt } = subject;
+    // A binary key can be a part of the value.
+    const key = message.hasBase64EncodedKey ? undefined : message.key;
+    const facts = [
+      attempt && `attempt ${attempt}`,
+      subscription && `subscription ${subscription}`,
+      key && `key ${keyText(key)}`,
+    ];
+    this.#limiter.write({
+      ...EVENTS[event],
+      series: `${event} ${subscription} ${error.origin}`,
+      variant: `${message.topic} ${error.summary}`,
+      text: `${what}: ${error.headline} (${facts.filter(Boolean).join(", ")})`,
+      error,
+      name: event === "deadLetter" ? message.messageId.toString() : undefined,
+    });
+  }
+
+  remember(subject: Required<Subject>, error: ErrorReport): void {
+    this.#latest.set(idOf(subject), error);
+    if (this.#latest.size > REMEMBERED_MAX) this.#latest.delete(this.#latest.keys().next().value as string);
+  }
+
+  /** Returns the error of a recent attempt. */
+  recall(subject: Required<Subject>): ErrorReport | undefined {
+    return this.#latest.get(idOf(subject));
+  }
+}
+
+function idOf({ message, subscription, attempt }: Subject): string {
+  return `${message.topic} ${subscription} ${message.messageId} ${attempt}`;
+}
