@@ -60,7 +60,7 @@ function describeScalable({ plan, events, sent, delivered, changes, segments }: 
 
 function describeWorkers({ plan, events, workers, attempts, deadLetters }: WorkerSeedResult): string {
   return [
-    `${plan.profile}, ${plan.type}, ${workers} workers with ${[...new Set(plan.ways)].join(" and ")}`,
+    `${plan.profile}${plan.trouble === undefined ? "" : ` (${plan.trouble})`}, ${plan.type}, ${workers} workers with ${[...new Set(plan.ways)].join(" and ")}`,
     `${plan.jobs} jobs, ${attempts} attempts, ${deadLetters} dead letters, ${events} events`,
   ].join(", ");
 }

@@ -1,17 +1,19 @@
 import { type Command, CommandType, createFrameDecoder } from "@pulsewire/protocol";
 import type { Channel, ClientRuntime } from "@pulsewire/runtime";
+import type { Trouble } from "./trouble.ts";
 import { type Attachment, entryName, NEVER, type WorkerRecord } from "./worker-history.ts";
 import { SUBSCRIPTION, usesTransaction } from "./worker-plan.ts";
 import type { WorkerWorld } from "./worker-world.ts";
 
 /** Returns the runtime of a worker. It records which entries arrive, and when the worker learns that it has lost them. */
-export function watchedRuntime(world: WorkerWorld, worker: WorkerRecord): ClientRuntime {
+export function watchedRuntime(world: WorkerWorld, worker: WorkerRecord, trouble: Trouble): ClientRuntime {
   const runtime = world.runtimeFor(worker.name);
   const { network } = runtime;
   const connect = network.connect.bind(network);
   network.connect = async (address, options) => {
     const channel = await connect(address, options);
     new ArrivalWatch(world, worker).observe(channel);
+    trouble.intercept(channel);
     return channel;
   };
   return runtime;

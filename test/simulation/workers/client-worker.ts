@@ -1,9 +1,12 @@
 import assert from "node:assert";
 import {
+  autoConsumeSchema,
   type BatchHandler,
+  type ClientHealth,
   type Consumer,
   type ConsumerOptions,
   FinalError,
+  type GenericRecord,
   type Message,
   multiplierRedeliveryBackoff,
   PulsarClient,
@@ -28,7 +31,7 @@ import {
   SUBSCRIPTION,
   TOPIC,
 } from "./worker-plan.ts";
-import { KEYS, type WorkerWorld } from "./worker-world.ts";
+import type { WorkerWorld } from "./worker-world.ts";
 
 /** A worker that uses `PulsarClient`. */
 export class ClientWorker extends Worker {
@@ -37,17 +40,31 @@ export class ClientWorker extends Worker {
   /** `undefined` until the worker has subscribed, and if `messages$` owns the consumer. */
   consumer: Consumer | undefined;
 
-  get blockedKeys(): string[] {
-    return this.#client.health().blockedKeys?.map(({ key }) => key) ?? [];
+  get health(): ClientHealth {
+    return this.#client.health();
+  }
+
+  /** Records what `health()` returns now. */
+  sample(): void {
+    const { nowMs, epochMs } = this.world;
+    if (nowMs >= this.record.stoppedMs) return;
+    const { stalls = [], disconnected } = this.health;
+    this.record.samples.push({
+      atMs: nowMs,
+      stalls: stalls.map(({ kind, since }) => ({ kind, sinceMs: since - epochMs })),
+      isConnected: disconnected.length === 0,
+    });
   }
 
   protected async consume(): Promise<void> {
     const { way } = this.record;
     const { plan } = this.world;
     const options = consumerOptionsOf(this.world);
+    if (plan.encrypted) options.cryptoKeyReader = this.trouble.keyStore();
     if (way === "RxJS with own consumer") return this.#pipeOwn(options);
     if (way === "listener") {
       options.messageListener = (message, consumer) => this.handler.handle(this.#taskOf(message, consumer));
+      Object.assign(options, this.#breaker);
       // On Key_Shared, this option also turns on the order by key.
       if (plan.type === "Key_Shared" ? plan.ordered : plan.concurrency > 1)
         options.messageListenerConcurrency = plan.concurrency;
@@ -68,7 +85,7 @@ export class ClientWorker extends Worker {
         if (unsubscribes) {
           this.#stream?.unsubscribe();
           do await sleep(this.runtime.clock, 1_000);
-          while (this.handler.running > 0);
+          while (this.handler.isRunning);
         }
         const { drained } = await this.#client.close({ drain: true, timeoutMs: DRAIN_MS_MAX });
         drain.drained = drained;
@@ -82,11 +99,16 @@ export class ClientWorker extends Worker {
     return this.world.during(`${this.record.name} closes`, "disruption", () => this.#client.close());
   }
 
+  get #breaker(): { circuitBreaker?: true } {
+    return this.world.plan.circuitBreaker ? { circuitBreaker: true } : {};
+  }
+
   async #process(consumer: Consumer): Promise<void> {
     const { concurrency, ordered, onError, transactional, maxMessages, maxWaitMs } = this.world.plan;
     const options = {
       concurrency,
       orderedByKey: ordered,
+      ...this.#breaker,
       ...(onError === undefined
         ? {}
         : { onError: (error: unknown) => (error instanceof FinalError ? undefined : onError) }),
@@ -156,7 +178,7 @@ export class ClientWorker extends Worker {
     const handle = (message: Message): Promise<void> => this.handler.handle(this.#taskOf(message));
     return new Promise((complete, error) => {
       this.#stream = deliveries
-        .pipe(acknowledging(handle, { concurrency, order: ordered ? "key" : "none" }))
+        .pipe(acknowledging(handle, { concurrency, order: ordered ? "key" : "none", ...this.#breaker }))
         .subscribe({ complete, error });
     });
   }
@@ -164,8 +186,14 @@ export class ClientWorker extends Worker {
   #taskOf(message: Message, given = this.consumer): Task {
     this.record.queuedMessagesMax = Math.max(this.record.queuedMessagesMax, given?.queuedMessages ?? 0);
     const consumer = (): Consumer => given ?? assert.fail("the stream owns the consumer");
+    // A circuit breaker can open and close between two visits of the monitor.
+    if (this.world.plan.circuitBreaker) this.sample();
+    const hasSchema = this.world.plan.trouble === "registry";
     return {
-      text: message.text(),
+      // The handler gets the error of a value that cannot be decoded.
+      get text() {
+        return hasSchema ? String((message.value as unknown as GenericRecord).nativeValue) : message.text();
+      },
       messageId: message.messageId,
       properties: message.properties,
       acknowledge: (options) => consumer().acknowledge(message, options),
@@ -201,7 +229,8 @@ function consumerOptionsOf(world: WorkerWorld): Options {
     type,
     retryEnable,
   };
-  if (plan.encrypted) options.cryptoKeyReader = KEYS;
+  // This schema needs the registry.
+  if (plan.trouble === "registry") Object.assign(options, { schema: autoConsumeSchema() });
   if (receiverQueueSize !== undefined) options.receiverQueueSize = receiverQueueSize;
   if (ackTimeoutMs !== undefined) options.ackTimeoutMs = ackTimeoutMs;
   if (plan.backsOff) {

@@ -1,3 +1,4 @@
+import type { Stall } from "@pulsewire/client";
 import type { Random } from "@pulsewire/runtime";
 import { pick } from "../pick.ts";
 import { ClientWorker } from "./client-worker.ts";
@@ -22,11 +23,20 @@ export class Fleet {
   }
 
   get blockedKeys(): string[] {
-    return this.#clientWorkers.flatMap((worker) => worker.blockedKeys);
+    return this.#clientWorkers.flatMap((worker) => worker.health.blockedKeys?.map(({ key }) => key) ?? []);
   }
 
   get queuedMessages(): number {
     return this.#clientWorkers.reduce((sum, { consumer }) => sum + (consumer?.queuedMessages ?? 0), 0);
+  }
+
+  get stalls(): Stall[] {
+    return this.#clientWorkers.flatMap((worker) => worker.health.stalls ?? []);
+  }
+
+  /** Records the health of each worker, as a monitor does. */
+  sample(): void {
+    for (const worker of this.#clientWorkers) worker.sample();
   }
 
   /** Starts a worker, unless the fleet is full. */
@@ -53,6 +63,7 @@ export class Fleet {
   /** Ends a random worker, and starts another one if the fleet is then smaller than planned. */
   replace(random: Random, end: (worker: Worker) => Promise<void>): Promise<void> {
     return this.disturb(random, async (worker) => {
+      worker.record.stoppedMs = this.#world.nowMs;
       await end(worker);
       this.#workers.delete(worker);
       if (this.#workers.size < this.#world.plan.workers) this.grow();

@@ -3,6 +3,7 @@ import { FinalError, type Message, type Transaction } from "@pulsewire/client";
 import type { Clock } from "@pulsewire/runtime";
 import type { CoordinatedTransaction } from "../../../packages/client/src/coordinators/coordinated-transaction.ts";
 import { sleep } from "../producing.ts";
+import type { Trouble } from "./trouble.ts";
 import { type Attempt, entryName, type Job, NEVER, type WorkerRecord } from "./worker-history.ts";
 import { ALWAYS, type FailureKind, settlesItself } from "./worker-plan.ts";
 import type { WorkerWorld } from "./worker-world.ts";
@@ -42,36 +43,65 @@ export class JobHandler {
   readonly #world: WorkerWorld;
   readonly #worker: WorkerRecord;
   readonly #clock: Clock;
-  /** Number of running attempts. */
-  running = 0;
+  readonly #trouble: Trouble;
 
-  constructor(world: WorkerWorld, worker: WorkerRecord, clock: Clock) {
+  constructor(world: WorkerWorld, worker: WorkerRecord, clock: Clock, trouble: Trouble) {
+    this.#trouble = trouble;
     this.#world = world;
     this.#worker = worker;
     this.#clock = clock;
   }
 
-  async handle(task: Task, results?: Results): Promise<void> {
+  get isRunning(): boolean {
+    return this.#worker.calls.some(({ endMs }) => endMs === NEVER);
+  }
+
+  handle(task: Task, results?: Results): Promise<void> {
+    return this.#call([task], (workMs) => this.#handle(task, workMs, results));
+  }
+
+  handleBatch(tasks: readonly Task[], batch: BatchCall): Promise<void> {
+    return this.#call(tasks, (workMs) => this.#handleBatch(tasks, workMs, batch));
+  }
+
+  /** Records a call, and applies the trouble of the plan to it. */
+  async #call(tasks: readonly Task[], work: (workMs: number) => Promise<void>): Promise<void> {
+    const { history, nowMs, simulation } = this.#world;
+    const worker = this.#worker;
+    const jobs = tasks.flatMap(({ text }) => history.jobs[Number.parseInt(text, 10)] ?? []);
+    const entries = tasks.map(({ messageId }) => entryName(messageId));
+    const fate = this.#trouble.fateOfCall();
+    const call = { worker, jobs, entries, fate, startMs: nowMs, endMs: NEVER };
+    for (const { calls } of [worker, ...jobs]) calls.push(call);
+    if (fate !== "works") simulation.trace.note(worker.name, `call with job ${jobs.map(({ id }) => id)}: ${fate}`);
+    const hangMs = fate === "hangs" ? (history.trouble?.untilMs ?? 0) - nowMs : 0;
+    const workMs = Math.max(hangMs, ...jobs.map((job) => job.workMs));
+    try {
+      await (fate === "refused" ? this.#trouble.refuse(this.#clock, workMs) : work(workMs));
+    } finally {
+      call.endMs = this.#world.nowMs;
+    }
+  }
+
+  async #handle(task: Task, workMs: number, results?: Results): Promise<void> {
     const attempt = this.#start(task);
     const { job } = attempt;
     const earlier = job.attempts.length - 1;
-    this.running++;
     try {
-      if (job.workMs > 0) await sleep(this.#clock, job.workMs);
+      if (workMs > 0) await sleep(this.#clock, workMs);
       const fails = this.#fails(job, earlier);
       if (this.#world.outages > 0) await this.#fail(attempt, "throw", task);
       else if (fails) await this.#fail(attempt, job.kinds[earlier % job.kinds.length] as FailureKind, task);
       else if (results !== undefined) await this.#writeIn(results, attempt);
       else await this.#succeed(attempt, task);
     } finally {
-      this.running--;
       attempt.endMs = this.#world.nowMs;
       this.#world.simulation.trace.note(this.#worker.name, `ends job ${job.id}: ${attempt.outcome}`);
     }
   }
 
   /** Writes several jobs at once. Either names the failing ones and skips the rest of their keys, or throws before any work. */
-  async handleBatch(tasks: readonly Task[], { fail, results }: BatchCall): Promise<void> {
+  async #handleBatch(tasks: readonly Task[], workMs: number, { fail, results }: BatchCall): Promise<void> {
     const { history, plan, outages } = this.#world;
     const jobOf = ({ text }: Task): Job => history.jobs[Number.parseInt(text, 10)] as Job;
     const jobs = tasks.map(jobOf);
@@ -95,11 +125,9 @@ export class JobHandler {
       else if (results !== undefined) sends.push(this.#writeIn(results, attempt));
       else this.#write(attempt, "success");
     }
-    this.running++;
     try {
-      await Promise.all([...sends, sleep(this.#clock, Math.max(...jobs.map(({ workMs }) => workMs)))]);
+      await Promise.all([...sends, sleep(this.#clock, workMs)]);
     } finally {
-      this.running--;
       for (const [task, attempt] of attempts) {
         attempt.endMs = this.#world.nowMs;
         if (attempt.outcome === "negative") task.negativeAcknowledge();

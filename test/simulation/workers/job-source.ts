@@ -2,6 +2,7 @@ import {
   defineTopic,
   type MessageId,
   type PulsarClient,
+  stringSchema,
   type TopicDefinition,
   type TopicProducerOptions,
 } from "@pulsewire/client";
@@ -24,12 +25,21 @@ export class JobSource {
 
   static async open(world: WorkerWorld): Promise<JobSource> {
     const client = world.simulated.client("source", { runtime: world.runtimeFor("source") });
-    if (world.plan.maxRedeliverCount !== undefined) await collectLetters(world, client);
+    const { maxRedeliverCount, trouble } = world.plan;
+    if (maxRedeliverCount !== undefined && trouble !== "dead-letter topic") await collectLetters(world, client);
     if (world.plan.transactional) await collectResults(world, client);
     const { payloadBytes, defined } = world.plan;
     if (defined) {
       const jobs = definitionOf(world);
       return new JobSource(world, ({ id }) => client.send(jobs, payloadOf(id, payloadBytes)));
+    }
+    if (trouble === "registry") {
+      const texts = await client.createProducer({
+        topic: TOPIC,
+        schema: stringSchema(),
+        ...producerOptionsOf(world.plan),
+      });
+      return new JobSource(world, ({ id, key }) => texts.send({ key, value: payloadOf(id, payloadBytes) }));
     }
     const producer = await client.createProducer({ topic: TOPIC, ...producerOptionsOf(world.plan) });
     return new JobSource(world, ({ id, key }) => producer.send({ key, data: payloadOf(id, payloadBytes) }));
@@ -99,11 +109,12 @@ async function collectResults({ history }: WorkerWorld, client: PulsarClient): P
   });
 }
 
-async function collectLetters(world: WorkerWorld, client: PulsarClient): Promise<void> {
+export async function collectLetters(world: WorkerWorld, client: PulsarClient): Promise<void> {
   const seen = new Set<string>();
   await client.subscribe({
     topic: DEAD_TOPIC,
     subscription: "inspection",
+    initialPosition: "Earliest",
     cryptoKeyReader: KEYS,
     messageListener: (letter, consumer) => {
       const id = letter.messageId.toString();

@@ -1,20 +1,23 @@
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import type { Random } from "@pulsewire/runtime";
 import { FaultInjector } from "../fault-injector.ts";
+import { sleep } from "../producing.ts";
 import { KEEP_ALL } from "../read-log.ts";
 import { playSeed, type SeedOptions, type SeedResult } from "../seed-runner.ts";
 import { type SimulatedClusterOptions, startSimulatedCluster } from "../simulated-cluster.ts";
 import { TransientTopics } from "../transient-topics.ts";
 import { checkWorkers } from "./checkers/check-workers.ts";
 import { Fleet } from "./fleet.ts";
-import { JobSource } from "./job-source.ts";
+import { collectLetters, JobSource } from "./job-source.ts";
 import { dueJobs, openJobs, poisonJobs } from "./job-states.ts";
 import { type WorkerFaultContext, workerFaultsOf } from "./worker-faults.ts";
-import { createHistory } from "./worker-history.ts";
+import { createHistory, type Incident, NEVER } from "./worker-history.ts";
 import {
+  DEAD_TOPIC,
   delayMsMax,
   drawJobs,
   drawWorkerPlan,
+  EARLY_TROUBLES,
   lacksBatchIndexes,
   partitionsOf,
   RETRY_TOPIC,
@@ -28,6 +31,10 @@ import { WorkerWorld } from "./worker-world.ts";
 const PATIENCE_MS = 90_000;
 /** Further attempts of a job do not count as progress. */
 const USEFUL_ATTEMPTS_MAX = 40;
+/** Time in ms between two calls of `health()`. */
+const SAMPLE_MS = 2_500;
+/** Time in ms for which jobs keep coming after a trouble. */
+const AFTERMATH_MS = 40_000;
 
 export interface WorkerSeedResult extends SeedResult<WorkerPlan> {
   workers: number;
@@ -104,6 +111,10 @@ class WorkerRun {
     const { simulation, simulated, plan } = this.#world;
     await simulation.finish(this.#createTopic());
     const source = await simulation.finish(JobSource.open(this.#world));
+    if (plan.trouble === "dead-letter topic") await simulation.finish(this.#forbidNewTopics());
+    const { troubleMs } = plan;
+    const troubling = troubleMs === undefined ? undefined : this.#trouble(troubleMs);
+    const monitor = troubling && simulation.clock.setTicker(SAMPLE_MS, () => this.#fleet.sample());
     // The workers either find a backlog, or wait for its first message.
     const workersAreFirst = this.#random.float() < 0.5;
     if (!workersAreFirst) await simulation.finish(source.sendBacklog());
@@ -112,12 +123,16 @@ class WorkerRun {
       await simulation.run(1_500);
       await simulation.finish(source.sendBacklog());
     }
-    const sending = source.sendRest(durationMs);
+    const sendingMs = troubleMs === undefined ? durationMs : troubleMs + AFTERMATH_MS;
+    const sending = source.sendRest(sendingMs);
     if (plan.faults.length > 0) await this.#disturb(durationMs);
-    await simulation.finish(sending, durationMs + 300_000);
+    if (troubling !== undefined) await simulation.finish(troubling, sendingMs);
+    if (plan.trouble === "dead-letter topic") await simulation.finish(this.#createDeadLetterTopic());
+    await simulation.finish(sending, sendingMs + 300_000);
     simulation.trace.note("run", "settling");
     if (poisonJobs(this.#world.history).length > 0) await this.#settleBesidePoison();
     await this.#settle();
+    monitor?.cancel();
     await simulation.finish(this.#fleet.drain());
     await simulated.close();
   }
@@ -127,6 +142,29 @@ class WorkerRun {
     const { topics, subscriptions } = this.#admin;
     await (partitions > 0 ? topics.createPartitioned(TOPIC, partitions) : topics.create(TOPIC));
     await subscriptions.create(TOPIC, SUBSCRIPTION, "earliest");
+  }
+
+  async #forbidNewTopics(): Promise<void> {
+    if (this.#world.plan.retryEnable) await this.#admin.topics.create(RETRY_TOPIC);
+    await this.#admin.namespaces.setPolicy("public/default", "autoTopicCreation", { allowAutoTopicCreation: false });
+  }
+
+  /** Begins the trouble of the plan, and resolves after its planned time. */
+  async #trouble(durationMs: number): Promise<void> {
+    const world = this.#world;
+    const { plan, simulation, history } = world;
+    if (!EARLY_TROUBLES.some((kind) => kind === plan.trouble))
+      await sleep(simulation.clock, this.#random.integer(4_000));
+    const lacksTopic = plan.trouble === "dead-letter topic";
+    history.trouble = world.note(`trouble: ${plan.trouble}`, "none", lacksTopic ? NEVER : durationMs);
+    await sleep(simulation.clock, durationMs);
+  }
+
+  async #createDeadLetterTopic(): Promise<void> {
+    const world = this.#world;
+    await this.#admin.topics.create(DEAD_TOPIC);
+    (world.history.trouble as Incident).untilMs = world.nowMs;
+    await collectLetters(world, world.simulated.client("inspector", { runtime: world.runtimeFor("inspector") }));
   }
 
   async #disturb(durationMs: number): Promise<void> {
@@ -187,7 +225,9 @@ class WorkerRun {
       left = { backlog: await this.#backlog(), queuedMessages: this.#fleet.queuedMessages };
       return left.backlog + left.queuedMessages;
     });
-    history.left = left;
+    // A worker notices the end of a trouble with its next try.
+    if (this.#fleet.stalls.length > 0) await simulation.run(PATIENCE_MS);
+    history.left = { ...left, stalls: this.#fleet.stalls };
   }
 
   /** Advances the time until nothing is left, or until the workers make no progress. */

@@ -1,3 +1,4 @@
+import type { Stall, StallKind } from "@pulsewire/client";
 import type { FailureKind, JobPlan, Way, WorkerPlan } from "./worker-plan.ts";
 
 /** The time of an event that has not happened. All times are virtual ms since the start. */
@@ -29,6 +30,31 @@ export interface WorkerRecord {
   /** When its loop got errors without a turn of the event loop. */
   frozenMs: number;
   drain?: Drain;
+  /** When it began to stop, or crashed. */
+  stoppedMs: number;
+  /** When it first met the trouble of the plan. */
+  troubledMs: number;
+  readonly calls: Call[];
+  /** Only if the plan has a trouble. */
+  readonly samples: HealthSample[];
+}
+
+/** What `health()` has returned. */
+export interface HealthSample {
+  readonly atMs: number;
+  readonly isConnected: boolean;
+  readonly stalls: readonly { readonly kind: StallKind; readonly sinceMs: number }[];
+}
+
+/** One call of a handler. A call that the database has refused contains no attempt. */
+export interface Call {
+  readonly worker: WorkerRecord;
+  readonly jobs: readonly Job[];
+  /** The entry of each job. */
+  readonly entries: readonly string[];
+  readonly fate: "works" | "refused" | "hangs";
+  readonly startMs: number;
+  endMs: number;
 }
 
 export interface Drain {
@@ -38,7 +64,7 @@ export interface Drain {
   drained: boolean;
 }
 
-/** One call of a handler. */
+/** The work of a handler on one job. */
 export interface Attempt {
   readonly job: Job;
   readonly worker: WorkerRecord;
@@ -61,6 +87,7 @@ export interface Job extends JobPlan {
   storedMs: number;
   entry: string;
   readonly attempts: Attempt[];
+  readonly calls: Call[];
   readonly letters: {
     readonly atMs: number;
     readonly encrypted: boolean;
@@ -103,10 +130,12 @@ export interface WorkerHistory {
   readonly database: Map<string, Attempt>;
   readonly incidents: Incident[];
   readonly removals: Removal[];
+  /** The trouble of the plan, once it has begun. */
+  trouble?: Incident;
   /** The jobs that made no progress beside poison messages, and the keys that `health()` named at that time. */
   stall?: { readonly atMs: number; readonly jobs: readonly Job[]; readonly blockedKeys: readonly string[] };
-  /** What the brokers and the receiver queues contain at the end. */
-  left?: { readonly backlog: number; readonly queuedMessages: number };
+  /** What the brokers, the receiver queues and `health()` contain at the end. */
+  left?: { readonly backlog: number; readonly queuedMessages: number; readonly stalls: readonly Stall[] };
 }
 
 export function createHistory(plan: WorkerPlan, planned: readonly JobPlan[]): WorkerHistory {
@@ -116,6 +145,7 @@ export function createHistory(plan: WorkerPlan, planned: readonly JobPlan[]): Wo
     storedMs: NEVER,
     entry: "",
     attempts: [],
+    calls: [],
     letters: [],
     results: 0,
   }));

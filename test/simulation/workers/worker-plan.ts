@@ -40,6 +40,14 @@ const CLUSTER_FAULTS = [
 ] as const;
 const FAULTS = [...DEPLOYMENT_FAULTS, ...WORKER_FAULTS, ...OPERATOR_FAULTS, ...CLUSTER_FAULTS] as const;
 
+/** How a handler learns that its database is down. Only `unavailable` tells the client. */
+export const DATABASE_TROUBLES = ["unavailable", "errors", "timeouts"] as const;
+/** The troubles that begin before the workers, which would otherwise have what they need already. */
+export const EARLY_TROUBLES = ["dead-letter topic", "key store", "registry"] as const;
+const TROUBLES = [...DATABASE_TROUBLES, ...EARLY_TROUBLES, "hanging call", "coordinator"] as const;
+
+/** A long fault that no message is to blame for. */
+export type TroubleKind = (typeof DATABASE_TROUBLES | typeof EARLY_TROUBLES)[number] | "hanging call" | "coordinator";
 /** The API through which a worker gets its messages. */
 export type Way = (typeof WAYS)[number] | "runBatches";
 /** How a handler fails. With `silence`, it lets the ack timeout pass. */
@@ -102,6 +110,11 @@ export interface WorkerPlan {
   networkDelayMsMax: number;
   faults: readonly FaultName[];
   faultEveryMs: number;
+  trouble?: TroubleKind;
+  troubleMs?: number;
+  /** What an `UnavailableError` asks for, usable or not. */
+  retryAfterMs?: unknown;
+  circuitBreaker?: boolean;
 }
 
 /** A message, and what its handler does. */
@@ -138,6 +151,9 @@ export const hasHandler = (way: Way): boolean => settlesItself(way) || way.endsW
 export const usesTransaction = (kind: string): boolean => TRANSACTION_FAILURES.some((other) => other === kind);
 /** Returns whether a single worker runs without faults. */
 export const isCalm = ({ workers, faults }: WorkerPlan): boolean => workers === 1 && faults.length === 0;
+/** Returns whether the client must conclude by itself that the database is down. */
+export const needsBreaker = ({ trouble }: Pick<WorkerPlan, "trouble">): boolean =>
+  trouble === "errors" || trouble === "timeouts";
 export const delayMsMin = ({ delayMs }: WorkerPlan): number => delayMs ?? 60_000;
 export const delayMsMax = (plan: WorkerPlan): number => delayMsMin(plan) * (plan.backsOff ? 4 : 1);
 /** Returns the number of failed attempts after which a message is a dead letter. */
@@ -243,6 +259,9 @@ const SERVICE_SHARE = 0.3;
 /** The share of the plans whose brokers behave as a version of Pulsar. */
 const VERSION_SHARE = 1 / 3;
 
+/** The share of the plans of the profiles `fleet` and `deployment` that `withTrouble` changes. */
+const TROUBLE_SHARE = 0.55;
+
 /** Draws a plan. The same random numbers give the same plan. */
 export function drawWorkerPlan(random: Random): WorkerPlan {
   const weighted = Object.entries(PROFILE_PERCENT).flatMap(([name, percent]) => Array<string>(percent).fill(name));
@@ -255,7 +274,43 @@ export function drawWorkerPlan(random: Random): WorkerPlan {
   const pulsarVersion = drawVersion(random.fork("version"), choices);
   const plan = { profile, pulsarVersion, ways, ...choices, ...NO_SERVICE };
   const service = random.fork("service");
+  const trouble = random.fork("trouble");
+  if ((profile === "fleet" || profile === "deployment") && trouble.float() < TROUBLE_SHARE)
+    return withTrouble(plan, trouble);
   return service.float() < SERVICE_SHARE ? asService(plan, service) : plan;
+}
+
+/** Returns a plan with one long fault, which outlasts the retries of a message. */
+function withTrouble(base: WorkerPlan, random: Random): WorkerPlan {
+  const trouble = pick(random, [...TROUBLES, "unavailable", "unavailable", "errors", "errors"] as const);
+  const isEarly = EARLY_TROUBLES.some((kind) => kind === trouble);
+  const choices = reconciled({
+    ...base,
+    trouble,
+    troubleMs: pick(random, [5_000, 40_000, 100_000, 150_000]),
+    retryAfterMs:
+      trouble === "unavailable"
+        ? pick(random, [undefined, undefined, 2_000, 25_000, 0, -1, Number.NaN, Number.POSITIVE_INFINITY, "soon"])
+        : undefined,
+    circuitBreaker: needsBreaker({ trouble }) || random.float() < 0.25,
+    workers: pick(random, [1, base.workers]),
+    // A nearly idle topic gets one job at a time.
+    ...(random.float() < 0.25 ? { jobs: 12, backlogShare: 0.1 } : { backlogShare: pick(random, [0.2, 0.5, 0.8]) }),
+    ackTimeoutMs: trouble === "timeouts" ? 3_000 : base.ackTimeoutMs,
+    delayMs: base.delayMs ?? 1_000,
+    maxRedeliverCount: base.maxRedeliverCount ?? 2,
+    encrypted: base.encrypted || trouble === "key store",
+    failures: pick(random, [[0], [0, 0, 0, 0, 0, 0, 1, 2]]),
+    poisoned: trouble === "dead-letter topic" ? 2 : base.poisoned,
+    kinds: ["throw"],
+    commits: false,
+    faults: pick(random, [[], base.faults.filter((fault) => fault !== "databaseDown")]),
+  });
+  const meetsIt = (way: Way): boolean => (isCompat(way) ? trouble === "dead-letter topic" : isEarly || hasHandler(way));
+  const possible = WAYS.filter((way) => supports(way, choices) && meetsIt(way));
+  const plan = { ...base, ...choices, ways: base.ways.map(() => pick(random, possible)) };
+  if (trouble === "coordinator") return { ...asService(plan, random), kinds: plan.kinds, transactional: true };
+  return trouble !== "registry" && random.float() < 0.4 ? { ...asService(plan, random), kinds: plan.kinds } : plan;
 }
 
 function drawVersion(random: Random, { type, packing }: Choices): WorkerPlan["pulsarVersion"] {

@@ -2,6 +2,7 @@ import type { ClientRuntime } from "@pulsewire/runtime";
 import { sleep } from "../producing.ts";
 import { watchedRuntime } from "./arrival-watch.ts";
 import { JobHandler, type Task } from "./job-handler.ts";
+import { Trouble } from "./trouble.ts";
 import { NEVER, type WorkerRecord } from "./worker-history.ts";
 import type { Way } from "./worker-plan.ts";
 import type { WorkerWorld } from "./worker-world.ts";
@@ -16,6 +17,7 @@ export abstract class Worker {
   protected readonly world: WorkerWorld;
   protected readonly runtime: ClientRuntime;
   protected readonly handler: JobHandler;
+  protected readonly trouble: Trouble;
   protected state: "open" | "stopping" | "stopped" = "open";
 
   constructor(world: WorkerWorld, name: string, way: Way) {
@@ -28,10 +30,15 @@ export abstract class Worker {
       errors: [],
       queuedMessagesMax: 0,
       frozenMs: NEVER,
+      stoppedMs: NEVER,
+      troubledMs: NEVER,
+      calls: [],
+      samples: [],
     };
     world.history.workers.push(this.record);
-    this.runtime = watchedRuntime(world, this.record);
-    this.handler = new JobHandler(world, this.record, this.runtime.clock);
+    this.trouble = new Trouble(world, this.record);
+    this.runtime = watchedRuntime(world, this.record, this.trouble);
+    this.handler = new JobHandler(world, this.record, this.runtime.clock, this.trouble);
   }
 
   start(): void {

@@ -3,6 +3,15 @@ import type { WorkerHistory } from "../worker-history.ts";
 import { drainFinishes, drainStartsNothing, successIsFinal } from "./drain-checkers.ts";
 import type { Checker } from "./evidence.ts";
 import {
+  callsDoNotOverlap,
+  everyStallIsNamed,
+  hangingCallHoldsOnlyItsKeys,
+  outageMakesNoDeadLetter,
+  probesAreRare,
+  stallsAreTrue,
+  workResumes,
+} from "./outage-checkers.ts";
+import {
   keysEndWithNewest,
   keysStartInOrder,
   lostCopiesAreDropped,
@@ -46,6 +55,13 @@ const AT_ANY_TIME: Readonly<Record<string, Checker>> = {
   drainFinishes,
   successIsFinal,
   loopsDoNotFreeze,
+  outageMakesNoDeadLetter,
+  everyStallIsNamed,
+  stallsAreTrue,
+  workResumes,
+  probesAreRare,
+  hangingCallHoldsOnlyItsKeys,
+  callsDoNotOverlap,
 };
 
 const AT_THE_END: Readonly<Record<string, Checker>> = {

@@ -1,5 +1,5 @@
 import type { Attempt, WorkerHistory } from "../worker-history.ts";
-import { DRAIN_MS_MAX, usesTransaction } from "../worker-plan.ts";
+import { DRAIN_MS_MAX, hasHandler, usesTransaction } from "../worker-plan.ts";
 import {
   ACKNOWLEDGING_MS,
   firstArrivalMs,
@@ -31,10 +31,13 @@ export function* drainFinishes(history: WorkerHistory): Iterable<Violation> {
       (one) => one.worker === worker && one.endMs >= fromMs && !one.startedInDrain,
     );
     const about = { jobs: running.map(({ job }) => job), atMs: untilMs };
+    const calls = worker.calls.filter(({ startMs, endMs }) => startMs <= fromMs && endMs >= fromMs);
+    // The client cannot know that a loop still works on a message that has timed out.
     const isAbandoned = (attempt: Attempt): boolean => attempt.endMs > untilMs && !hasTimedOut(history.plan, attempt);
-    if (drained && running.some(isAbandoned)) yield { text: `${name} has drained while a handler runs`, ...about };
+    const isRunning = hasHandler(worker.way) ? calls.some(({ endMs }) => endMs > untilMs) : running.some(isAbandoned);
+    if (drained && isRunning) yield { text: `${name} has drained while a handler runs`, ...about };
     if (drainsWholeBatches(history.plan)) continue;
-    const isInTime = running.every(({ endMs }) => endMs < fromMs + DRAIN_MS_MAX - 5_000);
+    const isInTime = calls.every(({ endMs }) => endMs < fromMs + DRAIN_MS_MAX - 5_000);
     // The acknowledgement of a handler that has outlived its connection can be dropped.
     const sinceMs = Math.min(fromMs, ...running.map(({ startMs }) => startMs));
     if (!drained && isInTime && wasConnected && !happened(history, "disruption", sinceMs, untilMs)) {

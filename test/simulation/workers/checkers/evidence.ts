@@ -37,6 +37,10 @@ export function happened(
   );
 }
 
+export function isQuiet(history: WorkerHistory, fromMs: number, untilMs: number): boolean {
+  return !happened(history, "disruption", fromMs, untilMs) && !happened(history, "handover", fromMs, untilMs);
+}
+
 /** Returns when the job first reached one of the workers that have started it. */
 export function firstArrivalMs({ attempts }: Job): number {
   return Math.min(...attempts.map(({ worker, entry, copy }) => (worker.copies.get(entry)?.[0] ?? copy).arrivedMs));

@@ -8,6 +8,7 @@ import {
   hasFailed,
   hasTimedOut,
   isFinal,
+  isQuiet,
   isTransactional,
   pairs,
   type Violation,
@@ -97,10 +98,6 @@ function mayOverwrite(history: WorkerHistory, last: Attempt, newer: Attempt): bo
   // A handler on a former owner cannot be recalled.
   const hasNewOwner = newer.worker !== worker && happened(history, "disruption", copy.arrivedMs, writtenMs);
   return hasNewOwner || worker.drain?.drained === false;
-}
-
-function isQuiet(history: WorkerHistory, fromMs: number, untilMs: number): boolean {
-  return !happened(history, "disruption", fromMs, untilMs) && !happened(history, "handover", fromMs, untilMs);
 }
 
 /** A worker stops retrying its copy of a message that an operator has removed. */

@@ -21,7 +21,8 @@ import { countsLeaving, repeatsBatches } from "./version-limits.ts";
 /** A message is a dead letter only after all of its own attempts have failed. */
 export function* deadLettersAreDeserved(history: WorkerHistory): Iterable<Violation> {
   const { plan, jobs } = history;
-  if (countsLeaving(history)) return;
+  // `outageMakesNoDeadLetter` judges the plans with a trouble.
+  if (countsLeaving(history) || plan.trouble !== undefined) return;
   for (const job of jobs) {
     const [letter] = job.letters;
     if (letter === undefined) continue;
@@ -52,10 +53,19 @@ export function* deadLettersSayWhy({ plan, jobs }: WorkerHistory): Iterable<Viol
 }
 
 /** With one worker and no faults, each failure counts once, and each job ends once. */
-export function* calmCountsAreExact({ plan, jobs }: WorkerHistory): Iterable<Violation> {
+export function* calmCountsAreExact(history: WorkerHistory): Iterable<Violation> {
+  const { plan, jobs } = history;
   if (!isCalm(plan)) return;
   for (const job of jobs) {
     const { attempts, letters, failures } = job;
+    // A circuit breaker decides which failures count, and a hanging call can fail without a plan.
+    if (plan.circuitBreaker || job.calls.some(({ fate }) => fate === "hangs")) continue;
+    if (
+      attempts.some(
+        (one, i) => (i + 1 >= attemptsMax(plan) || isFinal(one)) && hasFailed(one) && lacksLetterTopic(history, one),
+      )
+    )
+      continue;
     if (attempts.some(isFinal)) {
       const isOnce = letters.length === 1 && attempts.findIndex(isFinal) === attempts.length - 1;
       if (!isOnce) yield { text: `job ${job.id} does not end with its final error`, jobs: [job] };
@@ -93,6 +103,18 @@ function mayBeRestored(history: WorkerHistory, job: Job): boolean {
   return history.plan.faults.includes("cursorReset") && mayBeRemoved(history, job);
 }
 
+/** Returns whether a circuit breaker has taken a failure for part of an outage. It then has neither a count nor a delay. */
+function mayBeExcused({ plan }: WorkerHistory, failed: Attempt, next: Attempt): boolean {
+  if (!plan.circuitBreaker) return false;
+  const between = failed.worker.samples.filter(({ atMs }) => atMs >= failed.startMs && atMs <= next.startMs);
+  return between.some(({ stalls }) => stalls.some(({ kind }) => kind === "outage"));
+}
+
+/** The application can get a message again whose dead letter cannot be stored. */
+function lacksLetterTopic({ plan, trouble }: WorkerHistory, { startMs }: Attempt): boolean {
+  return plan.trouble === "dead-letter topic" && startMs < (trouble?.untilMs ?? 0);
+}
+
 /** A consumer gives up a message after its last permitted attempt, unless the acknowledgement is lost. */
 export function* attemptsAreBounded(history: WorkerHistory): Iterable<Violation> {
   for (const attempts of history.jobs.flatMap((job) => groups(job.attempts, ({ worker }) => worker))) {
@@ -110,7 +132,8 @@ function surplusOf(history: WorkerHistory, attempts: readonly Attempt[]): Attemp
     const isDead = next.job.letters.some(({ atMs }) => atMs >= previous.startMs && atMs <= next.startMs + 1);
     // A reconnection ends the ack timeout of a message that a loop has left unsettled.
     const isCutOff = previous.outcome === "silence" && previous.copy.attachment !== next.copy.attachment;
-    if (hasFailed(previous) && !isCutOff && !mayBeRewound(plan, previous)) failures++;
+    if (hasFailed(previous) && !isCutOff && !mayBeRewound(plan, previous) && !mayBeExcused(history, previous, next))
+      failures++;
     // A retry letter counts only the attempts that went through the retry topic.
     if (next.retries > previous.retries) failures = Math.min(failures, next.retries);
     // As in Java, the redeliveries of one retry letter can have a count of their own.
@@ -119,7 +142,7 @@ function surplusOf(history: WorkerHistory, attempts: readonly Attempt[]): Attemp
       happened(history, "disruption", previous.copy.arrivedMs, next.startMs) || mayBeForked(history, next);
     const mayBeOver = isDead || isExhausted || mayBeRestored(history, next.job);
     if (!hasFailed(previous) || (mayBeOver && mayReturn)) failures = 0;
-    else if (isExhausted) return next;
+    else if (isExhausted && !lacksLetterTopic(history, previous)) return next;
   }
   return undefined;
 }
@@ -165,6 +188,7 @@ function mayHaveMoved(history: WorkerHistory, failed: Attempt, next: Attempt): b
 function mayComeEarly(history: WorkerHistory, failed: Attempt, next: Attempt): boolean {
   const { plan } = history;
   const { job } = failed;
+  if (mayBeExcused(history, failed, next)) return true;
   if (mayBeRewound(plan, failed) && (failed.outcome === "silence" || next.startMs < failed.endMs)) return true;
   if (!mayRepeat(history, next) && !sharesBatches(history) && !repeatsBatches(plan)) return false;
   if (mayBeRestored(history, job)) return true;

@@ -22,10 +22,18 @@ function* arrivalsOf({ workers }: WorkerHistory, jobs: readonly Job[]): Iterable
   }
 }
 
-function linesOf({ id, key, entry, failures, commits, sentMs, attempts, letters }: Job): Line[] {
+function linesOf({ id, key, entry, failures, commits, sentMs, attempts, calls, letters }: Job): Line[] {
   return [
     [sentMs, `job ${id} of ${key} is sent as ${entry}; planned failures: ${failures}${commits ? ", commits" : ""}`],
     ...attempts.map((attempt): Line => [attempt.startMs, textOf(attempt)]),
+    ...calls
+      .filter(({ fate }) => fate !== "works")
+      .map(
+        ({ worker, jobs, fate, startMs, endMs }): Line => [
+          startMs,
+          `${worker.name} (${worker.way}) has job ${id} in a call of ${jobs.length}: ${fate}, ends ${timeOf(endMs)}`,
+        ],
+      ),
     ...letters.map(({ atMs }): Line => [atMs, `job ${id} is a dead letter`]),
   ];
 }
