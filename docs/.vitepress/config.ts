@@ -43,6 +43,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
       ["Schemas", "schemas"],
       ["Connecting", "connecting"],
       ["Graceful shutdown", "graceful-shutdown"],
+      ["A message that kills its process", "crashing-messages"],
     ]),
   },
   {

@@ -28,6 +28,9 @@ export const REAL_SCHEMA = "REAL_SCHEMA";
 
 export const DEAD_LETTER_SUFFIX = "-DLQ";
 
+/** The subscription with which our client keeps the letters of a dead-letter topic. */
+export const KEEPING_SUBSCRIPTION = "dead-letters";
+
 /** What other clients also add to their letters. */
 export const FOREIGN_LETTER_PROPERTIES: readonly string[] = ["RETRY_TOPIC", "EXCEPTION"];
 

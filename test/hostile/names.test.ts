@@ -67,17 +67,19 @@ describe("names of built-in object properties", () => {
   });
 });
 
-it("a DELETE request with a body of unknown length is accepted", async () => {
+it("a DELETE request with a body of unknown length is accepted, and ends its connection", async () => {
   await admin("/persistent/public/default/gone", { method: "PUT" });
   const status = await new Promise((resolve, reject) => {
     const headers = { "content-type": "application/json" };
     const url = `${cluster.adminUrl}/admin/v2/persistent/public/default/gone`;
-    const sending = request(url, { method: "DELETE", headers }, (response) => resolve(response.statusCode));
+    const sending = request(url, { method: "DELETE", headers }, (response) =>
+      resolve([response.statusCode, response.headers.connection]),
+    );
     sending.on("error", reject);
     // Node omits the length here.
     sending.write('{"force":true}');
     sending.end();
   });
-  expect(status).toBe(204);
+  expect(status).toEqual([204, "close"]);
   expect((await admin("/persistent/public/default/gone/stats")).status).toBe(404);
 });

@@ -1,10 +1,11 @@
 // Checks `pulsewire dead-letters` on a cluster, by what consumers receive afterwards.
 import { randomUUID } from "node:crypto";
-import { type Message, type ProducerOptions, PulsarClient } from "@pulsewire/client";
+import { defineTopic, type Message, type ProducerOptions, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { avroSchema } from "@pulsewire/client/avro";
 import { expect, it, vi } from "vitest";
 import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
+import { runWorker } from "./crashing-worker.ts";
 
 interface Address {
   readonly serviceUrl: string;
@@ -118,6 +119,52 @@ export function testDeadLetters(address: () => Address): void {
     await scene.run("--redrive", "--yes", "--filter", "letter.error = S3Error and letter.attempts > 2");
     expect((await scene.received()).map((message) => [message.text(), message.properties])).toEqual([["d", {}]]);
   });
+
+  test("shows the reason of a decoding error in the table", async (scene) => {
+    const topic = defineTopic(scene.topic, {
+      schema: { info: undefined, encode: () => new Uint8Array(1), decode: () => BigInt("x") },
+    });
+    const consumer = await scene.client.subscribe({
+      topic,
+      subscription: "s",
+      type: "Shared",
+      deadLetterPolicy: { maxRedeliverCount: 1 },
+    });
+    const letters = await scene.client.subscribe({ topic: scene.named("jobs-s-DLQ"), subscription: "alerts" });
+    void consumer.run(({ value }) => value);
+    await scene.client.send(scene.topic, "x");
+    await letters.receive(30_000);
+    expect((await scene.run())[1]).toContain("the value cannot be decoded: Cannot convert x to a BigInt");
+  });
+
+  test("says how to free returned letters, which keeps the open ones", async (scene) => {
+    const letters = scene.named("jobs-s-DLQ");
+    await scene.admin.subscriptions.create(letters, "dead-letters");
+    for (const text of "ab") await scene.client.send(letters, text);
+    const advice = `clear-backlog ${scene.namespace}/jobs-s-DLQ --subscription dead-letters`;
+    expect((await scene.run())[1]).not.toContain(advice);
+    expect((await scene.run("--redrive", "--yes", "--count", "1"))[1]).toContain(advice);
+    expect((await scene.run())[1]).toContain(advice);
+    await scene.admin.subscriptions.skipAll(letters, "dead-letters");
+    expect((await scene.run())[1]).not.toContain(advice);
+    expect(await scene.values()).toEqual(["b"]);
+  });
+
+  test("the guide finds and moves a message in a batch that kills its process, and loses no other", async (scene) => {
+    const { client, topic } = scene;
+    const texts = numbered(40);
+    const producers = await Promise.all([0, 1].map((n) => client.createProducer({ topic: `${topic}-partition-${n}` })));
+    const sent = [...texts.slice(0, 20), "fatal", ...texts.slice(20)];
+    const ids = await Promise.all(sent.map((data, n) => producers[n % 2]?.send({ data, key: data })));
+    expect(ids[20]?.batchIndex).toBeGreaterThan(0);
+    const search = await runWorker(address().serviceUrl, topic, { FIND_CRASH: "1" }).catch(String);
+    const found = search.match(/(?<=^starting )[\d:]+/gm)?.at(-1);
+    for (const [n, producer] of producers.entries()) await producer.send({ data: "end", key: `end ${n}` });
+    const rest = await runWorker(address().serviceUrl, topic, { GIVE_UP: found });
+    expect(new Set(`${search}\n${rest}`.match(/(?<=^billed )job.*/gm))).toEqual(new Set(texts));
+    expect(await scene.values()).toEqual(["fatal"]);
+    for (const n of [0, 1]) expect(await scene.texts(`${topic}-partition-${n}`)).toEqual([]);
+  }, 2);
 
   test("warns about a field that no letter has, and changes nothing because of it", async (scene) => {
     await scene.bury("jobs-s-DLQ", ['{"quantity":5}', '{"quantity":6}', '{"quantity":7,"rare":1}']);

@@ -109,7 +109,7 @@ describe("the move command", () => {
     const [code, output] = await move("--switch");
     stopped = true;
     const sent = await sending;
-    expect(output).toContain("All clients use");
+    expect(output).toMatch(/use transactions do not follow.*Moving the clients.*All clients use.*with the new URL/s);
     expect(code).toBe(0);
     await producer.send(String(sent + 1));
     await expect.poll(() => received.length).toBe(sent + 1);

@@ -1,6 +1,8 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative, resolve } from "node:path";
+import { tokenAuthentication } from "@pulsewire/client";
+import { PulsarAdmin } from "@pulsewire/client/admin";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { createCertificate, runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
 import { parseCommandLine } from "../../../packages/server/src/cli/options.ts";
@@ -156,4 +158,17 @@ it.each([
   );
   const { authParams } = JSON.parse(readFileSync(join(config, "contexts/x.json"), "utf8"));
   expect(JSON.parse(authParams)).toMatchObject(stored);
+});
+
+it("suggests --dead-letter-topic to a role that may not list the namespace", async () => {
+  const as = (token: string, ...args: string[]): Promise<[code: number, output: string]> =>
+    runCli(...args, "--url", cluster.serviceUrl, "--admin-url", cluster.adminUrl, "--token", token);
+  const admin = new PulsarAdmin({ serviceUrl: cluster.adminUrl, authentication: tokenAuthentication(tokens.admin) });
+  for (const topic of ["jobs", "jobs-s-DLQ"]) {
+    await admin.subscriptions.create(topic, "s");
+    await admin.topics.grant(topic, "app", ["consume", "produce"]);
+  }
+  const advice = ["--dead-letter-topic", "jobs-s-DLQ"];
+  expect(await as(tokens.app, "dead-letters", "jobs", "s")).toEqual([1, expect.stringContaining(advice.join(" "))]);
+  expect(await as(tokens.app, "dead-letters", "jobs", "s", ...advice)).toEqual([0, expect.stringContaining("No dead")]);
 });

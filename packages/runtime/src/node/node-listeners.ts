@@ -97,8 +97,11 @@ function finishBeforeErrors(server: HttpServer): void {
   });
   server.on("clientError", (_error, socket) => {
     const response = answering.get(socket);
-    if (response !== undefined && !response.writableFinished) response.once("close", () => socket.destroy());
-    else if (socket.writable) socket.end("HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n");
+    if (response !== undefined && !response.writableFinished) {
+      // Otherwise, the client would send its next request on this connection.
+      if (!response.headersSent) response.setHeader("Connection", "close");
+      response.once("close", () => socket.destroy());
+    } else if (socket.writable) socket.end("HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n");
     else socket.destroy();
   });
 }

@@ -1,3 +1,5 @@
+import { AdminError } from "@pulsewire/client/admin";
+import { deadLetterTopic } from "@pulsewire/protocol/letters";
 import { nearestName } from "@pulsewire/runtime";
 import type { Cluster } from "@pulsewire/workbench/cluster";
 import type { Letter } from "@pulsewire/workbench/letters/letter";
@@ -6,6 +8,7 @@ import { lettersIn, type Stretch, stretchesOf } from "@pulsewire/workbench/lette
 import { isLetterTopic, listTopics, partitionNames, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { type FoundTopic, findTopic, isMissing, MissingError } from "../target/find-topic.ts";
+import { topicWord } from "../terminal/shell-word.ts";
 import type { Selection } from "./selection.ts";
 
 /** The advice for a user who names the dead-letter topic itself. */
@@ -16,6 +19,8 @@ export const USAGE =
 export interface LetterPlaces {
   readonly origin: Origin;
   readonly letterTopics: readonly TopicRef[];
+  /** The names of these topics, or of their partitions. */
+  readonly names: readonly string[];
   readonly stretches: readonly Stretch[];
 }
 
@@ -39,7 +44,7 @@ export async function findLetters(
     if (topic.name === origin.topic.name) throw new UsageError("--dead-letter-topic must differ from the topic");
   }
   const names = found.flatMap(({ topic, partitions }) => partitionNames(topic, partitions));
-  return { origin, letterTopics: found.map(({ topic }) => topic), stretches: await stretchesOf(cluster, names) };
+  return { origin, letterTopics: found.map(({ topic }) => topic), names, stretches: await stretchesOf(cluster, names) };
 }
 
 async function missingPartOf(cluster: Cluster, { topic, subscription }: Origin): Promise<UsageError | undefined> {
@@ -63,7 +68,16 @@ async function missingPartOf(cluster: Cluster, { topic, subscription }: Origin):
 
 async function namedByClients({ admin }: Cluster, origin: Origin): Promise<FoundTopic[]> {
   const { namespace } = origin.topic;
-  const [all, partitioned] = await Promise.all([admin.topics.list(namespace), admin.topics.listPartitioned(namespace)]);
+  const [all, partitioned] = await Promise.all([
+    admin.topics.list(namespace),
+    admin.topics.listPartitioned(namespace),
+  ]).catch((error: unknown) => {
+    if (!(error instanceof AdminError) || (error.status !== 401 && error.status !== 403)) throw error;
+    const usual = topicWord(deadLetterTopic(origin.topic.name, origin.subscription), "TOPIC");
+    throw new UsageError(
+      `The role may not list the topics of ${namespace}. Name the dead-letter topic, as in --dead-letter-topic ${usual}`,
+    );
+  });
   const topics = listTopics(all, partitioned).filter((topic) => isLetterTopicOf(topic, origin));
   return Promise.all(
     topics.map(async (topic) => ({

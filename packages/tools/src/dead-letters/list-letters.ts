@@ -1,5 +1,5 @@
 import type { Letter } from "@pulsewire/workbench/letters/letter";
-import { type CauseGroup, Causes, errorTextOf } from "@pulsewire/workbench/messages/letter-reason";
+import { type CauseGroup, Causes, shortErrorOf } from "@pulsewire/workbench/messages/letter-reason";
 import { LineWriter } from "@pulsewire/workbench/messages/line-writer";
 import { textOf } from "@pulsewire/workbench/messages/seen-message";
 import { type Column, formatTable } from "../terminal/table.ts";
@@ -39,8 +39,8 @@ function rowOf(letter: Letter): Row {
   const value =
     content.kind === "encrypted" ? "(encrypted)" : content.kind === "nothing" ? "(no value)" : textOf(letter);
   const failed = `${new Date(publishTime).toISOString().slice(0, 19)}Z`;
-  const error = errorTextOf(letter);
-  return { id, failed, key: cut(key, 24), value: cut(value, 60), error: error && cut(error, 60) };
+  const error = shortErrorOf(letter);
+  return { id, failed, key: cut(key, 24), value: cut(value, 60), error: error && cut(error, 160) };
 }
 
 /** Reads all letters, and returns their number and a table of the first ones. */

@@ -7,6 +7,7 @@ import { topicNamed } from "../target/find-topic.ts";
 import { withCluster } from "../target/open-cluster.ts";
 import { Progress } from "../terminal/progress.ts";
 import { counted, formatCount } from "../terminal/units.ts";
+import { keptLettersAdvice } from "./kept-letters.ts";
 import { findLetters, type LetterPlaces, LetterSearch, USAGE } from "./letter-search.ts";
 import { groupsOf, printLines, ROWS_MAX, tableOf } from "./list-letters.ts";
 import { countLetters, redrive } from "./redrive.ts";
@@ -47,13 +48,18 @@ export function runDeadLetters(
       const warning = selection.filter.warning(options.count !== undefined ? "dead letter so far" : "dead letter");
       if (warning !== undefined) note(`--filter: ${warning}`);
     };
+    const noteKept = async (): Promise<void> => {
+      if (!options.json) for (const line of await keptLettersAdvice(cluster, places.names)) note(line);
+    };
     if (options.redrive || options.dismiss) {
       const found = await reading(countLetters(letters, options));
       noteForeign();
       if (found.wanted > 0 || selection.filter.mismatch())
         await reading(requireKnownFields(new LetterSearch(cluster, places), selection, options));
       noteMissing();
-      return redrive(cluster, places, { ...found, selection }, options, runtime);
+      const code = await redrive(cluster, places, { ...found, selection }, options, runtime);
+      if (code === 0) await noteKept();
+      return code;
     }
     if (options.group) {
       const { groups, ungrouped, text } = await reading(groupsOf(letters, options.json === true));
@@ -72,6 +78,7 @@ export function runDeadLetters(
     }
     noteForeign();
     noteMissing();
+    await noteKept();
     return 0;
   });
 }

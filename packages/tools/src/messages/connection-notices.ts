@@ -12,9 +12,11 @@ export function reportDisconnections(client: Pick<PulsarClient, "health">, clock
   let failures = 0;
   const check = (): void => {
     timer = clock.setTimer(CHECK_MS, check);
-    const { ready } = client.health();
-    if (ready && failures >= 2) console.error("Connected again.");
-    failures = ready ? 0 : failures + 1;
+    const health = client.health();
+    // A client is not ready either while a reader opens, which takes long on a slow broker.
+    const isConnected = health.disconnected.length === 0;
+    if (isConnected && failures >= 2) console.error("Connected again.");
+    failures = isConnected ? 0 : failures + 1;
     if (failures === 2) console.error("Lost the connection to the cluster. Trying again.");
   };
   let timer: Timer = clock.setTimer(CHECK_MS, check);

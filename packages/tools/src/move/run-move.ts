@@ -59,6 +59,8 @@ async function move(options: MoveOptions, sides: Sides, runtime: ServerRuntime):
   if (changes.isDryRun) report.say("These changes would be made:");
   const copying = namespaces.filter(({ state }) => state?.stage !== "switching");
   await copy(sides, changes, copying, options);
+  // The user has to know this before the switch, which cannot be cancelled.
+  report.say(TRANSACTIONS_STAY);
   if (changes.isDryRun) return planned(sides, changes, options.switch ? namespaces : []);
   report.wait();
   const blocked = stopAtFindings(sides, changes, options, "The clients have not moved");
@@ -159,8 +161,12 @@ function printFindings({ rejected, differences }: Changes): void {
 function done({ targetUrl, report }: Sides, changes?: Changes): number {
   if (changes !== undefined) printFindings(changes);
   report.say(`All clients use ${targetUrl}. Change their URL when it is convenient, then stop the old server.`);
+  report.say(TRANSACTIONS_STAY);
   return report.end("moved", changes);
 }
+
+const TRANSACTIONS_STAY =
+  "Services that use transactions do not follow the switch: their transactions fail until you restart them with the new URL.";
 
 const PROBE = `${MOVE_NAME}-probe`;
 

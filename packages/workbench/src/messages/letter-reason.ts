@@ -16,6 +16,11 @@ export function errorTextOf({ properties }: WithProperties): string | undefined 
   return name !== undefined && text ? `${name}: ${text}` : name;
 }
 
+/** Same as `errorTextOf`, but without the id and the topic that come before the reason of a decoding error. */
+export function shortErrorOf(letter: WithProperties): string | undefined {
+  return errorTextOf(letter)?.replace(/(?<=SchemaDecoding: the value) of \S+ of \S*[^\s:]/, "");
+}
+
 /** Returns the error of a dead letter in one line, with `#` for its numbers and ids, so that similar errors are equal. */
 export function causeOf(letter: WithProperties): string | undefined {
   const start = errorTextOf(letter)?.slice(0, 4 * CAUSE_LENGTH_MAX);

@@ -1,4 +1,4 @@
-import { deadLetterTopic, retryLetterTopic } from "@pulsewire/protocol/letters";
+import { deadLetterTopic, KEEPING_SUBSCRIPTION, retryLetterTopic } from "@pulsewire/protocol/letters";
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { parseTopic } from "../../messages/parse-topic.ts";
 import { describe, knownOptions, optionalText, trueOrFalse, wholeNumber } from "../../options/check-options.ts";
@@ -9,7 +9,6 @@ import { isShared, type SubscriptionType } from "./subscription-type.ts";
 
 /** Default number of retries, as in Pulsar's clients. */
 const RETRIES_DEFAULT = 16;
-const KEEPING_SUBSCRIPTION = "dead-letters";
 
 const POLICY_OPTIONS: Readonly<Record<keyof DeadLetterPolicy, true>> = {
   maxRedeliverCount: true,
