@@ -14,6 +14,7 @@ import { BATCHES } from "./scenarios/batches.ts";
 import { CHANGES } from "./scenarios/changes.ts";
 import { DELIVERY } from "./scenarios/delivery.ts";
 import { FAILURES } from "./scenarios/failures.ts";
+import { OUTAGES } from "./scenarios/outages.ts";
 import { PRODUCERS } from "./scenarios/producers.ts";
 import { FOLLOWING, POSITIONS } from "./scenarios/reading.ts";
 import { RECONNECTING } from "./scenarios/reconnecting.ts";
@@ -59,7 +60,7 @@ function caseOf<Given>(way: string, scenario: Scenario<Given>, driver: Driver, g
 
 /** Returns all cases of a set-up. The slow ones come first, so that the others run while they wait. */
 export function casesOf(setUp: SetUp): Case[] {
-  const consuming = [...CHANGES, ...DELIVERY, ...FAILURES, ...BATCHES].flatMap((scenario) =>
+  const consuming = [...CHANGES, ...DELIVERY, ...FAILURES, ...OUTAGES, ...BATCHES].flatMap((scenario) =>
     (Object.keys(DRIVERS) as Way[]).flatMap((way) => {
       if (way.startsWith("ordered") && !scenario.dependsOnOrder) return [];
       const { traits, withBatchIndexes } = DIFFERENCES[way];

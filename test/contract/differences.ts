@@ -3,6 +3,7 @@ export const TRAITS = {
   holdsKey: "a key waits for its failed message",
   logsErrors: "logs a handler's error",
   knowsFinalError: "`FinalError` ends the attempts",
+  pauses: "pauses in an outage",
   usesRetryTopic: "a failure uses the retry topic",
   hasTransactions: "has the option `transaction`",
   drains: "can drain",
@@ -12,7 +13,7 @@ export const TRAITS = {
 export type Trait = keyof typeof TRAITS;
 
 const LOOP: readonly Trait[] = ["drains", "acknowledgesParts"];
-const HANDLER: readonly Trait[] = [...LOOP, "logsErrors", "knowsFinalError"];
+const HANDLER: readonly Trait[] = [...LOOP, "logsErrors", "knowsFinalError", "pauses"];
 const SERVICE: readonly Trait[] = [...HANDLER, "holdsKey", "usesRetryTopic", "hasTransactions"];
 
 export type Way =

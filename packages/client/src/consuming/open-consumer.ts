@@ -57,7 +57,7 @@ export async function openConsumer(
 ): Promise<SubscriptionConsumer> {
   const producers = new LetterProducers(open.openLetterProducer, options.schema?.info, context);
   const consumerName = options.consumerName ?? randomName(context);
-  const letters = new Letters(options, producers, consumerName, context.runtime.clock);
+  const letters = new Letters(options, producers, consumerName, context);
   const { start, stored } = open;
   const onGap = (gap: Gap): void => consumer.onGap(gap);
   const topics = await topicSource(context, options, { consumerName, start, stored, onGap }, open.segments);

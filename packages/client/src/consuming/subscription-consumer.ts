@@ -129,6 +129,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       throw error;
     }
     this.#reportPause();
+    this.#parts.letters.check([...new Set(Array.from(this.#partitions, ({ base }) => base))]);
     this.#partitions.follow();
     this.#partitions.demand();
     this.#inbox.workers?.wake();

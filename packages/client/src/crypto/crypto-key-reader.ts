@@ -33,7 +33,10 @@ export interface CryptoKeyReader {
     keyName: string,
     metadata: Readonly<Record<string, string>>,
   ): EncryptionKeyInfo | Promise<EncryptionKeyInfo>;
-  /** Returns the private key with which a consumer decrypts. `metadata` comes from the message. */
+  /**
+   * Returns the private key with which a consumer decrypts. `metadata` comes from the message. Throw an
+   * `UnavailableError` to make the partition wait for the key store, and a `FinalError` if the key does not exist.
+   */
   getPrivateKey?(
     keyName: string,
     metadata: Readonly<Record<string, string>>,

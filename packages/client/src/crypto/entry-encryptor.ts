@@ -2,10 +2,12 @@ import type { EncryptionKeys, MessageMetadata } from "@pulsewire/protocol";
 import { type Clock, type DataKey, type Encryption, isThenable } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
 import { AlreadyClosedError, PulsarError, reasonOf, TimeoutError } from "../errors/errors.ts";
+import { ownTrouble } from "../errors/trouble.ts";
 import { loadEncryption } from "../kit/loaded.ts";
 import type { Logger } from "../kit/logger.ts";
 import type { Waits } from "../kit/waits.ts";
 import { type CryptoKeyReader, checkKeyInfo } from "./crypto-key-reader.ts";
+import { keyStoreFailureOf } from "./key-store-failure.ts";
 
 /** Time in ms after which a data key is replaced, as in Pulsar's own clients. */
 const DATA_KEY_AGE_MS_MAX = 4 * 60 * 60 * 1000;
@@ -141,7 +143,9 @@ function keyInTime(options: EntryEncryptorOptions): Promise<CurrentKey> {
   const { topic, keyNames, waits, timeoutMs } = options;
   return waits.bounded(makeKey(options), timeoutMs, () => {
     const keys = keyNames.map((name) => JSON.stringify(name)).join(", ");
-    return new TimeoutError(`${topic}: the cryptoKeyReader returned no key for ${keys} within ${timeoutMs} ms`);
+    return ownTrouble(
+      new TimeoutError(`${topic}: the cryptoKeyReader returned no key for ${keys} within ${timeoutMs} ms`),
+    );
   });
 }
 
@@ -163,7 +167,8 @@ async function wrapFor(options: EntryEncryptorOptions, name: string, dataKey: Ui
     return { key: name, value, metadata };
   } catch (error) {
     const detail = `${topic}: cannot use the public key ${JSON.stringify(name)}: ${reasonOf(error)}`;
-    throw new PulsarError("CryptoError", detail, { cause: error });
+    const failure = new PulsarError("CryptoError", detail, { cause: error });
+    throw keyStoreFailureOf(error, name) === "unavailable" ? ownTrouble(failure) : failure;
   }
 }
 

@@ -6,6 +6,7 @@ import { type Reason, reasonFor, saysWhy } from "../subscription/letters/letter-
 import { isFinalFor } from "./failure-policy.ts";
 import type { Failure, FailureCause, Loan } from "./loan.ts";
 import type { Loans } from "./loans.ts";
+import { PROBE_MS_MAX } from "./outage.ts";
 import type { SubscriptionWatch } from "./subscription-watch.ts";
 
 /** Time in ms until the client checks again whether a due message can go on. */
@@ -229,7 +230,11 @@ export class FailedMessages {
       if (loan.stage !== "forwarding") return;
       loans.settle(message);
       if (loans.isStale(loan)) return loans.enter(loan, "released");
-      this.wait(loan, "waiting", negativeAckDelayMs(loans.partition.options, loan.failures - 1));
+      this.wait(
+        loan,
+        "waiting",
+        Math.min(PROBE_MS_MAX, negativeAckDelayMs(loans.partition.options, loan.failures - 1)),
+      );
       if (loan.failure?.keeper !== undefined || verdict?.isFinal === true) return;
       // Let the application try again, because the dead-letter topic may stay unavailable.
       Object.assign(loan, { failures: loans.failuresMax, message: undefined });

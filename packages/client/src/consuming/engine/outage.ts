@@ -5,7 +5,7 @@ import type { NumberedCall } from "./circuit-breaker.ts";
 
 /** The limits of the time between two probes, in ms. */
 const PROBE_MS_MIN = 100;
-const PROBE_MS_MAX = 15_000;
+export const PROBE_MS_MAX = 15_000;
 /**
  * The time between two probes of the circuit breaker, as a part of the outage so far. It grows slowly, so that a row of
  * poison messages is soon passed. After a reported outage, the time doubles.
@@ -80,7 +80,7 @@ export class Outage {
     const { subscription } = options;
     const why = pause.isSuspected
       ? "messages keep failing and none succeeds"
-      : "something that it needs is unavailable";
+      : "the handler failed for something that is unavailable";
     const reason = `the consumer of ${subscription} pauses and tries one message at a time, because ${why}`;
     stalls.report(this, { kind: "outage", topic, subscription, reason, error });
   }

@@ -2,10 +2,11 @@ import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
 import type { ClientContext } from "../../../context/client-context.ts";
 import { fetchSchema } from "../../../context/retry.ts";
 import { PulsarError, reasonOf, SchemaError, switchedError, toPulsarError } from "../../../errors/errors.ts";
-import { findInCauses } from "../../../errors/trouble.ts";
+import { findInCauses, ownTrouble, troubleOf } from "../../../errors/trouble.ts";
 import type { Logger } from "../../../kit/logger.ts";
 import { isTextDecoder } from "../../../kit/text-codec.ts";
 import type { Message } from "../../../messages/message.ts";
+import { wholeTopic } from "../../../messages/parse-topic.ts";
 import type { Schema, SchemaReader } from "../../../schema/schema.ts";
 import type { SchemaInfo } from "../../../schema/schema-info.ts";
 import { type SchemaOrigin, schemaOrigin } from "./schema-origin.ts";
@@ -15,6 +16,7 @@ export type FetchSchema = (origin: SchemaOrigin) => Promise<SchemaInfo | undefin
 
 /** Stands for the schema of messages without one. */
 const NONE = "none";
+const VERSION_BYTES = 8;
 
 type Known =
   | { kind: "loading"; done: Promise<void> }
@@ -41,8 +43,8 @@ export class ValueReader {
   }
 
   /**
-   * Loads the schema of an entry. Returns `undefined` if it does not have to be loaded. The promise never rejects.
-   * Reading a value of that schema throws the error instead.
+   * Loads the schema of an entry. Returns `undefined` if it does not have to be loaded. The promise rejects if the registry
+   * cannot be reached. After other failures, reading a value of that schema throws the error.
    */
   prepare(metadata: Decoded<MessageMetadata>): Promise<void> | undefined {
     if (this.#schema.readerFor === undefined) return undefined;
@@ -57,8 +59,12 @@ export class ValueReader {
       this.#make(key, undefined);
       return undefined;
     }
-    const done = this.#load(key, origin);
-    this.#known.set(key, { kind: "loading", done });
+    return this.#startLoading(origin);
+  }
+
+  #startLoading(origin: SchemaOrigin): Promise<void> {
+    const done = this.#load(origin, this.#known.has(origin.text));
+    this.#known.set(origin.text, { kind: "loading", done });
     return done;
   }
 
@@ -110,20 +116,30 @@ export class ValueReader {
     if (this.#schema.readerFor === undefined) return this.#schema;
     const known = this.#knownOf(metadata);
     if (known?.kind === "ready") return known.reader;
-    // The next attempt can use a copy of this message, for which no entry arrives.
-    void this.prepare(metadata);
+    const origin = schemaOrigin(metadata, this.#topic);
+    const isRefused = known?.kind === "failed" && troubleOf(known.error) !== undefined;
+    // The next attempt can use a copy of this message, for which no entry arrives. It also reports a further failure.
+    if (isRefused && origin !== undefined) this.#startLoading(origin).catch(() => undefined);
     const why = known?.kind === "failed" ? `: ${known.error.message}` : "";
     const detail = `${this.#where(message)}: cannot load the schema it was written with${why}`;
-    throw new SchemaError("SchemaUnavailable", detail, known?.kind === "failed" ? { cause: known.error } : {});
+    if (known?.kind === "failed") throw new SchemaError("SchemaUnavailable", detail, { cause: known.error });
+    throw ownTrouble(new SchemaError("SchemaUnavailable", detail));
   }
 
-  async #load(key: string, origin: SchemaOrigin): Promise<void> {
+  async #load(origin: SchemaOrigin, isRepeated: boolean): Promise<void> {
+    const key = origin.text;
     try {
       const writer = await this.#fetch(origin);
-      if (writer === undefined) throw new PulsarError("SchemaUnavailable", `the registry has no schema version ${key}`);
-      this.#make(key, writer);
-    } catch (error) {
-      this.#fail(key, error, false);
+      if (writer !== undefined) this.#make(key, writer);
+      else this.#fail(key, new PulsarError("SchemaUnavailable", `the registry has no schema version ${key}`), false);
+    } catch (thrown) {
+      const error = toPulsarError(thrown);
+      // A message can name a version that is none, or a topic that this client may not read.
+      const isOwn = origin.version.length === VERSION_BYTES && wholeTopic(origin.topic) === wholeTopic(this.#topic);
+      if (isOwn || error.retryable) ownTrouble(error);
+      if (error.retryable || isRepeated) this.#known.set(key, { kind: "failed", error, isIncompatible: false });
+      else this.#fail(key, error, false);
+      if (error.retryable) throw error;
     }
   }
 

@@ -1,10 +1,11 @@
 import { CommandAckValidationError, type Decoded, type MessageMetadata } from "@pulsewire/protocol";
-import { type Codec, CodecUnavailableError, type DataKey, isThenable, pause, Ring } from "@pulsewire/runtime";
+import { type Codec, CodecUnavailableError, type DataKey, isThenable, Ring } from "@pulsewire/runtime";
 import type { CryptoKeyReader } from "../../../crypto/crypto-key-reader.ts";
 import type { EntryDecryptor } from "../../../crypto/entry-decryptor.ts";
 import { PulsarError } from "../../../errors/errors.ts";
 import { loadEncryption, loaded } from "../../../kit/loaded.ts";
 import type { ConsumerCryptoFailureAction } from "../../options/payload-options.ts";
+import { ackTimeoutMsOf } from "../../options/redelivery-backoff.ts";
 import type { SplitBatches } from "../acknowledging/split-batches.ts";
 import { ChunkAssembler, type ChunkAssemblerParts } from "../chunks/chunk-assembler.ts";
 import { isChunk } from "../chunks/chunk-role.ts";
@@ -20,11 +21,9 @@ import {
 } from "../entries/entry-reader.ts";
 import type { GapWatch } from "../position/gap-watch.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
+import { EntryWait } from "./entry-wait.ts";
 import type { MessageDelivery } from "./message-delivery.ts";
 import type { UncompressGate } from "./uncompress-gate.ts";
-
-/** Time in ms after which a page tries again to download the code for a compression type. */
-const LOAD_AGAIN_MS = 2000;
 
 export interface EntryOpenerParts extends ChunkAssemblerParts {
   readonly splitBatches: SplitBatches;
@@ -54,6 +53,7 @@ export class EntryOpener {
   readonly #chunks: ChunkAssembler;
   /** Entries that arrived while an earlier one is being opened. */
   readonly #waiting = new Ring<ReceivedEntry>();
+  readonly #wait: EntryWait;
   #current: ReceivedEntry | undefined;
   /** The number of calls of `clear`. */
   #clearings = 0;
@@ -63,6 +63,7 @@ export class EntryOpener {
   constructor(scope: PartitionScope, parts: EntryOpenerParts) {
     this.#scope = scope;
     this.#parts = parts;
+    this.#wait = new EntryWait(scope);
     const { context, options } = scope;
     this.#codec = context.runtime.codec;
     this.#cryptoFailureAction = options.cryptoFailureAction;
@@ -78,7 +79,8 @@ export class EntryOpener {
     const loading = loaded(runtime, import("../../../crypto/entry-decryptor.ts"));
     const [{ EntryDecryptor }] = await Promise.all([loading, loadEncryption(runtime)]);
     const { encryption } = this.#codec;
-    this.#loadedDecryptor = new EntryDecryptor({ topic, keyReader, encryption, waits, timeoutMs });
+    const keepsKeyOrder = this.#scope.options.type === "Key_Shared";
+    this.#loadedDecryptor = new EntryDecryptor({ topic, keyReader, encryption, waits, timeoutMs, keepsKeyOrder });
   }
 
   /** Throws with code `CryptoError` if the consumer has no key reader. */
@@ -111,6 +113,7 @@ export class EntryOpener {
     let messages = this.#current === undefined ? 0 : permitsOf(this.#current);
     this.#current = undefined;
     this.#clearings++;
+    this.#wait.clear();
     // Clear the gate first. Otherwise the freed memory would open it for a dropped entry.
     this.#parts.gate.clear();
     this.#chunks.clear();
@@ -126,7 +129,7 @@ export class EntryOpener {
 
   #take(entry: ReceivedEntry): void {
     try {
-      const schema = this.#parts.origin.values?.prepare(entry.parsed.metadata);
+      const schema = this.#loadSchema(entry.parsed.metadata);
       const proof = this.#parts.splitBatches.prepare(entry);
       const check = this.#parts.gaps?.checkBefore(entry);
       const ready = proof === undefined && check === undefined ? schema : Promise.all([schema, proof, check]);
@@ -143,6 +146,15 @@ export class EntryOpener {
     } catch (error) {
       this.#parts.delivery.onFailed(entry, error);
     }
+  }
+
+  #loadSchema(metadata: Decoded<MessageMetadata>): Promise<void> | undefined {
+    const { values } = this.#parts.origin;
+    const first = values?.prepare(metadata);
+    return (
+      first &&
+      this.#wait.until({ kind: "schema", first, again: () => values?.prepare(metadata), mayRecover: () => true })
+    );
   }
 
   async #takeLater(entry: ReceivedEntry, opening: Promise<Opened | undefined>): Promise<void> {
@@ -177,7 +189,7 @@ export class EntryOpener {
     if (metadata.encryptionKeys.length === 0) return this.#assemble(entry, payload);
     let plain: Uint8Array | Promise<Uint8Array>;
     try {
-      plain = this.#decryptor.decrypt(metadata, payload);
+      plain = this.#decrypt(metadata, payload);
     } catch (error) {
       return this.#undecryptable(entry, error);
     }
@@ -187,6 +199,28 @@ export class EntryOpener {
       (bytes) => (this.#current === entry ? this.#assemble(entry, bytes) : undefined),
       (error) => this.#undecryptable(entry, error),
     );
+  }
+
+  /** Decrypts an entry, and waits while the key store is down. */
+  #decrypt(metadata: Decoded<MessageMetadata>, payload: Uint8Array): Uint8Array | Promise<Uint8Array> {
+    const decryptor = this.#decryptor;
+    const first = decryptor.dataKeyOf(metadata);
+    if (!isThenable(first)) return decryptor.open(first, metadata, payload);
+    const mayRecover = (error: unknown, tries: number): boolean | Promise<boolean> => {
+      const { options } = this.#scope;
+      if (this.#cryptoFailureAction !== "FAIL") return decryptor.isUnavailable(error);
+      // The ack timeout passes the entry on to a consumer that may have its key.
+      if (options.type === "Shared" && ackTimeoutMsOf(options, 0) !== undefined) return false;
+      return decryptor.mayRecover(
+        error,
+        metadata,
+        tries,
+        Array.from(this.#waiting, ({ parsed }) => parsed.metadata),
+      );
+    };
+    return this.#wait
+      .until({ kind: "decryption", first, again: () => decryptor.dataKeyOf(metadata), mayRecover })
+      .then((key) => decryptor.open(key, metadata, payload));
   }
 
   /**
@@ -224,13 +258,14 @@ export class EntryOpener {
     return bytes.then(
       (done) => ({ entry, payload: done }),
       async (error) => {
-        if (!(error instanceof CodecUnavailableError)) throw error;
-        // Keep the later entries waiting. A reader or a cumulative acknowledgement would otherwise skip this one.
-        const { context, topic } = this.#scope;
-        context.logger.error(`${topic}: ${error.message}; trying again`);
-        await pause(context.runtime.clock, LOAD_AGAIN_MS);
-        if (clearings !== this.#clearings || !this.busy) throw error;
-        return this.#inflate(entry, payload, compressed);
+        if (clearings !== this.#clearings) throw error;
+        const done = await this.#wait.until({
+          kind: "codec",
+          first: bytes,
+          again: () => uncompress(entry, payload, compressed, this.#codec),
+          mayRecover: (latest) => latest instanceof CodecUnavailableError,
+        });
+        return { entry, payload: done };
       },
     );
   }

@@ -1,5 +1,5 @@
 import { deadLetterTopic, LETTER } from "@pulsewire/protocol/letters";
-import type { Clock } from "@pulsewire/runtime";
+import type { ClientContext } from "../../../context/client-context.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
 import type { RetryPolicy } from "../../options/dead-letter-policy.ts";
 import type { ReconsumeOptions } from "../../options/reconsume-options.ts";
@@ -7,31 +7,53 @@ import type { ReceivedMessage } from "../../partition/entries/received-message.t
 import { letterOf, retriesOf } from "./letter.ts";
 import type { LetterProducers } from "./letter-producers.ts";
 import { type LetterCause, reasonProperties, saysWhy } from "./letter-reason.ts";
+import { LetterWatch } from "./letter-watch.ts";
+
+/** Maximum number of topics to check at the start. A pattern can have thousands, with the same permissions. */
+const CHECKED_MAX = 20;
 
 /** Stores the messages of one consumer in its retry and dead-letter topics. */
 export class Letters {
   readonly #options: ResolvedConsumerOptions;
   readonly #producers: LetterProducers;
   readonly #consumerName: string;
-  readonly #clock: Clock;
+  readonly #context: ClientContext;
+  readonly #watches = new Map<string, LetterWatch>();
 
-  constructor(options: ResolvedConsumerOptions, producers: LetterProducers, consumerName: string, clock: Clock) {
+  constructor(
+    options: ResolvedConsumerOptions,
+    producers: LetterProducers,
+    consumerName: string,
+    context: ClientContext,
+  ) {
     this.#consumerName = consumerName;
-    this.#clock = clock;
+    this.#context = context;
     this.#options = options;
     this.#producers = producers;
+  }
+
+  /** Finds out in the background whether the letters of these topics can be stored. */
+  check(topics: readonly string[]): void {
+    const { retryPolicy, deadLetterPolicy } = this.#options;
+    if ((retryPolicy ?? deadLetterPolicy) === undefined) return;
+    const dead = topics.slice(0, CHECKED_MAX).map((topic) => this.#deadTopicOf(topic));
+    for (const topic of [retryPolicy?.retryLetterTopic ?? [], dead].flat()) {
+      if (topic.startsWith("persistent://") && !this.#watches.has(topic)) this.#watchOf(topic).start();
+    }
   }
 
   /** Stores a message in the dead-letter topic. `extra` contains properties to add. */
   sendDead(message: ReceivedMessage, cause: LetterCause, extra?: Readonly<Record<string, string>>): Promise<void> {
     const { retryPolicy, deadLetterPolicy, subscription } = this.#options;
     const policy = retryPolicy ?? deadLetterPolicy;
-    const topic = policy?.deadLetterTopic ?? deadLetterTopic(message.entry.owner.base, subscription);
+    const topic = this.#deadTopicOf(message.entry.owner.base);
     const all = { ...cause, attempts: cause.attempts + retriesOf(message) };
-    const why = saysWhy(policy, message) ? reasonProperties(all, this.#consumerName, this.#clock.now()) : undefined;
+    const why = saysWhy(policy, message)
+      ? reasonProperties(all, this.#consumerName, this.#context.runtime.clock.now())
+      : undefined;
     const letter = letterOf(message, subscription, { ...extra, ...why });
     return message.entry.owner.observer.forwarding(message, { kind: "dead-letter", topic, ...all }, () =>
-      this.#producers.send(topic, message, letter, policy?.initialSubscriptionName),
+      this.#watchOf(topic).watch(this.#producers.send(topic, message, letter, policy?.initialSubscriptionName)),
     );
   }
 
@@ -47,12 +69,26 @@ export class Letters {
     if (times > maxRedeliverCount) return this.sendDead(message, cause, extra);
     const letter = letterOf(message, this.#options.subscription, extra);
     return message.entry.owner.observer.forwarding(message, { kind: "retry", topic: retryLetterTopic, ...cause }, () =>
-      this.#producers.send(retryLetterTopic, message, delayMs > 0 ? { ...letter, deliverAfterMs: delayMs } : letter),
+      this.#watchOf(retryLetterTopic).watch(
+        this.#producers.send(retryLetterTopic, message, delayMs > 0 ? { ...letter, deliverAfterMs: delayMs } : letter),
+      ),
     );
   }
 
   /** Waits for pending messages and closes the producers. */
-  close(): Promise<void> {
-    return this.#producers.close();
+  async close(): Promise<void> {
+    await this.#producers.close();
+    for (const watch of this.#watches.values()) watch.close();
+  }
+
+  #deadTopicOf(topic: string): string {
+    const { retryPolicy, deadLetterPolicy, subscription } = this.#options;
+    return (retryPolicy ?? deadLetterPolicy)?.deadLetterTopic ?? deadLetterTopic(topic, subscription);
+  }
+
+  #watchOf(topic: string): LetterWatch {
+    const watch = this.#watches.get(topic) ?? new LetterWatch(this.#context, this.#options, topic);
+    this.#watches.set(topic, watch);
+    return watch;
   }
 }

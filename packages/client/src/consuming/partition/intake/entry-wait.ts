@@ -1,0 +1,79 @@
+import { Backoff, pause, type Timer } from "@pulsewire/runtime";
+import { troubleOf } from "../../../errors/trouble.ts";
+import type { PartitionScope } from "../wire/partition-scope.ts";
+
+/** Time in ms after which a try that has not ended is reported. */
+const SLOW_MS = 5000;
+
+const NEEDS = {
+  decryption: {
+    what: "its cryptoKeyReader, which should throw a FinalError if the key does not exist",
+    initialMs: 100,
+    maxMs: 10_000,
+  },
+  schema: { what: "the schema registry", initialMs: 100, maxMs: 10_000 },
+  codec: { what: "the code for a compression type", initialMs: 2000, maxMs: 2000 },
+} as const;
+
+/** Something that an entry needs before it can be opened. */
+interface Need<T> {
+  readonly kind: keyof typeof NEEDS;
+  readonly first: Promise<T>;
+  again(): T | Promise<T>;
+  mayRecover(error: unknown, tries: number): boolean | Promise<boolean>;
+}
+
+/**
+ * Waits for what the next entry of a partition needs, and says so. Later entries wait too. Otherwise, they would pass a
+ * message of their key, and a reader or a cumulative acknowledgement would skip it.
+ */
+export class EntryWait {
+  readonly #scope: PartitionScope;
+  #need: object | undefined;
+  #slow: Timer | undefined;
+
+  constructor(scope: PartitionScope) {
+    this.#scope = scope;
+  }
+
+  /** Resolves with the first success. Rejects with the latest error if that cannot recover, or after `clear`. */
+  async until<T>(need: Need<T>): Promise<T> {
+    const { context, topic, options } = this.#scope;
+    const { stalls, runtime } = context;
+    const { kind } = need;
+    const { subscription } = options;
+    const about = {
+      kind,
+      topic,
+      subscription,
+      reason: `the consumer of ${subscription} waits for ${NEEDS[kind].what}`,
+    };
+    const backoff = new Backoff(runtime.random, NEEDS[kind]);
+    const slow = runtime.clock.setTimer(SLOW_MS, () => stalls.report(need, { ...about, ageMs: SLOW_MS }));
+    this.#need = need;
+    this.#slow = slow;
+    try {
+      for (let tries = 1; ; tries++) {
+        try {
+          return await (tries === 1 ? need.first : need.again());
+        } catch (error) {
+          if (!(await need.mayRecover(error, tries)) || this.#need !== need) throw error;
+          slow.cancel();
+          stalls.report(need, { ...about, error });
+          await pause(runtime.clock, troubleOf(error)?.retryAfterMs ?? backoff.nextMs());
+          if (this.#need !== need) throw error;
+        }
+      }
+    } finally {
+      slow.cancel();
+      stalls.resolve(need);
+      if (this.#need === need) this.#need = undefined;
+    }
+  }
+
+  clear(): void {
+    if (this.#need !== undefined) this.#scope.context.stalls.forget(this.#need);
+    this.#slow?.cancel();
+    this.#need = undefined;
+  }
+}

@@ -1,0 +1,116 @@
+// Finds out whether a client can store letters in a topic, without creating the topic, a schema or a durable subscription.
+
+import { CommandSubscribeSubType, CommandType, TopicName, withoutPartition } from "@pulsewire/protocol";
+import { canAskWithoutCreating } from "../../../connection/broker-abilities.ts";
+import type { Connection } from "../../../connection/connection.ts";
+import type { ClientContext } from "../../../context/client-context.ts";
+import { isMissingTopic, type PulsarError, type PulsarErrorCode, toPulsarError } from "../../../errors/errors.ts";
+
+/** The refusals of a producer that a letter would also get. Others can be about the lack of a schema or of encryption. */
+const REFUSALS: Partial<Record<PulsarErrorCode, string>> = {
+  AuthorizationError: "the role needs the permission to produce there",
+  TopicTerminatedError: "the topic is terminated",
+  ProducerBlockedQuotaExceededError: "its backlog quota is exceeded",
+  ProducerBlockedQuotaExceededException: "its backlog quota is exceeded",
+};
+
+/** Why a topic takes no letters. */
+export interface Obstacle {
+  readonly reason: string;
+  readonly error: PulsarError;
+}
+
+/**
+ * Checks a topic, on which `subscription` is to keep the letters. Brokers do not tell whether they would create a missing
+ * topic or subscription. Rejects if the cluster gives no answer.
+ */
+export async function checkLetterTopic(
+  context: ClientContext,
+  topic: string,
+  subscription: string | undefined,
+): Promise<Obstacle | "missing" | "usable"> {
+  const { lookup, pool } = context;
+  const connect = async (name: string): Promise<Connection> => pool.get(await lookup.findBroker(name), pool.newSlot());
+  try {
+    const any = await connect(topic);
+    const existing = await existingPartition(context, any, TopicName.parse(topic));
+    const connection = existing === undefined || existing === topic ? any : await connect(existing);
+    if (existing !== undefined) await tryProducer(context, connection, existing);
+    const error = subscription && (await consumerRefusal(context, connection, existing ?? topic, subscription));
+    if (!error) return existing === undefined ? "missing" : "usable";
+    return { reason: `the role needs the permission to consume there, for the subscription ${subscription}`, error };
+  } catch (thrown) {
+    const error = toPulsarError(thrown);
+    const reason = isMissingTopic(error) ? "the topic or its namespace does not exist" : REFUSALS[error.code];
+    if (reason === undefined) throw error;
+    return { reason, error };
+  }
+}
+
+/** Resolves with the topic or one of its partitions, if it is known to exist. */
+async function existingPartition(
+  { lookup }: ClientContext,
+  connection: Connection,
+  name: TopicName,
+): Promise<string | undefined> {
+  const topic = name.toString();
+  try {
+    if (canAskWithoutCreating(connection))
+      return (await lookup.partitionCount(topic, false)) > 0 ? name.partition(0) : topic;
+    const { topics } = await lookup.topicsOfNamespace({ namespace: name.namespace });
+    return topics?.find((listed) => listed === topic || withoutPartition(listed) === topic);
+  } catch (error) {
+    if (toPulsarError(error).retryable) throw error;
+    return undefined;
+  }
+}
+
+/** Opens and closes a producer. Rejects with a refusal that also applies to letters. */
+async function tryProducer(context: ClientContext, connection: Connection, topic: string): Promise<void> {
+  const producerId = context.nextId();
+  const what = `a producer of ${topic}`;
+  try {
+    await connection.request(what, (requestId) => ({
+      type: CommandType.PRODUCER,
+      body: { topic, producerId, requestId },
+    }));
+  } catch (error) {
+    if (toPulsarError(error).code in REFUSALS) throw error;
+  }
+  await connection.request(what, (requestId) => ({
+    type: CommandType.CLOSE_PRODUCER,
+    body: { producerId, requestId },
+  }));
+}
+
+/** Opens and closes a reader. Resolves with the error if the role may not do that, which brokers check first. */
+async function consumerRefusal(
+  context: ClientContext,
+  connection: Connection,
+  topic: string,
+  name: string,
+): Promise<PulsarError | undefined> {
+  const consumerId = context.nextId();
+  const what = `a consumer of ${topic}`;
+  // Under its own name, this subscription would stand in for the durable one, and keep no letter.
+  const subscription = `${name}-check-${context.runtime.random.bytes(4).join("")}`;
+  const body = {
+    topic,
+    subscription,
+    subType: CommandSubscribeSubType.Exclusive,
+    consumerId,
+    durable: false,
+    forceTopicCreation: false,
+  };
+  try {
+    await connection.request(what, (requestId) => ({ type: CommandType.SUBSCRIBE, body: { ...body, requestId } }));
+  } catch (thrown) {
+    const error = toPulsarError(thrown);
+    if (error.code !== "Timeout") return error.code === "AuthorizationError" ? error : undefined;
+  }
+  await connection.request(what, (requestId) => ({
+    type: CommandType.CLOSE_CONSUMER,
+    body: { consumerId, requestId },
+  }));
+  return undefined;
+}

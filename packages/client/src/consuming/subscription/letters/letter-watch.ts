@@ -1,0 +1,90 @@
+import type { Timer } from "@pulsewire/runtime";
+import type { ClientContext } from "../../../context/client-context.ts";
+import { isMissingTopic, textOf, toPulsarError } from "../../../errors/errors.ts";
+import type { StallReport } from "../../../observability/stalls.ts";
+import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
+import { negativeAckDelayMs } from "../../options/redelivery-backoff.ts";
+import { checkLetterTopic } from "./letter-check.ts";
+
+/** Time in ms until the first check, which lets the first messages go ahead, and until the next one after an obstacle. */
+const CHECK_MS = { first: 1000, again: 60_000 };
+/** Time in ms without a further failure after which no letter seems to wait any more, besides the retry delay. */
+const QUIET_MS = 120_000;
+
+/** Says when one retry or dead-letter topic takes no letters: at the start of its consumer, and when a letter fails. */
+export class LetterWatch {
+  readonly #context: ClientContext;
+  readonly #options: ResolvedConsumerOptions;
+  readonly #topic: string;
+  readonly #isRetry: boolean;
+  /** Set until the checks have ended. A real letter says more than they do. */
+  #timer: Timer | undefined;
+
+  constructor(context: ClientContext, options: ResolvedConsumerOptions, topic: string) {
+    this.#context = context;
+    this.#options = options;
+    this.#topic = topic;
+    this.#isRetry = topic === options.retryPolicy?.retryLetterTopic;
+  }
+
+  start(delayMs: number = CHECK_MS.first): void {
+    this.#timer = this.#context.runtime.clock.setTimer(delayMs, () => void this.#check(), { recurring: true });
+  }
+
+  /** Settles like the sending of a letter. */
+  async watch(sending: Promise<void>): Promise<void> {
+    const { stalls, runtime } = this.#context;
+    this.#stopChecks();
+    try {
+      await sending;
+      stalls.resolve(this);
+    } catch (error) {
+      const failure = toPulsarError(error);
+      const untilMs = runtime.clock.monotonicMs() + QUIET_MS + negativeAckDelayMs(this.#options, 0);
+      const advice = isMissingTopic(failure)
+        ? "; create the topic with a subscription, so that it is not deleted as inactive"
+        : "";
+      const lasts = (): boolean => runtime.clock.monotonicMs() < untilMs;
+      if (failure.code !== "AlreadyClosed") this.#report({ reason: `failed messages wait${advice}`, error, lasts });
+      throw error;
+    }
+  }
+
+  close(): void {
+    this.#stopChecks();
+    this.#context.stalls.forget(this);
+  }
+
+  #stopChecks(): void {
+    this.#timer?.cancel();
+    this.#timer = undefined;
+  }
+
+  async #check(): Promise<void> {
+    const { logger, stalls } = this.#context;
+    const { retryPolicy, deadLetterPolicy, subscription } = this.#options;
+    const keeper = this.#isRetry ? undefined : (retryPolicy ?? deadLetterPolicy)?.initialSubscriptionName;
+    const result = await checkLetterTopic(this.#context, this.#topic, keeper).catch((error: unknown) => {
+      logger.debug(`${this.#topic}: cannot check whether it takes letters: ${textOf(error)}`);
+    });
+    if (this.#timer === undefined) return;
+    if (typeof result === "string") stalls.resolve(this);
+    else this.start(CHECK_MS.again);
+    if (typeof result === "object") this.#report(result);
+    if (result !== "missing" || this.#isRetry) return;
+    logger.warn(
+      `${this.#topic}: the dead-letter topic of ${subscription} was not found; create it, unless the cluster creates topics automatically`,
+    );
+  }
+
+  #report({ reason, ...rest }: Pick<StallReport, "reason" | "error" | "lasts">): void {
+    const { subscription } = this.#options;
+    this.#context.stalls.report(this, {
+      kind: this.#isRetry ? "retryTopic" : "deadLetterTopic",
+      topic: this.#topic,
+      subscription,
+      reason: `the consumer of ${subscription} cannot store ${this.#isRetry ? "retries" : "dead letters"} here: ${reason}`,
+      ...rest,
+    });
+  }
+}

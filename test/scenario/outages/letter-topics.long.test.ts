@@ -1,0 +1,59 @@
+import { tokenAuthentication } from "@pulsewire/client";
+import { PulsarAdmin } from "@pulsewire/client/admin";
+import { SignJWT } from "jose";
+import { describe, expect, it } from "vitest";
+import { DEAD, orders, startService } from "../service-fixture.ts";
+
+const BILLING = {
+  topic: orders,
+  subscription: "billing",
+  type: "Key_Shared",
+  deadLetterPolicy: { maxRedeliverCount: 1 },
+} as const;
+const SECRET = Buffer.alloc(32, 7);
+const SECURE = {
+  authenticationEnabled: true,
+  authorizationEnabled: true,
+  authenticationProviders: "org.apache.pulsar.broker.authentication.AuthenticationProviderToken",
+  tokenSecretKey: `data:;base64,${SECRET.toString("base64")}`,
+  superUserRoles: "root",
+};
+const as = async (sub) => ({
+  authentication: tokenAuthentication(await new SignJWT({ sub }).setProtectedHeader({ alg: "HS256" }).sign(SECRET)),
+});
+
+describe("the check of the dead-letter topic", () => {
+  it.each(["2.10", "4.2"])("names a missing topic, and does not create it, on %s", async (pulsarVersion) => {
+    const { t, client, logs } = await startService(
+      {},
+      { pulsarVersion, settings: { allowAutoTopicCreationType: "partitioned" } },
+    );
+    await client.subscribe(BILLING);
+    await t.time.advance(2000);
+    expect(logs).toEqual([expect.stringMatching(/orders-billing-DLQ.*was not found/)]);
+    expect(await t.admin.topics.listPartitioned("public/default")).toEqual(["persistent://public/default/orders"]);
+  });
+
+  it.each([
+    [[], "produce"],
+    [["consume"], "produce"],
+    [["produce"], "consume"],
+  ])("with the rights %j, names the right to %s until it is granted", async (rights, missing) => {
+    const { t, client } = await startService(await as("ann"), { settings: SECURE });
+    const admin = new PulsarAdmin({ serviceUrl: t.adminUrl, ...(await as("root")) });
+    const grant = (topic, body) =>
+      admin.request("POST", `/admin/v2/persistent/public/default/${topic}/permissions/ann`, { body });
+    await admin.topics.create("orders");
+    await admin.topics.createPartitioned(DEAD, 2);
+    await grant("orders", ["consume"]);
+    await grant(DEAD, rights);
+    await client.subscribe(BILLING);
+    while (client.health().stalls === undefined) await t.time.advance(1000);
+    const stall = { kind: "deadLetterTopic", reason: expect.stringContaining(`permission to ${missing}`) };
+    expect(client.health()).toMatchObject({ ready: true, stalls: [stall] });
+    await grant(DEAD, ["produce", "consume"]);
+    while (client.health().stalls !== undefined) await t.time.advance(20_000);
+    const { publishers, subscriptions } = await admin.topics.stats(`${DEAD}-partition-0`);
+    expect([publishers, subscriptions]).toEqual([[], {}]);
+  });
+});
