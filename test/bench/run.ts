@@ -25,6 +25,7 @@ import { everyday, everydayReal } from "./suites/everyday.ts";
 import { exploring } from "./suites/explore.ts";
 import { gateway } from "./suites/gateway.ts";
 import { growth, piles } from "./suites/growth.ts";
+import { handlerOutages } from "./suites/handler-outages.ts";
 import { journal } from "./suites/journal.ts";
 import { memory } from "./suites/memory.ts";
 import { move } from "./suites/move.ts";
@@ -57,6 +58,7 @@ const suites: readonly Suite[] = [
   service,
   readers,
   outages,
+  handlerOutages,
   clients,
   addon,
   everyday,
@@ -91,7 +93,7 @@ const USAGE = `npm run bench -- [options]
   --json FILE    write the figures there too
   --graph FILE   draw the results of ${GRAPHS.join(" or ")} there, as SVG
 
-For ${everyday.name} and ${everydayReal.name}:
+For ${everyday.name}, ${everydayReal.name} and ${handlerOutages.name}:
   --rows REGEXP      only the rows whose names match
   --baseline FOLDER  also run our rows with the built packages of that checkout
   --messages COUNT   messages in a round
