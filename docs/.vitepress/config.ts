@@ -154,6 +154,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
     items: pages("reference", [
       ["Features", "features"],
       ["Delivery and retries", "delivery"],
+      ["Outages and slow calls", "outages"],
       ["Connections", "connections"],
       ["Schema values", "schema-values"],
       ["Payloads", "payloads"],

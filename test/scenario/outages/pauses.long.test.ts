@@ -173,3 +173,14 @@ it("names a pause of the application", async () => {
   consumer.resume();
   expect(stalls()).toEqual([]);
 });
+
+it("tries the waiting messages before a circuit breaker gives one up", async () => {
+  const { t, send, start, dead, stalls, sleep } = await startJobs();
+  await send(8);
+  const limits = { negativeAckRedeliveryDelayMs: 1, deadLetterPolicy: { maxRedeliverCount: 1 } };
+  await start("run", { type: "Shared", concurrency: 1, circuitBreaker: true, ...limits }, () =>
+    sleep(100).then(() => failIf(true)),
+  );
+  await t.time.advance(10_000);
+  expect([dead, stalls()]).toEqual([[], ["outage"]]);
+});

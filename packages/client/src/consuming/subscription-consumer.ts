@@ -50,6 +50,9 @@ import type { Letters } from "./subscription/letters/letters.ts";
 import { NO_OPTIONS } from "./subscription/receive-queue.ts";
 import { ConsumerPartitions, type PartitionSource } from "./subscription/topics/consumer-partitions.ts";
 
+/** Time in ms after which the wait for the first transaction of `run` is reported. */
+const COORDINATOR_MS = 5000;
+
 export interface SubscriptionConsumerParts {
   readonly source: PartitionSource;
   /** The retry and dead-letter topics. The consumer closes their producers when it is closed. */
@@ -235,10 +238,19 @@ export class SubscriptionConsumer implements Consumer<unknown> {
         `transaction needs persistent topics, and ${lossy} keeps no acknowledgements`,
       );
     }
+    const { stalls, runtime } = this.#context;
+    const { subscription, topics } = this;
+    const reason = `the consumer of ${subscription} waits for a transaction coordinator before it starts`;
+    const stall = { kind: "outage", topic: topics[0] ?? "", subscription, reason, ageMs: COORDINATOR_MS } as const;
+    const slow = runtime.clock.setTimer(COORDINATOR_MS, () => stalls.report(stall, stall));
     try {
       await (await this.#parts.beginTransaction?.(timeoutMs))?.abort();
+      stalls.resolve(stall);
     } catch (error) {
       if (this.#state.kind === "live") throw forCaller(error);
+    } finally {
+      slow.cancel();
+      stalls.forget(stall);
     }
   }
 

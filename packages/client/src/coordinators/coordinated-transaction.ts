@@ -6,6 +6,9 @@ import type { Transaction, TransactionOptions, TransactionState } from "../trans
 import type { TransactionId } from "../transactions/transaction-id.ts";
 import type { TransactionCoordinators } from "./transaction-coordinators.ts";
 
+/** Time in ms after which an unanswered request explains a failure, such as the timeout of a send that waits for it. */
+const LATE_MS = 500;
+
 /** How a transaction has ended. `unknown` means that the coordinator has not confirmed the commit or the abort. */
 export type TransactionOutcome = "committed" | "aborted" | "unknown";
 
@@ -59,10 +62,10 @@ export class CoordinatedTransaction implements Transaction {
     return this.#coordinators.areLeft;
   }
 
-  /** Returns whether the cluster has failed a request of this transaction, or has used most of a time limit for them. */
+  /** Returns whether the cluster has failed a request of this transaction, is late with one, or has used half a time limit. */
   isTroubled(limitMs: number = this.#timeoutMs): boolean {
-    const waitedMs = this.#waitedMs + (this.#requests > 0 ? this.#clock.monotonicMs() - this.#waitsSinceMs : 0);
-    return this.#hasTrouble || waitedMs > limitMs / 2;
+    const waitingMs = this.#requests > 0 ? this.#clock.monotonicMs() - this.#waitsSinceMs : 0;
+    return this.#hasTrouble || waitingMs >= LATE_MS || this.#waitedMs + waitingMs >= limitMs / 2;
   }
 
   async commit(): Promise<void> {

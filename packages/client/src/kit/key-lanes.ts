@@ -76,6 +76,17 @@ export class KeyLanes<T extends LaneValue<T>> {
     return values.reverse();
   }
 
+  has(key: unknown): boolean {
+    return this.#byKey.has(key);
+  }
+
+  /** Yields the values that could start now, newest first. */
+  *startable(): Generator<T> {
+    for (let place = this.#newest; place !== undefined; place = place.older) {
+      if (place.previous === undefined && this.#isReady(place.lane)) yield place.value;
+    }
+  }
+
   /** Returns the value in progress with the key of a waiting value, or otherwise the first one that waits. */
   headOf(value: T): T | undefined {
     const lane = this.#placeOf(value)?.lane;

@@ -21,15 +21,27 @@ export interface NumberedCall {
   readonly serial: number;
 }
 
+/** What the workers have to do. */
+export interface Workload {
+  /** The serial number of the latest call. */
+  readonly started: number;
+  readonly waiting: number;
+  /** The messages that could start next. */
+  readonly startable: Iterable<ReceivedMessage>;
+}
+
+/** What is to blame for a failure. `undecided` means that other messages have to be tried first. */
+export type Blame = "message" | "outage" | "undecided";
+
 /**
  * Tells an outage from poison messages by the pattern of failures. A message is to blame for its failures once a later
  * call has succeeded. Its retries then say nothing about an outage, even if no other message is left.
  */
 export class CircuitBreaker {
   readonly #concurrency: number;
-  /** For each failed message, the serial number above which a success puts the blame on it. */
-  readonly #blamedAfter = new RecentMap<number>(REMEMBERED_MAX);
-  /** The keys of the other messages that have failed since the latest success. */
+  /** For the first and the latest failure of each message, the serial number above which a success is a later one. */
+  readonly #failed = new RecentMap<{ readonly first: number; readonly latest: number }>(REMEMBERED_MAX);
+  /** The keys of the messages that have failed since the latest success, without those that are to blame. */
   readonly #failing = new Map<string, string>();
   #succeeded = 0;
 
@@ -42,23 +54,34 @@ export class CircuitBreaker {
     if (this.#failing.size > 0) this.#failing.clear();
   }
 
-  /** Records a failure, and returns whether it shows an outage. `workers` has the numbers of started and waiting messages. */
-  onFailure(
-    call: NumberedCall,
-    error: unknown,
-    workers: { readonly started: number; readonly waiting: number },
-  ): boolean {
+  onFailure({ message, serial, attempt }: NumberedCall, error: unknown, workload: Workload): Blame {
     const failing = this.#failing;
-    const id = originOf(call.message);
-    const known = this.#blamedAfter.get(id);
+    const id = originOf(message);
+    const known = this.#failed.get(id);
     // A call beside this one can have succeeded just before an outage. Many such calls mean that this one hung alone.
-    const blamedAfter = known ?? Math.min(workers.started, call.serial + 2 * this.#concurrency);
-    this.#blamedAfter.set(id, blamedAfter);
-    if (this.#succeeded > blamedAfter) return false;
-    if (failing.size < MESSAGES) failing.set(id, orderKeyOf(call.message) ?? id);
-    if (failing.size >= MESSAGES) return true;
-    if (known === undefined && call.attempt === 1) return false;
-    if (failing.size >= REPEATING_MESSAGES || isConnectionFailure(error)) return true;
-    return new Set(failing.values()).size >= REPEATING_KEYS && workers.waiting - failing.size >= MESSAGES;
+    const latest = Math.min(workload.started, serial + 2 * this.#concurrency);
+    const first = known?.first ?? latest;
+    this.#failed.set(id, { first, latest });
+    if (this.#succeeded <= first && failing.size < MESSAGES) failing.set(id, orderKeyOf(message) ?? id);
+    if (failing.size >= MESSAGES) return "outage";
+    if (known === undefined && attempt === 1) return "message";
+    const isAmongSuccesses = this.#succeeded > (known?.latest ?? latest);
+    if (!isAmongSuccesses && this.#isEnough(error, workload)) return "outage";
+    const { deadLetterPolicy, retryPolicy } = message.entry.owner.options;
+    const isLast = attempt > ((deadLetterPolicy ?? retryPolicy)?.maxRedeliverCount ?? attempt);
+    const isDoubtful = !isAmongSuccesses || failing.size >= REPEATING_KEYS;
+    return isLast && isDoubtful && this.#hasUntried(workload) ? "undecided" : "message";
+  }
+
+  /** Returns whether the failures are an outage, given that one message has failed again. */
+  #isEnough(error: unknown, { waiting }: Workload): boolean {
+    const { size } = this.#failing;
+    if (size >= REPEATING_MESSAGES || (size > 0 && isConnectionFailure(error))) return true;
+    return new Set(this.#failing.values()).size >= REPEATING_KEYS && waiting - size >= MESSAGES;
+  }
+
+  #hasUntried({ startable }: Workload): boolean {
+    for (const message of startable) if (this.#failed.get(originOf(message)) === undefined) return true;
+    return false;
   }
 }

@@ -18,8 +18,8 @@ export interface AttemptOwner {
   readonly outage: Outage;
   /** Whether a message that an outage has failed returns to the receiver queue. */
   readonly requeues: boolean;
-  /** Returns whether the circuit breaker takes a failure for an outage, which then begins. */
-  suspectsOutage(attempt: LoanAttempt, error: unknown): boolean;
+  /** Returns whether the circuit breaker keeps a failure from counting. It can begin an outage. */
+  excuses(attempt: LoanAttempt, error: unknown): boolean;
   stop(interrupted: readonly LoanAttempt[], failure: WorkFailure): void;
   /** Makes the end of the work wait for the broker to confirm an acknowledgement. */
   awaitReceipt(message: ReceivedMessage, sent: Promise<void> | undefined): void;
@@ -195,7 +195,7 @@ export class LoanAttempt implements Attempt {
     const isAckTimeout = isExpired && work.handlerTimeoutMs === undefined && this.limitMs === this.#ackTimeoutMs();
     const retries =
       choice === undefined || choice.action === "negativeAcknowledge" || choice.action === "reconsumeLater";
-    const trouble = reported ?? (retries && this.#owner.suspectsOutage(this, error) ? {} : undefined);
+    const trouble = reported ?? (retries && this.#owner.excuses(this, error) ? {} : undefined);
     if (trouble !== undefined) this.#blame = "outage";
     const failed = {
       state: this.#state(),

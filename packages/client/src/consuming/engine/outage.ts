@@ -53,6 +53,11 @@ export class Outage {
     return this.#pause?.isSuspected === true;
   }
 
+  /** Returns whether the outage explains an ordinary error. A reported one does not for a probe, which would report it again. */
+  explains({ serial }: NumberedCall): boolean {
+    return this.#pause !== undefined && (this.#pause.isSuspected || serial <= this.#pause.endsAfter);
+  }
+
   /** Records the start of a call, and returns its serial number. */
   onStarted(): number {
     // A probe that hangs must not be the last one.

@@ -114,15 +114,31 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   }
 
   get requeues(): boolean {
-    return this.parts.queue !== undefined && !this.outage.isSuspected;
+    return this.parts.queue !== undefined && this.outage.isOn && !this.outage.isSuspected;
   }
 
-  suspectsOutage(attempt: LoanAttempt, error: unknown): boolean {
-    const { outage } = this;
+  excuses(attempt: LoanAttempt, error: unknown): boolean {
+    const { outage, waiting } = this;
     if (this.#breaker === undefined || isFinalFor(attempt.message, error)) return false;
-    const opens = this.#breaker.onFailure(attempt, error, { started: outage.started, waiting: this.waiting });
-    if (opens || outage.isSuspected) outage.onFailure(attempt, error, undefined);
-    return opens || outage.isSuspected;
+    const blame = this.#breaker.onFailure(attempt, error, {
+      started: outage.started,
+      waiting,
+      startable: this.#startable(attempt),
+    });
+    if (blame !== "outage" && !outage.explains(attempt)) return blame === "undecided";
+    outage.onFailure(attempt, error, undefined);
+    return true;
+  }
+
+  /** Yields the messages that need not wait for their key, or for that of a failed attempt. */
+  *#startable(failed: LoanAttempt): Generator<ReceivedMessage> {
+    const keyOf = (message: ReceivedMessage): string | undefined =>
+      this.orderedByKey ? orderKeyOf(message) : undefined;
+    const isOther = (key: string | undefined): boolean => key === undefined || key !== keyOf(failed.message);
+    for (const message of this.parts.queue?.messages ?? []) {
+      if (isOther(keyOf(message)) && !this.lanes.has(keyOf(message))) yield message;
+    }
+    for (const { message } of this.lanes.startable()) if (message && isOther(keyOf(message))) yield message;
   }
 
   readonly #onAllowed = (): void => {
@@ -209,22 +225,20 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     const { lanes, outage } = this;
     if (!lanes.review(loan)) {
       const key = this.orderedByKey ? orderKeyOf(loan.message as ReceivedMessage) : undefined;
-      const isPostponed = loan.verdict?.isExcused === true;
-      // A circuit breaker tries new messages first. In other outages, keys take turns, and a message without one stays first.
-      lanes.add(
-        key,
-        loan,
-        precedes,
-        outage.isSuspected ? !isPostponed && loan.failure === undefined : isPostponed && key === undefined,
-      );
+      lanes.add(key, loan, precedes, outage.isOn && this.#probesFirst(loan, key));
     }
-    if (!this.orderedByKey) return;
-    if (
-      outage.isOn
-        ? this.#searchesPast(loan)
-        : loan.stage !== "ready" && (lanes.isSlow(loan) || lanes.headOf(loan)?.failure !== undefined)
-    )
+    if (this.orderedByKey && (outage.isOn ? this.#searchesPast(loan) : this.#waitsLong(loan)))
       this.#holdBackKeyOf(loan);
+  }
+
+  /** A circuit breaker tries new messages first. In other outages, keys take turns, and a message without one stays first. */
+  #probesFirst({ verdict, failure }: Loan, key: string | undefined): boolean {
+    const isPostponed = verdict?.isExcused === true;
+    return this.outage.isSuspected ? !isPostponed && failure === undefined : isPostponed && key === undefined;
+  }
+
+  #waitsLong(loan: Loan): boolean {
+    return loan.stage !== "ready" && (this.lanes.isSlow(loan) || this.lanes.headOf(loan)?.failure !== undefined);
   }
 
   /** Returns whether the circuit breaker looks for other messages than those with this key, which has failed. */
