@@ -1,0 +1,90 @@
+import { describe, expect, it } from "vitest";
+import { ErrorReport } from "./error-report.ts";
+import { guardedLogger } from "./logger.ts";
+
+const text = (error: unknown, payload = ""): string => String(new ErrorReport(error, Buffer.from(payload)));
+
+describe("an error report", () => {
+  it("has the stack, the causes and the members of an AggregateError", function charge() {
+    const refused = Object.assign(new Error("no route"), { code: "ECONNREFUSED" });
+    const error = new TypeError("fetch failed", { cause: new AggregateError([refused]) });
+    refused.cause = error;
+    expect(new ErrorReport(error).summary).toBe(
+      "TypeError: fetch failed, caused by AggregateError, including Error: no route (code: ECONNREFUSED)",
+    );
+    expect(text(error)).toMatch(/^TypeError: fetch failed\n {4}at charge .*\n {2}caused by AggregateError\n {4}at /s);
+  });
+
+  it("describes any value", () => {
+    const cyclic = { name: "Ada", self: {} };
+    cyclic.self = cyclic;
+    const { proxy, revoke } = Proxy.revocable({}, {});
+    revoke();
+    const getter = Object.defineProperty({ status: 503 }, "message", { get: () => proxy.anything });
+    expect([cyclic, proxy, getter, Symbol("s"), undefined, 1n, Buffer.from("abc")].map((one) => text(one))).toEqual([
+      "an object with the fields name, self",
+      "a value that cannot be read",
+      "an object (status: 503)",
+      "Symbol(s)",
+      "undefined",
+      "1",
+      "3 bytes",
+    ]);
+  });
+
+  it("limits huge texts and endless causes, and keeps the stack", function huge() {
+    const endless = () => Object.defineProperty(new Error("x".repeat(1e6)), "cause", { get: endless });
+    expect(text(endless()).length).toBeLessThan(20_000);
+    expect(text(endless())).toContain("at huge");
+  });
+
+  it("keeps forged lines, frames and terminal escapes in the first line", () => {
+    const [first, ...rest] = text(new Error("a\nINFO forged\n    at forged (x:1:1)\x1b[2J\u2028")).split("\n");
+    expect(first).toBe("Error: a\\u000aINFO forged\\u000a    at forged (x:1:1)\\u001b[2J ");
+    expect(rest.join()).not.toContain("forged");
+  });
+
+  it.each([
+    "postgres://app:hunter2@db/shop",
+    "redis://:p@ss/hunter2@db",
+    "https://hunter2@example.com",
+    "GET /v1?api_key=hunter2&x=1",
+    "host=db password=hunter2",
+    "password: hunter2",
+    '{"client_secret":"a \\" hunter2"}',
+    "{ accessToken: 'hunter2' }",
+    "Authorization: Basic hunter2",
+    "rejected Bearer hunter2",
+    "Cookie: a=b; sid=hunter2",
+    "eyJhbGciOiJIUzI1NiJ9.hunter2.hunter2",
+    "-----BEGIN RSA PRIVATE KEY-----\nhunter2\n-----END RSA PRIVATE KEY-----",
+  ])("hides the credential in %j", (secret) => {
+    const config = { headers: { x: "hunter2" } };
+    const logged = text(Object.assign(new Error(secret, { cause: secret }), { config }));
+    expect(logged).toContain("[redacted]");
+    expect(logged).not.toContain("hunter2");
+  });
+
+  it.each([
+    'password authentication failed for user "app"',
+    "invalid token: expired",
+    "the bearer token is missing",
+    "persistent://public/default/reset-password: closed",
+    "http://localhost:5173/@fs/app.js",
+  ])("leaves %j as it is", (harmless) => {
+    expect(text(harmless)).toBe(harmless);
+  });
+
+  it("hides a payload and its quoted values", () => {
+    const payload = '{"card":"4111-1111","n":1}';
+    const quoting = [payload, payload.slice(0, 15), JSON.stringify(payload), '"4111-1111"'];
+    const layouts = [JSON.stringify(JSON.parse(payload), null, 2), "{ card: '4111-1111' }"];
+    for (const quoted of [...quoting, ...layouts]) expect(text(`invalid: ${quoted}`, payload)).not.toContain("4111");
+  });
+});
+
+it("a logger gets no credentials and no forged entries", () => {
+  const lines = [];
+  guardedLogger({ ...console, warn: (line) => lines.push(line) }).warn("http://a:b@c\nforged\n    at frame");
+  expect(lines).toEqual(["http://[redacted]@c\\u000aforged\n    at frame"]);
+});
