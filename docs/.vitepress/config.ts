@@ -156,6 +156,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
       ["Delivery and retries", "delivery"],
       ["Outages and slow calls", "outages"],
       ["Connections", "connections"],
+      ["Logs, health and telemetry", "observability"],
       ["Schema values", "schema-values"],
       ["Payloads", "payloads"],
       ["NestJS transport", "nestjs"],

@@ -71,12 +71,13 @@ describe("health and the default log", () => {
   });
 
   it.each(["TopicNotFound", "ProducerBlockedQuotaExceededError"])("ignore idle producers after %s", async (code) => {
-    const { client, broker, clock } = await start();
+    const { client, broker, clock, settle } = await start();
     const deadLetterPolicy = { maxRedeliverCount: 1 };
     const consumer = await client.subscribe({ topic, subscription: "s", type: "Shared", deadLetterPolicy });
     void consumer.run(() => Promise.reject(new FinalError("never")));
     broker.deliver({ entryId: 0, texts: ["a"] });
     void client.send("other", "x");
+    await settle();
     await clock.advance(200);
     broker.refuse(CommandType.PRODUCER, ServerError[code]);
     broker.connection.drop();

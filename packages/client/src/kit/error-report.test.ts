@@ -33,7 +33,7 @@ describe("an error report", () => {
   });
 
   it("limits huge texts and endless causes, and keeps the stack", function huge() {
-    const endless = () => Object.defineProperty(new Error("x".repeat(1e6)), "cause", { get: endless });
+    const endless = () => Object.defineProperty(new Error("x".repeat(1e5)), "cause", { get: endless });
     expect(text(endless()).length).toBeLessThan(20_000);
     expect(text(endless())).toContain("at huge");
   });

@@ -10,12 +10,12 @@ const CREDENTIALS: readonly RegExp[] = [
   /()-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*-----|$)/gs,
   /()\beyJ[\w-]{8,}(?:\.[\w-]*)*/g,
   new RegExp(String.raw`(${ANY_SECRET}\\?["']? ?[:=] ?\\?(["']))(?:\\.|(?!\2).)*`, "gi"),
-  /((?:authorization|cookie)[:=] ?)(?:(?:bearer|basic|token) \S+|\S+=\S*(?:; \S+)*)/gi,
+  /((?:authorization|cookie)[:=] ?)(?:(?:bearer|basic|token) \S+|[\w.-]+=(?:; |\S)*)/gi,
   /(\b(?:[Bb]earer|Basic) )(?![a-z]{1,14}(?:[\s,:]|$))[\w.~+/=-]+/g,
   new RegExp(String.raw`((?:${ANY_SECRET}|[?&](?:key|sig))=)[^\s&;"'\\]+`, "gi"),
   // Before a colon, such a word can also be the end of a topic's name, or of a phrase such as "invalid token: expired".
-  new RegExp(String.raw`([\s{,(][\w-]{0,30}${SECRET}: ?)[^\s"',]+`, "gi"),
-  /([\s{,(][\w-]{0,30}(?:token|authorization): ?)(?=[a-z]*[\d_-])[\w.~+/=-]{8,}/gi,
+  new RegExp(String.raw`((?:^|[\s{,(][\w-]{0,30})${SECRET}: ?)[^\s"',]+`, "gi"),
+  /((?:^|[\s{,(][\w-]{0,30})(?:token|authorization): ?)(?=[a-z]*[\d_-])[\w.~+/=-]{8,}/gi,
 ];
 
 /** The excerpts in the errors of `JSON.parse`, in V8 and JavaScriptCore. */
@@ -62,7 +62,7 @@ function withoutCopies(text: string, payload: string): string {
 }
 
 /** Returns a text as a part of one log line, without credentials and control characters. */
-export function logText(text: string, lengthMax: number = Number.POSITIVE_INFINITY): string {
+export function logText(text: string, lengthMax = 16_000): string {
   // Cut after the redaction, because half of a credential is not recognized.
   const safe = escapeControls(withoutCredentials(text.slice(0, 4 * lengthMax))).replace(/[\u2028\u2029]/g, " ");
   return safe.length > lengthMax ? `${safe.slice(0, lengthMax).replace(/\p{Surrogate}$/u, "")}…` : safe;

@@ -42,6 +42,8 @@ const KINDS: Readonly<Record<StallKind, KindRules>> = {
 export interface StallReport extends Omit<Stall, "since"> {
   /** The latest error. `reason` does not repeat it. */
   readonly error?: unknown;
+  /** The payload of the message that has failed, which the error may quote. */
+  readonly payload?: Uint8Array;
   /** Time in ms for which it had lasted before the first report. */
   readonly ageMs?: number;
   /** For a stall that can end unnoticed. It is forgotten once this returns false. */
@@ -84,11 +86,11 @@ export class Stalls {
   }
 
   /** Begins or updates the stall of `owner`, which can be any object. */
-  report(owner: object, { error: thrown, ageMs = 0, lasts, isUnready, ...about }: StallReport): void {
+  report(owner: object, { error: thrown, payload, ageMs = 0, lasts, isUnready, ...about }: StallReport): void {
     if (this.#isClosed) return;
     if (this.#open.get(owner)?.stall.kind !== about.kind) this.forget(owner);
     const known = this.#open.get(owner);
-    const error = thrown === undefined ? undefined : new ErrorReport(thrown);
+    const error = thrown === undefined ? undefined : new ErrorReport(thrown, payload);
     const reason = logText(about.reason, LENGTH_MAX.reason);
     const stall: Stall = {
       ...about,

@@ -87,7 +87,7 @@ export class Outage {
       ? "messages keep failing and none succeeds"
       : "the handler failed for something that is unavailable";
     const reason = `the consumer of ${subscription} pauses and tries one message at a time, because ${why}`;
-    stalls.report(this, { kind: "outage", topic, subscription, reason, error });
+    stalls.report(this, { kind: "outage", topic, subscription, reason, error, payload: message.payload });
   }
 
   /** Records a call that the outage has not failed. `failed` means that its message has got the blame. */
