@@ -1,5 +1,7 @@
 // What logs, spans and metrics show of failed messages, in each way of consuming.
+
 import { AsyncLocalStorage } from "node:async_hooks";
+import { EventPattern } from "@nestjs/microservices";
 import { context, ROOT_CONTEXT, SpanKind, SpanStatusCode, trace } from "@opentelemetry/api";
 import { MeterProvider, MetricReader } from "@opentelemetry/sdk-metrics";
 import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from "@opentelemetry/sdk-trace-base";
@@ -13,6 +15,7 @@ import { type } from "arktype";
 import * as v from "valibot";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { z } from "zod";
+import { Scene } from "./nestjs/application.ts";
 
 const TRACE_ID = "a".repeat(32);
 const TRACED = { traceparent: `00-${TRACE_ID}-${"b".repeat(16)}-01` };
@@ -54,6 +57,7 @@ async function start() {
   return {
     t,
     client,
+    telemetry,
     errors,
     spans,
     metrics,
@@ -216,6 +220,19 @@ describe("telemetry", () => {
     expect(isClosed).toBe(true);
   });
 
+  it("has an active span in a NestJS handler, which gets the handler's own error", async () => {
+    const { telemetry, attempts } = await start();
+    const scene = await Scene.start();
+    const handle = () => {
+      trace.getActiveSpan().setAttribute("seen", true);
+      throw new RangeError("declined");
+    };
+    await scene.serve([[EventPattern("t"), handle]], { client: { ...scene.t.clientOptions, telemetry } });
+    await scene.t.client.send("t", "1");
+    await scene.t.settle();
+    expect(attempts()[0].attributes).toMatchObject({ seen: true, "error.type": "RangeError" });
+  });
+
   it("keeps and links a given context, under the names of the conventions", async () => {
     const { client, subscribe, send, spans, metrics } = await start();
     const received = [];
@@ -234,4 +251,18 @@ describe("telemetry", () => {
     for (const known of Object.values(conventions)) names.delete(known);
     expect([standard.length, [...names]]).toEqual([4, ["messaging.pulsar.acknowledgment.type"]]);
   });
+});
+
+it("health names a new topic of a pattern that the consumer cannot subscribe to", async () => {
+  const { t, client } = await start();
+  await client.subscribe({ topicsPattern: /persistent:\/\/public\/default\/new-.*/, subscription: "s" });
+  await t.admin.namespaces.setPolicy("public/default", "autoSubscriptionCreation", {
+    allowAutoSubscriptionCreation: false,
+  });
+  await t.client.send("new-1", "x");
+  await t.time.advance(61_000);
+  expect(client.health().stalls).toMatchObject([{ kind: "subscribe", topic: "persistent://public/default/new-1" }]);
+  await t.admin.subscriptions.create("new-1", "s", "earliest");
+  await t.time.advance(61_000);
+  expect(client.health().stalls).toBeUndefined();
 });

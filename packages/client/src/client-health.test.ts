@@ -71,18 +71,20 @@ describe("health and the default log", () => {
   });
 
   it.each(["TopicNotFound", "ProducerBlockedQuotaExceededError"])("ignore idle producers after %s", async (code) => {
-    const { client, broker, clock, settle } = await start();
+    const { client, broker, clock, settle, printed } = await start();
     const deadLetterPolicy = { maxRedeliverCount: 1 };
     const consumer = await client.subscribe({ topic, subscription: "s", type: "Shared", deadLetterPolicy });
     void consumer.run(() => Promise.reject(new FinalError("never")));
-    broker.deliver({ entryId: 0, texts: ["a"] });
+    await settle();
+    broker.deliver({ consumerId: 0, entryId: 0, texts: ["a"] });
     void client.send("other", "x");
     await settle();
-    await clock.advance(200);
+    await clock.advance(2000);
+    expect([broker.sent.map(({ texts }) => texts[0]).sort(), printed.length]).toEqual([["a", "x"], 2]);
     broker.refuse(CommandType.PRODUCER, ServerError[code]);
     broker.connection.drop();
     await clock.advance(10_000);
-    expect([broker.sent.length, client.health()]).toEqual([2, HEALTHY]);
+    expect(client.health()).toEqual(HEALTHY);
   });
 
   it("name a key whose messages wait behind a failed one", async () => {

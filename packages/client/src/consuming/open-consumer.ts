@@ -142,6 +142,7 @@ class OpeningSource implements PartitionSource {
     else {
       this.#backoff.reset();
       this.#failure = undefined;
+      this.#context.stalls.resolve(this);
     }
     if (results.includes("taken")) this.#retryTaken();
     else this.#forgetTaken();
@@ -179,6 +180,7 @@ class OpeningSource implements PartitionSource {
 
   close(): Promise<void> {
     this.#closed = true;
+    this.#context.stalls.forget(this);
     this.#retry?.timer.cancel();
     return this.topics.close();
   }
@@ -228,7 +230,9 @@ class OpeningSource implements PartitionSource {
       return partition;
     } catch (error) {
       if (this.#isTaken(found, toPulsarError(error))) return "taken";
-      this.#context.logger.warn(`${partition.topic}: cannot subscribe yet, retrying: ${toPulsarError(error).message}`);
+      const about = { kind: "subscribe", topic: partition.topic, subscription: this.#options.subscription } as const;
+      if (!this.#closed)
+        this.#context.stalls.report(this, { ...about, reason: "cannot subscribe yet, retrying", error });
       const sinceMs = this.#failure?.sinceMs ?? this.#context.runtime.clock.monotonicMs();
       this.#failure = { error: toPulsarError(error), sinceMs };
       return "failed";

@@ -75,6 +75,11 @@ describe("an error report", () => {
     expect(text(harmless)).toBe(harmless);
   });
 
+  it("does not redact its own replacements", () => {
+    const payload = JSON.stringify(Array(100).fill(["reda", "cted", "(a+["]));
+    expect(text("cannot be decoded: reda cted (a+", payload)).toBe("cannot be decoded: [redacted] [redacted] (a+");
+  });
+
   it("hides a payload and its quoted values", () => {
     const payload = '{"card":"4111-1111","n":1}';
     const quoting = [payload, payload.slice(0, 15), JSON.stringify(payload), '"4111-1111"'];

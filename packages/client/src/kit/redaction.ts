@@ -38,16 +38,24 @@ export function withoutCredentials(text: string): string {
 
 /** Returns the text of an error without what it quotes of a payload. `payload` is empty if it is unknown. */
 export function withoutPayload(text: string, payload: string): string {
-  const values = Array.from(payload.matchAll(JSON_TOKEN), ([all, inner, colon]) =>
-    colon ? "" : (inner ?? all),
-  ).filter((value) => value.length >= VALUE_LENGTH_MIN && text.includes(value));
-  const hide = (part: string, quote: string): string =>
-    values.reduce((rest, value) => rest.replaceAll(`${quote}${value}${quote}`, HIDDEN), part);
   const copies = [payload, JSON.stringify(payload).slice(1, -1)];
   const rest = copies
     .reduce(withoutCopies, text.replace(JSON_EXCERPT, HIDDEN))
-    .replace(SCHEMA_REASON, (reason) => hide(reason.replace(QUOTATION, HIDDEN), ""));
-  return ['"', "'"].reduce(hide, rest);
+    .replace(SCHEMA_REASON, (reason) => withoutValues(reason.replace(QUOTATION, HIDDEN), payload, ""));
+  return /["']/.test(rest) ? withoutValues(rest, payload, `["']`) : rest;
+}
+
+/** Removes the values of a JSON payload that stand between two matches of `quote`. */
+function withoutValues(text: string, payload: string, quote: string): string {
+  const values = Array.from(payload.matchAll(JSON_TOKEN), ([all, inner, colon]) => (colon ? "" : (inner ?? all)));
+  const patterns = [...new Set(values)]
+    .filter((value) => value.length >= VALUE_LENGTH_MIN && text.includes(value))
+    .sort((a, b) => b.length - a.length)
+    .map((value) => value.replace(/\W/g, "\\$&"));
+  // Replace all in one pass. Values that are a part of the replacement would otherwise make the text grow exponentially.
+  return patterns.length === 0
+    ? text
+    : text.replace(new RegExp(`${quote}(?:${patterns.join("|")})${quote}`, "g"), HIDDEN);
 }
 
 /** Removes the copies of a payload, also those that are cut short. */

@@ -7,6 +7,7 @@
  * - `deadLetterTopic`, `retryTopic`: failed messages cannot be stored there.
  * - `decryption`, `schema`, `codec`: a partition waits for a key, a schema, or the code for a compression type.
  * - `disconnected`: a producer, consumer or reader has had no connection for 5 s.
+ * - `subscribe`: a consumer cannot subscribe to a new partition or topic.
  * - `producer`: `client.send` cannot open a producer.
  * - `send`: the broker has not confirmed a message for 10 s.
  * - `failingKey`: messages wait behind a failed one of their key.
@@ -22,6 +23,7 @@ export type StallKind =
   | "schema"
   | "codec"
   | "disconnected"
+  | "subscribe"
   | "producer"
   | "send"
   | "failingKey"

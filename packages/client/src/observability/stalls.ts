@@ -30,6 +30,7 @@ const KINDS: Readonly<Record<StallKind, KindRules>> = {
   retryTopic: { log: ["error", "the wait for the retry topic"] },
   slowHandler: { log: ["aloud", "the wait for slow calls"] },
   disconnected: { log: ["aloud", "the disconnection"] },
+  subscribe: { log: ["aloud", "the wait for new topics and partitions"] },
   producer: { log: ["aloud", "the wait for a producer"] },
   send: { log: ["aloud", "the wait for receipts"] },
   full: { log: ["aloud", "the wait for failed messages"] },
