@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { root } from "../bundle.ts";
@@ -6,21 +6,36 @@ import { outputOf } from "../interop/process.ts";
 import { runsAll } from "../suite.ts";
 import { install, newProject, tarballs } from "./kit.ts";
 
-/** A hybrid application that gets SIGTERM while a handler runs. It imports our entry first, which then loads Nest. */
+const FILTER = readFileSync(join(root, "examples/nestjs/src/invalid-event.filter.ts"), "utf8");
+
+/**
+ * A hybrid application with the recipes of the guide, which gets SIGTERM while a handler runs. It imports our entry
+ * first, which then loads Nest.
+ */
 const PROGRAM = `import { ClientPulsar, PulsarContext, PulsarModule, ServerPulsar } from "@pulsewire/client/nestjs";
 import assert = require("node:assert/strict");
-import { Controller, Inject, Injectable, Module } from "@nestjs/common";
+import { type ArgumentsHost, Body, Controller, HttpException, Inject, Injectable, Module, Post, UseFilters, ValidationPipe } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { ClientProxy, ClientsModule, Ctx, EventPattern, MessagePattern, Payload, RpcException } from "@nestjs/microservices";
-import { defineTopic, FinalError, stringSchema } from "@pulsewire/client";
+import { defineTopic, stringSchema } from "@pulsewire/client";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { EMPTY, firstValueFrom, from, lastValueFrom, toArray } from "rxjs";
+import { IsInt } from "class-validator";
+${FILTER}
+class Refund { @IsInt() amount!: number; }
+
+@Catch()
+class HttpFilter {
+  catch(error: unknown, host: ArgumentsHost): void {
+    host.switchToHttp().getResponse().status(error instanceof HttpException ? error.getStatus() : 500).json({});
+  }
+}
 
 async function main(): Promise<void> {
   const t = await startTestCluster();
   const client = { serviceUrl: t.serviceUrl };
   const words = defineTopic("words", { schema: stringSchema(), key: (word) => word });
-  const strategy = new ServerPulsar({ client, subscription: "s", deadLetterPolicy: { maxRedeliverCount: 3 } });
+  const strategy = new ServerPulsar({ client, subscription: "s", circuitBreaker: true, deadLetterPolicy: { maxRedeliverCount: 3 } });
   const steps: string[] = [];
 
   @Injectable()
@@ -37,6 +52,8 @@ async function main(): Promise<void> {
     constructor(@Inject("PULSAR") private readonly pulsar: ClientProxy) {}
     @MessagePattern({ cmd: "list" }) list(@Payload() values: number[]) { return from(values); }
     @MessagePattern("refuse") refuse(): never { throw new RpcException("no"); }
+    @Post() post(@Body() _refund: Refund): void {}
+    @EventPattern("refunds") @UseFilters(InvalidEventFilter) refund(@Payload() _refund: Refund): void {}
     @EventPattern(words) ignore() { return EMPTY; }
     @EventPattern(words) async reject(@Ctx() context: PulsarContext): Promise<never> {
       throw new FinalError("bad " + context.getMessage().key);
@@ -44,6 +61,7 @@ async function main(): Promise<void> {
     @EventPattern("last") async last(@Payload() _value: unknown): Promise<void> {
       process.kill(process.pid, "SIGTERM");
       while (strategy.unwrap().health().state === "open") await new Promise(setImmediate);
+      await lastValueFrom(this.pulsar.send({ cmd: "list" }, [1]));
       await lastValueFrom(this.pulsar.emit("invoices", 1));
       steps.push("handled");
     }
@@ -57,16 +75,22 @@ async function main(): Promise<void> {
   class AppModule {}
 
   const app = await NestFactory.create(AppModule, { logger: false });
+  app.useGlobalPipes(new ValidationPipe());
+  app.useGlobalFilters(new HttpFilter());
   app.connectMicroservice({ strategy }, { inheritAppConfig: true });
   app.enableShutdownHooks();
   await app.init();
   await app.startAllMicroservices();
+  await app.listen(0, "127.0.0.1");
+  assert.equal((await fetch(await app.getUrl(), { method: "POST" })).status, 400);
   assert.equal(await firstValueFrom(strategy.status), "connected");
   const pulsar = app.get<ClientPulsar>("PULSAR");
   assert.deepEqual(await lastValueFrom(pulsar.send({ cmd: "list" }, [1, 2, 3]).pipe(toArray())), [1, 2, 3]);
   await assert.rejects(lastValueFrom(pulsar.send("refuse", 1)), { message: "no" });
   await lastValueFrom(pulsar.emit(words, "word"));
+  await lastValueFrom(pulsar.emit("refunds", { amount: "x" }));
   await t.settle();
+  assert.match((await t.messages("refunds-s-DLQ"))[0]?.properties.DEAD_LETTER_MESSAGE ?? "", /amount must be an integer/);
   assert.equal((await t.messages("words-s-DLQ"))[0]?.properties.DEAD_LETTER_MESSAGE, "bad word");
   pulsar.emit("last", 1);
 }
@@ -92,7 +116,7 @@ export function testNest(): void {
   it.runIf(runsAll).each(["10", "11", "12"])("peer: Nest %s, in CommonJS and in an ES module", async (major) => {
     const folder = newProject({ "tsconfig.json": JSON.stringify(CONFIG) });
     const nest = ["common", "core", "microservices", "platform-express"].map((name) => `@nestjs/${name}@${major}`);
-    await install([...tarballs(), ...nest, "reflect-metadata", "rxjs"], folder);
+    await install([...tarballs(), ...nest, "reflect-metadata", "rxjs", "class-validator", "class-transformer"], folder);
     for (const file of ["program.cts", "program.mts"]) writeFileSync(join(folder, file), PROGRAM);
     await outputOf(process.execPath, [join(root, "node_modules", "typescript", "bin", "tsc")], folder);
     for (const file of ["program.cjs", "program.mjs"]) {

@@ -1,7 +1,8 @@
-import { Controller, Inject } from "@nestjs/common";
+import { Controller, Inject, UseFilters } from "@nestjs/common";
 import { ClientProxy, EventPattern, MessagePattern, Payload, RpcException } from "@nestjs/microservices";
 import { FinalError } from "@pulsewire/client";
 import { lastValueFrom } from "rxjs";
+import { InvalidEventFilter } from "./invalid-event.filter";
 import { Ledger } from "./ledger";
 import { type Order, orders } from "./topics";
 
@@ -13,6 +14,7 @@ export class BillingController {
   ) {}
 
   @EventPattern(orders, { concurrency: 10, deadLetterPolicy: { maxRedeliverCount: 5 } })
+  @UseFilters(InvalidEventFilter)
   async bill(@Payload() order: Order): Promise<void> {
     if (order.amount <= 0) throw new FinalError(`order ${order.id} has no amount`);
     await this.ledger.book(order);

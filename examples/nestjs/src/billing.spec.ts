@@ -1,4 +1,4 @@
-import type { INestMicroservice } from "@nestjs/common";
+import { BadRequestException, type INestMicroservice } from "@nestjs/common";
 import { Test } from "@nestjs/testing";
 import { ClientPulsar, ServerPulsar } from "@pulsewire/client/nestjs";
 import { startTestCluster, type TestCluster } from "@pulsewire/server/testing";
@@ -18,7 +18,7 @@ beforeEach(async () => {
     .overrideProvider("PULSAR")
     .useValue(pulsar)
     .compile();
-  const strategy = new ServerPulsar({ client: t.clientOptions, subscription: "billing" });
+  const strategy = new ServerPulsar({ client: t.clientOptions, subscription: "billing", circuitBreaker: true });
   app = module.createNestMicroservice({ strategy, logger: false });
   await app.listen();
 });
@@ -55,4 +55,12 @@ test("moves an order without an amount to the dead-letter topic", async () => {
   await t.settle();
   const [letter] = await t.messages("orders-billing-DLQ");
   expect(letter?.properties.DEAD_LETTER_MESSAGE).toBe("order o-1 has no amount");
+});
+
+test("gives up an invalid order at once", async () => {
+  jest.spyOn(app.get(Ledger), "book").mockRejectedValue(new BadRequestException("unknown customer"));
+  await t.client.send(orders, { id: "o-1", customer: "c-7", amount: 3 });
+  await t.settle();
+  const [letter] = await t.messages("orders-billing-DLQ");
+  expect(letter?.properties.DEAD_LETTER_MESSAGE).toContain("unknown customer");
 });

@@ -289,6 +289,7 @@ describe("rejects", () => {
     ["a schema beside the pattern", [EventPattern("t", { schema: orders.schema })], /has no option schema/],
     ["a pattern that is no topic", [EventPattern("persistent://a/b")], /is not a topic name/],
     ["a transaction for a request", [MessagePattern("t", { transaction: true })], /cannot have the option transaction/],
+    ["a breaker for a request", [MessagePattern("t", { circuitBreaker: true })], /cannot have the option circuitB/],
     ["an invalid transaction", [EventPattern("t", { transaction: "yes" })], /transaction must be/],
     ["an onError that is no function", [EventPattern("t", { onError: "stop" })], /onError must be/],
     ...["order.*", "order.>", "order.#", "order/+/paid", "order*"].map(

@@ -145,3 +145,34 @@ it.each([new RpcException("other"), new UnavailableError("other")])(
     expect(await lettersOf(await Scene.start(), method)).toEqual(["1: never"]);
   },
 );
+
+it.each<[string, Error, boolean]>([
+  ["an UnavailableError", new UnavailableError("down"), false],
+  ["one in an RpcException", new RpcException(new UnavailableError("down")), false],
+  ["circuitBreaker", new Error("down"), true],
+])(
+  "with %s, events wait out an outage behind a broken filter, and requests are answered",
+  async (_, error, circuitBreaker) => {
+    const scene = await Scene.start();
+    let isDown = true;
+    const handled = new Set<number>();
+    const handler = (n: number): unknown => (isDown ? Promise.reject(error) : handled.add(n));
+    const broken = filter(throwing(new TypeError("of the filter")));
+    await scene.serve(
+      [
+        [on, broken, handler],
+        [MessagePattern("ask"), broken, handler],
+      ],
+      { circuitBreaker },
+    );
+    const caller = scene.caller();
+    for (let n = 0; n < 20; n++) {
+      await lastValueFrom(caller.emit("t", n));
+      await expect(lastValueFrom(caller.send("ask", n))).rejects.toMatchObject({ status: "error" });
+    }
+    await scene.t.time.advance(300_000);
+    isDown = false;
+    await scene.t.time.advance(120_000);
+    expect([await scene.backlog("t"), handled.size]).toEqual([0, 20]);
+  },
+);

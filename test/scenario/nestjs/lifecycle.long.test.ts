@@ -173,10 +173,10 @@ it.each<[object, string]>([
   const scene = await Scene.start();
   const caller = scene.caller();
   const { handler, started, finish } = slowly("old");
-  const old = await scene.serve([[MessagePattern("t", options), handler]]);
+  const old = await scene.serve([[MessagePattern("t", options), handler]], { consumerName: "a" });
   const slow = lastValueFrom(caller.send("t", "slow"));
   await started;
-  await scene.serve([[MessagePattern("t", options), () => "new"]]);
+  await scene.serve([[MessagePattern("t", options), () => "new"]], { consumerName: "b" });
   const closing = old.close();
   for (let n = 0; n < 10; n++) expect(await lastValueFrom(caller.send("t", "quick"))).toBe(answering);
   finish();
@@ -233,4 +233,20 @@ it("warns if Nest has no registry of servers, and no provider has the server", a
   Object.assign(module.get(ModulesContainer), { getRpcTargetRegistry: undefined });
   await module.init();
   expect(scene.log).toEqual([expect.stringContaining("add { provide: ServerPulsar")]);
+});
+
+it("drains an event handler that has passed its time limit", async () => {
+  const scene = await Scene.start();
+  const { handler, finish } = slowly("late");
+  const expired = deferred<void>();
+  const app = await scene.serve([[EventPattern("t"), handler]], {
+    handlerTimeoutMs: 1,
+    onError: () => void expired.resolve(),
+  });
+  scene.caller().emit("t", "slow");
+  await expired.promise;
+  const closing = app.close();
+  expect(await Promise.race([closing, scene.t.time.advance(1000).then(() => "waiting")])).toBe("waiting");
+  finish();
+  await closing;
 });

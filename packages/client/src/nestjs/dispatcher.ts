@@ -6,6 +6,7 @@ import type { Consumer } from "../consuming/options/consumer.ts";
 import type { HandlerContext } from "../consuming/options/run-options.ts";
 import { PulsarError, reasonOf, TimeoutError, textOf } from "../errors/errors.ts";
 import { FinalError } from "../errors/final-error.ts";
+import { troubleOf } from "../errors/trouble.ts";
 import type { PulsarClient } from "../index.ts";
 import type { Message } from "../messages/message.ts";
 import { explained } from "./explained-error.ts";
@@ -13,7 +14,7 @@ import { flattened } from "./flattened.ts";
 import type { Topics } from "./patterns.ts";
 import { EventContext, type PulsarContext, RequestContext } from "./pulsar-context.ts";
 import { isReplyTopic, propertiesOf, type Request, requestOf } from "./request.ts";
-import type { Handler, Route } from "./routes.ts";
+import type { Route } from "./routes.ts";
 import { receivedValue } from "./serializers.ts";
 
 export interface DispatcherParts {
@@ -74,15 +75,26 @@ export class Dispatcher {
       // Each handler gets a value of its own, because pipes and handlers can change it.
       const data = await this.#dataOf(message);
       const call = new EventContext([message, consumer, handler.pattern, attempt]);
-      const results = resultsOf(handler, data, call);
-      await withHooks(call, () =>
-        untilAborted(attempt.signal, (complete, error) => results.subscribe({ complete, error })),
-      );
+      let returned: unknown;
+      const results = resultsOf(() => {
+        returned = handler.callback(data, call);
+        return returned;
+      });
+      try {
+        await withHooks(call, () =>
+          untilAborted(attempt.signal, (complete, error) => results.subscribe({ complete, error })),
+        );
+      } finally {
+        // A promise continues after its time limit, and a drain has to wait for it.
+        if (attempt.signal.aborted) await Promise.allSettled([returned]);
+      }
     });
     // Wait for all handlers, so that the next attempt does not overlap with one of them.
-    const failed = (await Promise.allSettled(calls)).find((result) => result.status === "rejected");
-    if (failed === undefined) return;
-    const error = explained(failed.reason);
+    const ended = await Promise.allSettled(calls);
+    const errors = ended.flatMap((result) => (result.status === "rejected" ? [explained(result.reason)] : []));
+    if (errors.length === 0) return;
+    // A handler that waits out an outage must not lose the event because of another one.
+    const error = errors.find(troubleOf) ?? errors[0];
     const canGiveUp = route.consumer.deadLetterPolicy || route.consumer.retryEnable || route.run.onError;
     if (error instanceof FinalError && !canGiveUp) this.#adviseOnce("final");
     throw error;
@@ -105,12 +117,21 @@ export class Dispatcher {
     const call = new RequestContext([message, consumer, handler.pattern, { attempt: attempt.attempt, signal }]);
     const results = defer(() => this.#dataOf(message)).pipe(
       catchError((error: unknown) => throwError(() => errorReply(reasonOf(error)))),
-      mergeMap((data) => resultsOf(handler, data, call, (error) => this.#hidden(about, error))),
+      mergeMap((data) =>
+        resultsOf(
+          () => handler.callback(data, call),
+          (error) => this.#hidden(about, error),
+        ),
+      ),
     );
     try {
       await withHooks(call, () => this.#answer(request, results, signal));
     } catch (error) {
-      if (attempt.signal.aborted || (!signal.aborted && isRetryable(error))) throw error;
+      if (attempt.signal.aborted) throw error;
+      if (!signal.aborted && isRetryable(error)) {
+        // Trouble with the topic of one caller must not pause the requests of all others, so the error has no cause.
+        throw troubleOf(error) === undefined ? error : new Error(`cannot send the reply: ${textOf(error)}`);
+      }
       logger.warn(`${about} is dropped without its reply: ${textOf(error)}`);
     } finally {
       timer?.cancel();
@@ -179,13 +200,8 @@ export class Dispatcher {
  * Calls a handler. Nest reports its error as an Observable that fails, which an asynchronous filter wraps in another.
  * @param replace Replaces an error that no filter has handled.
  */
-function resultsOf(
-  handler: Handler,
-  data: unknown,
-  call: PulsarContext,
-  replace: (error: unknown) => unknown = (error) => error,
-): Observable<unknown> {
-  return defer(async () => handler.callback(data, call)).pipe(
+function resultsOf(call: () => unknown, replace: (error: unknown) => unknown = (error) => error): Observable<unknown> {
+  return defer(async () => call()).pipe(
     catchError((error: unknown) => throwError(() => replace(error))),
     mergeMap(flattened),
   );

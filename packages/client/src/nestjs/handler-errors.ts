@@ -5,7 +5,7 @@ import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-excep
 import { catchError, concatWith, from, mergeMap, type Observable, throwError } from "rxjs";
 import { InvalidConfigurationError, textOf } from "../errors/errors.ts";
 import { FinalError } from "../errors/final-error.ts";
-import { UnavailableError } from "../errors/unavailable-error.ts";
+import { troubleOf } from "../errors/trouble.ts";
 import { explained } from "./explained-error.ts";
 import { flattened } from "./flattened.ts";
 import { EventContext, RequestContext } from "./pulsar-context.ts";
@@ -60,5 +60,5 @@ function failureAfter(results: Observable<unknown>, error: unknown): Observable<
 /** Returns whether an error tells the consumer what to do with the event. */
 function isVerdict(thrown: unknown): boolean {
   const error = explained(thrown);
-  return error instanceof FinalError || error instanceof UnavailableError;
+  return error instanceof FinalError || troubleOf(error) !== undefined;
 }

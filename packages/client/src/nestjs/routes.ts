@@ -15,7 +15,7 @@ import type { Topics } from "./patterns.ts";
  * `@MessagePattern`. The defaults are those of a topic from `defineTopic`, except for these:
  *
  * - `type` is `Shared`. For events of a topic whose definition has a key, it is `Key_Shared`.
- * - For requests, `concurrency` is 100.
+ * - For requests, `concurrency` is 100, and there is no `circuitBreaker`.
  */
 export interface PulsarHandlerOptions
   extends Partial<Omit<ConsumerOptions<unknown>, ReservedOption>>,
@@ -106,6 +106,14 @@ function routeOf(topic: TopicDefinition<unknown>, handlers: Route["handlers"], d
     throw new InvalidConfigurationError(
       `the @MessagePattern of ${topic.name} cannot have the option transaction; set it only in @EventPattern`,
     );
+  }
+  if (!handlers[0].isEventHandler) {
+    if (handlers[0].options.circuitBreaker) {
+      throw new InvalidConfigurationError(
+        `the @MessagePattern of ${topic.name} cannot have the option circuitBreaker, because a failed request is answered; set it in @EventPattern or ServerPulsar`,
+      );
+    }
+    consumer.circuitBreaker = false;
   }
   const decide = optionalFunction("onError", onError);
   const decideByThrown: typeof onError = decide && ((error, ...rest) => decide(unexplained(error), ...rest));
