@@ -2,6 +2,8 @@ import { P as PulsarError } from './types-errors.d.js';
 export { A as AlreadyClosedError, C as ClientErrorCode, b as ConnectionError, I as InvalidConfigurationError, a as PulsarErrorCode, S as SchemaError, c as ServerErrorName, d as ServerResponseError, T as TimeoutError } from './types-errors.d.js';
 import { C as ConnectionSubject, S as ServiceUrlProvider, P as PulsarClientOptions } from './types-client-options.d.js';
 export { a as ConnectionChange, L as Logger, b as ServiceChoice, c as ServiceUrlControl } from './types-client-options.d.js';
+import { S as Stall } from './types-telemetry.d.js';
+export { A as Amount, C as ConsumerTelemetry, L as LookupType, M as MessagePlace, P as ProducerTelemetry, a as SendTelemetry, b as StallKind, T as Telemetry } from './types-telemetry.d.js';
 import { c as ConsumerPayloadOptions, G as Gap, R as Reader, d as ConsumerInterceptor, e as ProducerOptions, f as TopicToWrite, P as Producer, V as ValueToSend, a as ConsumerOptions, g as TopicToRead, C as Consumer, D as DrainOptions, h as CloseResult, i as CloseOptions } from './types-reader.d.js';
 export { A as AcknowledgeOptions, j as AutoSplitPolicy, B as BatchContext, k as BatchHandler, l as BatchReceivePolicy, m as ConsumerCryptoFailureAction, n as ConsumerEventListener, o as ConsumerStats, p as CryptoKeyReader, q as DeadLetterPolicy, E as EncryptionKeyInfo, F as FailureAction, r as FailureDecision, s as FixedKeys, H as HandlerContext, t as HashingScheme, I as InitialPosition, K as KeySharedPolicy, M as MessageHandler, u as MessageListener, v as MessageRouter, w as MessageRoutingMode, x as MultiplierBackoffOptions, y as PauseOptions, z as ProducerAccessModeName, J as ProducerCryptoFailureAction, L as ProducerInterceptor, N as ProducerStats, O as ReceiveOptions, Q as ReconsumeOptions, S as RedeliveryBackoff, U as RunBatchesOptions, b as RunOptions, W as SeekFunction, X as SeekOptions, Y as SeekPosition, Z as StickyPolicy, _ as SubscriptionMode, $ as SubscriptionTopicsMode, a0 as SubscriptionType, a1 as TopicDefinition, a2 as TopicDefinitionOptions, a3 as TopicProducerOptions, T as TransactionContext, a4 as TransactionalOptions, a5 as UnsubscribeOptions, a6 as defineTopic, a7 as fixedKeys, a8 as multiplierRedeliveryBackoff } from './types-reader.d.js';
 import { M as MessageId } from './types-message-id.d.js';
@@ -12,7 +14,6 @@ import { S as Schema } from './types-schema.d.js';
 export { a as SchemaInfo, b as SchemaReader, c as SchemaTypeName } from './types-schema.d.js';
 import { A as Authentication, C as ClientTlsOptions } from './types-authentication.d.js';
 export { a as ClientCertificate, b as ClientRuntime, c as basicAuthentication, t as tokenAuthentication } from './types-authentication.d.js';
-export { A as Amount, C as ConsumerTelemetry, L as LookupType, M as MessagePlace, P as ProducerTelemetry, S as SendTelemetry, T as Telemetry } from './types-telemetry.d.js';
 export { G as GenericRecord, S as SchemaFormat, a as autoConsumeSchema, b as autoProduceSchema } from './types-auto-schemas.d.js';
 interface Disconnection extends ConnectionSubject {
     readonly error: PulsarError | undefined;
@@ -28,6 +29,7 @@ interface ClientHealth {
     readonly state: "open" | "draining" | "closed";
     readonly disconnected: readonly Disconnection[];
     readonly blockedKeys?: readonly BlockedKey[] | undefined;
+    readonly stalls?: readonly Stall[] | undefined;
 }
 interface ReaderSettings<T = Uint8Array, Topic = string> extends ConsumerPayloadOptions {
     topic: Topic;
@@ -108,6 +110,14 @@ declare function oauth2Authentication(options: OAuth2Options): Authentication;
 declare class FinalError extends Error {
     static readonly name: string;
     constructor(message: string, options?: ErrorOptions);
+}
+interface UnavailableErrorOptions extends ErrorOptions {
+    retryAfterMs?: number | undefined;
+}
+declare class UnavailableError extends Error {
+    static readonly name: string;
+    readonly retryAfterMs: number | undefined;
+    constructor(message: string, options?: UnavailableErrorOptions);
 }
 interface AutoClusterFailoverOptions {
     primary: string;
@@ -222,5 +232,5 @@ declare const PulsarClient: {
     readonly prototype: PulsarClient;
 };
 declare function createClient(options: PulsarClientOptions): PulsarClient;
-export { Authentication, ClientTlsOptions, CloseOptions, CloseResult, ConnectionSubject, Consumer, ConsumerInterceptor, ConsumerOptions, DrainOptions, FinalError, Gap, Message, MessageId, Producer, ProducerOptions, PulsarClient, PulsarClientOptions, PulsarError, Reader, Schema, SendOptions, ServiceUrlProvider, TableView, TopicToRead, TopicToWrite, Transaction, TransactionOptions, ValueToSend, autoClusterFailover, booleanSchema, bytesSchema, controlledClusterFailover, createClient, dateSchema, doubleSchema, floatSchema, instantSchema, int16Schema, int32Schema, int64Schema, int8Schema, jsonSchema, keyValueSchema, localDateSchema, localDateTimeSchema, localTimeSchema, oauth2Authentication, stringSchema, timeSchema, timestampSchema, tlsAuthentication, tokenFileAuthentication };
-export type { AutoClusterFailoverOptions, BlockedKey, ClientHealth, ControlledClusterFailoverOptions, Disconnection, JsonDefinitionOptions, JsonSchemaOptions, KeyValue, KeyValueOptions, OAuth2ClientCredentials, OAuth2Options, ReaderOptions, ReaderSettings, ReaderStart, StandardValidator, TableViewListener, TableViewOptions, TlsAuthenticationOptions };
+export { Authentication, ClientTlsOptions, CloseOptions, CloseResult, ConnectionSubject, Consumer, ConsumerInterceptor, ConsumerOptions, DrainOptions, FinalError, Gap, Message, MessageId, Producer, ProducerOptions, PulsarClient, PulsarClientOptions, PulsarError, Reader, Schema, SendOptions, ServiceUrlProvider, Stall, TableView, TopicToRead, TopicToWrite, Transaction, TransactionOptions, UnavailableError, ValueToSend, autoClusterFailover, booleanSchema, bytesSchema, controlledClusterFailover, createClient, dateSchema, doubleSchema, floatSchema, instantSchema, int16Schema, int32Schema, int64Schema, int8Schema, jsonSchema, keyValueSchema, localDateSchema, localDateTimeSchema, localTimeSchema, oauth2Authentication, stringSchema, timeSchema, timestampSchema, tlsAuthentication, tokenFileAuthentication };
+export type { AutoClusterFailoverOptions, BlockedKey, ClientHealth, ControlledClusterFailoverOptions, Disconnection, JsonDefinitionOptions, JsonSchemaOptions, KeyValue, KeyValueOptions, OAuth2ClientCredentials, OAuth2Options, ReaderOptions, ReaderSettings, ReaderStart, StandardValidator, TableViewListener, TableViewOptions, TlsAuthenticationOptions, UnavailableErrorOptions };

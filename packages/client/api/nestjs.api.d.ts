@@ -7,9 +7,9 @@ import { C as Consumer, H as HandlerContext, T as TransactionContext, a as Consu
 import { M as Message, T as Transaction, S as SendOptions, a as TransactionOptions } from './types-producer-message.d.js';
 import { LoggerService } from '@nestjs/common';
 import './types-errors.d.js';
+import './types-telemetry.d.js';
 import './types-schema.d.js';
 import './types-authentication.d.js';
-import './types-telemetry.d.js';
 import './types-auto-schemas.d.js';
 interface PulsarTransportOptions {
     client: PulsarClientOptions | PulsarClient;

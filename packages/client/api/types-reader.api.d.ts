@@ -7,6 +7,9 @@ interface ConsumerStats {
     readonly bytesReceived: number;
     readonly acknowledged: number;
     readonly negativelyAcknowledged: number;
+    readonly failedAttempts: number;
+    readonly retryLetters: number;
+    readonly deadLetters: number;
     readonly queuedMessages: number;
     readonly messagesPerSecond: number;
     readonly bytesPerSecond: number;
@@ -52,6 +55,7 @@ interface RunOptions<T = Uint8Array> {
     orderedByKey?: boolean | undefined;
     onError?: ((error: unknown, message: Message<T>, context: HandlerContext) => FailureDecision | Promise<FailureDecision>) | undefined;
     handlerTimeoutMs?: number | undefined;
+    circuitBreaker?: boolean | undefined;
     signal?: AbortSignal | undefined;
 }
 interface RunBatchesOptions<T = Uint8Array> extends RunOptions<T> {
@@ -220,6 +224,7 @@ interface ConsumerOptions<T = Uint8Array, Topic = string> extends ConsumerPayloa
     batchReceivePolicy?: BatchReceivePolicy | undefined;
     messageListener?: MessageListener<T> | undefined;
     messageListenerConcurrency?: number | undefined;
+    circuitBreaker?: boolean | undefined;
     schema?: Schema<never, T> | undefined;
     onActiveConsumerChange?: ((topic: string, active: boolean) => void) | undefined;
     consumerEventListener?: ConsumerEventListener | undefined;

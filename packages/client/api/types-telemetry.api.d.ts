@@ -1,5 +1,14 @@
 import { P as ProducerMessage, M as Message } from './types-producer-message.d.js';
 import { M as MessageId } from './types-message-id.d.js';
+type StallKind = "outage" | "paused" | "slowHandler" | "deadLetterTopic" | "retryTopic" | "decryption" | "schema" | "codec" | "disconnected" | "subscribe" | "producer" | "send" | "failingKey" | "full";
+interface Stall {
+    readonly kind: StallKind;
+    readonly topic: string;
+    readonly subscription?: string | undefined;
+    readonly key?: string | undefined;
+    readonly reason: string;
+    readonly since: number;
+}
 interface MessagePlace {
     readonly ledgerId: number;
     readonly entryId: number;
@@ -23,6 +32,8 @@ interface Telemetry {
     connectionFailed(): void;
     lookup(type: LookupType, transport: "binary" | "http", seconds: number, succeeded: boolean): void;
     memoryUsage(usedBytes: () => number, limitBytes: number): void;
+    stalled?(stall: Stall): ((seconds: number) => void) | undefined;
+    gap?(topic: string, reason: string): void;
     close(): void;
 }
 interface Amount {
@@ -45,8 +56,12 @@ interface ConsumerTelemetry {
     received(messages: number, bytes: number): void;
     taken(message: Message<unknown>): void;
     processing<R>(message: Message<unknown>, run: () => R): R;
-    acknowledged(place: MessagePlace, cumulative: boolean): void;
+    batchStarted?(messages: readonly Message<unknown>[], signal: AbortSignal): ((run: () => unknown) => unknown) | undefined;
+    failed?(message: Message<unknown>, error: unknown): void;
+    letterProperties?(message: Message<unknown>): Record<string, string> | undefined;
+    forwarded?(message: Message<unknown>, to: "retry" | "dead-letter"): void;
+    acknowledged(place: MessagePlace, cumulative: boolean, inTransaction?: boolean): void;
     negativelyAcknowledged(place: MessagePlace): void;
     closed(): void;
 }
-export type { Amount as A, ConsumerTelemetry as C, LookupType as L, MessagePlace as M, ProducerTelemetry as P, SendTelemetry as S, Telemetry as T };
+export type { Amount as A, ConsumerTelemetry as C, LookupType as L, MessagePlace as M, ProducerTelemetry as P, Stall as S, Telemetry as T, SendTelemetry as a, StallKind as b };
