@@ -30,6 +30,7 @@ import {
   RETRY_TOPIC,
   SUBSCRIPTION,
   TOPIC,
+  TRANSACTION_MS,
 } from "./worker-plan.ts";
 import type { WorkerWorld } from "./worker-world.ts";
 
@@ -112,7 +113,7 @@ export class ClientWorker extends Worker {
       ...(onError === undefined
         ? {}
         : { onError: (error: unknown) => (error instanceof FinalError ? undefined : onError) }),
-      ...(transactional ? { transaction: { timeoutMs: 5_000 } } : {}),
+      ...(transactional ? { transaction: { timeoutMs: TRANSACTION_MS } } : {}),
     };
     switch (this.record.way) {
       case "run":

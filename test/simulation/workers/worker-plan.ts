@@ -9,6 +9,7 @@ export const RESULT_TOPIC = "persistent://public/default/results";
 export const SUBSCRIPTION = "s";
 export const WORKERS_MAX = 5;
 export const DRAIN_MS_MAX = 20_000;
+export const TRANSACTION_MS = 5_000;
 
 const TYPES = ["Exclusive", "Failover", "Shared", "Key_Shared"] as const;
 const VERSIONS = ["2.10", "3.0", "4.0", "4.0", "4.2"] as const;

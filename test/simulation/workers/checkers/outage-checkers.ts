@@ -8,7 +8,14 @@ import {
   type WorkerHistory,
   type WorkerRecord,
 } from "../worker-history.ts";
-import { attemptsMax, hasHandler, needsBreaker, type TroubleKind, type WorkerPlan } from "../worker-plan.ts";
+import {
+  attemptsMax,
+  hasHandler,
+  needsBreaker,
+  TRANSACTION_MS,
+  type TroubleKind,
+  type WorkerPlan,
+} from "../worker-plan.ts";
 import { failuresUntil, groups, hasFailed, isFinal, isQuiet, pairs, type Violation } from "./evidence.ts";
 import { countsLeaving, hasClassicKeyShared } from "./version-limits.ts";
 
@@ -60,6 +67,10 @@ function mayBeRetryLetter({ plan, workers }: WorkerHistory, job: Job, atMs: numb
 
 function refusalsOf({ calls }: Job | WorkerRecord, untilMs = NEVER): Call[] {
   return calls.filter(({ fate, startMs }) => fate === "refused" && startMs <= untilMs);
+}
+
+function timeLimitMs({ ackTimeoutMs = NEVER, transactional }: WorkerPlan): number {
+  return Math.min(ackTimeoutMs, transactional ? TRANSACTION_MS : NEVER);
 }
 
 /** Returns the wait that the application asks for, or 0 if its value is not usable. */
@@ -115,7 +126,8 @@ function stalledJob(history: WorkerHistory, worker: WorkerRecord, atMs: number):
   const { plan, trouble } = history;
   const fromMs = atMs - STALL_MS;
   const hanging = worker.calls.find(({ startMs, endMs }) => startMs < fromMs && endMs > atMs);
-  if (hanging !== undefined) return hanging.jobs[0];
+  // A call that has timed out no longer holds its job.
+  if (hanging !== undefined && timeLimitMs(plan) === NEVER) return hanging.jobs[0];
   const waiting = fromMs < 0 ? [] : waitingJobs(history, worker, fromMs, atMs);
   if (plan.trouble === "dead-letter topic" && atMs < (trouble?.untilMs ?? 0)) {
     const exhausted = waiting.find((job) => isExhausted(plan, worker, job, fromMs));
@@ -237,7 +249,7 @@ export function* callsDoNotOverlap({ plan, jobs }: WorkerHistory): Iterable<Viol
     // A retry letter is another message.
     const ofMessage = groups(job.calls, (call) => `${call.worker.name} ${call.entries[call.jobs.indexOf(job)]}`);
     for (const [one, { worker, startMs }] of ofMessage.flatMap(pairs)) {
-      const givenUpMs = one.startMs + (plan.ackTimeoutMs ?? NEVER) + (one.jobs.length > 1 ? 60_000 : 0);
+      const givenUpMs = one.startMs + timeLimitMs(plan) + (one.jobs.length > 1 ? 60_000 : 0);
       if (!hasHandler(worker.way) || one.endMs <= startMs || givenUpMs <= startMs + 1) continue;
       yield {
         text: `job ${job.id} is in two calls of ${worker.name} at ${startMs.toFixed(0)} ms`,
