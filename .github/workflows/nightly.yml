@@ -23,7 +23,7 @@ jobs:
           - micromamba create -qy -p /tmp/node -c conda-forge nodejs && PATH=/tmp/node/bin:$PATH npm run test:long
           - npm run test:versions
           - npm run test:profiles
-          - npm run test:cluster
+          - sudo apt-get update && sudo apt-get install --yes postgresql && npm run test:cluster
           - npm run test:broker-suite
           - npm run test:explore
           - npm run test:differential:mutations

@@ -19,7 +19,7 @@ export async function startBilling(client: PulsarClient): Promise<void> {
     topic: orders,
     subscription: "billing",
     type: "Key_Shared",
-    // Retry after 1, 2, 4, 8 and 16 seconds. Choose delays that outlast an outage of your database.
+    // Retry after 1, 2, 4, 8 and 16 seconds. An order that still fails becomes a dead letter.
     negativeAckRedeliveryBackoff: multiplierRedeliveryBackoff({ minDelayMs: 1000 }),
     deadLetterPolicy: { maxRedeliverCount: 5 },
   });
@@ -30,6 +30,7 @@ export async function startBilling(client: PulsarClient): Promise<void> {
       await storeCharge(id, { customer, total });
       await client.send(invoices, { orderId: id, customer, total });
     },
-    { concurrency: 10 },
+    // If all orders fail, the database is down. The circuit breaker then pauses the work, and the orders keep their attempts.
+    { concurrency: 10, circuitBreaker: true },
   );
 }

@@ -1,15 +1,23 @@
-/** The URL of a database with an HTTP API. Without it, the example only prints what it would store. */
+import { Pool } from "pg";
+
+/** The URL of a PostgreSQL database with the table of schema.sql. Without it, the example only prints what it would store. */
 const { DATABASE_URL } = process.env;
+
+// The time limits turn a silent database into errors, which the circuit breaker can count.
+const pool = new Pool({ connectionString: DATABASE_URL, connectionTimeoutMillis: 5_000, query_timeout: 10_000 });
+// Without a listener, the loss of an idle connection ends the process. The next query connects again, or reports the outage.
+pool.on("error", () => undefined);
 
 /** Stores a charge under the id of its order, so that an order that arrives twice is charged once. */
 export async function storeCharge(orderId: string, charge: { customer: string; total: number }): Promise<void> {
   if (DATABASE_URL === undefined) return console.log("charge", orderId, charge);
-  const response = await fetch(`${DATABASE_URL}/charges/${encodeURIComponent(orderId)}`, {
-    method: "PUT",
-    headers: { "content-type": "application/json" },
-    body: JSON.stringify(charge),
-    signal: AbortSignal.timeout(10_000),
-  });
-  const answer = await response.text();
-  if (!response.ok) throw new Error(`The database rejected the order ${orderId}: ${response.status} ${answer}`);
+  await pool.query("INSERT INTO charges (order_id, customer, total) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING", [
+    orderId,
+    charge.customer,
+    charge.total,
+  ]);
+}
+
+export function closeDatabase(): Promise<void> {
+  return pool.end();
 }

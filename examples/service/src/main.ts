@@ -4,6 +4,7 @@ import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { PulsarClient, PulsarError } from "@pulsewire/client";
 import { Order, orders, startBilling } from "./billing.ts";
+import { closeDatabase } from "./database.ts";
 
 const client = new PulsarClient({ serviceUrl: process.env.PULSAR_URL ?? "pulsar://localhost:6650", logger: console });
 await startBilling(client);
@@ -43,8 +44,9 @@ async function stop(): Promise<void> {
   const limit = setTimeout(() => server.closeAllConnections(), 5_000);
   await closed;
   clearTimeout(limit);
-  // Requests need the client, so close it last.
+  // Requests need the client, and its handlers need the database.
   await client.close({ drain: true, timeoutMs: 20_000 });
+  await closeDatabase();
 }
 
 process.once("SIGTERM", stop);

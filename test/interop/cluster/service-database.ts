@@ -1,52 +1,73 @@
-import { once } from "node:events";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
-import { json } from "node:stream/consumers";
-import { sleep } from "../client/kit.ts";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { Client, escapeIdentifier, type QueryResultRow } from "pg";
+import { root } from "../../bundle.ts";
+import type { Postgres } from "../postgres.ts";
 
-/** Duration of a request, in ms. Handlers are therefore running when a fault happens. */
-const LATENCY_MS = 20;
+/**
+ * Records each write, and lets it take 20 ms, so that handlers are running when a fault happens. An order with a sequence of
+ * its name fails until that is positive. Unlike a table, a sequence keeps the changes of a failed statement.
+ */
+const RECORDER = `
+  CREATE TABLE writes (position bigserial, order_id text, customer text);
+  CREATE FUNCTION record() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+    IF nextval(to_regclass(quote_ident(NEW.order_id))) <= 0 THEN RAISE 'the charge is not allowed'; END IF;
+    INSERT INTO writes (order_id, customer) VALUES (NEW.order_id, NEW.customer);
+    PERFORM pg_sleep(0.02);
+    RETURN NEW;
+  END $$;
+  CREATE TRIGGER record BEFORE INSERT ON charges FOR EACH ROW EXECUTE FUNCTION record();`;
 
-/** The database of `examples/service`. Records every write. */
-export class ServiceDatabase implements Disposable {
-  isDown = false;
-  /** The ids of the orders that it always rejects, and how often it has done so. */
-  readonly rejections: Map<string, number> = new Map();
-  /** The ids of the orders whose next write fails. */
-  readonly failsOnce: Set<string> = new Set();
-  /** The stored totals by the id of their order. */
-  readonly totals: Map<string, number> = new Map();
-  /** The ids of the written orders of each customer, with repetitions. */
-  readonly writes: Map<string, string[]> = new Map();
+/** More failures than any order reaches. */
+export const ALWAYS = 1_000_000;
 
-  readonly #server = createServer(async (request, response) => {
-    // A killed process can leave an incomplete request.
-    const charge = (await json(request).catch(() => undefined)) as { customer: string; total: number } | undefined;
-    const id = request.url?.split("/").at(-1) ?? "";
-    const status = charge === undefined ? 400 : this.#write(id, charge.customer, charge.total);
-    await sleep(LATENCY_MS);
-    response.writeHead(status).end();
-  });
+/** The database of `examples/service`. */
+export class ServiceDatabase {
+  readonly #url: string;
 
-  /** Resolves with the URL. */
-  async listen(): Promise<string> {
-    await once(this.#server.listen(0, "127.0.0.1"), "listening");
-    return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
+  static async create({ url }: Postgres): Promise<ServiceDatabase> {
+    const database = new ServiceDatabase(url);
+    await database.#query((await readFile(join(root, "examples/service/schema.sql"), "utf8")) + RECORDER);
+    return database;
   }
 
-  [Symbol.dispose](): void {
-    this.#server.close().closeAllConnections();
+  private constructor(url: string) {
+    this.#url = url;
   }
 
-  #write(id: string, customer: string, total: number): number {
-    const rejections = this.rejections.get(id);
-    if (rejections !== undefined) {
-      this.rejections.set(id, rejections + 1);
-      return 422;
+  /** Makes the first writes of some orders fail. */
+  async reject(ids: readonly string[], times: number): Promise<void> {
+    await this.#query(ids.map((id) => `CREATE SEQUENCE ${escapeIdentifier(id)} MINVALUE ${1 - times};`).join(""));
+  }
+
+  /** Returns how often the service has tried to write an order that was passed to `reject`. */
+  async attemptsOf(id: string): Promise<number> {
+    const sql = "SELECT last_value - start_value + 1 AS count FROM pg_sequences WHERE sequencename = $1";
+    return Number((await this.#query(sql, id))[0]?.count ?? 0);
+  }
+
+  /** Returns the stored totals of some orders by their ids. */
+  async totalsOf(ids: readonly string[]): Promise<Map<string, number>> {
+    const rows = await this.#query("SELECT order_id, total FROM charges WHERE order_id = ANY($1)", ids);
+    return new Map(rows.map((row) => [row.order_id, Number(row.total)]));
+  }
+
+  /** Returns the ids of the written orders of each customer, with repetitions. */
+  async writes(): Promise<Map<string, string[]>> {
+    const rows = await this.#query(
+      "SELECT customer, array_agg(order_id ORDER BY position) AS ids FROM writes GROUP BY 1",
+    );
+    return new Map(rows.map(({ customer, ids }) => [customer, ids]));
+  }
+
+  /** Keeps no connection, because tests stop the server. */
+  async #query(sql: string, ...values: unknown[]): Promise<QueryResultRow[]> {
+    const client = new Client(this.#url);
+    await client.connect();
+    try {
+      return (await client.query(sql, values)).rows;
+    } finally {
+      await client.end();
     }
-    if (this.isDown || this.failsOnce.delete(id)) return 503;
-    this.totals.set(id, total);
-    this.writes.set(customer, [...(this.writes.get(customer) ?? []), id]);
-    return 204;
   }
 }

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { Agent, request } from "node:http";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
+import type { ClientHealth } from "@pulsewire/client";
 import { root } from "../../bundle.ts";
 import { spawnBound } from "../bound-process.ts";
 import { sleep, until } from "../client/kit.ts";
@@ -17,8 +18,8 @@ export interface Order {
 interface Service {
   readonly child: ChildProcess;
   url?: string | undefined;
-  /** The end of its standard error. */
-  errors: string;
+  /** Everything that it has printed. */
+  log: string;
 }
 
 /** Processes of `examples/service` behind a load balancer. */
@@ -32,30 +33,42 @@ export class ServiceFleet implements Disposable {
     this.#env = { ...env, PORT: "0" };
   }
 
+  get logs(): string[] {
+    return this.#services.map(({ log }) => log);
+  }
+
+  health(): Promise<ClientHealth[]> {
+    return Promise.all(
+      this.#services.map(async ({ url }) => (await (await fetch(`${url}/ready`)).json()) as ClientHealth),
+    );
+  }
+
   /** Starts a process. Resolves when it accepts orders. */
   async start(): Promise<void> {
     const args = ["--conditions=source", "--import", "tsx", "examples/service/src/main.ts"];
     const child = spawnBound(process.execPath, args, { cwd: root, env: this.#env, errors: "pipe" });
-    const service: Service = { child, errors: "" };
+    const service: Service = { child, log: "" };
     this.#services.push(service);
     child.stderr?.on("data", (chunk) => {
-      service.errors = `${service.errors}${chunk}`.slice(-3000);
+      service.log += chunk;
     });
     createInterface({ input: child.stdout as Readable }).on("line", (line) => {
+      service.log += `${line}\n`;
       service.url ??= /^listening on (\S+)/.exec(line)?.[1];
     });
     await until("the start of a service", 90_000, () => service.url !== undefined || hasEnded(service));
-    if (hasEnded(service)) throw new Error(`A service did not start: ${service.errors}`);
+    if (hasEnded(service)) throw new Error(`A service did not start: ${service.log.slice(-3000)}`);
   }
 
   /** Ends the oldest process. Rejects if it has crashed, or does not end cleanly after SIGTERM. */
   async stop(signal: "SIGTERM" | "SIGKILL"): Promise<void> {
     const service = this.#services.shift() as Service;
     const { child } = service;
-    if (hasEnded(service)) throw new Error(`A service has crashed: ${service.errors}`);
+    if (hasEnded(service)) throw new Error(`A service has crashed: ${service.log.slice(-3000)}`);
     child.kill(signal);
     await until(`the end of a service after ${signal}`, 40_000, () => hasEnded(service));
-    if (signal === "SIGTERM" && child.exitCode !== 0) throw new Error(`A service failed to stop: ${service.errors}`);
+    if (signal === "SIGTERM" && child.exitCode !== 0)
+      throw new Error(`A service failed to stop: ${service.log.slice(-3000)}`);
   }
 
   /** Sends an order to the processes in turn, until one accepts it. */

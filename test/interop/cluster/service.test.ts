@@ -3,9 +3,10 @@ import { PulsarClient } from "@pulsewire/client";
 import type { PulsarAdmin } from "@pulsewire/client/admin";
 import { expect, it } from "vitest";
 import { limitsOf } from "../client/broker-limits.ts";
-import { sleep, until } from "../client/kit.ts";
+import { sleep } from "../client/kit.ts";
+import { type Postgres, startPostgres } from "../postgres.ts";
 import { SERVICE_URL, startRealCluster } from "./real-cluster.ts";
-import { ServiceDatabase } from "./service-database.ts";
+import { ALWAYS, ServiceDatabase } from "./service-database.ts";
 import { type Order, ServiceFleet } from "./service-fleet.ts";
 import { findDisorder } from "./write-order.ts";
 
@@ -21,6 +22,8 @@ class Shop {
   readonly placed = new Map<string, Order[]>();
   /** The ids of the orders in the dead-letter topic. */
   readonly dead = new Set<string>();
+  /** The ids of the orders that the database always rejects. */
+  readonly failing = new Set<string>();
   readonly #fleet: ServiceFleet;
   readonly #database: ServiceDatabase;
 
@@ -32,26 +35,35 @@ class Shop {
   /** Places orders for each customer, and causes a fault meanwhile. Resolves with their ids when they are processed. */
   async wave(name: string, ordersEach: number, fault: () => Promise<unknown>): Promise<string[]> {
     const startMs = Date.now();
-    const { totals, failsOnce } = this.#database;
     const orders = CUSTOMERS.map((customer) => this.#next(customer, ordersEach));
     const ids = orders.flat().map(({ id }) => id);
-    for (const [i, id] of ids.entries()) if (i % 101 === 0) failsOnce.add(id);
-    const faultAt = totals.size + ids.length / 5;
+    await this.#database.reject(
+      ids.filter((_, i) => i % 101 === 0),
+      1,
+    );
+    const open = async (): Promise<number> => {
+      const totals = await this.#database.totalsOf(ids);
+      return ids.filter((id) => !totals.has(id) && !this.dead.has(id)).length;
+    };
+    const patience = { timeout: PATIENCE_MS, interval: 100, message: `unprocessed orders of ${name}` };
     await Promise.all([
       ...orders.map((own) => this.#place(own)),
-      until(`the orders before ${name}`, PATIENCE_MS, () => totals.size >= faultAt).then(fault),
+      expect
+        .poll(open, patience)
+        .toBeLessThanOrEqual(0.8 * ids.length)
+        .then(fault),
     ]);
-    const open = (): string[] => ids.filter((id) => !totals.has(id) && !this.dead.has(id)).slice(0, 10);
-    await expect.poll(open, { timeout: PATIENCE_MS, message: `unprocessed orders after ${name}` }).toEqual([]);
+    await expect.poll(open, patience).toBe(0);
     console.log(`${name}: ${ids.length} orders in ${Date.now() - startMs} ms`);
     return ids;
   }
 
   /** Places an order that always fails, between two good ones of a new customer. */
-  placeFailing(): Promise<void> {
-    const { rejections } = this.#database;
-    const orders = this.#next(`failing-${rejections.size}`, 3);
-    rejections.set((orders[1] as Order).id, 0);
+  async placeFailing(): Promise<void> {
+    const orders = this.#next(`failing-${this.failing.size}`, 3);
+    const { id } = orders[1] as Order;
+    this.failing.add(id);
+    await this.#database.reject([id], ALWAYS);
     return this.#place(orders);
   }
 
@@ -69,12 +81,7 @@ class Shop {
 }
 
 /** Places 100 orders for each customer. Resolves with the ids of those whose handlers a fault may have interrupted. */
-async function disturb(
-  shop: Shop,
-  fleet: ServiceFleet,
-  database: ServiceDatabase,
-  admin: PulsarAdmin,
-): Promise<Set<string>> {
+async function disturb(shop: Shop, fleet: ServiceFleet, postgres: Postgres, admin: PulsarAdmin): Promise<Set<string>> {
   const interrupted: string[] = [];
   const restart = (signal: "SIGTERM" | "SIGKILL") => () => fleet.stop(signal).then(() => fleet.start());
   const unloadTopic = (): Promise<void> => admin.topics.unload("orders");
@@ -86,15 +93,14 @@ async function disturb(
     if (round === 4 || round === 8) interrupted.push(...(await shop.wave("namespace unload", 5, unloadNamespace)));
     if (round === 5) interrupted.push(...(await shop.wave("kill -9", 5, restart("SIGKILL"))));
   }
-  // Keys move to a new process while their orders wait for a retry. No running handler can write meanwhile. The outage is
-  // shorter than the 31 seconds for which the example retries.
+  // Keys move to a new process while their orders wait for a retry. No running handler can write meanwhile.
   await fleet.stop("SIGTERM");
   await shop.wave("database outage", 15, async () => {
-    database.isDown = true;
+    await postgres.stop();
     await Promise.all([fleet.start(), sleep(8000)]);
     await unloadTopic();
     await sleep(2000);
-    database.isDown = false;
+    await postgres.start();
   });
   return new Set(interrupted);
 }
@@ -110,14 +116,15 @@ it.each(["4.2.4", "4.0.8"] as const)(
     expect(await admin.brokers.version()).toBe(version);
     await admin.topics.createPartitioned("orders", 4);
     await using client = new PulsarClient({ serviceUrl: SERVICE_URL });
-    using database = new ServiceDatabase();
-    using fleet = new ServiceFleet({ PULSAR_URL: SERVICE_URL, DATABASE_URL: await database.listen() });
+    await using postgres = await startPostgres();
+    const database = await ServiceDatabase.create(postgres);
+    using fleet = new ServiceFleet({ PULSAR_URL: SERVICE_URL, DATABASE_URL: postgres.url });
     for (let i = 0; i < PROCESSES; i++) await fleet.start();
     const shop = new Shop(fleet, database);
     const letters = await client.subscribe({ topic: "orders-billing-DLQ", subscription: "inspection" });
     const inspecting = letters.run((letter) => void shop.dead.add(JSON.parse(letter.text()).id));
 
-    const interrupted = await disturb(shop, fleet, database, admin);
+    const interrupted = await disturb(shop, fleet, postgres, admin);
 
     const patience = { timeout: PATIENCE_MS, interval: 500 };
     const backlog = async () => (await admin.topics.partitionedStats("orders")).subscriptions.billing?.msgBacklog;
@@ -130,12 +137,13 @@ it.each(["4.2.4", "4.0.8"] as const)(
     await letters.close();
     await inspecting;
 
-    const { rejections, totals, writes } = database;
+    const totals = await database.totalsOf([...shop.placed.values()].flat().map(({ id }) => id));
+    const writes = await database.writes();
     console.log(
       `${totals.size} charges in ${[...writes.values()].flat().length} writes, ${shop.dead.size} dead letters`,
     );
     const problems = [...shop.placed].flatMap(([customer, orders]) => {
-      const good = orders.filter(({ id }) => !rejections.has(id));
+      const good = orders.filter(({ id }) => !shop.failing.has(id));
       const ids = good.map(({ id }) => id);
       const wrong = good.find(({ id, amount }) => totals.get(id) !== amount * PRICE);
       return (
@@ -143,9 +151,9 @@ it.each(["4.2.4", "4.0.8"] as const)(
       );
     });
     expect.soft(problems.slice(0, 20), `${problems.length} customers with a wrong state`).toEqual([]);
-    expect.soft([...shop.dead].sort(), "dead letters").toEqual([...rejections.keys()].sort());
-    const early = [...rejections].filter(([, attempts]) => attempts < ATTEMPTS);
-    expect.soft(early, "dead letters with too few attempts").toEqual([]);
+    expect.soft([...shop.dead].sort(), "dead letters").toEqual([...shop.failing].sort());
+    for (const id of shop.failing)
+      expect.soft(await database.attemptsOf(id), `attempts of ${id}`).toBeGreaterThanOrEqual(ATTEMPTS);
     expect(totals.size).toBeGreaterThanOrEqual(50_000);
   },
 );

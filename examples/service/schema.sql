@@ -1,0 +1,6 @@
+-- Run once: psql "$DATABASE_URL" --file schema.sql
+CREATE TABLE charges (
+  order_id text PRIMARY KEY,
+  customer text NOT NULL,
+  total numeric(12, 2) NOT NULL
+);
