@@ -21,7 +21,7 @@ interface Place {
   readonly namespace: string;
   readonly admin: PulsarAdmin;
   caller(): ClientPulsar;
-  serve(...methods: Method[]): Promise<void>;
+  serve(...methods: Method[]): Promise<{ close(): Promise<void> }>;
   /** Resolves when the service has acknowledged all messages of a topic. */
   drained(topic: string): Promise<void>;
 }
@@ -46,6 +46,7 @@ async function newPlace({ serviceUrl, adminUrl }: ServerAddress): Promise<Place>
       const app = (await Test.createTestingModule(metadata).compile()).createNestMicroservice({ strategy });
       onTestFinished(() => app.close());
       await app.listen();
+      return app;
     },
     drained: (topic) =>
       until(`the backlog of ${topic} is empty`, WAIT_MS, async () => {
@@ -65,6 +66,25 @@ async function exchangeOrder(place: Place, startPartner: () => Promise<unknown>)
 
 /** Declares the tests of the transport on a server. */
 export function testNest(server: () => ServerAddress): void {
+  it("answers each request once while an instance shuts down", async () => {
+    const place = await newPlace(server());
+    const caller = place.caller();
+    const finish = deferred<number>();
+    const handled: number[] = [];
+    const handler: Method = [MessagePattern("echo"), (n: number) => (handled.push(n) === 1 ? finish.promise : n)];
+    const ask = (n: number): Promise<number> => lastValueFrom(caller.send("echo", n));
+    const old = await place.serve(handler);
+    const slow = ask(0);
+    await ask(1);
+    await place.serve(handler);
+    const closing = old.close();
+    for (let n = 2; n < 22; n += 2) expect(await Promise.all([ask(n), ask(n + 1)])).toEqual([n, n + 1]);
+    finish.resolve(-1);
+    await closing;
+    await place.drained("echo");
+    expect([await slow, handled.length]).toEqual([-1, 22]);
+  });
+
   it("Python reads and writes events, and answers a request", async () => {
     await python.prepare();
     const place = await newPlace(server());

@@ -176,3 +176,11 @@ it.each<[string, Error, boolean]>([
     expect([await scene.backlog("t"), handled.size]).toEqual([0, 20]);
   },
 );
+
+it("logs a failed event once", async () => {
+  const scene = await Scene.start();
+  await scene.serve([[on, throwing(new Error("no stock"))]]);
+  await scene.t.client.send("t", "1");
+  await scene.t.settle();
+  expect(scene.log.filter((line) => line.includes("no stock"))).toHaveLength(1);
+});

@@ -173,10 +173,11 @@ it.each<[object, string]>([
   const scene = await Scene.start();
   const caller = scene.caller();
   const { handler, started, finish } = slowly("old");
-  const old = await scene.serve([[MessagePattern("t", options), handler]], { consumerName: "a" });
+  const old = await scene.serve([[MessagePattern("t", options), handler]]);
   const slow = lastValueFrom(caller.send("t", "slow"));
   await started;
-  await scene.serve([[MessagePattern("t", options), () => "new"]], { consumerName: "b" });
+  // Among Failover consumers of one priority, the hashes of their random names would choose the active one.
+  await scene.serve([[MessagePattern("t", options), () => "new"]], { priorityLevel: "type" in options ? 1 : 0 });
   const closing = old.close();
   for (let n = 0; n < 10; n++) expect(await lastValueFrom(caller.send("t", "quick"))).toBe(answering);
   finish();

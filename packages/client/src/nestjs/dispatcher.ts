@@ -8,6 +8,7 @@ import { PulsarError, reasonOf, TimeoutError, textOf } from "../errors/errors.ts
 import { FinalError } from "../errors/final-error.ts";
 import { troubleOf } from "../errors/trouble.ts";
 import type { PulsarClient } from "../index.ts";
+import { ErrorReport } from "../kit/error-report.ts";
 import type { Message } from "../messages/message.ts";
 import { explained } from "./explained-error.ts";
 import { flattened } from "./flattened.ts";
@@ -75,6 +76,7 @@ export class Dispatcher {
       // Each handler gets a value of its own, because pipes and handlers can change it.
       const data = await this.#dataOf(message);
       const call = new EventContext([message, consumer, handler.pattern, attempt]);
+      call.isFailureLogged = route.handlers.length === 1 && route.run.onError === undefined;
       let returned: unknown;
       const results = resultsOf(() => {
         returned = handler.callback(data, call);
@@ -191,7 +193,7 @@ export class Dispatcher {
 
   /** Logs an error that no filter has handled, and returns what the caller may know about it. */
   #hidden(about: string, error: unknown): unknown {
-    this.#parts.logger.error(`${about} failed: ${textOf(error)}`);
+    this.#parts.logger.error(`${about} failed: ${new ErrorReport(error)}`);
     return errorReply(HIDDEN_ERROR);
   }
 }

@@ -2,13 +2,17 @@
 import { type ArgumentsHost, Logger } from "@nestjs/common";
 import { BaseRpcExceptionFilter } from "@nestjs/microservices";
 import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-exceptions-handler.js";
-import { catchError, concatWith, from, mergeMap, type Observable, throwError } from "rxjs";
-import { InvalidConfigurationError, textOf } from "../errors/errors.ts";
+import { catchError, concatWith, EMPTY, from, mergeMap, type Observable, throwError } from "rxjs";
+import { InvalidConfigurationError } from "../errors/errors.ts";
 import { FinalError } from "../errors/final-error.ts";
 import { troubleOf } from "../errors/trouble.ts";
+import { ErrorReport } from "../kit/error-report.ts";
 import { explained } from "./explained-error.ts";
 import { flattened } from "./flattened.ts";
 import { EventContext, RequestContext } from "./pulsar-context.ts";
+
+/** Keeps Nest's default filter from logging each failure again, without the consumer's limits and redaction. */
+const SILENT: PropertyDescriptorMap = { handleUnknownError: { value: () => EMPTY } };
 
 let isWrapped = false;
 
@@ -34,12 +38,13 @@ export function keepHandlerErrors(): void {
     const [error, host]: [unknown, ArgumentsHost, ...unknown[]] = args;
     const call: unknown = host.getArgByIndex(1);
     if (!(call instanceof EventContext || call instanceof RequestContext)) return handle.apply(this, args);
+    const filters: unknown = call instanceof EventContext && call.isFailureLogged ? Object.create(this, SILENT) : this;
     // The filter starts at once, so that it keeps the asynchronous context of the call.
-    const filtered = new Promise((resolve) => resolve(handle.apply(this, args))).catch((thrown: unknown) => {
+    const filtered = new Promise((resolve) => resolve(handle.apply(filters, args))).catch((thrown: unknown) => {
       if (thrown !== error && !isVerdict(thrown) && !reported.has(call.getConsumer())) {
         reported.add(call.getConsumer());
         new Logger("ServerPulsar").warn(
-          `${call.getTopic()}: an exception filter has thrown ${textOf(thrown)}. The handler's own error is used instead. A filter for HTTP has to check host.getType()`,
+          `${call.getTopic()}: an exception filter has thrown ${new ErrorReport(thrown).summary}. The handler's own error is used instead. A filter for HTTP has to check host.getType()`,
         );
       }
       return call instanceof EventContext ? throwError(() => thrown) : new BaseRpcExceptionFilter().catch(error, host);

@@ -65,7 +65,10 @@ export class PulsarContext<T = unknown> extends BaseRpcContext<
 }
 
 /** The context of a message for which no caller waits. */
-export class EventContext extends PulsarContext {}
+export class EventContext extends PulsarContext {
+  /** Whether the consumer is sure to log the error of this call. */
+  isFailureLogged = false;
+}
 
 /** The context of a message whose caller waits for a reply. */
 export class RequestContext extends PulsarContext {}
