@@ -153,6 +153,7 @@ export class ClientWorker extends Worker {
         return await run();
       } catch (error) {
         if (!this.world.plan.transactional || !(error instanceof PulsarError && error.retryable)) throw error;
+        this.record.restartsMs.push(this.world.nowMs);
       }
     }
   }

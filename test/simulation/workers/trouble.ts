@@ -39,10 +39,11 @@ export class Trouble {
 
   keyStore(): CryptoKeyReader {
     const { getPrivateKey } = KEYS as Required<CryptoKeyReader>;
+    const Failure = this.#world.plan.isUnclear ? Error : UnavailableError;
     return {
       ...KEYS,
       getPrivateKey: (name, metadata) =>
-        this.#meets("key store") ? Promise.reject(new Error("no key store")) : getPrivateKey(name, metadata),
+        this.#meets("key store") ? Promise.reject(new Failure("fetch failed")) : getPrivateKey(name, metadata),
     };
   }
 
@@ -70,7 +71,8 @@ export class Trouble {
     const { type, body } = command;
     if (type === CommandType.GET_SCHEMA_RESPONSE && this.#meets("registry")) {
       const { requestId } = body;
-      return { type, body: { requestId, errorCode: ServerError.UnknownError, errorMessage: "no registry" } };
+      const errorCode = this.#world.plan.isUnclear ? ServerError.UnknownError : ServerError.ServiceNotReady;
+      return { type, body: { requestId, errorCode, errorMessage: "no registry" } };
     }
     if (type === CommandType.NEW_TXN_RESPONSE && this.#meets("coordinator")) {
       const { requestId } = body;

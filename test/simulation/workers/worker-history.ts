@@ -35,6 +35,8 @@ export interface WorkerRecord {
   /** When it first met the trouble of the plan. */
   troubledMs: number;
   readonly calls: Call[];
+  /** The times at which `run` rejected at its start, and was called again. */
+  readonly restartsMs: number[];
   /** Only if the plan has a trouble. */
   readonly samples: HealthSample[];
 }

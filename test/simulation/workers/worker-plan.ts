@@ -115,6 +115,8 @@ export interface WorkerPlan {
   troubleMs?: number;
   /** What an `UnavailableError` asks for, usable or not. */
   retryAfterMs?: unknown;
+  /** Whether the errors of the key store or the registry do not say that it is down. */
+  isUnclear?: boolean;
   circuitBreaker?: boolean;
 }
 
@@ -309,7 +311,10 @@ function withTrouble(base: WorkerPlan, random: Random): WorkerPlan {
   });
   const meetsIt = (way: Way): boolean => (isCompat(way) ? trouble === "dead-letter topic" : isEarly || hasHandler(way));
   const possible = WAYS.filter((way) => supports(way, choices) && meetsIt(way));
-  const plan = { ...base, ...choices, ways: base.ways.map(() => pick(random, possible)) };
+  const ways = base.ways.map(() => pick(random, possible));
+  // A loop gets an unclear error of the registry, and decides itself what it means.
+  const mayBeUnclear = trouble === "key store" || (trouble === "registry" && ways.every(hasHandler));
+  const plan = { ...base, ...choices, ways, isUnclear: mayBeUnclear && random.fork("unclear").float() < 0.5 };
   if (trouble === "coordinator") return { ...asService(plan, random), kinds: plan.kinds, transactional: true };
   return trouble !== "registry" && random.float() < 0.4 ? { ...asService(plan, random), kinds: plan.kinds } : plan;
 }

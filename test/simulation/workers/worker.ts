@@ -33,6 +33,7 @@ export abstract class Worker {
       stoppedMs: NEVER,
       troubledMs: NEVER,
       calls: [],
+      restartsMs: [],
       samples: [],
     };
     world.history.workers.push(this.record);

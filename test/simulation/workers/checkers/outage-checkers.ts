@@ -39,6 +39,11 @@ const STALL_KINDS: Readonly<Record<TroubleKind, StallKind>> = {
   registry: "schema",
 };
 
+/** An unclear error of the registry reaches the handler, which passes it on. */
+function stallKindOf(trouble: TroubleKind, { isUnclear }: WorkerPlan): StallKind {
+  return trouble === "registry" && isUnclear ? "outage" : STALL_KINDS[trouble];
+}
+
 /** Returns when a job was first written or became a dead letter. */
 function finishedMs({ attempts, letters }: Job): number {
   return Math.min(...attempts.map(({ writtenMs }) => writtenMs), ...letters.map(({ atMs }) => atMs));
@@ -98,15 +103,20 @@ function mayLookLikePoison(history: WorkerHistory, job: Job, atMs: number): bool
   if (failuresUntil(plan, job, atMs) + refusalsOf(job, atMs).length < attemptsMax(plan)) return false;
   const { fate, worker, startMs } = job.calls.findLast((call) => call.startMs <= atMs) as Call;
   if (fate !== "refused" || job.failures >= attemptsMax(plan)) return true;
-  const failed = refusalsOf(worker, startMs).flatMap((call) => (plan.ordered ? call.jobs.slice(0, 1) : call.jobs));
-  return new Set([...failed, ...waitingJobs(history, worker, startMs - 100, startMs - 1)]).size <= FEW;
+  // A job that has failed while the database worked may be poison, and so says nothing about the database.
+  const isUnsuspected = (one: Job): boolean => failuresUntil(plan, one, startMs) === 0;
+  const failed = refusalsOf(worker).flatMap((call) =>
+    call.endMs <= startMs && call.jobs.length === 1 ? call.jobs : [],
+  );
+  const untried = isUnsuspected(job) ? waitingJobs(history, worker, startMs - 100, startMs - 1) : [];
+  return new Set([...failed, ...untried].filter(isUnsuspected)).size <= FEW;
 }
 
 /** `health()` names the cause if a worker has work but makes no progress, or if the trouble holds one of its jobs. */
 export function* everyStallIsNamed(history: WorkerHistory): Iterable<Violation> {
   const { plan, trouble, workers } = history;
   if (trouble === undefined || plan.trouble === undefined) return;
-  const kind = STALL_KINDS[plan.trouble];
+  const kind = stallKindOf(plan.trouble, plan);
   for (const worker of workers) {
     for (const { atMs, stalls, isConnected } of worker.samples) {
       const isNamed = atMs < trouble.untilMs ? stalls.some((one) => one.kind === kind) : stalls.length > 0;
@@ -125,6 +135,8 @@ export function* everyStallIsNamed(history: WorkerHistory): Iterable<Violation> 
 function stalledJob(history: WorkerHistory, worker: WorkerRecord, atMs: number): Job | undefined {
   const { plan, trouble } = history;
   const fromMs = atMs - STALL_MS;
+  // The application has been told the cause.
+  if (worker.restartsMs.some((ms) => ms > fromMs && ms <= atMs)) return undefined;
   const hanging = worker.calls.find(({ startMs, endMs }) => startMs < fromMs && endMs > atMs);
   // A call that has timed out no longer holds its job.
   if (hanging !== undefined && timeLimitMs(plan) === NEVER) return hanging.jobs[0];
@@ -146,7 +158,7 @@ function isExhausted(plan: WorkerPlan, worker: WorkerRecord, { attempts }: Job, 
 export function* stallsAreTrue(history: WorkerHistory): Iterable<Violation> {
   const { plan, trouble, workers, left } = history;
   if (trouble === undefined || plan.trouble === undefined) return;
-  const kind = STALL_KINDS[plan.trouble];
+  const kind = stallKindOf(plan.trouble, plan);
   const sinceOf = ({ stalls }: HealthSample): number =>
     Math.min(...stalls.filter((one) => one.kind === kind).map(({ sinceMs }) => sinceMs));
   for (const worker of workers) {
@@ -155,7 +167,8 @@ export function* stallsAreTrue(history: WorkerHistory): Iterable<Violation> {
       const { atMs } = sample;
       const [earliestMs, latestMs] = beginningOf(history, worker, during[0] as HealthSample);
       const sinceMs = sinceOf(sample);
-      const isUndisturbed = isQuiet(history, Math.min(latestMs, worker.troubledMs + 200), atMs);
+      const isUndisturbed =
+        worker.restartsMs.length === 0 && isQuiet(history, Math.min(latestMs, worker.troubledMs + 200), atMs);
       if (sinceMs <= atMs + 2 && (!isUndisturbed || (sinceMs >= earliestMs - 2 && sinceMs <= latestMs + 2))) continue;
       const text = `${worker.name} has the stall ${kind} since ${sinceMs} ms instead of ${earliestMs.toFixed(0)} to ${latestMs.toFixed(0)} ms`;
       yield { text, jobs: [], atMs };

@@ -8,7 +8,11 @@ import { isOldPulsar, isShared, lacksBatchIndexes, type WorkerPlan } from "../wo
  */
 export function finishesBatch({ plan, attempts }: WorkerHistory, { worker, entry }: Attempt): boolean {
   const started = attempts.filter((one) => one.worker === worker && !one.startedInDrain);
-  return isOldPulsar(plan) && started.some((one) => plan.ordered || worker.way === "runBatches" || one.entry === entry);
+  const refused = worker.calls.filter(
+    ({ fate, startMs }) => fate === "refused" && startMs <= (worker.drain?.fromMs ?? 0),
+  );
+  const entries = [...started.map((one) => one.entry), ...refused.flatMap((call) => call.entries)];
+  return isOldPulsar(plan) && entries.some((one) => plan.ordered || worker.way === "runBatches" || one === entry);
 }
 
 /** Returns whether a drain can fail because a started batch takes too long, or waits behind a failed message. */
