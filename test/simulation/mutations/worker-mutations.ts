@@ -2,6 +2,7 @@ import type { Mutation } from "./mutation.ts";
 
 const STATES = "consuming/engine/message-states.ts";
 const LOANS = "consuming/engine/loans.ts";
+const OUTAGE = "consuming/engine/outage.ts";
 
 /** Returns a defect in one file of the client. */
 function defect(name: string, breaks: string, [file, from, to]: readonly [string, string, string]): Mutation {
@@ -90,6 +91,27 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
     "context/failure-pace.ts",
     "    return this.#turn;",
     "    return undefined;",
+  ]),
+  defect("blame messages for an outage", "an `UnavailableError` uses an attempt", [
+    "consuming/engine/failure-policy.ts",
+    'return { action: "postpone" };',
+    ";",
+  ]),
+  defect("pause silently", "`health()` does not name an outage", [OUTAGE, "stalls.report(this,", "void (this,"]),
+  defect("keep the stall of an outage", "`health()` names an outage that has ended", [
+    OUTAGE,
+    "this.#parts.context.stalls.resolve(this);",
+    "",
+  ]),
+  defect("probe ever more rarely", "work resumes minutes after an outage", [
+    OUTAGE,
+    "Math.min(PROBE_MS_MAX, paceMs)",
+    "paceMs",
+  ]),
+  defect("ignore retryAfterMs", "a paused consumer calls a service that has asked it to wait", [
+    OUTAGE,
+    "trouble?.retryAfterMs ?? 0",
+    "0",
   ]),
   {
     ...defect("acknowledge after lost acknowledgements", "the broker repeats only the older message of a key", [

@@ -313,7 +313,9 @@ function withTrouble(base: WorkerPlan, random: Random): WorkerPlan {
   const possible = WAYS.filter((way) => supports(way, choices) && meetsIt(way));
   const ways = base.ways.map(() => pick(random, possible));
   // A loop gets an unclear error of the registry, and decides itself what it means.
-  const mayBeUnclear = trouble === "key store" || (trouble === "registry" && ways.every(hasHandler));
+  // After one of the key store, the ack timeout of a Shared subscription passes the message on.
+  const passesOn = choices.type === "Shared" && choices.ackTimeoutMs !== undefined;
+  const mayBeUnclear = (trouble === "key store" && !passesOn) || (trouble === "registry" && ways.every(hasHandler));
   const plan = { ...base, ...choices, ways, isUnclear: mayBeUnclear && random.fork("unclear").float() < 0.5 };
   if (trouble === "coordinator") return { ...asService(plan, random), kinds: plan.kinds, transactional: true };
   return trouble !== "registry" && random.float() < 0.4 ? { ...asService(plan, random), kinds: plan.kinds } : plan;
