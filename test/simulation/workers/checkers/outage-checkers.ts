@@ -25,6 +25,8 @@ const STALL_MS = 65_000;
 const RESUME_MS = 30_000;
 /** The average time in ms between two calls that gives 500 calls in an hour. */
 const PROBE_MS = 7_200;
+/** Time in ms that the beginning of a transaction can take from the time limit of its call. */
+const BEGINNING_MS = 250;
 /** Number of failing messages that a circuit breaker may still take for poison. */
 const FEW = 5;
 
@@ -220,15 +222,15 @@ export function* workResumes(history: WorkerHistory): Iterable<Violation> {
 
 /** A paused worker waits as long as the application asks. Otherwise it slows down to fewer than 500 calls in an hour. */
 export function* probesAreRare(history: WorkerHistory): Iterable<Violation> {
+  const untilMs = history.trouble?.untilMs ?? 0;
   const waitMs = requestedWaitMs(history.plan);
   for (const worker of history.workers) {
-    const pausedMs =
-      worker.samples.find(
-        ({ atMs, stalls }) => atMs > worker.troubledMs && stalls.some(({ kind }) => kind === "outage"),
-      )?.atMs ?? NEVER;
+    // A worker that has lost all of its messages begins a new pause with the next one.
+    const stalls = worker.samples.flatMap(({ atMs, stalls }) => (atMs < untilMs ? stalls : []));
+    const pausedMs = stalls.findLast(({ kind }) => kind === "outage")?.sinceMs ?? NEVER;
     const probes = refusalsOf(worker).filter(({ startMs }) => startMs > pausedMs + RESUME_MS);
     const early = pairs(probes).find(([one, next]) => next.startMs < one.startMs + waitMs - 2)?.[1];
-    const spanMs = (history.trouble?.untilMs ?? 0) - pausedMs - RESUME_MS;
+    const spanMs = untilMs - pausedMs - RESUME_MS;
     const surplus = waitMs > 0 ? early : probes[Math.ceil(spanMs / PROBE_MS) + FEW];
     if (surplus === undefined) continue;
     const text = `${worker.name} calls its handler ${probes.length} times in ${spanMs.toFixed(0)} ms of an outage`;
@@ -263,7 +265,12 @@ export function* callsDoNotOverlap({ plan, jobs }: WorkerHistory): Iterable<Viol
     const ofMessage = groups(job.calls, (call) => `${call.worker.name} ${call.entries[call.jobs.indexOf(job)]}`);
     for (const [one, { worker, startMs }] of ofMessage.flatMap(pairs)) {
       const givenUpMs = one.startMs + timeLimitMs(plan) + (one.jobs.length > 1 ? 60_000 : 0);
-      if (!hasHandler(worker.way) || one.endMs <= startMs || givenUpMs <= startMs + 1) continue;
+      if (
+        !hasHandler(worker.way) ||
+        one.endMs <= startMs ||
+        givenUpMs <= startMs + (plan.transactional ? BEGINNING_MS : 1)
+      )
+        continue;
       yield {
         text: `job ${job.id} is in two calls of ${worker.name} at ${startMs.toFixed(0)} ms`,
         jobs: [job],
