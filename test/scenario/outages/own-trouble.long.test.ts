@@ -33,7 +33,8 @@ describe("a key store", () => {
   it.each([
     ["reports an outage", {}, () => Promise.reject(new UnavailableError("no key now"))],
     ["fails unclearly", {}, () => Promise.reject(new Error("the vault is sealed"))],
-    ["hangs", {}, () => new Promise(() => undefined)],
+    ["is not there", {}, () => Promise.reject(new Error("no key store"))],
+    ["hangs", { type: "Shared", concurrency: 1, ackTimeoutMs: 1000 }, () => new Promise(() => undefined)],
     ["has the status 503", { cryptoFailureAction: "DISCARD" }, () => Promise.reject({ status: 503 })],
   ])("that %s holds the messages in order, %o", async (_, options, fail) => {
     const { t, start, stored, stalls } = await startEncrypted("aba");

@@ -184,3 +184,14 @@ it("tries the waiting messages before a circuit breaker gives one up", async () 
   await t.time.advance(10_000);
   expect([dead, stalls()]).toEqual([[], ["outage"]]);
 });
+
+it.each(["listener", "RxJS"])("the ack timeouts of %s open a circuit breaker", async (way) => {
+  const { t, send, start, stored, dead, sleep } = await startJobs();
+  let isDown = true;
+  await send(30);
+  await start(way, { circuitBreaker: true, ackTimeoutMs: 1000 }, () => isDown && sleep(1500).then(() => failIf(true)));
+  await t.time.advance(300_000);
+  isDown = false;
+  await t.time.advance(20_000);
+  expect([sorted(stored), dead]).toEqual([range(30), []]);
+});

@@ -1,6 +1,5 @@
 import { generateKeyPairSync, webcrypto } from "node:crypto";
 import { CommandType, encodeEntry, type MessageMetadata } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { createWebEncryption } from "@pulsewire/runtime/web";
 import { describe, expect, it } from "vitest";
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
@@ -378,19 +377,16 @@ describe("a message that cannot be decrypted", () => {
   it.each([
     ["Shared", "throws"],
     ["Exclusive", "throws"],
-    ["Shared", "does not answer"],
-  ] as const)("is redelivered after the ack timeout and can then be read: %s, a reader that %s", async (type, how) => {
+  ] as const)("is redelivered after the ack timeout and can then be read: %s, a reader that %s", async (type, _how) => {
     const loop = await start({ batchingEnabled: false });
     let asked = 0;
     const getPrivateKey: CryptoKeyReader["getPrivateKey"] = (name, metadata) => {
       if (asked++ > 0) return readerOf("a").getPrivateKey?.(name, metadata) as Promise<EncryptionKeyInfo>;
-      if (how === "throws") throw new Error("the vault is sealed");
-      return deferred<EncryptionKeyInfo>().promise;
+      throw new Error("the vault is sealed");
     };
     const consumer = await loop.subscribe({ type, cryptoKeyReader: { getPrivateKey }, ackTimeoutMs: 1000 });
     await loop.producer.send("secret");
     await loop.deliverSent();
-    if (how !== "throws") await loop.clock.advance(30_000);
     const asks = (): number => loop.broker.of(CommandType.REDELIVER_UNACKNOWLEDGED_MESSAGES).length;
     expect([consumer.queuedMessages, asks()]).toEqual([0, 0]);
     await loop.clock.advance(1100);

@@ -3,7 +3,8 @@ import { FinalError } from "../errors/final-error.ts";
 import { findInCauses, isConnectionFailure, troubleOf } from "../errors/trouble.ts";
 
 const UNAVAILABLE = /\b(50[0234]|429|down|ENOTFOUND)\b|unavailable|unreachable|timed? ?out|throttl/i;
-const MISSING = /\b(404|ENOENT)\b|not.?found|not exist|\b(no|unknown|missing)( \w+)? key|deleted|destroyed|revoked/i;
+const MISSING =
+  /\b(404|ENOENT)\b|not.?found|not exist|\b(no|unknown|missing)( such| private| public)? key(?![ -]?(store|serv|vault|manag))|deleted|destroyed|revoked/i;
 
 /** What an error of a key reader says about its store. */
 export type KeyStoreFailure = "unavailable" | "unclear" | "missing";

@@ -4,6 +4,7 @@ import { negativeAckDelayMs } from "../options/redelivery-backoff.ts";
 import type { ReceiveQueue } from "../subscription/receive-queue.ts";
 import { named } from "./awaiting-calls.ts";
 import { BatchCall } from "./batch-call.ts";
+import { OUTAGE_MESSAGES } from "./circuit-breaker.ts";
 import type { LoanAttempt } from "./loan-attempt.ts";
 import { putBack, statesOf } from "./message-states.ts";
 import { Scheduler, type WorkerParts } from "./scheduler.ts";
@@ -182,8 +183,10 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     const splits = thrown !== undefined && failures.size === 0;
     if (splits && attempts === batch.attempts && !this.outage.isOn)
       open[0]?.observer.split(open[0].message, open.length, thrown.error);
-    const middle = splits ? open.length >> 1 : 0;
-    for (const part of [open.slice(0, middle), open.slice(middle)].filter(({ length }) => length > 0)) {
+    // If each call takes its whole time limit, halving would need very long to show a circuit breaker an outage.
+    const singles =
+      thrown?.isExpired && this.breaker !== undefined && attempts === batch.attempts ? OUTAGE_MESSAGES : 0;
+    for (const part of (splits ? partsOf(open, singles) : [open]).filter(({ length }) => length > 0)) {
       // A handler that fails without any I/O would otherwise block the event loop.
       await this.parts.context.pace.wait();
       const wanted = this.#stillWanted(batch, part);
@@ -215,7 +218,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
       return undefined;
     } catch (error) {
       const isAlone = call.attempts.length === 1;
-      if (!isExpired || batch.isExcused) return { error, isExpired, isAlone };
+      if (!isExpired || batch.isExcused || first.awaitsTransaction) return { error, isExpired, isAlone };
       const waitMs = Math.max(LATE_MS_MAX, negativeAckDelayMs(this.parts.options, first.failures));
       const returned = this.parts.lateCalls.add(result, waitMs);
       // A timeout is no rollback, so the halves wait for the call. If it knew nothing of its limit, its return is a success.
@@ -306,6 +309,13 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     const { successors, blocked } = batch;
     for (let next = successors.get(attempt); next && !blocked.has(next); next = successors.get(next)) blocked.add(next);
   }
+}
+
+/** Returns some single attempts, and the halves of the rest. */
+function partsOf(attempts: readonly LoanAttempt[], singles: number): LoanAttempt[][] {
+  const rest = attempts.slice(singles);
+  const middle = rest.length >> 1;
+  return [...attempts.slice(0, singles).map((one) => [one]), rest.slice(0, middle), rest.slice(middle)];
 }
 
 /** Returns the next attempt with the same key for each attempt that has one. */

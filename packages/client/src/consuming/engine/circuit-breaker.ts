@@ -3,12 +3,13 @@ import { orderKeyOf } from "../../messages/message.ts";
 import { RecentMap } from "../partition/acknowledging/recent-map.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { originOf } from "../subscription/letters/letter.ts";
+import type { Excuse } from "./loan.ts";
 
 /** The number of different messages whose failures in a row are an outage. */
-const MESSAGES = 10;
+export const OUTAGE_MESSAGES = 10;
 /** The number that is enough once one of them has failed again. */
 const REPEATING_MESSAGES = 6;
-/** The number of keys that is then enough, if `MESSAGES` more wait. */
+/** The number of keys that is then enough, if `OUTAGE_MESSAGES` more wait. */
 const REPEATING_KEYS = 3;
 const REMEMBERED_MAX = 10_000;
 
@@ -26,12 +27,11 @@ export interface Workload {
   /** The serial number of the latest call. */
   readonly started: number;
   readonly waiting: number;
-  /** The messages that could start next. */
-  readonly startable: Iterable<ReceivedMessage>;
+  /** Whether no other message is going to start. */
+  readonly isEnding: boolean;
+  /** Returns the messages that could start next, and optionally those in progress. */
+  others(withRunning: boolean): Iterable<ReceivedMessage>;
 }
-
-/** What is to blame for a failure. `undecided` means that other messages have to be tried first. */
-export type Blame = "message" | "outage" | "undecided";
 
 /**
  * Tells an outage from poison messages by the pattern of failures. A message is to blame for its failures once a later
@@ -54,7 +54,7 @@ export class CircuitBreaker {
     if (this.#failing.size > 0) this.#failing.clear();
   }
 
-  onFailure({ message, serial, attempt }: NumberedCall, error: unknown, workload: Workload): Blame {
+  onFailure({ message, serial, attempt }: NumberedCall, error: unknown, workload: Workload): Excuse | undefined {
     const failing = this.#failing;
     const id = originOf(message);
     const known = this.#failed.get(id);
@@ -62,26 +62,30 @@ export class CircuitBreaker {
     const latest = Math.min(workload.started, serial + 2 * this.#concurrency);
     const first = known?.first ?? latest;
     this.#failed.set(id, { first, latest });
-    if (this.#succeeded <= first && failing.size < MESSAGES) failing.set(id, orderKeyOf(message) ?? id);
-    if (failing.size >= MESSAGES) return "outage";
-    if (known === undefined && attempt === 1) return "message";
+    if (this.#succeeded <= first && failing.size < OUTAGE_MESSAGES) failing.set(id, orderKeyOf(message) ?? id);
+    if (failing.size >= OUTAGE_MESSAGES) return "outage";
+    if (known === undefined && attempt === 1) return undefined;
     const isAmongSuccesses = this.#succeeded > (known?.latest ?? latest);
-    if (!isAmongSuccesses && this.#isEnough(error, workload)) return "outage";
+    if (failing.size >= REPEATING_MESSAGES || (!isAmongSuccesses && this.#isEnough(error, workload))) return "outage";
     const { deadLetterPolicy, retryPolicy } = message.entry.owner.options;
     const isLast = attempt > ((deadLetterPolicy ?? retryPolicy)?.maxRedeliverCount ?? attempt);
     const isDoubtful = !isAmongSuccesses || failing.size >= REPEATING_KEYS;
-    return isLast && isDoubtful && this.#hasUntried(workload) ? "undecided" : "message";
+    if (!isLast || !isDoubtful) return undefined;
+    if (workload.isEnding) return "outage";
+    return this.#hasUntried(workload) ? "undecided" : undefined;
   }
 
   /** Returns whether the failures are an outage, given that one message has failed again. */
   #isEnough(error: unknown, { waiting }: Workload): boolean {
     const { size } = this.#failing;
-    if (size >= REPEATING_MESSAGES || (size > 0 && isConnectionFailure(error))) return true;
-    return new Set(this.#failing.values()).size >= REPEATING_KEYS && waiting - size >= MESSAGES;
+    if (size > 0 && isConnectionFailure(error)) return true;
+    return new Set(this.#failing.values()).size >= REPEATING_KEYS && waiting - size >= OUTAGE_MESSAGES;
   }
 
-  #hasUntried({ startable }: Workload): boolean {
-    for (const message of startable) if (this.#failed.get(originOf(message)) === undefined) return true;
+  #hasUntried({ others }: Workload): boolean {
+    // A call can hang for ever, so a message that is known to be at fault does not wait for one.
+    for (const message of others(this.#failing.size > 0))
+      if (this.#failed.get(originOf(message)) === undefined) return true;
     return false;
   }
 }

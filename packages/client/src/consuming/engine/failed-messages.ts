@@ -4,7 +4,7 @@ import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { retriesOf } from "../subscription/letters/letter.ts";
 import { type Reason, reasonFor, saysWhy } from "../subscription/letters/letter-reason.ts";
 import { isFinalFor } from "./failure-policy.ts";
-import type { Failure, FailureCause, Loan } from "./loan.ts";
+import type { Excuse, Failure, FailureCause, Loan } from "./loan.ts";
 import type { Loans } from "./loans.ts";
 import { PROBE_MS_MAX } from "./outage.ts";
 import type { SubscriptionWatch } from "./subscription-watch.ts";
@@ -48,15 +48,16 @@ export class FailedMessages {
   }
 
   /**
-   * Ends an attempt without counting it. With `requeues`, the message returns to its place in the receiver queue.
-   * Otherwise, it waits in its processor, and takes no other message's place.
+   * Ends an attempt without counting it. An undecided message has its usual delay. In an outage, the message returns to
+   * its place in the receiver queue with `requeues`. Otherwise, it waits in its processor, and takes no other's place.
    */
-  postpone(loan: Loan, requeues: boolean): void {
+  postpone(loan: Loan, excuse: Excuse, requeues: boolean): void {
     const loans = this.#loans;
     const { message, stage, processor } = loan;
-    loan.verdict = { isFinal: false, isExcused: true, reason: undefined };
+    loan.verdict = { isFinal: false, excuse, reason: undefined };
     // The end of its transaction decides where the message goes, in `fail`.
     if (stage !== "application") return;
+    if (excuse === "undecided") return void this.retry(this.fail(loan, "negative"));
     loans.endAttempt(loan, "returned");
     // The handler can have changed the value, and can still try to settle it.
     loan.message = message?.again(message.redeliveryCount);
@@ -72,9 +73,11 @@ export class FailedMessages {
     const { options } = loans.partition;
     const { processor, message, place, verdict } = loan;
     const keeper = processor?.keepsFailed === true ? processor : undefined;
-    const counts = verdict?.isExcused !== true;
+    const counts = verdict?.excuse === undefined;
     const waits =
-      counts && verdict?.isFinal !== true && (cause === "negative" || (cause === "aborted" && options.delaysAborted));
+      verdict?.excuse !== "outage" &&
+      verdict?.isFinal !== true &&
+      (cause === "negative" || (cause === "aborted" && options.delaysAborted));
     const delayMs = waits ? Math.min(negativeAckDelayMs(options, failuresOf(loan)), delayMsMax) : 0;
     loans.endAttempt(loan, counts ? cause : "returned");
     if (counts) loan.failures++;
@@ -140,7 +143,13 @@ export class FailedMessages {
   onDue(due: readonly Loan[]): void {
     for (const { isOver, place } of due)
       if (isOver && !this.#loans.find(place)?.isInProgress) this.#loans.settle(place);
-    this.retry(due.flatMap((loan) => (loan.isWithApplication ? this.fail(loan, "timeout") : loan)));
+    this.retry(due.flatMap((loan) => (loan.isWithApplication ? this.#timeOut(loan) : loan)));
+  }
+
+  #timeOut(loan: Loan): Loan[] {
+    const excuse = loan.attempt && loan.processor?.onAckTimeout?.(loan.attempt);
+    if (excuse !== undefined) loan.verdict = { isFinal: false, excuse, reason: undefined };
+    return this.fail(loan, "timeout");
   }
 
   /** Starts the next attempt of failed messages whose delays have passed, or sends them to the dead-letter topic. */
@@ -183,7 +192,7 @@ export class FailedMessages {
   }
 
   isExhausted(loan: Loan): boolean {
-    if (loan.message === undefined || loan.failure === undefined || loan.failure.verdict?.isExcused) return false;
+    if (loan.message === undefined || loan.failure === undefined || loan.failure.verdict?.excuse) return false;
     return loan.failure.verdict?.isFinal === true || failuresOf(loan) > this.#loans.failuresMax;
   }
 

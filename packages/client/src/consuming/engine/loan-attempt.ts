@@ -7,7 +7,7 @@ import { UNCONFIRMED } from "../partition/acknowledging/ack-tracker.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { retriesOf } from "../subscription/letters/letter.ts";
 import { type Choice, choiceOf, consequenceOf, type FailedAttempt, isFinalFor } from "./failure-policy.ts";
-import type { Loan } from "./loan.ts";
+import type { Excuse, Loan } from "./loan.ts";
 import { type MessageStates, statesOf } from "./message-states.ts";
 import type { Outage } from "./outage.ts";
 import type { Attempt, Reservation, Settler, Work, WorkFailure } from "./way-in.ts";
@@ -18,8 +18,8 @@ export interface AttemptOwner {
   readonly outage: Outage;
   /** Whether a message that an outage has failed returns to the receiver queue. */
   readonly requeues: boolean;
-  /** Returns whether the circuit breaker keeps a failure from counting. It can begin an outage. */
-  excuses(attempt: LoanAttempt, error: unknown): boolean;
+  /** Returns why the circuit breaker keeps a failure from counting, if it does. It can begin an outage. */
+  excuseOf(attempt: LoanAttempt, error: unknown): Excuse | undefined;
   stop(interrupted: readonly LoanAttempt[], failure: WorkFailure): void;
   /** Makes the end of the work wait for the broker to confirm an acknowledgement. */
   awaitReceipt(message: ReceivedMessage, sent: Promise<void> | undefined): void;
@@ -86,7 +86,7 @@ export class LoanAttempt implements Attempt {
     const { managed, pending, failure } = this.#loan;
     // A transaction that could not be ended keeps the message until its timeout.
     const isOwnConflict =
-      failure?.verdict?.isExcused &&
+      failure?.verdict?.excuse === "outage" &&
       findInCauses(error, (cause) => (cause as PulsarError).code === "TransactionConflict" || undefined);
     const isTroubled =
       this.awaitsTransaction || isOwnConflict || (managed ?? pending?.transaction)?.isTroubled(this.limitMs);
@@ -195,7 +195,8 @@ export class LoanAttempt implements Attempt {
     const isAckTimeout = isExpired && work.handlerTimeoutMs === undefined && this.limitMs === this.#ackTimeoutMs();
     const retries =
       choice === undefined || choice.action === "negativeAcknowledge" || choice.action === "reconsumeLater";
-    const trouble = reported ?? (retries && this.#owner.excuses(this, error) ? {} : undefined);
+    const excuse = reported === undefined && retries ? this.#owner.excuseOf(this, error) : undefined;
+    const trouble = reported ?? (excuse && {});
     if (trouble !== undefined) this.#blame = "outage";
     const failed = {
       state: this.#state(),
@@ -211,7 +212,7 @@ export class LoanAttempt implements Attempt {
       case "nothing":
         return undefined;
       case "postpone":
-        return void states.failures.postpone(this.#loan, this.#owner.requeues);
+        return void states.failures.postpone(this.#loan, excuse ?? "outage", this.#owner.requeues);
       case "stop":
         return void this.#owner.stop([this], { error });
       case "acknowledge":

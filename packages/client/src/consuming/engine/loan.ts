@@ -63,12 +63,15 @@ export interface Failure {
   readonly verdict?: Verdict | undefined;
 }
 
+/** Why an attempt does not count. `undecided` means that other messages have to show first whether there is an outage. */
+export type Excuse = "outage" | "undecided";
+
 /** What an error of the application's code means for its message. */
 export interface Verdict {
   /** Whether another attempt is useless. */
   isFinal: boolean;
-  /** Whether an outage has failed the attempt, so that it does not count. */
-  readonly isExcused?: true;
+  /** Set if the attempt does not count. */
+  readonly excuse?: Excuse;
   /** Set if dead letters say why they have failed. */
   readonly reason: Reason | undefined;
 }
@@ -93,6 +96,9 @@ export interface Processor {
   /** Whether the processor starts no more messages. */
   readonly isStopped: boolean;
   readonly isBusyWithRetries: boolean;
+  readonly outage: { readonly isOn: boolean };
+  /** Called when the ack timeout fails a call that goes on. */
+  onAckTimeout?(attempt: object): Excuse | undefined;
   /** Called when the stage of one of its messages has changed, or its attempt has ended. */
   onChanged(loan: Loan): void;
 }

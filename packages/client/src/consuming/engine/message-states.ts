@@ -74,6 +74,10 @@ export class MessageStates implements MessageSink {
     return this.#loans.table.unsettled;
   }
 
+  get isDraining(): boolean {
+    return this.#loans.isDraining;
+  }
+
   /** Lists the unsettled messages for a test cluster. */
   listUnsettled(): UnsettledMessage[] {
     const { table, timesOut } = this.#loans;

@@ -1,5 +1,6 @@
 import type { Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../../context/client-context.ts";
+import { textOf } from "../../errors/errors.ts";
 import type { Trouble } from "../../errors/trouble.ts";
 import type { NumberedCall } from "./circuit-breaker.ts";
 
@@ -11,6 +12,7 @@ export const PROBE_MS_MAX = 15_000;
  * poison messages is soon passed. After a reported outage, the time doubles.
  */
 const SUSPECTED_PACE = 1 / 10;
+const ERRORS_MAX = 10;
 
 export interface OutageParts {
   readonly context: ClientContext;
@@ -28,6 +30,8 @@ interface Pause {
   endsAfter: number;
   /** The time before which an error has asked for no further call. */
   requestedMs: number;
+  /** The first different errors, without their numbers. */
+  readonly errors: Set<string>;
 }
 
 /** Pauses some workers while no message can succeed, and lets them try one from time to time. */
@@ -71,13 +75,22 @@ export class Outage {
     const nowMs = runtime.clock.monotonicMs();
     const isSuspected = trouble === undefined;
     const isProbe = this.#pause === undefined || serial > this.#pause.endsAfter;
-    const pause = this.#pause ?? { sinceMs: nowMs, isSuspected, endsAfter: serial, requestedMs: nowMs };
+    const pause = this.#pause ?? {
+      sinceMs: nowMs,
+      isSuspected,
+      endsAfter: serial,
+      requestedMs: nowMs,
+      errors: new Set(),
+    };
     this.#pause = pause;
     if (isProbe || !isSuspected) pause.isSuspected = isSuspected;
     // Under a rate limit, the calls in progress can still succeed.
     if (!isSuspected) pause.endsAfter = this.started;
     pause.requestedMs = Math.max(pause.requestedMs, nowMs + (trouble?.retryAfterMs ?? 0));
-    const paceMs = (nowMs - pause.sinceMs) * (isSuspected ? SUSPECTED_PACE : 1);
+    // A new kind of error can mean that the outage is over, and that the probe was poison.
+    const { size } = pause.errors;
+    if (isSuspected && size < ERRORS_MAX) pause.errors.add(textOf(error).slice(0, 100).replace(/\d+/g, ""));
+    const paceMs = pause.errors.size > size ? 0 : (nowMs - pause.sinceMs) * (isSuspected ? SUSPECTED_PACE : 1);
     const backoffMs = Math.max(PROBE_MS_MIN, Math.min(PROBE_MS_MAX, paceMs) * (1 - runtime.random.float() / 10));
     this.#probeIn(pause.requestedMs > nowMs ? pause.requestedMs - nowMs : backoffMs);
     if (this.#isStopped) return;

@@ -11,7 +11,7 @@ import type { ReceiveQueue } from "../subscription/receive-queue.ts";
 import { CircuitBreaker } from "./circuit-breaker.ts";
 import { hasCircuitBreaker, isFinalFor, keepsFailed, WAYS } from "./failure-policy.ts";
 import { HandlerTransactions } from "./handler-transactions.ts";
-import type { Loan, Pending, Processor } from "./loan.ts";
+import type { Excuse, Loan, Pending, Processor } from "./loan.ts";
 import { type AttemptOwner, LoanAttempt } from "./loan-attempt.ts";
 import { putBack, statesOf } from "./message-states.ts";
 import { Outage } from "./outage.ts";
@@ -60,6 +60,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   protected readonly transactions: HandlerTransactions | undefined;
   /** The messages that wait for a worker, or that hold back their key. */
   protected readonly lanes: KeyLanes<Loan> = new KeyLanes((loan) => loan.awaitsWorker && loan.attempt === undefined);
+  protected readonly breaker: CircuitBreaker | undefined;
   protected isFilling = false;
   /** Runs a function in the async context in which the workers were started. */
   readonly #inContext: (run: () => void) => void;
@@ -72,7 +73,6 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   /** Without order by key, retries and new messages take turns, so that failing messages cannot occupy all workers. */
   #prefersRetry = false;
   #isWaking = false;
-  readonly #breaker: CircuitBreaker | undefined;
 
   constructor(parts: WorkerParts, work: W) {
     this.parts = parts;
@@ -81,7 +81,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     this.orderedByKey = work.orderedByKey;
     this.limitsTime = WAYS[work.way].limitsTime;
     this.#inContext = parts.context.runtime.captureContext?.() ?? ((run) => run());
-    this.#breaker = hasCircuitBreaker(work, parts.options) ? new CircuitBreaker(work.concurrency) : undefined;
+    this.breaker = hasCircuitBreaker(work, parts.options) ? new CircuitBreaker(work.concurrency) : undefined;
     const hasWork = (): boolean => this.waiting > 0 || this.calls().length > 0;
     this.outage = new Outage({ context: parts.context, wake: this.#onAllowed, hasWork });
     this.slowCalls = new SlowCalls(parts.context, this.#checkCalls);
@@ -114,31 +114,38 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   }
 
   get requeues(): boolean {
-    return this.parts.queue !== undefined && this.outage.isOn && !this.outage.isSuspected;
+    return this.parts.queue !== undefined && !this.outage.isSuspected;
   }
 
-  excuses(attempt: LoanAttempt, error: unknown): boolean {
+  excuseOf(attempt: LoanAttempt, error: unknown): Excuse | undefined {
     const { outage, waiting } = this;
-    if (this.#breaker === undefined || isFinalFor(attempt.message, error)) return false;
-    const blame = this.#breaker.onFailure(attempt, error, {
+    if (this.breaker === undefined || isFinalFor(attempt.message, error)) return undefined;
+    const excuse = this.breaker.onFailure(attempt, error, {
       started: outage.started,
       waiting,
-      startable: this.#startable(attempt),
+      isEnding: this.isStopped || statesOf(attempt.message).isDraining,
+      others: (withRunning) => this.#othersThan(attempt, withRunning),
     });
-    if (blame !== "outage" && !outage.explains(attempt)) return blame === "undecided";
+    if (excuse !== "outage" && !outage.explains(attempt)) return excuse;
     outage.onFailure(attempt, error, undefined);
-    return true;
+    return "outage";
   }
 
   /** Yields the messages that need not wait for their key, or for that of a failed attempt. */
-  *#startable(failed: LoanAttempt): Generator<ReceivedMessage> {
+  *#othersThan(failed: LoanAttempt, withRunning: boolean): Generator<ReceivedMessage> {
     const keyOf = (message: ReceivedMessage): string | undefined =>
       this.orderedByKey ? orderKeyOf(message) : undefined;
     const isOther = (key: string | undefined): boolean => key === undefined || key !== keyOf(failed.message);
-    for (const message of this.parts.queue?.messages ?? []) {
-      if (isOther(keyOf(message)) && !this.lanes.has(keyOf(message))) yield message;
-    }
+    const isFree = (key: string | undefined): boolean => isOther(key) && !this.lanes.has(key);
+    for (const message of this.parts.queue?.messages ?? []) if (isFree(keyOf(message))) yield message;
     for (const { message } of this.lanes.startable()) if (message && isOther(keyOf(message))) yield message;
+    // Of the messages of a batch, only the first of each key is sure to get a call of its own.
+    const keys = new Set<string | undefined>();
+    for (const { message, decides, loan } of withRunning ? this.running() : []) {
+      const key = keyOf(message);
+      if (decides && isOther(key) && !keys.has(key)) yield message;
+      if (key !== undefined && !loan.isOver) keys.add(key);
+    }
   }
 
   readonly #onAllowed = (): void => {
@@ -233,7 +240,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
 
   /** A circuit breaker tries new messages first. In other outages, keys take turns, and a message without one stays first. */
   #probesFirst({ verdict, failure }: Loan, key: string | undefined): boolean {
-    const isPostponed = verdict?.isExcused === true;
+    const isPostponed = verdict?.excuse !== undefined;
     return this.outage.isSuspected ? !isPostponed && failure === undefined : isPostponed && key === undefined;
   }
 
@@ -285,7 +292,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
 
   protected finish(attempt: LoanAttempt): void {
     const { loan, message } = attempt;
-    if (this.#breaker !== undefined || this.outage.isOn) this.#judge(attempt);
+    if (this.breaker !== undefined || this.outage.isOn) this.#judge(attempt);
     if (this.orderedByKey && loan.stage === "transaction" && loan.attempt === attempt) this.#holdKey(loan);
     statesOf(message).finish(loan, attempt);
     this.onProgress();
@@ -293,7 +300,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
 
   #judge(attempt: LoanAttempt): void {
     const { outcome } = attempt;
-    if (outcome === "succeeded") this.#breaker?.onSuccess(attempt);
+    if (outcome === "succeeded") this.breaker?.onSuccess(attempt);
     if (outcome !== "outage") this.outage.onEnded(attempt, outcome);
   }
 

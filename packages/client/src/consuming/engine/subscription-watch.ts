@@ -78,7 +78,8 @@ export class SubscriptionWatch {
     const failing = new Map<string, Loan>();
     for (const loan of this.#loans.table.all()) {
       const { message, processor, failure } = loan;
-      if (processor?.orderedByKey !== true) continue;
+      // In an outage, no key is to blame.
+      if (processor?.orderedByKey !== true || processor.outage.isOn) continue;
       const key = message?.orderingKey ? new TextDecoder().decode(message.orderingKey) : message?.key;
       if (key === undefined) continue;
       counts.set(key, (counts.get(key) ?? 0) + 1);
@@ -133,15 +134,16 @@ export class SubscriptionWatch {
     for (const loan of before) if (!this.#reported.includes(loan)) stalls.forget(loan);
     for (const { key, loan, messages } of failing) {
       const reason = `${loan.message?.messageId} has failed in attempt ${loan.failures}, and holds back ${messages - 1} more of its key`;
-      const lasts = (): boolean => !loan.isOver;
+      const lasts = (): boolean => !loan.isOver && loan.processor?.outage.isOn !== true;
       stalls.report(loan, { kind: "failingKey", topic, subscription: options.subscription, key, reason, lasts });
     }
   }
 
   #reportFull(): void {
     const { stalls } = this.#loans.parts.context;
-    const lasts = (): boolean => this.#fillsMemory || this.blockedKeys().length > 0;
-    if (!lasts()) return void stalls.resolve(this);
+    const isPaused = (): boolean => this.#loans.table.all().some(({ processor }) => processor?.outage.isOn);
+    const lasts = (): boolean => (this.#fillsMemory && !isPaused()) || this.blockedKeys().length > 0;
+    if (!lasts()) return void stalls.forget(this);
     const blocked = this.blockedKeys();
     const keys = blocked.map(({ key, messages }) => `${keyText(key)} (${messages})`);
     const { topic, options } = this.#loans.partition;

@@ -4,6 +4,7 @@ import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { named } from "./awaiting-calls.ts";
 import { WAYS } from "./failure-policy.ts";
 import type { HandlerTransactions } from "./handler-transactions.ts";
+import type { Excuse } from "./loan.ts";
 import type { LoanAttempt } from "./loan-attempt.ts";
 import { putBack, statesOf } from "./message-states.ts";
 import { Scheduler } from "./scheduler.ts";
@@ -59,6 +60,15 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
 
   protected calls(): Call[] {
     return [...this.#workers].flatMap(({ attempt }) => (attempt === undefined ? [] : [[attempt]]));
+  }
+
+  onAckTimeout(attempt: LoanAttempt): Excuse | undefined {
+    if (this.limitsTime) return undefined;
+    const worker = [...this.#workers].find((one) => one.attempt === attempt);
+    // A drain waits for the calls of an operator only while they have their messages.
+    if (this.parts.queue === undefined && worker?.isExcused === false) void this.parts.lateCalls.add(worker.result);
+    const excuse = this.excuseOf(attempt, attempt.timeoutError(attempt.limitMs as number));
+    return this.outage.isOn ? "outage" : excuse;
   }
 
   stopWaitingFor(calls: string): LoanAttempt[] {
@@ -129,7 +139,7 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
       // The worker still waits for the handler, and ignores its result.
       worker.attempt = undefined;
       this.#workers.delete(worker);
-      if (!worker.isExcused) void this.parts.lateCalls.add(result);
+      if (!worker.isExcused && !attempt.awaitsTransaction) void this.parts.lateCalls.add(result);
       attempt.abort(error);
       this.#launch(attempt, Promise.reject(error), true);
     });

@@ -208,9 +208,9 @@ export class EntryOpener {
     if (!isThenable(first)) return decryptor.open(first, metadata, payload);
     const mayRecover = (error: unknown, tries: number): boolean | Promise<boolean> => {
       const { options } = this.#scope;
-      if (this.#cryptoFailureAction !== "FAIL") return decryptor.isUnavailable(error);
       // The ack timeout passes the entry on to a consumer that may have its key.
-      if (options.type === "Shared" && ackTimeoutMsOf(options, 0) !== undefined) return false;
+      const passesOn = options.type === "Shared" && ackTimeoutMsOf(options, 0) !== undefined;
+      if (passesOn || this.#cryptoFailureAction !== "FAIL") return decryptor.isUnavailable(error);
       return decryptor.mayRecover(
         error,
         metadata,
