@@ -195,3 +195,15 @@ it.each(["listener", "RxJS"])("the ack timeouts of %s open a circuit breaker", a
   await t.time.advance(20_000);
   expect([sorted(stored), dead]).toEqual([range(30), []]);
 });
+
+it("names a handler that always fails, also without a circuit breaker", async () => {
+  const { t, send, start, stalls } = await startJobs();
+  let isDown = true;
+  await send(3, 0);
+  await start("run", { type: "Exclusive" }, () => failIf(isDown));
+  await t.time.advance(15_000);
+  expect(stalls()).toEqual(["failingHandler"]);
+  isDown = false;
+  await t.time.advance(2000);
+  expect(stalls()).toEqual([]);
+});

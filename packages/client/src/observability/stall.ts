@@ -3,6 +3,7 @@
  *
  * - `outage`: a consumer pauses, because of an `UnavailableError`, its circuit breaker, or trouble with the cluster.
  * - `paused`: the application has called `pause`.
+ * - `failingHandler`: messages wait while all calls of a handler fail.
  * - `slowHandler`: a call of a handler has not returned.
  * - `deadLetterTopic`, `retryTopic`: failed messages cannot be stored there.
  * - `decryption`, `schema`, `codec`: a partition waits for a key, a schema, or the code for a compression type.
@@ -16,6 +17,7 @@
 export type StallKind =
   | "outage"
   | "paused"
+  | "failingHandler"
   | "slowHandler"
   | "deadLetterTopic"
   | "retryTopic"

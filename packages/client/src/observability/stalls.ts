@@ -36,6 +36,7 @@ const KINDS: Readonly<Record<StallKind, KindRules>> = {
   full: { log: ["aloud", "the wait for failed messages"] },
   // The log already has the failures.
   failingKey: {},
+  failingHandler: {},
   paused: {},
 };
 

@@ -119,9 +119,11 @@ export function* everyStallIsNamed(history: WorkerHistory): Iterable<Violation> 
   const { plan, trouble, workers } = history;
   if (trouble === undefined || plan.trouble === undefined) return;
   const kind = stallKindOf(plan.trouble, plan);
+  // Slow failures take long to open a circuit breaker.
+  const kinds = needsBreaker(plan) ? [kind, "failingHandler"] : [kind];
   for (const worker of workers) {
     for (const { atMs, stalls, isConnected } of worker.samples) {
-      const isNamed = atMs < trouble.untilMs ? stalls.some((one) => one.kind === kind) : stalls.length > 0;
+      const isNamed = atMs < trouble.untilMs ? stalls.some((one) => kinds.includes(one.kind)) : stalls.length > 0;
       const job = isNamed || !isConnected ? undefined : stalledJob(history, worker, atMs);
       if (job === undefined) continue;
       const named = stalls.map((one) => one.kind).join() || "nothing";

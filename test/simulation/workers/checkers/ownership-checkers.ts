@@ -1,6 +1,6 @@
 import { mayBeRemoved, removedMs } from "../job-states.ts";
 import { type Attempt, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
-import { attemptsMax, delayMsMax } from "../worker-plan.ts";
+import { attemptsMax, delayMsMax, needsBreaker } from "../worker-plan.ts";
 import {
   ACKNOWLEDGING_MS,
   groups,
@@ -53,6 +53,9 @@ function mayOvertake(history: WorkerHistory, attempt: Attempt, earlier: Job): bo
   // exceeded its time limit no longer holds its key either.
   const isFormer = (other: Attempt): boolean => other.worker !== attempt.worker || hasTimedOut(plan, other);
   if (before.some((other) => isTransactional(other) && isFormer(other))) return true;
+  // The failures before a circuit breaker opens count too. A letter is seen a moment after it is stored.
+  const hasHadAllCalls = earlier.calls.every(({ startMs }) => startMs <= attempt.startMs);
+  if (needsBreaker(plan) && earlier.letters.length > 0 && hasHadAllCalls) return true;
   // `deadLettersAreDeserved` reports a dead letter that came too early.
   return (
     before.length >= attemptsMax(plan) ||

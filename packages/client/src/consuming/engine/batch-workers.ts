@@ -181,6 +181,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     });
     if (thrown === undefined && open.length === attempts.length) return this.#giveBack(batch, open);
     const splits = thrown !== undefined && failures.size === 0;
+    if (splits && open[0] !== undefined) this.streak.onFailure(open[0].message, thrown.error);
     if (splits && attempts === batch.attempts && !this.outage.isOn)
       open[0]?.observer.split(open[0].message, open.length, thrown.error);
     // If each call takes its whole time limit, halving would need very long to show a circuit breaker an outage.

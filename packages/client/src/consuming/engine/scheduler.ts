@@ -10,6 +10,7 @@ import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { ReceiveQueue } from "../subscription/receive-queue.ts";
 import { CircuitBreaker } from "./circuit-breaker.ts";
 import { hasCircuitBreaker, isFinalFor, keepsFailed, WAYS } from "./failure-policy.ts";
+import { FailureStreak } from "./failure-streak.ts";
 import { HandlerTransactions } from "./handler-transactions.ts";
 import type { Excuse, Loan, Pending, Processor } from "./loan.ts";
 import { type AttemptOwner, LoanAttempt } from "./loan-attempt.ts";
@@ -61,6 +62,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   /** The messages that wait for a worker, or that hold back their key. */
   protected readonly lanes: KeyLanes<Loan> = new KeyLanes((loan) => loan.awaitsWorker && loan.attempt === undefined);
   protected readonly breaker: CircuitBreaker | undefined;
+  protected readonly streak: FailureStreak;
   protected isFilling = false;
   /** Runs a function in the async context in which the workers were started. */
   readonly #inContext: (run: () => void) => void;
@@ -84,6 +86,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     this.breaker = hasCircuitBreaker(work, parts.options) ? new CircuitBreaker(work.concurrency) : undefined;
     const hasWork = (): boolean => this.waiting > 0 || this.calls().length > 0;
     this.outage = new Outage({ context: parts.context, wake: this.#onAllowed, hasWork });
+    this.streak = new FailureStreak(parts.context, () => !this.outage.isOn && !this.isStopped && hasWork());
     this.slowCalls = new SlowCalls(parts.context, this.#checkCalls);
     const { transactionTimeoutMs } = work;
     this.transactions =
@@ -119,6 +122,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
 
   excuseOf(attempt: LoanAttempt, error: unknown): Excuse | undefined {
     const { outage, waiting } = this;
+    if (!outage.isOn) this.streak.onFailure(attempt.message, error);
     if (this.breaker === undefined || isFinalFor(attempt.message, error)) return undefined;
     const excuse = this.breaker.onFailure(attempt, error, {
       started: outage.started,
@@ -292,7 +296,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
 
   protected finish(attempt: LoanAttempt): void {
     const { loan, message } = attempt;
-    if (this.breaker !== undefined || this.outage.isOn) this.#judge(attempt);
+    if (this.breaker !== undefined || this.outage.isOn || this.streak.isOn) this.#judge(attempt);
     if (this.orderedByKey && loan.stage === "transaction" && loan.attempt === attempt) this.#holdKey(loan);
     statesOf(message).finish(loan, attempt);
     this.onProgress();
@@ -301,6 +305,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   #judge(attempt: LoanAttempt): void {
     const { outcome } = attempt;
     if (outcome === "succeeded") this.breaker?.onSuccess(attempt);
+    if (outcome === "succeeded") this.streak.end();
     if (outcome !== "outage") this.outage.onEnded(attempt, outcome);
   }
 
