@@ -6,10 +6,11 @@ import { ConnectionPool, type PoolOptions } from "./connection/connection-pool.t
 import { CurrentService } from "./connection/current-service.ts";
 import type { Disconnection } from "./connection/disconnection.ts";
 import { isTls } from "./connection/service-url.ts";
-import { CLOSING_MS, within } from "./consuming/draining.ts";
+import { within } from "./consuming/draining.ts";
 import { awaitingCalls } from "./consuming/engine/awaiting-calls.ts";
 import { openConsumer } from "./consuming/open-consumer.ts";
 import {
+  CLOSING_MS,
   type CloseOptions,
   type CloseResult,
   type DrainOptions,

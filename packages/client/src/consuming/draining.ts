@@ -28,9 +28,6 @@ const NEXT_RECEIVE_MS = 1000;
 /** Time in ms after which draining takes long, unless the time limit is short. */
 const SLOW_MS = 5000;
 
-/** Time in ms after the limit of a drain in which a working broker confirms the close. */
-export const CLOSING_MS = 500;
-
 /** Resolves with the result of a drain, or with `drained: false` after a time. */
 export function within(clock: Clock, timeoutMs: number, draining: Promise<CloseResult>): Promise<CloseResult> {
   const late = deferred<CloseResult>();

@@ -17,13 +17,19 @@ import type { MessageId } from "../messages/message-id.ts";
 import type { BlockedKey } from "../observability/blocked-key.ts";
 import { type ConsumerStats, ConsumerStatsRecorder } from "../observability/consumer-stats.ts";
 import { checkOptions, isStrayArgument, trueOrFalse } from "../options/check-options.ts";
-import { CLOSING_MS, Draining, within } from "./draining.ts";
+import { Draining, within } from "./draining.ts";
 import { awaitingCalls } from "./engine/awaiting-calls.ts";
 import { ConsumerCore } from "./engine/consumer-core.ts";
 import { type Handler, runHandler, startListener } from "./handling/handler-work.ts";
 import { messagesUntilClosed } from "./handling/messages-until-closed.ts";
 import { resolveBatchPolicy } from "./options/batch-receive-policy.ts";
-import { type CloseOptions, type CloseResult, type DrainOptions, resolveDrainMs } from "./options/close-options.ts";
+import {
+  CLOSING_MS,
+  type CloseOptions,
+  type CloseResult,
+  type DrainOptions,
+  resolveDrainMs,
+} from "./options/close-options.ts";
 import type {
   AcknowledgeOptions,
   BatchReceivePolicy,

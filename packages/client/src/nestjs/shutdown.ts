@@ -1,5 +1,5 @@
 import { type Clock, deferred } from "@pulsewire/runtime";
-import { CLOSING_MS } from "../consuming/draining.ts";
+import { CLOSING_MS } from "../consuming/options/close-options.ts";
 import type { RouteConsumer } from "./route-consumer.ts";
 import type { Route } from "./routes.ts";
 

@@ -1,5 +1,8 @@
 import { checkOptions, trueOrFalse, wholeNumber } from "../../options/check-options.ts";
 
+/** Time in ms after the limit of a drain in which a working broker confirms the close. */
+export const CLOSING_MS = 500;
+
 /** Options of `consumer.close` and `client.close`. */
 export interface CloseOptions {
   /**
