@@ -28,7 +28,7 @@ describe("the check of the dead-letter topic", () => {
       {},
       { pulsarVersion, settings: { allowAutoTopicCreationType: "partitioned" } },
     );
-    await client.subscribe(BILLING);
+    await client.subscribe({ ...BILLING, deadLetterPolicy: { maxRedeliverCount: 1, deadLetterTopic: DEAD } });
     await t.time.advance(2000);
     expect(logs).toEqual([expect.stringMatching(/orders-billing-DLQ.*was not found/)]);
     expect(await t.admin.topics.listPartitioned("public/default")).toEqual(["persistent://public/default/orders"]);

@@ -33,6 +33,7 @@ describe("a key store", () => {
   it.each([
     ["reports an outage", {}, () => Promise.reject(new UnavailableError("no key now"))],
     ["fails unclearly", {}, () => Promise.reject(new Error("the vault is sealed"))],
+    ["has lost its token", { cryptoFailureAction: "DISCARD" }, () => Promise.reject(new Error("token revoked"))],
     ["is not there", {}, () => Promise.reject(new Error("no key store"))],
     ["hangs", { type: "Shared", concurrency: 1, ackTimeoutMs: 1000 }, () => new Promise(() => undefined)],
     ["has the status 503", { cryptoFailureAction: "DISCARD" }, () => Promise.reject({ status: 503 })],

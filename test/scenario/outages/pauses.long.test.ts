@@ -7,9 +7,9 @@ const failIf = (condition, error: unknown = new Error("failed")) => (condition ?
 
 describe.each(Object.keys(WAYS))("%s", (way) => {
   it.each([
-    ["an UnavailableError", 5, {}, new UnavailableError("no database")],
+    ["an UnavailableError", 5, {}, new AggregateError([new UnavailableError("no database")])],
     ["the circuit breaker", 100, { circuitBreaker: true }, new Error("no database")],
-    ["the circuit breaker", 3, { circuitBreaker: true }, new Error("no database")],
+    ["the circuit breaker", 3, { circuitBreaker: true }, new Error("no database: status 503")],
     [
       "a refused connection",
       1,
@@ -43,6 +43,7 @@ describe.each(Object.keys(WAYS))("%s", (way) => {
 
   it.each([
     ["every tenth", { type: "Key_Shared" }, 7, (n) => n % 10 === 9],
+    ["the first 3", { type: "Key_Shared" }, 3, (n) => n < 3],
     ["the first 30", { type: "Key_Shared" }, 100, (n) => n < 30],
     ["the first 15", { type: "Shared", receiverQueueSize: 0 }, 100, (n) => n < 15],
     ["the last 5", { type: "Shared", retryEnable: true }, 100, (n) => n >= 95],
@@ -54,6 +55,26 @@ describe.each(Object.keys(WAYS))("%s", (way) => {
     await t.time.advance(30_000);
     await t.settle();
     expect([sorted(dead), stored.length + dead.length, stalls()]).toEqual([range(100).filter(isPoison), 100, []]);
+  });
+
+  it("pauses again if the outage returns after one success", async () => {
+    const { t, send, start, stored, dead } = await startJobs();
+    let successes = 0;
+    await send(20);
+    await start(way, { circuitBreaker: true }, () => failIf(successes-- <= 0));
+    for (const next of [1, 1000, 1000]) {
+      await t.time.advance(20_000);
+      successes = next;
+    }
+    expect([sorted(stored), dead]).toEqual([range(20), []]);
+  });
+
+  it("goes on with the other keys if one is always unavailable", async () => {
+    const { t, send, start, stored } = await startJobs();
+    await send(50, 5);
+    await start(way, {}, (n) => failIf(n % 5 === 0, new UnavailableError("busy")));
+    await t.time.advance(20_000);
+    expect(stored).toHaveLength(40);
   });
 
   it("tries a new message first when only poison has opened the circuit breaker", async () => {
@@ -206,4 +227,12 @@ it("names a handler that always fails, also without a circuit breaker", async ()
   isDown = false;
   await t.time.advance(2000);
   expect(stalls()).toEqual([]);
+});
+
+it.each(["run", "runBatches"])("%s pauses for an UnavailableError after the time limit", async (way) => {
+  const { t, send, start, dead, stalls, sleep } = await startJobs();
+  await send(5);
+  await start(way, { ackTimeoutMs: 1000 }, () => sleep(1500).then(() => failIf(true, new UnavailableError("busy"))));
+  await t.time.advance(200_000);
+  expect([dead, stalls()]).toEqual([[], ["outage"]]);
 });

@@ -1,10 +1,9 @@
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { FinalError } from "../errors/final-error.ts";
-import { findInCauses, isConnectionFailure, troubleOf } from "../errors/trouble.ts";
+import { findInCauses, isConnectionFailure, suggestsOutage, troubleOf, wordsOf } from "../errors/trouble.ts";
 
-const UNAVAILABLE = /\b(50[0234]|429|down|ENOTFOUND)\b|unavailable|unreachable|timed? ?out|throttl/i;
 const MISSING =
-  /\b(404|ENOENT)\b|not.?found|not exist|\b(no|unknown|missing)( such| private| public)? key(?![ -]?(store|serv|vault|manag))|deleted|destroyed|revoked/i;
+  /\b(404|ENOENT)\b|not.?found|not exist|\b(no|unknown|missing)( such| private| public)? key(?![ -]?(store|serv|vault|manag))|\bkey\b[^:,;]{0,80}(deleted|destroyed|revoked)/i;
 
 /** What an error of a key reader says about its store. */
 export type KeyStoreFailure = "unavailable" | "unclear" | "missing";
@@ -14,10 +13,9 @@ export function keyStoreFailureOf(thrown: unknown, keyName: string): KeyStoreFai
   const read = (error: object): KeyStoreFailure | undefined => {
     if (error instanceof FinalError || error instanceof InvalidConfigurationError) return "missing";
     if (troubleOf(error) !== undefined || isConnectionFailure(error)) return "unavailable";
-    const { name, code, status, statusCode, message } = error as Record<string, unknown>;
-    const whole = [name, code, status, statusCode, message].join(" ");
-    const text = UNAVAILABLE.test(keyName) || MISSING.test(keyName) ? whole.replaceAll(keyName, "") : whole;
-    if (UNAVAILABLE.test(text)) return "unavailable";
+    const whole = wordsOf(error);
+    const text = suggestsOutage(keyName) || MISSING.test(keyName) ? whole.replaceAll(keyName, "") : whole;
+    if (suggestsOutage(text)) return "unavailable";
     return MISSING.test(text) ? "missing" : undefined;
   };
   return findInCauses(thrown, read) ?? "unclear";

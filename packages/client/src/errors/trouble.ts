@@ -7,7 +7,9 @@ const CAUSES_MAX = 10;
 /** A longer `retryAfterMs` is probably a date. */
 const RETRY_AFTER_MS_MAX = 86_400_000;
 const CONNECTION_CODES =
-  /\b(ECONNREFUSED|ECONNRESET|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT|ConnectionRefused|ConnectFailed|ConnectTimeout)\b/;
+  /\b(ECONNREFUSED|ECONNRESET|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT|UND_ERR_SOCKET|ConnectionRefused|ConnectFailed|ConnectTimeout)\b/;
+const OUTAGE_WORDS =
+  /\b(50[0234]|429|down|ENOTFOUND)\b|unavailable|unreachable|connect|timed? ?out|deadline|throttl|fetch failed/i;
 
 /** Why nothing can work now. */
 export interface Trouble {
@@ -44,8 +46,10 @@ export function findInCauses<T>(thrown: unknown, read: (error: object) => T | un
 export function troubleOf(thrown: unknown): Trouble | undefined {
   const read = (error: object): Trouble | null | undefined => {
     if (error instanceof FinalError) return null;
-    if (!(error instanceof UnavailableError)) return own.get(error);
-    const { retryAfterMs } = error;
+    // `Promise.any` rejects with the errors of all replicas.
+    const members: unknown[] = error instanceof AggregateError && error.errors.length > 0 ? error.errors : [error];
+    if (!members.every((member) => member instanceof UnavailableError)) return own.get(error);
+    const retryAfterMs = members[0]?.retryAfterMs;
     return typeof retryAfterMs === "number" && retryAfterMs > 0 && retryAfterMs <= RETRY_AFTER_MS_MAX
       ? { retryAfterMs }
       : {};
@@ -58,4 +62,18 @@ export function isConnectionFailure(thrown: unknown): boolean {
   const read = ({ code, message }: { code?: unknown; message?: unknown }): true | undefined =>
     [code, message].some((text) => typeof text === "string" && CONNECTION_CODES.test(text)) || undefined;
   return findInCauses(thrown, read) === true;
+}
+
+/** Returns the name, the message, the code and the HTTP status of an error, where common libraries put them. */
+export function wordsOf(error: object): string {
+  const { name, message, code, response, $metadata } = error as Record<string, unknown>;
+  const statuses = [error, response, $metadata]
+    .map(Object)
+    .flatMap((one) => [one.status, one.statusCode, one.httpStatusCode]);
+  return [name, code, ...statuses, message].join(" ");
+}
+
+/** Returns whether the words of an error suggest an outage. They decide only where nothing else can. */
+export function suggestsOutage(words: string): boolean {
+  return OUTAGE_WORDS.test(words);
 }

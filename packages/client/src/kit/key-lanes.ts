@@ -149,10 +149,16 @@ export class KeyLanes<T extends LaneValue<T>> {
 
   /** Removes and returns the oldest value that can start, if any. The caller later calls `finished`. */
   next(): T | undefined {
-    for (let lane = this.#nextListed(); lane !== undefined; lane = this.#nextListed()) {
+    for (let listing = this.#nextListed(); listing !== undefined; listing = this.#nextListed()) {
+      const { lane, order } = listing;
       lane.isListed = false;
       if (!this.#isReady(lane)) continue;
       const place = lane.first as LaneNode<T>;
+      // A value that has returned to the head of its key must not keep taking the turn of the one behind it.
+      if (place.order > order) {
+        this.#review(lane);
+        continue;
+      }
       lane.current = place.value;
       place.value.runsIn = lane;
       this.#running++;
@@ -203,11 +209,11 @@ export class KeyLanes<T extends LaneValue<T>> {
     this.#review(lane);
   }
 
-  #nextListed(): Lane<T> | undefined {
+  #nextListed(): Listing<T> | undefined {
     const late = this.#listedLate.peek();
     const inOrder = this.#listedInOrder.at(0);
     const isLate = late !== undefined && (inOrder === undefined || late.order < inOrder.order);
-    return (isLate ? this.#listedLate.pop() : this.#listedInOrder.shift())?.lane;
+    return isLate ? this.#listedLate.pop() : this.#listedInOrder.shift();
   }
 
   #laneOf(key: unknown): Lane<T> {

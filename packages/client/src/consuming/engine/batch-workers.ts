@@ -221,7 +221,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
       const isAlone = call.attempts.length === 1;
       if (!isExpired || batch.isExcused || first.awaitsTransaction) return { error, isExpired, isAlone };
       const waitMs = Math.max(LATE_MS_MAX, negativeAckDelayMs(this.parts.options, first.failures));
-      const returned = this.parts.lateCalls.add(result, waitMs);
+      const returned = this.followLate(first, result, waitMs);
       // A timeout is no rollback, so the halves wait for the call. If it knew nothing of its limit, its return is a success.
       const hasSucceeded = !isAlone && (await returned) && !call.mayHaveGivenUp;
       return hasSucceeded ? undefined : { error, isExpired, isAlone };

@@ -1,4 +1,4 @@
-import { isConnectionFailure } from "../../errors/trouble.ts";
+import { findInCauses, isConnectionFailure, suggestsOutage, wordsOf } from "../../errors/trouble.ts";
 import { orderKeyOf } from "../../messages/message.ts";
 import { RecentMap } from "../partition/acknowledging/recent-map.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
@@ -18,6 +18,8 @@ export interface NumberedCall {
   readonly message: ReceivedMessage;
   /** 1 for the first attempt. */
   readonly attempt: number;
+  /** Whether the message has failed before, also in an outage. */
+  readonly isRetry: boolean;
   /** Counts the calls of its workers. */
   readonly serial: number;
 }
@@ -27,6 +29,7 @@ export interface Workload {
   /** The serial number of the latest call. */
   readonly started: number;
   readonly waiting: number;
+  readonly isInOutage: boolean;
   /** Whether no other message is going to start. */
   readonly isEnding: boolean;
   /** Returns the messages that could start next, and optionally those in progress. */
@@ -40,21 +43,36 @@ export interface Workload {
 export class CircuitBreaker {
   readonly #concurrency: number;
   /** For the first and the latest failure of each message, the serial number above which a success is a later one. */
-  readonly #failed = new RecentMap<{ readonly first: number; readonly latest: number }>(REMEMBERED_MAX);
+  #failed = new RecentMap<{ readonly first: number; readonly latest: number }>(REMEMBERED_MAX);
   /** The keys of the messages that have failed since the latest success, without those that are to blame. */
   readonly #failing = new Map<string, string>();
   #succeeded = 0;
+  /** The serial number at the latest failure in an outage, until one of its messages succeeds. Otherwise 0. */
+  #outageAt = 0;
 
   constructor(concurrency: number) {
     this.#concurrency = concurrency;
   }
 
-  onSuccess({ serial }: NumberedCall): void {
+  onSuccess(call: NumberedCall): void {
+    const { serial } = call;
+    // The outage was real, so its failures prove nothing against their messages if it returns.
+    if (this.#outageAt > 0 && call.isRetry) {
+      this.#outageAt = 0;
+      this.#failed = new RecentMap(REMEMBERED_MAX);
+    }
     if (serial > this.#succeeded) this.#succeeded = serial;
     if (this.#failing.size > 0) this.#failing.clear();
   }
 
-  onFailure({ message, serial, attempt }: NumberedCall, error: unknown, workload: Workload): Excuse | undefined {
+  /** Records a failure. Returns why it does not count, if that is so. */
+  onFailure(call: NumberedCall, error: unknown, workload: Workload): Excuse | undefined {
+    const excuse = this.#judge(call, error, workload);
+    if (excuse === "outage" || workload.isInOutage) this.#outageAt = workload.started;
+    return excuse;
+  }
+
+  #judge({ message, serial, attempt }: NumberedCall, error: unknown, workload: Workload): Excuse | undefined {
     const failing = this.#failing;
     const id = originOf(message);
     const known = this.#failed.get(id);
@@ -62,8 +80,10 @@ export class CircuitBreaker {
     const latest = Math.min(workload.started, serial + 2 * this.#concurrency);
     const first = known?.first ?? latest;
     this.#failed.set(id, { first, latest });
-    if (this.#succeeded <= first && failing.size < OUTAGE_MESSAGES) failing.set(id, orderKeyOf(message) ?? id);
-    if (failing.size >= OUTAGE_MESSAGES) return "outage";
+    const isRelapse = first <= this.#outageAt && isConnectionFailure(error);
+    if ((this.#succeeded <= first || isRelapse) && failing.size < OUTAGE_MESSAGES)
+      failing.set(id, orderKeyOf(message) ?? id);
+    if (failing.size >= (workload.isInOutage ? 2 : OUTAGE_MESSAGES)) return "outage";
     if (known === undefined && attempt === 1) return undefined;
     const isAmongSuccesses = this.#succeeded > (known?.latest ?? latest);
     if (failing.size >= REPEATING_MESSAGES || (!isAmongSuccesses && this.#isEnough(error, workload))) return "outage";
@@ -79,6 +99,8 @@ export class CircuitBreaker {
   #isEnough(error: unknown, { waiting }: Workload): boolean {
     const { size } = this.#failing;
     if (size > 0 && isConnectionFailure(error)) return true;
+    // If each key begins with poison, no other message could end the pause.
+    if (!findInCauses(error, (cause) => suggestsOutage(wordsOf(cause)) || undefined)) return false;
     return new Set(this.#failing.values()).size >= REPEATING_KEYS && waiting - size >= OUTAGE_MESSAGES;
   }
 

@@ -44,6 +44,7 @@ export class LoanAttempt implements Attempt {
   readonly #reservation: Reservation | undefined;
   #controller: AbortController | undefined;
   #settler: Settler | undefined;
+  readonly #wasPostponed: boolean;
   #serial: number;
   #blame: "message" | "outage" | undefined;
   /** Set while the handler has not been called, because its transaction has yet to begin. */
@@ -56,12 +57,17 @@ export class LoanAttempt implements Attempt {
     this.#states = statesOf(loan.message as ReceivedMessage);
     this.#reservation = loan.takeReservation();
     this.failures = loan.failures;
+    this.#wasPostponed = (loan.verdict ?? loan.failure) !== undefined;
     this.#serial = owner.outage.onStarted();
     this.message = this.#states.start(loan, this);
   }
 
   get loan(): Readonly<Loan> {
     return this.#loan;
+  }
+
+  get isRetry(): boolean {
+    return this.#wasPostponed || this.attempt > 1;
   }
 
   get serial(): number {
@@ -151,7 +157,7 @@ export class LoanAttempt implements Attempt {
   fail(error: unknown, isExpired = false): Promise<void> | undefined {
     const { work, outage } = this.#owner;
     const { way, onError, reportsErrors = false } = work;
-    const trouble = this.troubleOf(error);
+    const trouble = this.troubleOf(error) ?? (isExpired && outage.explainsTimeouts ? {} : undefined);
     const thrown = { error, isExpired, trouble };
     this.#blame = "message";
     if (trouble !== undefined) outage.onFailure(this, error, trouble);

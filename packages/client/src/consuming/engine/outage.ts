@@ -1,7 +1,7 @@
 import type { Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../../context/client-context.ts";
 import { textOf } from "../../errors/errors.ts";
-import type { Trouble } from "../../errors/trouble.ts";
+import { type Trouble, troubleOf } from "../../errors/trouble.ts";
 import type { NumberedCall } from "./circuit-breaker.ts";
 
 /** The limits of the time between two probes, in ms. */
@@ -13,6 +13,7 @@ export const PROBE_MS_MAX = 15_000;
  */
 const SUSPECTED_PACE = 1 / 10;
 const ERRORS_MAX = 10;
+const LATE_REPORT_MS = 120_000;
 
 export interface OutageParts {
   readonly context: ClientContext;
@@ -44,6 +45,7 @@ export class Outage {
   #pause: Pause | undefined;
   #timer: Timer | undefined;
   #isStopped = false;
+  #lateReportMs = Number.NEGATIVE_INFINITY;
 
   constructor(parts: OutageParts) {
     this.#parts = parts;
@@ -55,6 +57,19 @@ export class Outage {
 
   get isSuspected(): boolean {
     return this.#pause?.isSuspected === true;
+  }
+
+  /** Whether calls have recently reported this outage only after their time limit. */
+  get explainsTimeouts(): boolean {
+    return this.isOn && this.#parts.context.runtime.clock.monotonicMs() - this.#lateReportMs < LATE_REPORT_MS;
+  }
+
+  /** Called with the error of a call that has already failed by its time limit. */
+  onLateFailure(call: NumberedCall, error: unknown): void {
+    const trouble = troubleOf(error);
+    if (trouble === undefined) return;
+    this.#lateReportMs = this.#parts.context.runtime.clock.monotonicMs();
+    this.onFailure(call, error, trouble);
   }
 
   /** Returns whether the outage explains an ordinary error. A reported one does not for a probe, which would report it again. */
@@ -99,7 +114,8 @@ export class Outage {
     const why = pause.isSuspected
       ? "messages keep failing and none succeeds"
       : "the handler failed for something that is unavailable";
-    const reason = `the consumer of ${subscription} pauses and tries one message at a time, because ${why}`;
+    const wait = pause.requestedMs > nowMs ? ` for ${Math.round(pause.requestedMs - nowMs)} ms` : "";
+    const reason = `the consumer of ${subscription} pauses${wait} and tries one message at a time, because ${why}`;
     stalls.report(this, { kind: "outage", topic, subscription, reason, error, payload: message.payload });
   }
 
@@ -108,7 +124,6 @@ export class Outage {
     const pause = this.#pause;
     if (pause === undefined || serial <= pause.endsAfter || this.#isStopped) return;
     if (outcome === "succeeded" || (outcome === "failed" && !pause.isSuspected)) {
-      this.#parts.context.stalls.resolve(this);
       this.#resume();
     } else this.#probeIn(PROBE_MS_MIN);
   }
@@ -134,7 +149,6 @@ export class Outage {
   readonly #onDue = (): void => {
     // The messages have gone to another consumer, or were skipped, so no probe can tell how things are.
     if (this.allowed > 0 && !this.#parts.hasWork()) {
-      this.#parts.context.stalls.forget(this);
       this.#resume();
       return;
     }
@@ -144,6 +158,7 @@ export class Outage {
   };
 
   #resume(): void {
+    this.#parts.context.stalls.resolve(this);
     this.#timer?.cancel();
     this.#pause = undefined;
     this.allowed = Number.POSITIVE_INFINITY;

@@ -127,6 +127,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     const excuse = this.breaker.onFailure(attempt, error, {
       started: outage.started,
       waiting,
+      isInOutage: outage.isOn,
       isEnding: this.isStopped || statesOf(attempt.message).isDraining,
       others: (withRunning) => this.#othersThan(attempt, withRunning),
     });
@@ -150,6 +151,12 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
       if (decides && isOther(key) && !keys.has(key)) yield message;
       if (key !== undefined && !loan.isOver) keys.add(key);
     }
+  }
+
+  /** Follows a call beyond its time limit, which can still report an outage. Resolves as `LateCalls.add` does. */
+  protected followLate(attempt: LoanAttempt, result: unknown, waitMs?: number): Promise<boolean> {
+    void Promise.resolve(result).catch((error: unknown) => this.outage.onLateFailure(attempt, error));
+    return this.parts.lateCalls.add(result, waitMs);
   }
 
   readonly #onAllowed = (): void => {
@@ -282,9 +289,11 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     const { queue } = this.parts;
     this.#prefersRetry = !this.#prefersRetry && !this.orderedByKey && !this.outage.isOn;
     let loan = this.#prefersRetry ? this.lanes.next() : undefined;
+    // A batch can take its messages straight from the queue, unless keys have to take turns in an outage.
+    const skipsLanes = sharesKeys && !this.outage.isOn;
     // With order by key, this claims all messages. They still count as part of the queue, so that no more are fetched.
     for (let message = loan ? undefined : queue?.claim(); message !== undefined; message = queue?.claim()) {
-      loan = statesOf(message).claim(message, this, this.orderedByKey && !(sharesKeys && this.lanes.isEmpty));
+      loan = statesOf(message).claim(message, this, this.orderedByKey && !(skipsLanes && this.lanes.isEmpty));
       if (loan.stage === "queued") break;
       loan = undefined;
     }

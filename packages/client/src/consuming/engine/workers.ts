@@ -139,7 +139,7 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
       // The worker still waits for the handler, and ignores its result.
       worker.attempt = undefined;
       this.#workers.delete(worker);
-      if (!worker.isExcused && !attempt.awaitsTransaction) void this.parts.lateCalls.add(result);
+      if (!worker.isExcused && !attempt.awaitsTransaction) void this.followLate(attempt, result);
       attempt.abort(error);
       this.#launch(attempt, Promise.reject(error), true);
     });

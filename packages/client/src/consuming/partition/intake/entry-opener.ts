@@ -210,7 +210,7 @@ export class EntryOpener {
       const { options } = this.#scope;
       // The ack timeout passes the entry on to a consumer that may have its key.
       const passesOn = options.type === "Shared" && ackTimeoutMsOf(options, 0) !== undefined;
-      if (passesOn || this.#cryptoFailureAction !== "FAIL") return decryptor.isUnavailable(error);
+      if (passesOn || this.#cryptoFailureAction === "CONSUME") return decryptor.isUnavailable(error);
       return decryptor.mayRecover(
         error,
         metadata,

@@ -1,14 +1,16 @@
 // Finds out whether a client can store letters in a topic, without creating the topic, a schema or a durable subscription.
 
-import { CommandSubscribeSubType, CommandType, TopicName, withoutPartition } from "@pulsewire/protocol";
+import { CommandSubscribeSubType, CommandType, type TopicName, withoutPartition } from "@pulsewire/protocol";
 import { canAskWithoutCreating } from "../../../connection/broker-abilities.ts";
 import type { Connection } from "../../../connection/connection.ts";
 import type { ClientContext } from "../../../context/client-context.ts";
 import { isMissingTopic, type PulsarError, type PulsarErrorCode, toPulsarError } from "../../../errors/errors.ts";
+import { parseTopic } from "../../../messages/parse-topic.ts";
 
 /** The refusals of a producer that a letter would also get. Others can be about the lack of a schema or of encryption. */
 const REFUSALS: Partial<Record<PulsarErrorCode, string>> = {
   AuthorizationError: "the role needs the permission to produce there",
+  InvalidTopicName: "its name is invalid",
   TopicTerminatedError: "the topic is terminated",
   ProducerBlockedQuotaExceededError: "its backlog quota is exceeded",
   ProducerBlockedQuotaExceededException: "its backlog quota is exceeded",
@@ -26,14 +28,18 @@ export interface Obstacle {
  */
 export async function checkLetterTopic(
   context: ClientContext,
-  topic: string,
+  given: string,
   subscription: string | undefined,
 ): Promise<Obstacle | "missing" | "usable"> {
   const { lookup, pool } = context;
   const connect = async (name: string): Promise<Connection> => pool.get(await lookup.findBroker(name), pool.newSlot());
   try {
+    const name = parseTopic(given);
+    const topic = name.toString();
+    // Other kinds of topics keep nothing, or need other commands.
+    if (name.domain !== "persistent") return "usable";
     const any = await connect(topic);
-    const existing = await existingPartition(context, any, TopicName.parse(topic));
+    const existing = await existingPartition(context, any, name);
     const connection = existing === undefined || existing === topic ? any : await connect(existing);
     if (existing !== undefined) await tryProducer(context, connection, existing);
     const error = subscription && (await consumerRefusal(context, connection, existing ?? topic, subscription));

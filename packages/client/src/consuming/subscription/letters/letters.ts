@@ -38,7 +38,7 @@ export class Letters {
     if ((retryPolicy ?? deadLetterPolicy) === undefined) return;
     const dead = topics.slice(0, CHECKED_MAX).map((topic) => this.#deadTopicOf(topic));
     for (const topic of [retryPolicy?.retryLetterTopic ?? [], dead].flat()) {
-      if (topic.startsWith("persistent://") && !this.#watches.has(topic)) this.#watchOf(topic).start();
+      if (!this.#watches.has(topic)) this.#watchOf(topic).start();
     }
   }
 
