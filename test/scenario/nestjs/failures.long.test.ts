@@ -184,3 +184,22 @@ it("logs a failed event once", async () => {
   await scene.t.settle();
   expect(scene.log.filter((line) => line.includes("no stock"))).toHaveLength(1);
 });
+
+it.each(["emit", "send"] as const)("limits and redacts the log of failures after %s", async (verb) => {
+  const scene = await Scene.start();
+  const pattern = verb === "send" ? MessagePattern("t") : EventPattern("t", { onError: idle });
+  await scene.serve([[pattern, throwing(new Error("postgres://app:hunter2@db"))]]);
+  const caller = scene.caller();
+  await Promise.allSettled(Array.from({ length: 30 }, (_, n) => lastValueFrom(caller[verb]("t", n))));
+  await scene.t.settle();
+  expect(scene.log).toEqual(Array(10).fill(expect.stringContaining("postgres://[redacted]@db")));
+});
+
+it.each([{ iban: "DE89" }, new HttpException({ request: { iban: "DE89" } }, 503)])(
+  "keeps the data in %s for the dead letter",
+  async (error) => {
+    const scene = await Scene.start();
+    expect(await lettersOf(scene, [on, throwing(error)])).toEqual([expect.stringContaining("DE89")]);
+    expect(scene.log.join()).not.toContain("DE89");
+  },
+);

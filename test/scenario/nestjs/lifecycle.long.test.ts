@@ -251,3 +251,29 @@ it("drains an event handler that has passed its time limit", async () => {
   finish();
   await closing;
 });
+
+it("leaves a subscription that has ended, and shows that and the close in its health", async () => {
+  const scene = await Scene.start();
+  const app = await scene.serve([[EventPattern("t"), () => Promise.reject(new Error("x"))]], { onError: () => "stop" });
+  await scene.t.client.send("t", "1");
+  expect(await scene.backlog("t")).toBe(1);
+  expect((await scene.t.admin.topics.stats("t")).subscriptions.s?.consumers).toEqual([]);
+  expect(app.unwrap<PulsarClient>().health()).toMatchObject({ ready: false, state: "open" });
+  await app.close();
+  expect(app.unwrap<PulsarClient>().health().state).toBe("closed");
+});
+
+it("closes a caller whose broker is lost, and counts its events in a few lines", async () => {
+  const scene = await Scene.start();
+  await scene.compile([]);
+  const caller = scene.caller();
+  await lastValueFrom(caller.emit("t", 0));
+  await scene.t.cluster.faults.broker(0).kill();
+  for (let n = 0; n < 100; n++) caller.emit("t", n);
+  const closing = caller.close().then(() => "closed");
+  const passed = scene.t.time.advance(10_000);
+  expect(await Promise.race([closing, passed])).toBe("closed");
+  await passed;
+  expect(scene.log.join()).toContain("may be lost: 100");
+  expect(scene.log.filter((line) => line.includes("cannot send an event"))).toHaveLength(11);
+});

@@ -88,7 +88,7 @@ export class ErrorReport {
 
 function headlineOf(value: unknown): string {
   if (!isObject(value)) return textOf(value);
-  const message = textField(value, "message");
+  const message = textField(value, "loggedMessage") || textField(value, "message");
   const fields = FIELDS.flatMap((name) => {
     const text = textField(value, name);
     return message.includes(text) ? [] : [`${name}: ${text}`];

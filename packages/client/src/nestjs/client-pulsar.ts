@@ -57,6 +57,11 @@ const OPTIONS: Record<keyof ClientPulsarOptions, true> = {
  */
 const ROLLBACK_MS = 5000;
 
+/** Time in ms for which `close` waits for the next event to be stored. */
+const STALLED_MS = 5000;
+/** Time in ms for which `close` then waits for the broker to close the reader and the producers. */
+const LEAVING_MS = 2000;
+
 /** A request whose caller waits. */
 interface Pending {
   readonly callback: (packet: WritePacket) => void;
@@ -85,6 +90,8 @@ export class ClientPulsar extends ClientProxy {
   #connecting: Promise<PulsarClient> | undefined;
   #replies: Promise<Reader<unknown>> | undefined;
   #closing: Promise<void> | undefined;
+  /** The limit of what `close` waits for. Each stored event starts it again. */
+  #closeLimit: TimeLimit | undefined;
 
   /** Creates the proxy, which connects on first use. Throws `InvalidConfigurationError` for an invalid option. */
   constructor(options: ClientPulsarOptions) {
@@ -135,6 +142,7 @@ export class ClientPulsar extends ClientProxy {
   override emit<TResult = MessageId, TInput = unknown>(pattern: unknown, data: TInput): Observable<TResult> {
     const result = super.emit.call(this.#remembering(data), pattern, data) as Observable<TResult>;
     const ended: Promise<unknown> = lastValueFrom(result)
+      .then(() => void this.#closeLimit?.start())
       .catch((error: unknown) => this.#connection.report("cannot send an event", error))
       .finally(() => this.#emitting.delete(ended));
     this.#emitting.add(ended);
@@ -169,7 +177,10 @@ export class ClientPulsar extends ClientProxy {
     void Promise.allSettled([this.connect()]);
   }
 
-  /** Waits until all events are stored, and closes. Requests that still wait fail with code `AlreadyClosed`. */
+  /**
+   * Waits until all events are stored, or none was for 5 seconds, and closes. Requests that still wait fail with code
+   * `AlreadyClosed`.
+   */
   override close(): Promise<void> {
     this.#closing ??= this.#close().finally(() => {
       this.#closing = undefined;
@@ -308,13 +319,40 @@ export class ClientPulsar extends ClientProxy {
   }
 
   async #close(): Promise<void> {
-    while (this.#emitting.size > 0) await Promise.all(this.#emitting);
+    if (this.#emitting.size > 0) await this.#within(STALLED_MS, this.#whenEmitted());
+    const unconfirmed = this.#emitting.size;
+    if (unconfirmed > 0) {
+      this.#connection.log.logger.error(
+        `closing after ${STALLED_MS} ms without progress; unconfirmed events that may be lost: ${unconfirmed}`,
+      );
+    }
     const replies = this.#replies;
     this.#replies = undefined;
     this.#connecting = undefined;
     this.#failPending(closedError());
     // The reader has to be closed separately, because an existing client stays open.
-    await Promise.allSettled([replies?.then((reader) => reader.close()), this.#connection.close()]);
+    const timeoutMs = unconfirmed > 0 ? 0 : LEAVING_MS;
+    await Promise.allSettled([
+      replies &&
+        this.#within(
+          LEAVING_MS,
+          replies.then((reader) => reader.close()),
+        ),
+      this.#connection.close({ drain: true, timeoutMs }),
+    ]);
+  }
+
+  async #whenEmitted(): Promise<void> {
+    while (this.#emitting.size > 0) await Promise.all(this.#emitting);
+  }
+
+  async #within(timeoutMs: number, work: Promise<void>): Promise<void> {
+    const { clock } = this.#connection;
+    const late = deferred<void>();
+    this.#closeLimit = clock && new TimeLimit(clock, timeoutMs, late.resolve, { keepAlive: true }).start();
+    await Promise.race([Promise.allSettled([work]), late.promise]);
+    this.#closeLimit?.cancel();
+    this.#closeLimit = undefined;
   }
 }
 

@@ -1,14 +1,15 @@
 import type { LoggerService } from "@nestjs/common";
-import type { ClientRuntime } from "@pulsewire/runtime";
+import type { ClientRuntime, Clock } from "@pulsewire/runtime";
 import { distinctUntilChanged, type Observable, ReplaySubject } from "rxjs";
 import type { CoreClient } from "../client.ts";
 import type { ClientHealth } from "../client-health.ts";
 import { type PulsarClientOptions, resolveClientOptions } from "../client-options.ts";
 import type { CloseOptions } from "../consuming/options/close-options.ts";
-import { InvalidConfigurationError, textOf } from "../errors/errors.ts";
+import { InvalidConfigurationError } from "../errors/errors.ts";
 import { PulsarClient } from "../index.ts";
-import { ERRORS_ONLY } from "../kit/logger.ts";
+import { ErrorReport } from "../kit/error-report.ts";
 import { describe, oneOf } from "../options/check-options.ts";
+import { TransportLog } from "./transport-log.ts";
 
 /** The options that `ServerPulsar` and `ClientPulsar` share. */
 export interface PulsarTransportOptions {
@@ -44,9 +45,10 @@ const EVENTS = ["connected", "reconnecting", "disconnected", "error"] as const;
 /** A client that belongs to a transport. It stays open while the transport drains, because handlers still reply. */
 class OwnClient extends PulsarClient {
   isTransportDraining = false;
+  hasLostSubscription = false;
 
   override health(): ClientHealth {
-    const health = super.health();
+    const health = this.hasLostSubscription ? { ...super.health(), ready: false } : super.health();
     return this.isTransportDraining && health.state === "open"
       ? { ...health, ready: false, state: "draining" }
       : health;
@@ -56,11 +58,13 @@ class OwnClient extends PulsarClient {
 /** The client of a transport, and what the application learns about its state. */
 export class Connection {
   readonly #given: PulsarClientOptions | PulsarClient;
-  readonly #logger: LoggerService;
+  readonly log: TransportLog;
   readonly #statuses = new ReplaySubject<PulsarStatus>(1);
   readonly #listeners: { readonly event: keyof PulsarEvents; readonly callback: PulsarEvents["error"] }[] = [];
   #status: PulsarStatus = "disconnected";
   #client: PulsarClient | undefined;
+  /** Stays after the close, so that a health check can still ask it. */
+  #latest: PulsarClient | undefined;
 
   /** Throws `InvalidConfigurationError` for an invalid option. */
   constructor({ client }: PulsarTransportOptions, logger: LoggerService) {
@@ -69,12 +73,17 @@ export class Connection {
     }
     if (!isClient(client)) resolveClientOptions(client);
     this.#given = client;
-    this.#logger = logger;
+    this.log = new TransportLog(logger);
   }
 
   /** The clock and the random numbers of the client, which a test cluster can replace. */
   get runtime(): ClientRuntime {
     return (this.open() as CoreClient).runtime;
+  }
+
+  /** The clock of the client, if one is open. */
+  get clock(): Clock | undefined {
+    return this.#client && this.runtime.clock;
   }
 
   get status(): Observable<PulsarStatus> {
@@ -84,12 +93,14 @@ export class Connection {
   /** Returns the client, and creates it if necessary. */
   open(): PulsarClient {
     this.#client ??= isClient(this.#given) ? this.#given : this.#create(this.#given);
+    this.#latest = this.#client;
+    this.log.start((this.#client as CoreClient).runtime.clock);
     return this.#client;
   }
 
-  /** Returns the client. Throws unless it is open, as the transports of Nest do. */
+  /** Returns the latest client. Throws if there was none, as the transports of Nest do. */
   unwrap(opener: string): PulsarClient {
-    if (this.#client !== undefined) return this.#client;
+    if (this.#latest !== undefined) return this.#latest;
     throw new InvalidConfigurationError(`the transport has no client yet; call ${opener} first`);
   }
 
@@ -106,7 +117,7 @@ export class Connection {
 
   /** Logs an error that no caller may be waiting for, and passes it to the listeners. */
   report(what: string, error: unknown): void {
-    this.#logger.error(`${what}: ${textOf(error)}`);
+    this.log.write("error", what, what, new ErrorReport(error));
     this.#notify("error", error);
   }
 
@@ -115,24 +126,23 @@ export class Connection {
     if (this.#client !== this.#given && this.#client instanceof OwnClient) this.#client.isTransportDraining = true;
   }
 
+  /** Makes the client unready for good, unless it belongs to the application. */
+  announceLostSubscription(): void {
+    if (this.#client !== this.#given && this.#client instanceof OwnClient) this.#client.hasLostSubscription = true;
+  }
+
   /** Closes the client, unless it belongs to the application. */
   async close(options?: CloseOptions): Promise<void> {
     if (this.#client !== this.#given) await this.#client?.close(options);
     this.#client = undefined;
+    this.log.flush();
     this.setStatus("disconnected");
   }
 
   #create(options: PulsarClientOptions): PulsarClient {
-    const logger = this.#logger;
     const client: PulsarClient = new OwnClient({
       ...options,
-      logger: options.logger ?? {
-        // Nest prints all levels by default, and the client's details would flood its log.
-        debug: ERRORS_ONLY.debug,
-        info: (text) => logger.log(text),
-        warn: (text) => logger.warn(text),
-        error: (text) => logger.error(text),
-      },
+      logger: options.logger ?? this.log.logger,
       onConnectionChange: (change) => {
         // The client's health shows the change once the current call has returned.
         queueMicrotask(() => {
@@ -150,7 +160,7 @@ export class Connection {
       try {
         if (listener.event === event) listener.callback(error);
       } catch (failure) {
-        this.#logger.error(`a listener of "${event}" failed: ${textOf(failure)}`);
+        this.log.write("error", "listener", `a listener of "${event}" failed`, new ErrorReport(failure));
       }
     }
   }

@@ -1,7 +1,7 @@
-import type { LoggerService } from "@nestjs/common";
 import type { ConsumerDeserializer, ConsumerSerializer, WritePacket } from "@nestjs/microservices";
 import type { Clock } from "@pulsewire/runtime";
 import { catchError, defer, mergeMap, type Observable, type Subscription, throwError } from "rxjs";
+import { sharedPayloadOf } from "../consuming/engine/way-in.ts";
 import type { Consumer } from "../consuming/options/consumer.ts";
 import type { HandlerContext } from "../consuming/options/run-options.ts";
 import { PulsarError, reasonOf, TimeoutError, textOf } from "../errors/errors.ts";
@@ -12,11 +12,13 @@ import { ErrorReport } from "../kit/error-report.ts";
 import type { Message } from "../messages/message.ts";
 import { explained } from "./explained-error.ts";
 import { flattened } from "./flattened.ts";
+import { HIDDEN_ERROR } from "./handler-errors.ts";
 import type { Topics } from "./patterns.ts";
 import { EventContext, type PulsarContext, RequestContext } from "./pulsar-context.ts";
 import { isReplyTopic, propertiesOf, type Request, requestOf } from "./request.ts";
 import type { Route } from "./routes.ts";
 import { receivedValue } from "./serializers.ts";
+import type { TransportLog } from "./transport-log.ts";
 
 export interface DispatcherParts {
   readonly route: Route;
@@ -25,14 +27,11 @@ export interface DispatcherParts {
   readonly consumer: Consumer<unknown>;
   readonly coders: { readonly serializer?: ConsumerSerializer; readonly deserializer?: ConsumerDeserializer };
   readonly clock: Clock;
-  readonly logger: LoggerService;
+  readonly log: TransportLog;
   /** Turns the results of a handler into Nest's packets. The last one has `isDisposed`. */
   toPackets(results: Observable<unknown>, respond: (packet: WritePacket) => void): Subscription;
   withHooks(context: PulsarContext, work: () => Promise<void>): Promise<void>;
 }
-
-/** What Nest's default filter says about every error that is not an `RpcException`. */
-const HIDDEN_ERROR = "Internal server error";
 
 const ADVICE = {
   keys: 'events have keys, but a Shared subscription does not keep their order. Give the handler the option type: "Key_Shared", or "Shared" if the order does not matter',
@@ -66,7 +65,7 @@ export class Dispatcher {
   #adviseOnce(subject: keyof typeof ADVICE): void {
     if (this.#advised.has(subject)) return;
     this.#advised.add(subject);
-    this.#parts.logger.warn(`${this.#parts.route.topic.name}: ${ADVICE[subject]}`);
+    this.#parts.log.logger.warn(`${this.#parts.route.topic.name}: ${ADVICE[subject]}`);
   }
 
   async #handleEvent(message: Message<unknown>, attempt: HandlerContext): Promise<void> {
@@ -76,7 +75,9 @@ export class Dispatcher {
       // Each handler gets a value of its own, because pipes and handlers can change it.
       const data = await this.#dataOf(message);
       const call = new EventContext([message, consumer, handler.pattern, attempt]);
-      call.isFailureLogged = route.handlers.length === 1 && route.run.onError === undefined;
+      if (route.handlers.length > 1 || route.run.onError !== undefined) {
+        call.logFailure = (error) => this.#log("error", "event", message, "failed", error);
+      }
       let returned: unknown;
       const results = resultsOf(() => {
         returned = handler.callback(data, call);
@@ -103,12 +104,12 @@ export class Dispatcher {
   }
 
   async #handleRequest(message: Message<unknown>, attempt: HandlerContext, request: Request): Promise<void> {
-    const { route, consumer, clock, logger, withHooks } = this.#parts;
+    const { route, consumer, clock, withHooks } = this.#parts;
     const about = `${message.topic}: the request ${message.messageId}`;
     const remainingMs = request.expiresAt - clock.now();
-    if (remainingMs <= 0) return logger.warn(`${about} is dropped, because its time limit has passed`);
+    if (remainingMs <= 0) return this.#log("warn", "request", message, "is dropped, because its time limit has passed");
     if (!isReplyTopic(request.replyTopic)) {
-      return logger.error(`${about} is dropped, because its replyTopic is not a topic for replies`);
+      return this.#log("error", "request", message, "is dropped, because its replyTopic is not a topic for replies");
     }
     const controller = new AbortController();
     const expire = (): void => controller.abort(new TimeoutError(`${about} has passed its time limit`));
@@ -117,12 +118,13 @@ export class Dispatcher {
     const [handler] = route.handlers;
     const { signal } = controller;
     const call = new RequestContext([message, consumer, handler.pattern, { attempt: attempt.attempt, signal }]);
+    call.logFailure = (error) => this.#log("error", "request", message, "failed", error);
     const results = defer(() => this.#dataOf(message)).pipe(
       catchError((error: unknown) => throwError(() => errorReply(reasonOf(error)))),
       mergeMap((data) =>
         resultsOf(
           () => handler.callback(data, call),
-          (error) => this.#hidden(about, error),
+          (error) => this.#hidden(call, error),
         ),
       ),
     );
@@ -134,7 +136,7 @@ export class Dispatcher {
         // Trouble with the topic of one caller must not pause the requests of all others, so the error has no cause.
         throw troubleOf(error) === undefined ? error : new Error(`cannot send the reply: ${textOf(error)}`);
       }
-      logger.warn(`${about} is dropped without its reply: ${textOf(error)}`);
+      this.#log("warn", "request", message, "is dropped without its reply", error);
     } finally {
       timer?.cancel();
     }
@@ -191,9 +193,26 @@ export class Dispatcher {
     return (await deserializer.deserialize(value, { channel: this.#parts.route.topic.name, message })).data;
   }
 
+  #log(
+    level: "warn" | "error",
+    kind: "event" | "request",
+    message: Message<unknown>,
+    what: string,
+    error?: unknown,
+  ): void {
+    const { log, route } = this.#parts;
+    const report = error === undefined ? undefined : new ErrorReport(error, sharedPayloadOf(message));
+    log.write(
+      level,
+      `${route.topic.name} ${what}`,
+      `${message.topic}: the ${kind} ${message.messageId} ${what}`,
+      report,
+    );
+  }
+
   /** Logs an error that no filter has handled, and returns what the caller may know about it. */
-  #hidden(about: string, error: unknown): unknown {
-    this.#parts.logger.error(`${about} failed: ${new ErrorReport(error)}`);
+  #hidden(call: RequestContext, error: unknown): unknown {
+    call.logFailure?.(error);
     return errorReply(HIDDEN_ERROR);
   }
 }

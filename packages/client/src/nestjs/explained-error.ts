@@ -1,11 +1,17 @@
 import { HttpException } from "@nestjs/common";
 import { RpcException } from "@nestjs/microservices";
 import { valueText } from "@pulsewire/avro";
+import { ErrorReport } from "../kit/error-report.ts";
 
 /** Stands for an error whose reason is not in its message, in the log and in a dead letter. */
 class ExplainedError extends Error {
+  /** What `ErrorReport` shows in place of the message, which can hold a whole request. */
+  readonly loggedMessage: string;
+
   constructor(cause: object, message: string) {
     super(message, { cause });
+    const details = detailsOf(cause);
+    this.loggedMessage = reasonIn(details, details === cause ? (value) => new ErrorReport(value).headline : flatText);
     if (cause instanceof Error) this.name = cause.constructor.name;
   }
 }
@@ -17,7 +23,7 @@ export function explained(error: unknown): unknown {
   // An RpcException can wrap a FinalError.
   if (details instanceof Error) return details;
   try {
-    const reason = reasonIn(details);
+    const reason = reasonIn(details, valueText);
     return error instanceof Error && error.message === reason ? error : new ExplainedError(error, reason);
   } catch {
     // Details with a cycle have no text.
@@ -35,9 +41,16 @@ function detailsOf(error: object): unknown {
   return error instanceof RpcException ? error.getError() : error;
 }
 
-function reasonIn(details: unknown): string {
+/** Returns the text of an exception's response without its nested objects. */
+function flatText(details: unknown): string {
+  if (typeof details !== "object" || details === null) return valueText(details);
+  const fields = Object.entries(details).map(([name, value]) => [name, Object(value) === value ? "…" : value]);
+  return valueText(Object.fromEntries(fields));
+}
+
+function reasonIn(details: unknown, describe: (value: unknown) => string): string {
   if (typeof details === "string") return details;
-  if (Array.isArray(details)) return details.map(reasonIn).join("; ");
+  if (Array.isArray(details)) return details.map((item) => reasonIn(item, describe)).join("; ");
   const message = (details as { message?: unknown } | null | undefined)?.message;
-  return message === undefined ? valueText(details) : reasonIn(message);
+  return message === undefined ? describe(details) : reasonIn(message, describe);
 }

@@ -1,18 +1,19 @@
 // Keeps Nest's exception filters from hiding the error of a handler.
+import * as common from "@nestjs/common";
 import { type ArgumentsHost, Logger } from "@nestjs/common";
 import { BaseRpcExceptionFilter } from "@nestjs/microservices";
 import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-exceptions-handler.js";
-import { catchError, concatWith, EMPTY, from, mergeMap, type Observable, throwError } from "rxjs";
+import { catchError, concatWith, from, mergeMap, type Observable, throwError } from "rxjs";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { FinalError } from "../errors/final-error.ts";
 import { troubleOf } from "../errors/trouble.ts";
 import { ErrorReport } from "../kit/error-report.ts";
 import { explained } from "./explained-error.ts";
 import { flattened } from "./flattened.ts";
-import { EventContext, RequestContext } from "./pulsar-context.ts";
+import { CallContext, EventContext } from "./pulsar-context.ts";
 
-/** Keeps Nest's default filter from logging each failure again, without the consumer's limits and redaction. */
-const SILENT: PropertyDescriptorMap = { handleUnknownError: { value: () => EMPTY } };
+/** What Nest's default filter says about every error that is not an `RpcException`. */
+export const HIDDEN_ERROR = "Internal server error";
 
 let isWrapped = false;
 
@@ -33,14 +34,14 @@ export function keepHandlerErrors(): void {
   if (typeof handle !== "function") throw unsupportedNest("RpcExceptionsHandler.handle");
   if (isWrapped) return;
   isWrapped = true;
+  redirectDefaultLog();
   const reported = new WeakSet<object>();
   RpcExceptionsHandler.prototype.handle = function (this: RpcExceptionsHandler, ...args): Observable<unknown> {
     const [error, host]: [unknown, ArgumentsHost, ...unknown[]] = args;
     const call: unknown = host.getArgByIndex(1);
-    if (!(call instanceof EventContext || call instanceof RequestContext)) return handle.apply(this, args);
-    const filters: unknown = call instanceof EventContext && call.isFailureLogged ? Object.create(this, SILENT) : this;
+    if (!(call instanceof CallContext)) return handle.apply(this, args);
     // The filter starts at once, so that it keeps the asynchronous context of the call.
-    const filtered = new Promise((resolve) => resolve(handle.apply(filters, args))).catch((thrown: unknown) => {
+    const filtered = new Promise((resolve) => resolve(handle.apply(this, args))).catch((thrown: unknown) => {
       if (thrown !== error && !isVerdict(thrown) && !reported.has(call.getConsumer())) {
         reported.add(call.getConsumer());
         new Logger("ServerPulsar").warn(
@@ -51,6 +52,24 @@ export function keepHandlerErrors(): void {
     });
     const results = from(filtered).pipe(mergeMap(flattened));
     return call instanceof EventContext ? failureAfter(results, error) : results;
+  };
+}
+
+/** Makes Nest's default filter, and those that extend it, log through the transport with its limits and redaction. */
+function redirectDefaultLog(): void {
+  const { prototype } = BaseRpcExceptionFilter;
+  const original = prototype.catch;
+  // From version 11 on, Nest does not log errors of this class.
+  const unlogged: unknown = Reflect.get(common, "IntrinsicException");
+  prototype.catch = function (this: BaseRpcExceptionFilter, ...args): Observable<unknown> {
+    const call: unknown = args[1]?.getArgByIndex?.(1);
+    if (!(call instanceof CallContext) || this.handleUnknownError !== prototype.handleUnknownError)
+      return original.apply(this, args);
+    const value = (error: unknown, status: string): Observable<never> => {
+      if (!(typeof unlogged === "function" && error instanceof unlogged)) call.logFailure?.(error);
+      return throwError(() => ({ status, message: HIDDEN_ERROR }));
+    };
+    return original.apply(Object.create(this, { handleUnknownError: { value } }), args);
   };
 }
 

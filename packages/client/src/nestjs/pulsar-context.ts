@@ -64,11 +64,14 @@ export class PulsarContext<T = unknown> extends BaseRpcContext<
   }
 }
 
-/** The context of a message for which no caller waits. */
-export class EventContext extends PulsarContext {
-  /** Whether the consumer is sure to log the error of this call. */
-  isFailureLogged = false;
+/** A context that the transport has created. */
+export class CallContext extends PulsarContext {
+  /** Logs an error in place of Nest's default filter. `undefined` if the consumer is sure to log it. */
+  logFailure: ((error: unknown) => void) | undefined;
 }
 
+/** The context of a message for which no caller waits. */
+export class EventContext extends CallContext {}
+
 /** The context of a message whose caller waits for a reply. */
-export class RequestContext extends PulsarContext {}
+export class RequestContext extends CallContext {}

@@ -1,11 +1,12 @@
-import type { LoggerService } from "@nestjs/common";
 import type { Consumer } from "../consuming/options/consumer.ts";
 import type { HandlerContext } from "../consuming/options/run-options.ts";
-import { AlreadyClosedError, textOf } from "../errors/errors.ts";
+import { AlreadyClosedError } from "../errors/errors.ts";
+import { ErrorReport } from "../kit/error-report.ts";
 import type { Message } from "../messages/message.ts";
 import { Dispatcher, type DispatcherParts } from "./dispatcher.ts";
 import { requestOf } from "./request.ts";
 import type { Route } from "./routes.ts";
+import type { TransportLog } from "./transport-log.ts";
 
 /** A running handler. */
 interface Call {
@@ -21,14 +22,14 @@ export class RouteConsumer {
   readonly route: Route;
   readonly #consumer: Consumer<unknown>;
   readonly #dispatcher: Dispatcher;
-  readonly #logger: LoggerService;
+  readonly #log: TransportLog;
   readonly #calls = new Set<Call>();
   #isLeaving = false;
 
   constructor(parts: DispatcherParts) {
     this.route = parts.route;
     this.#consumer = parts.consumer;
-    this.#logger = parts.logger;
+    this.#log = parts.log;
     this.#dispatcher = new Dispatcher(parts);
   }
 
@@ -91,8 +92,11 @@ export class RouteConsumer {
     try {
       await this.#dispatcher.sendAgain(request);
     } catch (error) {
-      this.#logger.error(
-        `${request.topic}: cannot pass the unfinished request ${request.messageId} to another instance: ${textOf(error)}`,
+      this.#log.write(
+        "error",
+        "passing on",
+        `${request.topic}: cannot pass the unfinished request ${request.messageId} to another instance`,
+        new ErrorReport(error),
       );
     }
   }

@@ -9,8 +9,9 @@ import {
 import { shareIdentity } from "@pulsewire/runtime";
 import type { Observable } from "rxjs";
 import { resolveRunOptions } from "../consuming/options/run-options.ts";
-import { AlreadyClosedError, InvalidConfigurationError, textOf } from "../errors/errors.ts";
+import { AlreadyClosedError, InvalidConfigurationError } from "../errors/errors.ts";
 import type { PulsarClient } from "../index.ts";
+import { ErrorReport } from "../kit/error-report.ts";
 import { describe, wholeNumber } from "../options/check-options.ts";
 import { Connection, type PulsarEvents, type PulsarStatus, type PulsarTransportOptions } from "./connection.ts";
 import { keepHandlerErrors } from "./handler-errors.ts";
@@ -157,7 +158,7 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
       topics: this.#topics,
       coders: this.#coders,
       clock,
-      logger: this.logger,
+      log: this.#connection.log,
       toPackets: (stream, respond) => this.send(stream, respond),
       withHooks: (context, work) => this.#withHooks(context, work),
     });
@@ -166,8 +167,11 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
   #run(consumer: RouteConsumer): void {
     const { topic, consumer: options } = consumer.route;
     consumer.run().catch((error: unknown) => {
+      this.#connection.announceLostSubscription();
       this.#connection.report(`${topic.name}: the subscription ${options.subscription} has ended`, error);
       this.#connection.setStatus("disconnected");
+      // An attached consumer would keep messages from the other instances.
+      return consumer.close(this.#drainTimeoutMs);
     });
   }
 
@@ -203,7 +207,9 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
       return consumer;
     } catch (error) {
       if (!(error instanceof AlreadyClosedError)) {
-        this.logger.warn(`${route.topic.name}: cannot answer requests during the shutdown: ${textOf(error)}`);
+        this.logger.warn(
+          `${route.topic.name}: cannot answer requests during the shutdown: ${new ErrorReport(error).summary}`,
+        );
       }
       return undefined;
     }
