@@ -263,11 +263,13 @@ export class CoreClient implements AsyncDisposable {
   async #beginTransaction(timeoutMs: number): Promise<CoordinatedTransaction> {
     if (this.#coordinators?.areLeft !== false) this.#coordinators = new TransactionCoordinators(this.#context);
     const coordinators = this.#coordinators;
+    const { clock } = this.#context.runtime;
+    const requestedMs = clock.monotonicMs();
     const id = await coordinators.begin(timeoutMs).catch((error: unknown) => {
       if (!coordinators.areLeft) throw error;
     });
     if (id === undefined) return this.#beginTransaction(timeoutMs);
-    return new CoordinatedTransaction(coordinators, this.#context.runtime.clock, id, timeoutMs);
+    return new CoordinatedTransaction(coordinators, clock, id, { timeoutMs, requestedMs });
   }
 
   reconnect(): void {

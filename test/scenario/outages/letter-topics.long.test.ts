@@ -1,4 +1,4 @@
-import { tokenAuthentication } from "@pulsewire/client";
+import { FinalError, tokenAuthentication } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { SignJWT } from "jose";
 import { describe, expect, it } from "vitest";
@@ -56,4 +56,22 @@ describe("the check of the dead-letter topic", () => {
     const { publishers, subscriptions } = await admin.topics.stats(`${DEAD}-partition-0`);
     expect([publishers, subscriptions]).toEqual([[], {}]);
   });
+});
+
+it("holds a key until its letter is stored, also after the topic has moved", async () => {
+  const { t, client, place } = await startService({}, { settings: { allowAutoTopicCreation: false } });
+  await t.admin.topics.create("orders");
+  const consumer = await client.subscribe(BILLING);
+  await place("aa");
+  const stored = [];
+  void consumer.run(({ value }) =>
+    value.amount === 0 ? Promise.reject(new FinalError("never")) : stored.push(value.amount),
+  );
+  await t.time.advance(5000);
+  await t.admin.topics.unload("orders");
+  await t.time.advance(5000);
+  expect(stored).toEqual([]);
+  await t.admin.topics.create(DEAD);
+  await t.time.advance(16_000);
+  expect(stored).toEqual([1]);
 });

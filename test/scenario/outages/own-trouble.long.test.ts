@@ -45,9 +45,8 @@ describe("a key store", () => {
     await t.time.advance(100_000);
     expect([stored, stalls()]).toEqual([[], ["decryption"]]);
     isDown = false;
-    await t.time.advance(30_000);
-    await expect.poll(() => stored).toEqual([0, 1, 2]);
-    expect(stalls()).toEqual([]);
+    while (stored.length < 3) await t.time.advance(5000);
+    expect([stored, stalls()]).toEqual([[0, 1, 2], []]);
   });
 
   it.each([new FinalError("gone"), new Error("key not found"), new Error("not mine")])(

@@ -41,11 +41,18 @@ export class CoordinatedTransaction implements Transaction {
   #later = 0;
   /** The number of requests that the cluster has yet to answer, and the time in ms that they have taken together. */
   #requests = 0;
-  #waitedMs = 0;
+  #waitedMs: number;
   #waitsSinceMs = 0;
   #hasTrouble = false;
 
-  constructor(coordinators: TransactionCoordinators, clock: Clock, id: TransactionId, timeoutMs: number) {
+  /** `requestedMs` is the monotonic time at which the transaction was requested. */
+  constructor(
+    coordinators: TransactionCoordinators,
+    clock: Clock,
+    id: TransactionId,
+    { timeoutMs, requestedMs }: { timeoutMs: number; requestedMs: number },
+  ) {
+    this.#waitedMs = clock.monotonicMs() - requestedMs;
     this.id = id;
     this.#coordinators = coordinators;
     this.#clock = clock;

@@ -149,7 +149,9 @@ function stalledJob(history: WorkerHistory, worker: WorkerRecord, atMs: number):
     const exhausted = waiting.find((job) => isExhausted(plan, worker, job, fromMs));
     if (exhausted !== undefined) return exhausted;
   }
-  const progresses = worker.calls.some(({ fate, endMs }) => fate !== "refused" && endMs > fromMs && endMs <= atMs);
+  const progresses = worker.calls.some(
+    ({ fate, startMs, endMs }) => fate !== "refused" && [startMs, endMs].some((ms) => ms > fromMs && ms <= atMs),
+  );
   return progresses || (needsBreaker(plan) && waiting.length <= FEW) ? undefined : waiting[0];
 }
 

@@ -60,6 +60,8 @@ export function* calmCountsAreExact(history: WorkerHistory): Iterable<Violation>
     const { attempts, letters, failures } = job;
     // A circuit breaker decides which failures count, and a hanging call can fail without a plan.
     if (plan.circuitBreaker || job.calls.some(({ fate }) => fate === "hangs")) continue;
+    // A call whose commit the coordinator has delayed is repeated. `outageMakesNoDeadLetter` judges its count.
+    if (plan.trouble === "coordinator" && attempts.some(({ outcome }) => outcome === "unconfirmed")) continue;
     if (
       attempts.some(
         (one, i) => (i + 1 >= attemptsMax(plan) || isFinal(one)) && hasFailed(one) && lacksLetterTopic(history, one),
@@ -75,7 +77,10 @@ export function* calmCountsAreExact(history: WorkerHistory): Iterable<Violation>
     const successes = attempts.filter(({ outcome }) => outcome === "success").length;
     const expected = Math.min(failures + 1, attemptsMax(plan));
     // A retry letter counts only the attempts that went through the retry topic.
-    const isMixed = attempts.some(({ retries }, i) => retries < i && retries > (attempts[i - 1]?.retries ?? 0));
+    const isMixed = attempts.some(
+      ({ retries, outcome }, i) =>
+        (retries < i && retries > (attempts[i - 1]?.retries ?? 0)) || (retries > 0 && outcome === "negative"),
+    );
     const isExact = Number.isFinite(expected) && !isMixed && !attempts.some((attempt) => mayBeRewound(plan, attempt));
     // An attempt that does not count can give a job the additional one that it needs to succeed.
     const mayEndEitherWay = dies && !isExact && Number.isFinite(failures);

@@ -494,7 +494,11 @@ export class MessageStates implements MessageSink {
     const loan = loans.open(message, "queued");
     // The processor that keeps a failed message applies the delay itself, because it may have to hold back the key.
     const isEarly = loan.failure?.keeper === undefined && Math.max(delayMs, this.failures.remainingMs(loan)) > 0;
-    if (isEarly || this.failures.isExhausted(loan)) this.#resumeDelay(loan, "early", delayMs);
+    const isExhausted = this.failures.isExhausted(loan);
+    // Until its letter is stored, its batch can be repeated as a whole, after the later messages of its key.
+    const keeper = isExhausted ? loan.failure?.keeper : undefined;
+    if (keeper?.orderedByKey === true && !keeper.isStopped) loan.processor = keeper;
+    if (isEarly || isExhausted) this.#resumeDelay(loan, loan.processor === undefined ? "early" : "waiting", delayMs);
     return loan.stage === "queued";
   }
 

@@ -12,7 +12,9 @@ export const PROBE_MS_MAX = 15_000;
  * poison messages is soon passed. After a reported outage, the time doubles.
  */
 const SUSPECTED_PACE = 1 / 10;
-const ERRORS_MAX = 10;
+/** How many kinds of errors count as new in one outage, and for how many probes. */
+const NEW_ERRORS = { kinds: 10, probes: 6 };
+/** Time in ms for which an outage that a call has reported after its time limit explains other timeouts. */
 const LATE_REPORT_MS = 120_000;
 
 export interface OutageParts {
@@ -31,8 +33,8 @@ interface Pause {
   endsAfter: number;
   /** The time before which an error has asked for no further call. */
   requestedMs: number;
-  /** The first different errors, without their numbers. */
-  readonly errors: Set<string>;
+  /** How often each of the first kinds of errors has occurred. */
+  readonly errors: Map<string, number>;
 }
 
 /** Pauses some workers while no message can succeed, and lets them try one from time to time. */
@@ -95,7 +97,7 @@ export class Outage {
       isSuspected,
       endsAfter: serial,
       requestedMs: nowMs,
-      errors: new Set(),
+      errors: new Map(),
     };
     this.#pause = pause;
     if (isProbe || !isSuspected) pause.isSuspected = isSuspected;
@@ -103,9 +105,8 @@ export class Outage {
     if (!isSuspected) pause.endsAfter = this.started;
     pause.requestedMs = Math.max(pause.requestedMs, nowMs + (trouble?.retryAfterMs ?? 0));
     // A new kind of error can mean that the outage is over, and that the probe was poison.
-    const { size } = pause.errors;
-    if (isSuspected && size < ERRORS_MAX) pause.errors.add(textOf(error).slice(0, 100).replace(/\d+/g, ""));
-    const paceMs = pause.errors.size > size ? 0 : (nowMs - pause.sinceMs) * (isSuspected ? SUSPECTED_PACE : 1);
+    const paceMs =
+      isSuspected && isNew(error, pause.errors) ? 0 : (nowMs - pause.sinceMs) * (isSuspected ? SUSPECTED_PACE : 1);
     const backoffMs = Math.max(PROBE_MS_MIN, Math.min(PROBE_MS_MAX, paceMs) * (1 - runtime.random.float() / 10));
     this.#probeIn(pause.requestedMs > nowMs ? pause.requestedMs - nowMs : backoffMs);
     if (this.#isStopped) return;
@@ -164,4 +165,13 @@ export class Outage {
     this.allowed = Number.POSITIVE_INFINITY;
     void Promise.resolve().then(this.#parts.wake);
   }
+}
+
+/** Counts an error by its text without numbers, and returns whether its kind is new. */
+function isNew(error: unknown, counts: Map<string, number>): boolean {
+  const kind = textOf(error).slice(0, 100).replace(/\d+/g, "");
+  const count = counts.get(kind) ?? 0;
+  if (count === 0 && counts.size >= NEW_ERRORS.kinds) return false;
+  counts.set(kind, count + 1);
+  return count < NEW_ERRORS.probes;
 }

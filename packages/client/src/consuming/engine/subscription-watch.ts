@@ -83,7 +83,8 @@ export class SubscriptionWatch {
       const key = message?.orderingKey ? new TextDecoder().decode(message.orderingKey) : message?.key;
       if (key === undefined) continue;
       counts.set(key, (counts.get(key) ?? 0) + 1);
-      if (failure !== undefined && !failing.has(key)) failing.set(key, loan);
+      // After an outage, a message can wait for a worker for some time.
+      if (failure !== undefined && loan.verdict?.excuse === undefined && !failing.has(key)) failing.set(key, loan);
     }
     const keys = Array.from(failing, ([key, loan]) => ({ key, loan, messages: counts.get(key) ?? 0 }));
     return keys.sort((a, b) => b.messages - a.messages).slice(0, KEYS_MAX);

@@ -3,7 +3,6 @@ import type { ClientContext } from "../../../context/client-context.ts";
 import { fetchSchema } from "../../../context/retry.ts";
 import { PulsarError, reasonOf, SchemaError, switchedError, toPulsarError } from "../../../errors/errors.ts";
 import { findInCauses, ownTrouble, troubleOf } from "../../../errors/trouble.ts";
-import type { Logger } from "../../../kit/logger.ts";
 import { isTextDecoder } from "../../../kit/text-codec.ts";
 import type { Message } from "../../../messages/message.ts";
 import { wholeTopic } from "../../../messages/parse-topic.ts";
@@ -17,6 +16,7 @@ export type FetchSchema = (origin: SchemaOrigin) => Promise<SchemaInfo | undefin
 /** Stands for the schema of messages without one. */
 const NONE = "none";
 const VERSION_BYTES = 8;
+const RELOAD = { times: 12, everyMs: 5000 };
 
 type Known =
   | { kind: "loading"; done: Promise<void> }
@@ -32,14 +32,15 @@ export class ValueReader {
   readonly #schema: Schema<never, unknown>;
   readonly #topic: string;
   readonly #fetch: FetchSchema;
-  readonly #logger: Logger;
+  readonly #context: ClientContext;
+  readonly #reloadsLeft = new Map<string, number>();
   readonly #known = new Map<string, Known>();
 
-  constructor(schema: Schema<never, unknown>, topic: string, fetch: FetchSchema, logger: Logger) {
+  constructor(schema: Schema<never, unknown>, topic: string, fetch: FetchSchema, context: ClientContext) {
     this.#schema = schema;
     this.#topic = topic;
     this.#fetch = fetch;
-    this.#logger = logger;
+    this.#context = context;
   }
 
   /**
@@ -59,10 +60,6 @@ export class ValueReader {
       this.#make(key, undefined);
       return undefined;
     }
-    return this.#startLoading(origin);
-  }
-
-  #startLoading(origin: SchemaOrigin): Promise<void> {
     const done = this.#load(origin, this.#known.has(origin.text));
     this.#known.set(origin.text, { kind: "loading", done });
     return done;
@@ -118,12 +115,31 @@ export class ValueReader {
     if (known?.kind === "ready") return known.reader;
     const origin = schemaOrigin(metadata, this.#topic);
     const isRefused = known?.kind === "failed" && troubleOf(known.error) !== undefined;
-    // The next attempt can use a copy of this message, for which no entry arrives. It also reports a further failure.
-    if (isRefused && origin !== undefined) this.#startLoading(origin).catch(() => undefined);
+    // The next attempt can use a copy of this message, for which no entry arrives.
+    if (isRefused && origin !== undefined) void this.#reload(origin);
     const why = known?.kind === "failed" ? `: ${known.error.message}` : "";
     const detail = `${this.#where(message)}: cannot load the schema it was written with${why}`;
     if (known?.kind === "failed") throw new SchemaError("SchemaUnavailable", detail, { cause: known.error });
     throw ownTrouble(new SchemaError("SchemaUnavailable", detail));
+  }
+
+  /** Asks for a refused schema for a while, so that the next try of a paused consumer finds it. Never rejects. */
+  async #reload(origin: SchemaOrigin): Promise<void> {
+    const key = origin.text;
+    const isRunning = this.#reloadsLeft.has(key);
+    this.#reloadsLeft.set(key, RELOAD.times);
+    if (isRunning) return;
+    for (
+      let left = RELOAD.times;
+      left > 0 && this.#known.get(key)?.kind === "failed";
+      left = this.#reloadsLeft.get(key) ?? 0
+    ) {
+      this.#reloadsLeft.set(key, left - 1);
+      // Reading a value reports the error.
+      await this.#load(origin, true).catch(() => undefined);
+      await new Promise<void>((resolve) => this.#context.runtime.clock.setTimer(RELOAD.everyMs, resolve));
+    }
+    this.#reloadsLeft.delete(key);
   }
 
   async #load(origin: SchemaOrigin, isRepeated: boolean): Promise<void> {
@@ -153,7 +169,7 @@ export class ValueReader {
 
   #fail(key: string, error: unknown, isIncompatible: boolean): void {
     const failure = toPulsarError(error);
-    this.#logger.error(`${this.#topic}: schema version ${key}: ${failure.message}`);
+    this.#context.logger.error(`${this.#topic}: schema version ${key}: ${failure.message}`);
     this.#known.set(key, { kind: "failed", error: failure, isIncompatible });
   }
 
@@ -175,5 +191,5 @@ export function valueReaderOf(
     if (partition.life !== life) throw switchedError();
     return info;
   };
-  return new ValueReader(schema, topic, fetch, context.logger);
+  return new ValueReader(schema, topic, fetch, context);
 }
