@@ -107,8 +107,11 @@ function mayLookLikePoison(history: WorkerHistory, job: Job, atMs: number): bool
   if (fate !== "refused" || job.failures >= attemptsMax(plan)) return true;
   // A job that has failed while the database worked may be poison, and so says nothing about the database.
   const isUnsuspected = (one: Job): boolean => failuresUntil(plan, one, startMs) === 0;
+  // A call from before the outage can succeed in it, which restarts the count.
+  const successes = history.attempts.filter((one) => one.worker === worker && one.outcome === "success");
+  const successMs = Math.max(0, ...successes.map(({ endMs }) => (endMs <= startMs ? endMs : 0)));
   const failed = refusalsOf(worker).flatMap((call) =>
-    call.endMs <= startMs && call.jobs.length === 1 ? call.jobs : [],
+    call.endMs >= successMs && call.endMs <= startMs && call.jobs.length === 1 ? call.jobs : [],
   );
   const untried = isUnsuspected(job) ? waitingJobs(history, worker, startMs - 100, startMs - 1) : [];
   return new Set([...failed, ...untried].filter(isUnsuspected)).size <= FEW;
