@@ -7,7 +7,9 @@ import { isOldPulsar, isShared, lacksBatchIndexes, type WorkerPlan } from "../wo
  * too. `runBatches` starts an entry when it collects a message for a call.
  */
 export function finishesBatch({ plan, attempts }: WorkerHistory, { worker, entry }: Attempt): boolean {
-  const started = attempts.filter((one) => one.worker === worker && !one.startedInDrain);
+  // With a transaction, an entry has started before its handler is called. The beginning takes up to two round trips.
+  const begunMs = plan.transactional ? (worker.drain?.fromMs ?? 0) + 4 * plan.networkDelayMsMax : 0;
+  const started = attempts.filter((one) => one.worker === worker && (!one.startedInDrain || one.startMs < begunMs));
   const refused = worker.calls.filter(
     ({ fate, startMs }) => fate === "refused" && startMs <= (worker.drain?.fromMs ?? 0),
   );
