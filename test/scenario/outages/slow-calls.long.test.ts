@@ -68,3 +68,14 @@ it.each([
   await t.time.advance(10_000);
   expect(results).toEqual([{ drained }]);
 });
+
+it.each(["run", "runBatches"])("%s runs a lazy query once, although it exceeds its time limit", async (way) => {
+  const { t, send, subscribe } = await startJobs();
+  await send(1);
+  let runs = 0;
+  const consumer = await subscribe({ negativeAckRedeliveryDelayMs: 60_000 });
+  // biome-ignore lint/suspicious/noThenProperty: Query builders run each time that they are awaited.
+  void consumer[way](() => ({ then: () => runs++ }), { handlerTimeoutMs: 1000 });
+  await t.time.advance(5000);
+  expect(runs).toBe(1);
+});

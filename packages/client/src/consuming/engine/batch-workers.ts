@@ -214,7 +214,8 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     this.slowCalls.onStarted();
     let result: unknown;
     try {
-      result = this.#callNow(call);
+      // A late call is awaited again, which would repeat a lazy query.
+      result = Promise.resolve(this.#callNow(call));
       await (timer === undefined ? result : Promise.race([result, late.promise]));
       return undefined;
     } catch (error) {

@@ -101,7 +101,8 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
     try {
       const result =
         this.transactions === undefined ? this.#handle(attempt) : this.#handleIn(this.transactions, attempt);
-      return isThenable(result) ? result : undefined;
+      // A late call is awaited again, which would repeat a lazy query.
+      return isThenable(result) ? Promise.resolve(result) : undefined;
     } catch (error) {
       return Promise.reject(error);
     } finally {
