@@ -66,10 +66,17 @@ module.exports = {
       to: { path: "^(packages|test)/" },
     },
     {
-      name: "avro-explain-and-capacity-are-independent",
+      name: "schemas-are-independent",
+      comment: "They only convert values, so every package can share them.",
+      severity: "error",
+      from: { path: "^packages/schemas/src", pathNot: tests },
+      to: { path: "^(protocol|packages|test)/", pathNot: "^packages/(schemas/|runtime/src/index\\.ts$)" },
+    },
+    {
+      name: "explain-and-capacity-are-independent",
       comment: "They only calculate, so the server, the command line and the console can share them.",
       severity: "error",
-      from: { path: "^packages/(avro|explain|capacity)/src", pathNot: tests },
+      from: { path: "^packages/(explain|capacity)/src", pathNot: tests },
       to: {
         path: "^(protocol|packages/(client|server|simulator|runtime)|test)/",
         pathNot: "^protocol/src/(position|rest-paths)\\.ts$",

@@ -15,7 +15,7 @@ async function schemaFiles(names: string, platform: "browser" | "node"): Promise
     logLevel: "silent",
   });
   const ofSchemas = (files: string[]): string[] =>
-    files.flatMap((file) => /(?:client\/src\/(?:schema|avro|protobuf)|avro\/src|avsc)\/.*/.exec(file) ?? []);
+    files.flatMap((file) => /(?:client\/src\/(?:schema|avro|protobuf)|schemas\/src|avsc)\/.*/.exec(file) ?? []);
   const inputs = Object.values(metafile.outputs).flatMap((output) => Object.entries(output.inputs));
   return {
     loaded: ofSchemas(Object.keys(metafile.inputs)),
@@ -25,7 +25,7 @@ async function schemaFiles(names: string, platform: "browser" | "node"): Promise
 
 it.each(["browser", "node"] as const)("a client without schemas has no codec of values in %s", async (platform) => {
   const { loaded, kept } = await schemaFiles("PulsarClient", platform);
-  expect(loaded.filter((file) => !/^(client\/src\/schema|avro\/src)\//.test(file))).toEqual([]);
+  expect(loaded.filter((file) => !/^(client\/src\/schema|schemas\/src)\//.test(file))).toEqual([]);
   expect(kept).toEqual(["client/src/schema/check-schema.ts", "client/src/schema/schema-info.ts"]);
 });
 

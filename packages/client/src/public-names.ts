@@ -1,4 +1,5 @@
 export type { ClientRuntime, ClientTlsOptions, CompressionName } from "@pulsewire/runtime";
+export type { StandardValidator } from "@pulsewire/schemas";
 export {
   type Authentication,
   basicAuthentication,
@@ -143,7 +144,6 @@ export {
 } from "./schema/primitive-schemas.ts";
 export type { Schema, SchemaReader } from "./schema/schema.ts";
 export type { SchemaInfo, SchemaTypeName } from "./schema/schema-info.ts";
-export type { StandardValidator } from "./schema/standard-validator.ts";
 export {
   dateSchema,
   instantSchema,

@@ -19,7 +19,7 @@ const SOURCES = [
   join(folder, "index.html"),
   join(folder, "vite.config.ts"),
   join(folder, "package.json"),
-  join(root, "packages/avro/src"),
+  join(root, "packages/schemas/src"),
   join(root, "packages/capacity/src"),
   join(root, "packages/client/src"),
   join(root, "packages/explain/src"),

@@ -1,4 +1,4 @@
-import { avroDecoder, ProgramNotation } from "@pulsewire/avro";
+import { avroDecoder, ProgramNotation } from "@pulsewire/schemas";
 import type { SchemaFormat } from "../schema/auto-schemas.ts";
 import { definedType } from "../schema/definition.ts";
 import { type AvroLongs, valueOptions } from "./avro-schema.ts";

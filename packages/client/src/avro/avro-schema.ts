@@ -1,4 +1,4 @@
-import { avroDecoder, avroEncoder, namesOf, ProgramNotation, typesIn } from "@pulsewire/avro";
+import { avroDecoder, avroEncoder, namesOf, ProgramNotation, typesIn } from "@pulsewire/schemas";
 import { checkOptions, oneOf, trueOrFalse } from "../options/check-options.ts";
 import { definedType, definitionText } from "../schema/definition.ts";
 import type { Schema, SchemaReader } from "../schema/schema.ts";

@@ -1,11 +1,9 @@
-import { parseValue, valueText } from "@pulsewire/avro";
+import { JsonConversion, parseValue, plainJson, valueText } from "@pulsewire/schemas";
 import avro from "avsc";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { definedType } from "../schema/definition.ts";
-import { JsonConversion } from "../schema/json-conversion.ts";
 import { jsonSchema } from "../schema/json-schema.ts";
-import { plainJson } from "../schema/plain-json.ts";
 import { avroFormat, avroSchema } from "./index.ts";
 
 /** A type, and values that fit it. */

@@ -11,7 +11,7 @@ import {
   type Notation,
   type ProgramOptions,
   reject,
-} from "@pulsewire/avro";
+} from "@pulsewire/schemas";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 
 /** The options of avsc's `Type.forSchema` that have an effect. */

@@ -1,6 +1,6 @@
 import { HttpException } from "@nestjs/common";
 import { RpcException } from "@nestjs/microservices";
-import { valueText } from "@pulsewire/avro";
+import { valueText } from "@pulsewire/schemas";
 import { ErrorReport } from "../kit/error-report.ts";
 
 /** Stands for an error whose reason is not in its message, in the log and in a dead letter. */

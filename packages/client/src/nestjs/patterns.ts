@@ -1,5 +1,5 @@
-import { parseValue, valueText } from "@pulsewire/avro";
 import { isBytes } from "@pulsewire/runtime";
+import { parseValue, valueText } from "@pulsewire/schemas";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { textDecoder } from "../kit/text-codec.ts";
 import { parseTopic } from "../messages/parse-topic.ts";

@@ -1,8 +1,8 @@
 // The libraries convert any value to the type of its field: "abc" becomes 0, and 5 becomes "5". This module accepts only
 // values whose conversion loses nothing.
 
-import { isUnicode } from "@pulsewire/avro";
 import { fromAnyBase64, isBytes } from "@pulsewire/runtime";
+import { isUnicode } from "@pulsewire/schemas";
 import type { EnumType, ScalarType } from "./message-type.ts";
 
 /** A 64-bit number. */

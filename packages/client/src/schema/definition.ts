@@ -1,4 +1,4 @@
-import { type AvroType, parseAvro, repeatedName, typesIn, valueText } from "@pulsewire/avro";
+import { type AvroType, parseAvro, repeatedName, typesIn, valueText } from "@pulsewire/schemas";
 
 /** Returns the text of a definition, in which a default can be a `bigint`. */
 export function definitionText(definition: object | string): string {

@@ -1,3 +1,4 @@
+import type { StandardValidator } from "@pulsewire/schemas";
 import { toStandardJsonSchema } from "@valibot/to-json-schema";
 import { type } from "arktype";
 import * as v from "valibot";
@@ -10,7 +11,6 @@ import { keyValueSchema } from "./key-value-schema.ts";
 import { stringSchema } from "./primitive-schemas.ts";
 import type { Schema } from "./schema.ts";
 import type { SchemaInfo } from "./schema-info.ts";
-import type { StandardValidator } from "./standard-validator.ts";
 
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 const text = (data: Uint8Array | null | undefined): string => new TextDecoder().decode(data ?? undefined);

@@ -1,4 +1,4 @@
-import { dialectOfDefinition, type JsonDialect, PYTHON_START } from "@pulsewire/avro";
+import { dialectOfDefinition, inLayoutOf, type JsonDialect } from "@pulsewire/schemas";
 import type { SchemaInfo } from "./schema-info.ts";
 
 /** Returns the dialect of the client that has registered a schema, or `undefined` if the schema does not tell. */
@@ -13,9 +13,4 @@ export function withDialect(info: SchemaInfo, dialect: JsonDialect | undefined):
   if (dialect === "java") return { ...info, properties: { __alwaysAllowNull: "true", ...info.properties } };
   const text = new TextDecoder().decode(info.schema);
   return { ...info, schema: new TextEncoder().encode(inLayoutOf(dialect, text)) };
-}
-
-/** Returns JSON text in the layout by which readers recognize Python's dialect. */
-export function inLayoutOf(dialect: JsonDialect | undefined, text: string): string {
-  return dialect === "python" ? text.replace(/^\s*\{\s*"/, PYTHON_START) : text;
 }

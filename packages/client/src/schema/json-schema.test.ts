@@ -1,4 +1,4 @@
-import { parseValue, valueText } from "@pulsewire/avro";
+import { parseValue, valueText } from "@pulsewire/schemas";
 import { describe, expect, it } from "vitest";
 import { autoConsumeSchema, autoProduceSchema } from "./auto-schemas.ts";
 import { jsonSchema } from "./json-schema.ts";

@@ -1,16 +1,23 @@
+import type { StandardValidator } from "@pulsewire/schemas";
 import {
   type AvroType,
+  avroFromJsonSchema,
   branchName,
   exactNumber,
+  ForeignJson,
+  inLayoutOf,
   isObject,
+  JsonConversion,
   type JsonDialect,
   jsonTypeOf,
   parseValue,
+  plainJson,
   timeTypeOf,
   typesAt,
   typesIn,
+  ValidatedJson,
   valueText,
-} from "@pulsewire/avro";
+} from "@pulsewire/schemas";
 import { InvalidConfigurationError, reasonOf } from "../errors/errors.ts";
 import { textDecoder, textEncoder } from "../kit/text-codec.ts";
 import {
@@ -21,16 +28,10 @@ import {
   optionalText,
   trueOrFalse,
 } from "../options/check-options.ts";
-import { avroFromJsonSchema } from "./avro-definition.ts";
 import { definedType, definitionText } from "./definition.ts";
-import { ForeignJson } from "./foreign-json.ts";
-import { JsonConversion } from "./json-conversion.ts";
-import { dialectOf, inLayoutOf, withDialect } from "./json-dialect.ts";
-import { plainJson } from "./plain-json.ts";
+import { dialectOf, withDialect } from "./json-dialect.ts";
 import type { Schema, SchemaReader } from "./schema.ts";
 import type { SchemaInfo } from "./schema-info.ts";
-import type { StandardValidator } from "./standard-validator.ts";
-import { ValidatedJson } from "./validated-json.ts";
 
 /** Options of `jsonSchema` with a validator. */
 export interface JsonSchemaOptions {

@@ -1,5 +1,5 @@
-import { isFloat, isUnicode } from "@pulsewire/avro";
 import { isBytes } from "@pulsewire/runtime";
+import { isFloat, isUnicode } from "@pulsewire/schemas";
 import { describe } from "../options/check-options.ts";
 import { fixedSize, primitive, rangedNumber } from "./primitive-schema.ts";
 import type { Schema } from "./schema.ts";

@@ -1,5 +1,5 @@
-import { dayText, epochDay, nanoOfDay, SECOND_NANOS, splitDateTime, timeText } from "@pulsewire/avro";
 import { isDate } from "@pulsewire/runtime";
+import { dayText, epochDay, nanoOfDay, SECOND_NANOS, splitDateTime, timeText } from "@pulsewire/schemas";
 import { describe } from "../options/check-options.ts";
 import { fixedSize, primitive } from "./primitive-schema.ts";
 import type { Schema } from "./schema.ts";

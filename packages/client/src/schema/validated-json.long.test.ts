@@ -1,3 +1,4 @@
+import type { StandardValidator } from "@pulsewire/schemas";
 import { toStandardJsonSchema } from "@valibot/to-json-schema";
 import { type } from "arktype";
 import * as v from "valibot";
@@ -5,7 +6,6 @@ import { describe, expect, it } from "vitest";
 import { z } from "zod";
 import { type JsonSchemaOptions, jsonSchema } from "./json-schema.ts";
 import type { Schema } from "./schema.ts";
-import type { StandardValidator } from "./standard-validator.ts";
 
 const MAX = 2n ** 63n - 1n;
 const DATE = new Date(1_700_000_000_123);

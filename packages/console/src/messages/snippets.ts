@@ -1,5 +1,5 @@
-import { toHex } from "@pulsewire/avro";
 import type { SchemaInfo } from "@pulsewire/client";
+import { toHex } from "@pulsewire/schemas";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { webSocketUrl } from "../cluster/access/cluster-url.ts";

@@ -1,4 +1,4 @@
-import { type AvroType, branchesOf, branchName, logicalTextOf, shortened } from "@pulsewire/avro";
+import { type AvroType, branchesOf, branchName, logicalTextOf, shortened } from "@pulsewire/schemas";
 
 const HINTS: Partial<Record<AvroType["kind"], string>> = {
   string: "text",

@@ -1,4 +1,4 @@
-import { type AvroType, decodeAvro, encodeAvro, jsonText, parseAvro } from "@pulsewire/avro";
+import { type AvroType, decodeAvro, encodeAvro, jsonText, parseAvro } from "@pulsewire/schemas";
 import { expect, test } from "vitest";
 import { firstValue } from "./first-value.ts";
 

@@ -8,7 +8,7 @@ import {
   logicalTextOf,
   parseJson,
   WorkLimit,
-} from "@pulsewire/avro";
+} from "@pulsewire/schemas";
 
 const SIMPLE = { null: null, boolean: false, int: 0, long: 0, float: 0, double: 0, string: "", bytes: "" } as const;
 const NIL_UUID = "00000000-0000-0000-0000-000000000000";

@@ -1,5 +1,5 @@
-import { encodeAvro, indentedJson, type Json, parseWrittenJson } from "@pulsewire/avro";
 import type { StoredSchema } from "@pulsewire/client/admin";
+import { encodeAvro, indentedJson, type Json, parseWrittenJson } from "@pulsewire/schemas";
 import {
   copyOf,
   definitionOf,

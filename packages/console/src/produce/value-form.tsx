@@ -7,7 +7,7 @@ import {
   logicalTextOf,
   NumberText,
   parseWrittenJson,
-} from "@pulsewire/avro";
+} from "@pulsewire/schemas";
 import { type ReactNode, useId, useState } from "react";
 import { fieldHint } from "./field-hint.ts";
 import { firstValue } from "./first-value.ts";

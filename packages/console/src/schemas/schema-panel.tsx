@@ -1,5 +1,5 @@
-import { parseJson } from "@pulsewire/avro";
 import type { StoredSchema } from "@pulsewire/client/admin";
+import { parseJson } from "@pulsewire/schemas";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";

@@ -1,5 +1,5 @@
 // Messages cannot be taken back, so `send` looks at the start of its input for files that are not one message per line.
-import { isObject } from "@pulsewire/avro";
+import { isObject } from "@pulsewire/schemas";
 import { isBlank, type TextLine } from "@pulsewire/workbench/messages/text-lines";
 
 const AS_LINES = "To send each line as it is, add --lines";

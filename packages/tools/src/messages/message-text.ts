@@ -1,5 +1,5 @@
-import { toHex } from "@pulsewire/avro";
 import { escapeControls } from "@pulsewire/runtime";
+import { toHex } from "@pulsewire/schemas";
 import { fromUtf8, textIn } from "@pulsewire/workbench/messages/bytes";
 import { inPieces } from "@pulsewire/workbench/messages/in-pieces";
 import { compact } from "@pulsewire/workbench/messages/json-source";

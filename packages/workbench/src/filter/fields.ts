@@ -1,5 +1,5 @@
-import { LogicalValue } from "@pulsewire/avro";
 import { LETTER } from "@pulsewire/protocol/letters";
+import { LogicalValue } from "@pulsewire/schemas";
 import { causeOf } from "../messages/letter-reason.ts";
 import { type SeenMessage, textOf } from "../messages/seen-message.ts";
 import { JsonMeanings } from "./json-meanings.ts";

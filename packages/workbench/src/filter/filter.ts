@@ -1,4 +1,4 @@
-import { jsonForm, LogicalValue } from "@pulsewire/avro";
+import { jsonForm, LogicalValue } from "@pulsewire/schemas";
 import { jsonOf, type SeenMessage, textOf } from "../messages/seen-message.ts";
 import { compareToId, parseId } from "../messages/written-id.ts";
 import { parseTime } from "../times.ts";

@@ -1,4 +1,6 @@
 // The payloads of a JSON schema have raw values, such as a number for a timestamp. Only the definition has their meaning.
+
+import type { SchemaInfo } from "@pulsewire/client";
 import {
   type AvroType,
   dialectOfDefinition,
@@ -13,8 +15,7 @@ import {
   timeFromJava,
   timeTypeOf,
   typesAt,
-} from "@pulsewire/avro";
-import type { SchemaInfo } from "@pulsewire/client";
+} from "@pulsewire/schemas";
 import { fromBase64 } from "../messages/bytes.ts";
 import type { SeenMessage } from "../messages/seen-message.ts";
 

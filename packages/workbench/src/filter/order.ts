@@ -1,4 +1,4 @@
-import { compareDecimals, LogicalValue, nanoOfDay } from "@pulsewire/avro";
+import { compareDecimals, LogicalValue, nanoOfDay } from "@pulsewire/schemas";
 import { parseDate, parseDuration } from "../times.ts";
 
 /** Compares a value with a written one. Returns NaN, which fails every comparison, unless they are of one kind. */

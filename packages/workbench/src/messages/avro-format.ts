@@ -1,5 +1,5 @@
-import { decodeAvro, parseAvro } from "@pulsewire/avro";
 import type { SchemaFormat } from "@pulsewire/client";
+import { decodeAvro, parseAvro } from "@pulsewire/schemas";
 
 /** Lets the client decode messages with AVRO schemas. The client's own format generates code, which the page forbids. */
 export const avroFormat: SchemaFormat = {

@@ -1,7 +1,7 @@
 // Works on the text of JSON, because parsing loses spaces, the spelling of numbers and the digits of 64-bit integers.
 // The functions that take a source expect valid JSON.
 
-import { type Json, parseValue, sameJson } from "@pulsewire/avro";
+import { type Json, parseValue, sameJson } from "@pulsewire/schemas";
 import { inPieces } from "./in-pieces.ts";
 
 const QUOTE = 0x22;

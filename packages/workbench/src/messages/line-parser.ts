@@ -1,4 +1,4 @@
-import { shortened } from "@pulsewire/avro";
+import { shortened } from "@pulsewire/schemas";
 import { fromBase64 } from "./bytes.ts";
 import { compact, compareJson, itemsOf, memberOf } from "./json-source.ts";
 import type { LineSchema } from "./line-schema.ts";

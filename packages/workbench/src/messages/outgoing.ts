@@ -1,6 +1,6 @@
-import { type AvroType, indentedJson, parseAvro, parseWrittenJson } from "@pulsewire/avro";
 import type { ProducerMessage, SchemaInfo } from "@pulsewire/client";
 import type { StoredSchema } from "@pulsewire/client/admin";
+import { type AvroType, indentedJson, parseAvro, parseWrittenJson } from "@pulsewire/schemas";
 import type { Cluster } from "../cluster.ts";
 import { CONSOLE_SUBSCRIPTION } from "../topics/own-subscriptions.ts";
 import type { TopicRef } from "../topics/topic-name.ts";

@@ -1,6 +1,6 @@
-import { LogicalValue, SECOND_NANOS } from "@pulsewire/avro";
 import type { Schema, SchemaFormat } from "@pulsewire/client";
 import { toBase64 } from "@pulsewire/runtime/base64";
+import { LogicalValue, SECOND_NANOS } from "@pulsewire/schemas";
 
 /** The client's code for Protobuf. It is large, so pages and commands load it on demand. */
 export interface ProtobufLibrary {

@@ -1,3 +1,4 @@
+import type { Schema, SchemaInfo, SchemaTypeName } from "@pulsewire/client";
 import {
   type AvroType,
   decodeAvro,
@@ -14,8 +15,7 @@ import {
   parseWrittenJson,
   toHex,
   typesIn,
-} from "@pulsewire/avro";
-import type { Schema, SchemaInfo, SchemaTypeName } from "@pulsewire/client";
+} from "@pulsewire/schemas";
 import { parseDate } from "../times.ts";
 import { fromUtf8, textIn, toUtf8 } from "./bytes.ts";
 import { isJson, memberOf } from "./json-source.ts";

@@ -1,4 +1,4 @@
-import { isJsonArray, isJsonObject, type Json, type JsonObject, jsonText, sameJson } from "@pulsewire/avro";
+import { isJsonArray, isJsonObject, type Json, type JsonObject, jsonText, sameJson } from "@pulsewire/schemas";
 import { UsageError } from "../usage-error.ts";
 import { shortName } from "./definition.ts";
 import type { FileSource } from "./file-source.ts";

@@ -1,4 +1,4 @@
-import { type AvroType, isJsonObject, type Json, type ParseOptions, parseAvro } from "@pulsewire/avro";
+import { type AvroType, isJsonObject, type Json, type ParseOptions, parseAvro } from "@pulsewire/schemas";
 import { UsageError } from "../usage-error.ts";
 import { asText, jsonIn, member, textMember } from "./json.ts";
 

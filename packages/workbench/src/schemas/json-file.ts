@@ -1,4 +1,4 @@
-import { isJsonObject, type Json, LimitError, parseJson } from "@pulsewire/avro";
+import { isJsonObject, type Json, LimitError, parseJson } from "@pulsewire/schemas";
 import { UsageError } from "../usage-error.ts";
 import { type Definition, propertiesIn } from "./definition.ts";
 import { asText, member, textMember } from "./json.ts";

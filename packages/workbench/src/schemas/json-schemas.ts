@@ -1,4 +1,4 @@
-import { type Json, jsonText } from "@pulsewire/avro";
+import { type Json, jsonText } from "@pulsewire/schemas";
 import { UsageError } from "../usage-error.ts";
 import { AvscFiles } from "./avsc-file.ts";
 import { AVRO_NOTATION, about, avroTypeOf, type Definition, rootNameOf } from "./definition.ts";

@@ -1,8 +1,8 @@
 /**
- * Looks into the exact JSON of `@pulsewire/avro`. `JSON.parse` would round a default such as 9223372036854775807 and turn
+ * Looks into the exact JSON of `@pulsewire/schemas`. `JSON.parse` would round a default such as 9223372036854775807 and turn
  * 1.0 into 1, and Pulsar would register the result as a new version.
  */
-import { isJsonObject, type Json, jsonText, LimitError, parseJson } from "@pulsewire/avro";
+import { isJsonObject, type Json, jsonText, LimitError, parseJson } from "@pulsewire/schemas";
 
 /** Returns the parsed text, or `undefined` if it is not JSON or exceeds a limit. */
 export function jsonIn(text: string): Json | undefined {

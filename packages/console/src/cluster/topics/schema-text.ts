@@ -1,5 +1,5 @@
-import { indentedJson, parseJson } from "@pulsewire/avro";
 import type { StoredSchema } from "@pulsewire/client/admin";
+import { indentedJson, parseJson } from "@pulsewire/schemas";
 import { partsOf } from "@pulsewire/workbench/schemas/definition";
 
 /** Returns a definition as indented JSON. */

@@ -1,4 +1,4 @@
-import { shortened } from "@pulsewire/avro";
+import { shortened } from "@pulsewire/schemas";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
 
 /** Returns why the settings forbid a new subscription with this name, or undefined if they allow it. */

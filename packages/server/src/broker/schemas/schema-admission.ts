@@ -1,5 +1,5 @@
-import { type AvroType, LimitError, sameType, shortened, WorkLimit } from "@pulsewire/avro";
 import { ServerError } from "@pulsewire/protocol";
+import { type AvroType, LimitError, sameType, shortened, WorkLimit } from "@pulsewire/schemas";
 import { BrokerError } from "../broker-error.ts";
 import type { SchemaCompatibilityStrategy } from "../settings/policy-settings.ts";
 import {

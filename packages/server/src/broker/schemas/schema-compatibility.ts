@@ -1,5 +1,5 @@
-import { type ReadProblem, readProblems, sameJson, WorkLimit } from "@pulsewire/avro";
 import { SchemaType } from "@pulsewire/protocol";
+import { type ReadProblem, readProblems, sameJson, WorkLimit } from "@pulsewire/schemas";
 import type { SchemaCompatibilityStrategy } from "../settings/policy-settings.ts";
 import { protobufRootMessage } from "./protobuf/root-message.ts";
 import { avroDefinition, keyValueParts, legacyJsonDefinition } from "./schema-definition.ts";

@@ -1,3 +1,4 @@
+import { joinLengthPrefixed, SchemaType, splitLengthPrefixed } from "@pulsewire/protocol";
 import {
   type AvroType,
   isJsonArray,
@@ -7,8 +8,7 @@ import {
   type ParseOptions,
   parseAvro,
   parseJson,
-} from "@pulsewire/avro";
-import { joinLengthPrefixed, SchemaType, splitLengthPrefixed } from "@pulsewire/protocol";
+} from "@pulsewire/schemas";
 import { type SchemaInfo, schemaTypeNamed } from "./schema-info.ts";
 
 /** Keeps a byte order mark, which Pulsar rejects. */

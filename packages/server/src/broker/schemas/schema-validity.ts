@@ -1,5 +1,5 @@
-import { shortened } from "@pulsewire/avro";
 import { SchemaType } from "@pulsewire/protocol";
+import { shortened } from "@pulsewire/schemas";
 import { protobufRootMessage } from "./protobuf/root-message.ts";
 import { avroDefinition, definitionText, keyValueParts, legacyJsonDefinition } from "./schema-definition.ts";
 import { BYTES_TYPE, type SchemaInfo, schemaTypeName } from "./schema-info.ts";

@@ -1,4 +1,4 @@
-import type { Json } from "@pulsewire/avro";
+import type { Json } from "@pulsewire/schemas";
 
 /**
  * The Avro schema of Pulsar's class `PulsarEvent`. As text, it is identical to the one that Pulsar stores, so that Java

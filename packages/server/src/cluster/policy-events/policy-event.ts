@@ -1,5 +1,5 @@
-import { type AvroType, encodeAvro, parseAvro } from "@pulsewire/avro";
 import type { TopicName } from "@pulsewire/protocol";
+import { type AvroType, encodeAvro, parseAvro } from "@pulsewire/schemas";
 import type { BacklogQuota, TopicPolicies } from "../../broker/policies/policies.ts";
 import { GLOBAL_KEY_PREFIX } from "../../broker/policies/system-topics.ts";
 import type { PolicyChange } from "../../broker/resources/topic-policies.ts";

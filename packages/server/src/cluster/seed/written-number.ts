@@ -1,4 +1,4 @@
-import { classOf, jsonForm, writeJson } from "@pulsewire/avro";
+import { classOf, jsonForm, writeJson } from "@pulsewire/schemas";
 
 /** The numbers of YAML 1.2, which include those of JSON. */
 const NUMBER =

@@ -1,4 +1,4 @@
-import { type AvroType, type AvroUnion, branchName, readProblems, WorkLimit } from "@pulsewire/avro";
+import { type AvroType, type AvroUnion, branchName, readProblems, WorkLimit } from "@pulsewire/schemas";
 import { type Break, broken, eachPair, joined } from "./field-pairs.ts";
 
 /** Maximum number of a union's branches that are tried for each of the writer's. */

@@ -1,5 +1,5 @@
-import { indentedJson, isJsonArray, type Json, jsonText } from "@pulsewire/avro";
 import { escapeControls } from "@pulsewire/runtime";
+import { indentedJson, isJsonArray, type Json, jsonText } from "@pulsewire/schemas";
 import { AVRO_NOTATION, rootNameOf, sorted, type Version } from "@pulsewire/workbench/schemas/definition";
 import { jsonIn, member } from "@pulsewire/workbench/schemas/json";
 import { printable } from "../../printable.ts";

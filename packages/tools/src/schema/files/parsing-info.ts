@@ -1,4 +1,4 @@
-import { isJsonArray } from "@pulsewire/avro";
+import { isJsonArray } from "@pulsewire/schemas";
 import type { Definition } from "@pulsewire/workbench/schemas/definition";
 import { jsonIn, member, textMember } from "@pulsewire/workbench/schemas/json";
 import { UsageError } from "@pulsewire/workbench/usage-error";

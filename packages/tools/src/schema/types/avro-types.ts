@@ -10,7 +10,7 @@ import {
   jsonTypeOf,
   logicalTextOf,
   ProgramNotation,
-} from "@pulsewire/avro";
+} from "@pulsewire/schemas";
 import type { Declaration, TsField, TsType, ValueTypes } from "./declarations.ts";
 import { stringLiteral } from "./source-text.ts";
 

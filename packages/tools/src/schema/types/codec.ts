@@ -1,4 +1,4 @@
-import { isNamed, type JsonDialect, jsonText, parseJson } from "@pulsewire/avro";
+import { isNamed, type JsonDialect, jsonText, parseJson } from "@pulsewire/schemas";
 import { avroTypeOf, type Definition, isJsonSchema, partsOf } from "@pulsewire/workbench/schemas/definition";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { loadProtobuf } from "../files/load-protobuf.ts";

@@ -6,7 +6,7 @@ import {
   type JsonDialect,
   jsonTypeOf,
   namedTypes,
-} from "@pulsewire/avro";
+} from "@pulsewire/schemas";
 import type { Definition } from "@pulsewire/workbench/schemas/definition";
 
 /** Returns whose JSON a definition describes. Python differs from the definition only in bytes and enums. */

@@ -1,4 +1,4 @@
-import { decodeAvro, parseAvro } from "@pulsewire/avro";
+import { decodeAvro, parseAvro } from "@pulsewire/schemas";
 import type { BacklogQuota, TopicPolicies } from "../../policies/policies.ts";
 
 /** The parts of Pulsar's class `PulsarEvent` that describe policies. */

@@ -1,5 +1,5 @@
-import type { WorkLimit } from "@pulsewire/avro";
 import { ProtobufReader } from "@pulsewire/protocol";
+import type { WorkLimit } from "@pulsewire/schemas";
 
 const decoder = new TextDecoder();
 

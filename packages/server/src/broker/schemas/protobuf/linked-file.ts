@@ -1,4 +1,4 @@
-import { NAME_LENGTH_MAX, shortened, type WorkLimit } from "@pulsewire/avro";
+import { NAME_LENGTH_MAX, shortened, type WorkLimit } from "@pulsewire/schemas";
 import { type Descriptor, ENUM, FIELD, FIELD_OPTIONS, FILE, MESSAGE, METHOD, RANGE, SERVICE } from "./descriptor.ts";
 
 /** Something that has a full name. A member is a field, a value of an enum, or a method. */

@@ -1,5 +1,5 @@
-import { isJsonObject, parseJson, shortened, WorkLimit } from "@pulsewire/avro";
 import { fromAnyBase64 } from "@pulsewire/runtime";
+import { isJsonObject, parseJson, shortened, WorkLimit } from "@pulsewire/schemas";
 import { Descriptor, FILE } from "./descriptor.ts";
 import { LinkedFile } from "./linked-file.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { type AvroRecord, namedTypes } from "./avro-type.ts";
 import { choice, field, parse, record } from "./definition-fixture.ts";
-import { indentedJson, jsonText, parseJson } from "./json.ts";
+import { indentedJson, jsonText, parseJson } from "./json/json.ts";
 import { parseAvro } from "./parse.ts";
 import { sameType } from "./same-type.ts";
 

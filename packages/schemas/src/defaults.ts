@@ -1,5 +1,5 @@
 import type { AvroField, AvroType } from "./avro-type.ts";
-import { isJsonArray, isJsonObject, type Json, jsonText } from "./json.ts";
+import { isJsonArray, isJsonObject, type Json, jsonText } from "./json/json.ts";
 import { shortened, type WorkLimit } from "./limits.ts";
 
 // Avro's Java library has two rules for defaults, and Pulsar applies both. Its parser has one, and its check of

@@ -1,6 +1,7 @@
 // The exact JSON of values. Most values go through the platform's JSON, which is much faster than our own.
+
+import { DEPTH_MAX } from "../limits.ts";
 import { DIGITS_MAX, NumberText, readJson, writeJson } from "./json.ts";
-import { DEPTH_MAX } from "./limits.ts";
 
 const UNSAFE = 2 ** 53;
 

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type AvroType, branchName, namedTypes } from "./avro-type.ts";
 import { choice, field, parse, record } from "./definition-fixture.ts";
-import { parseJson } from "./json.ts";
+import { parseJson } from "./json/json.ts";
 import { readProblems } from "./read-problems.ts";
 import { encodeAvroJson } from "./standard-json.ts";
 import { decodeAvro, encodeAvro, jsonForm } from "./written-notation.ts";

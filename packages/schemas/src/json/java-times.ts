@@ -1,7 +1,7 @@
 // The forms in which Java's client writes times in JSON.
-import { floorDivide, SECOND_NANOS } from "./calendar.ts";
+import { floorDivide, SECOND_NANOS } from "../calendar.ts";
+import type { TimeType } from "../logical-types.ts";
 import { NumberText } from "./json.ts";
-import type { TimeType } from "./logical-types.ts";
 
 const MILLISECOND = 1_000_000n;
 

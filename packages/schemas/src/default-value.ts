@@ -1,6 +1,6 @@
 import { type AvroField, type AvroType, hasType } from "./avro-type.ts";
 import { fieldValue } from "./defaults.ts";
-import { isJsonArray, isJsonObject, type Json } from "./json.ts";
+import { isJsonArray, isJsonObject, type Json } from "./json/json.ts";
 import { WorkLimit } from "./limits.ts";
 import { FoundMisfit } from "./misfit.ts";
 import type { ValueForms } from "./notation.ts";

@@ -6,7 +6,7 @@ import {
   type AvroType,
   branchesOf,
   fieldNamed,
-} from "./avro-type.ts";
+} from "../avro-type.ts";
 
 /** Whose JSON a topic has. */
 export type JsonDialect = "java" | "python" | "plain";
@@ -86,4 +86,9 @@ function primitive(kind: AvroPrimitive["kind"], logicalType?: string): AvroPrimi
 
 function orNull(type: AvroType): AvroType {
   return { kind: "union", branches: [...branchesOf(type).filter(({ kind }) => kind !== "null"), primitive("null")] };
+}
+
+/** Returns JSON text in the layout by which readers recognize Python's dialect. */
+export function inLayoutOf(dialect: JsonDialect | undefined, text: string): string {
+  return dialect === "python" ? text.replace(/^\s*\{\s*"/, PYTHON_START) : text;
 }

@@ -8,7 +8,7 @@ import {
   repeatedName,
 } from "./avro-type.ts";
 import { whyInvalidDefault } from "./defaults.ts";
-import { isJsonArray, isJsonObject, type Json, type JsonObject, jsonText, parseJson, sameJson } from "./json.ts";
+import { isJsonArray, isJsonObject, type Json, type JsonObject, jsonText, parseJson, sameJson } from "./json/json.ts";
 import { LimitError, NAME_LENGTH_MAX, shortened, WorkLimit } from "./limits.ts";
 
 export interface ParseOptions {

@@ -1,7 +1,7 @@
 import { applyAliases, fieldPath } from "./aliases.ts";
 import { type AvroRecord, type AvroType, type AvroUnion, branchName, isNamed, partsOf } from "./avro-type.ts";
 import { usability } from "./defaults.ts";
-import { jsonText } from "./json.ts";
+import { jsonText } from "./json/json.ts";
 import { LimitError, shortened, WorkLimit } from "./limits.ts";
 import { isPromotion } from "./matching.ts";
 import { sameLayout } from "./same-type.ts";

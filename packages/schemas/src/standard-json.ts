@@ -2,7 +2,7 @@
 // character for each byte. A text such as "cafe" is valid there and as our hexadecimal, so a value is read in one of
 // the two notations as a whole.
 import { type AvroType, type AvroUnion, branchName, hasType, typeUnder } from "./avro-type.ts";
-import { parseWrittenJson } from "./json.ts";
+import { parseWrittenJson } from "./json/json.ts";
 import { isDecimalText, logicalTextOf } from "./logical-types.ts";
 import { FoundMisfit, within } from "./misfit.ts";
 import { fromLatin1, isObject } from "./plain-data.ts";

@@ -1,21 +1,13 @@
 // The quick way for most values: those that are the same in the application and in JSON, but for the type of longs, the
 // order of fields and simple defaults. `JsonConversion` handles all others, and explains what does not fit.
-import {
-  type AvroField,
-  type AvroRecord,
-  type AvroType,
-  DEPTH_MAX,
-  hasType,
-  isFloat,
-  isInt,
-  isOpaque,
-  isPlainNumber,
-  type JsonDialect,
-  setOwn,
-  timeTypeOf,
-} from "@pulsewire/avro";
+import { type AvroField, type AvroRecord, type AvroType, hasType } from "../avro-type.ts";
+import { DEPTH_MAX } from "../limits.ts";
+import { timeTypeOf } from "../logical-types.ts";
+import { isFloat, isInt, setOwn } from "../plain-data.ts";
 import { beanName, isBigNumber } from "./java-json.ts";
 import { defaultOf } from "./json-conversion.ts";
+import { isOpaque, type JsonDialect } from "./json-dialect.ts";
+import { isPlainNumber } from "./json-values.ts";
 
 /** Returns what `JsonConversion` would, or undefined if the value is not plain. Copies only the objects that change. */
 export type PlainJson = (value: unknown, depth: number) => unknown;

@@ -25,7 +25,8 @@ export { avroDecoder } from "./decode.ts";
 export { defaultIn } from "./default-value.ts";
 export { avroEncoder, reject } from "./encode.ts";
 export { fromHex, isHex, toHex } from "./hex.ts";
-export { timeFromJava, timeToJava } from "./java-times.ts";
+export { ForeignJson } from "./json/foreign-json.ts";
+export { timeFromJava, timeToJava } from "./json/java-times.ts";
 export {
   indentedJson,
   isJsonArray,
@@ -38,16 +39,19 @@ export {
   parseWrittenJson,
   sameJson,
   writeJson,
-} from "./json.ts";
+} from "./json/json.ts";
+export { JsonConversion } from "./json/json-conversion.ts";
 export {
   dialectOfDefinition,
+  inLayoutOf,
   isOpaque,
   type JsonDialect,
   javaClassOf,
   jsonTypeOf,
   PYTHON_START,
-} from "./json-dialect.ts";
-export { exactNumber, isPlainNumber, parseValue, valueText } from "./json-values.ts";
+} from "./json/json-dialect.ts";
+export { exactNumber, isPlainNumber, parseValue, valueText } from "./json/json-values.ts";
+export { plainJson } from "./json/plain-json.ts";
 export { DEPTH_MAX, LimitError, NAME_LENGTH_MAX, shortened, WorkLimit } from "./limits.ts";
 export { compareDecimals, logicalTextOf, type TimeType, timeTypeOf } from "./logical-types.ts";
 export { LogicalValue, logicalValue } from "./logical-value.ts";
@@ -59,4 +63,7 @@ export { hasDates, type Meaning, ProgramNotation, type ProgramOptions } from "./
 export { type ReadProblem, readProblems } from "./read-problems.ts";
 export { sameType } from "./same-type.ts";
 export { encodeAvroJson } from "./standard-json.ts";
+export { avroFromJsonSchema } from "./validators/avro-definition.ts";
+export type { StandardValidator } from "./validators/standard-validator.ts";
+export { ValidatedJson } from "./validators/validated-json.ts";
 export { decodeAvro, defaultValue, encodeAvro, inBranch, jsonForm } from "./written-notation.ts";

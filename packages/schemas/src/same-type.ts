@@ -1,5 +1,5 @@
 import { type AvroField, type AvroType, branchName, partsOf } from "./avro-type.ts";
-import { sameJson } from "./json.ts";
+import { sameJson } from "./json/json.ts";
 import { WorkLimit } from "./limits.ts";
 
 /**

@@ -1,5 +1,7 @@
-import { isObject, NumberText, valueText } from "@pulsewire/avro";
 import { isBytes } from "@pulsewire/runtime";
+import { isObject } from "../plain-data.ts";
+import { NumberText } from "./json.ts";
+import { valueText } from "./json-values.ts";
 
 export type Path = readonly PropertyKey[];
 

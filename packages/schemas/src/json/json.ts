@@ -1,5 +1,5 @@
-import { DEPTH_MAX, LimitError } from "./limits.ts";
-import { isObject, setOwn } from "./plain-data.ts";
+import { DEPTH_MAX, LimitError } from "../limits.ts";
+import { isObject, setOwn } from "../plain-data.ts";
 
 /** A JSON value. A number that is written without a fraction or an exponent is a `bigint`, so it keeps every digit. */
 export type Json = null | boolean | string | bigint | number | NumberText | readonly Json[] | JsonObject;

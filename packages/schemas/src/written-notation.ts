@@ -3,7 +3,7 @@ import { avroDecoder } from "./decode.ts";
 import { defaultIn } from "./default-value.ts";
 import { avroEncoder } from "./encode.ts";
 import { fromHex, toHex } from "./hex.ts";
-import { NumberText } from "./json.ts";
+import { NumberText } from "./json/json.ts";
 import { DEPTH_MAX, shortened, type WorkLimit } from "./limits.ts";
 import { type LogicalText, logicalTextOf } from "./logical-types.ts";
 import { LogicalValue, logicalValue } from "./logical-value.ts";

@@ -1,5 +1,7 @@
 // The forms in which Java's client writes large numbers, instants and the names of fields in JSON.
-import { type AvroType, javaClassOf, timeFromJava } from "@pulsewire/avro";
+import type { AvroType } from "../avro-type.ts";
+import { timeFromJava } from "./java-times.ts";
+import { javaClassOf } from "./json-dialect.ts";
 
 /** Returns whether a type is `BigDecimal` or `BigInteger`, which Java registers as a string and writes as a number. */
 export function isBigNumber(type: AvroType): boolean {

@@ -1,4 +1,4 @@
-import type { Json, JsonObject } from "./json.ts";
+import type { Json, JsonObject } from "./json/json.ts";
 import { classOf, isFloat, isInt, isLong, isObject, isUnicode } from "./plain-data.ts";
 
 /** A type of a parsed definition. References are resolved, so a recursive type contains itself. */

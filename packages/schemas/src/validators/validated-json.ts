@@ -1,23 +1,15 @@
-import {
-  type AvroType,
-  exactNumber,
-  floorDivide,
-  isObject,
-  type JsonDialect,
-  type Misfit,
-  misfitError,
-  parseValue,
-  setOwn,
-  typesAt,
-  valueText,
-} from "@pulsewire/avro";
 import { isBytes, isDate } from "@pulsewire/runtime";
-import { differences, type Path, partAt } from "./differences.ts";
-import type { ForeignJson } from "./foreign-json.ts";
-import { dateOfInstant, fieldLike } from "./java-json.ts";
-import { bytesOfBase64, JsonConversion, timeUnitOf } from "./json-conversion.ts";
-import { inLayoutOf } from "./json-dialect.ts";
-import { type PlainJson, plainJson } from "./plain-json.ts";
+import { type AvroType, typesAt } from "../avro-type.ts";
+import { floorDivide } from "../calendar.ts";
+import { differences, type Path, partAt } from "../json/differences.ts";
+import type { ForeignJson } from "../json/foreign-json.ts";
+import { dateOfInstant, fieldLike } from "../json/java-json.ts";
+import { bytesOfBase64, JsonConversion, timeUnitOf } from "../json/json-conversion.ts";
+import { inLayoutOf, type JsonDialect } from "../json/json-dialect.ts";
+import { exactNumber, parseValue, valueText } from "../json/json-values.ts";
+import { type PlainJson, plainJson } from "../json/plain-json.ts";
+import { type Misfit, misfitError } from "../misfit.ts";
+import { isObject, setOwn } from "../plain-data.ts";
 import { issuesError, pathOf, type StandardResult, type StandardValidator, validate } from "./standard-validator.ts";
 
 type Parts = Record<PropertyKey, unknown>;

@@ -1,26 +1,16 @@
-import {
-  type AvroRecord,
-  type AvroType,
-  branchesOf,
-  DEPTH_MAX,
-  fieldNamed,
-  isObject,
-  isOpaque,
-  type JsonDialect,
-  misfitError,
-  NumberText,
-  PYTHON_START,
-  parseValue,
-  setOwn,
-  timeFromJava,
-  timeTypeOf,
-  typesIn,
-  typeUnder,
-} from "@pulsewire/avro";
 import { toBase64 } from "@pulsewire/runtime";
+import { type AvroRecord, type AvroType, branchesOf, fieldNamed, typesIn, typeUnder } from "../avro-type.ts";
+import { DEPTH_MAX } from "../limits.ts";
+import { timeTypeOf } from "../logical-types.ts";
+import { misfitError } from "../misfit.ts";
+import { isObject, setOwn } from "../plain-data.ts";
 import { differences, partAt } from "./differences.ts";
 import { fieldLike, isBigNumber } from "./java-json.ts";
+import { timeFromJava } from "./java-times.ts";
+import { NumberText } from "./json.ts";
 import { bytesOfBase64 } from "./json-conversion.ts";
+import { isOpaque, type JsonDialect, PYTHON_START } from "./json-dialect.ts";
+import { parseValue } from "./json-values.ts";
 
 /** What to translate. */
 export interface Translation {

@@ -1,37 +1,26 @@
+import { fromBase64, isBytes, isDate, toBase64 } from "@pulsewire/runtime";
 import {
   type AvroField,
   type AvroRecord,
   type AvroType,
   type AvroUnion,
   branchesOf,
-  DEPTH_MAX,
-  defaultIn,
-  exactNumber,
   fieldNamed,
-  fieldOf,
   hasType,
-  isFloat,
-  isInt,
-  isLong,
-  isObject,
-  isOpaque,
-  type JsonDialect,
-  javaClassOf,
-  type Misfit,
-  misfitError,
-  mustBe,
-  NumberText,
-  namesOf,
-  SAFE_LONG,
-  setOwn,
-  timeToJava,
-  timeTypeOf,
   typeUnder,
-  type ValueForms,
-} from "@pulsewire/avro";
-import { fromBase64, isBytes, isDate, toBase64 } from "@pulsewire/runtime";
+} from "../avro-type.ts";
+import { defaultIn } from "../default-value.ts";
+import { DEPTH_MAX } from "../limits.ts";
+import { timeTypeOf } from "../logical-types.ts";
+import { type Misfit, misfitError, mustBe, namesOf } from "../misfit.ts";
+import { SAFE_LONG, type ValueForms } from "../notation.ts";
+import { fieldOf, isFloat, isInt, isLong, isObject, setOwn } from "../plain-data.ts";
 import { differences } from "./differences.ts";
 import { beanName, fieldLike, isBigNumber } from "./java-json.ts";
+import { timeToJava } from "./java-times.ts";
+import { NumberText } from "./json.ts";
+import { isOpaque, type JsonDialect, javaClassOf } from "./json-dialect.ts";
+import { exactNumber } from "./json-values.ts";
 
 /**
  * - `send`: from an application's value to JSON.
