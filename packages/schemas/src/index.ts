@@ -43,6 +43,7 @@ export {
 export { JsonConversion } from "./json/json-conversion.ts";
 export {
   dialectOfDefinition,
+  hasOtherKeys,
   inLayoutOf,
   isOpaque,
   type JsonDialect,

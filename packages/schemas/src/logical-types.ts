@@ -87,7 +87,8 @@ function timeAsText(type: AvroType, { kind, unit }: TimeType): LogicalText {
   };
 }
 
-function nanosOf(kind: TimeType["kind"], text: string): bigint | undefined {
+/** Returns the nanoseconds since 1970, or since midnight, of ISO 8601 text. Only a timestamp has a zone. */
+export function nanosOf(kind: TimeType["kind"], text: string): bigint | undefined {
   if (kind === "time") return nanoOfDay(text);
   if (kind === "date") {
     const day = epochDay(text);

@@ -229,6 +229,8 @@ export function jsonReader(info: SchemaInfo, check: boolean): SchemaReader<unkno
   };
   return {
     decode: textDecoder((text) => {
+      // Python's bare NaN can be read, but is not JSON, so a relay must not store it.
+      if (check && /NaN|Infinity/.test(text)) JSON.parse(text);
       const value = parseValue(text);
       if (check && type !== undefined) new JsonConversion("relay", "bigint", dialect).whole(type, value);
       return /\d{16}/.test(text) ? withDoubles(value, []) : value;

@@ -9,7 +9,7 @@ import { fieldLike, isBigNumber } from "./java-json.ts";
 import { timeFromJava } from "./java-times.ts";
 import { NumberText } from "./json.ts";
 import { bytesOfBase64 } from "./json-conversion.ts";
-import { isOpaque, type JsonDialect, PYTHON_START } from "./json-dialect.ts";
+import { hasOtherKeys, inLayoutOf, isOpaque, type JsonDialect, PYTHON_START } from "./json-dialect.ts";
 import { parseValue } from "./json-values.ts";
 
 /** What to translate. */
@@ -44,6 +44,7 @@ export class ForeignJson {
 
   /** Returns whether a text needs no translation if it fits the definition as it is. */
   isLiteral(text: string): boolean {
+    if (this.dialectOf(text) === "python" && /NaN|Infinity/.test(text)) return false;
     // Java's seconds, such as 1.000000000, look like a whole number once they are parsed.
     return !this.#readsBytes && !(this.#needsDigits && (this.#dialect === "java" || /\.\d{9}/.test(text)));
   }
@@ -110,13 +111,16 @@ export class ForeignJson {
       }
     }
 
-    return { json: translate(parseValue(text, values && this.#needsDigits), this.#type, this.#writer), renamed };
+    return {
+      json: translate(parseValue(inLayoutOf(dialect, text), values && this.#needsDigits), this.#type, this.#writer),
+      renamed,
+    };
   }
 }
 
 /** Returns the field that a key stands for, if the key is not a field itself. */
 function twinOf(key: string, json: object, type: AvroType, writer: AvroType | undefined): string | undefined {
-  if (fieldNamed(type, key) || fieldNamed(writer, key)) return undefined;
+  if (hasOtherKeys(type) || fieldNamed(type, key) || fieldNamed(writer, key)) return undefined;
   const twin = fieldLike(key, type);
   if (twin === undefined) return undefined;
   const own = partAt(json, [twin]) ?? null;

@@ -16,7 +16,11 @@ export function beanName(field: string, isBoolean: boolean): string {
 
 /** Returns the one field that a key in Java's JSON resembles, as `orderId` for `order_id` and `isPaid` for `paid`. */
 export function fieldLike(key: string, type: AvroType): string | undefined {
-  const names = type.kind === "record" ? type.fields.map(({ name }) => name) : [];
+  return nameLike(key, type.kind === "record" ? type.fields.map(({ name }) => name) : []);
+}
+
+/** Returns the name that equals a key, or else the only one that resembles it. */
+export function nameLike(key: string, names: readonly string[]): string | undefined {
   const bare = (name: string): string => name.replaceAll(/[_.-]/g, "").toLowerCase();
   const isLike = (field: string): boolean =>
     [field, field.replace(/^(is|m)(?=[A-Z_])/, "")].some((name) => bare(name) === bare(key));
@@ -26,6 +30,6 @@ export function fieldLike(key: string, type: AvroType): string | undefined {
 
 /** Returns the `Date` of a number that has the nine decimals with which Java writes an instant. */
 export function dateOfInstant(json: unknown): Date | undefined {
-  const ms = timeFromJava({ kind: "timestamp", unit: 1_000_000n }, json, false);
+  const ms = typeof json === "string" ? undefined : timeFromJava({ kind: "timestamp", unit: 1_000_000n }, json, false);
   return ms === undefined ? undefined : new Date(Number(ms));
 }

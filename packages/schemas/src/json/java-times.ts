@@ -1,12 +1,17 @@
 // The forms in which Java's client writes times in JSON.
 import { floorDivide, SECOND_NANOS } from "../calendar.ts";
-import type { TimeType } from "../logical-types.ts";
+import { nanosOf, type TimeType } from "../logical-types.ts";
 import { NumberText } from "./json.ts";
 
 const MILLISECOND = 1_000_000n;
+const TEXT_LENGTH_MAX = 100;
 
 /** Returns a time in the unit of its type, rounded down, or `undefined` if the JSON is not one of Java's forms. */
 export function timeFromJava({ kind, unit }: TimeType, json: unknown, isJava: boolean): bigint | undefined {
+  if (typeof json === "string") {
+    const nanos = nanosOfText(kind, json);
+    return nanos === undefined ? undefined : floorDivide(nanos, unit);
+  }
   if (json instanceof NumberText) {
     const [, seconds, fraction = ""] = /^(-?\d{1,18})\.(\d{1,9})$/.exec(json.text) ?? [];
     if (kind !== "timestamp" || seconds === undefined || !(isJava || fraction.length === 9)) return undefined;
@@ -22,6 +27,17 @@ export function timeFromJava({ kind, unit }: TimeType, json: unknown, isJava: bo
   date.setUTCHours(hour, minute, second);
   const isValid = partsOf(date).every((part, i) => part === (parts[i] ?? 0)) && nanos >= 0 && nanos < SECOND_NANOS;
   return isValid ? floorDivide(BigInt(date.getTime()) * MILLISECOND + BigInt(nanos), unit) : undefined;
+}
+
+/** Also accepts what Java and Python add to ISO 8601: a space before the time, a short offset and a zone's name. */
+function nanosOfText(kind: TimeType["kind"], text: string): bigint | undefined {
+  if (text.length > TEXT_LENGTH_MAX) return undefined;
+  const standard = text
+    .replace(/(?<=\d) (?=\d)/, "T")
+    .replace(/(?<=Z|[+-]\d\d:\d\d)\[[\w/+:-]+\]$/, "")
+    .replace(/(?<=T[\d:.,]+) ?([+-]\d\d)(?::?(\d\d))?$/, (_, hours, minutes = "00") => `${hours}:${minutes}`)
+    .replace(/(?<=\.\d{9})\d+/, "");
+  return nanosOf(kind, standard);
 }
 
 /** Returns Java's form of a time, or `undefined` if the time is out of range. */

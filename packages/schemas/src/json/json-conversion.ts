@@ -19,7 +19,7 @@ import { differences } from "./differences.ts";
 import { beanName, fieldLike, isBigNumber } from "./java-json.ts";
 import { timeToJava } from "./java-times.ts";
 import { NumberText } from "./json.ts";
-import { isOpaque, type JsonDialect, javaClassOf } from "./json-dialect.ts";
+import { hasOtherKeys, isOpaque, type JsonDialect, javaClassOf } from "./json-dialect.ts";
 import { exactNumber } from "./json-values.ts";
 
 /**
@@ -135,7 +135,8 @@ export class JsonConversion {
     const is = (fits: boolean): unknown => (fits ? value : undefined);
     switch (type?.kind) {
       case undefined:
-        return is(value === null || /^(string|boolean|bigint)$/.test(typeof value) || Number.isFinite(value));
+        if (typeof value === "number") return is(Number.isFinite(value) || this.#readsPython());
+        return is(value === null || /^(string|boolean|bigint)$/.test(typeof value));
       case "null":
         return is(value === null);
       case "boolean":
@@ -149,6 +150,7 @@ export class JsonConversion {
         return this.#longs === "bigint" ? BigInt(value) : is(typeof value === "number");
       case "float":
       case "double": {
+        if (typeof value === "number" && !Number.isFinite(value)) return is(this.#readsPython());
         const number = this.#sending ? is(Number.isFinite(value)) : receivedNumber(value);
         return type.kind === "double" || isFloat(number) ? number : undefined;
       }
@@ -170,15 +172,23 @@ export class JsonConversion {
     }
   }
 
+  /** Python writes `NaN` and infinities. From other writers, an infinity is a number that a double cannot hold. */
+  #readsPython(): boolean {
+    return this.#direction === "receive" && this.#dialect === "python";
+  }
+
   #record(type: AvroRecord, value: Record<string, unknown>): unknown {
     const record = {};
     const isJava = this.#dialect === "java";
+    const keepsOthers = isJava || hasOtherKeys(type);
     const others =
-      this.#sending || isJava
+      this.#sending || keepsOthers
         ? Object.keys(value).filter((key) => !fieldNamed(type, key) && value[key] !== undefined)
         : [];
     // In Java's JSON, a key that is not a field can be the name that an annotation gives to one.
-    const twins = others.map((key) => (isJava && this.#sending ? fieldLike(key, type) : undefined));
+    const twins = others.map((key) =>
+      isJava && this.#sending && !hasOtherKeys(type) ? fieldLike(key, type) : undefined,
+    );
     for (const field of type.fields) {
       const { name, aliases } = field;
       let given = fieldOf(value, name);
@@ -194,7 +204,7 @@ export class JsonConversion {
     }
     for (const [i, name] of others.entries()) {
       const twin = fieldNamed(type, twins[i] ?? name);
-      if (this.#direction === "validated" || isJava) setOwn(record, name, this.#at(name, twin?.type, value[name]));
+      if (this.#direction === "validated" || keepsOthers) setOwn(record, name, this.#at(name, twin?.type, value[name]));
       else this.#reject("is not a field of the schema", name);
     }
     return record;
@@ -329,7 +339,7 @@ function cost(type: AvroType, value: unknown): number {
   if (kind === "record" && !isOpaque(type) && isObject(value)) {
     const keys = Object.keys(value).filter((key) => value[key] !== undefined);
     const known = keys.filter((key) => fieldNamed(type, key)).length;
-    return (keys.length - known) * 2 + (known < type.fields.length ? 1 : 0);
+    return (keys.length - known) * (hasOtherKeys(type) ? 1 : 2) + (known < type.fields.length ? 1 : 0);
   }
   if (kind === "long") return typeof value === "bigint" ? -1 : 1;
   if (kind === "enum") return hasType(type, value) ? 0 : 2;

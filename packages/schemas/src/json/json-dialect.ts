@@ -28,6 +28,11 @@ export function isOpaque(type: AvroType): boolean {
   return type.kind === "record" && type.logicalType === OPAQUE;
 }
 
+/** Returns whether a record's JSON has keys besides its fields, such as `content-type`, which is no name in Avro. */
+export function hasOtherKeys(type: AvroType): boolean {
+  return type.kind === "record" && type.properties.otherKeys === true;
+}
+
 /** Returns the class from which Java has derived a type, or an empty string. */
 export function javaClassOf(type: AvroType): string {
   const name = type.kind === "union" ? undefined : type.properties["java-class"];

@@ -2,16 +2,20 @@
 
 import { DEPTH_MAX } from "../limits.ts";
 import { DIGITS_MAX, NumberText, readJson, writeJson } from "./json.ts";
+import { PYTHON_START } from "./json-dialect.ts";
 
 const UNSAFE = 2 ** 53;
 
 /**
  * Parses JSON text. An integer that is not a safe integer becomes a `bigint`, so that it keeps every digit. With
- * `keepsDigits`, a number with a fraction or an exponent becomes a `NumberText`.
+ * `keepsDigits`, a number with a fraction or an exponent becomes a `NumberText`. Text in the layout of Python's client
+ * can have `NaN`, `Infinity` and `-Infinity`.
  */
 export function parseValue(text: string, keepsDigits = false): unknown {
-  const parsed: unknown = JSON.parse(text);
-  if (!keepsDigits && !(needsCare(parsed, 0) && /\d{16}/.test(text))) return parsed;
+  const standard = text.startsWith(PYTHON_START) ? text.replace(/NaN|-?Infinity/g, "null") : text;
+  const allowsNaN = standard !== text;
+  const parsed: unknown = JSON.parse(standard);
+  if (!allowsNaN && !keepsDigits && !(needsCare(parsed, 0) && /\d{16}/.test(text))) return parsed;
   const number = (digits: string, isInteger: boolean): unknown => {
     if (!isInteger) return keepsDigits ? new NumberText(digits) : Number(digits);
     const rounded = Number(digits);
@@ -19,7 +23,7 @@ export function parseValue(text: string, keepsDigits = false): unknown {
     const isDouble = digits.length > DIGITS_MAX || (Math.abs(rounded) > 2 ** 64 && String(rounded) === digits);
     return isDouble || Number.isSafeInteger(rounded) ? rounded : BigInt(digits);
   };
-  return readJson(text, { number, prototype: Object.prototype, valuesMax: Number.POSITIVE_INFINITY });
+  return readJson(text, { number, prototype: Object.prototype, valuesMax: Number.POSITIVE_INFINITY, allowsNaN });
 }
 
 /** Returns the number that an integer in JSON stands for, or `undefined` if a number would lose some of its digits. */

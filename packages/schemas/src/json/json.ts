@@ -29,6 +29,7 @@ export const DIGITS_MAX = 1000;
 
 const NUMBER = /-?(?:0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?/y;
 const WORD = /true|false|null/y;
+const NOT_FINITE = /NaN|-?Infinity/y;
 const LINE = /[^\r\n]*/y;
 
 /**
@@ -58,6 +59,8 @@ export interface JsonRules {
   number(digits: string, isInteger: boolean): unknown;
   readonly prototype: object | null;
   readonly valuesMax: number;
+  /** Whether `NaN`, `Infinity` and `-Infinity` are values, as in Python. */
+  readonly allowsNaN?: boolean;
 }
 
 /** Same as `parseJson`, with other types of numbers and objects. */
@@ -184,6 +187,8 @@ class JsonReader {
   #literal(): unknown {
     const word = this.#match(WORD);
     if (word !== null) return JSON.parse(word[0]);
+    const special = this.#rules.allowsNaN ? this.#match(NOT_FINITE) : null;
+    if (special !== null) return Number(special[0]);
     const number = this.#match(NUMBER);
     if (number === null) throw this.#expected("a value");
     const [digits, fraction, exponent] = number;

@@ -4,6 +4,7 @@ import {
   type AvroType,
   branchName,
   hasDates,
+  hasOtherKeys,
   isNamed,
   isOpaque,
   type JsonDialect,
@@ -82,7 +83,8 @@ function declare(
   };
   const type = typeOf(root);
   for (const [named, declaration] of declared) {
-    if (named.kind === "record") declaration.body = { fields: named.fields.map(fieldOf) };
+    const isOpen = format !== "AVRO" && hasOtherKeys(named);
+    if (named.kind === "record") declaration.body = { fields: named.fields.map(fieldOf), isOpen };
     else declaration.body = named.kind === "enum" ? { union: named.symbols.map(stringLiteral) } : "Uint8Array";
   }
   return { type, declared };

@@ -7,7 +7,7 @@ export type TsType =
   | { readonly array: TsType }
   | { readonly map: TsType }
   | { readonly union: readonly TsType[] }
-  | { readonly fields: readonly TsField[] }
+  | { readonly fields: readonly TsField[]; readonly isOpen?: boolean }
   | { readonly pair: readonly [key: TsType, value: TsType] };
 
 export interface TsField {
@@ -33,6 +33,8 @@ export interface ValueTypes {
   readonly sent: TsType;
   readonly received: TsType;
 }
+
+const OTHER_KEYS = "[key: string]: unknown";
 
 export type NameOf = (declaration: Declaration) => string;
 
@@ -73,8 +75,9 @@ function branchesOf(type: TsType, nameOf: NameOf): string[] {
     const items = branchesOf(type.array, nameOf);
     return [items.length > 1 ? `(${items.join(" | ")})[]` : `${items[0]}[]`];
   }
-  if (type.fields.length === 0) return ["Record<string, never>"];
-  return [`{ ${type.fields.map((field) => `${labelOf(field)} ${typeCode(field.type, nameOf)}`).join("; ")} }`];
+  if (type.fields.length === 0) return [`Record<string, ${type.isOpen ? "unknown" : "never"}>`];
+  const fields = type.fields.map((field) => `${labelOf(field)} ${typeCode(field.type, nameOf)}`);
+  return [`{ ${[...fields, ...(type.isOpen ? [OTHER_KEYS] : [])].join("; ")} }`];
 }
 
 function labelOf({ name, isOptional }: TsField): string {
@@ -93,6 +96,7 @@ export function declarationCode(declaration: Declaration, nameOf: NameOf): strin
   const fields = body.fields.map(
     (field) => docComment(field.doc, "  ") + statement("  ", labelOf(field), field.type, nameOf),
   );
+  if (body.isOpen) fields.push(`  ${OTHER_KEYS};`);
   return `${doc}export interface ${nameOf(declaration)} {\n${fields.join("\n")}\n}`;
 }
 
