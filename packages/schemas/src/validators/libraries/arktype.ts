@@ -1,0 +1,79 @@
+import type { Shape, ShapeField } from "../shape.ts";
+import { ANY, checked, HIDDEN, instanceOf, literals, named, numeric, object, union } from "./reading.ts";
+
+/** The properties of all kinds of nodes. Each has only its own. */
+interface Ark {
+  kind: string;
+  inner: Partial<Record<"domain" | "proto" | "in", Ark> & Record<"divisor" | "min" | "max", Rule>> & {
+    structure?: { props: Property[]; index?: { value: Ark }[]; undeclared?: string; sequence?: Sequence };
+    predicate?: unknown;
+    /** In version 3, the first step is the input. */
+    morphs: [Ark];
+  };
+  domain: string;
+  proto: unknown;
+  unit: unknown;
+  branches: Ark[];
+  resolution: Ark;
+  allows(value: unknown): boolean;
+}
+
+type Rule = { rule: number; exclusive?: boolean };
+type Property = { kind: "required" | "optional"; key: string; value: Ark; inner: object };
+type Sequence = Partial<Record<"prefix" | "optionals" | "postfix", Ark[]>> & { defaultables?: [Ark][]; variadic?: Ark };
+
+export function readArktype(node: Ark, read: (part: Ark) => Shape): Shape {
+  switch (node.kind) {
+    case "alias":
+      return read(node.resolution);
+    case "morph":
+      return checked(read(node.inner.in ?? node.inner.morphs[0]));
+    case "unit":
+      return literals([node.unit]);
+    case "domain":
+      return node.domain === "object" ? object([], ANY) : named(node.domain);
+    case "proto":
+      return instanceOf(node.proto);
+    case "union": {
+      const { branches } = node;
+      if (branches.every(({ kind }) => kind === "unit")) return literals(branches.map(({ unit }) => unit));
+      return {
+        kind: "union",
+        members: branches.map(read),
+        accepts: branches.map((one) => (value) => one.allows(value)),
+      };
+    }
+    default:
+      return node.kind === "intersection" ? constrained(node, read) : HIDDEN;
+  }
+}
+
+function constrained({ inner }: Ark, read: (part: Ark) => Shape): Shape {
+  const { domain, proto, structure, divisor, min, max } = inner;
+  if (divisor && Number.isInteger(divisor.rule)) {
+    return numeric([{ type: "integer", minimum: min?.exclusive || min?.rule, maximum: max?.exclusive || max?.rule }]);
+  }
+  if (structure?.sequence) {
+    const { prefix = [], defaultables = [], optionals = [], variadic, postfix } = structure.sequence;
+    const first = [...prefix, ...defaultables.map(([item]) => item), ...optionals].map(read);
+    return {
+      kind: "array",
+      first: first.length > 0 || postfix ? first : undefined,
+      items: variadic && read(variadic),
+      last: postfix?.map(read),
+    };
+  }
+  if (proto) return read(proto);
+  if (structure === undefined) return domain ? read(domain) : inner.predicate ? HIDDEN : ANY;
+  const fields = structure.props
+    .filter(({ key }) => typeof key === "string")
+    .map(
+      (one): ShapeField => ({
+        name: one.key,
+        shape: read(one.value),
+        presence: "default" in one.inner ? "defaulted" : one.kind,
+      }),
+    );
+  if (structure.index === undefined) return object(fields, structure.undeclared ? undefined : ANY);
+  return object(fields.length > 0 ? fields : undefined, union(...structure.index.map(({ value }) => read(value))));
+}

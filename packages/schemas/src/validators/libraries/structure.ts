@@ -1,0 +1,46 @@
+import type { Shape, Structure } from "../shape.ts";
+import type { StandardValidator } from "../standard-validator.ts";
+import { readArktype } from "./arktype.ts";
+import { readEffect } from "./effect.ts";
+import { readJsonSchema } from "./json-schema.ts";
+import { HIDDEN, type Reader, readAll } from "./reading.ts";
+import { readValibot } from "./valibot.ts";
+import { readZod } from "./zod.ts";
+
+const READERS: Readonly<Record<string, unknown>> = {
+  zod: readZod,
+  valibot: readValibot,
+  arktype: readArktype,
+  effect: readEffect,
+};
+
+interface ReadStructure extends Structure {
+  /**
+   * The shape to derive the topic's definition from. It follows the validator's JSON Schema if that is complete, because
+   * existing topics have its names, order and types. It does not tell dates from strings, or bigints from numbers.
+   */
+  readonly described: Shape;
+  /** Whether a later call can show more, as when the target of a lazy validator is not initialised yet. */
+  readonly isPartial: boolean;
+}
+
+/** Returns what a validator shows of itself. Never throws: a part that cannot be read is `hidden`. */
+export function structureOf(validator: StandardValidator): ReadStructure {
+  const reader = READERS[validator["~standard"].vendor] as Reader<StandardValidator> | undefined;
+  const own = reader && readAll(validator, reader);
+  const isPartial = own?.isPartial ?? false;
+  // Zod's converter breaks a lazy schema for good if its target is not initialised yet.
+  const json = isPartial && "_zod" in validator ? undefined : readJsonSchema(validator);
+  if (own === undefined || own.shape === HIDDEN) {
+    const described = json?.shape ?? HIDDEN;
+    // The JSON Schema of a known library has dates as strings, so only the validator can tell them.
+    const shape: Shape = own ? { kind: "hidden", declared: json?.shape } : described;
+    return { shape, described, title: json?.title, isPartial };
+  }
+  return {
+    shape: own.shape,
+    described: json && !json.isPartial ? json.shape : own.shape,
+    title: json?.title,
+    isPartial,
+  };
+}
