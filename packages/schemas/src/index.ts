@@ -26,6 +26,7 @@ export { defaultIn } from "./default-value.ts";
 export { avroEncoder, reject } from "./encode.ts";
 export { fromHex, isHex, toHex } from "./hex.ts";
 export { ForeignJson } from "./json/foreign-json.ts";
+export { jsonTimeOf } from "./json/jackson-forms.ts";
 export { timeFromJava, timeToJava } from "./json/java-times.ts";
 export {
   indentedJson,

@@ -12,9 +12,15 @@ const utf8 = new TextEncoder();
 /** JSON without a registered schema. Bytes are sent as they are, so that a serializer can choose another format. */
 const PLAIN_JSON: Schema<unknown> = {
   info: undefined,
-  encode: (value) => (value === null ? null : isBytes(value) ? value : utf8.encode(valueText(value))),
+  encode: (value) => (value === null ? null : isBytes(value) ? value : utf8.encode(jsonOf(value))),
   decode: textDecoder(parseValue),
 };
+
+function jsonOf(value: unknown): string {
+  const text: string | undefined = valueText(value);
+  if (text === undefined) throw new TypeError(`JSON cannot hold ${describe(value)}`);
+  return text;
+}
 
 /** The wildcards of NATS, MQTT, RabbitMQ and Redis. Pulsar would take them for a part of the name. */
 const WILDCARD = /\*|(^|[./])[>#+]($|[./])/;

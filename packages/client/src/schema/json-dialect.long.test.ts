@@ -4,7 +4,7 @@ import { type } from "arktype";
 import * as v from "valibot";
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
-import { autoProduceSchema } from "./auto-schemas.ts";
+import { autoConsumeSchema, autoProduceSchema } from "./auto-schemas.ts";
 import { checkSchema } from "./check-schema.ts";
 import { jsonSchema } from "./json-schema.ts";
 import { keyValueSchema } from "./key-value-schema.ts";
@@ -100,6 +100,120 @@ describe("Java's JSON", () => {
     const topic = keyValueSchema(stringSchema(), java(definition)).info;
     const pair = bound(keyValueSchema(stringSchema(), schema), topic).encode({ key: "", value: { a: 1n } });
     expect(text(pair)).toContain('{"a":0.000001000}');
+  });
+});
+
+describe("Jackson's annotations", () => {
+  const STATUS = { type: "enum", name: "Status", symbols: ["NEW", "PAID"] };
+  const POINT = record("Point", { x: "int" });
+  const MICROS = 1_767_323_045_678_000n;
+  const LOCAL = { type: "long", logicalType: "local-timestamp-millis" };
+  const relay = (type: unknown, json: string): string =>
+    text(bound(autoProduceSchema(), java(record("R", { a: type })).info).encode(utf8(`{"a":${json}}`)));
+  const receive = (type: unknown, json: string): unknown =>
+    java(record("R", { a: type })).decode(utf8(`{"a":${json}}`));
+
+  it.each<[unknown, string, unknown]>([
+    [INSTANT, '"2026-01-02T03:04:05.678000999Z"', MICROS],
+    [INSTANT, '"2026-01-02T04:04:05.678+01"', MICROS],
+    [INSTANT, '"2026-01-02 01:34:05.678 -0130"', MICROS],
+    [INSTANT, '"1969-12-31T23:59:59.9999999Z"', -1n],
+    [INSTANT, "1767323045678", MICROS],
+    [INSTANT, "1767323045678000", MICROS],
+    [record("java.time.ZonedDateTime"), '"2026-01-02T04:04:05.678+01:00[Europe/Paris]"', MICROS * 1000n],
+    [record("java.util.Date"), '"2026-01-02T03:04:05.678+00:00"', MICROS / 1000n],
+    [LOCAL, '"2026-01-02 03:04:05"', 1_767_323_045_000n],
+    [DAY, '"2026-01-02"', 20_455],
+    [DAY, "20455", 20_455],
+    [{ type: "int", logicalType: "time-millis" }, '"01:02"', 3_720_000],
+    ["long", '"9007199254740993"', 9_007_199_254_740_993n],
+    ["int", '"3"', 3],
+    ["double", '"1.0E21"', 1e21],
+    [DECIMAL, '"1.50"', "1.50"],
+    ["boolean", '"false"', false],
+    ["boolean", "1", true],
+  ])("give %j the form %s, which is converted and relayed", (type, json, a) => {
+    expect(receive(["null", type], json)).toEqual({ a });
+    expect(relay(type, json)).toBe(`{"a":${json}}`);
+  });
+
+  it.each<[unknown, z.ZodType, unknown]>([
+    [INSTANT, z.string(), "2026-01-02 03:04:05"],
+    [INSTANT, z.string(), "2026-02-30T03:04:05Z"],
+    [DAY, z.string(), "02/01/2026"],
+    [DAY, z.string(), "20260102"],
+    [STATUS, z.enum(["new", "paid"]), "paid"],
+    [STATUS, z.number(), 11],
+    [STATUS, z.object({ code: z.number() }), { code: 1 }],
+    [POINT, z.string(), "1"],
+    [POINT, z.array(z.number()), [1]],
+    [POINT, z.object({ renamed: z.number() }), { renamed: 3 }],
+    [POINT, z.object({ x: z.number(), "@type": z.string() }), { x: 3, "@type": "Pixel" }],
+  ])("give %j a form that only the class explains, which stays as it is (%#)", (type, validator, a) => {
+    const json = JSON.stringify(a);
+    expect(receive(["null", type], json)).toStrictEqual({ a });
+    expect(relay(type, json)).toBe(`{"a":${json}}`);
+    const schema = jsonSchema(z.object({ a: validator }), { definition: record("R", { a: type }), dialect: "java" });
+    expect(text(schema.encode({ a }))).toBe(`{"a":${json}}`);
+    expect(schema.decode(utf8(`{"a":${json}}`))).toEqual({ a });
+  });
+
+  it.each<[unknown, string, unknown]>([
+    [{ type: "array", items: "long" }, "1", [1n]],
+    ["string", '{"raw":1}', { raw: 1 }],
+  ])("give %j the form %s, which is read but not relayed, because Java cannot read it", (type, json, a) => {
+    expect(receive(type, json)).toEqual({ a });
+    expect(() => relay(type, json)).toThrow("a must be");
+  });
+
+  it.each<[unknown, string]>([
+    ["int", '"2147483648"'],
+    ["int", '""'],
+    ["long", '"1.5"'],
+    ["double", '"1e999"'],
+    ["boolean", "2"],
+    [INSTANT, '"today"'],
+  ])("do not explain %j as %s", (type, json) => {
+    expect(() => receive(type, json)).toThrow("a must be");
+    expect(() => relay(type, json)).toThrow("a must be");
+  });
+
+  it("do not hide a newer symbol, a misspelled one, or the right branch of a union", () => {
+    const schema = java(record("R", { a: STATUS }));
+    const newer = java(record("R", { a: { ...STATUS, symbols: ["NEW", "PAID", "LOST"] } })).info;
+    expect(() => read(schema, newer, '{"a":"LOST"}')).toThrow("a must be");
+    expect(read(java(record("R", { a: { ...STATUS, default: "NEW" } })), newer, '{"a":"LOST"}')).toEqual({ a: "NEW" });
+    expect(text(schema.encode({ a: "paid" }))).toBe('{"a":"paid"}');
+    expect(() => schema.encode({ a: "PAYED" })).toThrow("a must be");
+    expect(receive([POINT, "long"], "5")).toEqual({ a: 5n });
+  });
+});
+
+describe("a record with otherKeys", () => {
+  it.each(["plain", "java"] as const)("keeps the keys that are not its fields in the dialect %s", (dialect) => {
+    const definition = { ...record("R", { contentType: ["null", "long"] }), otherKeys: true };
+    const schema = jsonSchema({ definition, dialect });
+    const value = { contentType: null, "content-type": "text" };
+    expect(schema.decode(schema.encode(value) as Uint8Array)).toEqual(value);
+  });
+});
+
+describe("Python's numbers that JSON lacks", () => {
+  const schema = jsonSchema({ definition: record("R", { a: { type: "array", items: "float" }, b: "string" }) });
+  const payload = '{\n "a": [NaN, Infinity, -Infinity],\n "b": "NaN"\n}';
+  const value = { a: [Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY], b: "NaN" };
+
+  it("are read, but never stored", () => {
+    expect(schema.decode(utf8(payload))).toEqual(value);
+    expect(read(autoConsumeSchema(), schema.info, payload)).toMatchObject({ nativeValue: value });
+    const validator = z.object({ a: z.array(z.unknown()), b: z.string() });
+    expect(jsonSchema(validator).decode(utf8(payload))).toEqual(value);
+    expect(() => schema.encode(value)).toThrow("a.0 must be");
+    expect(() => bound(autoProduceSchema(), schema.info).encode(utf8(payload))).toThrow("JSON");
+  });
+
+  it.each(["-NaN", "NaNa", "NaN /**/", "+Infinity"])("do not include %s", (word) => {
+    expect(() => schema.decode(utf8(payload.replace("NaN", word)))).toThrow("JSON");
   });
 });
 

@@ -1,10 +1,11 @@
 import { toBase64 } from "@pulsewire/runtime";
-import { type AvroRecord, type AvroType, branchesOf, fieldNamed, typesIn, typeUnder } from "../avro-type.ts";
+import { type AvroRecord, type AvroType, branchesOf, fieldNamed, hasType, typesIn, typeUnder } from "../avro-type.ts";
 import { DEPTH_MAX } from "../limits.ts";
 import { timeTypeOf } from "../logical-types.ts";
-import { misfitError } from "../misfit.ts";
+import { misfitError, mustBe, namesOf } from "../misfit.ts";
 import { isObject, setOwn } from "../plain-data.ts";
 import { differences, partAt } from "./differences.ts";
+import { jsonTimeOf, unformatted } from "./jackson-forms.ts";
 import { fieldLike, isBigNumber } from "./java-json.ts";
 import { timeFromJava } from "./java-times.ts";
 import { NumberText } from "./json.ts";
@@ -71,6 +72,8 @@ export class ForeignJson {
       const [type, writer] = [branchFor(types, json), branchFor(writers, json)];
       const value = values && type !== undefined ? scalar(json, type, writer) : undefined;
       if (value !== undefined) return value;
+      const isSingleItem = values && dialect === "java" && type?.kind === "array" && !Array.isArray(json);
+      if (isSingleItem) return translate([json], type, writer);
       if (json instanceof NumberText) return Number(json.text);
       if (Array.isArray(json)) return json.map((item, i) => at(i, item, typeUnder(type), typeUnder(writer)));
       if (!isObject(json)) return json;
@@ -96,12 +99,19 @@ export class ForeignJson {
     }
 
     function scalar(json: unknown, type: AvroType, writer: AvroType | undefined): unknown {
-      const time = timeTypeOf(type);
+      const time = jsonTimeOf(type);
       const units = time && timeFromJava(time, json, dialect === "java");
       if (units !== undefined) return Number.isSafeInteger(Number(units)) ? Number(units) : units;
       if (isBigNumber(type) && json instanceof NumberText) return json.text;
       if (isBigNumber(type) && /^(number|bigint)$/.test(typeof json)) return String(json);
-      if (typeof json !== "string") return undefined;
+      const plain = dialect === "java" ? unformatted(type, json) : undefined;
+      if (plain !== undefined || typeof json !== "string") return plain;
+      // A symbol of a newer version must not pass for the name that an annotation gives to a known one.
+      if (dialect === "java" && type.kind === "enum" && writer?.kind === "enum" && hasType(writer, json)) {
+        const symbol = hasType(type, json) ? json : type.default;
+        if (symbol === undefined) throw misfitError({ path, problem: mustBe(namesOf(type), json) });
+        return symbol;
+      }
       if (isBinary(type) && (dialect === "python" || writer?.kind === "string")) return toBase64(utf8.encode(json));
       if (type.kind !== "string" || writer?.kind !== "bytes" || dialect === "python") return undefined;
       try {

@@ -4,6 +4,7 @@ import { nanosOf, type TimeType } from "../logical-types.ts";
 import { NumberText } from "./json.ts";
 
 const MILLISECOND = 1_000_000n;
+const YEAR_10001_MS = 253_433_923_200_000;
 const TEXT_LENGTH_MAX = 100;
 
 /** Returns a time in the unit of its type, rounded down, or `undefined` if the JSON is not one of Java's forms. */
@@ -17,6 +18,10 @@ export function timeFromJava({ kind, unit }: TimeType, json: unknown, isJava: bo
     if (kind !== "timestamp" || seconds === undefined || !(isJava || fraction.length === 9)) return undefined;
     // The fraction counts forward from the second, also before 1970: -2.25 is 1.75 seconds before it.
     return floorDivide(BigInt(seconds) * SECOND_NANOS + BigInt(fraction.padEnd(9, "0")), unit);
+  }
+  // Jackson writes a whole number only for milliseconds. A larger one comes from a `long` in the registered unit.
+  if (isJava && kind === "timestamp" && Number.isInteger(json) && Math.abs(json as number) < YEAR_10001_MS) {
+    return floorDivide(BigInt(json as number) * MILLISECOND, unit);
   }
   if (kind === "timestamp" || !Array.isArray(json) || !json.every(Number.isSafeInteger)) return undefined;
   const parts: number[] = kind === "time" ? [1970, 1, 1, ...json] : json;

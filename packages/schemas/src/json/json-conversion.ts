@@ -16,7 +16,8 @@ import { type Misfit, misfitError, mustBe, namesOf } from "../misfit.ts";
 import { SAFE_LONG, type ValueForms } from "../notation.ts";
 import { fieldOf, isFloat, isInt, isLong, isObject, setOwn } from "../plain-data.ts";
 import { differences } from "./differences.ts";
-import { beanName, fieldLike, isBigNumber } from "./java-json.ts";
+import { isJacksonForm, NUMBER_TEXT } from "./jackson-forms.ts";
+import { beanName, fieldLike, isBigNumber, nameLike } from "./java-json.ts";
 import { timeToJava } from "./java-times.ts";
 import { NumberText } from "./json.ts";
 import { hasOtherKeys, isOpaque, type JsonDialect, javaClassOf } from "./json-dialect.ts";
@@ -62,6 +63,22 @@ export class JsonConversion {
 
   /** Without a type, any value that JSON can hold fits. */
   convert(type: AvroType | undefined, given: unknown): unknown {
+    return this.#convert(type !== undefined && this.#isAnnotated(type, given) ? undefined : type, given);
+  }
+
+  /** Returns whether a value has a form that an annotation in Java explains, so that it passes as it is. */
+  #isAnnotated(type: AvroType, value: unknown): boolean {
+    if (this.#dialect !== "java" || value === null) return false;
+    const isReceived = this.#direction === "receive";
+    if (this.#path.length === 0) return isReceived && type.kind === "record" && Array.isArray(value);
+    if (this.#direction === "send") {
+      return type.kind === "enum" && typeof value === "string" && nameLike(value, type.symbols) !== undefined;
+    }
+    // Java writes the JSON of `@JsonRawValue`, but cannot read it.
+    return type.kind === "string" ? isReceived && typeof value === "object" : isJacksonForm(type, value);
+  }
+
+  #convert(type: AvroType | undefined, given: unknown): unknown {
     if (this.#path.length > DEPTH_MAX) throw new TypeError(`the value is circular or over ${DEPTH_MAX} levels deep`);
     if (type?.kind === "union") return this.#union(type, given);
     if (type !== undefined && isOpaque(type)) return this.convert(undefined, given);
@@ -92,7 +109,7 @@ export class JsonConversion {
   #foreignForm(type: AvroType, given: unknown): unknown {
     const isValidated = this.#direction === "validated";
     if (isBigNumber(type) && typeof given === "string" && !isValidated) {
-      if (/^-?(0|[1-9]\d*)(\.\d+)?(e[+-]?\d+)?$/i.test(given)) return new NumberText(given);
+      if (NUMBER_TEXT.test(given)) return new NumberText(given);
       return this.#reject(mustBe("the text of a number", given)) ?? null;
     }
     if (this.#dialect === "python" && type.kind === "bytes" && isBytes(given)) {
@@ -151,7 +168,7 @@ export class JsonConversion {
       case "float":
       case "double": {
         if (typeof value === "number" && !Number.isFinite(value)) return is(this.#readsPython());
-        const number = this.#sending ? is(Number.isFinite(value)) : receivedNumber(value);
+        const number = this.#sending ? is(typeof value === "number") : receivedNumber(value);
         return type.kind === "double" || isFloat(number) ? number : undefined;
       }
       case "enum": {
@@ -225,6 +242,8 @@ export class JsonConversion {
     if (this.#dialect === "java" && /validated|relay/.test(this.#direction)) return undefined;
     const otherwise = defaultOf(field, this.#longs);
     const isNullable = branchesOf(type).some(({ kind }) => kind === "null");
+    // Zero would be a guess: the field can be ignored, have another name, or have the default of its class.
+    if (this.#dialect === "java" && !this.#sending && !isNullable) return otherwise;
     if (otherwise === undefined && (!isNullable || this.#direction === "send")) return this.#reject("is missing", name);
     if (this.#direction === "validated") return undefined;
     return this.#sending ? this.#at(name, type, otherwise) : (otherwise ?? null);
@@ -248,7 +267,7 @@ export class JsonConversion {
     const ranked = branches.sort((a, b) => cost(a, value) - cost(b, value));
     for (const branch of ranked) {
       this.misfits = [];
-      const converted = this.convert(branch, value);
+      const converted = this.#convert(branch, value);
       const found = this.misfits;
       this.misfits = misfits;
       if (found.length === 0) {

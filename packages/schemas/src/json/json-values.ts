@@ -1,6 +1,7 @@
 // The exact JSON of values. Most values go through the platform's JSON, which is much faster than our own.
 
 import { DEPTH_MAX } from "../limits.ts";
+import { isObject, setOwn } from "../plain-data.ts";
 import { DIGITS_MAX, NumberText, readJson, writeJson } from "./json.ts";
 import { PYTHON_START } from "./json-dialect.ts";
 
@@ -34,9 +35,26 @@ export function exactNumber(integer: bigint): number | undefined {
     : undefined;
 }
 
-/** Writes plain data as JSON. A `bigint` becomes a number of any size, as in Pulsar's clients for other languages. */
+/**
+ * Writes what `JSON.stringify` would. A `bigint` becomes a number of any size, as in Pulsar's clients for other
+ * languages.
+ */
 export function valueText(value: unknown): string {
-  return needsCare(value, 0) ? writeJson(value, scalarText) : JSON.stringify(value);
+  return needsCare(value, 0) ? writeJson(dataOf(value, "", 0), scalarText) : JSON.stringify(value);
+}
+
+/** Calls `toJSON`, and leaves out what JSON cannot hold, as `JSON.stringify` does. */
+function dataOf(given: unknown, key: string, depth: number): unknown {
+  const toJSON = typeof given === "object" ? (given as { toJSON?: unknown } | null)?.toJSON : undefined;
+  const value: unknown = typeof toJSON === "function" ? toJSON.call(given, key) : given;
+  if (typeof value === "function" || typeof value === "symbol") return undefined;
+  if (typeof value !== "object" || value === null) return value;
+  if (depth > DEPTH_MAX) throw new TypeError(`the value is circular or over ${DEPTH_MAX} levels deep`);
+  if (Array.isArray(value)) return Array.from(value, (item, i) => dataOf(item, String(i), depth + 1) ?? null);
+  if (!isObject(value)) return value;
+  const data = {};
+  for (const name of Object.keys(value)) setOwn(data, name, dataOf(value[name], name, depth + 1));
+  return data;
 }
 
 /** Returns whether the platform's JSON carries a number exactly, also to and from other languages. */

@@ -49,6 +49,7 @@ export class JsonMeanings {
     if (!hasType(described.type, raw)) return undefined;
     const meaning = logicalValue(described.type, logical, raw);
     // A number in a filter is compared with the one that the payload shows, such as Java's seconds.
+    if (typeof json === "number") return new LogicalValue({ ...meaning, raw: json });
     return json instanceof NumberText ? new LogicalValue({ ...meaning, raw: json.text }) : meaning;
   }
 }
