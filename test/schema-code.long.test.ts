@@ -26,7 +26,11 @@ async function schemaFiles(names: string, platform: "browser" | "node"): Promise
 it.each(["browser", "node"] as const)("a client without schemas has no codec of values in %s", async (platform) => {
   const { loaded, kept } = await schemaFiles("PulsarClient", platform);
   expect(loaded.filter((file) => !/^(client\/src\/schema|schemas\/src)\//.test(file))).toEqual([]);
-  expect(kept).toEqual(["client/src/schema/check-schema.ts", "client/src/schema/schema-info.ts"]);
+  expect(kept).toEqual([
+    "client/src/schema/check-schema.ts",
+    "client/src/schema/negotiator.ts",
+    "client/src/schema/schema-info.ts",
+  ]);
 });
 
 it("a client with only primitive schemas bundles no code for JSON", async () => {

@@ -65,7 +65,14 @@ export { hasDates, type Meaning, ProgramNotation, type ProgramOptions } from "./
 export { type ReadProblem, readProblems } from "./read-problems.ts";
 export { sameType } from "./same-type.ts";
 export { encodeAvroJson } from "./standard-json.ts";
-export { avroFromJsonSchema } from "./validators/avro-definition.ts";
+export { alternativesOf, shapesIn } from "./validators/alternatives.ts";
+export { avroDefinition, eventsOf } from "./validators/avro-definition.ts";
+export { structureOf } from "./validators/libraries/structure.ts";
+export type { PayloadOrigin } from "./validators/payload.ts";
+export type { Shape } from "./validators/shape.ts";
 export type { StandardValidator } from "./validators/standard-validator.ts";
-export { ValidatedJson } from "./validators/validated-json.ts";
+export { unreadablePart } from "./validators/topic-reading.ts";
+export { extendedDefinition, type TopicDefinition } from "./validators/topic-writing.ts";
+export { ValidatedReader } from "./validators/validated-reader.ts";
+export { ValidatedWriter } from "./validators/validated-writer.ts";
 export { decodeAvro, defaultValue, encodeAvro, inBranch, jsonForm } from "./written-notation.ts";

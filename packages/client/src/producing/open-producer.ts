@@ -1,6 +1,8 @@
 import type { ClientContext } from "../context/client-context.ts";
 import { fetchSchema } from "../context/retry.ts";
+import { unlessRetryable } from "../context/schema-offers.ts";
 import { ProducerStatsRecorder } from "../observability/producer-stats.ts";
+import { negotiatorOf, writerFor } from "../schema/negotiator.ts";
 import type { ResolvedProducerOptions } from "./options/producer-options.ts";
 import type { ProducerPartitions } from "./producer-partitions.ts";
 import { TopicPartitions } from "./topic-partitions.ts";
@@ -21,8 +23,10 @@ export async function openProducer(
   onClosed: (producer: TopicProducer) => void,
 ): Promise<TopicProducer> {
   // An automatic schema adapts to the topic's schema.
-  const registered = asked.schema?.bind && (await fetchSchema(context, asked.topic.toString()));
-  const options = asked.schema?.bind ? { ...asked, schema: asked.schema.bind(registered) } : asked;
+  const adapts = asked.schema?.bind !== undefined;
+  const fetched = adapts || negotiatorOf(asked.schema) ? fetchSchema(context, asked.topic.toString()) : undefined;
+  const registered = fetched && (await (adapts ? fetched : fetched.catch(unlessRetryable)));
+  const options = fetched ? { ...asked, schema: writerFor(asked.schema, registered) } : asked;
   const stats = new ProducerStatsRecorder(context.runtime.clock.monotonicMs());
   const partitions = options.topic.scalable
     ? await openSegments(context, options, stats)

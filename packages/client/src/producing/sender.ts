@@ -14,6 +14,7 @@ import {
   snapshotOfMessage,
 } from "../messages/producer-message.ts";
 import { describe } from "../options/check-options.ts";
+import { negotiatorOf } from "../schema/negotiator.ts";
 import { KeptProducer } from "./kept-producer.ts";
 import { KeyTurns } from "./key-turns.ts";
 import { OpeningWatch } from "./opening-watch.ts";
@@ -156,11 +157,13 @@ export class Sender {
     const message = canWrite ? writer.write(given) : given;
     checkMessage(message as ProducerMessage);
     const key = canWrite ? message.key : writer.keyOf(given);
-    const taken = snapshotOfMessage(message);
+    // A validator's value is checked now, but a topic of Java or Python can need it in other forms.
+    const mayAdapt = canWrite && ready === undefined && negotiatorOf(definition.schema) !== undefined;
+    const taken = snapshotOfMessage(mayAdapt ? given : message);
     // Most JSON topics need no dialect. Their values can be encoded now, which also captures private fields.
     const guesses =
       !canWrite && definition.options.interceptors === undefined && definition.schema?.info?.type === "JSON";
-    const early = guesses ? writer.tryToWrite(given) : undefined;
+    const early = mayAdapt ? message : guesses ? writer.tryToWrite(given) : undefined;
     if (early !== undefined) keepData(early);
     const sendWith = (producer: TopicProducer, waitedMs: number): Promise<MessageId> => {
       const bound = writerOf(route, producer);

@@ -9,6 +9,7 @@ import { chainOf, type InterceptorChain } from "../kit/interceptor-chain.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { keepData, type ProducerMessage } from "../messages/producer-message.ts";
 import type { ProducerStats, ProducerStatsRecorder } from "../observability/producer-stats.ts";
+import { writerFor } from "../schema/negotiator.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 import type { Producer } from "./options/producer.ts";
@@ -130,7 +131,7 @@ export class TopicProducer implements Producer<unknown> {
 
   /** Returns the writer for one of the definitions that share this producer. Throws if its schema cannot adapt. */
   writerOf(given: Schema<never, unknown> | undefined, key: KeyOf | undefined): ValueWriter {
-    const schema = given?.bind?.(this.#registered) ?? given;
+    const schema = writerFor(given, this.#registered);
     const namesSchema = !isSameSchema(schema, this.#schema);
     return new ValueWriter(schema, this.topic, { key, keepsText: this.#keepsText, namesSchema });
   }

@@ -1,4 +1,5 @@
 import { type AvroType, parseAvro, repeatedName, typesIn, valueText } from "@pulsewire/schemas";
+import type { SchemaInfo } from "./schema-info.ts";
 
 /** Returns the text of a definition, in which a default can be a `bigint`. */
 export function definitionText(definition: object | string): string {
@@ -20,4 +21,17 @@ export function definedType(definition: string | Uint8Array, namespace = ""): Av
     if (repeated !== undefined) throw new TypeError(`the record ${type.fullName} has a duplicate field: "${repeated}"`);
   }
   return root;
+}
+
+/** Returns `undefined` unless the schema has an Avro definition. Pulsar also accepts a JSON Schema, from old clients. */
+export function typeOf(info: SchemaInfo): AvroType | undefined {
+  try {
+    return definedType(info.schema);
+  } catch {
+    return undefined;
+  }
+}
+
+export function jsonInfo(definition: string, properties: SchemaInfo["properties"]): SchemaInfo {
+  return { name: "", type: "JSON", schema: new TextEncoder().encode(definition), properties };
 }

@@ -309,12 +309,6 @@ describe("a derived definition", () => {
     expect(schema.decode(schema.encode(value) as Uint8Array)).toEqual(value);
   });
 
-  it("fails with the path of the field, or with the function that valibot needs", () => {
-    const nested = z.object({ a: z.object({ b: z.set(z.int()) }) });
-    expect(() => jsonSchema(nested, { name: "R" })).toThrow("R.a.b: the type set is not supported");
-    expect(() => jsonSchema(v.object({}))).toThrow("wrap it in toStandardJsonSchema()");
-  });
-
   it("needs jsonSchema around the validator", () => {
     expect(() => checkSchema(z.object({}))).toThrow("wrap it: jsonSchema(...)");
   });

@@ -1,4 +1,13 @@
-import { dialectOfDefinition, inLayoutOf, type JsonDialect } from "@pulsewire/schemas";
+import {
+  type AvroType,
+  branchName,
+  dialectOfDefinition,
+  inLayoutOf,
+  type JsonDialect,
+  timeTypeOf,
+  typesIn,
+} from "@pulsewire/schemas";
+import type { Schema } from "./schema.ts";
 import type { SchemaInfo } from "./schema-info.ts";
 
 /** Returns the dialect of the client that has registered a schema, or `undefined` if the schema does not tell. */
@@ -13,4 +22,23 @@ export function withDialect(info: SchemaInfo, dialect: JsonDialect | undefined):
   if (dialect === "java") return { ...info, properties: { __alwaysAllowNull: "true", ...info.properties } };
   const text = new TextDecoder().decode(info.schema);
   return { ...info, schema: new TextEncoder().encode(inLayoutOf(dialect, text)) };
+}
+
+/** Returns a schema whose producers use the dialect of the topic, if none is given and the type depends on it. */
+export function adapting(
+  make: (dialect: JsonDialect | undefined) => Schema<unknown>,
+  dialect: JsonDialect | undefined,
+  type: AvroType | undefined,
+): Schema<unknown> {
+  const differs = (part: AvroType): boolean =>
+    /^(bytes|enum)$/.test(part.kind) ||
+    timeTypeOf(part) !== undefined ||
+    branchName(part).startsWith("java.") ||
+    (part.kind === "record" && part.fields.some(({ name }) => /[A-Z]/.test(name)));
+  if (dialect !== undefined || type === undefined || !typesIn(type).some(differs)) return make(dialect);
+  const usual = make(undefined);
+  return {
+    ...usual,
+    bind: (registered) => (dialectOf(registered) === undefined ? usual : make(dialectOf(registered))),
+  };
 }

@@ -1,8 +1,6 @@
 import type { StandardValidator } from "@pulsewire/schemas";
 import {
   type AvroType,
-  avroFromJsonSchema,
-  branchName,
   exactNumber,
   ForeignJson,
   inLayoutOf,
@@ -12,10 +10,7 @@ import {
   jsonTypeOf,
   parseValue,
   plainJson,
-  timeTypeOf,
   typesAt,
-  typesIn,
-  ValidatedJson,
   valueText,
 } from "@pulsewire/schemas";
 import { InvalidConfigurationError, reasonOf } from "../errors/errors.ts";
@@ -28,16 +23,17 @@ import {
   optionalText,
   trueOrFalse,
 } from "../options/check-options.ts";
-import { definedType, definitionText } from "./definition.ts";
-import { dialectOf, withDialect } from "./json-dialect.ts";
+import { definedType, definitionText, jsonInfo, typeOf } from "./definition.ts";
+import { adapting, dialectOf, withDialect } from "./json-dialect.ts";
 import type { Schema, SchemaReader } from "./schema.ts";
 import type { SchemaInfo } from "./schema-info.ts";
+import { validatorSchema } from "./validator-schema.ts";
 
 /** Options of `jsonSchema` with a validator. */
 export interface JsonSchemaOptions {
   /**
    * The schema to register with the topic: an Avro definition as an object, because Pulsar stores JSON schemas in this
-   * form. `false` registers no schema. Default: derived from the validator's JSON Schema.
+   * form. `false` registers no schema. Default: derived from the validator.
    */
   definition?: object | false;
   /** The name of the record in a derived definition. Default: the title of the JSON Schema, or `Value`. */
@@ -72,11 +68,10 @@ const JSON_SCHEMA_OPTIONS: Readonly<Record<keyof JsonSchemaOptions, true>> = {
   dialect: true,
 };
 
-const utf8 = new TextEncoder();
-
 /**
  * Sends values as JSON. A Standard Schema validator, such as one from zod, valibot or arktype, checks sent and received
- * values. Throws `InvalidConfigurationError` if the topic's schema cannot be derived from the validator.
+ * values. Dates, bigints, bytes, sets and maps arrive as they were sent. Throws `InvalidConfigurationError` for an
+ * invalid option.
  *
  * @example
  * const order = jsonSchema(z.object({ id: z.string(), amount: z.number() }), { name: "Order" });
@@ -109,26 +104,7 @@ function withValidator(validator: StandardValidator, options: JsonSchemaOptions 
   optionalText("jsonSchema's name", options.name);
   trueOrFalse("validateReceived", options.validateReceived, true);
   optionalFunction("parse", options.parse);
-  const { definition, name, validateReceived = true, parse = parseValue } = options;
-  const info = definition === false ? undefined : infoOf(definitionText(definition ?? derive(validator, name)), {});
-  const defined = info && typeOf(info);
-  // A derived definition has the validator's own names and forms, so only its bytes can need a translation.
-  const shared = defined !== undefined && (definition !== undefined || hasBytes(defined)) ? defined : undefined;
-  const make = (dialect: JsonDialect | undefined, writer?: AvroType): Schema<unknown> => {
-    const type = defined && jsonTypeOf(defined, dialect);
-    const foreign = type && shared && parse === parseValue ? new ForeignJson(type, dialect, writer) : undefined;
-    const json = new ValidatedJson(validator, parse, { type, dialect, foreign });
-    return {
-      info: info && withDialect(info, dialect),
-      encode: textEncoder((value) => json.write(value)),
-      decode: textDecoder((text) => (validateReceived ? json.read(text) : parse(text))),
-    };
-  };
-  const dialect = dialectOption(options);
-  const schema = adapting(make, dialect, shared);
-  // Only bytes depend on the writer's version. Other values stay readable without the registry.
-  if (defined === undefined || !hasBytes(defined) || !takesBytes(validator)) return schema;
-  return { ...schema, readerFor: (writer) => make(dialect, writer && typeOf(writer)) };
+  return validatorSchema(validator, { ...options, dialect: dialectOption(options) });
 }
 
 function withDefinition(options: JsonDefinitionOptions): Schema<unknown> {
@@ -139,7 +115,7 @@ function withDefinition(options: JsonDefinitionOptions): Schema<unknown> {
   try {
     const text = definitionText(definition);
     const defined = definedType(text);
-    const info = infoOf(text, properties);
+    const info = jsonInfo(text, properties);
     const make = (dialect: JsonDialect | undefined, writer?: AvroType): Schema<unknown> => {
       const type = jsonTypeOf(defined, dialect);
       const foreign = new ForeignJson(type, dialect, writer && jsonTypeOf(writer, dialect));
@@ -178,37 +154,6 @@ function dialectOption({ dialect }: { dialect?: JsonDialect }): JsonDialect | un
   return dialect === undefined ? undefined : oneOf("dialect", dialect, ["java", "python", "plain"] as const, "plain");
 }
 
-/** Returns a schema whose producers use the dialect of the topic, if none is given and the type depends on it. */
-function adapting(
-  make: (dialect: JsonDialect | undefined) => Schema<unknown>,
-  dialect: JsonDialect | undefined,
-  type: AvroType | undefined,
-): Schema<unknown> {
-  const differs = (part: AvroType): boolean =>
-    /^(bytes|enum)$/.test(part.kind) ||
-    timeTypeOf(part) !== undefined ||
-    branchName(part).startsWith("java.") ||
-    (part.kind === "record" && part.fields.some(({ name }) => /[A-Z]/.test(name)));
-  if (dialect !== undefined || type === undefined || !typesIn(type).some(differs)) return make(dialect);
-  const usual = make(undefined);
-  return {
-    ...usual,
-    bind: (registered) => (dialectOf(registered) === undefined ? usual : make(dialectOf(registered))),
-  };
-}
-
-function hasBytes(type: AvroType): boolean {
-  return typesIn(type).some(({ kind }) => kind === "bytes");
-}
-
-function takesBytes(validator: StandardValidator): boolean {
-  try {
-    return hasBytes(definedType(definitionText(derive(validator, undefined))));
-  } catch {
-    return false;
-  }
-}
-
 /**
  * Returns a reader for a registered JSON schema. It returns values as they are written, with a `bigint` for an integer
  * beyond 2^53. With `check`, it rejects values that do not fit the definition.
@@ -238,63 +183,8 @@ export function jsonReader(info: SchemaInfo, check: boolean): SchemaReader<unkno
   };
 }
 
-/** Returns `undefined` unless the schema has an Avro definition. Pulsar also accepts a JSON Schema, from old clients. */
-function typeOf(info: SchemaInfo): AvroType | undefined {
-  try {
-    return definedType(info.schema);
-  } catch {
-    return undefined;
-  }
-}
-
 function isValidator(value: unknown): value is StandardValidator {
   const candidate = (typeof value === "object" && value !== null) || typeof value === "function" ? value : undefined;
   const standard = (candidate as Partial<StandardValidator> | undefined)?.["~standard"];
   return typeof standard?.validate === "function";
-}
-
-function infoOf(definition: string, properties: SchemaInfo["properties"]): SchemaInfo {
-  return { name: "", type: "JSON", schema: utf8.encode(definition), properties };
-}
-
-function derive(validator: StandardValidator, name: string | undefined): object {
-  const { jsonSchema: offered, vendor } = validator["~standard"];
-  const help = "set definition to an Avro definition, or to false to register no schema";
-  if (offered === undefined) {
-    const wrap = vendor === "valibot" ? "wrap it in toStandardJsonSchema() from @valibot/to-json-schema, or " : "";
-    throw new InvalidConfigurationError(
-      `jsonSchema: the validator (${vendor}) has no JSON Schema to derive the topic's schema from; ${wrap}${help}`,
-    );
-  }
-  try {
-    return avroFromJsonSchema(offered.input({ target: "draft-2020-12", libraryOptions: optionsFor(vendor) }), name);
-  } catch (error) {
-    throw new InvalidConfigurationError(`jsonSchema: cannot derive the topic's schema: ${reasonOf(error)}; ${help}`, {
-      cause: error,
-    });
-  }
-}
-
-/** Returns the options with which a library describes dates, bigints and bytes, which JSON Schema lacks. */
-function optionsFor(vendor: string): Record<string, unknown> | undefined {
-  const forms: Record<string, object> = { date: { type: "string" }, bigint: { type: "integer" } };
-  const instanceOf = (type: unknown): object | undefined => (type === Uint8Array ? { type: "bytes" } : undefined);
-  if (vendor === "zod") {
-    type Context = { zodSchema: { _zod: { def: { type: string }; bag: { Class?: unknown } } }; jsonSchema: object };
-    const override = ({ zodSchema: { _zod }, jsonSchema }: Context): object => {
-      const { type } = _zod.def;
-      const unsupported = /^(map|set|symbol|function|nan|custom|undefined|void)$/.test(type) ? { type } : undefined;
-      return Object.assign(jsonSchema, forms[type] ?? instanceOf(_zod.bag.Class) ?? unsupported);
-    };
-    return { unrepresentable: "any", override };
-  }
-  if (vendor === "valibot") {
-    type Context = { valibotSchema: { type: string; class?: unknown } };
-    return {
-      overrideSchema: ({ valibotSchema }: Context) => forms[valibotSchema.type] ?? instanceOf(valibotSchema.class),
-    };
-  }
-  const domain = ({ domain }: { domain: string }): object => forms[domain] ?? { type: domain };
-  const proto = ({ proto }: { proto: { name: string } }): object => instanceOf(proto) ?? { type: proto.name };
-  return vendor === "arktype" ? { fallback: { date: () => forms.date, domain, proto } } : undefined;
 }

@@ -2,6 +2,7 @@ import { joinLengthPrefixed, splitLengthPrefixed } from "@pulsewire/protocol";
 import { InvalidConfigurationError, reasonOf, SchemaError } from "../errors/errors.ts";
 import { checkOptions, oneOf } from "../options/check-options.ts";
 import { checkSchema } from "./check-schema.ts";
+import { negotiatorOf, type Reading, readerFor, withNegotiator } from "./negotiator.ts";
 import type { Schema, SchemaReader } from "./schema.ts";
 import { isSchemaTypeName, type SchemaInfo } from "./schema-info.ts";
 
@@ -45,15 +46,43 @@ export function keyValueSchema<K, V, KR = K, VR = V>(
     return pairOf(bound(key, parts?.key), bound(value, parts?.value));
   };
   const schema = { ...pairOf(key, value), ...(adapts(key) || adapts(value) ? { bind } : {}) };
-  if (key.readerFor === undefined && value.readerFor === undefined) return schema;
-  return {
-    ...schema,
-    readerFor(writer: SchemaInfo | undefined): SchemaReader<KeyValue<KR, VR>> {
-      const parts = writer === undefined ? undefined : keyValueParts(writer);
-      const readers = { key: key.readerFor?.(parts?.key) ?? key, value: value.readerFor?.(parts?.value) ?? value };
-      return keyValueReader(readers.key, readers.value, parts?.separated ?? separated);
-    },
+  const readerOf = (writer: SchemaInfo | undefined): SchemaReader<KeyValue<KR, VR>> => {
+    const parts = writer === undefined ? undefined : keyValueParts(writer);
+    return keyValueReader(readerFor(key, parts?.key), readerFor(value, parts?.value), parts?.separated ?? separated);
   };
+  const needsWriter = key.readerFor !== undefined || value.readerFor !== undefined;
+  const pair = needsWriter ? { ...schema, readerFor: readerOf } : schema;
+  if (negotiatorOf(key) === undefined && negotiatorOf(value) === undefined) return pair;
+  const encoding = separated ? "SEPARATED" : "INLINE";
+  /** Calls a function for the key and the value, with their parts of the topic's schema. */
+  const both = <T>(registered: SchemaInfo, use: (part: Schema<never, unknown>, info: SchemaInfo) => T): [T, T] => {
+    const parts = keyValueParts(registered);
+    return [use(key, parts.key), use(value, parts.value)];
+  };
+  return withNegotiator(pair, {
+    writerFor(registered) {
+      if (registered?.type !== "KEY_VALUE") return pair as Schema<unknown>;
+      const parts = both(registered, (part, info) => negotiatorOf(part)?.writerFor(info) ?? bound(part, info));
+      return (parts[0] === key && parts[1] === value ? pair : keyValueSchema(...parts, options)) as Schema<unknown>;
+    },
+    fallbackFor(registered) {
+      if (registered.type !== "KEY_VALUE") throw new TypeError(`the topic has a schema of the type ${registered.type}`);
+      return keyValueInfo(
+        ...both(registered, (part, info) => negotiatorOf(part)?.fallbackFor(info) ?? part.info),
+        encoding,
+      );
+    },
+    readingOf(registered) {
+      if (registered?.type !== "KEY_VALUE") return { offer: pair.info };
+      // The broker still checks a part without a validator.
+      const [first, second] = both(registered, (part, info): Reading => {
+        const reading = negotiatorOf(part)?.readingOf(info);
+        return reading === undefined ? { offer: part.info } : { ...reading, offer: reading.offer ?? info };
+      });
+      return { offer: keyValueInfo(first.offer, second.offer, encoding), problem: first.problem ?? second.problem };
+    },
+    readerFor: (writer) => (needsWriter || writer?.type === "KEY_VALUE" ? readerOf(writer) : pair),
+  });
 }
 
 /** Returns whether a part takes its dialect of JSON from the topic. */

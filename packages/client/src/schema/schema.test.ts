@@ -140,16 +140,20 @@ describe("a JSON schema", () => {
     expect(jsonSchema(order, { definition: false }).info).toBeUndefined();
   });
 
-  it("rejects a validator without a usable JSON Schema", () => {
-    expect(() => jsonSchema(z.object({ a: z.set(z.int()) }))).toThrow("false to register no schema");
+  it("registers a union of events as one record, and a validator without a structure as opaque", () => {
     const kinds = [z.object({ kind: z.literal("a"), n: z.int() }), z.object({ kind: z.literal("b") })] as const;
-    const choice = z.discriminatedUnion("kind", [...kinds]);
-    const refused = /^InvalidConfiguration: .*must have one type.*false to register no schema/;
-    expect(() => jsonSchema(choice)).toThrow(refused);
-    expect(() => jsonSchema(z.object({ a: z.string() }).nullable())).toThrow(refused);
-    expect(jsonSchema(choice, { definition: false }).encode({ kind: "b" })).toBeDefined();
+    const fields = [
+      { name: "kind", type: ["null", "string"], default: null },
+      { name: "n", type: ["null", "long"], default: null },
+    ];
+    expect(json(jsonSchema(z.union(kinds)).info?.schema)).toEqual({
+      type: "record",
+      name: "Value",
+      fields,
+      union: true,
+    });
     const silent = { "~standard": { version: 1, vendor: "mine", validate: (value: unknown) => ({ value }) } } as const;
-    expect(() => jsonSchema(silent)).toThrow("has no JSON Schema");
+    expect(json(jsonSchema(silent).info?.schema)).toEqual({ type: "record", name: "java.lang.Object", fields: [] });
     expect(() => jsonSchema({} as typeof silent)).toThrow("Standard Schema validator");
   });
 

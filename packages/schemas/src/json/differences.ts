@@ -1,5 +1,5 @@
 import { isBytes } from "@pulsewire/runtime";
-import { isObject } from "../plain-data.ts";
+import { classOf, isObject, setOwn } from "../plain-data.ts";
 import { NumberText } from "./json.ts";
 import { valueText } from "./json-values.ts";
 
@@ -29,6 +29,8 @@ export function differences(a: unknown, b: unknown, path: PropertyKey[] = [], fo
   } else if (isObject(a) && isObject(b) && typeof a.toJSON !== "function" && typeof b.toJSON !== "function") {
     for (const key of Object.keys(a)) compare(key);
     for (const key of Object.keys(b)) if (!Object.hasOwn(a, key)) compare(key);
+  } else if (classOf(a) === classOf(b) && collectionData(a) !== undefined) {
+    if (differences(collectionData(a), collectionData(b)).length > 0) found.push([...path]);
   } else if (contentOf(a) === undefined || contentOf(a) !== contentOf(b)) found.push([...path]);
   return found;
 }
@@ -59,4 +61,42 @@ function contentOf(value: unknown): string | undefined {
   if (isBytes(value)) return `bytes ${value.join()}`;
   const { toJSON, constructor: type } = Object(value) as { toJSON?: unknown; constructor?: { name: string } };
   return typeof toJSON === "function" ? `${type?.name} ${valueText(toJSON.call(value))}` : undefined;
+}
+
+/** Changes parts of a value without changing the original. Copies each object on the way once. */
+export class Edit {
+  value: unknown;
+  readonly #copies = new Set<unknown>();
+
+  constructor(value: unknown) {
+    this.value = value;
+  }
+
+  /** `undefined` removes the part. Does nothing if the object that would contain the part does not exist. */
+  set(path: Path, part: unknown): void {
+    this.value = this.#with(this.value, path, part);
+  }
+
+  #with(value: unknown, [key, ...rest]: Path, part: unknown): unknown {
+    if (key === undefined) return part;
+    if (!isObject(value) && !Array.isArray(value)) return value;
+    const copy = (this.#copies.has(value) ? value : Array.isArray(value) ? [...value] : { ...value }) as Record<
+      PropertyKey,
+      unknown
+    >;
+    this.#copies.add(copy);
+    const inner = this.#with(partAt(copy, [key]), rest, part);
+    if (inner === undefined) delete copy[key];
+    else setOwn(copy, key, inner);
+    return copy;
+  }
+}
+
+/** Returns the array or object in which JSON holds a `Set` or a `Map`, or `undefined` for other values. */
+export function collectionData(value: unknown): unknown[] | Record<string, unknown> | undefined {
+  const name = classOf(value);
+  if (name !== "Set" && name !== "Map") return undefined;
+  const entries = [...(value as Map<unknown, unknown>)];
+  const isDictionary = name === "Map" && entries.every(([key]) => typeof key === "string");
+  return isDictionary ? Object.fromEntries(entries) : entries;
 }

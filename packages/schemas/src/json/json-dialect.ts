@@ -72,11 +72,31 @@ export function jsonTypeOf(root: AvroType, dialect: JsonDialect | undefined): Av
     }
   }
 
-  const converted = convert(root);
+  const converted = widened(convert(root), root.kind === "union" ? undefined : root.properties.widened);
   for (const [{ fields }, copy] of records) {
-    for (const field of fields) copy.fields.push({ ...field, type: convert(field.type) });
+    for (const field of fields)
+      copy.fields.push({ ...field, type: widened(convert(field.type), field.properties.widened) });
   }
   return converted;
+}
+
+/** How the JSON of a field has outgrown its type. The attribute `widened` lists these, because Pulsar lets no type grow. */
+export type Widening = "any" | "null" | "long" | "double";
+
+function widened(type: AvroType, widenings: unknown): AvroType {
+  if (!Array.isArray(widenings)) return type;
+  if (widenings.includes("any")) {
+    const names = { name: "Object", namespace: "java.lang", fullName: "java.lang.Object", aliases: [] };
+    return orNull({ kind: "record", ...names, doc: undefined, fields: [], properties: {}, logicalType: OPAQUE });
+  }
+  const wider = (part: AvroType): AvroType => {
+    if (part.kind === "array") return { ...part, items: wider(part.items) };
+    if (part.kind === "map") return { ...part, values: wider(part.values) };
+    if (part.kind === "union") return { ...part, branches: part.branches.map(wider) };
+    if ((part.kind === "int" || part.kind === "long") && widenings.includes("double")) return primitive("double");
+    return part.kind === "int" && widenings.includes("long") ? primitive("long") : part;
+  };
+  return widenings.includes("null") ? orNull(wider(type)) : wider(type);
 }
 
 function withoutFields(type: AvroRecord, dialect: JsonDialect | undefined): AvroType {

@@ -158,7 +158,7 @@ function plainMap(convert: PlainJson): PlainJson {
 }
 
 /** Returns whether `JSON.stringify` writes exactly the properties that a loop finds. */
-function isPlainObject(value: unknown, depth: number): value is Record<string, unknown> {
+export function isPlainObject(value: unknown, depth: number): value is Record<string, unknown> {
   if (typeof value !== "object" || value === null || depth >= DEPTH_MAX) return false;
   return (value as { toJSON?: unknown }).toJSON === undefined && Object.getPrototypeOf(value) === Object.prototype;
 }

@@ -1,178 +1,163 @@
-type Json = Record<string, unknown>;
+// Derives the Avro definition that Pulsar stores for a JSON schema. Topics have these definitions, and programs of
+// earlier releases offer them, so the result for a validator must never change.
+import type { JsonDialect } from "../json/json-dialect.ts";
+import { type Alternative, alternativesOf, isRecord, shapesUnder, unionOf } from "./alternatives.ts";
+import type { ObjectShape, Shape, ShapeField } from "./shape.ts";
+
 /** An Avro definition in JSON. */
 type Avro = string | Avro[] | { type: unknown; [name: string]: unknown };
 
-/**
- * Returns the Avro definition that Pulsar stores for a JSON schema. An optional or nullable field becomes a union with
- * null, as in Java clients. Throws for types that Avro cannot express.
- */
-export function avroFromJsonSchema(schema: Json, name?: string): object {
-  const title = typeof schema.title === "string" ? schema.title : "Value";
-  const root = avroName(name ?? title);
-  const made = new DefinitionMaker(schema, root).make(schema, root);
-  // Reject a union as the type of all values. Avro defines it as an array, which readers in other languages do not
-  // accept for a topic.
-  if (Array.isArray(made)) throw new TypeError("the values of a topic must have one type, not a union");
+/** The type that Java registers for `Object`. It stands for everything that Avro cannot express. */
+const OPAQUE = "java.lang.Object";
+/** Brokers accept 1,000 levels of JSON, and each type takes up to four. */
+const LEVELS_MAX = 200;
+const NAME_LENGTH_MAX = 900;
+
+/** Returns the definition for a shape. In a dialect, it is nullable where that language's own definitions are. */
+export function avroDefinition(shape: Shape, name: string, dialect?: JsonDialect): object {
+  const maker = new DefinitionMaker([], dialect);
+  const events = eventsOf(shape);
+  // Readers in other languages accept no union for a topic, and Pulsar lets no union grow.
+  if (events !== undefined) {
+    const fields = mergedFields(events).map((field): ShapeField => ({ ...field, presence: "optional" }));
+    return { ...(maker.make({ kind: "object", fields, items: undefined }, avroName(name)) as object), union: true };
+  }
+  const made = maker.make(shape, avroName(name));
+  if (Array.isArray(made)) return { type: "record", name: OPAQUE, fields: [] };
   return typeof made === "object" ? made : { type: made };
 }
 
-class DefinitionMaker {
-  readonly #root: Json;
-  /**
-   * The names of records that are already defined. In Avro, a record is defined once and then referenced by its name.
-   */
-  readonly #defined = new Map<object, string>();
-  readonly #names = new Set<string>();
-  /** The name of the outermost record, and the fields that lead to the current type. */
-  readonly #path: string[];
+/** Returns the members of a union of objects, or `undefined` for any other shape. */
+export function eventsOf(shape: Shape): ObjectShape[] | undefined {
+  const members = alternativesOf(shape);
+  return members.length > 1 && members.every(isRecord) ? members : undefined;
+}
 
-  constructor(root: Json, name: string) {
-    this.#root = root;
-    this.#path = [name];
+/** Returns the fields of several objects. The shape of each is a union with one member for each object that has it. */
+export function mergedFields(objects: readonly ObjectShape[]): ShapeField[] {
+  const byName = new Map<string, ShapeField[]>();
+  for (const field of objects.flatMap(({ fields }) => fields ?? []))
+    byName.set(field.name, [...(byName.get(field.name) ?? []), field]);
+  return [...byName].map(([name, fields]) => {
+    const isCommon = fields.length === objects.length && fields.every(({ presence }) => presence !== "optional");
+    const members = fields.map(({ shape }) => shape);
+    return { name, shape: { kind: "union", members }, presence: isCommon ? "defaulted" : "optional" };
+  });
+}
+
+export class DefinitionMaker {
+  /** The names of records that are defined once and then referenced. */
+  readonly #defined = new Map<Shape, string>();
+  /** The shapes that contain the current one. */
+  readonly #open: Shape[] = [];
+  readonly #names: Set<string>;
+  readonly #dialect: JsonDialect | undefined;
+
+  /** `taken` are the names in a definition that the new types will join. */
+  constructor(taken: readonly string[], dialect?: JsonDialect) {
+    this.#names = new Set(taken);
+    this.#dialect = dialect;
   }
 
-  make(schema: Json, name: string): Avro {
-    if (typeof schema.$ref === "string") return this.make(this.#resolve(schema.$ref), lastPart(schema.$ref) ?? name);
-    const choices = (schema.anyOf ?? schema.oneOf) as Json[] | undefined;
-    if (choices !== undefined) return this.#union(choices, name);
-    if (Array.isArray(schema.type))
-      return this.#union(
-        (schema.type as string[]).map((type) => ({ ...schema, type })),
-        name,
-      );
-    if (Array.isArray(schema.allOf)) {
-      if (schema.allOf.length === 1) return this.make(schema.allOf[0] as Json, name);
-      throw this.#error("allOf with several schemas is not supported");
-    }
-    return this.#plain(schema, name);
-  }
-
-  #plain(schema: Json, name: string): Avro {
-    switch (schema.type ?? typeOfConstant(schema)) {
-      case "string":
-        return "string";
-      case "boolean":
-        return "boolean";
-      case "bytes":
-        return "bytes";
-      case "null":
-        return "null";
-      case "number":
-        return "double";
-      case "integer":
-        return isInt32(schema) ? "int" : "long";
-      case "array":
-        return this.#array(schema, name);
-      case "object":
-        return this.#object(schema, name);
-      default:
-        if (schema.type !== undefined) throw this.#error(`the type ${schema.type} is not supported`);
-        if (this.#path.length === 1) throw this.#error("a value without a type is not supported");
-        return ["null", this.#anything()];
-    }
-  }
-
-  /** Avro has no type for every value. Returns the one that Java registers for `Object`. */
-  #anything(): Avro {
-    const name = "java.lang.Object";
-    if (this.#names.has(name)) return name;
-    this.#names.add(name);
-    return { type: "record", name, fields: [] };
-  }
-
-  #error(problem: string): TypeError {
-    return new TypeError(`${this.#path.join(".")}: ${problem}`);
-  }
-
-  #array(schema: Json, name: string): Avro {
-    const { items, prefixItems } = schema;
-    if (prefixItems !== undefined || typeof items !== "object" || items === null) {
-      throw this.#error("all items of an array must have the same type");
-    }
-    return { type: "array", items: this.make(items as Json, name) };
-  }
-
-  #object(schema: Json, name: string): Avro {
-    const { properties, additionalProperties } = schema as {
-      properties?: Record<string, Json>;
-      additionalProperties?: unknown;
-    };
-    if (properties === undefined && typeof additionalProperties === "object" && additionalProperties !== null) {
-      return { type: "map", values: this.make(additionalProperties as Json, name) };
-    }
-    const known = this.#defined.get(schema);
-    if (known !== undefined) return known;
-    const unique = this.#unique(name);
-    this.#defined.set(schema, unique);
-    const required = new Set((schema.required as string[] | undefined) ?? []);
-    const fields = Object.entries(properties ?? {}).map(([field, type]) => {
-      this.#path.push(field);
-      if (avroName(field) !== field) throw this.#error("Avro does not allow this name");
-      const made = this.make(type, `${unique}_${field}`);
-      this.#path.pop();
-      return this.#field(field, made, required.has(field));
+  make(shape: Shape, name: string): Avro {
+    const alternatives = alternativesOf(shape);
+    const made = alternatives.flatMap((alternative) => {
+      const container = containerOf(alternative);
+      if (container === undefined) return this.#single(alternative, name);
+      // A union has at most one array and one map.
+      const alike = alternatives.filter((other) => containerOf(other) === container);
+      if (alike[0] !== alternative) return [];
+      // Only records can contain themselves.
+      const since = this.#open.slice(this.#open.findLastIndex(isRecord) + 1);
+      if (since.includes(alternative) || this.#open.length > LEVELS_MAX) return this.#opaque();
+      const items = this.#within(alternative, () => this.make(unionOf(alike.flatMap(itemsOf)), name));
+      return container === "array" ? { type: "array", items } : { type: "map", values: items };
     });
-    return { type: "record", name: unique, fields };
+    const kinds = made.map(kindOf);
+    const unique = made.filter((type, i) => kinds.indexOf(kindOf(type)) === i);
+    return unique.length > 1 ? unique : (unique[0] ?? "null");
   }
 
-  #field(name: string, type: Avro, required: boolean): object {
-    const alternatives = Array.isArray(type) ? type : [type];
-    if (required && !alternatives.includes("null")) return { name, type };
-    return { name, type: ["null", ...alternatives.filter((a) => a !== "null")], default: null };
+  /** Returns a field that refers to no type outside it, so that it can stand anywhere in a definition. */
+  separateField(field: ShapeField, record: string): object {
+    this.#defined.clear();
+    return this.#field(field, record);
   }
 
-  #union(choices: Json[], name: string): Avro {
-    const made = choices.flatMap((choice) => this.make(choice, name));
-    const unique = [...new Map(made.map((type) => [kindOf(type), type])).values()];
-    const one = unique[0];
-    if (unique.length === 1 && one !== undefined) return one;
-    if (new Set(made.map((type) => JSON.stringify(type))).size !== unique.length) {
-      throw this.#error("Avro cannot distinguish the types of this union");
-    }
-    return unique;
+  #field({ name, shape, presence }: ShapeField, record: string): object {
+    const type = this.make(shape, `${record}_${name}`.slice(0, NAME_LENGTH_MAX));
+    const branches = Array.isArray(type) ? type : [type];
+    const isPrimitive = typeof type === "string" && /^(boolean|int|long|double)$/.test(type);
+    const isReference = this.#dialect === "python" || (this.#dialect === "java" && !isPrimitive);
+    if (presence === "required" && !branches.includes("null") && !isReference) return { name, type };
+    return { name, type: ["null", ...branches.filter((branch) => branch !== "null")], default: null };
   }
 
-  #resolve(ref: string): Json {
-    let at: unknown = this.#root;
-    for (const part of ref
-      .replace(/^#\/?/, "")
-      .split("/")
-      .filter((p) => p !== "")) {
-      at = (at as Json | undefined)?.[part.replaceAll("~1", "/").replaceAll("~0", "~")];
-    }
-    if (typeof at === "object" && at !== null) return at as Json;
-    throw new TypeError(`the reference ${ref} does not exist`);
+  #single(shape: Alternative, name: string): Avro {
+    if (isRecord(shape)) return this.#open.length > LEVELS_MAX ? this.#opaque() : this.#record(shape, name);
+    if (shape.kind === "date")
+      return this.#dialect === "java" ? { type: "long", logicalType: "timestamp-micros" } : "string";
+    if (shape.kind === "bigint") return "long";
+    if (shape.kind === "undefined") return "null";
+    return /any|hidden|map|object|array/.test(shape.kind) ? this.#opaque() : shape.kind;
+  }
+
+  #opaque(): Avro {
+    const known = this.#defined.get(ANY);
+    if (known !== undefined) return ["null", known];
+    const name = this.#unique(OPAQUE);
+    this.#defined.set(ANY, name);
+    return ["null", { type: "record", name, fields: [] }];
+  }
+
+  #record(shape: ObjectShape, place: string): Avro {
+    const known = this.#defined.get(shape);
+    if (known !== undefined) return known;
+    const name = this.#unique(shape.name === undefined ? place : avroName(shape.name));
+    this.#defined.set(shape, name);
+    const named = shape.fields?.filter((field) => isAvroName(field.name)) ?? [];
+    const fields = this.#within(shape, () => named.map((field) => this.#field(field, name)));
+    return { type: "record", name, fields, ...(named.length !== shape.fields?.length && { otherKeys: true }) };
+  }
+
+  #within<T>(shape: Shape, make: () => T): T {
+    this.#open.push(shape);
+    const made = make();
+    this.#open.pop();
+    return made;
   }
 
   #unique(name: string): string {
     let unique = name;
-    for (let n = 2; this.#names.has(unique); n++) unique = `${name}${n}`;
+    for (let n = 2; this.#names.has(unique) || RESERVED.test(unique); n++) unique = `${name}${n}`;
     this.#names.add(unique);
     return unique;
   }
 }
 
+const ANY: Shape = { kind: "any" };
+const RESERVED = /^(null|boolean|int|long|float|double|bytes|string)$/;
+
+/** Returns the Avro type that holds the items of a shape, if there is one. */
+export function containerOf(shape: Alternative): "array" | "map" | undefined {
+  if (shape.kind === "array" || shape.kind === "set") return "array";
+  if (shape.kind === "map")
+    return alternativesOf(shape.keys).every(({ kind }) => kind === "string") ? "map" : undefined;
+  return shape.kind === "object" && shape.fields === undefined ? "map" : undefined;
+}
+
+/** Returns the shapes of the items of an array, or of the values of an object or a `Map`. */
+export function itemsOf(shape: Alternative): readonly Shape[] {
+  return shape.kind === "map" ? [shape.items] : shapesUnder(shape);
+}
+
 /** Returns the kind of a type. An Avro union cannot have two types of the same kind. */
-function kindOf(type: Avro): string {
-  if (typeof type === "string") return type;
-  if (Array.isArray(type)) return "union";
-  return type.type === "record" ? `record ${String(type.name)}` : String(type.type);
+function kindOf(type: Avro): unknown {
+  return typeof type === "string" || Array.isArray(type) ? type : (type.name ?? type.type);
 }
 
-function typeOfConstant(schema: Json): string | undefined {
-  const values = "const" in schema ? [schema.const] : ((schema.enum as unknown[] | undefined) ?? []);
-  const types = new Set(values.map((v) => (v === null ? "null" : typeof v)));
-  return types.size === 1 ? [...types][0] : undefined;
-}
-
-function isInt32(schema: Json): boolean {
-  const { minimum, maximum } = schema;
-  return typeof minimum === "number" && typeof maximum === "number" && minimum >= -(2 ** 31) && maximum < 2 ** 31;
-}
-
-function lastPart(ref: string): string | undefined {
-  const last = ref.split("/").at(-1);
-  return last === undefined || last === "#" || last === "" ? undefined : avroName(last);
+export function isAvroName(text: string): boolean {
+  return avroName(text) === text && text.length < NAME_LENGTH_MAX;
 }
 
 /** Replaces characters that an Avro name cannot contain with underscores. */

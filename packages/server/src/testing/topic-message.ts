@@ -6,6 +6,7 @@ import {
   type SchemaReader,
   type TopicDefinition,
 } from "@pulsewire/client";
+import { readerFor } from "@pulsewire/client/codecs";
 import type { TopicName } from "@pulsewire/protocol";
 import { fromBase64 } from "@pulsewire/runtime";
 import type { AdminContext } from "../admin/admin-context.ts";
@@ -120,11 +121,11 @@ class Readers<T> {
 
   async of(version: Uint8Array | undefined): Promise<SchemaReader<T> | undefined> {
     const schema = this.#schema;
-    if (schema?.readerFor === undefined) return schema;
+    if (schema === undefined) return undefined;
     const number = version && decodeSchemaVersion(version);
     let reader = this.#known.get(number);
     if (reader === undefined) {
-      reader = schema.readerFor(number === undefined ? undefined : await this.#writer(number));
+      reader = readerFor(schema, number === undefined ? undefined : await this.#writer(number));
       this.#known.set(number, reader);
     }
     return reader;

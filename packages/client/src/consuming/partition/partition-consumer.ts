@@ -6,6 +6,7 @@ import type { ConsumerHandler, Detachment } from "../../connection/handlers.ts";
 import { Attachment } from "../../context/attachment.ts";
 import type { ClientContext } from "../../context/client-context.ts";
 import { MemoryShare } from "../../context/memory-limit.ts";
+import { explained, offerToRead } from "../../context/schema-offers.ts";
 import {
   ConnectionError,
   connectionLost,
@@ -15,6 +16,7 @@ import {
 } from "../../errors/errors.ts";
 import type { ChunkPlace, MessageId } from "../../messages/message-id.ts";
 import { AttemptObserver } from "../../observability/attempt-observer.ts";
+import { negotiatorOf, type Reading } from "../../schema/negotiator.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { gapOf } from "../options/gap.ts";
 import { isShared } from "../options/subscription-type.ts";
@@ -95,6 +97,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   #used = false;
   /** Set until the consumer is attached after a restart, which can take several attempts on a healthy cluster. */
   #isRestarting = false;
+  #reading: Reading | undefined;
 
   constructor(
     context: ClientContext,
@@ -181,7 +184,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       await this.#attachment.start();
     } catch (error) {
       this.#endWith(toPulsarError(error));
-      throw error;
+      throw explained(error, this.topic, this.#reading?.problem);
     }
   }
 
@@ -491,7 +494,10 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   }
 
   async #attach(connection: Connection): Promise<void> {
-    const { options, topic, consumerId } = this.#scope;
+    const { context, options, topic, consumerId } = this.#scope;
+    // A consumer that could read the topic once is not checked again, so that a new version cannot end it.
+    if (negotiatorOf(options.schema)) this.#reading ??= await offerToRead(context, topic, options.schema);
+    const { offer } = this.#reading ?? { offer: options.schema?.info };
     const continuity = this.#gaps ?? this.#durable;
     const initialPosition = this.#durable && (await this.#durable.initialPosition(connection));
     const { life } = this;
@@ -512,6 +518,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
         consumerName: this.#own.consumerName,
         requestId,
         consumerEpoch: this.redelivery.epoch,
+        offer,
         knowsAutoConsume: knowsAutoConsume(connection),
         ...(options.durable ? { initialPosition } : this.#place.subscribeFields()),
       }),

@@ -6,6 +6,7 @@ import { Attachment } from "../../context/attachment.ts";
 import type { WatchedSends } from "../../context/broker-watch.ts";
 import type { ClientContext } from "../../context/client-context.ts";
 import { retrying } from "../../context/retry.ts";
+import { offerToWrite } from "../../context/schema-offers.ts";
 import { checkTransaction, migratedError } from "../../coordinators/coordinated-transaction.ts";
 import type { EntryEncryptor } from "../../crypto/entry-encryptor.ts";
 import { forCaller } from "../../errors/caller-errors.ts";
@@ -225,7 +226,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
   registerSchema(schema: OwnSchema): Promise<void> {
     return retrying(this.#context, async () => {
       await this.#attachment.whenAttached();
-      await this.#wire.register(this.topic, schema);
+      const { topic } = this;
+      await offerToWrite(this.#context, { topic, schema }, (info) => this.#wire.register(topic, schema, info));
     });
   }
 

@@ -10,9 +10,10 @@ import { canFence, isPulsar2 } from "../../connection/broker-abilities.ts";
 import type { Connection } from "../../connection/connection.ts";
 import type { ProducerHandler } from "../../connection/handlers.ts";
 import type { ClientContext } from "../../context/client-context.ts";
+import { offerToWrite } from "../../context/schema-offers.ts";
 import { connectionLost, PulsarError, type PulsarErrorCode, toPulsarError } from "../../errors/errors.ts";
 import type { Logger } from "../../kit/logger.ts";
-import { schemaMessage } from "../../schema/schema-info.ts";
+import { type SchemaInfo, schemaMessage } from "../../schema/schema-info.ts";
 import type { ResolvedProducerOptions } from "../options/producer-options.ts";
 import { watchQueue } from "./queue-watch.ts";
 
@@ -47,6 +48,8 @@ export class ProducerRegistration {
   #nameTakenSinceMs: number | undefined;
   /** Set while the producer waits for exclusive access. */
   #leaveQueue: (() => void) | undefined;
+  /** What the topic has accepted. Pulsar accepts it again, whatever versions follow. */
+  #definition: SchemaInfo | undefined;
   #epoch = 0;
   #topicEpoch: number | undefined;
 
@@ -68,6 +71,7 @@ export class ProducerRegistration {
   /** Forgets the topic's epoch and an assigned name. Another cluster gives the same ones to other producers. */
   onOtherCluster(): void {
     this.#topicEpoch = undefined;
+    this.#definition = undefined;
     this.forgetName();
   }
 
@@ -106,7 +110,8 @@ export class ProducerRegistration {
     }
     connection.attachProducer(this.producerId, handler);
     try {
-      const answer = await this.#ask(connection, handler);
+      const offered = { topic: this.#topic, schema: this.#options.schema, accepted: this.#definition };
+      const answer = await offerToWrite(this.#context, offered, (info) => this.#ask(connection, handler, info));
       if (answer.type !== CommandType.PRODUCER_SUCCESS) {
         throw new PulsarError(
           "ProtocolViolation",
@@ -130,9 +135,9 @@ export class ProducerRegistration {
   }
 
   /** Sends PRODUCER, and waits in the broker's queue if necessary. */
-  async #ask(connection: Connection, handler: ProducerHandler): Promise<Command> {
+  async #ask(connection: Connection, handler: ProducerHandler, info: SchemaInfo | undefined): Promise<Command> {
     const topic = this.#topic;
-    const body = this.#command();
+    const body = this.#command(info);
     const left = deferred<never>();
     const leave = (): void => {
       if (this.#leaveQueue !== leave) return;
@@ -152,7 +157,9 @@ export class ProducerRegistration {
       onQueued,
     );
     try {
-      return await Promise.race([answer, left.promise]);
+      const success = await Promise.race([answer, left.promise]);
+      this.#definition = info;
+      return success;
     } finally {
       this.#leaveQueue = undefined;
       watch?.cancel();
@@ -177,8 +184,8 @@ export class ProducerRegistration {
     }
   }
 
-  #command(): Omit<CommandProducer, "requestId"> {
-    const { producerName, properties, accessMode, initialSubscriptionName, schema } = this.#options;
+  #command(info: SchemaInfo | undefined): Omit<CommandProducer, "requestId"> {
+    const { producerName, properties, accessMode, initialSubscriptionName } = this.#options;
     return {
       topic: this.#topic,
       producerId: this.producerId,
@@ -193,7 +200,7 @@ export class ProducerRegistration {
       // transaction buffer, and deliver aborted messages. Brokers without transactions ignore it.
       txnEnabled: true,
       initialSubscriptionName,
-      schema: schemaMessage(schema?.info),
+      schema: schemaMessage(info),
     };
   }
 }

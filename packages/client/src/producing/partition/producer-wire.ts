@@ -1,5 +1,6 @@
 import type { CommandProducerSuccess } from "@pulsewire/protocol";
 import type { Connection } from "../../connection/connection.ts";
+import type { SchemaInfo } from "../../schema/schema-info.ts";
 import type { Frame } from "./frame.ts";
 import { type OwnSchema, ownSchema, registerSchema } from "./message-schemas.ts";
 import type { PendingSend } from "./pending-send.ts";
@@ -46,10 +47,10 @@ export class ProducerWire {
   }
 
   /** Registers a schema, and keeps its version for this attachment. Rejects with a `PulsarError`. */
-  async register(topic: string, schema: OwnSchema): Promise<void> {
+  async register(topic: string, schema: OwnSchema, info: SchemaInfo = schema.info): Promise<void> {
     if (this.#connection === undefined) return;
     const bySchema = this.#bySchema;
-    const schemaVersion = await registerSchema(this.#connection, topic, schema.info);
+    const schemaVersion = await registerSchema(this.#connection, topic, info);
     bySchema.set(schema, { ...this.#source, schemaVersion });
   }
 

@@ -25,10 +25,13 @@ interface ReadStructure extends Structure {
 }
 
 /** Returns what a validator shows of itself. Never throws: a part that cannot be read is `hidden`. */
-export function structureOf(validator: StandardValidator): ReadStructure {
+export function structureOf(validator: StandardValidator, describes = true): ReadStructure {
   const reader = READERS[validator["~standard"].vendor] as Reader<StandardValidator> | undefined;
   const own = reader && readAll(validator, reader);
   const isPartial = own?.isPartial ?? false;
+  // A converter calls the functions that compute defaults, so it runs only if its result is needed.
+  if (!describes && own !== undefined && own.shape !== HIDDEN)
+    return { ...own, described: own.shape, title: undefined };
   // Zod's converter breaks a lazy schema for good if its target is not initialised yet.
   const json = isPartial && "_zod" in validator ? undefined : readJsonSchema(validator);
   if (own === undefined || own.shape === HIDDEN) {

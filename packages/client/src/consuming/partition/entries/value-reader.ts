@@ -1,11 +1,13 @@
 import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
 import type { ClientContext } from "../../../context/client-context.ts";
 import { fetchSchema } from "../../../context/retry.ts";
+import { unlessRetryable } from "../../../context/schema-offers.ts";
 import { PulsarError, reasonOf, SchemaError, switchedError, toPulsarError } from "../../../errors/errors.ts";
 import { findInCauses, ownTrouble, troubleOf } from "../../../errors/trouble.ts";
 import { isTextDecoder } from "../../../kit/text-codec.ts";
 import type { Message } from "../../../messages/message.ts";
 import { wholeTopic } from "../../../messages/parse-topic.ts";
+import { negotiatorOf, readerFor } from "../../../schema/negotiator.ts";
 import type { Schema, SchemaReader } from "../../../schema/schema.ts";
 import type { SchemaInfo } from "../../../schema/schema-info.ts";
 import { type SchemaOrigin, schemaOrigin } from "./schema-origin.ts";
@@ -35,9 +37,13 @@ export class ValueReader {
   readonly #context: ClientContext;
   readonly #reloadsLeft = new Map<string, number>();
   readonly #known = new Map<string, Known>();
+  readonly #usesWriter: boolean;
+  /** The reader of the latest entry. Most entries have the same version. */
+  #latest: { readonly version: Uint8Array; readonly reader: SchemaReader<unknown> } | undefined;
 
   constructor(schema: Schema<never, unknown>, topic: string, fetch: FetchSchema, context: ClientContext) {
     this.#schema = schema;
+    this.#usesWriter = schema.readerFor !== undefined || negotiatorOf(schema) !== undefined;
     this.#topic = topic;
     this.#fetch = fetch;
     this.#context = context;
@@ -48,7 +54,7 @@ export class ValueReader {
    * cannot be reached. After other failures, reading a value of that schema throws the error.
    */
   prepare(metadata: Decoded<MessageMetadata>): Promise<void> | undefined {
-    if (this.#schema.readerFor === undefined) return undefined;
+    if (!this.#usesWriter || this.#latestFor(metadata) !== undefined) return undefined;
     const origin = schemaOrigin(metadata, this.#topic);
     const key = origin?.text ?? NONE;
     const known = this.#known.get(key);
@@ -84,7 +90,7 @@ export class ValueReader {
     }
   }
 
-  /** Returns whether an error, or one of its causes, says that this consumer can never decode the value of a message. */
+  /** Returns whether an error, or one of its causes, says that no version of this program can decode the value of a message. */
   isUndecodable(message: Message<unknown> & { readonly entry: Entry }, error: unknown): boolean {
     if (!findInCauses(error, (cause) => cause instanceof SchemaError || undefined)) return false;
     const known = this.#knownOf(message.entry.metadata);
@@ -94,7 +100,7 @@ export class ValueReader {
       void message.value;
       return false;
     } catch (own) {
-      return own instanceof SchemaError && own.code === "SchemaDecoding";
+      return own instanceof SchemaError && own.code === "SchemaDecoding" && !findInCauses(own, mayBeNewer);
     }
   }
 
@@ -109,10 +115,23 @@ export class ValueReader {
     return this.#known.get(schemaOrigin(metadata, this.#topic)?.text ?? NONE);
   }
 
+  #latestFor({ schemaVersion }: Decoded<MessageMetadata>): SchemaReader<unknown> | undefined {
+    const latest = this.#latest;
+    if (latest === undefined || schemaVersion?.length !== latest.version.length) return undefined;
+    for (let i = 0; i < schemaVersion.length; i++) if (schemaVersion[i] !== latest.version[i]) return undefined;
+    return latest.reader;
+  }
+
   #readerOf(message: Message<unknown>, metadata: Decoded<MessageMetadata>): SchemaReader<unknown> {
-    if (this.#schema.readerFor === undefined) return this.#schema;
+    const usual = this.#usesWriter ? this.#latestFor(metadata) : this.#schema;
+    if (usual !== undefined) return usual;
     const known = this.#knownOf(metadata);
-    if (known?.kind === "ready") return known.reader;
+    if (known?.kind === "ready") {
+      if (metadata.schemaVersion?.length)
+        this.#latest = { version: Uint8Array.from(metadata.schemaVersion), reader: known.reader };
+      return known.reader;
+    }
+    if (this.#schema.readerFor === undefined) return this.#schema;
     const origin = schemaOrigin(metadata, this.#topic);
     const isRefused = known?.kind === "failed" && troubleOf(known.error) !== undefined;
     // The next attempt can use a copy of this message, for which no entry arrives.
@@ -145,8 +164,10 @@ export class ValueReader {
   async #load(origin: SchemaOrigin, isRepeated: boolean): Promise<void> {
     const key = origin.text;
     try {
-      const writer = await this.#fetch(origin);
-      if (writer !== undefined) this.#make(key, writer);
+      // A validator can read without the writer's version, if the registry has lost or hides it.
+      const isOptional = this.#schema.readerFor === undefined;
+      const writer = await (isOptional ? this.#fetch(origin).catch(unlessRetryable) : this.#fetch(origin));
+      if (writer !== undefined || isOptional) this.#make(key, writer);
       else this.#fail(key, new PulsarError("SchemaUnavailable", `the registry has no schema version ${key}`), false);
     } catch (thrown) {
       const error = toPulsarError(thrown);
@@ -161,7 +182,7 @@ export class ValueReader {
 
   #make(key: string, writer: SchemaInfo | undefined): void {
     try {
-      this.#known.set(key, { kind: "ready", reader: this.#schema.readerFor?.(writer) ?? this.#schema, writer });
+      this.#known.set(key, { kind: "ready", reader: readerFor(this.#schema, writer), writer });
     } catch (error) {
       this.#fail(key, error, true);
     }
@@ -176,6 +197,11 @@ export class ValueReader {
   #where(message: Message<unknown>): string {
     return `the value of ${message.messageId} of ${this.#topic}`;
   }
+}
+
+/** A validator marks its error if the value fits the topic's definition. */
+function mayBeNewer(error: unknown): true | undefined {
+  return (error as { mayBeNewer?: unknown } | undefined)?.mayBeNewer === true || undefined;
 }
 
 /** Returns a reader for a topic's values that loads schema versions from the topic's registry. */

@@ -7,7 +7,7 @@ import {
   SchemaType,
 } from "@pulsewire/protocol";
 import type { PulsarErrorCode } from "../../../errors/errors.ts";
-import { schemaMessage } from "../../../schema/schema-info.ts";
+import { type SchemaInfo, schemaMessage } from "../../../schema/schema-info.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
 
 /** The fields of SUBSCRIBE that differ between attempts. */
@@ -20,6 +20,8 @@ export interface SubscribeArguments {
   readonly consumerEpoch: number;
   /** Whether the broker knows the schema type `AutoConsume`. */
   readonly knowsAutoConsume: boolean;
+  /** The definition that the broker checks or registers. */
+  readonly offer: SchemaInfo | undefined;
   /** The start position of a non-durable subscription. */
   readonly startMessageId?: MessageIdData;
   /** The start position as a duration before the current time. */
@@ -31,7 +33,7 @@ export interface SubscribeArguments {
 /** Returns the body of SUBSCRIBE. */
 export function subscribeCommand(o: ResolvedConsumerOptions, a: SubscribeArguments): CommandSubscribe {
   // A consumer without any schema would keep others from registering the topic's first one.
-  const readsAny = a.knowsAutoConsume && o.schema?.readerFor !== undefined && o.schema.info === undefined;
+  const readsAny = a.knowsAutoConsume && a.offer === undefined && (o.schema?.readerFor ?? o.schema?.info) !== undefined;
   return {
     topic: a.topic,
     subscription: a.subscription,
@@ -55,7 +57,7 @@ export function subscribeCommand(o: ResolvedConsumerOptions, a: SubscribeArgumen
     consumerEpoch: a.consumerEpoch,
     schema: readsAny
       ? { name: "", schemaData: new Uint8Array(0), type: SchemaType.AutoConsume }
-      : schemaMessage(o.schema?.info),
+      : schemaMessage(a.offer),
   };
 }
 

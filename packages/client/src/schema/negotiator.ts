@@ -1,0 +1,51 @@
+import type { Shape } from "@pulsewire/schemas";
+import type { Schema, SchemaReader } from "./schema.ts";
+import type { SchemaInfo } from "./schema-info.ts";
+
+/** How a schema whose definition is only derived from a validator shares a topic that has another definition. */
+export interface Negotiator {
+  /** The structure of the validator. Not set for pairs. */
+  readonly shape?: Shape;
+  /** Returns the schema for a producer. On a topic of Java or Python, it has their definition and forms. */
+  writerFor(registered: SchemaInfo | undefined): Schema<unknown>;
+  /** Returns what a producer offers if the broker refuses its definition. Throws with the field that does not fit. */
+  fallbackFor(registered: SchemaInfo): SchemaInfo;
+  /** Throws if the consumer can read nothing, and the broker would not notice. */
+  readingOf(registered: SchemaInfo | undefined): Reading;
+  /** Unlike `Schema.readerFor`, the writer's version is only a help. */
+  readerFor(writer: SchemaInfo | undefined): SchemaReader<unknown>;
+}
+
+/** How a consumer subscribes. */
+export interface Reading {
+  readonly offer: SchemaInfo | undefined;
+  /** Why the consumer cannot read the topic's latest version. The topic's strategy then decides. */
+  readonly problem?: string | undefined;
+}
+
+/** Other copies of this package use the same key. */
+const KEY = Symbol.for("pulsewire.negotiator");
+
+/** The property is not enumerable, so that a copy with an application's own `encode` or `decode` does not inherit it. */
+export function withNegotiator<S extends object>(schema: S, negotiator: Negotiator): S {
+  return Object.defineProperty(schema, KEY, { value: negotiator });
+}
+
+export function negotiatorOf(schema: object | undefined): Negotiator | undefined {
+  return schema && Object.hasOwn(schema, KEY) ? (schema as { [KEY]: Negotiator })[KEY] : undefined;
+}
+
+/** Returns the schema with which a producer writes to a topic. */
+export function writerFor<S extends Schema<never, unknown> | undefined>(
+  schema: S,
+  registered: SchemaInfo | undefined,
+): S {
+  return (negotiatorOf(schema)?.writerFor(registered) ?? schema?.bind?.(registered) ?? schema) as S;
+}
+
+/** Returns the reader for the messages of a version. */
+export function readerFor<R>(schema: Schema<never, R>, writer: SchemaInfo | undefined): SchemaReader<R> {
+  return (
+    (negotiatorOf(schema)?.readerFor(writer) as SchemaReader<R> | undefined) ?? schema.readerFor?.(writer) ?? schema
+  );
+}

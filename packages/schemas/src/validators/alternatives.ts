@@ -1,0 +1,92 @@
+// What a shape can be, and which of its alternatives a value selects.
+import type { ListShape, ObjectShape, Shape, ShapeField, UnionShape } from "./shape.ts";
+
+export type Alternative = Exclude<Shape, UnionShape>;
+
+export interface Member {
+  readonly shape: Alternative;
+  readonly accepts: ((value: unknown) => boolean) | undefined;
+}
+
+/** Returns the members of nested unions in their order. With `reveals`, a hidden shape counts as what it declares. */
+export function membersOf(root: Shape, reveals: boolean): Member[] {
+  const seen = new Set<Shape>();
+  const visit = (shape: Shape, accepts: Member["accepts"]): Member[] => {
+    if (reveals && shape.kind === "hidden" && shape.declared !== undefined) return visit(shape.declared, accepts);
+    if (shape.kind !== "union") return [{ shape, accepts }];
+    if (seen.has(shape)) return [];
+    seen.add(shape);
+    return shape.members.flatMap((member, i) => visit(member, shape.accepts?.[i] ?? accepts));
+  };
+  return visit(root, undefined);
+}
+
+/** Returns what a validator declares that a value can be. */
+export function alternativesOf(shape: Shape): Alternative[] {
+  return [...new Set(membersOf(shape, true).map((member) => member.shape))];
+}
+
+export function unionOf(members: readonly Shape[]): Shape {
+  return members.length === 1 ? (members[0] as Shape) : { kind: "union", members };
+}
+
+export function isEmpty({ kind }: Shape): boolean {
+  return kind === "null" || kind === "undefined";
+}
+
+export function isRecord(shape: Shape): shape is ObjectShape & { fields: readonly ShapeField[] } {
+  return shape.kind === "object" && shape.fields !== undefined;
+}
+
+/** Returns the shapes that a shape contains directly. */
+export function shapesUnder(shape: Shape): readonly Shape[] {
+  if (shape.kind === "union") return shape.members;
+  if (shape.kind === "hidden") return shape.declared === undefined ? [] : [shape.declared];
+  if (shape.kind === "map") return [shape.keys, shape.items];
+  if (shape.kind === "object") return (shape.fields ?? []).map((field) => field.shape).concat(shape.items ?? []);
+  if (shape.kind !== "array" && shape.kind !== "set") return [];
+  return (shape.first ?? []).concat(shape.items ?? [], shape.last ?? []);
+}
+
+/** Returns a shape and all shapes within it, each once. */
+export function shapesIn(root: Shape): Shape[] {
+  const shapes = new Set([root]);
+  for (const shape of shapes) for (const part of shapesUnder(shape)) shapes.add(part);
+  return [...shapes];
+}
+
+/** Returns the shape of an item, or `undefined` if a tuple has none there. */
+export function itemAt({ first, items, last }: ListShape, index: number, length: number): Shape | undefined {
+  return first?.[index] ?? last?.[index - length + last.length] ?? items;
+}
+
+/** Returns the only values that a required field can have, if JSON holds them as they are. */
+export function tagsOf(field: ShapeField | undefined): unknown[] | undefined {
+  if (field?.presence !== "required") return undefined;
+  const tags = membersOf(field.shape, false).flatMap(({ shape }) => ("values" in shape && shape.values) || [undefined]);
+  return tags.every((tag) => /^(string|number|boolean)$/.test(typeof tag)) ? tags : undefined;
+}
+
+/** Returns a function that narrows the members of a union by the field that tells them apart best, if there is one. */
+export function narrowing(members: readonly Member[]): (value: unknown) => readonly Member[] {
+  const fields = members.map(({ shape }) => (isRecord(shape) ? shape.fields : []));
+  let best: { name: string; byTag: Map<unknown, Member[]> } | undefined;
+  for (const { name } of (members.length > 1 && fields[0]) || []) {
+    const tags = fields.map((own) => tagsOf(own.find((field) => field.name === name)));
+    if (tags.includes(undefined)) continue;
+    const byTag = new Map<unknown, Member[]>();
+    for (const [i, member] of members.entries()) {
+      for (const tag of tags[i] ?? []) byTag.set(tag, [...(byTag.get(tag) ?? []), member]);
+    }
+    if (byTag.size > (best?.byTag.size ?? 0)) best = { name, byTag };
+  }
+  if (best === undefined) return () => members;
+  const { name, byTag } = best;
+  return (value) => byTag.get((value as Record<string, unknown> | undefined)?.[name]) ?? members;
+}
+
+/** Returns a function that prepares each shape once. */
+export function oncePerShape<T>(prepare: (shape: Shape) => T): (shape: Shape) => T {
+  const prepared = new Map<Shape, T>();
+  return (shape) => prepared.get(shape) ?? (prepared.set(shape, prepare(shape)).get(shape) as T);
+}

@@ -1,0 +1,108 @@
+// Which part of a topic's definition describes which part of a validator.
+import { type AvroField, type AvroRecord, type AvroType, fieldNamed } from "../avro-type.ts";
+import { fieldLike, isBigNumber } from "../json/java-json.ts";
+import { type JsonDialect, javaClassOf } from "../json/json-dialect.ts";
+import { timeTypeOf } from "../logical-types.ts";
+import { type Misfit, namesOf } from "../misfit.ts";
+import { type Alternative, alternativesOf, oncePerShape, tagsOf } from "./alternatives.ts";
+import { isAvroName } from "./avro-definition.ts";
+import type { ObjectShape, ShapeField } from "./shape.ts";
+
+export const NOT_DEFINED = "is required, but the topic's definition does not have it";
+
+export function canBeMissing({ shape, presence }: ShapeField): boolean {
+  return presence !== "required" || alternativesOf(shape).some(({ kind }) => /null|undefined|any/.test(kind));
+}
+
+/** Returns whether an object has the tag of a union that a record stands for. The record need not list its other fields yet. */
+export function isEventOf({ fields = [] }: ObjectShape, type: AvroRecord): boolean {
+  const isListed = ({ name }: ShapeField): boolean => fieldNamed(type, name) !== undefined || !isAvroName(name);
+  return type.properties.union === true && fields.some((field) => tagsOf(field) !== undefined && isListed(field));
+}
+
+export function sharesField({ fields = [] }: ObjectShape, type: AvroRecord): boolean {
+  return fields.some(({ name }) => fieldLike(name, type) !== undefined);
+}
+
+/** Returns the field of a record that describes a validator's field. Java writes other names than it registers. */
+export function fieldFor(
+  field: ShapeField,
+  shape: ObjectShape,
+  type: AvroRecord,
+  dialect: JsonDialect | undefined,
+): AvroField | undefined {
+  const defined = fieldNamed(type, (dialect === "java" && fieldLike(field.name, type)) || field.name);
+  if (defined !== undefined || dialect !== "java" || canBeMissing(field)) return defined;
+  // `@JsonProperty` mostly shortens a name or spells it out, as `qty` for `quantity`.
+  const taken = new Set(shape.fields?.map(({ name }) => fieldLike(name, type)));
+  return type.fields.find(
+    ({ name }) => !taken.has(name) && (abbreviates(name, field.name) || abbreviates(field.name, name)),
+  );
+}
+
+function abbreviates(short: string, long: string): boolean {
+  const letters = short.toLowerCase().replaceAll(/[^a-z0-9]/g, "");
+  const words = long
+    .replaceAll(/[A-Z]/g, " $&")
+    .toLowerCase()
+    .split(/[^a-z0-9]/);
+  const start = words.findIndex((word) => word[0] === letters[0]);
+  let found = 0;
+  for (const letter of start < 0 ? "" : words.slice(start).join("")) if (letter === letters[found]) found++;
+  return found > 1 && found === letters.length;
+}
+
+/** Returns whether the JSON of a type can stand for a value without parts. Without a dialect, it must be our own form. */
+export function isFormOf({ kind }: Alternative, type: AvroType, dialect: JsonDialect | undefined): boolean {
+  const isJava = dialect === "java";
+  const isTime = dialect !== undefined && timeTypeOf(type) !== undefined;
+  // `@JsonValue` writes a class as one of its fields.
+  if (isJava && type.kind === "record") return type.fields.length === 1;
+  switch (kind) {
+    case "string":
+      return /string|enum|bytes|fixed/.test(type.kind) || (isJava && (isTime || type.kind === "long"));
+    case "date":
+      return type.kind === "string" || isTime || (dialect !== undefined && type.kind === "long");
+    case "bytes":
+      return /bytes|fixed/.test(type.kind) || (dialect !== undefined && type.kind === "string");
+    case "int":
+    case "long":
+    case "double":
+    case "bigint":
+      return (
+        /int|long|float|double/.test(type.kind) || isBigNumber(type) || (dialect !== undefined && type.kind === "enum")
+      );
+    case "array":
+      return isTime;
+    case "object":
+      return isJava && (type.kind === "enum" || (type.kind === "string" && javaClassOf(type) !== ""));
+    default:
+      return type.kind === (kind === "undefined" ? "null" : kind);
+  }
+}
+
+export function mismatch({ kind }: Alternative, type: AvroType): Misfit {
+  const name = /^(int|long|double)$/.test(kind) ? "number" : kind;
+  return { path: [], problem: `has the type ${name} in the validator, but ${namesOf(type)} in the topic's definition` };
+}
+
+export function under(key: string, { path, problem }: Misfit): Misfit {
+  return { path: [key, ...path], problem };
+}
+
+export function deepest(misfits: readonly Misfit[]): Misfit | undefined {
+  return misfits.toSorted((a, b) => b.path.length - a.path.length)[0];
+}
+
+/** Compares each pair once. A pair that contains itself has the result `inner` there. */
+export function oncePerPair<T>(
+  inner: T,
+  compare: (shape: Alternative, type: AvroType) => T,
+): (shape: Alternative, type: AvroType) => T {
+  const resultsOf = oncePerShape(() => new Map<AvroType, T>());
+  return (shape, type) => {
+    const results = resultsOf(shape);
+    if (!results.has(type)) results.set(type, inner).set(type, compare(shape, type));
+    return results.get(type) as T;
+  };
+}

@@ -1,0 +1,67 @@
+// Whether a validator can read anything that a topic's definition describes.
+
+import { type AvroRecord, type AvroType, branchesOf, typeUnder } from "../avro-type.ts";
+import { isOpaque, type JsonDialect } from "../json/json-dialect.ts";
+import type { Misfit } from "../misfit.ts";
+import { alternativesOf, isEmpty, isRecord, unionOf } from "./alternatives.ts";
+import { eventsOf, isAvroName, itemsOf } from "./avro-definition.ts";
+import {
+  canBeMissing,
+  deepest,
+  fieldFor,
+  isEventOf,
+  isFormOf,
+  mismatch,
+  NOT_DEFINED,
+  oncePerPair,
+  sharesField,
+  under,
+} from "./correspondence.ts";
+import type { ObjectShape, Shape } from "./shape.ts";
+
+/** Returns the field because of which a validator rejects every value of a type, or all but the empty ones. */
+export function unreadablePart(root: Shape, rootType: AvroType, dialect: JsonDialect | undefined): Misfit | undefined {
+  const compare = oncePerPair<Misfit | undefined>(undefined, (shape, type) => {
+    if (isOpaque(type) || shape.kind === "any" || shape.kind === "hidden") return undefined;
+    if (isRecord(shape) && type.kind === "record") return record(shape, type, false);
+    const isObject = shape.kind === "object" || shape.kind === "map";
+    const isList = shape.kind === "array" || shape.kind === "set";
+    if (isObject && type.kind === "record") return undefined;
+    if (type.kind === (isObject ? "map" : isList && "array"))
+      return either(unionOf(itemsOf(shape)), typeUnder(type) as AvroType);
+    const coerces = "coerces" in shape && shape.coerces && shape.kind !== "date";
+    return coerces || isFormOf(shape, type, dialect ?? "plain") ? undefined : mismatch(shape, type);
+  });
+
+  function either(shape: Shape, type: AvroType): Misfit | undefined {
+    const shapes = alternativesOf(shape).filter((alternative) => !isEmpty(alternative));
+    const types = branchesOf(type).filter(({ kind }) => kind !== "null");
+    const misfits = shapes.flatMap((alternative) =>
+      types.map((branch) => {
+        // Java registers only the base class of a union.
+        const isSubclass =
+          dialect === "java" && branch.kind === "record" && isRecord(alternative) && eventsOf(unionOf(shapes));
+        return isSubclass && sharesField(alternative, branch)
+          ? record(alternative, branch, true)
+          : compare(alternative, branch);
+      }),
+    );
+    return misfits.includes(undefined) ? undefined : deepest(misfits as Misfit[]);
+  }
+
+  function record(shape: ObjectShape, type: AvroRecord, isSubclass: boolean): Misfit | undefined {
+    for (const field of shape.fields ?? []) {
+      const { name } = field;
+      const defined = fieldFor(field, shape, type, dialect);
+      const misfit = defined && either(field.shape, defined.type);
+      // The field can belong to another event, and this event can be new to the topic.
+      if (misfit !== undefined && !(isEventOf(shape, type) && canBeMissing(field))) return under(name, misfit);
+      const isUnlisted =
+        isSubclass || isEventOf(shape, type) || (!isAvroName(name) && type.properties.otherKeys === true);
+      if (defined === undefined && !canBeMissing(field) && !isUnlisted) return { path: [name], problem: NOT_DEFINED };
+    }
+    return undefined;
+  }
+
+  return either(root, rootType);
+}
