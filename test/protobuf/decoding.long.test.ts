@@ -83,6 +83,14 @@ function outcome(decode: () => unknown): unknown {
   }
 }
 
+/** Removes the scalars that protobufjs has filled in. */
+function withoutUnset(filled, sent): unknown {
+  const isScalar = (part): boolean => typeof part !== "object" || part instanceof Uint8Array;
+  if (sent === undefined || isScalar(filled) || Array.isArray(filled)) return filled;
+  const kept = Object.entries(filled).filter(([name, part]) => Object.hasOwn(sent, name) || !isScalar(part));
+  return Object.fromEntries(kept.map(([name, part]) => [name, withoutUnset(part, sent[name])]));
+}
+
 describe.each(Object.entries(FILES))("%s", (syntax, file) => {
   const parse = () => protobuf.parse(file).root.lookupType("p.M");
   const type = parse();
@@ -90,8 +98,10 @@ describe.each(Object.entries(FILES))("%s", (syntax, file) => {
   const definition = new TextDecoder().decode(schema.info.schema);
   // An edition is registered as proto2.
   const codecs = [schema, protobufSchema(parse()), ...(syntax === "edition" ? [] : [protobufNativeSchema(definition)])];
-  const judged = (bytes): unknown =>
-    type.toObject(type.decode(bytes), { enums: String, defaults: true, longs: BigInt });
+  const judged = (bytes): unknown => {
+    const plain = (defaults: boolean) => type.toObject(type.decode(bytes), { enums: String, defaults, longs: BigInt });
+    return syntax === "edition" ? withoutUnset(plain(true), plain(false)) : plain(true);
+  };
 
   it("writes the same bytes as protobufjs, and reads and merges them alike", () => {
     const check = (value, second): void => {
@@ -99,7 +109,8 @@ describe.each(Object.entries(FILES))("%s", (syntax, file) => {
       const both = Buffer.concat([bytes, schema.encode(second)]);
       for (const codec of codecs) {
         expect(codec.encode(value)).toEqual(bytes);
-        expect(Object.entries(codec.decode(bytes))).toEqual(Object.entries(judged(bytes)));
+        expect(codec.decode(bytes)).toEqual(judged(bytes));
+        if (syntax !== "edition") expect(Object.keys(codec.decode(bytes))).toEqual(Object.keys(judged(bytes)));
         expect(codec.decode(both)).toEqual(judged(both));
       }
     };

@@ -90,7 +90,7 @@ const SAMPLES: Sample[] = [
   },
   {
     name: "edition",
-    files: ['edition = "2023"; package shop; message Order { int32 n = 1; repeated int32 all = 2; }'],
+    files: ['edition = "2023"; package shop; message Order { int32 n = 1; repeated int32 all = 2; int32 unset = 3; }'],
     value: { n: 0, all: [1, 2] },
     lines: ["n: 0", "all: 2"],
   },

@@ -5,9 +5,10 @@ import { toBase64 } from "@pulsewire/runtime";
 import type { Enum, NamespaceBase, ReflectionObject, Service, Type } from "protobufjs";
 import { defaultText } from "./protobuf-defaults.ts";
 import type { ProtobufNativeDefinition } from "./registered-type.ts";
-import { correctTypeNames, isEnum, isService, isType, mapEntryName, typeNamed } from "./type-names.ts";
+import { correctTypeNames, isEnum, isService, isType, mapEntryName, staysUnset, typeNamed } from "./type-names.ts";
 
 interface FieldProto {
+  name: string;
   typeName?: string;
   oneofIndex?: number;
   defaultValue?: string;
@@ -18,7 +19,7 @@ interface MessageProto {
   name: string;
   field: FieldProto[];
   nestedType: MessageProto[];
-  oneofDecl: unknown[];
+  oneofDecl: ({ name: string } | undefined)[];
 }
 
 interface FileProto {
@@ -173,6 +174,7 @@ function repaired(type: Type, proto: MessageProto): MessageProto {
   proto.field = ownFields(type).map((field) => {
     const described = proto.field[type.fieldsArray.indexOf(field)] as FieldProto;
     if (field.partOf) described.oneofIndex = oneofs.indexOf(field.partOf);
+    else if (staysUnset(field)) described.oneofIndex = addOneof(proto, type, described.name);
     const canPack = field.repeated && !isType(field.resolvedType) && field.type !== "string" && field.type !== "bytes";
     if (described.options?.packed && !canPack) delete described.options.packed;
     if (field.options?.default !== undefined) described.defaultValue = defaultText(field);
@@ -190,6 +192,14 @@ function repaired(type: Type, proto: MessageProto): MessageProto {
   });
   for (const nested of type.nestedArray.filter(isType)) repaired(nested, proto.nestedType[next++] as MessageProto);
   return proto;
+}
+
+/** Adds a oneof for one field, and returns its index. In proto2, only this keeps readers from filling in the default. */
+function addOneof(proto: MessageProto, type: Type, field: string): number {
+  const members = [...proto.field, ...proto.oneofDecl, ...type.nestedArray];
+  let name = `_${field}`;
+  while (members.some((member) => member?.name === name)) name = `X${name}`;
+  return proto.oneofDecl.push({ name }) - 1;
 }
 
 /** Removes the options of editions from descriptors, because proto2 does not allow them. */

@@ -44,7 +44,9 @@ class MessageDecoder {
   constructor(fields: readonly MessageField[], decoders: Map<MessageType, MessageDecoder>) {
     this.#decoders = decoders;
     this.#required = fields.filter(({ label }) => label === "required").map(({ name }) => name);
-    const singles = fields.filter((field) => !isList(field) && field.key === undefined && field.oneof === undefined);
+    const singles = fields.filter(
+      (field) => !isList(field) && field.key === undefined && field.oneof === undefined && !field.staysUnset,
+    );
     this.#defaults = [
       ...fields.filter(isList).map(({ name }) => [name, () => []] as const),
       ...fields.filter(({ key }) => key !== undefined).map(({ name }) => [name, () => ({})] as const),

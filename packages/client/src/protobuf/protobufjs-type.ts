@@ -15,7 +15,7 @@ import { nativeDefinition } from "./native-definition.ts";
 import { defaultText } from "./protobuf-defaults.ts";
 import { protobufBytes } from "./protobuf-value.ts";
 import type { Naming, ProtobufNativeDefinition } from "./registered-type.ts";
-import { correctTypeNames, isType } from "./type-names.ts";
+import { correctTypeNames, isType, staysUnset } from "./type-names.ts";
 
 /** protobufjs has no public member for these features, and its older versions lack them. */
 interface Featured {
@@ -67,6 +67,7 @@ function fieldOf(field: Field, type: ValueType): MessageField {
     label: labelOf(field, type),
     key: field.map ? ((field as unknown as MapField).keyType as ScalarType) : undefined,
     oneof: field.partOf?.name,
+    staysUnset: staysUnset(field),
     isGroup: !field.map && Boolean(field.delimited ?? (field.resolvedType as { group?: boolean } | null)?.group),
     checksUtf8: (field as Featured)._features?.utf8_validation === "VERIFY",
     defaultText: field.options?.default === undefined ? undefined : defaultText(field),

@@ -68,6 +68,7 @@ const PROTO3: Features = { ...EDITIONS, fieldPresence: FeatureSet_FieldPresence.
 interface Scope {
   readonly name: string;
   readonly features: Features;
+  readonly isEdition: boolean;
   readonly oneofs?: DescriptorProto["oneofDecl"];
 }
 
@@ -111,7 +112,7 @@ class Linker {
   link(files: readonly FileDescriptorProto[]): ReadonlyMap<string, MessageType | EnumType> {
     for (const file of files) {
       const defaults = file.syntax === "proto3" ? PROTO3 : file.syntax === "editions" ? EDITIONS : PROTO2;
-      const scope = { name: file.package, features: inherited(defaults, file) };
+      const scope = { name: file.package, features: inherited(defaults, file), isEdition: defaults === EDITIONS };
       this.#declare(scope, file.messageType, file.enumType, file.extension);
     }
     for (const [proto, scope] of this.#fields) {
@@ -151,7 +152,7 @@ class Linker {
           return found instanceof MessageType ? found : undefined;
         }),
       );
-      const inner = { name, features: inherited(scope.features, proto), oneofs: proto.oneofDecl };
+      const inner = { ...scope, name, features: inherited(scope.features, proto), oneofs: proto.oneofDecl };
       this.#declare(inner, proto.nestedType, proto.enumType, [...proto.field, ...proto.extension]);
     }
   }
@@ -205,14 +206,16 @@ class Linker {
     const isDelimited =
       proto.type === FieldDescriptorProto_Type.GROUP ||
       features.messageEncoding === FeatureSet_MessageEncoding.DELIMITED;
+    const label = entry !== undefined ? "map" : hasOneof ? "optional" : labelOf(proto, type, features);
     return {
       name: named(proto[this.#naming] || proto.name),
       protoName: named(proto.name),
       number,
       type,
-      label: entry !== undefined ? "map" : hasOneof ? "optional" : labelOf(proto, type, features),
+      label,
       key,
       oneof: hasOneof ? scope.oneofs?.[proto.oneofIndex]?.name : undefined,
+      staysUnset: scope.isEdition && label === "optional" && !(type instanceof MessageType),
       isGroup: isDelimited && entry === undefined && type instanceof MessageType,
       checksUtf8: features.utf8Validation === FeatureSet_Utf8Validation.VERIFY,
       defaultText: proto.defaultValue || undefined,

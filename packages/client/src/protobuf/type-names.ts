@@ -65,3 +65,11 @@ function correctExtension({ parent, extend = "", extensionField: copy }: Field):
   extended.add(copy);
   correctField(copy);
 }
+
+/** Returns whether a resolved field is a scalar or an enum of an edition that tracks presence. */
+export function staysUnset(field: Field): boolean {
+  let top: ReflectionObject = field.declaringField ?? field;
+  while (isType(top.parent)) top = top.parent;
+  const isEdition = /^\d/.test((top as { _edition?: string | null })._edition ?? "");
+  return isEdition && Boolean(field.hasPresence) && !field.required && !isType(field.resolvedType);
+}

@@ -1,4 +1,4 @@
-import { correctTypeNames } from "@pulsewire/client/protobuf-names";
+import { correctTypeNames, staysUnset } from "@pulsewire/client/protobuf-names";
 import { jsonIn, textMember } from "@pulsewire/workbench/schemas/json";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import protobuf, { type Field, type Root, type Type } from "protobufjs";
@@ -92,7 +92,7 @@ function modelOf(main: Type, models: Models, documented: Root | undefined): Prot
       const { name, id, partOf } = field.resolve();
       const entry = entryOf(field);
       const item = entry?.fieldsById[2]?.resolve() ?? field;
-      const presence = field.required ? "required" : partOf ? "optional" : "defaulted";
+      const presence = field.required ? "required" : partOf || staysUnset(field) ? "optional" : "defaulted";
       fields.push({
         name,
         number: id,
