@@ -2,7 +2,7 @@ import { joinLengthPrefixed, splitLengthPrefixed } from "@pulsewire/protocol";
 import { InvalidConfigurationError, reasonOf, SchemaError } from "../errors/errors.ts";
 import { checkOptions, oneOf } from "../options/check-options.ts";
 import { checkSchema } from "./check-schema.ts";
-import { negotiatorOf, type Reading, readerFor, withNegotiator } from "./negotiator.ts";
+import { abilitiesOf, type Negotiator, negotiatorOf, type Reading, readerFor, withAbilities } from "./negotiator.ts";
 import type { Schema, SchemaReader } from "./schema.ts";
 import { isSchemaTypeName, type SchemaInfo } from "./schema-info.ts";
 
@@ -52,18 +52,30 @@ export function keyValueSchema<K, V, KR = K, VR = V>(
   };
   const needsWriter = key.readerFor !== undefined || value.readerFor !== undefined;
   const pair = needsWriter ? { ...schema, readerFor: readerOf } : schema;
-  if (negotiatorOf(key) === undefined && negotiatorOf(value) === undefined) return pair;
+  if (abilitiesOf(key) === undefined && abilitiesOf(value) === undefined) return pair;
+  return withAbilities(pair, {
+    negotiator:
+      (negotiatorOf(key) ?? negotiatorOf(value)) && pairNegotiator(pair as Schema<unknown>, [key, value], separated),
+    readerFor: (writer) => (needsWriter || writer?.type === "KEY_VALUE" ? readerOf(writer) : pair),
+  });
+}
+
+type Part = Schema<never, unknown>;
+
+function pairNegotiator(pair: Schema<unknown>, [key, value]: [Part, Part], separated: boolean): Negotiator {
   const encoding = separated ? "SEPARATED" : "INLINE";
   /** Calls a function for the key and the value, with their parts of the topic's schema. */
-  const both = <T>(registered: SchemaInfo, use: (part: Schema<never, unknown>, info: SchemaInfo) => T): [T, T] => {
+  const both = <T>(registered: SchemaInfo, use: (part: Part, info: SchemaInfo) => T): [T, T] => {
     const parts = keyValueParts(registered);
     return [use(key, parts.key), use(value, parts.value)];
   };
-  return withNegotiator(pair, {
+  return {
     writerFor(registered) {
-      if (registered?.type !== "KEY_VALUE") return pair as Schema<unknown>;
+      if (registered?.type !== "KEY_VALUE") return pair;
       const parts = both(registered, (part, info) => negotiatorOf(part)?.writerFor(info) ?? bound(part, info));
-      return (parts[0] === key && parts[1] === value ? pair : keyValueSchema(...parts, options)) as Schema<unknown>;
+      return (
+        parts[0] === key && parts[1] === value ? pair : keyValueSchema(...parts, { encoding })
+      ) as Schema<unknown>;
     },
     fallbackFor(registered) {
       if (registered.type !== "KEY_VALUE") throw new TypeError(`the topic has a schema of the type ${registered.type}`);
@@ -81,8 +93,7 @@ export function keyValueSchema<K, V, KR = K, VR = V>(
       });
       return { offer: keyValueInfo(first.offer, second.offer, encoding), problem: first.problem ?? second.problem };
     },
-    readerFor: (writer) => (needsWriter || writer?.type === "KEY_VALUE" ? readerOf(writer) : pair),
-  });
+  };
 }
 
 /** Returns whether a part takes its dialect of JSON from the topic. */

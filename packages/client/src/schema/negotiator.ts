@@ -12,8 +12,6 @@ export interface Negotiator {
   fallbackFor(registered: SchemaInfo): SchemaInfo;
   /** Throws if the consumer can read nothing, and the broker would not notice. */
   readingOf(registered: SchemaInfo | undefined): Reading;
-  /** Unlike `Schema.readerFor`, the writer's version is only a help. */
-  readerFor(writer: SchemaInfo | undefined): SchemaReader<unknown>;
 }
 
 /** How a consumer subscribes. */
@@ -23,16 +21,29 @@ export interface Reading {
   readonly problem?: string | undefined;
 }
 
+/** Unlike `Schema.readerFor`, it also works if the registry has lost the writer's version. */
+export type VersionReader = (writer: SchemaInfo | undefined) => SchemaReader<unknown>;
+
+/** What the schema of a validator can do beyond the public interface. */
+interface Abilities {
+  readonly negotiator?: Negotiator | undefined;
+  readonly readerFor?: VersionReader;
+}
+
 /** Other copies of this package use the same key. */
-const KEY = Symbol.for("pulsewire.negotiator");
+const KEY = Symbol.for("pulsewire.schema");
 
 /** The property is not enumerable, so that a copy with an application's own `encode` or `decode` does not inherit it. */
-export function withNegotiator<S extends object>(schema: S, negotiator: Negotiator): S {
-  return Object.defineProperty(schema, KEY, { value: negotiator });
+export function withAbilities<S extends object>(schema: S, abilities: Abilities): S {
+  return Object.defineProperty(schema, KEY, { value: abilities });
+}
+
+export function abilitiesOf(schema: object | undefined): Abilities | undefined {
+  return schema && Object.hasOwn(schema, KEY) ? (schema as { [KEY]: Abilities })[KEY] : undefined;
 }
 
 export function negotiatorOf(schema: object | undefined): Negotiator | undefined {
-  return schema && Object.hasOwn(schema, KEY) ? (schema as { [KEY]: Negotiator })[KEY] : undefined;
+  return abilitiesOf(schema)?.negotiator;
 }
 
 /** Returns the schema with which a producer writes to a topic. */
@@ -46,6 +57,6 @@ export function writerFor<S extends Schema<never, unknown> | undefined>(
 /** Returns the reader for the messages of a version. */
 export function readerFor<R>(schema: Schema<never, R>, writer: SchemaInfo | undefined): SchemaReader<R> {
   return (
-    (negotiatorOf(schema)?.readerFor(writer) as SchemaReader<R> | undefined) ?? schema.readerFor?.(writer) ?? schema
+    (abilitiesOf(schema)?.readerFor?.(writer) as SchemaReader<R> | undefined) ?? schema.readerFor?.(writer) ?? schema
   );
 }

@@ -23,7 +23,7 @@ import { reasonOf } from "../errors/errors.ts";
 import { textDecoder, textEncoder } from "../kit/text-codec.ts";
 import { definitionText, jsonInfo, typeOf } from "./definition.ts";
 import { adapting, dialectOf, withDialect } from "./json-dialect.ts";
-import { type Negotiator, withNegotiator } from "./negotiator.ts";
+import { type Negotiator, type VersionReader, withAbilities } from "./negotiator.ts";
 import type { Schema } from "./schema.ts";
 import type { SchemaInfo } from "./schema-info.ts";
 
@@ -71,30 +71,36 @@ export function validatorSchema(validator: StandardValidator, options: Validator
     const written = version?.type === "JSON" ? typeOf(version) : undefined;
     const writer = written === undefined ? own : jsonTypeOf(written, dialect);
     const isForeign = dialect === "java" || (writer !== undefined && typesIn(writer).some(timeTypeOf));
-    const type = isDerived ? (isForeign ? writer : undefined) : own;
+    const type = definition ? own : isForeign ? writer : undefined;
     return { info: info && withDialect(info, dialect), ...codec({ type, writer, dialect }, isDerived) };
   };
   const hasBytes = defined !== undefined && typesIn(defined).some(({ kind }) => kind === "bytes");
   // A derived definition has the validator's own names and forms, so only its bytes depend on the dialect.
   const schema = adapting(make, dialect, isDerived && !hasBytes ? undefined : defined);
   // Bytes cannot be read without the writer's version. Other values stay readable without the registry.
-  if (hasBytes && shapesIn(early).some(({ kind }) => kind === "bytes"))
-    schema.readerFor = (writer) => make(dialect, writer);
-  if (!isDerived) return schema;
-  // Other clients can share the version that Python has registered, so its payloads are told by their layout.
-  const readerFor: Negotiator["readerFor"] = (writer) =>
-    make(dialect ?? (dialectOf(writer) === "java" ? "java" : undefined), writer);
-  return negotiating(schema, { shape: () => reader().shape, codec, dialect, readerFor });
+  const takesBytes = shapesIn(early).some(({ kind }) => kind === "bytes");
+  if (hasBytes && takesBytes) schema.readerFor = (writer) => make(dialect, writer);
+  const { decode } = schema;
+  const readerFor: VersionReader = (writer) => {
+    // An application can replace a method of the schema, as a spy in a test does.
+    if (schema.decode !== decode) return schema.readerFor?.(writer) ?? schema;
+    // Without a definition, bytes are base64 in every version.
+    if (definition === false && takesBytes) return schema;
+    // Other clients can share the version that Python has registered, so its payloads are told by their layout.
+    return make(dialect ?? (dialectOf(writer) === "java" ? "java" : undefined), writer);
+  };
+  const negotiator = isDerived ? negotiatorFor(schema, { shape: () => reader().shape, codec, dialect }) : undefined;
+  return withAbilities(schema, { negotiator, readerFor });
 }
 
-interface Derived extends Pick<Negotiator, "readerFor"> {
+interface Derived {
   shape(): Shape;
   readonly codec: Codec;
   readonly dialect: JsonDialect | undefined;
 }
 
-function negotiating(schema: Schema<unknown>, { shape, codec, dialect, readerFor }: Derived): Schema<unknown> {
-  const { encode, decode, info: own } = schema;
+function negotiatorFor(schema: Schema<unknown>, { shape, codec, dialect }: Derived): Negotiator {
+  const { encode, info: own } = schema;
   const topicOf = (info: SchemaInfo | undefined): TopicDefinition | undefined => {
     const type = info?.type === "JSON" ? typeOf(info) : undefined;
     return type && { text: textOf(info), type, dialect: dialectOf(info) };
@@ -126,7 +132,7 @@ function negotiating(schema: Schema<unknown>, { shape, codec, dialect, readerFor
     writerFor(registered) {
       if (registered === undefined || dialectOf(registered) === undefined || schema.encode !== encode) return schema;
       if (dialect !== undefined && textOf(registered) === textOf(own)) return schema;
-      return adopted(registered) ?? withNegotiator({ ...(schema.bind?.(registered) ?? schema) }, negotiator);
+      return adopted(registered) ?? withAbilities({ ...(schema.bind?.(registered) ?? schema) }, { negotiator });
     },
     fallbackFor(registered) {
       // Report what no conversion could solve, before what only this producer cannot.
@@ -143,10 +149,8 @@ function negotiating(schema: Schema<unknown>, { shape, codec, dialect, readerFor
       if (eventsOf(shape()) !== undefined) throw new TypeError(problem);
       return { offer: own, problem };
     },
-    // An application can replace a method of the schema, as a spy in a test does.
-    readerFor: (writer) => (schema.decode === decode ? readerFor(writer) : (schema.readerFor?.(writer) ?? schema)),
   };
-  return withNegotiator(schema, negotiator);
+  return negotiator;
 }
 
 function textOf(info: SchemaInfo | undefined): string {

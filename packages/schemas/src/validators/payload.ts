@@ -131,11 +131,11 @@ export class Payload {
     return isText && !isBase64 ? new TextEncoder().encode(json) : bytesOfBase64(json);
   }
 
-  /** Returns a time in the unit of the definition, if the JSON has it in another form. */
+  /** Returns a time in the unit of the definition, unless the JSON has it as a whole number. */
   #units(json: unknown, path: Path): bigint | undefined {
     if (this.#origin.type === undefined) return undefined;
     const time = this.#typesAt(path).map(timeTypeOf).find(Boolean);
-    return time && this.#time(time, json, path);
+    return time && !Number.isInteger(this.#exact(json, path)) ? this.#time(time, json, path) : undefined;
   }
 
   #time(time: TimeType, json: unknown, path: Path): bigint | undefined {

@@ -7,7 +7,7 @@ import { findInCauses, ownTrouble, troubleOf } from "../../../errors/trouble.ts"
 import { isTextDecoder } from "../../../kit/text-codec.ts";
 import type { Message } from "../../../messages/message.ts";
 import { wholeTopic } from "../../../messages/parse-topic.ts";
-import { negotiatorOf, readerFor } from "../../../schema/negotiator.ts";
+import { abilitiesOf, readerFor } from "../../../schema/negotiator.ts";
 import type { Schema, SchemaReader } from "../../../schema/schema.ts";
 import type { SchemaInfo } from "../../../schema/schema-info.ts";
 import { type SchemaOrigin, schemaOrigin } from "./schema-origin.ts";
@@ -43,7 +43,7 @@ export class ValueReader {
 
   constructor(schema: Schema<never, unknown>, topic: string, fetch: FetchSchema, context: ClientContext) {
     this.#schema = schema;
-    this.#usesWriter = schema.readerFor !== undefined || negotiatorOf(schema) !== undefined;
+    this.#usesWriter = schema.readerFor !== undefined || abilitiesOf(schema) !== undefined;
     this.#topic = topic;
     this.#fetch = fetch;
     this.#context = context;
