@@ -2,5 +2,7 @@
 CREATE TABLE charges (
   order_id text PRIMARY KEY,
   customer text NOT NULL,
-  total numeric(12, 2) NOT NULL
+  total numeric(12, 2) NOT NULL,
+  paid_at timestamptz,
+  cancel_reason text
 );

@@ -18,6 +18,16 @@ export async function storeCharge(orderId: string, charge: { customer: string; t
   ]);
 }
 
+export async function storePayment(orderId: string, paidAt: Date): Promise<void> {
+  if (DATABASE_URL === undefined) return console.log("payment", orderId, paidAt);
+  await pool.query("UPDATE charges SET paid_at = $2 WHERE order_id = $1", [orderId, paidAt]);
+}
+
+export async function storeCancellation(orderId: string, reason: string): Promise<void> {
+  if (DATABASE_URL === undefined) return console.log("cancellation", orderId, reason);
+  await pool.query("UPDATE charges SET cancel_reason = $2 WHERE order_id = $1", [orderId, reason]);
+}
+
 export function closeDatabase(): Promise<void> {
   return pool.end();
 }

@@ -3,8 +3,9 @@ import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { PulsarClient, PulsarError } from "@pulsewire/client";
-import { Order, orders, startBilling } from "./billing.ts";
+import { startBilling } from "./billing.ts";
 import { closeDatabase } from "./database.ts";
+import { OrderEvent, orders } from "./topics.ts";
 
 const client = new PulsarClient({ serviceUrl: process.env.PULSAR_URL ?? "pulsar://localhost:6650", logger: console });
 await startBilling(client);
@@ -22,11 +23,13 @@ const server = createServer(async (request, response) => {
   }
   if (request.method !== "POST" || request.url !== "/orders") return respond(response, 404, { error: "unknown path" });
   try {
-    const order = Order.parse({ id: crypto.randomUUID(), ...JSON.parse(await text(request)) });
-    const id = await client.send(orders, order);
+    const body = JSON.parse(await text(request));
+    // A request without a type places a new order.
+    const event = OrderEvent.parse("type" in body ? body : { type: "placed", id: crypto.randomUUID(), ...body });
+    const id = await client.send(orders, event);
     respond(response, 201, { id: id.toString() });
   } catch (error) {
-    // Pulsar could not store a valid order, so the caller can try again.
+    // Pulsar could not store a valid event, so the caller can try again.
     const status = error instanceof PulsarError ? 503 : 400;
     respond(response, status, { error: String(error) });
   }

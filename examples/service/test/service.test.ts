@@ -1,12 +1,13 @@
 import assert from "node:assert/strict";
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { request } from "node:http";
 import { createInterface } from "node:readline";
 import { after, before, test } from "node:test";
+import { promisify } from "node:util";
 import { useTestCluster } from "@pulsewire/server/testing";
-import { invoices } from "../src/billing.ts";
+import { invoices } from "../src/topics.ts";
 
 const cluster = useTestCluster({ before, after }, { failOnPitfalls: true });
 
@@ -109,4 +110,9 @@ test("an invalid order is rejected", async () => {
   const service = await startService();
   assert.equal((await order(service, "customer-1", -1)).status, 400);
   await stopService(service);
+});
+
+test("the cluster accepts the definitions of the topics", async () => {
+  const { stdout } = await promisify(execFile)("npm", ["run", "check", "--", "--admin-url", cluster().adminUrl]);
+  assert.match(stdout, /2 of 2 definitions are compatible/);
 });

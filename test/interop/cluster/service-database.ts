@@ -16,7 +16,13 @@ const RECORDER = `
     PERFORM pg_sleep(0.02);
     RETURN NEW;
   END $$;
-  CREATE TRIGGER record BEFORE INSERT ON charges FOR EACH ROW EXECUTE FUNCTION record();`;
+  CREATE TRIGGER record BEFORE INSERT ON charges FOR EACH ROW EXECUTE FUNCTION record();
+  CREATE FUNCTION record_update() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+    INSERT INTO writes (order_id, customer)
+      VALUES (concat_ws(' ', NEW.order_id, extract(epoch FROM NEW.paid_at)::bigint, NEW.cancel_reason), NEW.customer);
+    RETURN NEW;
+  END $$;
+  CREATE TRIGGER record_update BEFORE UPDATE ON charges FOR EACH ROW EXECUTE FUNCTION record_update();`;
 
 /** More failures than any order reaches. */
 export const ALWAYS = 1_000_000;
@@ -52,7 +58,7 @@ export class ServiceDatabase {
     return new Map(rows.map((row) => [row.order_id, Number(row.total)]));
   }
 
-  /** Returns the ids of the written orders of each customer, with repetitions. */
+  /** Returns the ids of the written orders of each customer, with repetitions. An update also has the new values. */
   async writes(): Promise<Map<string, string[]>> {
     const rows = await this.#query(
       "SELECT customer, array_agg(order_id ORDER BY position) AS ids FROM writes GROUP BY 1",

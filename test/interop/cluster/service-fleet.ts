@@ -15,6 +15,9 @@ export interface Order {
   readonly amount: number;
 }
 
+/** A later event of an order. */
+type OrderUpdate = Omit<Order, "amount"> & ({ type: "paid"; paidAt: Date } | { type: "cancelled"; reason: string });
+
 interface Service {
   readonly child: ChildProcess;
   url?: string | undefined;
@@ -44,8 +47,8 @@ export class ServiceFleet implements Disposable {
   }
 
   /** Starts a process. Resolves when it accepts orders. */
-  async start(): Promise<void> {
-    const args = ["--conditions=source", "--import", "tsx", "examples/service/src/main.ts"];
+  async start(sources = "examples/service/src"): Promise<void> {
+    const args = ["--conditions=source", "--import", "tsx", `${sources}/main.ts`];
     const child = spawnBound(process.execPath, args, { cwd: root, env: this.#env, errors: "pipe" });
     const service: Service = { child, log: "" };
     this.#services.push(service);
@@ -72,7 +75,7 @@ export class ServiceFleet implements Disposable {
   }
 
   /** Sends an order to the processes in turn, until one accepts it. */
-  async place(order: Order): Promise<void> {
+  async place(order: Order | OrderUpdate): Promise<void> {
     for (let attempt = 0; attempt < 100; attempt++) {
       const urls = this.#services.flatMap(({ url }) => url ?? []);
       const status = await this.#post(`${urls[this.#requests++ % urls.length]}/orders`, order).catch(() => undefined);
@@ -87,7 +90,7 @@ export class ServiceFleet implements Disposable {
     this.#agent.destroy();
   }
 
-  async #post(url: string, order: Order): Promise<number> {
+  async #post(url: string, order: Order | OrderUpdate): Promise<number> {
     const [response] = await once(
       request(url, { method: "POST", agent: this.#agent }).end(JSON.stringify(order)),
       "response",

@@ -1,0 +1,17 @@
+import { defineTopic, jsonSchema } from "@pulsewire/client";
+import { z } from "zod";
+
+const order = { id: z.string().min(1), customer: z.string() };
+const Placed = z.object({ type: z.literal("placed"), ...order, amount: z.number().positive() });
+const Paid = z.object({ type: z.literal("paid"), ...order, paidAt: z.coerce.date() });
+const Cancelled = z.object({ type: z.literal("cancelled"), ...order, reason: z.string() });
+
+// The union can gain members. A worker that does not know an event retries it, and the customer's later events wait.
+// Replace all workers before the attempts run out, or deploy them before you send the new event.
+export const OrderEvent = z.discriminatedUnion("type", [Placed, Paid, Cancelled]);
+export type OrderEvent = z.infer<typeof OrderEvent>;
+
+const Invoice = z.object({ orderId: z.string(), customer: z.string(), total: z.number() });
+
+export const orders = defineTopic("orders", { schema: jsonSchema(OrderEvent), key: (event) => event.customer });
+export const invoices = defineTopic("invoices", { schema: jsonSchema(Invoice), key: (invoice) => invoice.customer });
