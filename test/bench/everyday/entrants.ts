@@ -1,10 +1,12 @@
 import { writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import { installAddon } from "../../addon/clients.ts";
 import { launchChromium } from "../../browser/chromium.ts";
 import { buildGo, javaCommand } from "../peers.ts";
 import { output } from "../program.ts";
 import type { BenchServer } from "../servers.ts";
+import { OrderEvent } from "./events.ts";
 import { type Installation, pageScripts } from "./installation.ts";
 import type { Entrant, Side } from "./measure.ts";
 import { orders } from "./orders.ts";
@@ -57,10 +59,21 @@ function assignmentOf(row: Row, { server }: Stage, { addon }: Tools): Assignment
   return { row, serviceUrl: server.serviceUrl, ...(officialApi !== undefined && { officialApi }) };
 }
 
+/** Earlier releases reject a validator whose values are a union. */
+function acceptsUnions({ program }: Installation): boolean {
+  const { jsonSchema } = createRequire(program)("./node_modules/@pulsewire/client/dist/index.cjs");
+  try {
+    return jsonSchema(OrderEvent).info !== undefined;
+  } catch {
+    return false;
+  }
+}
+
 /** Returns how to run a row in JavaScript, or `undefined` if it cannot run on this stage. */
 function entrantOf(name: keyof typeof ROWS, stage: Stage, tools: Tools): Entrant | undefined {
   const row: Row = ROWS[name];
   const { side, installation, server } = stage;
+  if (row.events && side === "baseline" && !acceptsUnions(installation)) return undefined;
   const assignment = assignmentOf(row, stage, tools);
   const args = [...WARM_HEAP_FLAGS, installation.program, JSON.stringify(assignment)];
   if (row.api === "official") {

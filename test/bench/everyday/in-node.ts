@@ -1,11 +1,13 @@
 // The program of a row in Node. Its argument is an `Assignment` in JSON, and `workload.ts` describes its input.
+
 import { createRequire } from "node:module";
 import { createInterface } from "node:readline";
 import { jsonSchema, PulsarClient, type PulsarClientOptions, type Schema } from "@pulsewire/client";
 import { avroSchema } from "@pulsewire/client/avro";
 import type * as Api from "@pulsewire/pulsar-client";
+import { eventValues, OrderEvent } from "./events.ts";
 import { officialWorkload } from "./official-workload.ts";
-import { definition, Order } from "./orders.ts";
+import { definition, Order, orderValues } from "./orders.ts";
 import { ownWorkload } from "./own-workload.ts";
 import type { Row } from "./rows.ts";
 import { sdkTelemetry } from "./telemetry.ts";
@@ -25,7 +27,9 @@ async function workloadOf({ row, serviceUrl, ca, officialApi }: Assignment): Pro
   const tls = ca === undefined ? undefined : { ca };
   const telemetry = row.telemetry && (await sdkTelemetry());
   const client = new PulsarClient(defined<PulsarClientOptions>({ serviceUrl, tls, telemetry }));
-  return ownWorkload(row, client, schemaOf(row));
+  if (row.events)
+    return ownWorkload(row, client, row.value === "zod" ? jsonSchema(OrderEvent) : undefined, eventValues());
+  return ownWorkload(row, client, schemaOf(row), orderValues(row.value));
 }
 
 const perform = performerOf(await workloadOf(JSON.parse(process.argv[2] as string)));

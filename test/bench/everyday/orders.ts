@@ -54,6 +54,24 @@ export function checkOf(value: string | undefined): (order: unknown) => Order {
   return value === "hand-zod" ? (order) => Order.parse(order) : (order) => order as Order;
 }
 
+/** The `ORDER_COUNT` values of a row, and how a program handles their JSON by hand. */
+export interface Values<T> {
+  readonly all: readonly T[];
+  write(value: T): string;
+  read(text: string): T;
+  isWhole(value: T): boolean;
+}
+
+export function orderValues(value: string | undefined): Values<Order> {
+  const check = checkOf(value);
+  return {
+    all: orders,
+    write: (order) => JSON.stringify(check(order)),
+    read: (text) => check(JSON.parse(text)),
+    isWhole: ({ items }) => items.length === 6,
+  };
+}
+
 export function assertUnchanged(isWhole: boolean, type: string | undefined): void {
   if (!isWhole || type !== ORDER_TYPE) throw new Error("a message has changed");
 }

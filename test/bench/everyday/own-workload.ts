@@ -12,41 +12,44 @@ import { lastValueFrom, map, range, take } from "rxjs";
 import {
   assertUnchanged,
   CLOSING_BRACE,
-  checkOf,
   ORDER_COUNT,
   ORDER_TYPE,
   type Order,
   orderBytes,
-  orders,
+  type Values,
 } from "./orders.ts";
 import { type Row, WINDOW } from "./rows.ts";
 import { defined, type Workload } from "./workload.ts";
 
 /** Returns a row's program for our own API. */
-export function ownWorkload(row: Row, client: PulsarClient, schema: Schema<Order> | undefined): Workload {
-  const check = checkOf(row.value);
-  const outgoing = (n: number): ProducerMessage<Order> => {
-    const order = orders[n % ORDER_COUNT] as Order;
+export function ownWorkload<T extends Pick<Order, "id" | "customer">>(
+  row: Row,
+  client: PulsarClient,
+  schema: Schema<T> | undefined,
+  values: Values<T>,
+): Workload {
+  const outgoing = (n: number): ProducerMessage<T> => {
+    const order = values.all[n % ORDER_COUNT] as T;
     const properties = { type: ORDER_TYPE, request: order.id };
     if (schema) return { value: order, key: order.customer, properties };
-    const data = row.value ? Buffer.from(JSON.stringify(check(order))) : (orderBytes[n % ORDER_COUNT] as Uint8Array);
+    const data = row.value ? Buffer.from(values.write(order)) : (orderBytes[n % ORDER_COUNT] as Uint8Array);
     return { data, key: order.customer, properties };
   };
-  const isWhole = (message: Message<Order>): boolean => {
-    if (schema) return message.value.items.length === 6;
-    return row.value ? check(JSON.parse(message.text())).items.length === 6 : message.data.at(-1) === CLOSING_BRACE;
+  const isWhole = (message: Message<T>): boolean => {
+    if (schema) return values.isWhole(message.value);
+    return row.value ? values.isWhole(values.read(message.text())) : message.data.at(-1) === CLOSING_BRACE;
   };
-  const use = (message: Message<Order>): void => {
+  const use = (message: Message<T>): void => {
     const { type } = message.properties;
     assertUnchanged(isWhole(message), type);
   };
 
   return async (topic, count) => {
     const subscribe = () =>
-      client.subscribe(defined<ConsumerOptions<Order>>({ topic, subscription: "s", schema, type: row.type }));
+      client.subscribe(defined<ConsumerOptions<T>>({ topic, subscription: "s", schema, type: row.type }));
     await (await subscribe()).close();
     const producer = await client.createProducer(
-      defined<ProducerOptions<Order>>({
+      defined<ProducerOptions<T>>({
         topic,
         schema,
         compressionType: row.compression,
@@ -67,17 +70,17 @@ export function ownWorkload(row: Row, client: PulsarClient, schema: Schema<Order
       async receive() {
         const consumer = await subscribe();
         if (row.way === "rxjs") {
-          const using = acknowledging(async (message: Message<Order>) => use(message), { stopOnError: true });
+          const using = acknowledging(async (message: Message<T>) => use(message), { stopOnError: true });
           await lastValueFrom(messages$(consumer).pipe(using, take(count)));
         } else if (row.way === "run") {
           const stop = new AbortController();
-          const handler = async (message: Message<Order>): Promise<void> => {
+          const handler = async (message: Message<T>): Promise<void> => {
             use(message);
             if (--left === 0) stop.abort();
           };
           await consumer.run(
             handler,
-            defined<RunOptions<Order>>({ concurrency: row.concurrency, signal: stop.signal, onError: () => "stop" }),
+            defined<RunOptions<T>>({ concurrency: row.concurrency, signal: stop.signal, onError: () => "stop" }),
           );
           if (left > 0) throw new Error(`the handler stopped with ${left} messages left`);
         } else {

@@ -8,6 +8,8 @@ export interface Row {
   readonly transport?: "WebSocket" | "TLS";
   /** How an order becomes bytes. Default: before the measurement. */
   readonly value?: "hand" | "hand-zod" | "zod" | "definition" | "avro";
+  /** Sends a union of ten events with dates and bigints instead of orders. */
+  readonly events?: true;
   /** Default: loops of `send`, and one of `receive` and `acknowledge`. */
   readonly way?: "run" | "rxjs";
   readonly type?: "Shared" | "Key_Shared";
@@ -54,6 +56,8 @@ export const ROWS = {
   "JSON by hand": { value: "hand" },
   "JSON and zod by hand": { value: "hand-zod" },
   "jsonSchema(zod)": { value: "zod" },
+  "union of events by hand": { value: "hand-zod", events: true },
+  "jsonSchema(union of events)": { value: "zod", events: true },
   "jsonSchema(definition)": { value: "definition" },
   avroSchema: { value: "avro" },
   "typed service": TYPED_SERVICE,
