@@ -8,6 +8,7 @@ import {
   instantSchema,
   int32Schema,
   int64Schema,
+  jsonSchema,
   keyValueSchema,
   type Message,
   type ProducerMessage,
@@ -21,9 +22,13 @@ import { topicNamed } from "@pulsewire/tools/target/find-topic";
 import { fromJsonLines, importLines } from "@pulsewire/workbench/messages/import-lines";
 import protobuf from "protobufjs";
 import { expect, it } from "vitest";
+import { z } from "zod";
+import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
+import { useScratch } from "../schema/schema-fixture.ts";
 import { Terminal } from "./messages-fixture.ts";
 
 const terminal = new Terminal();
+const files = useScratch();
 
 const record = (...fields: object[]): object => ({ type: "record", name: "Payment", fields });
 const [FEE, AMOUNT] = [
@@ -219,4 +224,75 @@ it("copies a message that needs chunks in its place, and starts at its id", asyn
   for (const start of [{ from: String(id) }, { last: "2" }]) {
     expect((await terminal.tail(topic, start)).map(({ length }) => length)).toEqual([large.length, 1]);
   }
+});
+
+const Placed = z.object({ type: z.literal("placed"), cents: z.bigint() });
+const Paid = z.object({ type: z.literal("paid"), at: z.date() });
+const Lost = z.object({ type: z.literal("lost"), cents: z.string(), proof: z.instanceof(Uint8Array) });
+const PLACED = { type: "placed", cents: 2n ** 60n + 1n };
+const LOST = { type: "lost", cents: "all", proof: Uint8Array.of(0, 255) };
+
+// Each case has validators that follow each other on a topic, with a value for each.
+it.each<[string, ...[z.ZodType, unknown][]]>([
+  ["a union", [z.union([Placed, Paid]), PLACED], [z.union([Placed, Paid, Lost]), LOST]],
+  [
+    "an opaque root",
+    ...["text", "12", [1, "a"], PLACED].map((value): [z.ZodType, unknown] => [
+      z.union([z.string(), z.tuple([z.number(), z.string()]), Placed]),
+      value,
+    ]),
+  ],
+  [
+    "widened fields",
+    [
+      z.object({ count: z.int32(), event: z.union([Placed, Paid]) }),
+      { count: 1, event: { type: "paid", at: new Date(7) } },
+    ],
+    [z.object({ count: z.int(), event: z.union([Placed, Paid, Lost]) }), { count: 2 ** 40, event: LOST }],
+  ],
+  [
+    "keys that Avro forbids",
+    [z.object({ id: z.string(), "content-type": z.string() }), { id: "a", "content-type": "b" }],
+  ],
+])("copies, sends, returns and types the values of validators with %s", async (_, ...steps) => {
+  const topic = await terminal.topic();
+  const run = async (...args: string[]): Promise<string> => {
+    const [code, output] = await runCli(...args, "--admin-url", terminal.cluster.adminUrl);
+    expect(code, output).toBe(0);
+    return output;
+  };
+  for (const [validator, value] of steps) await terminal.produce({ topic, schema: jsonSchema(validator) }, [{ value }]);
+  const schema = jsonSchema(steps.at(-1)?.[0] as z.ZodType);
+  const sent = steps.map(([, value]) => value);
+  const read = async (name: string, reader: Schema<unknown> = schema) =>
+    (await terminal.stored(name, reader)).map(({ value }) => value);
+  const [copy = ""] = await expectCopies(topic, await terminal.tail(topic, { json: true }));
+  expect(await terminal.send(copy, await terminal.tail(topic)), terminal.errors.join()).toBe(0);
+  expect(await read(copy)).toEqual([...sent, ...sent]);
+
+  const saved = files.write(`${topic}.json`, await run("schema", "get", topic));
+  expect(await run("schema", "upload", topic, saved)).toContain("is already version");
+  await run("schema", "types", topic, "--out", files.path(`${topic}.ts`));
+  const [generated] = Object.values(await import(files.path(`${topic}.ts`))) as [Schema<unknown>];
+  await terminal.produce(
+    { topic: copy, schema: generated },
+    (await read(topic, generated)).map((value) => ({ value })),
+  );
+  expect(await read(copy)).toEqual([...sent, ...sent, ...sent]);
+
+  await using letters = await terminal.client.subscribe({ topic: `${topic}-keep-DLQ`, subscription: "keep" });
+  const failing = await terminal.client.subscribe({
+    topic,
+    schema,
+    subscription: "keep",
+    type: "Shared",
+    negativeAckRedeliveryDelayMs: 1,
+    deadLetterPolicy: { maxRedeliverCount: 1 },
+  });
+  const running = failing.run(() => Promise.reject(new Error("no")), { onError: () => undefined });
+  for (const _ of sent) await letters.receive();
+  await failing.close();
+  await running;
+  await run("dead-letters", topic, "keep", "--redrive", "--yes");
+  expect((await read(topic)).slice(sent.length)).toEqual(expect.arrayContaining(sent));
 });
