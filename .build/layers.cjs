@@ -41,7 +41,7 @@ module.exports = {
     "files terminal",
     ".",
   ],
-  "packages/tools/src/schema": ["cluster types", "files"],
+  "packages/tools/src/schema": ["modules", "cluster types", "files"],
 
   "packages/console/src": [
     ".",

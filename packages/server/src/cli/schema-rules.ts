@@ -8,7 +8,7 @@ import {
   type EarlierVersion,
   incompatibilities,
 } from "../broker/schemas/schema-compatibility.ts";
-import { definitionBytes } from "../broker/schemas/schema-definition.ts";
+import { definitionBytes, definitionText } from "../broker/schemas/schema-definition.ts";
 import { type SchemaInfo, schemaTypeNamed } from "../broker/schemas/schema-info.ts";
 import {
   SCHEMA_COMPATIBILITY_STRATEGIES,
@@ -36,6 +36,16 @@ export function objectionsToConsumer(proposal: Proposal, given: string | undefin
 /** Returns the version that has the same meaning as a definition in Avro's notation. The REST API compares only bytes. */
 export function versionLike(proposal: Proposal): number | undefined {
   return AVRO_NOTATION.includes(proposal.definition.type) ? applied(proposal, sameVersion) : undefined;
+}
+
+/** Returns a definition as clients get it. */
+export function bytesOf(definition: Definition): Uint8Array {
+  return infoOf(definition).data;
+}
+
+/** Returns a client's definition as the REST API takes it. */
+export function textOf(type: string, data: Uint8Array): string {
+  return definitionText({ type: schemaTypeNamed(type) ?? -1, data });
 }
 
 function strategyNamed(name: string | undefined): SchemaCompatibilityStrategy {

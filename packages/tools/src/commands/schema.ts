@@ -10,6 +10,7 @@ import { withTargetOptions } from "../target/target-options.ts";
 const DESCRIPTION = "Reads, registers and checks the schemas of any Pulsar cluster, and writes their TypeScript types.";
 const TOPIC = "name of the topic, such as orders or persistent://public/default/orders";
 const FILE = "an .avsc or .proto file, or a JSON file from `pulsewire schema get` or for pulsar-admin";
+const MODULE = "JavaScript or TypeScript modules that export results of defineTopic, for which the topic is optional";
 const EXISTING = "fail if the topic has no schema yet, as with a misspelt name";
 const EXAMPLES: Readonly<Record<string, string>> = {
   get: "orders --definition > order.avsc",
@@ -51,16 +52,12 @@ function parser(): Command {
     .description("list the existing topics of a namespace that have a schema, or the versions of a topic")
     .argument("[name]", "a namespace such as acme/orders, or a topic (default: public/default)")
     .option("--json", "print the list as JSON");
-  readingFiles(program.command("upload"))
-    .description("register a schema with a topic")
-    .argument("<topic>", TOPIC)
-    .argument("<file>", FILE)
+  takingSchemas(program.command("upload"))
+    .description("register a schema with a topic, or the schemas of the topics that modules define")
     .option("--require-existing", EXISTING)
     .option("--json", "print the version as JSON");
-  readingFiles(program.command("check"))
-    .description("check whether a topic accepts a schema, and say which fields break which readers")
-    .argument("<topic>", TOPIC)
-    .argument("<file>", FILE)
+  takingSchemas(program.command("check"))
+    .description("check a schema, or the topics that modules define, and say which fields break which readers")
     .option("--require-existing", EXISTING)
     .option("--json", "print the verdict and the report as JSON")
     .addHelpText(
@@ -80,7 +77,9 @@ function parser(): Command {
     .option("--client <package>", "where to import the client from (default: as in the nearest package.json)");
   const example = (action: string): string => `pulsewire schema ${action} ${EXAMPLES[action]}`;
   for (const command of program.commands) {
-    withTargetOptions(command).addHelpText("after", examples(example(command.name())));
+    const name = command.name();
+    const ofModule = name === "check" || name === "upload" ? [`pulsewire schema ${name} src/topics.ts`] : [];
+    withTargetOptions(command).addHelpText("after", examples(example(name), ...ofModule));
   }
   return program.addHelpText("after", examples(...["upload", "get", "types"].map(example)));
 }
@@ -103,6 +102,13 @@ async function parseAndRun(
   }
   await program.parseAsync([...args], { from: "user" });
   return code;
+}
+
+function takingSchemas(command: Command): Command {
+  return readingFiles(command)
+    .usage("[options] <topic> <file> | [topics...] <modules...>")
+    .argument("<topic>", TOPIC)
+    .argument("[file...]", `${FILE}; or ${MODULE}`);
 }
 
 function readingFiles(command: Command): Command {

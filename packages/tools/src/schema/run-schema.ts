@@ -5,6 +5,9 @@ import { printable } from "../printable.ts";
 import { checkSchema, uploadSchema } from "./cluster/change.ts";
 import type { Registry } from "./cluster/registry.ts";
 import { getSchema, listSchemas } from "./cluster/show.ts";
+import { definedTopics } from "./modules/defined-topics.ts";
+import { checkDefinitions, uploadDefinitions } from "./modules/module-actions.ts";
+import { moduleArguments } from "./modules/module-arguments.ts";
 import type { SchemaOptions } from "./schema-options.ts";
 import type { SchemaRules } from "./schema-rules.ts";
 import { writeTypes } from "./types/write-types.ts";
@@ -31,6 +34,11 @@ export async function runSchema(
     }
     if (action === "list") return await listSchemas(await connect(), name ?? "public/default", options);
     if (action === "get") return await getSchema(await connect(), name ?? "", options);
+    const modules = moduleArguments(args, options);
+    if (modules !== undefined) {
+      const defined = await definedTopics(await connect(), await loadRules(), modules, options, runtime.clock);
+      return await (action === "check" ? checkDefinitions : uploadDefinitions)(defined, options);
+    }
     return await (action === "check" ? checkSchema : uploadSchema)(
       await connect(),
       await loadRules(),

@@ -22,4 +22,8 @@ export interface SchemaRules {
   objectionsToConsumer(proposal: Proposal, strategy: string | undefined): Finding[];
   /** Returns the version that has the same meaning as the definition. */
   versionLike(proposal: Proposal): number | undefined;
+  /** Returns a definition as clients get it. */
+  bytesOf(definition: Definition): Uint8Array;
+  /** Returns a client's definition as the REST API takes it. */
+  textOf(type: string, bytes: Uint8Array): string;
 }

@@ -20,7 +20,7 @@ export async function checkSchema(
   options: SchemaOptions,
 ): Promise<0 | 1> {
   const change = await readChange(registry, rules, name, path, options);
-  const { topic, definition, versions } = change;
+  const { topic, definition } = change;
   const conclude = (compatible: boolean, strategy: string | undefined, report: readonly string[]): 0 | 1 => {
     console.log(options.json ? formatJson({ topic, compatible, strategy, report }) : report.map(printable).join("\n"));
     return compatible ? 0 : 1;
@@ -28,9 +28,7 @@ export async function checkSchema(
   // The compatibility test passes on a blocked topic.
   const blocked = blockage(change);
   if (blocked !== undefined) throw blocked;
-  // A topic accepts producers with its earlier versions, although the compatibility test compares them with the latest.
-  const known =
-    versions.length === 0 ? undefined : ((await registry.versionOf(topic, definition)) ?? rules.versionLike(change));
+  const known = await knownVersion(change);
   if (known !== undefined) {
     const strategy = await registry.strategy(topic, definition);
     const objections = rules.objectionsToConsumer(change, strategy);
@@ -48,26 +46,41 @@ export async function uploadSchema(
   path: string,
   options: SchemaOptions,
 ): Promise<0 | 1> {
-  const change = await readChange(registry, rules, name, path, options);
+  const registered = await registerChange(await readChange(registry, rules, name, path, options), options);
+  if (registered === undefined) return 1;
+  if (options.json) console.log(formatJson(registered));
+  return 0;
+}
+
+/** Registers a schema and reports the outcome. Returns what `--json` prints, or `undefined` if it is incompatible. */
+export async function registerChange(change: Change, options: SchemaOptions): Promise<object | undefined> {
+  const { registry, path } = change;
   const result = await about(path, () => registry.register(change.topic, change.definition)).catch((error: Error) => {
     const { status } = (error.cause ?? {}) as { status?: number };
     throw (status === 500 && blockage(change)) || error;
   });
   if (typeof result !== "number") {
     console.error((await reportOf(change, result)).map(printable).join("\n"));
-    return 1;
+    return undefined;
   }
   const isKnown = change.versions.some(({ version }) => version === result);
   // The command may have chosen the message, and Pulsar accepts no other one afterwards.
   const root = isProto(path) ? rootNameOf(change.definition) : undefined;
   const outcome = `${path} is ${isKnown ? "already" : "now"} version ${result} of ${change.topic}.`;
-  if (options.json) console.log(formatJson({ topic: change.topic, version: result, isNew: !isKnown, root }));
-  else console.log(printable(root === undefined ? outcome : `${outcome} Its root message is ${root}.`));
+  if (!options.json) console.log(printable(root === undefined ? outcome : `${outcome} Its root message is ${root}.`));
   if (await registry.lacksTopic(change.topic)) {
     const remedy = `Check its name, or create it with \`pulsewire topics create ${topicWord(change.topic, "NAME")}\``;
     console.error(printable(`The topic ${change.topic} does not exist yet. ${remedy}.`));
   }
-  return 0;
+  return { topic: change.topic, version: result, isNew: !isKnown, root };
+}
+
+/** Returns the version that a schema already is. Producers can use it, even if it is incompatible with the latest. */
+export async function knownVersion(change: Change): Promise<number | undefined> {
+  const { registry, rules, topic, definition, versions } = change;
+  return versions.length === 0
+    ? undefined
+    : ((await registry.versionOf(topic, definition)) ?? rules.versionLike(change));
 }
 
 async function readChange(
@@ -80,16 +93,20 @@ async function readChange(
   const topic = topicOf(name).partitionedTopicName;
   const versions = await registry.versions(topic);
   const definition = await new SchemaFiles([path], options).one(path, versions.at(-1));
-  if (options.requireExisting && versions.length === 0) {
-    throw new UsageError(`--require-existing: ${topic} has no schema, or does not exist`);
-  }
+  requireVersions(topic, versions, options);
   const change = { registry, rules, topic, path, definition, versions };
   await about(path, () => requireFittingDefaults(change));
   return change;
 }
 
+export function requireVersions(topic: string, versions: Change["versions"], options: SchemaOptions): void {
+  if (options.requireExisting && versions.length === 0) {
+    throw new UsageError(`--require-existing: ${topic} has no schema, or does not exist`);
+  }
+}
+
 /** Pulsar accepts any default in the first schema of a topic, and fails on it afterwards. */
-async function requireFittingDefaults({ registry, topic, definition }: Change): Promise<void> {
+export async function requireFittingDefaults({ registry, topic, definition }: Change): Promise<void> {
   const isPair = definition.type === "KEY_VALUE";
   const unfit = (isPair ? Object.values(partsOf(definition)) : [definition]).map(unfitDefault).find(Boolean);
   if (unfit === undefined) return;
@@ -98,7 +115,7 @@ async function requireFittingDefaults({ registry, topic, definition }: Change): 
 }
 
 /** Returns the error for a topic whose first schema makes Pulsar reject all others. */
-function blockage({ topic, definition, versions: [first] }: Change): UsageError | undefined {
+export function blockage({ topic, definition, versions: [first] }: Change): UsageError | undefined {
   const unfit = first && AVRO_NOTATION.includes(definition.type) ? unfitDefault(first) : undefined;
   if (unfit === undefined) return undefined;
   const remedy = `Run \`pulsewire admin schemas delete ${topic}\`, and then upload a corrected schema`;

@@ -30,6 +30,8 @@ export interface Subscription {
 }
 
 interface TopicStats {
+  storageSize: number;
+  publishers: unknown[];
   subscriptions: Record<string, { msgBacklog?: number; consumers?: { consumerName?: string }[] }>;
 }
 
@@ -169,15 +171,40 @@ export class Registry {
 
   /** Returns the subscriptions of a topic, or none if the cluster does not tell them. */
   async subscriptions(topic: string): Promise<Subscription[]> {
-    const path = topicPath(topicOf(topic).partitionedTopicName);
-    const answer =
-      (await optional(this.#get(`${path}/partitioned-stats`))) ?? (await optional(this.#get(`${path}/stats`)));
-    const { subscriptions = {} } = objectIn<Partial<TopicStats>>(answer ?? "");
+    const { subscriptions = {} } = await this.#stats(topic);
     return Object.entries(subscriptions).map(([name, { msgBacklog = 0, consumers = [] }]) => ({
       name,
       backlog: msgBacklog,
       consumers: [...new Set(consumers.map(({ consumerName }) => consumerName || "unnamed"))],
     }));
+  }
+
+  /** Returns whether a topic has messages or clients, so that a consumer cannot register its first schema. */
+  async isInUse(topic: string): Promise<boolean> {
+    const { storageSize = 0, publishers = [], subscriptions = {} } = await this.#stats(topic);
+    return (
+      storageSize > 0 || publishers.length > 0 || Object.values(subscriptions).some((own) => own.consumers?.length)
+    );
+  }
+
+  /** Returns whether clients can register schemas. */
+  async allowsUpdates(topic: string): Promise<boolean> {
+    const path = `namespaces/${namespacePath(topicOf(topic).namespace)}/isAllowAutoUpdateSchema`;
+    return (await this.#get(path)) !== "false";
+  }
+
+  /** Returns whether a topic that has a schema rejects producers without one. */
+  async requiresSchema(topic: string): Promise<boolean> {
+    const ask = (path: string): Promise<string> => this.#get(`${path}/schemaValidationEnforced`, { applied: true });
+    const ofTopic = await optional(ask(topicPath(topic)));
+    return (ofTopic ?? (await ask(`namespaces/${namespacePath(topicOf(topic).namespace)}`))) === "true";
+  }
+
+  async #stats(topic: string): Promise<Partial<TopicStats>> {
+    const path = topicPath(topicOf(topic).partitionedTopicName);
+    const answer =
+      (await optional(this.#get(`${path}/partitioned-stats`))) ?? (await optional(this.#get(`${path}/stats`)));
+    return objectIn<Partial<TopicStats>>(answer ?? "");
   }
 
   async #rejected(topic: string, error: unknown): Promise<Verdict> {

@@ -48,6 +48,14 @@ export function reportOfKnown(
 ): string[] {
   const already = `${path} is already version ${known} of ${topic}`;
   if (objections.length === 0) return [`${already}.`];
+  return [
+    `${already}, but a consumer with it cannot subscribe${strategy ? ` (strategy ${strategy})` : ""}.`,
+    ...conflictLines(objections),
+  ];
+}
+
+/** Returns which fields of a consumer's schema conflict with which versions. */
+export function conflictLines(objections: readonly Finding[]): string[] {
   const sections = sectionsOf(objections).map(({ direction, versions, breaks }) => {
     const which = versionList(versions);
     const heads = {
@@ -56,10 +64,7 @@ export function reportOfKnown(
     };
     return ["", direction === undefined ? `It conflicts with ${which}:` : heads[direction], ...fieldLines(breaks)];
   });
-  return [
-    `${already}, but a consumer with it cannot subscribe${strategy ? ` (strategy ${strategy})` : ""}.`,
-    ...limited(sections, "").flat(),
-  ];
+  return limited(sections, "").flat();
 }
 
 /** Returns what else breaks between a change and the latest version. */

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { UsageError } from "@pulsewire/workbench/usage-error";
-import { isFileName } from "./schema-files.ts";
+import { isFileName, isModuleName } from "./schema-files.ts";
 
 /**
  * Replaces each folder with its .avsc and .proto files, and each name with `*` with the files that match. Not every shell
@@ -9,7 +9,7 @@ import { isFileName } from "./schema-files.ts";
  */
 export function expandSources(sources: readonly string[]): string[] {
   return sources.flatMap((source) => {
-    const isPattern = isFileName(source) && source.includes("*") && !existsSync(source);
+    const isPattern = (isFileName(source) || isModuleName(source)) && source.includes("*") && !existsSync(source);
     // A name that a topic can have stays a topic, even if a folder has it too.
     if (!isPattern && (TOPIC.test(source) || !isFolder(source))) return source;
     const folder = isPattern ? dirname(source) : source;

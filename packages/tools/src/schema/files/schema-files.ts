@@ -20,6 +20,11 @@ export function isFileName(argument: string): boolean {
   return /\.(avsc|proto|json)$/i.test(argument) && !argument.includes("://");
 }
 
+/** Returns whether an argument names a file of JavaScript or TypeScript. */
+export function isModuleName(argument: string): boolean {
+  return /\.([cm]?[jt]s|tsx)$/i.test(argument) && !argument.includes("://");
+}
+
 /** Reads the schemas in .avsc, .proto and JSON files. All methods reject with a `UsageError`. */
 export class SchemaFiles {
   readonly #options: FileOptions;

@@ -1,0 +1,99 @@
+import type { SchemaInfo } from "@pulsewire/client";
+import type { Definition } from "@pulsewire/workbench/schemas/definition";
+import { blockage, knownVersion, requireFittingDefaults } from "../cluster/change.ts";
+import { type Change, conflictLines, reportOf } from "../cluster/report.ts";
+import type { Offer, Offers } from "./module-host.ts";
+
+/** A topic with its versions. */
+export type Subject = Omit<Change, "definition">;
+
+/** Whether the broker accepts a client. */
+export interface Admission {
+  readonly isAccepted: boolean;
+  /** A summary, which can be empty, and then the details. */
+  readonly lines: readonly string[];
+  /** The schema that producers use, or would use after an upload. */
+  readonly definition?: Definition;
+  /** Whether it is a KEY_VALUE schema with spaces. The REST API removes them, and Pulsar compares the bytes. */
+  readonly hasSpaces?: boolean;
+}
+
+const accepted = (...lines: string[]): Admission => ({ isAccepted: true, lines });
+const rejected = (...lines: string[]): Admission => ({ isAccepted: false, lines });
+
+const NO_UPDATES = "The schema is not registered, and automatic updates are off. Run `pulsewire schema upload` first.";
+
+/** Returns what happens to a producer, which makes a second offer if the broker rejects its first. */
+export async function admitProducer(subject: Subject, { producer, fallback }: Offers): Promise<Admission> {
+  const first = await admitWriter(subject, producer);
+  if (first.isAccepted || producer.error !== undefined || fallback === undefined) return first;
+  const second = await admitWriter(subject, fallback);
+  return second.isAccepted || first.definition === undefined ? second : first;
+}
+
+async function admitWriter(subject: Subject, { info, error }: Offer): Promise<Admission> {
+  const { registry, topic, versions } = subject;
+  if (error !== undefined) return rejected("", error);
+  const change = changeOf(subject, info);
+  if (change === undefined) {
+    return versions.length > 0 && (await registry.requiresSchema(topic))
+      ? rejected("They have no schema, and the topic requires one (schemaValidationEnforced).")
+      : accepted(
+          versions.length > 0 ? "They have no schema, so nothing checks their messages." : "They have no schema.",
+        );
+  }
+  const { definition } = change;
+  await requireFittingDefaults(change);
+  const blocked = blockage(change);
+  if (blocked !== undefined) throw blocked;
+  const hasSpaces = Buffer.compare(subject.rules.bytesOf(definition), (info as SchemaInfo).schema) !== 0;
+  const known = await (hasSpaces ? versionWithSpaces : knownVersion)(change);
+  if (known !== undefined) return { ...accepted(`They use version ${known}.`), definition, hasSpaces };
+  const tested = await registry.test(topic, definition);
+  // Without its spaces, a new schema can pass the test as the latest version.
+  const isFrozen = hasSpaces && versions.length > 0 && tested.strategy === "ALWAYS_INCOMPATIBLE";
+  const verdict = isFrozen ? { ...tested, isCompatible: false } : tested;
+  const details = (await reportOf(change, verdict)).slice(1);
+  if (!verdict.isCompatible) return rejected("", ...details);
+  const admission = (await registry.allowsUpdates(topic))
+    ? accepted(`They register ${versions.length === 0 ? "the first schema" : "a new version"}.`, ...details)
+    : rejected(NO_UPDATES, ...details);
+  return { ...admission, definition, hasSpaces };
+}
+
+/** Returns what happens to a consumer that subscribes now, before a producer of its definition has connected. */
+export async function admitConsumer(
+  subject: Subject,
+  offers: Offers,
+  strategy: string | undefined,
+): Promise<Admission> {
+  const { registry, rules, topic, versions } = subject;
+  const { info, error, problem } = offers.consumer;
+  if (error !== undefined) return rejected("", error);
+  const change = changeOf(subject, info);
+  if (change === undefined) return accepted("");
+  if (versions.length > 0) {
+    const objections = rules.objectionsToConsumer(change, strategy);
+    const problems = problem === undefined ? [] : [problem];
+    if (objections.length === 0) return accepted("", ...problems);
+    return rejected("", ...(problem === undefined ? conflictLines(objections) : problems));
+  }
+  if (!(await registry.isInUse(topic)))
+    return (await registry.allowsUpdates(topic)) ? accepted("") : rejected(NO_UPDATES);
+  return strategy === "ALWAYS_COMPATIBLE"
+    ? accepted("")
+    : rejected("The topic is in use without a schema. Start a producer or run `pulsewire schema upload` first.");
+}
+
+/** Returns `undefined` for a schema that clients do not register. */
+export function changeOf(subject: Subject, info: SchemaInfo | undefined): Change | undefined {
+  if (info === undefined || info.type === "BYTES" || info.type === "NONE") return undefined;
+  const { type, schema, properties } = info;
+  return { ...subject, definition: { type, schema: subject.rules.textOf(type, schema), properties } };
+}
+
+/** Returns the version that looks like a definition over the REST API, but has other bytes. */
+async function versionWithSpaces({ registry, topic, definition, versions }: Change): Promise<number | undefined> {
+  const compact = await registry.versionOf(topic, definition);
+  return versions.find(({ version, schema }) => version !== compact && schema === definition.schema)?.version;
+}

@@ -1,0 +1,120 @@
+import type { SchemaInfo, TopicDefinition } from "@pulsewire/client";
+import type { negotiatorOf } from "@pulsewire/client/codecs";
+import type { Shape } from "@pulsewire/schemas";
+
+/** A topic definition that a module exports. */
+export interface ExportedTopic {
+  readonly name: string;
+  /** The way to it from the exports, such as `topics.orders`. */
+  readonly exportName: string;
+}
+
+/** A schema that a client offers to the broker. Neither member is set if it offers none. */
+export interface Offer {
+  readonly info?: SchemaInfo | undefined;
+  /** Why the client itself rejects the topic. */
+  readonly error?: string | undefined;
+}
+
+/** What the clients of a definition do on a topic. */
+export interface Offers {
+  readonly producer: Offer;
+  /** What a producer offers after a rejection. */
+  readonly fallback: Offer | undefined;
+  /** `problem` explains a rejection by the broker. */
+  readonly consumer: Offer & { readonly problem?: string | undefined };
+  readonly shape: Shape | undefined;
+}
+
+/** Asks for the `Offers` of the definition at an index. */
+export interface Question {
+  readonly index: number;
+  readonly latest: SchemaInfo | undefined;
+}
+
+export type Loaded = { readonly topics: readonly ExportedTopic[] } | { readonly error: string; readonly code?: string };
+
+/**
+ * Loads a module in a child process, sends `Loaded`, and answers each `Question`. The process gets only the text of this
+ * function, so it cannot use imports or other values of this file.
+ */
+export async function hostModule(load: () => Promise<unknown>): Promise<void> {
+  const send = (answer: Loaded | Offers): void => void process.send?.({ pulsewire: answer });
+  const isData = (value: unknown): value is object =>
+    typeof value === "object" && value !== null && !ArrayBuffer.isView(value);
+
+  function definitionsIn(exported: unknown): Map<TopicDefinition, string> {
+    const found = new Map<TopicDefinition, string>();
+    const paths = new Map<unknown, readonly string[]>([[exported, []]]);
+    // The loop also visits what it adds, so each definition gets its shortest name.
+    for (const [value, path] of paths) {
+      if ((!isData(value) && typeof value !== "function") || path.length > 8) continue;
+      if (Object.getOwnPropertyDescriptor(value, "kind")?.value === "TopicDefinition") {
+        found.set(value as TopicDefinition, path.join(".").replace(/^default\./, "") || "default");
+      } else if (!("~standard" in value)) {
+        const members =
+          value instanceof Map ? Object.fromEntries(value) : value instanceof Set ? [...value] : (value as object);
+        for (const [key, { value: own, get, enumerable }] of Object.entries(
+          Object.getOwnPropertyDescriptors(members),
+        )) {
+          // Compilers turn exports into getters. Other getters can have effects.
+          const member = get && enumerable && (path.length === 0 || "__esModule" in value) ? get.call(value) : own;
+          if (enumerable && !paths.has(member)) paths.set(member, [...path, key]);
+        }
+      }
+    }
+    return found;
+  }
+
+  function offersOf({ schema }: TopicDefinition, latest: SchemaInfo | undefined): Offers {
+    const negotiator: ReturnType<typeof negotiatorOf> =
+      schema && Reflect.get(schema, Symbol.for("pulsewire.negotiator"));
+    const attempt = (offer: () => Offer): Offer => {
+      try {
+        return offer();
+      } catch (error) {
+        return { error: (error as Error).message };
+      }
+    };
+    return {
+      producer: attempt(() => ({ info: (negotiator?.writerFor(latest) ?? schema?.bind?.(latest) ?? schema)?.info })),
+      fallback: negotiator && latest && attempt(() => ({ info: negotiator.fallbackFor(latest) })),
+      consumer: attempt(() => {
+        const { offer, problem } = negotiator?.readingOf(latest) ?? { offer: schema?.info };
+        return { info: offer, problem };
+      }),
+      shape: withoutCode(negotiator?.shape, new Map()) as Shape | undefined,
+    };
+  }
+
+  /** Returns a copy that can be sent to another process. */
+  function withoutCode(value: unknown, copies: Map<unknown, object>): unknown {
+    if (!isData(value)) return typeof value === "function" || typeof value === "symbol" ? undefined : value;
+    if (copies.has(value)) return copies.get(value);
+    const copy = Array.isArray(value) ? [] : {};
+    copies.set(value, copy);
+    for (const [key, member] of Object.entries(value)) Reflect.set(copy, key, withoutCode(member, copies));
+    return copy;
+  }
+
+  process.once("disconnect", () => process.exit());
+  // Let Node end the process if the module awaits something that cannot happen.
+  process.channel?.unref();
+  try {
+    const found = definitionsIn(await load());
+    const definitions = [...found.keys()];
+    // What the module has started, such as a connection to a database, may fail without affecting its definitions.
+    process.on("uncaughtException", (error) => console.error(error));
+    process.on("message", ({ index, latest }: Question) =>
+      send(offersOf(definitions[index] as TopicDefinition, latest)),
+    );
+    process.channel?.ref();
+    send({ topics: [...found].map(([{ name }, exportName]) => ({ name, exportName })) });
+  } catch (error) {
+    const { code = "", stack } = Object(error) as NodeJS.ErrnoException;
+    const place = /^ +at (?!.*(?:node_modules|node:|\[eval))(?:.*\()?(.+:\d+):\d+/m.exec(String(stack))?.[1];
+    // Only Node's own report has the line of a syntax error.
+    if (error instanceof SyntaxError && code === "" && place === undefined) throw error;
+    send({ error: `${String(error)}${place === undefined ? "" : ` (${place})`}`, code: String(code) });
+  }
+}
