@@ -152,7 +152,7 @@ describe("the log", () => {
       '{"amount":"hunter2"}',
       '{"amount":41114111}',
     ]);
-    expect(errors).toEqual(Array(8).fill(expect.stringContaining("cannot be decoded")));
+    expect(errors).toEqual(Array(12).fill(expect.stringContaining("cannot be decoded")));
     expect(errors.join()).toContain("amount");
     const traced = attempts().map(({ status, events }) => [status, events[0].attributes]);
     expect(JSON.stringify([errors, traced])).not.toMatch(/hunter2|41114111/);

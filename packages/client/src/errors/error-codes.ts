@@ -100,8 +100,8 @@ export type ClientErrorCode =
   /**
    * The payload of a message does not match the consumer's schema, or the message has no value.
    * @retry no
-   * @remedy Give the consumer a `deadLetterPolicy`, which takes such messages at once. Check `hasNullValue` on a
-   * topic with tombstones.
+   * @remedy Give the consumer a `deadLetterPolicy`, which takes such messages. Deploy consumers before producers send
+   * new enum values or events. Check `hasNullValue` on a topic with tombstones.
    */
   | "SchemaDecoding"
   /**

@@ -29,13 +29,14 @@ export function adapting(
   make: (dialect: JsonDialect | undefined) => Schema<unknown>,
   dialect: JsonDialect | undefined,
   type: AvroType | undefined,
+  always = false,
 ): Schema<unknown> {
   const differs = (part: AvroType): boolean =>
     /^(bytes|enum)$/.test(part.kind) ||
     timeTypeOf(part) !== undefined ||
     branchName(part).startsWith("java.") ||
     (part.kind === "record" && part.fields.some(({ name }) => /[A-Z]/.test(name)));
-  if (dialect !== undefined || type === undefined || !typesIn(type).some(differs)) return make(dialect);
+  if (dialect !== undefined || type === undefined || !(always || typesIn(type).some(differs))) return make(dialect);
   const usual = make(undefined);
   return {
     ...usual,

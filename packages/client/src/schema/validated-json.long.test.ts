@@ -195,3 +195,53 @@ describe("a JSON schema with a validator", () => {
 it("rejects NaN as the whole value", () => {
   expect(() => jsonSchema(z.any(), { definition: false }).encode(Number.NaN)).toThrow("JSON can hold");
 });
+
+describe("the structure of a validator", () => {
+  const paid = z.object({ type: z.literal("paid"), at: z.date(), id: z.bigint() });
+  const event = { type: "paid", at: DATE, id: 1n };
+
+  it.each([
+    ["a member beside a catch-all", z.union([paid, z.looseObject({ type: z.string() })]), event],
+    ["a date beside a refined string", z.union([z.email(), z.date()]), DATE],
+    ["a string that could be the date beside it", z.union([z.date(), z.string()]), DATE.toISOString()],
+    ["a union behind a preprocessor", z.preprocess((json) => json, z.union([z.object({ n: z.int() }), paid])), event],
+    ["a custom date", z.custom((value) => value instanceof Date), DATE],
+    ["bigints beyond 64 bits", z.array(z.bigint()), [10n ** 20n, -(10n ** 20n), 10n ** 400n, 2n ** 64n]],
+    ["dates of every year", z.array(z.date()), [new Date(-8.64e15), new Date(8.64e15), new Date("0001-01-01")]],
+    ["collections", z.map(z.date(), z.set(z.bigint().optional())), new Map([[DATE, new Set([1n, undefined])]])],
+    ["text that needs escapes", z.tuple([z.date(), z.string()]), [DATE, '"\\\n\ud800😀']],
+  ])("restores %s", (_, validator, a) => {
+    for (const schema of [withField(validator), withField(validator, { definition: false })]) {
+      expect(schema.decode(schema.encode({ a }))).toEqual({ a });
+    }
+  });
+
+  it("takes one validation to send and one to receive", () => {
+    let count = 0;
+    const schema = jsonSchema(z.union([z.object({ type: z.literal("halt") }), paid]).refine(() => ++count));
+    expect([schema.decode(schema.encode(event)), count]).toEqual([event, 2]);
+  });
+
+  it.each(['"2026-02-30T00:00:00.000Z"', '"2026-04-31T10:00:00+01:00"', '"2026-02-29"', "null", "true", "[2026,2,30]"])(
+    "invents no date for %s",
+    (json) => {
+      for (const date of [z.date(), z.coerce.date()])
+        expect(() => withField(date).decode(utf8(`{"a":${json}}`))).toThrow("a: ");
+    },
+  );
+
+  it("rejects a date that JSON cannot tell from the string beside it", () => {
+    expect(() => withField(z.union([z.string(), z.date()])).encode({ a: DATE })).toThrow(
+      "a would be received as another",
+    );
+  });
+
+  it("decides nested unions without trying every combination, and limits their depth", () => {
+    const node = z.lazy(() =>
+      z.union([z.object({ next: node.nullable(), at: z.date() }), z.object({ next: node.nullable() })]),
+    );
+    const nested = (levels) => utf8(`${'{"next":'.repeat(levels)}null${`,"at":${ISO}}`.repeat(levels)}`);
+    expect(jsonSchema(node).decode(nested(60)).next.next.at).toEqual(DATE);
+    expect(() => jsonSchema(node).decode(nested(5000))).toThrow("levels deep");
+  });
+});

@@ -75,8 +75,13 @@ export function validatorSchema(validator: StandardValidator, options: Validator
     return { info: info && withDialect(info, dialect), ...codec({ type, writer, dialect }, isDerived) };
   };
   const hasBytes = defined !== undefined && typesIn(defined).some(({ kind }) => kind === "bytes");
+  // A validator that departs from its definition can describe an annotated Java class.
+  const departs =
+    !isDerived &&
+    defined !== undefined &&
+    !isWritable(early, { text: textOf(plain), type: defined, dialect: undefined });
   // A derived definition has the validator's own names and forms, so only its bytes depend on the dialect.
-  const schema = adapting(make, dialect, isDerived && !hasBytes ? undefined : defined);
+  const schema = adapting(make, dialect, isDerived && !hasBytes ? undefined : defined, departs);
   // Bytes cannot be read without the writer's version. Other values stay readable without the registry.
   const takesBytes = shapesIn(early).some(({ kind }) => kind === "bytes");
   if (hasBytes && takesBytes) schema.readerFor = (writer) => make(dialect, writer);
@@ -151,6 +156,15 @@ function negotiatorFor(schema: Schema<unknown>, { shape, codec, dialect }: Deriv
     },
   };
   return negotiator;
+}
+
+function isWritable(shape: Shape, topic: TopicDefinition): boolean {
+  try {
+    extendedDefinition(shape, topic, true);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function textOf(info: SchemaInfo | undefined): string {

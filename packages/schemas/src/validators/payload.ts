@@ -1,6 +1,7 @@
 import { type AvroType, fieldNamed, typesAt } from "../avro-type.ts";
-import { floorDivide } from "../calendar.ts";
+import { epochDay, floorDivide } from "../calendar.ts";
 import { type Path, partAt } from "../json/differences.ts";
+import { jsonTimeOf, NUMBER_TEXT, unformatted } from "../json/jackson-forms.ts";
 import { fieldLike, isBigNumber, nameLike } from "../json/java-json.ts";
 import { timeFromJava } from "../json/java-times.ts";
 import { NumberText } from "../json/json.ts";
@@ -23,7 +24,6 @@ export interface PayloadOrigin {
 const MILLISECOND = 1_000_000n;
 /** The form of `toISOString`. */
 const USUAL_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
-const NUMBER = /^(-?\d+(\.\d+)?([eE][+-]?\d+)?|NaN|-?Infinity)$/;
 
 /** Says what the parts of one payload stand for. */
 export class Payload {
@@ -54,10 +54,20 @@ export class Payload {
       case "bytes":
         return typeof json === "string" ? this.#bytes(json, path) : undefined;
       case "boolean":
-        return typeof json === "boolean" ? json : this.#boolean(json, path);
+        return typeof json === "boolean" ? json : this.#unformatted(json, path, /boolean/);
       default:
         return undefined;
     }
+  }
+
+  /** Returns whether `new Date` would invent a day for JSON that `valueAs` rejects, as 2 March for 30 February. */
+  isNoDate(json: unknown, path: Path): boolean {
+    if (json === null || typeof json === "boolean" || Array.isArray(json)) return true;
+    const [day] = (typeof json === "string" && /^\d{4}-\d\d-\d\d/.exec(json)) || [];
+    if (day !== undefined && epochDay(day) === undefined) return true;
+    // Only a Java class knows the order and the zone of its pattern, and only Python the unit of its number.
+    if (typeof json === "number") return this.#origin.dialect === "java" || this.#text.startsWith(PYTHON_START);
+    return day !== json && this.#typesAt(path).some(jsonTimeOf);
   }
 
   /** Returns the field that a key of the object at a path stands for, as Java's `paid` for `isPaid`. */
@@ -91,14 +101,16 @@ export class Payload {
   }
 
   #number(json: unknown, path: Path): number | undefined {
-    const number = this.#units(json, path) ?? json;
+    const number =
+      this.#units(json, path) ??
+      (typeof json === "string" ? this.#unformatted(json, path, /int|long|float|double/) : json);
     if (typeof number === "number") return number;
     if (typeof number === "bigint") return exactNumber(number);
-    if (typeof json !== "string" || !NUMBER.test(json)) return undefined;
-    if (!this.#typesAt(path).some((type) => /^(int|long|float|double)$/.test(type.kind) || isBigNumber(type)))
-      return undefined;
-    const integer = integerOf(json);
-    return integer === undefined ? Number(json) : exactNumber(integer);
+    if (typeof json !== "string") return undefined;
+    // Java writes the numbers that JSON lacks as text, and an annotation does so for a `BigDecimal`.
+    const isNumber = (type: AvroType): boolean =>
+      isBigNumber(type) ? NUMBER_TEXT.test(json) : /float|double/.test(type.kind) && /^(NaN|-?Infinity)$/.test(json);
+    return this.#typesAt(path).some(isNumber) ? Number(json) : undefined;
   }
 
   #string(json: unknown, path: Path): string | undefined {
@@ -112,11 +124,9 @@ export class Payload {
     return exact instanceof NumberText ? exact.text : String(json);
   }
 
-  /** An annotation can make Java write a boolean as a number or as text. */
-  #boolean(json: unknown, path: Path): boolean | undefined {
-    const index = [0, 1, "false", "true"].indexOf(json as number);
-    const isMeant = this.#origin.dialect === "java" && this.#typesAt(path).some(({ kind }) => kind === "boolean");
-    return index >= 0 && isMeant ? index % 2 === 1 : undefined;
+  #unformatted(json: unknown, path: Path, kinds: RegExp): unknown {
+    const type = this.#typesAt(path).find(({ kind }) => kinds.test(kind));
+    return type && this.#origin.dialect === "java" ? unformatted(type, json) : undefined;
   }
 
   #bytes(json: string, path: Path): Uint8Array | undefined {

@@ -1,6 +1,3 @@
-// Turns parsed JSON into what a validator takes: dates, bigints, bytes, sets, maps and `undefined`. A part that does not
-// fit stays as it is, so that the validator reports it.
-import { epochDay } from "../calendar.ts";
 import { differences } from "../json/differences.ts";
 import { DEPTH_MAX, LimitError } from "../limits.ts";
 import { isObject, setOwn } from "../plain-data.ts";
@@ -190,11 +187,11 @@ export function restorer(root: Shape, reveals: boolean): Restore {
   }
 
   function choose(members: readonly Member[], json: unknown, reading: Reading): Choice {
-    const choices = members.map(({ shape, accepts }) => {
+    const choices: (Choice & Pick<Member, "accepts">)[] = [];
+    for (const { shape, accepts } of members) {
       reading.cost = 0;
-      const value = stepOf(shape)(json, reading);
-      return { value, cost: reading.cost, accepts };
-    });
+      choices.push({ value: stepOf(shape)(json, reading), cost: reading.cost, accepts });
+    }
     const best = choices.sort((a, b) => a.cost - b.cost)[0] as Choice;
     const fitting = choices.filter(({ cost }) => cost < best.cost + COST.misfit / 2);
     if (fitting.every(({ value }) => value === best.value)) return best;
@@ -212,7 +209,7 @@ function scalar({ kind, values, coerces, subclass }: ScalarShape): Step {
     const value = reading.payload.valueAs(kind, json, reading.path);
     if (value === undefined && coerces) {
       reading.cost += COST.undeclared;
-      return kind === "date" && isNoDate(json) ? new Date(Number.NaN) : json;
+      return kind === "date" && reading.payload.isNoDate(json, reading.path) ? new Date(Number.NaN) : json;
     }
     if (value === undefined || tags?.has(value) === false) return misfit(json, reading);
     if (value !== json) reading.cost += COST.converted * (isUsualForm(kind, json) ? 1 : 2);
@@ -224,13 +221,6 @@ function scalar({ kind, values, coerces, subclass }: ScalarShape): Step {
 /** Returns whether JSON has a value as this client writes it. */
 function isUsualForm(kind: ScalarShape["kind"], json: unknown): boolean {
   return typeof json === "string" ? kind === "date" || kind === "bytes" : kind === "bigint";
-}
-
-/** Returns whether `new Date` would invent a day for JSON, as 2 March for 30 February, or 1970 for `null`. */
-function isNoDate(json: unknown): boolean {
-  if (typeof json !== "string") return json === null || typeof json === "boolean" || Array.isArray(json);
-  const [day] = /^\d{4}-\d\d-\d\d/.exec(json) ?? [];
-  return day !== undefined && epochDay(day) === undefined;
 }
 
 function at(key: PropertyKey, step: Step, json: unknown, reading: Reading): unknown {

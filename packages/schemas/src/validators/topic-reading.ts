@@ -1,6 +1,7 @@
 // Whether a validator can read anything that a topic's definition describes.
 
 import { type AvroRecord, type AvroType, branchesOf, typeUnder } from "../avro-type.ts";
+import { fieldLike } from "../json/java-json.ts";
 import { isOpaque, type JsonDialect } from "../json/json-dialect.ts";
 import type { Misfit } from "../misfit.ts";
 import { alternativesOf, isEmpty, isRecord, unionOf } from "./alternatives.ts";
@@ -17,7 +18,7 @@ import {
   sharesField,
   under,
 } from "./correspondence.ts";
-import type { ObjectShape, Shape } from "./shape.ts";
+import type { ObjectShape, Shape, ShapeField } from "./shape.ts";
 
 /** Returns the field because of which a validator rejects every value of a type, or all but the empty ones. */
 export function unreadablePart(root: Shape, rootType: AvroType, dialect: JsonDialect | undefined): Misfit | undefined {
@@ -50,15 +51,26 @@ export function unreadablePart(root: Shape, rootType: AvroType, dialect: JsonDia
   }
 
   function record(shape: ObjectShape, type: AvroRecord, isSubclass: boolean): Misfit | undefined {
-    for (const field of shape.fields ?? []) {
+    const { fields = [] } = shape;
+    const found = fields.map((field) => fieldFor(field, shape, type, dialect));
+    const spare = dialect === "java" ? type.fields.filter((field) => !found.includes(field)) : [];
+    // `@JsonUnwrapped` lifts the fields of a nested class.
+    const isLifted = ({ name }: ShapeField): boolean =>
+      spare.flatMap(({ type }) => branchesOf(type)).some((inner) => fieldLike(name, inner));
+    // If a validator mirrors a whole class but for some names, `@JsonProperty` has probably changed those.
+    const isMirror = sharesField(shape, type) && spare.length <= found.filter((field) => field === undefined).length;
+    const isRenamed = (field: ShapeField): boolean =>
+      isMirror && spare.some(({ type }) => either(field.shape, type) === undefined);
+    for (const [i, field] of fields.entries()) {
       const { name } = field;
-      const defined = fieldFor(field, shape, type, dialect);
+      const defined = found[i];
       const misfit = defined && either(field.shape, defined.type);
       // The field can belong to another event, and this event can be new to the topic.
       if (misfit !== undefined && !(isEventOf(shape, type) && canBeMissing(field))) return under(name, misfit);
       const isUnlisted =
         isSubclass || isEventOf(shape, type) || (!isAvroName(name) && type.properties.otherKeys === true);
-      if (defined === undefined && !canBeMissing(field) && !isUnlisted) return { path: [name], problem: NOT_DEFINED };
+      if (defined !== undefined || canBeMissing(field) || isUnlisted) continue;
+      if (!isLifted(field) && !isRenamed(field)) return { path: [name], problem: NOT_DEFINED };
     }
     return undefined;
   }
