@@ -5,6 +5,7 @@ import { forSuite, runsAll } from "../suite.ts";
 import { testClient } from "./client/cases.ts";
 import { testDeadLetters } from "./dead-letters/cases.ts";
 import { testExchange } from "./exchange/cases.ts";
+import { testSharedJson } from "./json/cases.ts";
 import { testMoving } from "./moving/cases.ts";
 import { testNest } from "./nestjs/cases.ts";
 import { testHarms } from "./pitfalls/harms.ts";
@@ -28,6 +29,7 @@ const broker = forSuite(() => startRealBroker());
 describe("client", () => testClient(broker));
 // `exchange.test.ts` always runs these cases on our server.
 describe.runIf(runsAll)("exchange", () => testExchange(broker));
+describe.runIf(runsAll)("JSON", () => testSharedJson(broker));
 describe("the behaviours of explore", () => testBehaviours(broker));
 describe("the harms of pitfalls", () => testHarms(broker));
 describe("protobuf", () => testProtobuf(broker));
