@@ -12,7 +12,6 @@ import { avroSchema } from "@pulsewire/client/avro";
 import { protobufNativeSchema } from "@pulsewire/client/protobuf";
 import protobuf from "protobufjs";
 import { z } from "zod";
-import { sampleOf } from "../../suite.ts";
 
 type AnySchema = Schema<never, unknown> | undefined;
 
@@ -67,10 +66,15 @@ const EDITS: Record<string, [before: AnySchema | "unused", after: AnySchema]> = 
 };
 
 /** Each is also the name of a namespace. `locked` has no automatic updates, and requires schemas. */
-export const POLICIES = sampleOf(
-  ["FULL", "BACKWARD", "FORWARD", "FULL_TRANSITIVE", "ALWAYS_COMPATIBLE", "ALWAYS_INCOMPATIBLE", "locked"],
-  ["FULL", "FORWARD", "locked"],
-);
+export const POLICIES = [
+  "FULL",
+  "BACKWARD",
+  "FORWARD",
+  "FULL_TRANSITIVE",
+  "ALWAYS_COMPATIBLE",
+  "ALWAYS_INCOMPATIBLE",
+  "locked",
+];
 
 export const edits = POLICIES.flatMap((policy) =>
   Object.entries(EDITS).map(([name, [before, schema]]) => ({

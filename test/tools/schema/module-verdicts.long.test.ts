@@ -4,7 +4,8 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
 import { startCluster } from "../../../packages/server/src/index.ts";
 import { bundle } from "../../bundle.ts";
-import { edits, POLICIES } from "./edited-topics.ts";
+import { sampleOf } from "../../suite.ts";
+import { edits as allEdits, POLICIES } from "./edited-topics.ts";
 import { useScratch } from "./schema-fixture.ts";
 
 interface Result {
@@ -15,6 +16,8 @@ interface Result {
   report: string[];
 }
 
+const policies = sampleOf(POLICIES, ["FULL", "FORWARD", "locked"]);
+const edits = allEdits.filter(({ topic }) => policies.some((policy) => topic.name.includes(`/${policy}/`)));
 /** The module has its own copy of the client. */
 const bundled = useScratch().path("topics.mjs");
 const cluster = await startCluster();
@@ -44,17 +47,17 @@ async function connects(opening: Promise<{ close(): Promise<void> }>): Promise<b
 
 beforeAll(async () => {
   await bundle({ entry: "test/tools/schema/edited-topics.ts", outfile: bundled });
-  for (const policy of POLICIES) await admin.request("PUT", `/admin/v2/namespaces/public/${policy}`);
+  for (const policy of policies) await admin.request("PUT", `/admin/v2/namespaces/public/${policy}`);
   for (const { before, topic } of edits) {
     if (before === undefined) await client.send(topic.name, "{}");
     else if (before !== "unused") await (await client.createProducer({ topic: topic.name, schema: before })).close();
   }
-  for (const body of POLICIES.filter((policy) => policy !== "locked")) {
+  for (const body of policies.filter((policy) => policy !== "locked")) {
     await admin.request("PUT", `/admin/v2/namespaces/public/${body}/schemaCompatibilityStrategy`, { body });
   }
   await admin.request("POST", "/admin/v2/namespaces/public/locked/isAllowAutoUpdateSchema", { body: false });
   await admin.request("POST", "/admin/v2/namespaces/public/locked/schemaValidationEnforced", { body: true });
-  const [code, output] = await schema("check", "--json");
+  const [code, output] = await schema("check", "--json", ...edits.map(({ topic }) => topic.name));
   expect(code, output.slice(0, 1000)).toBe(1);
   results = JSON.parse(output).topics;
 }, 120_000);
@@ -65,7 +68,7 @@ it("registers no schema and creates no topic", async () => {
   await expect(admin.topics.stats("public/FULL/first")).rejects.toMatchObject({ status: 404 });
 });
 
-it.each(POLICIES)("predicts which producers and consumers can connect under %s", async (policy) => {
+it.each(policies)("predicts which producers and consumers can connect under %s", async (policy) => {
   for (const { topic } of edits.filter((edit) => edit.topic.name.includes(`/${policy}/`))) {
     const acceptsConsumers = await connects(client.subscribe({ topic, subscription: "s" }));
     const acceptsProducers = await connects(client.createProducer({ topic }));

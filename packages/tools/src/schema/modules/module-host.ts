@@ -68,7 +68,7 @@ export async function hostModule(load: () => Promise<unknown>): Promise<void> {
 
   function offersOf({ schema }: TopicDefinition, latest: SchemaInfo | undefined): Offers {
     const negotiator: ReturnType<typeof negotiatorOf> =
-      schema && Reflect.get(schema, Symbol.for("pulsewire.negotiator"));
+      schema && Object.getOwnPropertyDescriptor(schema, Symbol.for("pulsewire.schema"))?.value.negotiator;
     const attempt = (offer: () => Offer): Offer => {
       try {
         return offer();

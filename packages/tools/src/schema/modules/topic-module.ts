@@ -31,7 +31,7 @@ export class TopicModule implements AsyncDisposable {
     const file = resolve(path);
     const isTypeScript = /\.[cm]?tsx?$/i.test(path);
     const loader = isTypeScript ? projectLoader(file) : undefined;
-    this.#lacksLoader = isTypeScript && loader === undefined;
+    this.#lacksLoader = isTypeScript && (loader === undefined || loader.isCommonJs === true);
     this.#child = startHost(file, loader ?? { flags: isTypeScript ? nodeTypeFlags() : [] });
     this.#ended = endOf(this.#child);
   }
@@ -80,7 +80,7 @@ export class TopicModule implements AsyncDisposable {
 
   #failure(reason: string): UsageError {
     const mayNeedLoader = this.#lacksLoader && /SyntaxError|\[ERR_|Cannot find/.test(reason);
-    const advice = mayNeedLoader ? `. Node runs only a part of TypeScript. ${COMPILE}` : "";
+    const advice = mayNeedLoader ? `. It may need a loader. ${COMPILE}` : "";
     return new UsageError(`${this.#path} ${reason.replace(/\s+/g, " ").trim()}${advice}`);
   }
 }
