@@ -1,8 +1,9 @@
-import { type ClientRuntime, deferred } from "@pulsewire/runtime";
+import { type ClientRuntime, deferred, keepUnwrapped } from "@pulsewire/runtime";
 import { type Authentication, type BoundAuthentication, bindAuthentication } from "./auth/authentication.ts";
 import type { ClientHealth } from "./client-health.ts";
 import { type PulsarClientOptions, resolveClientOptions } from "./client-options.ts";
 import { ConnectionPool, type PoolOptions } from "./connection/connection-pool.ts";
+import { type ConnectionStatus, StatusFeed } from "./connection/connection-status.ts";
 import { CurrentService } from "./connection/current-service.ts";
 import type { Disconnection } from "./connection/disconnection.ts";
 import { isTls } from "./connection/service-url.ts";
@@ -19,6 +20,7 @@ import {
 import type { Consumer } from "./consuming/options/consumer.ts";
 import type { ConsumerOptions } from "./consuming/options/consumer-options.ts";
 import { resolveConsumerOptions } from "./consuming/options/resolve-consumer-options.ts";
+import { linkOf, type StreamLink } from "./consuming/options/stream-link.ts";
 import type { LetterProducerOptions } from "./consuming/subscription/letters/letter-producers.ts";
 import { SubscriptionConsumer } from "./consuming/subscription-consumer.ts";
 import { SubscriptionQueue } from "./consuming/subscription-queue.ts";
@@ -90,6 +92,10 @@ const openSegments: OpenSegments = async (context, options, stats) => {
 
 /** The implementation of `PulsarClient` for all platforms. */
 export class CoreClient implements AsyncDisposable {
+  static {
+    keepUnwrapped(CoreClient);
+  }
+
   readonly #context: ClientContext;
   readonly #serviceUrlProvider: ServiceUrlProvider | undefined;
   readonly #open = new Set<Opened>();
@@ -104,6 +110,8 @@ export class CoreClient implements AsyncDisposable {
   readonly #subscriptions: SubscriptionQueue;
   /** Functions that reject the pending calls for new producers and consumers. */
   readonly #refusals = new Set<(error: AlreadyClosedError) => void>();
+  readonly #status: StatusFeed;
+  readonly #leavePage: (() => void) | undefined;
   #coordinators: TransactionCoordinators | undefined;
   #draining: Promise<CloseResult> | undefined;
   #closing: Promise<void> | undefined;
@@ -122,7 +130,11 @@ export class CoreClient implements AsyncDisposable {
     const { serviceUrlProvider, logger } = o;
     const first = serviceUrlProvider?.initial.authentication ?? o.authentication;
     const service = new CurrentService(o.serviceUrl, bind(first), checkTls(serviceUrlProvider?.initial.tls) ?? o.tls);
-    const pool = new ConnectionPool({ ...o, service, clock, network, random, identity });
+    this.#status = new StatusFeed(
+      () => this.#currentStatus(),
+      (callback) => clock.soon(callback),
+    );
+    const pool = new ConnectionPool({ ...o, service, clock, network, random, identity, onChange: this.#status.check });
     serviceUrlProvider?.start(new ServiceSwitch({ ...o, runtime, logger, pool, service, bind }));
     this.#serviceUrlProvider = serviceUrlProvider;
     const memoryLimit = new MemoryLimit(o.memoryLimitBytes);
@@ -144,6 +156,7 @@ export class CoreClient implements AsyncDisposable {
       logger: o.logger,
       onConnectionChange: (change) => {
         this.#watch.onChange(change);
+        this.#status.check();
         o.onConnectionChange?.(change);
       },
       pool,
@@ -165,12 +178,42 @@ export class CoreClient implements AsyncDisposable {
       nextId: () => nextId++,
     };
     this.#sender = new Sender(this.#context, (resolved) => this.#openHelper(resolved, "send"), o.producerIdleTimeoutMs);
+    this.#leavePage = runtime.page?.observe(
+      () => this.#flush(),
+      () => this.reconnect(),
+    );
     runtime.observeClient?.(this);
   }
 
   /** Not part of `PulsarClient`. The other entry points use it for timers of their own. */
   get runtime(): ClientRuntime {
     return this.#context.runtime;
+  }
+
+  /** Not part of `PulsarClient`. It is the source of `status$`. */
+  get statusFeed(): StatusFeed {
+    return this.#status;
+  }
+
+  /** Not part of `PulsarClient`. Whether the service URL has proved to be right. */
+  get hasConnected(): boolean {
+    return this.#context.pool.isConnected || this.#context.pool.losses > 0;
+  }
+
+  #currentStatus(): ConnectionStatus {
+    if (this.#closing !== undefined) return { connected: false, state: "closed" };
+    const { pool } = this.#context;
+    const error =
+      this.#disconnected().find(({ error }) => error)?.error ?? (pool.isConnected ? undefined : pool.lastError);
+    if (error !== undefined) return { connected: false, state: "disconnected", error };
+    if (this.#open.size === 0 && this.#opening.size > 0) return { connected: false, state: "connecting" };
+    return { connected: pool.isConnected, state: pool.isConnected ? "connected" : "idle" };
+  }
+
+  /** Sends what waits for a batch or a group. Each send reports its own failure. */
+  #flush(): void {
+    for (const consumer of this.#consumers()) consumer.flushAcknowledgements();
+    void Promise.allSettled([...this.#open].map((open) => open instanceof TopicProducer && open.flush()));
   }
 
   get pendingBytes(): number {
@@ -186,24 +229,25 @@ export class CoreClient implements AsyncDisposable {
   }
 
   #openProducer(options: ResolvedProducerOptions): Promise<TopicProducer> {
-    return openProducer(this.#context, options, openSegments, (producer) => void this.#open.delete(producer));
+    return openProducer(this.#context, options, openSegments, (producer) => this.#remove(producer));
   }
 
   send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T>, options?: SendOptions): Promise<MessageId> {
     return this.#sender.send(topic, value, options);
   }
 
-  subscribe<T = Uint8Array>(options: ConsumerOptions<T, TopicToRead<T>>): Promise<Consumer<T>> {
+  subscribe<T = Uint8Array>(options: ConsumerOptions<T, TopicToRead<T>>, link?: StreamLink): Promise<Consumer<T>> {
     return this.#call(async () => {
       const resolved = resolveConsumerOptions(options);
       if (this.#draining !== undefined) throw new AlreadyClosedError("the client is draining");
       const opening = this.#subscriptions.open(resolved, (onClosed) =>
         openConsumer(this.#context, resolved, {
+          link: linkOf(link),
           segments: SEGMENT_SUPPORT,
           openLetterProducer: (letters) => this.#letterProducer(letters),
           beginTransaction: (timeoutMs) => this.#beginTransaction(timeoutMs),
           onClosed: (consumer) => {
-            this.#open.delete(consumer);
+            this.#remove(consumer);
             onClosed();
           },
         }),
@@ -215,29 +259,39 @@ export class CoreClient implements AsyncDisposable {
     });
   }
 
-  createReader<T = Uint8Array>(options: ReaderOptions<T, TopicToRead<T>>): Promise<Reader<T>> {
-    return this.#openReader(options, false);
+  createReader<T = Uint8Array>(options: ReaderOptions<T, TopicToRead<T>>, link?: StreamLink): Promise<Reader<T>> {
+    return this.#openReader(options, false, linkOf(link));
   }
 
-  #openReader<T>(options: ReaderOptions<T, TopicToRead<T>>, keepsKeys: boolean): Promise<Reader<T>> {
+  #openReader<T>(
+    options: ReaderOptions<T, TopicToRead<T>>,
+    keepsKeys: boolean,
+    link: StreamLink | undefined,
+  ): Promise<Reader<T>> {
     return this.#call(async () => {
-      const opening = openReader(
-        this.#context,
-        options,
-        SEGMENT_SUPPORT,
-        (consumer) => void this.#open.delete(consumer),
+      const opening = openReader(this.#context, options, SEGMENT_SUPPORT, (consumer) => this.#remove(consumer), {
         keepsKeys,
-      );
+        link,
+      });
       const reader = await this.#whileOpen(opening, (late) => late.close());
       this.#add(reader.consumer);
       return reader as Reader<T>;
     });
   }
 
-  createTableView<T = Uint8Array>(options: TableViewOptions<T, TopicToRead<T>>): Promise<TableView<T>> {
+  createTableView<T = Uint8Array>(
+    options: TableViewOptions<T, TopicToRead<T>>,
+    link?: StreamLink,
+  ): Promise<TableView<T>> {
     return this.#call(async () => {
       const { runtime, logger } = this.#context;
-      return openTableView(options, (reader) => this.#openReader(reader, true), runtime.clock, logger);
+      return openTableView(
+        options,
+        (reader) => this.#openReader(reader, true, linkOf(link)),
+        runtime.clock,
+        logger,
+        linkOf(link),
+      );
     });
   }
 
@@ -278,11 +332,8 @@ export class CoreClient implements AsyncDisposable {
 
   health(): ClientHealth {
     const state = this.#closing !== undefined ? "closed" : this.#draining !== undefined ? "draining" : "open";
-    const needed = new Set(this.#needed());
-    const disconnected = [...this.#open].flatMap((open) =>
-      open.disconnected().filter(({ error }) => needed.has(open) || error instanceof ConnectionError),
-    );
-    const isConnected = [...needed].every((open) => open.disconnected().length === 0);
+    const disconnected = this.#disconnected();
+    const isConnected = this.#needed().every((open) => open.disconnected().length === 0);
     this.#watch.check();
     const isOpening = [...this.#opening.values()].some(({ delaysReady }) => delaysReady);
     const ready = state === "open" && isConnected && !isOpening && !this.#context.stalls.isUnready;
@@ -295,6 +346,13 @@ export class CoreClient implements AsyncDisposable {
       ...(blockedKeys.length > 0 ? { blockedKeys } : {}),
       ...(stalls.length > 0 ? { stalls } : {}),
     };
+  }
+
+  #disconnected(): Disconnection[] {
+    const needed = new Set(this.#needed());
+    return [...this.#open].flatMap((open) =>
+      open.disconnected().filter(({ error }) => needed.has(open) || error instanceof ConnectionError),
+    );
   }
 
   /** Leaves out the producers of letters, whose trouble stops only failed messages, and the idle ones of `send`. */
@@ -363,6 +421,8 @@ export class CoreClient implements AsyncDisposable {
 
   async #close(): Promise<void> {
     this.#serviceUrlProvider?.close();
+    this.#leavePage?.();
+    this.#status.check();
     this.#watch.stop();
     this.#context.stalls.close();
     const error = new AlreadyClosedError("the client was closed in the meantime");
@@ -390,6 +450,11 @@ export class CoreClient implements AsyncDisposable {
     if (this.#closing === undefined) this.#watch.start();
   }
 
+  #remove(closed: Opened): void {
+    this.#open.delete(closed);
+    this.#status.check();
+  }
+
   /** Unlike `createProducer`, this still works while the client closes, because a running handler can need it. */
   async #openHelper(options: ResolvedProducerOptions, purpose: Purpose): Promise<TopicProducer> {
     const producer = await this.#openProducer(options);
@@ -409,6 +474,7 @@ export class CoreClient implements AsyncDisposable {
       throw new AlreadyClosedError("the client was closed in the meantime");
     });
     this.#opening.set(settled, { delaysReady });
+    this.#status.check();
     const refused = deferred<never>();
     this.#refusals.add(refused.reject);
     try {
@@ -417,7 +483,10 @@ export class CoreClient implements AsyncDisposable {
       throw forCaller(error);
     } finally {
       this.#refusals.delete(refused.reject);
-      const forget = (): void => void this.#opening.delete(settled);
+      const forget = (): void => {
+        this.#opening.delete(settled);
+        this.#status.check();
+      };
       settled.then(forget, forget);
     }
   }

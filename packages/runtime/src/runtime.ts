@@ -42,6 +42,8 @@ export interface ClientRuntime {
   readonly network: Network;
   /** Compression and encryption. */
   readonly codec: Codec;
+  /** The page in which the client runs. Undefined outside a browser. */
+  readonly page?: Page | undefined;
   /** Creates the spare buffers of one client. Undefined in a browser. */
   createSpareBuffers?(memoryLimitBytes?: number): SpareBuffers;
   /** Reads a text file, such as a key or a token. Undefined in a browser. */
@@ -98,4 +100,17 @@ export interface ServerRuntime extends ClientRuntime {
    * runtime.
    */
   forNode?(node: NodeId): ServerRuntime;
+}
+
+/** The life of a browser page. */
+export interface Page {
+  /** Whether the browser can freeze or close the page before its next task. */
+  readonly isHidden: boolean;
+  /** Whether the browser knows that it has no network. */
+  readonly isOffline: boolean;
+  /**
+   * Calls `onHidden` when the page is hidden or left, and `onChanged` when it is back or its network has changed. Calling
+   * the result ends the observation.
+   */
+  observe(onHidden: () => void, onChanged: () => void): () => void;
 }

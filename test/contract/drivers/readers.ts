@@ -1,5 +1,5 @@
 import { type Gap, MessageId, type PulsarClient } from "@pulsewire/client";
-import { messages$ } from "@pulsewire/client/rxjs";
+import { messages$, watch$ } from "@pulsewire/client/rxjs";
 
 export interface ReadOptions {
   readonly topic: string;
@@ -19,6 +19,10 @@ export const FOLLOWERS: Readonly<Record<string, Follower>> = {
     const reader = await client.createReader({ ...options, startMessageId, receiverQueueSize: 0 });
     messages$(reader).subscribe(({ message }) => onText(message.text()));
   },
+  watch$: (client, options, onText) =>
+    new Promise((onPosition, error) => {
+      watch$(client, { ...options, onPosition }).subscribe({ next: (message) => onText(message.text()), error });
+    }),
   "non-durable run": async (client, options, onText) => {
     const consumer = await client.subscribe({
       ...options,

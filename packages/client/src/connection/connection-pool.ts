@@ -20,6 +20,8 @@ const FORGET_MS = 600_000;
 
 export interface PoolOptions extends OpenOptions, DialerOptions {
   readonly connectionsPerBroker: number;
+  /** Called when a connection has opened or ended, or a dial has failed. */
+  onChange?(): void;
   readonly service: Pick<CurrentService, "authentication" | "tls">;
 }
 
@@ -61,6 +63,10 @@ export class ConnectionPool {
     return [...this.#dialers.values()].find(({ failure }) => failure !== undefined)?.failure;
   }
 
+  get isConnected(): boolean {
+    return this.#open.size > 0;
+  }
+
   /** Returns a slot for a producer or consumer, so that all its commands use the same connection. */
   newSlot(): number {
     return this.#nextSlot++ % this.#options.connectionsPerBroker;
@@ -76,6 +82,7 @@ export class ConnectionPool {
     // Forget the connection unless a new one has already replaced it.
     const forget = (): void => {
       if (this.#connections.get(key) === opening) this.#connections.delete(key);
+      this.#options.onChange?.();
     };
     opening.then((connection) => connection.onClosed(forget), forget);
     return opening;
@@ -203,6 +210,7 @@ export class ConnectionPool {
     this.#open.set(connection, target);
     const { telemetry } = this.#options;
     telemetry?.connectionOpened();
+    this.#options.onChange?.();
     connection.onClosed(() => {
       this.losses++;
       this.#open.delete(connection);

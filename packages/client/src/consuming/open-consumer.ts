@@ -13,6 +13,7 @@ import {
 import { MessageId } from "../messages/message-id.ts";
 import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
 import { type Gap, gapOf } from "./options/gap.ts";
+import type { StreamLink } from "./options/stream-link.ts";
 import { PartitionConsumer, type SubscriptionSink } from "./partition/partition-consumer.ts";
 import {
   AT_EARLIEST,
@@ -43,6 +44,7 @@ export interface OpenConsumerOptions {
   readonly openLetterProducer: OpenLetterProducer;
   /** Undefined for a reader. */
   readonly beginTransaction?: BeginTransaction;
+  readonly link?: StreamLink | undefined;
   onClosed(consumer: SubscriptionConsumer): void;
 }
 
@@ -55,6 +57,7 @@ export async function openConsumer(
   options: ResolvedConsumerOptions,
   open: OpenConsumerOptions,
 ): Promise<SubscriptionConsumer> {
+  open.link?.signal.throwIfAborted();
   const producers = new LetterProducers(open.openLetterProducer, options.schema?.info, context);
   const consumerName = options.consumerName ?? randomName(context);
   const letters = new Letters(options, producers, consumerName, context);
@@ -63,6 +66,7 @@ export async function openConsumer(
   const topics = await topicSource(context, options, { consumerName, start, stored, onGap }, open.segments);
   const source = new OpeningSource(context, options, open, { topics, consumerName });
   const consumer: SubscriptionConsumer = new SubscriptionConsumer(context, options, { ...open, source, letters });
+  if (open.link !== undefined) consumer.link(open.link);
   await consumer.open();
   return consumer;
 }
@@ -108,12 +112,18 @@ class OpeningSource implements PartitionSource {
 
   async openFirst(sink: SubscriptionSink): Promise<PartitionConsumer[]> {
     const found = await this.topics.find(true);
+    const signal = this.#open.link?.signal;
+    signal?.throwIfAborted();
     if (this.#options.isReader && !this.topics.isPartial) this.#checkStart(found, sink);
     const queueSize = this.#queueSize(found.length);
     const partitions = found.map((p) =>
       this.#make(p, queueSize, p.start ?? this.#open.stored?.get(p.index) ?? this.#start(), sink),
     );
+    // A consumer finishes its attempt, because the next one would otherwise find the subscription taken.
+    const cancel = (): void => void Promise.allSettled(partitions.map((p) => p.close()));
+    if (this.#options.isReader) signal?.addEventListener("abort", cancel);
     const results = await Promise.allSettled(partitions.map((p) => p.open()));
+    signal?.removeEventListener("abort", cancel);
     const rejected = results.flatMap((r, i) => (r.status === "fulfilled" ? [] : [{ at: found[i], error: r.reason }]));
     const taken = rejected.filter(({ at, error }) => this.#isTaken(at, error));
     if (taken.length > 0) this.#retryTaken();

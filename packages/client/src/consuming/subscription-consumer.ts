@@ -1,6 +1,7 @@
-import { deferred } from "@pulsewire/runtime";
+import { deferred, keepUnwrapped } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
+import { StreamWatch } from "../context/stream-watch.ts";
 import type { BeginTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
 import {
@@ -45,6 +46,7 @@ import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
 import type { Gap } from "./options/gap.ts";
 import type { ReconsumeOptions } from "./options/reconsume-options.ts";
 import { type RunBatchesOptions, type RunOptions, resolveRunOptions } from "./options/run-options.ts";
+import type { StreamLink } from "./options/stream-link.ts";
 import type { ReceivedMessage } from "./partition/entries/received-message.ts";
 import type { PartitionConsumer, SubscriptionSink } from "./partition/partition-consumer.ts";
 import type { Positions } from "./partition/position/start-position.ts";
@@ -80,6 +82,10 @@ type State =
 
 /** Consumes the topics and partitions of one subscription, with one `PartitionConsumer` for each. */
 export class SubscriptionConsumer implements Consumer<unknown> {
+  static {
+    keepUnwrapped(SubscriptionConsumer);
+  }
+
   readonly subscription: string;
   readonly handlers: ConsumerCore["handlers"];
   readonly #context: ClientContext;
@@ -90,6 +96,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   readonly #inbox: Inbox;
   readonly #core: ConsumerCore;
   readonly #stats = new ConsumerStatsRecorder();
+  readonly #links = new Set<StreamLink>();
   #state: State = { kind: "live" };
   #paused: boolean;
   /** Whether a handler that awaits `close` has left its message unsettled. */
@@ -161,6 +168,29 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   blockedKeys(): BlockedKey[] {
     return this.#core.blockedKeys();
+  }
+
+  /** Tells a stream of lasting trouble, until it ends. */
+  link(link: StreamLink): void {
+    if (link.signal.aborted) return;
+    this.#links.add(link);
+    link.signal.addEventListener("abort", () => this.#links.delete(link));
+  }
+
+  /** Returns the watch for a stream that pauses when `limit` of its deliveries are in flight. */
+  watchStream(limit: number): StreamWatch {
+    const { subscription, topics, isReader } = this;
+    const stream = { topic: topics[0] ?? "", subscription, isReader, limit };
+    return new StreamWatch(this.#context, {
+      ...stream,
+      isLive: () => this.#state.kind === "live",
+      isBusy: () => this.handlers.running > 0,
+    });
+  }
+
+  /** Sends the acknowledgements that wait for their group. */
+  flushAcknowledgements(): void {
+    for (const partition of this.#partitions) partition.acks.flush();
   }
 
   get isReader(): boolean {
@@ -531,6 +561,9 @@ export class SubscriptionConsumer implements Consumer<unknown> {
         if (this.#partitions.onEnd(partition)) this.#hooks.endOfTopic(partition.topic);
       },
       onGap: (gap) => this.onGap(gap),
+      onCodeMissing: (error) => {
+        for (const link of [...this.#links]) link.onError(error);
+      },
       onFailed: (partition, error) => {
         if (isMissingTopic(error)) void this.#onMissing(partition, error);
         else this.#fail(error);

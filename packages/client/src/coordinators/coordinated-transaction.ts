@@ -1,4 +1,4 @@
-import { type Clock, shareIdentity, type Timer } from "@pulsewire/runtime";
+import { type Clock, keepUnwrapped, shareIdentity, type Timer } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, switchedError, toPulsarError } from "../errors/errors.ts";
 import { ownTrouble, troubleOf } from "../errors/trouble.ts";
 import { checkOptions, wholeNumber } from "../options/check-options.ts";
@@ -18,6 +18,7 @@ export type BeginTransaction = (timeoutMs: number) => Promise<CoordinatedTransac
 export class CoordinatedTransaction implements Transaction {
   static {
     shareIdentity(CoordinatedTransaction, "CoordinatedTransaction");
+    keepUnwrapped(CoordinatedTransaction);
   }
 
   readonly id: TransactionId;

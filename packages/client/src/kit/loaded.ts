@@ -1,8 +1,16 @@
 import type { ClientRuntime } from "@pulsewire/runtime";
+import { PulsarError, reasonOf } from "../errors/errors.ts";
 
 /** Resolves with a module that is loaded on demand. */
 export function loaded<T>(runtime: Pick<ClientRuntime, "load">, loading: Promise<T>): Promise<T> {
   return runtime.load?.(loading) ?? loading;
+}
+
+/** Returns the error of a stream whose page cannot download a part of the client. */
+export function codeMissing(cause: unknown): PulsarError {
+  return new PulsarError("Unsupported", `${reasonOf(cause)}; if a deployment has removed the file, reload the page`, {
+    cause,
+  });
 }
 
 /**

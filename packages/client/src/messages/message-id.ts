@@ -6,7 +6,7 @@ import {
   type MessageIdData,
   serializeMessageId,
 } from "@pulsewire/protocol";
-import { shareIdentity } from "@pulsewire/runtime";
+import { keepUnwrapped, shareIdentity } from "@pulsewire/runtime";
 import { InvalidConfigurationError, toPulsarError } from "../errors/errors.ts";
 import { describe, text } from "../options/check-options.ts";
 
@@ -45,6 +45,7 @@ export interface MessageIdFields {
 export class MessageId {
   static {
     shareIdentity(MessageId, "MessageId");
+    keepUnwrapped(MessageId);
   }
 
   /** The position before the first message of a topic. */

@@ -11,6 +11,7 @@
  * - `subscribe`: a consumer cannot subscribe to a new partition or topic.
  * - `producer`: `client.send` cannot open a producer.
  * - `send`: the broker has not confirmed a message for 10 s.
+ * - `inFlight`: `messages$` waits, because the application settles none of its deliveries.
  * - `failingKey`: messages wait behind a failed one of their key.
  * - `full`: failed messages and those behind them fill the memory limit, or the broker's limit.
  */
@@ -28,6 +29,7 @@ export type StallKind =
   | "subscribe"
   | "producer"
   | "send"
+  | "inFlight"
   | "failingKey"
   | "full";
 

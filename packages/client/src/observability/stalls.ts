@@ -34,6 +34,7 @@ const KINDS: Readonly<Record<StallKind, KindRules>> = {
   producer: { log: ["aloud", "the wait for a producer"] },
   send: { log: ["aloud", "the wait for receipts"] },
   full: { log: ["aloud", "the wait for failed messages"] },
+  inFlight: { log: ["aloud", "the wait for deliveries in flight"] },
   // The log already has the failures.
   failingKey: {},
   failingHandler: {},

@@ -1,4 +1,4 @@
-import { isBytes, type TimeLimit } from "@pulsewire/runtime";
+import { isBytes, keepUnwrapped, type TimeLimit } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { WatchedSends } from "../context/broker-watch.ts";
 import type { ClientContext } from "../context/client-context.ts";
@@ -30,6 +30,10 @@ import { ValueWriter } from "./value-writer.ts";
  * The first two happen during the call. A message that waits at a later step gets its own bytes with `keepData`.
  */
 export class TopicProducer implements Producer<unknown> {
+  static {
+    keepUnwrapped(TopicProducer);
+  }
+
   readonly topic: string;
   readonly #context: ClientContext;
   readonly #partitions: ProducerPartitions;

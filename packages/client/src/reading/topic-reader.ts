@@ -1,6 +1,8 @@
+import { keepUnwrapped } from "@pulsewire/runtime";
 import { messagesUntilClosed } from "../consuming/handling/messages-until-closed.ts";
 import { openConsumer } from "../consuming/open-consumer.ts";
 import type { ReceiveOptions, SeekFunction, SeekOptions, SeekPosition } from "../consuming/options/consumer.ts";
+import type { StreamLink } from "../consuming/options/stream-link.ts";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
 import { isLatest } from "../consuming/partition/position/start-position.ts";
 import type { SegmentSupport } from "../consuming/subscription/topics/topic-source.ts";
@@ -16,6 +18,10 @@ import { formatPosition } from "./stored-position.ts";
 
 /** Reads a topic through the consumer of a non-durable subscription. */
 export class TopicReader implements Reader<unknown> {
+  static {
+    keepUnwrapped(TopicReader);
+  }
+
   readonly topic: string;
   readonly #consumer: SubscriptionConsumer;
 
@@ -31,6 +37,12 @@ export class TopicReader implements Reader<unknown> {
 
   get position(): string {
     return formatPosition(this.topic, this.#consumer.positions);
+  }
+
+  /** Returns the current `position` as a function, because its text takes time. */
+  capturePosition(): () => string {
+    const { positions } = this.#consumer;
+    return () => formatPosition(this.topic, positions);
   }
 
   get isConnected(): boolean {
@@ -108,7 +120,7 @@ export async function openReader<T>(
   options: ReaderOptions<T, TopicToRead<T>>,
   segments: SegmentSupport,
   onClosed: (consumer: SubscriptionConsumer) => void,
-  keepsKeys: boolean = false,
+  { keepsKeys = false, link }: { keepsKeys?: boolean; link?: StreamLink | undefined } = {},
 ): Promise<TopicReader> {
   let reader: TopicReader | undefined;
   const {
@@ -134,6 +146,7 @@ export async function openReader<T>(
       segments,
       openLetterProducer: () => Promise.reject(new InvalidConfigurationError("a reader does not support dead letters")),
       onClosed,
+      link,
     },
   );
   if (!seeks) return readerOf(consumer);

@@ -1,4 +1,4 @@
-import { shareIdentity } from "@pulsewire/runtime";
+import { keepUnwrapped, shareIdentity } from "@pulsewire/runtime";
 import { engineOf } from "../consuming/engine/way-in.ts";
 import type { Message } from "../messages/message.ts";
 
@@ -17,6 +17,7 @@ export interface DeliverySource<T> {
 export class Delivery<T = Uint8Array> {
   static {
     shareIdentity(Delivery, "Delivery");
+    keepUnwrapped(Delivery);
   }
 
   /** The received message. */

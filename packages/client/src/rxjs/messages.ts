@@ -2,6 +2,8 @@ import { Observable, type Subscriber } from "rxjs";
 import type { Engine } from "../consuming/engine/way-in.ts";
 import type { Consumer, ReceiveOptions } from "../consuming/options/consumer.ts";
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
+import type { StreamLink } from "../consuming/options/stream-link.ts";
+import type { StreamWatch } from "../context/stream-watch.ts";
 import { AlreadyClosedError, InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import { checkOptions, describe, wholeNumber } from "../options/check-options.ts";
@@ -17,7 +19,7 @@ export interface Subscribing {
 
 /** Options of `messages$`. */
 export interface MessagesOptions {
-  /** Maximum number of deliveries in flight. The observable pauses at this number. Default 1000. */
+  /** Maximum number of deliveries in flight. The observable pauses at this number, and warns if that lasts. Default 1000. */
   maxInFlight?: number;
 }
 
@@ -32,6 +34,8 @@ interface Source<T> {
   readonly handlers?: Engine;
   /** Set if the consumer is already closing or draining. */
   readonly leaving?: Promise<unknown> | undefined;
+  link?(link: StreamLink): void;
+  watchStream?(limit: number): StreamWatch | undefined;
   close(): Promise<void>;
 }
 
@@ -64,7 +68,10 @@ export function messages$<T>(
   if (typeof source !== "object" || source === null) throw notASource(source);
   if ("subscribe" in source) {
     const maxInFlight = inFlightOf(third);
-    const open = (): Promise<Source<T>> => source.subscribe(second as ConsumerOptions<T>);
+    const client = source as { subscribe(options: unknown, link?: StreamLink): Promise<Source<T>> };
+    // Only a real client knows the second argument.
+    const open = (link: StreamLink): Promise<Source<T>> =>
+      "statusFeed" in source ? client.subscribe(second, link) : client.subscribe(second);
     return new Observable((subscriber) => run(open, true, maxInFlight, subscriber));
   }
   const given = sourceOf(source);
@@ -80,7 +87,10 @@ function inFlightOf(options: MessagesOptions | undefined): number {
 function sourceOf<T>(source: Consumer<T> | Reader<T>): Source<T> {
   if ("receive" in source) return source;
   if (!("readNext" in source)) throw notASource(source);
+  const { consumer } = source as { consumer?: Source<T> };
   return {
+    link: (link) => consumer?.link?.(link),
+    watchStream: (limit) => consumer?.watchStream?.(limit),
     receive: (options) => source.readNext(options),
     acknowledge: () => Promise.resolve(),
     negativeAcknowledge: () => undefined,
@@ -95,20 +105,22 @@ function notASource(source: unknown): InvalidConfigurationError {
 }
 
 function run<T>(
-  open: () => Promise<Source<T>>,
+  open: (link: StreamLink) => Promise<Source<T>>,
   owned: boolean,
   maxInFlight: number,
   to: Subscriber<Delivery<T>>,
 ): () => void {
   const abort = new AbortController();
   const pump = new Pump(to, maxInFlight, abort.signal);
+  const link: StreamLink = { signal: abort.signal, onError: (error) => to.error(error) };
   const running = async (): Promise<void> => {
     let source: Source<T>;
     try {
       // Wait for the end of this tick, in which React's StrictMode unsubscribes and subscribes again.
       await undefined;
       if (abort.signal.aborted) return;
-      source = await open();
+      source = await open(link);
+      if (!owned) source.link?.(link);
     } catch (error) {
       to.error(error);
       return;
@@ -157,11 +169,14 @@ class Pump<T> {
         if (change < 0) this.#wake();
       },
     };
+    const watch = source.watchStream?.(this.#maxInFlight);
     try {
       while (!this.#isAborted) {
         let message: Message<T> | undefined;
         if (this.#inFlight >= this.#maxInFlight) {
+          watch?.onFull();
           await this.#room();
+          if (!this.#isAborted) watch?.onRoom();
           if (this.#isAborted || this.#inFlight >= this.#maxInFlight) continue;
           // Take a queued message synchronously, because waiting for room has already yielded.
           message = source.poll?.();
@@ -175,6 +190,8 @@ class Pump<T> {
     } catch (error) {
       if (this.#isAborted || error instanceof AlreadyClosedError) return { kind: "ended" };
       return { kind: "failed", error };
+    } finally {
+      watch?.stop();
     }
   }
 

@@ -52,7 +52,7 @@ export class TopicSegments implements ProducerPartitions {
     this.#context = context;
     this.#options = options;
     this.#stats = stats;
-    this.#timer = new BatchTimer(context.runtime.clock, options.batchingMaxPublishDelayMs);
+    this.#timer = new BatchTimer(context.runtime.clock, options.batchingMaxPublishDelayMs, context.runtime.page);
     this.#watch = new LayoutWatch({
       context,
       topic,

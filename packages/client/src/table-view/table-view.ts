@@ -1,5 +1,6 @@
-import { type Clock, isBytes } from "@pulsewire/runtime";
+import { type Clock, isBytes, keepUnwrapped } from "@pulsewire/runtime";
 import type { Gap } from "../consuming/options/gap.ts";
+import type { StreamLink } from "../consuming/options/stream-link.ts";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
 import type { EndMarks } from "../consuming/partition/topic-end.ts";
 import {
@@ -39,6 +40,10 @@ const RELOAD_AGAIN_MS = 1000;
  * prices.get("apple");
  */
 export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[string, T]> {
+  static {
+    keepUnwrapped(TableView);
+  }
+
   /** The full name of the topic. */
   readonly topic: string;
   readonly #reader: TopicReader;
@@ -76,6 +81,12 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
     this.#load = new Map();
     this.#reader.consumer.partitions.readAgain();
     if (!isLoading) void this.#reload();
+  }
+
+  /** @internal Resolves with the reason once the view gets no more updates. */
+  async whenEnded(): Promise<PulsarError> {
+    await this.#reading;
+    return this.#ended as PulsarError;
   }
 
   get #isStored(): boolean {
@@ -271,15 +282,21 @@ export async function openTableView<T>(
   createReader: (options: ReaderOptions<T, TopicToRead<T>>) => Promise<Reader<T>>,
   clock: Clock,
   logger: Logger,
+  link?: StreamLink,
 ): Promise<TableView<T>> {
   let view: TableView<T> | undefined;
   const reader = await createReader({ ...tableViewReader(options), onGap: (gap) => view?.onGap(gap) });
   view = new TableView(reader, clock, logger);
+  const cancel = (): void => void Promise.allSettled([reader.close()]);
   try {
+    link?.signal.throwIfAborted();
+    link?.signal.addEventListener("abort", cancel);
     await view.start();
     return view;
   } catch (error) {
     await reader.close();
     throw error;
+  } finally {
+    link?.signal.removeEventListener("abort", cancel);
   }
 }

@@ -3,6 +3,7 @@ import type { ClientRuntime } from "../runtime.ts";
 import { webClock } from "./web-clock.ts";
 import { createWebCodec } from "./web-codec.ts";
 import { webNetwork } from "./web-network.ts";
+import { webPage } from "./web-page.ts";
 
 export { createWebEncryption } from "./web-encryption.ts";
 
@@ -15,5 +16,5 @@ const webRandom: Random = {
 
 /** Creates the runtime for browser pages and workers. Only workerd can connect without WebSocket. */
 export function createWebRuntime(): ClientRuntime {
-  return { clock: webClock, random: webRandom, network: webNetwork, codec: createWebCodec() };
+  return { clock: webClock, random: webRandom, network: webNetwork, codec: createWebCodec(), page: webPage() };
 }

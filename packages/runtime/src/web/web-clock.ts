@@ -1,9 +1,14 @@
 import type { Clock, Timer, TimerOptions } from "../clock.ts";
+import { inCurrentZone, withoutZone } from "../kit/frameworks.ts";
 import { DELAY_MAX_MS, longTicker, longTimer } from "../kit/long-timer.ts";
 import { soonTimer } from "../kit/soon-timer.ts";
 
 // Keep the original functions, because test frameworks replace the global ones, for example with `vi.useFakeTimers()`.
-const { setTimeout, clearTimeout, setInterval, clearInterval, performance } = globalThis;
+const setTimeout = withoutZone("setTimeout");
+const clearTimeout = withoutZone("clearTimeout");
+const setInterval = withoutZone("setInterval");
+const clearInterval = withoutZone("clearInterval");
+const { performance } = globalThis;
 const { now } = Date;
 
 /** A hidden tab delays its timers by at least this time. */
@@ -14,7 +19,7 @@ function setTimer(delayMs: number, callback: () => void, options?: TimerOptions)
     return soonTimer(webClock, callback);
   }
   if (delayMs > DELAY_MAX_MS) return longTimer(delayMs, callback, setTimer);
-  const handle = setTimeout(callback, delayMs);
+  const handle = setTimeout(inCurrentZone(callback), delayMs);
   return { cancel: () => clearTimeout(handle) };
 }
 
@@ -25,7 +30,7 @@ export const webClock: Clock = {
   setTimer,
   setTicker(periodMs: number, callback: () => void): Timer {
     if (periodMs > DELAY_MAX_MS) return longTicker(periodMs, callback, setTimer);
-    const handle = setInterval(callback, periodMs);
+    const handle = setInterval(inCurrentZone(callback), periodMs);
     return { cancel: () => clearInterval(handle) };
   },
   soon(callback: () => void): void {

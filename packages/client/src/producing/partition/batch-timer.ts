@@ -1,4 +1,4 @@
-import { type Clock, soonTimer, type Timer } from "@pulsewire/runtime";
+import { type Clock, microtask, type Page, soonTimer, type Timer } from "@pulsewire/runtime";
 
 /** Time in ms that batches wait while earlier entries are in flight, unless the user has set a delay. */
 const DELAY_MS = 1;
@@ -17,13 +17,15 @@ export interface Flushable {
  */
 export class BatchTimer {
   readonly #clock: Clock;
+  readonly #page: Page | undefined;
   readonly #delayMs: number | undefined;
   readonly #waiting = new Set<Flushable>();
   #timer: Timer | undefined;
   /** The number of open batches and of entries in flight. */
   #entries = 0;
 
-  constructor(clock: Clock, delayMs: number | undefined) {
+  constructor(clock: Clock, delayMs: number | undefined, page?: Page) {
+    this.#page = page;
     this.#clock = clock;
     this.#delayMs = delayMs;
   }
@@ -40,6 +42,8 @@ export class BatchTimer {
   /** Flushes a partition that has opened its first batch, when the time has come. Its `flush` must call `delete`. */
   add(partition: Flushable): void {
     this.#waiting.add(partition);
+    // A hidden page may get no further task.
+    if (this.#page?.isHidden) microtask(() => partition.flush());
     this.#timer ??=
       this.#delayMs === undefined && this.#entries === 1
         ? soonTimer(this.#clock, this.#flush)

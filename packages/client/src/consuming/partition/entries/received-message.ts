@@ -6,7 +6,7 @@ import {
   type MessageMetadata,
   type SingleMessageMetadata,
 } from "@pulsewire/protocol";
-import { type DataKey, fromBase64 } from "@pulsewire/runtime";
+import { type DataKey, fromBase64, keepUnwrapped } from "@pulsewire/runtime";
 import type { MemoryShare } from "../../../context/memory-limit.ts";
 import { copied, copiedBytes } from "../../../kit/copied.ts";
 import { shortTextBytes } from "../../../kit/short-text.ts";
@@ -112,6 +112,10 @@ const NO_PROPERTIES: Readonly<Record<string, string>> = Object.freeze({});
  * transfer.
  */
 export class ReceivedMessage implements Message<unknown>, AckPlace {
+  static {
+    keepUnwrapped(ReceivedMessage);
+  }
+
   /** The size of the payload in bytes. Unlike `data.length`, it copies nothing and never changes. */
   readonly size: number;
   /** The size of the payload, the keys and the properties in bytes. */

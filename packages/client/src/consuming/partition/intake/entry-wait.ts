@@ -1,9 +1,12 @@
 import { Backoff, pause, type Timer } from "@pulsewire/runtime";
 import { troubleOf } from "../../../errors/trouble.ts";
+import { codeMissing } from "../../../kit/loaded.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 
 /** Time in ms after which a try that has not ended is reported. */
 const SLOW_MS = 5000;
+/** The number of failed downloads after which a stream gives up. */
+const CODE_TRIES = 3;
 
 const NEEDS = {
   decryption: {
@@ -60,6 +63,7 @@ export class EntryWait {
           if (!(await need.mayRecover(error, tries)) || this.#need !== need) throw error;
           slow.cancel();
           stalls.report(need, { ...about, error });
+          if (kind === "codec" && tries >= CODE_TRIES) this.#scope.sink.onCodeMissing(codeMissing(error));
           await pause(runtime.clock, troubleOf(error)?.retryAfterMs ?? backoff.nextMs());
           if (this.#need !== need) throw error;
         }

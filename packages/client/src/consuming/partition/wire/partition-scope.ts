@@ -99,4 +99,6 @@ export interface ConsumerSink {
   onGap(gap: Gap): void;
   /** Called when the broker has rejected the partition's consumer with an error that a retry cannot resolve. */
   onFailed(partition: ConsumedPartition, error: PulsarError): void;
+  /** Called after repeated failures to load the code that the next entry needs. */
+  onCodeMissing(error: PulsarError): void;
 }

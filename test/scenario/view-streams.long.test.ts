@@ -1,0 +1,175 @@
+import { defineTopic, MessageId, stringSchema } from "@pulsewire/client";
+import { messages$, status$, table$, watch$ } from "@pulsewire/client/rxjs";
+import { CodecUnavailableError } from "@pulsewire/runtime";
+import { startTestCluster } from "@pulsewire/server/testing";
+import { firstValueFrom, take, toArray } from "rxjs";
+import { describe, expect, test } from "vitest";
+
+const topic = defineTopic("t", { schema: stringSchema() });
+const startMessageId = MessageId.earliest;
+const texts = (count) => Array.from({ length: count }, (_, i) => `${i}`);
+const sendAll = (t, values) => Promise.all(values.map((value) => t.client.send(topic, value, { key: value })));
+const readersOf = async (t) =>
+  Object.keys((await t.admin.topics.stats("t")).subscriptions).filter((name) => name !== "keep");
+
+async function start(partitions = 0) {
+  const t = await startTestCluster({ network: "memory", clock: "virtual" });
+  if (partitions > 0) await t.admin.topics.createPartitioned("t", partitions);
+  await t.admin.subscriptions.create("t", "keep", "earliest");
+  return t;
+}
+
+function record(stream, select = (value) => value) {
+  const seen = { values: [], end: undefined };
+  const subscription = stream.subscribe({
+    next: (value) => seen.values.push(select(value)),
+    error: (error) => Object.assign(seen, { end: error }),
+    complete: () => Object.assign(seen, { end: "complete" }),
+  });
+  return Object.assign(seen, { stop: () => subscription.unsubscribe() });
+}
+
+describe("watch$", () => {
+  test("gives each subscriber all later messages, and completes with the client", async () => {
+    await using t = await start();
+    await sendAll(t, ["early"]);
+    const stream = watch$(t.client, { topic });
+    const views = [1, 2].map(() => record(stream, ({ value }) => value));
+    await t.settle();
+    await sendAll(t, texts(2500));
+    await t.settle();
+    await t.client.close();
+    expect(views).toMatchObject(Array(2).fill({ values: texts(2500), end: "complete" }));
+  });
+
+  test("continues after any message of a partitioned topic", async () => {
+    await using t = await start(3);
+    await sendAll(t, texts(30));
+    const all = await firstValueFrom(watch$(t.client, { topic, startMessageId }).pipe(take(30), toArray()));
+    for (const count of [1, 14, 30]) {
+      const rest = record(watch$(t.client, { topic, startPosition: all[count - 1].position }));
+      await t.settle();
+      expect([...all.slice(0, count), ...rest.values].map(({ value }) => value).sort()).toEqual(texts(30).sort());
+    }
+  });
+
+  test("has a position before its first message", async () => {
+    await using t = await start(2);
+    await sendAll(t, ["early"]);
+    let startPosition = null;
+    const open = () =>
+      record(
+        watch$(t.client, {
+          topic,
+          startPosition,
+          onPosition: (latest) => {
+            startPosition = latest;
+          },
+        }),
+        ({ value }) => value,
+      );
+    const first = open();
+    await t.settle();
+    first.stop();
+    await sendAll(t, ["missed"]);
+    const second = open();
+    await t.settle();
+    expect([first.values, second.values]).toEqual([[], ["missed"]]);
+  });
+
+  test("opens after an outage that outlasts the time limit, unless the cluster has never answered", async () => {
+    await using t = await start();
+    await sendAll(t, ["a"]);
+    await t.cluster.faults.broker(0).kill();
+    const [known, unknown] = [t.client, t.createClient()].map((client) =>
+      record(watch$(client, { topic, startMessageId }), ({ value }) => value),
+    );
+    await t.time.advance(100_000);
+    await t.cluster.faults.broker(0).restart();
+    await t.time.advance(100_000);
+    expect([known, unknown]).toMatchObject([
+      { values: ["a"], end: undefined },
+      { values: [], end: { retryable: true } },
+    ]);
+  });
+});
+
+test("table$ emits the whole state first, and a new map for each burst", async () => {
+  await using t = await start();
+  await sendAll(t, texts(50));
+  const view = record(table$(t.client, { topic }));
+  await t.settle();
+  await sendAll(t, texts(500));
+  await t.settle();
+  await t.client.send("t", "", { key: "7" });
+  await t.settle();
+  expect(view.values.map((table) => [table.size, table.get("7")])).toEqual([
+    [50, "7"],
+    [500, "7"],
+    [499, undefined],
+  ]);
+});
+
+describe.each([
+  ["watch$", (client) => watch$(client, { topic, startMessageId })],
+  ["table$", (client) => table$(client, { topic })],
+  [
+    "messages$",
+    (client) =>
+      messages$(client, { topic, subscription: "s", subscriptionMode: "NonDurable", initialPosition: "Earliest" }),
+  ],
+])("%s", (_, open) => {
+  test("leaves nothing open, whenever its subscriber leaves", async () => {
+    await using t = await start();
+    await sendAll(t, ["a"]);
+    for (let turns = 0; turns < 40; turns++) {
+      const view = record(open(t.client));
+      for (let i = 0; i < turns; i++) await new Promise((resolve) => t.client.runtime.clock.soon(resolve));
+      view.stop();
+      expect(view.end).toBeUndefined();
+    }
+    await t.settle();
+    expect([await readersOf(t), t.client.health().ready]).toEqual([[], true]);
+  });
+
+  test("fails if the code for a message cannot be loaded", async () => {
+    await using t = await start();
+    await (await t.client.createProducer({ topic, compressionType: "ZSTD" })).send({
+      key: "k",
+      value: "a".repeat(9000),
+    });
+    const { runtime } = t.clientOptions;
+    const codec = { ...runtime.codec, decompress: () => Promise.reject(new CodecUnavailableError("ZSTD", "404")) };
+    const view = record(open(t.createClient({ runtime: { ...runtime, codec } })));
+    await t.time.advance(10_000);
+    expect([view.end?.message, await readersOf(t)]).toEqual([expect.stringMatching(/ZSTD: 404.*reload the page/), []]);
+  });
+});
+
+test("status$ follows an outage once, however many streams there are", async () => {
+  await using t = await start(3);
+  const status = record(status$(t.client), ({ state }) => state);
+  for (const open of [watch$, table$]) record(open(t.client, { topic }));
+  await t.settle();
+  await t.cluster.faults.broker(0).kill();
+  await t.time.advance(100_000);
+  await t.cluster.faults.broker(0).restart();
+  await t.time.advance(100_000);
+  await t.client.close();
+  await t.settle();
+  expect(status).toMatchObject({
+    values: ["idle", "connecting", "connected", "disconnected", "connected", "closed"],
+    end: "complete",
+  });
+});
+
+test("messages$ says why it has paused, until a delivery is released", async () => {
+  await using t = await start();
+  await sendAll(t, texts(3));
+  const view = record(messages$(await t.client.createReader({ topic, startMessageId }), { maxInFlight: 3 }));
+  await t.time.advance(11_000);
+  expect(t.client.health().stalls).toMatchObject([{ kind: "inFlight", reason: expect.stringContaining("use watch$") }]);
+  view.values[0].release();
+  await t.time.advance(11_000);
+  expect(t.client.health().stalls).toBeUndefined();
+});
