@@ -27,7 +27,7 @@ function sourceOf(specifier, importer, external) {
     const file = resolve(dirname(importer), specifier);
     return existsSync(file) ? file : undefined;
   }
-  const match = /^(@pulsewire\/(?:protocol|runtime|simulator|explain|client))(\/.*)?$/.exec(specifier);
+  const match = /^(@pulsewire\/(?:protocol|runtime|schemas|simulator|explain|client))(\/.*)?$/.exec(specifier);
   if (match === null || external.includes(match[1])) return undefined;
   const folder = join(root, "node_modules", match[1]);
   const { exports } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
@@ -112,6 +112,9 @@ export async function declarations({ folder, entries, external }) {
         id.startsWith("node:") || [...external, "protobufjs"].some((name) => id === name || id.startsWith(`${name}/`)),
       plugins: [dts({ respectExternal: false, compilerOptions: { ...options, skipLibCheck: true } })],
       onwarn(warning) {
+        // Users would get `unknown` for the types of a private package.
+        if (warning.code === "UNRESOLVED_IMPORT" && warning.exporter.startsWith("@pulsewire/"))
+          throw new Error(warning.message);
         if (!/CIRCULAR_DEPENDENCY|UNUSED_EXTERNAL_IMPORT|EMPTY_BUNDLE/.test(warning.code))
           console.warn(warning.message);
       },

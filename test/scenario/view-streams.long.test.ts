@@ -149,7 +149,10 @@ describe.each([
 test("status$ follows an outage once, however many streams there are", async () => {
   await using t = await start(3);
   const status = record(status$(t.client), ({ state }) => state);
+  const paused = t.cluster.faults.broker(0).pause();
   for (const open of [watch$, table$]) record(open(t.client, { topic }));
+  await t.time.advance(100);
+  paused[Symbol.dispose]();
   await t.settle();
   await t.cluster.faults.broker(0).kill();
   await t.time.advance(100_000);

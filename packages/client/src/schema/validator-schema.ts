@@ -72,7 +72,7 @@ export function validatorSchema(validator: StandardValidator, options: Validator
     const writer = written === undefined ? own : jsonTypeOf(written, dialect);
     const isForeign = dialect === "java" || (writer !== undefined && typesIn(writer).some(timeTypeOf));
     const type = definition ? own : isForeign ? writer : undefined;
-    return { info: info && withDialect(info, dialect), ...codec({ type, writer, dialect }, isDerived) };
+    return { info: info && withDialect(info, dialect), ...codec({ type, writer, own, dialect }, isDerived) };
   };
   const hasBytes = defined !== undefined && typesIn(defined).some(({ kind }) => kind === "bytes");
   // A validator that departs from its definition can describe an annotated Java class.
@@ -94,7 +94,9 @@ export function validatorSchema(validator: StandardValidator, options: Validator
     // Other clients can share the version that Python has registered, so its payloads are told by their layout.
     return make(dialect ?? (dialectOf(writer) === "java" ? "java" : undefined), writer);
   };
-  const negotiator = isDerived ? negotiatorFor(schema, { shape: () => reader().shape, codec, dialect }) : undefined;
+  // Effect describes bytes as a string, and its topics have them in that form.
+  const shape = (): Shape => (takesBytes && !hasBytes ? described : reader().shape);
+  const negotiator = isDerived ? negotiatorFor(schema, { shape, codec, dialect }) : undefined;
   return withAbilities(schema, { negotiator, readerFor });
 }
 

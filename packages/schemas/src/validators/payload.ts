@@ -18,6 +18,8 @@ export interface PayloadOrigin {
   readonly type: AvroType | undefined;
   /** The version that the payload was written with, if it is known. */
   readonly writer: AvroType | undefined;
+  /** The definition of this program, if the writer has another. */
+  readonly own?: AvroType | undefined;
   readonly dialect: JsonDialect | undefined;
 }
 
@@ -130,14 +132,16 @@ export class Payload {
   }
 
   #bytes(json: string, path: Path): Uint8Array | undefined {
-    const { type, writer, dialect } = this.#origin;
+    const { writer, own = writer, dialect } = this.#origin;
     const written = typesAt(writer, path, fieldLike).filter(({ kind }) => kind !== "null");
     const isPython = dialect === undefined ? this.#text.startsWith(PYTHON_START) : dialect === "python";
     const isText =
       (isPython && written.some(({ kind }) => kind === "bytes" || kind === "fixed")) ||
       (written.length === 1 && written[0]?.kind === "string");
-    // The application's own definition can have a string that holds base64.
-    const isBase64 = type !== writer && this.#typesAt(path).some(({ kind }) => kind === "string");
+    // This program's own definition can have a string that holds base64.
+    const isBase64 =
+      !written.some(({ kind }) => kind === "bytes") &&
+      typesAt(own, path, fieldLike).some(({ kind }) => kind === "string");
     return isText && !isBase64 ? new TextEncoder().encode(json) : bytesOfBase64(json);
   }
 

@@ -70,7 +70,9 @@ export function extendedDefinition(root: Shape, topic: TopicDefinition, converts
       const known = branches.filter((branch) => groupOf(branch) === groupOf(shape));
       // A union has gained a member if it still has all earlier ones.
       const hasGrown = (): boolean =>
-        known.length > 0 && known.every((branch) => rivals.some((rival) => isFit(compare(rival, branch))));
+        known.length > 0 &&
+        rivals.length > known.length &&
+        known.every((branch) => rivals.some((rival) => isFit(compare(rival, branch))));
       const isSubclass = dialect === "java" && rivals.length > 1 && known.length > 0;
       if (best !== undefined) changes.push(...best);
       else if (isSubclass || hasGrown()) changes.push("any");

@@ -1,3 +1,4 @@
+import { isDate } from "@pulsewire/runtime";
 import type { AvroType } from "../avro-type.ts";
 import { collectionData, differences, Edit, partAt } from "../json/differences.ts";
 import { JsonConversion } from "../json/json-conversion.ts";
@@ -79,7 +80,9 @@ export class ValidatedWriter {
   }
 
   #convert(value: unknown, input: unknown): { json: unknown; isPlain: boolean; misfits: Misfit[] } {
-    const data = this.#hasCollections ? flattened(value, 0) : value;
+    // The conversion would write a date as a number if another member of its union has one there.
+    const spellsDates = this.#isDerived && this.#isAmbiguous;
+    const data = this.#hasCollections || spellsDates ? flattened(value, spellsDates, 0) : value;
     const by = (type: AvroType | undefined): { json: unknown; isPlain: boolean; misfits: Misfit[] } => {
       const conversion = new JsonConversion("validated", "bigint", this.#origin.dialect);
       const json = conversion.convert(type, data);
@@ -121,14 +124,15 @@ function needsFlattening(shape: Shape): boolean {
 }
 
 /** Returns a value with arrays and objects for its sets and maps, and `null` for `undefined` in them. */
-function flattened(value: unknown, depth: number): unknown {
+function flattened(value: unknown, spellsDates: boolean, depth: number): unknown {
   if (depth > DEPTH_MAX) throw new TypeError(`the value is circular or over ${DEPTH_MAX} levels deep`);
+  if (spellsDates && isDate(value)) return value.toJSON() ?? value;
   const collection = collectionData(value);
   const data = collection ?? value;
-  if (Array.isArray(data)) return Array.from(data, (item) => flattened(item ?? null, depth + 1));
+  if (Array.isArray(data)) return Array.from(data, (item) => flattened(item ?? null, spellsDates, depth + 1));
   if (!isObject(data) || typeof data.toJSON === "function") return data;
   const entries = Object.entries(data);
   return Object.fromEntries(
-    entries.map(([key, part]) => [key, flattened(collection ? (part ?? null) : part, depth + 1)]),
+    entries.map(([key, part]) => [key, flattened(collection ? (part ?? null) : part, spellsDates, depth + 1)]),
   );
 }

@@ -1,3 +1,4 @@
+import { shapesIn } from "../alternatives.ts";
 import type { Shape, Structure } from "../shape.ts";
 import type { StandardValidator } from "../standard-validator.ts";
 import { readArktype } from "./arktype.ts";
@@ -40,9 +41,11 @@ export function structureOf(validator: StandardValidator, describes = true): Rea
     const shape: Shape = own ? { kind: "hidden", declared: json?.shape } : described;
     return { shape, described, title: json?.title, isPartial };
   }
+  // Effect describes a bigint as text, but the payload has a number.
+  const isMisleading = reader === READERS.effect && shapesIn(own.shape).some(({ kind }) => kind === "bigint");
   return {
     shape: own.shape,
-    described: json && !json.isPartial ? json.shape : own.shape,
+    described: json && !json.isPartial && !isMisleading ? json.shape : own.shape,
     title: json?.title,
     isPartial,
   };
