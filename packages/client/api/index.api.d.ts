@@ -4,17 +4,17 @@ import { C as ConnectionSubject, S as ServiceUrlProvider, P as PulsarClientOptio
 export { a as ConnectionChange, L as Logger, b as ServiceChoice, c as ServiceUrlControl } from './types-client-options.d.js';
 import { S as Stall } from './types-telemetry.d.js';
 export { A as Amount, C as ConsumerTelemetry, L as LookupType, M as MessagePlace, P as ProducerTelemetry, a as SendTelemetry, b as StallKind, T as Telemetry } from './types-telemetry.d.js';
-import { c as ConsumerPayloadOptions, G as Gap, R as Reader, d as ConsumerInterceptor, e as ProducerOptions, f as TopicToWrite, P as Producer, V as ValueToSend, a as ConsumerOptions, g as TopicToRead, C as Consumer, D as DrainOptions, h as CloseResult, i as CloseOptions } from './types-reader.d.js';
-export { A as AcknowledgeOptions, j as AutoSplitPolicy, B as BatchContext, k as BatchHandler, l as BatchReceivePolicy, m as ConsumerCryptoFailureAction, n as ConsumerEventListener, o as ConsumerStats, p as CryptoKeyReader, q as DeadLetterPolicy, E as EncryptionKeyInfo, F as FailureAction, r as FailureDecision, s as FixedKeys, H as HandlerContext, t as HashingScheme, I as InitialPosition, K as KeySharedPolicy, M as MessageHandler, u as MessageListener, v as MessageRouter, w as MessageRoutingMode, x as MultiplierBackoffOptions, y as PauseOptions, z as ProducerAccessModeName, J as ProducerCryptoFailureAction, L as ProducerInterceptor, N as ProducerStats, O as ReceiveOptions, Q as ReconsumeOptions, S as RedeliveryBackoff, U as RunBatchesOptions, b as RunOptions, W as SeekFunction, X as SeekOptions, Y as SeekPosition, Z as StickyPolicy, _ as SubscriptionMode, $ as SubscriptionTopicsMode, a0 as SubscriptionType, a1 as TopicDefinition, a2 as TopicDefinitionOptions, a3 as TopicProducerOptions, T as TransactionContext, a4 as TransactionalOptions, a5 as UnsubscribeOptions, a6 as defineTopic, a7 as fixedKeys, a8 as multiplierRedeliveryBackoff } from './types-reader.d.js';
+import { c as ProducerOptions, d as TopicToWrite, P as Producer, V as ValueToSend, a as ConsumerOptions, e as TopicToRead, C as Consumer, f as ReaderOptions, R as Reader, g as TableViewOptions, D as DrainOptions, h as CloseResult, i as CloseOptions } from './types-table-view-options.d.js';
+export { A as AcknowledgeOptions, j as AutoSplitPolicy, B as BatchContext, k as BatchHandler, l as BatchReceivePolicy, m as ConsumerCryptoFailureAction, n as ConsumerEventListener, o as ConsumerInterceptor, p as ConsumerStats, q as CryptoKeyReader, r as DeadLetterPolicy, E as EncryptionKeyInfo, F as FailureAction, s as FailureDecision, t as FixedKeys, G as Gap, H as HandlerContext, u as HashingScheme, I as InitialPosition, K as KeySharedPolicy, M as MessageHandler, v as MessageListener, w as MessageRouter, x as MessageRoutingMode, y as MultiplierBackoffOptions, z as PauseOptions, J as ProducerAccessModeName, L as ProducerCryptoFailureAction, N as ProducerInterceptor, O as ProducerStats, Q as ReaderSettings, S as ReaderStart, U as ReceiveOptions, W as ReconsumeOptions, X as RedeliveryBackoff, Y as RunBatchesOptions, b as RunOptions, Z as SeekFunction, _ as SeekOptions, $ as SeekPosition, a0 as StickyPolicy, a1 as SubscriptionMode, a2 as SubscriptionTopicsMode, a3 as SubscriptionType, a4 as TopicDefinition, a5 as TopicDefinitionOptions, a6 as TopicProducerOptions, T as TransactionContext, a7 as TransactionalOptions, a8 as UnsubscribeOptions, a9 as defineTopic, aa as fixedKeys, ab as multiplierRedeliveryBackoff } from './types-table-view-options.d.js';
 import { M as MessageId } from './types-message-id.d.js';
 export { C as ChunkPlace, a as CompressionName, b as MessageIdFields } from './types-message-id.d.js';
-import { M as Message, S as SendOptions, a as TransactionOptions, T as Transaction } from './types-producer-message.d.js';
-export { B as BareMessage, E as EncryptedDataKey, b as EncryptionContext, P as ProducerMessage, c as TransactionId, d as TransactionState } from './types-producer-message.d.js';
-import { S as Schema } from './types-schema.d.js';
-export { a as SchemaInfo, b as SchemaReader, c as SchemaTypeName } from './types-schema.d.js';
+import { S as SendOptions, a as TransactionOptions, T as Transaction } from './types-producer-message.d.js';
+export { B as BareMessage, E as EncryptedDataKey, b as EncryptionContext, M as Message, P as ProducerMessage, c as TransactionId, d as TransactionState } from './types-producer-message.d.js';
 import { A as Authentication, C as ClientTlsOptions } from './types-authentication.d.js';
 export { a as ClientCertificate, b as ClientRuntime, c as basicAuthentication, t as tokenAuthentication } from './types-authentication.d.js';
 export { G as GenericRecord, S as SchemaFormat, a as autoConsumeSchema, b as autoProduceSchema } from './types-auto-schemas.d.js';
+import { S as Schema } from './types-schema.d.js';
+export { a as SchemaInfo, b as SchemaReader, c as SchemaTypeName } from './types-schema.d.js';
 interface Disconnection extends ConnectionSubject {
     readonly error: PulsarError | undefined;
 }
@@ -30,40 +30,6 @@ interface ClientHealth {
     readonly disconnected: readonly Disconnection[];
     readonly blockedKeys?: readonly BlockedKey[] | undefined;
     readonly stalls?: readonly Stall[] | undefined;
-}
-interface ReaderSettings<T = Uint8Array, Topic = string> extends ConsumerPayloadOptions {
-    topic: Topic;
-    startMessageId?: MessageId | undefined;
-    startPosition?: string | null | undefined;
-    onGap?: ((gap: Gap) => unknown) | undefined;
-    startMessageFromRollbackDurationMs?: number | undefined;
-    startMessageIdInclusive?: boolean | undefined;
-    readerListener?: ((message: Message<T>, reader: Reader<T>) => unknown) | undefined;
-    keyHashRanges?: readonly (readonly [first: number, last: number])[] | undefined;
-    readerName?: string | undefined;
-    subscriptionRolePrefix?: string | undefined;
-    receiverQueueSize?: number | undefined;
-    readCompacted?: boolean | undefined;
-    autoUpdatePartitionsIntervalMs?: number | undefined;
-    interceptors?: readonly ConsumerInterceptor[] | undefined;
-    onReachedEndOfTopic?: ((topic: string) => void) | undefined;
-    schema?: Schema<never, T> | undefined;
-}
-type ReaderStart = {
-    startMessageId: MessageId;
-} | {
-    startMessageFromRollbackDurationMs: number;
-};
-type ReaderOptions<T = Uint8Array, Topic = string> = ReaderSettings<T, Topic> & (ReaderStart | {
-    startPosition: string;
-});
-interface TableViewOptions<T = Uint8Array, Topic = string> extends ConsumerPayloadOptions {
-    topic: Topic;
-    schema?: Schema<never, T> | undefined;
-    subscriptionRolePrefix?: string | undefined;
-    receiverQueueSize?: number | undefined;
-    readCompacted?: boolean | undefined;
-    autoUpdatePartitionsIntervalMs?: number | undefined;
 }
 type TableViewListener<T> = (key: string, value: T | undefined) => void;
 declare class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[string, T]> {
@@ -83,6 +49,37 @@ declare class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[st
     refresh(): Promise<void>;
     close(): Promise<void>;
     [Symbol.asyncDispose](): Promise<void>;
+}
+interface StandardValidator<Input = unknown, Output = Input> {
+    readonly "~standard": {
+        readonly version: 1;
+        readonly vendor: string;
+        readonly types?: {
+            readonly input: Input;
+            readonly output: Output;
+        } | undefined;
+        validate(value: unknown): StandardResult<Output> | Promise<StandardResult<Output>>;
+        readonly jsonSchema?: {
+            input(options: JsonSchemaTarget): Record<string, unknown>;
+        } | undefined;
+    };
+}
+interface JsonSchemaTarget {
+    readonly target: string;
+    readonly libraryOptions?: Record<string, unknown> | undefined;
+}
+type StandardResult<Output> = {
+    readonly value: Output;
+    readonly issues?: undefined;
+} | {
+    readonly issues: readonly StandardIssue[];
+};
+interface StandardIssue {
+    readonly message: string;
+    readonly path?: readonly (PropertyKey | StandardPathSegment)[] | undefined;
+}
+interface StandardPathSegment {
+    readonly key: PropertyKey;
 }
 declare function tokenFileAuthentication(path: string): Authentication;
 interface TlsAuthenticationOptions {
@@ -140,37 +137,6 @@ interface ControlledClusterFailoverOptions {
     tls?: ClientTlsOptions | undefined;
 }
 declare function controlledClusterFailover(options: ControlledClusterFailoverOptions): ServiceUrlProvider;
-interface StandardValidator<Input = unknown, Output = Input> {
-    readonly "~standard": {
-        readonly version: 1;
-        readonly vendor: string;
-        readonly types?: {
-            readonly input: Input;
-            readonly output: Output;
-        } | undefined;
-        validate(value: unknown): StandardResult<Output> | Promise<StandardResult<Output>>;
-        readonly jsonSchema?: {
-            input(options: JsonSchemaTarget): Record<string, unknown>;
-        } | undefined;
-    };
-}
-interface JsonSchemaTarget {
-    readonly target: string;
-    readonly libraryOptions?: Record<string, unknown> | undefined;
-}
-type StandardResult<Output> = {
-    readonly value: Output;
-    readonly issues?: undefined;
-} | {
-    readonly issues: readonly StandardIssue[];
-};
-interface StandardIssue {
-    readonly message: string;
-    readonly path?: readonly (PropertyKey | StandardPathSegment)[] | undefined;
-}
-interface StandardPathSegment {
-    readonly key: PropertyKey;
-}
 interface JsonSchemaOptions {
     definition?: object | false | undefined;
     name?: string | undefined;
@@ -232,5 +198,5 @@ declare const PulsarClient: {
     readonly prototype: PulsarClient;
 };
 declare function createClient(options: PulsarClientOptions): PulsarClient;
-export { Authentication, ClientTlsOptions, CloseOptions, CloseResult, ConnectionSubject, Consumer, ConsumerInterceptor, ConsumerOptions, DrainOptions, FinalError, Gap, Message, MessageId, Producer, ProducerOptions, PulsarClient, PulsarClientOptions, PulsarError, Reader, Schema, SendOptions, ServiceUrlProvider, Stall, TableView, TopicToRead, TopicToWrite, Transaction, TransactionOptions, UnavailableError, ValueToSend, autoClusterFailover, booleanSchema, bytesSchema, controlledClusterFailover, createClient, dateSchema, doubleSchema, floatSchema, instantSchema, int16Schema, int32Schema, int64Schema, int8Schema, jsonSchema, keyValueSchema, localDateSchema, localDateTimeSchema, localTimeSchema, oauth2Authentication, stringSchema, timeSchema, timestampSchema, tlsAuthentication, tokenFileAuthentication };
-export type { AutoClusterFailoverOptions, BlockedKey, ClientHealth, ControlledClusterFailoverOptions, Disconnection, JsonDefinitionOptions, JsonSchemaOptions, KeyValue, KeyValueOptions, OAuth2ClientCredentials, OAuth2Options, ReaderOptions, ReaderSettings, ReaderStart, StandardValidator, TableViewListener, TableViewOptions, TlsAuthenticationOptions, UnavailableErrorOptions };
+export { Authentication, ClientTlsOptions, CloseOptions, CloseResult, ConnectionSubject, Consumer, ConsumerOptions, DrainOptions, FinalError, MessageId, Producer, ProducerOptions, PulsarClient, PulsarClientOptions, PulsarError, Reader, ReaderOptions, Schema, SendOptions, ServiceUrlProvider, Stall, TableView, TableViewOptions, TopicToRead, TopicToWrite, Transaction, TransactionOptions, UnavailableError, ValueToSend, autoClusterFailover, booleanSchema, bytesSchema, controlledClusterFailover, createClient, dateSchema, doubleSchema, floatSchema, instantSchema, int16Schema, int32Schema, int64Schema, int8Schema, jsonSchema, keyValueSchema, localDateSchema, localDateTimeSchema, localTimeSchema, oauth2Authentication, stringSchema, timeSchema, timestampSchema, tlsAuthentication, tokenFileAuthentication };
+export type { AutoClusterFailoverOptions, BlockedKey, ClientHealth, ControlledClusterFailoverOptions, Disconnection, JsonDefinitionOptions, JsonSchemaOptions, KeyValue, KeyValueOptions, OAuth2ClientCredentials, OAuth2Options, StandardValidator, TableViewListener, TlsAuthenticationOptions, UnavailableErrorOptions };

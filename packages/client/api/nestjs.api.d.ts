@@ -3,14 +3,14 @@ import { Observable } from 'rxjs';
 import { PulsarClient } from './index.js';
 import { M as MessageId } from './types-message-id.d.js';
 import { P as PulsarClientOptions } from './types-client-options.d.js';
-import { C as Consumer, H as HandlerContext, T as TransactionContext, a as ConsumerOptions, b as RunOptions } from './types-reader.d.js';
+import { C as Consumer, H as HandlerContext, T as TransactionContext, a as ConsumerOptions, b as RunOptions } from './types-table-view-options.d.js';
 import { M as Message, T as Transaction, S as SendOptions, a as TransactionOptions } from './types-producer-message.d.js';
 import { LoggerService } from '@nestjs/common';
 import './types-errors.d.js';
 import './types-telemetry.d.js';
-import './types-schema.d.js';
 import './types-authentication.d.js';
 import './types-auto-schemas.d.js';
+import './types-schema.d.js';
 interface PulsarTransportOptions {
     client: PulsarClientOptions | PulsarClient;
     namespace?: string | undefined;

@@ -1,9 +1,14 @@
+import { P as PulsarError } from './types-errors.d.js';
 import { ObservableInput, OperatorFunction, Observable } from 'rxjs';
 import { M as Message, P as ProducerMessage, B as BareMessage } from './types-producer-message.d.js';
-import { a as ConsumerOptions, C as Consumer, R as Reader, g as TopicToRead, P as Producer } from './types-reader.d.js';
+import { a as ConsumerOptions, C as Consumer, R as Reader, e as TopicToRead, P as Producer, f as ReaderOptions, Q as ReaderSettings, g as TableViewOptions } from './types-table-view-options.d.js';
 import { M as MessageId } from './types-message-id.d.js';
 import './types-schema.d.js';
-import './types-errors.d.js';
+interface ConnectionStatus {
+    readonly connected: boolean;
+    readonly state: "idle" | "connecting" | "connected" | "disconnected" | "closed";
+    readonly error?: PulsarError | undefined;
+}
 declare class Delivery<T = Uint8Array> {
     #private;
     readonly message: Message<T>;
@@ -41,5 +46,17 @@ interface SendToOptions {
 }
 type Sendable<T = Uint8Array> = ProducerMessage<T> | BareMessage<T>;
 declare function sendTo<T = Uint8Array>(producer: Producer<T>, options?: SendToOptions): OperatorFunction<Sendable<T>, MessageId>;
-export { Delivery, acknowledging, mergeMapByKey, messages$, sendTo };
-export type { AcknowledgingOptions, MergeMapByKeyOptions, MessagesOptions, SendToOptions, Sendable, Subscribing, Work };
+interface ViewClient {
+    createReader<T = Uint8Array>(options: ReaderOptions<T, TopicToRead<T>>): Promise<Reader<T>>;
+}
+interface WatchOptions<T = Uint8Array> extends Omit<ReaderSettings<T, TopicToRead<T>>, "readerListener"> {
+    onPosition?: ((position: string) => void) | undefined;
+}
+interface WatchedMessage<T = Uint8Array> extends Message<T> {
+    readonly position: string;
+}
+declare function watch$<T = Uint8Array>(client: ViewClient, options: WatchOptions<T>): Observable<WatchedMessage<T>>;
+declare function table$<T = Uint8Array>(client: ViewClient, options: TableViewOptions<T, TopicToRead<T>>): Observable<ReadonlyMap<string, T>>;
+declare function status$(client: ViewClient): Observable<ConnectionStatus>;
+export { Delivery, acknowledging, mergeMapByKey, messages$, sendTo, status$, table$, watch$ };
+export type { AcknowledgingOptions, ConnectionStatus, MergeMapByKeyOptions, MessagesOptions, SendToOptions, Sendable, Subscribing, ViewClient, WatchOptions, WatchedMessage, Work };

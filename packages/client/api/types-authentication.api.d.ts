@@ -148,6 +148,7 @@ interface ClientRuntime {
     readonly random: Random;
     readonly network: Network;
     readonly codec: Codec;
+    readonly page?: Page | undefined;
     createSpareBuffers?(memoryLimitBytes?: number): SpareBuffers;
     readTextFile?(path: string): Promise<string>;
     captureContext?(): (run: () => void) => void;
@@ -161,6 +162,11 @@ interface ClientRuntime {
     }): void;
     readonly splitsBatch?: ((topic: string, payload: Uint8Array) => boolean) | undefined;
     load?<T>(loading: Promise<T>): Promise<T>;
+}
+interface Page {
+    readonly isHidden: boolean;
+    readonly isOffline: boolean;
+    observe(onHidden: () => void, onChanged: () => void): () => void;
 }
 interface ClientCertificate {
     readonly cert: string;

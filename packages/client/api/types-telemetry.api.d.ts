@@ -1,6 +1,6 @@
 import { P as ProducerMessage, M as Message } from './types-producer-message.d.js';
 import { M as MessageId } from './types-message-id.d.js';
-type StallKind = "outage" | "paused" | "failingHandler" | "slowHandler" | "deadLetterTopic" | "retryTopic" | "decryption" | "schema" | "codec" | "disconnected" | "subscribe" | "producer" | "send" | "failingKey" | "full";
+type StallKind = "outage" | "paused" | "failingHandler" | "slowHandler" | "deadLetterTopic" | "retryTopic" | "decryption" | "schema" | "codec" | "disconnected" | "subscribe" | "producer" | "send" | "inFlight" | "failingKey" | "full";
 interface Stall {
     readonly kind: StallKind;
     readonly topic: string;

@@ -1,4 +1,4 @@
-import { P as Producer, C as Consumer, R as Reader } from './types-reader.d.js';
+import { P as Producer, C as Consumer, R as Reader } from './types-table-view-options.d.js';
 import { PulsarClient } from './index.js';
 import './types-producer-message.d.js';
 import './types-message-id.d.js';

@@ -304,6 +304,7 @@ interface ClientRuntime {
     readonly random: Random;
     readonly network: Network;
     readonly codec: Codec;
+    readonly page?: Page | undefined;
     createSpareBuffers?(memoryLimitBytes?: number): SpareBuffers;
     readTextFile?(path: string): Promise<string>;
     captureContext?(): (run: () => void) => void;
@@ -325,6 +326,11 @@ interface ServerRuntime extends ClientRuntime {
     readonly cpuTimeMs?: (() => number) | undefined;
     openScratchFile?(): Promise<ScratchFile>;
     forNode?(node: NodeId): ServerRuntime;
+}
+interface Page {
+    readonly isHidden: boolean;
+    readonly isOffline: boolean;
+    observe(onHidden: () => void, onChanged: () => void): () => void;
 }
 interface MetadataStat {
     version: number;

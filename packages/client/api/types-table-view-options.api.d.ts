@@ -1,7 +1,7 @@
 import { T as Transaction, M as Message, a as TransactionOptions, P as ProducerMessage, B as BareMessage } from './types-producer-message.d.js';
 import { S as Schema } from './types-schema.d.js';
-import { P as PulsarError } from './types-errors.d.js';
 import { M as MessageId, a as CompressionName } from './types-message-id.d.js';
+import { P as PulsarError } from './types-errors.d.js';
 interface ConsumerStats {
     readonly messagesReceived: number;
     readonly bytesReceived: number;
@@ -338,5 +338,39 @@ interface Reader<T = Uint8Array> extends AsyncDisposable, AsyncIterable<Message<
     close(): Promise<void>;
     [Symbol.asyncDispose](): Promise<void>;
 }
-export { defineTopic as a6, fixedKeys as a7, multiplierRedeliveryBackoff as a8 };
-export type { SubscriptionTopicsMode as $, AcknowledgeOptions as A, BatchContext as B, Consumer as C, DrainOptions as D, EncryptionKeyInfo as E, FailureAction as F, Gap as G, HandlerContext as H, InitialPosition as I, ProducerCryptoFailureAction as J, KeySharedPolicy as K, ProducerInterceptor as L, MessageHandler as M, ProducerStats as N, ReceiveOptions as O, Producer as P, ReconsumeOptions as Q, Reader as R, RedeliveryBackoff as S, TransactionContext as T, RunBatchesOptions as U, ValueToSend as V, SeekFunction as W, SeekOptions as X, SeekPosition as Y, StickyPolicy as Z, SubscriptionMode as _, ConsumerOptions as a, SubscriptionType as a0, TopicDefinition as a1, TopicDefinitionOptions as a2, TopicProducerOptions as a3, TransactionalOptions as a4, UnsubscribeOptions as a5, RunOptions as b, ConsumerPayloadOptions as c, ConsumerInterceptor as d, ProducerOptions as e, TopicToWrite as f, TopicToRead as g, CloseResult as h, CloseOptions as i, AutoSplitPolicy as j, BatchHandler as k, BatchReceivePolicy as l, ConsumerCryptoFailureAction as m, ConsumerEventListener as n, ConsumerStats as o, CryptoKeyReader as p, DeadLetterPolicy as q, FailureDecision as r, FixedKeys as s, HashingScheme as t, MessageListener as u, MessageRouter as v, MessageRoutingMode as w, MultiplierBackoffOptions as x, PauseOptions as y, ProducerAccessModeName as z };
+interface ReaderSettings<T = Uint8Array, Topic = string> extends ConsumerPayloadOptions {
+    topic: Topic;
+    startMessageId?: MessageId | undefined;
+    startPosition?: string | null | undefined;
+    onGap?: ((gap: Gap) => unknown) | undefined;
+    startMessageFromRollbackDurationMs?: number | undefined;
+    startMessageIdInclusive?: boolean | undefined;
+    readerListener?: ((message: Message<T>, reader: Reader<T>) => unknown) | undefined;
+    keyHashRanges?: readonly (readonly [first: number, last: number])[] | undefined;
+    readerName?: string | undefined;
+    subscriptionRolePrefix?: string | undefined;
+    receiverQueueSize?: number | undefined;
+    readCompacted?: boolean | undefined;
+    autoUpdatePartitionsIntervalMs?: number | undefined;
+    interceptors?: readonly ConsumerInterceptor[] | undefined;
+    onReachedEndOfTopic?: ((topic: string) => void) | undefined;
+    schema?: Schema<never, T> | undefined;
+}
+type ReaderStart = {
+    startMessageId: MessageId;
+} | {
+    startMessageFromRollbackDurationMs: number;
+};
+type ReaderOptions<T = Uint8Array, Topic = string> = ReaderSettings<T, Topic> & (ReaderStart | {
+    startPosition: string;
+});
+interface TableViewOptions<T = Uint8Array, Topic = string> extends ConsumerPayloadOptions {
+    topic: Topic;
+    schema?: Schema<never, T> | undefined;
+    subscriptionRolePrefix?: string | undefined;
+    receiverQueueSize?: number | undefined;
+    readCompacted?: boolean | undefined;
+    autoUpdatePartitionsIntervalMs?: number | undefined;
+}
+export { defineTopic as a9, fixedKeys as aa, multiplierRedeliveryBackoff as ab };
+export type { SeekPosition as $, AcknowledgeOptions as A, BatchContext as B, Consumer as C, DrainOptions as D, EncryptionKeyInfo as E, FailureAction as F, Gap as G, HandlerContext as H, InitialPosition as I, ProducerAccessModeName as J, KeySharedPolicy as K, ProducerCryptoFailureAction as L, MessageHandler as M, ProducerInterceptor as N, ProducerStats as O, Producer as P, ReaderSettings as Q, Reader as R, ReaderStart as S, TransactionContext as T, ReceiveOptions as U, ValueToSend as V, ReconsumeOptions as W, RedeliveryBackoff as X, RunBatchesOptions as Y, SeekFunction as Z, SeekOptions as _, ConsumerOptions as a, StickyPolicy as a0, SubscriptionMode as a1, SubscriptionTopicsMode as a2, SubscriptionType as a3, TopicDefinition as a4, TopicDefinitionOptions as a5, TopicProducerOptions as a6, TransactionalOptions as a7, UnsubscribeOptions as a8, RunOptions as b, ProducerOptions as c, TopicToWrite as d, TopicToRead as e, ReaderOptions as f, TableViewOptions as g, CloseResult as h, CloseOptions as i, AutoSplitPolicy as j, BatchHandler as k, BatchReceivePolicy as l, ConsumerCryptoFailureAction as m, ConsumerEventListener as n, ConsumerInterceptor as o, ConsumerStats as p, CryptoKeyReader as q, DeadLetterPolicy as r, FailureDecision as s, FixedKeys as t, HashingScheme as u, MessageListener as v, MessageRouter as w, MessageRoutingMode as x, MultiplierBackoffOptions as y, PauseOptions as z };
