@@ -47,3 +47,15 @@ export {
 export { segmentHashText, segmentName } from "./segment-name.ts";
 export { SERVER_ERRORS, type ServerErrorInfo, serverErrorName } from "./server-error.ts";
 export { PENDING_ACK_SUFFIX, partitionIndexOf, type TopicDomain, TopicName, withoutPartition } from "./topic-name.ts";
+export {
+  decodeOffer,
+  EARLY_REQUEST_IDS,
+  type EarlyRequest,
+  EarlyRequests,
+  type ExtensionOffer,
+  encodeAcceptance,
+  encodeOffer,
+  hasExtensionMark,
+  OFFERED_NAME_LENGTH_MAX,
+  OFFERED_TOPICS_MAX,
+} from "./websocket-extension.ts";

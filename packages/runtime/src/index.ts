@@ -10,6 +10,7 @@ export { fromAnyBase64, fromBase64, toBase64 } from "./kit/base64.ts";
 export { decodeExactText, decodeText } from "./kit/decode-text.ts";
 export { type Deferred, deferred } from "./kit/deferred.ts";
 export { escapeControls } from "./kit/escape-controls.ts";
+export { FrameJoiner, type FrameOutput } from "./kit/frame-joiner.ts";
 export { inCurrentZone, keepUnwrapped } from "./kit/frameworks.ts";
 export { Heap } from "./kit/heap.ts";
 export { isDate, isRegExp, isThenable, shareIdentity } from "./kit/identity.ts";
@@ -26,7 +27,7 @@ export { sharedRuntime, shareRuntime } from "./kit/shared-runtimes.ts";
 export { SlowTransfer } from "./kit/slow-transfer.ts";
 export { soonTimer } from "./kit/soon-timer.ts";
 export { TimeLimit } from "./kit/time-limit.ts";
-export { PIECE_BYTES, writeInPieces } from "./kit/write-in-pieces.ts";
+export { PIECE_BYTES, takesPieces, writeInPieces } from "./kit/write-in-pieces.ts";
 export { ManualClock, type ManualClockOptions } from "./memory/manual-clock.ts";
 export { MemoryChannel } from "./memory/memory-channel.ts";
 export { createMemoryDisk } from "./memory/memory-disk.ts";
@@ -39,6 +40,7 @@ export {
   type Channel,
   type ChannelSink,
   type ClientTlsOptions,
+  type CloseStatus,
   type ConnectOptions,
   deliverText,
   type FetchOptions,

@@ -137,6 +137,8 @@ export interface Channel {
   readonly peerCertificate: Uint8Array | undefined;
   /** Set if the other side receives a copy of the bytes. A piece can then be reused once that side has answered it. */
   readonly copiesBytes?: true;
+  /** Whether the client of an accepted WebSocket uses Pulsewire's extension of the protocol. Known after its first message. */
+  readonly isExtended?: boolean;
   /** Sets the receiver of events. No events are delivered until this method is called. */
   setSink(sink: ChannelSink): void;
   /**

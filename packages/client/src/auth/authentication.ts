@@ -13,7 +13,7 @@ export interface ClientCertificate {
 
 /**
  * Provides the client's credentials. Called for each new connection, for each HTTP request, and each time the broker
- * asks for new credentials. Create one with a function such as `tokenAuthentication`.
+ * asks for new credentials. WebSockets that open together share one token. Create one with a function such as `tokenAuthentication`.
  */
 export interface Authentication {
   /** The name of the authentication method in Pulsar's protocol, such as `token`. */

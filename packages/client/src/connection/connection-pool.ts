@@ -5,6 +5,7 @@ import { AlreadyClosedError, connectionLost, type PulsarError, toPulsarError } f
 import type { Connection } from "./connection.ts";
 import type { CurrentService } from "./current-service.ts";
 import { Dialer, type DialerOptions } from "./dialer.ts";
+import { FirstSockets } from "./first-sockets.ts";
 import { hedged } from "./hedged.ts";
 import { type OpenOptions, openConnection, type Target } from "./open-connection.ts";
 import { addressOf, hostAndPort, type ServiceHost, type ServiceUrl } from "./service-url.ts";
@@ -34,6 +35,7 @@ export interface PoolOptions extends OpenOptions, DialerOptions {
 export class ConnectionPool {
   /** The number of connections that have ended. */
   losses = 0;
+  readonly firstSockets: FirstSockets;
   readonly #options: PoolOptions;
   readonly #connections = new Map<string, Promise<Connection>>();
   readonly #open = new Map<Connection, Target>();
@@ -51,6 +53,7 @@ export class ConnectionPool {
 
   constructor(options: PoolOptions) {
     this.#options = options;
+    this.firstSockets = new FirstSockets(options.clock);
   }
 
   /** The delays between the retries of everything that needs a connection. */
@@ -74,6 +77,7 @@ export class ConnectionPool {
 
   get(target: Target, slot: number): Promise<Connection> {
     if (this.#closed) return Promise.reject(new AlreadyClosedError("the client is closed"));
+    if (slot === 0 && target.reachedBy?.open) return Promise.resolve(target.reachedBy);
     const key = `${keyOf(target)}#${slot}`;
     const existing = this.#connections.get(key);
     if (existing !== undefined) return existing;
@@ -193,6 +197,7 @@ export class ConnectionPool {
 
   #endDials(error: PulsarError): void {
     this.#lastEnd = error;
+    this.firstSockets.forgetToken();
     for (const dialer of this.#dialers.values()) dialer.end(error);
     this.#dialers.clear();
   }
@@ -213,6 +218,7 @@ export class ConnectionPool {
     this.#options.onChange?.();
     connection.onClosed(() => {
       this.losses++;
+      this.firstSockets.forgetToken();
       this.#open.delete(connection);
       telemetry?.connectionClosed();
       // A proxy without brokers can complete each handshake and then hang up.
@@ -233,7 +239,8 @@ export class ConnectionPool {
     const onSilent = (connection: Connection): void => void this.#compare(connection, target);
     const attempt = async (signal: AbortSignal): Promise<Connection> => {
       try {
-        return await openConnection(target, { ...this.#options, signal, onSilent }, dialer.failure);
+        const shortcuts = this.firstSockets.optionsFor(target);
+        return await openConnection(target, { ...this.#options, ...shortcuts, signal, onSilent }, dialer.failure);
       } catch (error) {
         if (!signal.aborted) this.#options.telemetry?.connectionFailed();
         throw error;

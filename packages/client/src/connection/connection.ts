@@ -6,19 +6,24 @@ import {
   CommandTopicMigratedResourceType,
   CommandType,
   createBrokerFrameDecoder,
+  EARLY_REQUEST_IDS,
+  type ExtensionOffer,
   encodeClientFrame,
+  encodeOffer,
   FRAME_PADDING,
   type FrameDecoder,
   type FrameSink,
+  hasExtensionMark,
   type Int64,
   MAX_MESSAGE_SIZE_DEFAULT,
 } from "@pulsewire/protocol";
-import { type Channel, type Clock, SlowTransfer } from "@pulsewire/runtime";
+import { type Channel, type Clock, FrameJoiner, type FrameOutput, SlowTransfer } from "@pulsewire/runtime";
 import type { BoundAuthentication } from "../auth/authentication.ts";
 import { ConnectionError, connectionLost, type PulsarError, toPulsarError } from "../errors/errors.ts";
 import type { Logger } from "../kit/logger.ts";
 import type { Telemetry } from "../observability/telemetry.ts";
 import { ChallengeResponder } from "./challenge-responder.ts";
+import { EarlyAnswers } from "./early-answers.ts";
 import type { ConsumerHandler, Detachment, ProducerHandler, WatchHandler } from "./handlers.ts";
 import { KeepAlive } from "./keep-alive.ts";
 import { RequestRegistry } from "./request-registry.ts";
@@ -65,6 +70,9 @@ export class Connection implements FrameSink {
   readonly #consumers = new Map<number, ConsumerHandler>();
   readonly #watches = new Map<Int64, WatchHandler>();
   readonly #closeListeners: (() => void)[] = [];
+  #output: FrameOutput;
+  #offer: ExtensionOffer | undefined;
+  #early: EarlyAnswers | undefined;
   #state: State;
   #connected: CommandConnected | undefined;
   #nextRequestId = 0;
@@ -72,7 +80,7 @@ export class Connection implements FrameSink {
   #mayBeThrottled = false;
   #writtenBytes = 0;
 
-  /** Calls either `onConnected` or `onFailed` of `handshake`, once. The caller has to send CONNECT. */
+  /** Calls either `onConnected` or `onFailed` of `handshake`, once. The caller has to call `connect`. */
   constructor(
     channel: Channel,
     remote: string,
@@ -81,6 +89,7 @@ export class Connection implements FrameSink {
   ) {
     this.remote = remote;
     this.#channel = channel;
+    this.#output = channel;
     this.#options = options;
     this.#decoder = createBrokerFrameDecoder(this);
     this.#requests = new RequestRegistry(options.clock, () => this.test());
@@ -121,7 +130,7 @@ export class Connection implements FrameSink {
 
   /** Whether the broker is far behind in reading data from the client. */
   get congested(): boolean {
-    return this.#channel.queuedBytes >= QUEUED_BYTES_MAX;
+    return this.#output.queuedBytes >= QUEUED_BYTES_MAX;
   }
 
   /** Whether a request with a time limit is unanswered. */
@@ -136,7 +145,7 @@ export class Connection implements FrameSink {
 
   /** The part of `writtenBytes` that has left the memory of this process. */
   get sentBytes(): number {
-    return this.#writtenBytes - (this.closed ? 0 : this.#channel.queuedBytes);
+    return this.#writtenBytes - (this.closed ? 0 : this.#output.queuedBytes);
   }
 
   /** The broker's response to CONNECT, or `undefined` until it arrives. */
@@ -149,6 +158,11 @@ export class Connection implements FrameSink {
     const { maxMessageSize = 0 } = this.#connected ?? {};
     // Use the default limit for old brokers, which do not announce one.
     return Math.min(maxMessageSize > 0 ? maxMessageSize : MAX_MESSAGE_SIZE_DEFAULT, this.#options.maxMessageSizeBytes);
+  }
+
+  /** Set if the other end of a WebSocket has accepted Pulsewire's extension. */
+  get early(): EarlyAnswers | undefined {
+    return this.#early;
   }
 
   /** Whether a request has succeeded. */
@@ -187,6 +201,12 @@ export class Connection implements FrameSink {
     else this.#closeListeners.push(listener);
   }
 
+  /** Sends CONNECT. With an offer, asks for Pulsewire's extension. */
+  connect(command: ClientCommand, offer: ExtensionOffer | undefined): void {
+    this.#offer = offer;
+    this.#write(offer === undefined ? encodeClientFrame(command) : encodeOffer(command, offer));
+  }
+
   send(command: ClientCommand): void {
     this.#write(encodeClientFrame(command));
   }
@@ -201,7 +221,7 @@ export class Connection implements FrameSink {
   #write(head: Uint8Array, body?: Uint8Array): void {
     this.#download.end();
     this.#writtenBytes += head.length + (body?.length ?? 0);
-    this.#channel.write(head, body);
+    this.#output.write(head, body);
   }
 
   /**
@@ -266,13 +286,13 @@ export class Connection implements FrameSink {
   /** Ends the connection once all data has been sent. */
   close(): void {
     if (this.#end(new ConnectionError("ConnectionClosed", `the connection to ${this.remote} was closed`))) {
-      this.#channel.close();
+      this.#output.close();
     }
   }
 
   /** Ends the connection immediately. */
   fail(error: PulsarError): void {
-    if (this.#end(error)) this.#channel.destroy();
+    if (this.#end(error)) this.#output.destroy();
   }
 
   onFrame(command: BrokerCommand, entry: Uint8Array | undefined): void {
@@ -290,10 +310,19 @@ export class Connection implements FrameSink {
         return;
       case CommandType.PONG:
         this.#mayBeThrottled &&= this.#isPublishing;
+        if (hasExtensionMark(entry)) this.#onExtended();
         return;
       default:
         this.#onRareFrame(command);
+        if (this.open && this.#early?.expectAfter(command)) this.#keepAlive.expectAnswer();
     }
+  }
+
+  #onExtended(): void {
+    if (this.#state.kind !== "handshaking" || this.#offer === undefined || this.#early !== undefined) return;
+    this.#output = new FrameJoiner(this.#channel);
+    this.#early = new EarlyAnswers(this.#offer, this.#requests, this.#options);
+    this.#nextRequestId = EARLY_REQUEST_IDS;
   }
 
   #onRareFrame(command: BrokerCommand): void {
@@ -406,7 +435,7 @@ export class Connection implements FrameSink {
   #pong(): void {
     // Do not answer a peer that sends without reading, because the answers would fill the memory. The queued data
     // already shows that the client is alive.
-    if (!this.congested) this.#channel.write(encodeClientFrame({ type: CommandType.PONG, body: {} }));
+    if (!this.congested) this.#output.write(encodeClientFrame({ type: CommandType.PONG, body: {} }));
   }
 
   #onRead(): void {

@@ -1,4 +1,4 @@
-import { type ClientCommand, CommandType, PROTOCOL_VERSION } from "@pulsewire/protocol";
+import { type ClientCommand, CommandType, type ExtensionOffer, PROTOCOL_VERSION } from "@pulsewire/protocol";
 import { type Address, deferred, type Network, refreshChallenge, TimeLimit, type Timer } from "@pulsewire/runtime";
 import type { BoundAuthentication } from "../auth/authentication.ts";
 import { AlreadyClosedError, ConnectionError, type PulsarError, toPulsarError } from "../errors/errors.ts";
@@ -16,6 +16,12 @@ export interface OpenOptions extends ConnectionOptions {
   readonly replicates?: boolean;
   /** What CONNECT says about the program for which the server runs this client. */
   readonly identity?: { readonly clientVersion: string; readonly originalPrincipal: string | undefined } | undefined;
+  /** Returns what the callers that wait for a WebSocket want to know. Default: nothing. */
+  readonly offer?: () => ExtensionOffer;
+  /** A token that the cluster has just accepted. It saves a request for another one. */
+  readonly recentToken?: Uint8Array | string | undefined;
+  /** Called with the credentials that the broker has accepted. */
+  readonly onAccepted?: (credentials: Uint8Array | string) => void;
   /** Ends the attempt when aborted. */
   readonly signal?: AbortSignal;
 }
@@ -25,6 +31,8 @@ export interface Target {
   readonly address: Address;
   /** `host:port` of the broker behind the proxy at `address`. */
   readonly proxyTo?: string | undefined;
+  /** A connection for lookups that already leads to the broker. */
+  readonly reachedBy?: Connection;
 }
 
 /**
@@ -44,7 +52,7 @@ export async function openConnection(
   if (previous?.serverError === "AuthenticationError") return connect(target, options, renew);
   let offered: ReturnType<AuthData>;
   try {
-    return await connect(target, options, () => (offered = authentication.authData()));
+    return await connect(target, options, () => (offered = options.recentToken ?? authentication.authData()));
   } catch (error) {
     if (toPulsarError(error).serverError !== "AuthenticationError") throw error;
     const renewed = await renew();
@@ -86,12 +94,16 @@ async function connect(target: Target, options: OpenOptions, credentials: AuthDa
         const detail = `${remote} did not respond to CONNECT within ${connectionTimeoutMs} ms`;
         connection.fail(new ConnectionError("ConnectTimeout", detail, { retryable: true }));
       }).start();
-      connection.send(connectCommand(target, options, authData));
+      const offer = address.transport === "websocket" ? (options.offer?.() ?? { topics: [], schemas: [] }) : undefined;
+      connection.connect(connectCommand(target, options, authData), offer);
     };
     try {
       // Also wait for `ready`, which rejects if the channel closes while credentials are being fetched.
       await Promise.all([ready.promise, shakeHands()]);
-      if (offered !== undefined) authentication?.onAccepted(offered);
+      if (offered !== undefined) {
+        authentication?.onAccepted(offered);
+        options.onAccepted?.(offered);
+      }
       return connection;
     } catch (error) {
       connection.fail(toPulsarError(error));

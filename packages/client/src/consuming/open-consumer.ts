@@ -1,6 +1,7 @@
 import { TopicName } from "@pulsewire/protocol";
 import { Backoff, type Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
+import { type SchemaAhead, schemaAhead } from "../context/latest-schema.ts";
 import { RetryTimer } from "../context/retry-timer.ts";
 import type { BeginTransaction } from "../coordinators/coordinated-transaction.ts";
 import {
@@ -11,6 +12,8 @@ import {
   toPulsarError,
 } from "../errors/errors.ts";
 import { MessageId } from "../messages/message-id.ts";
+import { isScalable } from "../messages/parse-topic.ts";
+import { negotiatorOf } from "../schema/negotiator.ts";
 import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
 import { type Gap, gapOf } from "./options/gap.ts";
 import type { StreamLink } from "./options/stream-link.ts";
@@ -111,13 +114,15 @@ class OpeningSource implements PartitionSource {
   }
 
   async openFirst(sink: SubscriptionSink): Promise<PartitionConsumer[]> {
+    const typed = this.#options.topics.filter((topic) => !isScalable(topic) && negotiatorOf(this.#schemaOf(topic)));
+    const schemas = new Map(typed.map((topic) => [topic, schemaAhead(this.#context, topic)]));
     const found = await this.topics.find(true);
     const signal = this.#open.link?.signal;
     signal?.throwIfAborted();
     if (this.#options.isReader && !this.topics.isPartial) this.#checkStart(found, sink);
     const queueSize = this.#queueSize(found.length);
     const partitions = found.map((p) =>
-      this.#make(p, queueSize, p.start ?? this.#open.stored?.get(p.index) ?? this.#start(), sink),
+      this.#make(p, queueSize, p.start ?? this.#open.stored?.get(p.index) ?? this.#start(), sink, schemas.get(p.base)),
     );
     // A consumer finishes its attempt, because the next one would otherwise find the subscription taken.
     const cancel = (): void => void Promise.allSettled(partitions.map((p) => p.close()));
@@ -287,21 +292,35 @@ class OpeningSource implements PartitionSource {
     this.#retry = { timer: this.#backoff.setTimer(delayMs, retry), atMs };
   }
 
+  #schemaOf(base: string): ResolvedConsumerOptions["schema"] {
+    const { schema, schemas } = this.#options;
+    return schemas.has(base) ? schemas.get(base) : schema;
+  }
+
   #make(
     partition: Partition,
     receiverQueueSize: number,
     start: StartPosition | undefined,
     sink: SubscriptionSink,
+    schemaAhead?: SchemaAhead,
   ): PartitionConsumer {
     const { base, topic, index, sharing } = partition;
     this.#sharing.set(topic, sharing);
-    const { schema: otherwise, schemas } = this.#options;
-    const schema = schemas.has(base) ? schemas.get(base) : otherwise;
-    const isUsual = partition.options === undefined && schema === otherwise;
+    const schema = this.#schemaOf(base);
+    const isUsual = partition.options === undefined && schema === this.#options.schema;
     const options = isUsual ? this.#options : { ...this.#options, ...partition.options, schema };
     const consumerName = this.#consumerName;
     const { unfinishedChunks } = this.#open.segments;
-    const own = { topic, base, partition: index, consumerName, receiverQueueSize, start, unfinishedChunks };
+    const own = {
+      topic,
+      base,
+      partition: index,
+      consumerName,
+      receiverQueueSize,
+      start,
+      unfinishedChunks,
+      schemaAhead,
+    };
     const made = new PartitionConsumer(this.#context, options, own, sink);
     if (options.isReader) this.readers.set(index, made);
     return made;

@@ -4,6 +4,7 @@ import { negotiatorOf, type Reading } from "../schema/negotiator.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 import type { ClientContext } from "./client-context.ts";
+import type { LatestSchema } from "./latest-schema.ts";
 
 type Offered = Schema<never, unknown> | undefined;
 
@@ -33,11 +34,8 @@ export async function offerToWrite<T>(
   }
 }
 
-/** Resolves with what a consumer offers. Rejects with a `PulsarError`. */
-export async function offerToRead(context: ClientContext, topic: string, schema: Offered): Promise<Reading> {
-  const found = await context.lookup
-    .getSchema(topic, undefined)
-    .then((registered) => ({ registered }), unlessRetryable);
+/** Returns what a consumer offers. `found` is `undefined` if the registry hides the schema. Throws a `PulsarError`. */
+export function offerToRead(topic: string, schema: Offered, found: LatestSchema | undefined): Reading {
   try {
     return (found && negotiatorOf(schema)?.readingOf(found.registered)) ?? { offer: schema?.info };
   } catch (reason) {

@@ -5,6 +5,7 @@ import {
   type CommandLookupTopicResponse,
   CommandLookupTopicResponseLookupType,
   CommandType,
+  type ExtensionOffer,
   TopicName,
   withoutPartition,
 } from "@pulsewire/protocol";
@@ -12,6 +13,7 @@ import type { ClientTlsOptions } from "@pulsewire/runtime";
 import { canAskWithoutCreating } from "../connection/broker-abilities.ts";
 import type { Connection } from "../connection/connection.ts";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
+import { requestName } from "../connection/early-answers.ts";
 import type { Target } from "../connection/open-connection.ts";
 import {
   addressOf,
@@ -23,7 +25,7 @@ import {
 } from "../connection/service-url.ts";
 import { PulsarError, toPulsarError } from "../errors/errors.ts";
 import { type SchemaInfo, schemaInfoOf } from "../schema/schema-info.ts";
-import { type Lookup, tooMany } from "./lookup.ts";
+import { type Lookup, type OnVersion, tooMany } from "./lookup.ts";
 
 export interface LookupOptions {
   readonly serviceUrl: ServiceUrl;
@@ -56,7 +58,7 @@ export class LookupService implements Lookup {
       const next = this.#targetOf(service, target, url, isProxied);
       if (answer.response === CommandLookupTopicResponseLookupType.Connect) {
         this.#isProxied = isProxied;
-        return next;
+        return connection.early === undefined || isProxied ? next : { ...next, reachedBy: connection };
       }
       authoritative = answer.authoritative ?? false;
       target = { address: next.proxyTo === undefined ? next.address : target.address };
@@ -73,23 +75,34 @@ export class LookupService implements Lookup {
   }
 
   async partitionCount(topic: string, autoCreate: boolean): Promise<number> {
-    const { connection } = await this.#pool.service(this.#options.serviceUrl);
+    const { connection } = await this.#connect(topic, autoCreate ? "topics" : undefined);
     if (!autoCreate && !canAskWithoutCreating(connection)) await this.#checkListed(TopicName.parse(topic));
-    const answer = await connection.request(`the partitions of ${topic}`, (requestId) => ({
-      type: CommandType.PARTITIONED_METADATA,
-      body: { topic, requestId, metadataAutoCreationEnabled: autoCreate },
-    }));
+    const what = requestName(CommandType.PARTITIONED_METADATA, topic);
+    const early = autoCreate ? connection.early?.take(what) : undefined;
+    const answer = await (early ??
+      connection.request(what, (requestId) => ({
+        type: CommandType.PARTITIONED_METADATA,
+        body: { topic, requestId, metadataAutoCreationEnabled: autoCreate },
+      })));
     return answer.type === CommandType.PARTITIONED_METADATA_RESPONSE ? (answer.body.partitions ?? 0) : 0;
   }
 
-  async getSchema(topic: string, version: Uint8Array | undefined): Promise<SchemaInfo | undefined> {
-    const { connection } = await this.#pool.service(this.#options.serviceUrl);
+  async getSchema(
+    topic: string,
+    version: Uint8Array | undefined,
+    onVersion?: OnVersion,
+  ): Promise<SchemaInfo | undefined> {
+    const { connection } = await this.#connect(topic, version === undefined ? "schemas" : undefined);
+    const what = requestName(CommandType.GET_SCHEMA, topic);
+    const early = version === undefined ? connection.early?.take(what) : undefined;
     try {
-      const answer = await connection.request(`the schema of ${topic}`, (requestId) => ({
-        type: CommandType.GET_SCHEMA,
-        body: { topic, requestId, schemaVersion: version },
-      }));
+      const answer = await (early ??
+        connection.request(what, (requestId) => ({
+          type: CommandType.GET_SCHEMA,
+          body: { topic, requestId, schemaVersion: version },
+        })));
       if (answer.type !== CommandType.GET_SCHEMA_RESPONSE || answer.body.schema === undefined) return undefined;
+      if (answer.body.schemaVersion !== undefined) onVersion?.(answer.body.schemaVersion);
       return schemaInfoOf(answer.body.schema);
     } catch (error) {
       if (toPulsarError(error).code === "TopicNotFound") return undefined;
@@ -116,6 +129,16 @@ export class LookupService implements Lookup {
     );
   }
 
+  /** Connects to the service URL. A new WebSocket names the topic in the given list of its offer. */
+  #connect(topic: string, list: keyof ExtensionOffer | undefined): Promise<{ connection: Connection }> {
+    const { serviceUrl, listenerName } = this.#options;
+    const connecting = this.#pool.service(serviceUrl);
+    // Early lookups name no listener.
+    if (list && isWebSocket(serviceUrl) && listenerName === undefined)
+      this.#pool.firstSockets.ask(list, topic, connecting);
+    return connecting;
+  }
+
   /**
    * Rejects with `TopicNotFound` unless the namespace lists a topic or one of its partitions. Accepts topics that
    * brokers do not list, and any topic if the role cannot list the namespace.
@@ -137,10 +160,12 @@ export class LookupService implements Lookup {
 
   async #ask(connection: Connection, topic: string, authoritative: boolean): Promise<CommandLookupTopicResponse> {
     const advertisedListenerName = this.#options.listenerName;
-    const answer = await connection.request(`the lookup of ${topic}`, (requestId) => ({
-      type: CommandType.LOOKUP,
-      body: { topic, requestId, authoritative, advertisedListenerName },
-    }));
+    const what = requestName(CommandType.LOOKUP, topic);
+    const answer = await (connection.early?.take(what) ??
+      connection.request(what, (requestId) => ({
+        type: CommandType.LOOKUP,
+        body: { topic, requestId, authoritative, advertisedListenerName },
+      })));
     if (answer.type === CommandType.LOOKUP_RESPONSE) return answer.body;
     throw new PulsarError(
       "ProtocolViolation",

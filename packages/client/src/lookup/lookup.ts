@@ -4,6 +4,9 @@ import type { Target } from "../connection/open-connection.ts";
 import { PulsarError } from "../errors/errors.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 
+/** Receives the version of a schema. Only the binary protocol reports it. */
+export type OnVersion = (version: Uint8Array) => void;
+
 /** Sends requests that any broker of a cluster can answer. */
 export interface Lookup {
   /**
@@ -22,7 +25,7 @@ export interface Lookup {
    * Resolves with the given version of a topic's schema, or with the latest version. Resolves with `undefined` if the
    * schema does not exist.
    */
-  getSchema(topic: string, version: Uint8Array | undefined): Promise<SchemaInfo | undefined>;
+  getSchema(topic: string, version: Uint8Array | undefined, onVersion?: OnVersion): Promise<SchemaInfo | undefined>;
   /** Resolves with a connection to any broker of the service URL. Rejects with `Unsupported` for an HTTP URL. */
   serviceConnection(): Promise<Connection>;
   /** Resolves with the topics of a namespace. A partitioned topic is listed by its partitions. */

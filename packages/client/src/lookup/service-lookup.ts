@@ -9,7 +9,7 @@ import type { LookupType, Telemetry } from "../observability/telemetry.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 import type { FirstContact } from "./first-contact.ts";
 import { HttpLookup } from "./http-lookup.ts";
-import type { Lookup } from "./lookup.ts";
+import type { Lookup, OnVersion } from "./lookup.ts";
 import { LookupService } from "./lookup-service.ts";
 import { PacedFetch } from "./paced-fetch.ts";
 import { checkPartitions } from "./partition-limit.ts";
@@ -57,8 +57,8 @@ export class ServiceLookup implements Lookup {
     return count;
   }
 
-  getSchema(topic: string, version: Uint8Array | undefined): Promise<SchemaInfo | undefined> {
-    return this.#measured("schema", this.#now.getSchema(topic, version));
+  getSchema(topic: string, version: Uint8Array | undefined, onVersion?: OnVersion): Promise<SchemaInfo | undefined> {
+    return this.#measured("schema", this.#now.getSchema(topic, version, onVersion));
   }
 
   serviceConnection(): Promise<Connection> {

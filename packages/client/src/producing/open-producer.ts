@@ -5,7 +5,7 @@ import { ProducerStatsRecorder } from "../observability/producer-stats.ts";
 import { negotiatorOf, writerFor } from "../schema/negotiator.ts";
 import type { ResolvedProducerOptions } from "./options/producer-options.ts";
 import type { ProducerPartitions } from "./producer-partitions.ts";
-import { TopicPartitions } from "./topic-partitions.ts";
+import { countPartitions, TopicPartitions } from "./topic-partitions.ts";
 import { TopicProducer } from "./topic-producer.ts";
 
 /** Opens the producers of a scalable topic's segments. Rejects with a `PulsarError`. */
@@ -25,11 +25,15 @@ export async function openProducer(
   // An automatic schema adapts to the topic's schema.
   const adapts = asked.schema?.bind !== undefined;
   const fetched = adapts || negotiatorOf(asked.schema) ? fetchSchema(context, asked.topic.toString()) : undefined;
-  const registered = fetched && (await (adapts ? fetched : fetched.catch(unlessRetryable)));
+  // Counting can create the topic, so it waits if a missing schema can still end the call.
+  const counting = fetched && !adapts && !asked.topic.scalable ? countPartitions(context, asked) : undefined;
+  const [registered, count] = fetched
+    ? await Promise.all([adapts ? fetched : fetched.catch(unlessRetryable), counting])
+    : [];
   const options = fetched ? { ...asked, schema: writerFor(asked.schema, registered) } : asked;
   const stats = new ProducerStatsRecorder(context.runtime.clock.monotonicMs());
   const partitions = options.topic.scalable
     ? await openSegments(context, options, stats)
-    : await TopicPartitions.open(context, options, stats);
+    : await TopicPartitions.open(context, options, stats, count);
   return new TopicProducer(context, options, partitions, stats, registered, onClosed);
 }

@@ -65,9 +65,10 @@ export class TopicPartitions implements ProducerPartitions {
     context: ClientContext,
     asked: ResolvedProducerOptions,
     stats: ProducerStatsRecorder,
+    counted?: number,
   ): Promise<TopicPartitions> {
-    for (;;) {
-      const count = await countPartitions(context, asked);
+    for (let known = counted; ; known = undefined) {
+      const count = known ?? (await countPartitions(context, asked));
       const partitions = new TopicPartitions(context, shareOf(asked, count), stats);
       try {
         await partitions.#openAll(count);
@@ -330,7 +331,7 @@ function shareOf(options: ResolvedProducerOptions, partitions: number): Resolved
   return { ...options, maxPendingMessages: Math.min(options.maxPendingMessages, share) };
 }
 
-function countPartitions(context: ClientContext, { topic }: ResolvedProducerOptions): Promise<number> {
+export function countPartitions(context: ClientContext, { topic }: ResolvedProducerOptions): Promise<number> {
   return retrying(context, () => context.lookup.partitionCount(topic.toString(), true));
 }
 

@@ -2,6 +2,8 @@ import { type Command, createFrameDecoder, PartialFrame, ProtocolError } from "@
 
 /** Maximum size of a command without a message, in bytes. Lists of topics can be long. */
 const FRAME_BYTES_MAX = 16 * 1024 * 1024;
+/** Maximum size of a frame with a message from a broker, whose own limit can exceed that of the gateway. */
+export const DELIVERY_BYTES_MAX: number = 256 * 1024 * 1024;
 const SIZE_BYTES = 4;
 
 /** Splits a stream into frames, and keeps their original bytes. */

@@ -6,11 +6,12 @@ import {
   type Network,
   SlowTransfer,
   type Timer,
+  takesPieces,
   writeInPieces,
 } from "@pulsewire/runtime";
 import { type AllowedBrokers, notAllowed, type Route } from "./allowed-brokers.ts";
 import type { BrokerAddress } from "./broker-address.ts";
-import { commandOf, FrameSplitter } from "./frame-splitter.ts";
+import { commandOf, DELIVERY_BYTES_MAX, FrameSplitter } from "./frame-splitter.ts";
 import { LookupRelay } from "./lookup-relay.ts";
 
 /** Time that a client has to send CONNECT, in ms. */
@@ -28,6 +29,8 @@ export interface GatewayConnectionOptions {
   allowed: AllowedBrokers;
   /** Returns the broker for clients that do not name one. They use it for lookups. */
   entry(): BrokerAddress;
+  /** Maximum size of a frame with a message that a WebSocket client sends, in bytes. */
+  frameBytesMax: number;
   onRejected(reason: string): void;
   onClosed(): void;
 }
@@ -48,7 +51,7 @@ export class GatewayConnection {
   #broker: Channel | undefined;
   #lookups: LookupRelay | undefined;
   #fromClient: Forward = (chunk) => this.#readConnect(chunk);
-  /** Whether each message after CONNECT has been one whole frame. Undefined before the first one. */
+  /** Whether each message after CONNECT has consisted of whole frames. Undefined before the first one. */
   #sendsWholeFrames: boolean | undefined;
   #isClosed = false;
 
@@ -171,18 +174,24 @@ export class GatewayConnection {
   ): void {
     this.#broker = broker;
     const toBroker: Forward = (chunk) => {
-      this.#sendsWholeFrames = this.#sendsWholeFrames !== false && isOneFrame(chunk);
+      this.#sendsWholeFrames = this.#sendsWholeFrames !== false && isWholeFrames(chunk);
       if (!broker.write(chunk)) this.#client.pause();
     };
+    const { transport, isExtended = false } = this.#client;
+    const inPieces = takesPieces(this.#client, connect.clientVersion);
     const toClient: Forward = (chunk) => {
-      if (writeInPieces(this.#client, chunk)) return;
+      if (inPieces ? writeInPieces(this.#client, chunk) : this.#client.write(chunk)) return;
       broker.pause();
       this.#awaitClient();
     };
     const onRejected = (reason: string): void => this.#options.onRejected(`${this.#client.remoteAddress}: ${reason}`);
     if (entry !== undefined)
-      this.#lookups = new LookupRelay({ ...this.#options, entry, connect, onRejected, toBroker, toClient });
-    const { fromClient, fromBroker } = this.#lookups ?? { fromClient: toBroker, fromBroker: toClient };
+      this.#lookups = new LookupRelay({ ...this.#options, entry, connect, isExtended, onRejected, toBroker, toClient });
+    const needsFrames = transport === "websocket" && !isExtended;
+    const { fromClient, fromBroker } = this.#lookups ?? {
+      fromClient: toBroker,
+      fromBroker: needsFrames ? frameByFrame(toClient, new FrameSplitter(DELIVERY_BYTES_MAX)) : toClient,
+    };
     this.#fromClient = fromClient;
     broker.setSink({
       onData: (chunk) => this.#checked(() => fromBroker(chunk)),
@@ -203,6 +212,15 @@ export class GatewayConnection {
   }
 }
 
-function isOneFrame(bytes: Uint8Array): boolean {
-  return bytes.length >= 4 && new DataView(bytes.buffer, bytes.byteOffset).getUint32(0) === bytes.length - 4;
+function isWholeFrames(bytes: Uint8Array): boolean {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  let at = 0;
+  while (at + 4 <= bytes.length) at += 4 + view.getUint32(at);
+  return at === bytes.length;
+}
+
+function frameByFrame(forward: Forward, frames: FrameSplitter): Forward {
+  return (chunk) => {
+    for (const frame of frames.push(chunk)) forward(frame);
+  };
 }

@@ -125,12 +125,16 @@ export class Gateway implements AsyncDisposable {
     return this.close();
   }
 
+  get #frameBytesMax(): number {
+    return (this.#options.maxMessageSize ?? MESSAGE_SIZE_DEFAULT) + FRAME_EXTRA_BYTES;
+  }
+
   async #listen(): Promise<void> {
-    const { network, host, port, httpPort, tls, maxMessageSize = MESSAGE_SIZE_DEFAULT } = this.#options;
+    const { network, host, port, httpPort, tls } = this.#options;
     const onChannel = (channel: Channel): void => this.#accept(channel);
     this.#listeners.push(await listenBinary({ network, host, port, tls, onChannel }));
     const web = {
-      ...{ network, host, port: httpPort, tls, messageBytesMax: maxMessageSize + FRAME_EXTRA_BYTES },
+      ...{ network, host, port: httpPort, tls, messageBytesMax: this.#frameBytesMax },
       access: new WebAccess({ ...this.#options, advertisedAddress: host }),
       onWebSocket: onChannel,
       onRequest: this.#http.answer,
@@ -148,6 +152,7 @@ export class Gateway implements AsyncDisposable {
     const connection = new GatewayConnection(channel, {
       network,
       clock,
+      frameBytesMax: this.#frameBytesMax,
       allowed: this.#allowed,
       entry: () => this.#entry[this.#next++ % this.#entry.length] as BrokerAddress,
       onRejected,

@@ -12,9 +12,9 @@ import {
 import { authorizationHeaders, type Channel, type Network, REDIRECTS_MAX, ReachError } from "@pulsewire/runtime";
 import { type AllowedBrokers, notAllowed, type Route } from "./allowed-brokers.ts";
 import type { BrokerAddress } from "./broker-address.ts";
-import { commandOf, FrameSplitter, typeOf } from "./frame-splitter.ts";
+import { commandOf, DELIVERY_BYTES_MAX, FrameSplitter, typeOf } from "./frame-splitter.ts";
 
-/** Maximum size of a command from a client. It sends messages on other connections. */
+/** Maximum size of a command from a client that sends messages on other connections. */
 const COMMAND_BYTES_MAX = 1024 * 1024;
 
 export interface LookupRelayOptions {
@@ -24,6 +24,10 @@ export interface LookupRelayOptions {
   entry: BrokerAddress;
   /** The CONNECT command of the client, with its credentials. */
   connect: CommandConnect;
+  /** Whether the client also uses this connection for the topics that `entry` owns. */
+  isExtended: boolean;
+  /** Maximum size of a frame of such a client, in bytes. */
+  frameBytesMax: number;
   /** Called with the reason why the gateway does not follow a lookup. */
   onRejected(reason: string): void;
   toBroker(chunk: Uint8Array): void;
@@ -43,8 +47,8 @@ interface PendingLookup {
  */
 export class LookupRelay {
   readonly #options: LookupRelayOptions;
-  readonly #client = new FrameSplitter(COMMAND_BYTES_MAX);
-  readonly #broker = new FrameSplitter();
+  readonly #client: FrameSplitter;
+  readonly #broker: FrameSplitter;
   readonly #pending = new Map<string, PendingLookup>();
   /** Connections to the brokers that lookups were redirected to. */
   readonly #others = new Map<string, Promise<Channel>>();
@@ -53,6 +57,8 @@ export class LookupRelay {
   constructor(options: LookupRelayOptions) {
     this.#options = options;
     this.#connect = options.connect;
+    this.#client = new FrameSplitter(options.isExtended ? options.frameBytesMax : COMMAND_BYTES_MAX);
+    this.#broker = new FrameSplitter(options.isExtended ? DELIVERY_BYTES_MAX : undefined);
   }
 
   readonly fromClient = (chunk: Uint8Array): void => {
@@ -99,7 +105,21 @@ export class LookupRelay {
     }
     // Clients with and without TLS connect through the gateway, which uses the address that it can reach.
     const urls = broker && { brokerServiceUrl: `pulsar://${broker}`, brokerServiceUrlTls: `pulsar+ssl://${broker}` };
-    this.#respond({ ...body, ...urls, proxyThroughServiceUrl: body.response === LookupType.Connect });
+    this.#respond({
+      ...body,
+      ...urls,
+      proxyThroughServiceUrl: body.response === LookupType.Connect && !this.#leadsTo(broker),
+    });
+  }
+
+  /** Returns whether the client can reach a broker on this connection. */
+  #leadsTo(broker = ""): boolean {
+    const { allowed, entry, isExtended } = this.#options;
+    const route = isExtended ? allowed.find(broker) : undefined;
+    if (route === undefined || route.proxyTo !== undefined || route.address.port !== entry.port) return false;
+    const hosts = [route.address.host, entry.host];
+    // A standalone broker calls itself localhost.
+    return hosts[0] === hosts[1] || hosts.every((host) => host === "localhost" || host === "127.0.0.1");
   }
 
   #respond(body: CommandLookupTopicResponse): void {

@@ -1,11 +1,12 @@
 import type { Channel, HttpHandlers, Listener, Network, ServerTlsOptions } from "@pulsewire/runtime";
 import { loadCors, loadHono } from "../lazy-libraries.cjs";
+import { BinaryWebSocket } from "./binary-websocket.ts";
 import { spellHeader } from "./header-spelling.ts";
 import type { WebAccess } from "./web-access.ts";
 
 /**
  * The path for WebSocket clients, such as browsers. Each WebSocket message contains one frame of the binary protocol.
- * Only Pulsewire's client receives a large frame in several messages.
+ * Only Pulsewire's client joins frames, and receives a large frame in several messages.
  */
 export const WEBSOCKET_PATH = "/ws/binary";
 
@@ -36,6 +37,7 @@ export function listenWeb(options: WebListenerOptions): Promise<Listener> {
   const { network, host, port, tls, access, messageBytesMax, onWebSocket } = options;
   // Create it for the first request, because many clusters never receive one.
   let answer: HttpHandlers["fetch"] | undefined;
+  const accept = (socket: Channel): void => onWebSocket(new BinaryWebSocket(socket));
   const plain = { host, port, spellHeader };
   return network.listenHttp(tls === undefined ? plain : { ...plain, tls }, {
     fetch: (request, ...peer) => {
@@ -46,7 +48,7 @@ export function listenWeb(options: WebListenerOptions): Promise<Listener> {
       const refusal = access.refusal(url, headers);
       if (refusal !== undefined) return { refusal };
       if (url.pathname.startsWith(JSON_WEBSOCKET_PATH)) return options.onJsonWebSocket?.(url, headers, ...peer);
-      return url.pathname === WEBSOCKET_PATH ? { messageBytesMax, accept: onWebSocket } : undefined;
+      return url.pathname === WEBSOCKET_PATH ? { messageBytesMax, accept } : undefined;
     },
   });
 }

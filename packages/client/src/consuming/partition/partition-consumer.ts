@@ -5,8 +5,9 @@ import type { Connection } from "../../connection/connection.ts";
 import type { ConsumerHandler, Detachment } from "../../connection/handlers.ts";
 import { Attachment } from "../../context/attachment.ts";
 import type { ClientContext } from "../../context/client-context.ts";
+import { type LatestSchema, latestSchema, type SchemaAhead } from "../../context/latest-schema.ts";
 import { MemoryShare } from "../../context/memory-limit.ts";
-import { explained, offerToRead } from "../../context/schema-offers.ts";
+import { explained, offerToRead, unlessRetryable } from "../../context/schema-offers.ts";
 import {
   ConnectionError,
   connectionLost,
@@ -50,6 +51,7 @@ export interface PartitionConsumerOptions {
   /** The start position of a non-durable subscription. */
   readonly start: StartPosition | undefined;
   readonly unfinishedChunks: FindUnfinishedChunks;
+  readonly schemaAhead: SchemaAhead | undefined;
 }
 
 /** The consumer of a subscription, as the consumers of its partitions see it. */
@@ -495,8 +497,12 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
 
   async #attach(connection: Connection): Promise<void> {
     const { context, options, topic, consumerId } = this.#scope;
+    let latest: LatestSchema | undefined;
     // A consumer that could read the topic once is not checked again, so that a new version cannot end it.
-    if (negotiatorOf(options.schema)) this.#reading ??= await offerToRead(context, topic, options.schema);
+    if (negotiatorOf(options.schema) && this.#reading === undefined) {
+      latest = (await this.#own.schemaAhead?.()) ?? (await latestSchema(context, topic).catch(unlessRetryable));
+      this.#reading = offerToRead(topic, options.schema, latest);
+    }
     const { offer } = this.#reading ?? { offer: options.schema?.info };
     const continuity = this.#gaps ?? this.#durable;
     const initialPosition = this.#durable && (await this.#durable.initialPosition(connection));
@@ -507,7 +513,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     if (options.isReader) this.acks.onMoved();
     this.acks.onAttaching();
     if (continuity !== undefined) this.#place.onAttaching();
-    this.#intake.onAttaching();
+    this.#intake.onAttaching(latest);
     this.end.reset();
     this.#throwIfEnded();
     await this.#wire.subscribe(connection, this, (requestId) =>

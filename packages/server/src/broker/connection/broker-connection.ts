@@ -12,7 +12,14 @@ import {
   ProtocolError,
   ServerError,
 } from "@pulsewire/protocol";
-import { type Channel, type ChannelSink, PIECE_BYTES, SlowTransfer, writeInPieces } from "@pulsewire/runtime";
+import {
+  type Channel,
+  type ChannelSink,
+  PIECE_BYTES,
+  SlowTransfer,
+  takesPieces,
+  writeInPieces,
+} from "@pulsewire/runtime";
 import { AuthenticationRound } from "../auth/authentication-round.ts";
 import { type Action, authorized, type Resource } from "../auth/authorizer.ts";
 import { BrokerError } from "../broker-error.ts";
@@ -229,14 +236,10 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
 
   /** Returns whether the channel still has room. */
   #writeFrame(head: Uint8Array, body: Uint8Array | undefined): boolean {
-    if (body === undefined || body.length <= PIECE_BYTES || !this.#takesPieces) return this.channel.write(head, body);
+    if (body === undefined || body.length <= PIECE_BYTES || !takesPieces(this.channel, this.client?.clientVersion))
+      return this.channel.write(head, body);
     this.channel.write(head);
     return writeInPieces(this.channel, body);
-  }
-
-  /** Whether a frame can span several WebSocket messages. Other clients than ours can rely on one message per frame. */
-  get #takesPieces(): boolean {
-    return this.channel.transport === "websocket" && this.client?.clientVersion.startsWith("Pulsewire-") === true;
   }
 
   /** Answers a request with ERROR. */

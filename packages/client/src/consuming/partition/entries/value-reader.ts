@@ -1,5 +1,6 @@
 import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
 import type { ClientContext } from "../../../context/client-context.ts";
+import type { LatestSchema } from "../../../context/latest-schema.ts";
 import { fetchSchema } from "../../../context/retry.ts";
 import { unlessRetryable } from "../../../context/schema-offers.ts";
 import { PulsarError, reasonOf, SchemaError, switchedError, toPulsarError } from "../../../errors/errors.ts";
@@ -209,11 +210,13 @@ export function valueReaderOf(
   context: ClientContext,
   schema: Schema<never, unknown> | undefined,
   partition: { readonly topic: string; readonly life: number },
+  latest: LatestSchema | undefined,
 ): ValueReader | undefined {
   if (schema === undefined) return undefined;
   const { topic, life } = partition;
   const fetch: FetchSchema = async (origin) => {
-    const info = await fetchSchema(context, origin.topic, origin.version);
+    const isLatest = origin.topic === topic && latest?.version?.join() === origin.version.join();
+    const info = isLatest ? latest?.registered : await fetchSchema(context, origin.topic, origin.version);
     if (partition.life !== life) throw switchedError();
     return info;
   };

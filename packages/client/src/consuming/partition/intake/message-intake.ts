@@ -1,4 +1,5 @@
 import type { CommandMessage } from "@pulsewire/protocol";
+import type { LatestSchema } from "../../../context/latest-schema.ts";
 import { PulsarError } from "../../../errors/errors.ts";
 import {
   BrokenEntryError,
@@ -45,10 +46,10 @@ export class MessageIntake {
     this.opener = new EntryOpener(scope, { gate: this.#gate, origin, delivery, ...parts });
   }
 
-  /** Forgets the schema versions, because a topic that was created again numbers its own. */
-  onAttaching(): void {
+  /** Forgets the schema versions, because a topic that was created again numbers its own. `latest` has just been loaded. */
+  onAttaching(latest: LatestSchema | undefined): void {
     const { context, options, consumer } = this.#scope;
-    this.#origin.values = valueReaderOf(context, options.schema, consumer);
+    this.#origin.values = valueReaderOf(context, options.schema, consumer, latest);
   }
 
   /**

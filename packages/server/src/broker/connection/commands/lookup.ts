@@ -3,7 +3,7 @@
 // Errors: TopicNotFound for a missing namespace, InvalidTopicName, ServiceNotReady while the topic's bundle is being
 // unloaded, TooManyRequests.
 // For a client that cannot connect to other brokers (WebSocket), the broker follows redirects and answers with
-// `proxy_through_service_url`.
+// `proxy_through_service_url`. With Pulsewire's extension, that field is false if the connection leads to the owner.
 // `advertised_listener_name` selects the URL of the broker. Without it, the port that the client connected to decides.
 // Scalable topics (`topic://…`) belong to the broker that owns the regular topic of the same name.
 // Gaps: ignores `properties`.
@@ -36,7 +36,12 @@ export async function handleLookup(connection: BrokerConnection, body: CommandLo
       if (connection.proxy) {
         const owner = await ownerOf(broker, topic, authoritative);
         broker.counters.lookupAnswers++;
-        respond(connection, { ...connectTo(urlsFor(owner.urls, listener)), requestId, proxyThroughServiceUrl: true });
+        const isHere = owner === broker && connection.channel.isExtended === true;
+        respond(connection, {
+          ...connectTo(urlsFor(owner.urls, listener)),
+          requestId,
+          proxyThroughServiceUrl: !isHere,
+        });
         return;
       }
       const answer = await broker.lookup.lookup(topic, authoritative);

@@ -1,0 +1,121 @@
+import {
+  type Command,
+  createFrameDecoder,
+  decodeOffer,
+  EarlyRequests,
+  encodeAcceptance,
+  encodeFrame,
+  type FrameDecoder,
+  ProtocolError,
+} from "@pulsewire/protocol";
+import {
+  type Channel,
+  type ChannelSink,
+  type CloseStatus,
+  FrameJoiner,
+  type FrameOutput,
+  microtask,
+} from "@pulsewire/runtime";
+
+/**
+ * An accepted WebSocket of the binary protocol. If the client offers Pulsewire's extension, this class joins the written
+ * frames and makes the early requests. The sink receives those like any frames of the client, so all its checks apply.
+ */
+export class BinaryWebSocket implements Channel {
+  readonly transport = "websocket" as const;
+  readonly remoteAddress: string;
+  readonly localAddress: string;
+  readonly peerCertificate: Uint8Array | undefined;
+  readonly #socket: Channel;
+  #sink: ChannelSink | undefined;
+  #joiner: FrameJoiner | undefined;
+  /** Reads the written frames as long as early requests can follow them. */
+  #answers: FrameDecoder<Command> | undefined;
+
+  constructor(socket: Channel) {
+    this.#socket = socket;
+    this.remoteAddress = socket.remoteAddress;
+    this.localAddress = socket.localAddress;
+    this.peerCertificate = socket.peerCertificate;
+  }
+
+  get isExtended(): boolean {
+    return this.#joiner !== undefined;
+  }
+
+  get queuedBytes(): number {
+    return this.#output.queuedBytes;
+  }
+
+  get #output(): FrameOutput {
+    return this.#joiner ?? this.#socket;
+  }
+
+  setSink(sink: ChannelSink): void {
+    this.#sink = sink;
+    let isFirst = true;
+    this.#socket.setSink({
+      onData: (message) => {
+        if (isFirst) this.#negotiate(message);
+        isFirst = false;
+        sink.onData(message);
+      },
+      onProgress: () => sink.onProgress?.(),
+      onDrain: () => {
+        this.#joiner?.onDrain();
+        sink.onDrain();
+      },
+      onClose: (error) => {
+        this.#sink = undefined;
+        sink.onClose(error);
+      },
+    });
+  }
+
+  write(head: Uint8Array, body?: Uint8Array): boolean {
+    try {
+      this.#answers?.push(head);
+      if (body !== undefined) this.#answers?.push(body);
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error;
+      // A gateway relays what it gets. The client reports the invalid frame.
+      this.#answers = undefined;
+    }
+    return this.#output.write(head, body);
+  }
+
+  writeText(text: string): boolean {
+    return this.#socket.writeText(text);
+  }
+
+  pause(): void {
+    this.#socket.pause();
+  }
+
+  resume(): void {
+    this.#socket.resume();
+  }
+
+  close(status?: CloseStatus): void {
+    this.#output.close(status);
+  }
+
+  destroy(error?: Error): void {
+    this.#output.destroy(error);
+  }
+
+  #negotiate(message: Uint8Array): void {
+    const offer = decodeOffer(message);
+    if (offer === undefined) return;
+    this.#joiner = new FrameJoiner(this.#socket);
+    this.#joiner.write(encodeAcceptance());
+    const early = new EarlyRequests(offer);
+    if (early.isDone) return;
+    const onFrame = (command: Command): void => {
+      // The sink is in the middle of a write.
+      for (const request of early.after(command)) microtask(() => this.#sink?.onData(encodeFrame(request)));
+      if (early.isDone) this.#answers = undefined;
+    };
+    this.#answers = createFrameDecoder({ onFrame }, { frameSizeBytesMax: Number.POSITIVE_INFINITY });
+  }
+}
