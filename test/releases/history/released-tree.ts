@@ -47,8 +47,7 @@ export class ReleasedTree implements Disposable {
 
   /** Installs today's tarballs and libraries. The private packages stay those of the release, for its fixtures. */
   installPackages(): void {
-    const modules = join(this.folder, "node_modules");
-    const ours = join(modules, "@pulsewire");
+    const ours = join(this.folder, "node_modules/@pulsewire");
     for (const name of PUBLISHED) {
       mkdirSync(join(ours, name), { recursive: true });
       execFileSync("tar", ["-xzf", tarballOf(name), "--strip-components=1"], { cwd: join(ours, name) });
@@ -56,12 +55,20 @@ export class ReleasedTree implements Disposable {
       const manifest = join(this.folder, "packages", name, "package.json");
       if (existsSync(manifest)) writeFileSync(manifest, '{ "type": "module" }');
     }
-    linkMissing(join(root, "node_modules"), modules);
-    linkMissing(join(this.folder, "packages"), ours);
-    symlinkSync(join(this.folder, "protocol"), join(ours, "protocol"));
+    this.linkPackages();
     // Some tests bundle this file, which must leave the installed command where it is.
     const start = `process.getBuiltinModule("module").createRequire("/")(${JSON.stringify(this.command)});`;
     writeFileSync(join(this.folder, "packages/server/src/cli.ts"), start);
+  }
+
+  /** Links today's libraries, and the release's own sources of each package that is not installed. */
+  linkPackages(): void {
+    const modules = join(this.folder, "node_modules");
+    const ours = join(modules, "@pulsewire");
+    mkdirSync(ours, { recursive: true });
+    linkMissing(join(root, "node_modules"), modules);
+    linkMissing(join(this.folder, "packages"), ours);
+    symlinkSync(join(this.folder, "protocol"), join(ours, "protocol"));
   }
 
   /** Runs a command in a network that has only loopback, because programs name fixed hosts and ports. */

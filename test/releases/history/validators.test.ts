@@ -1,0 +1,117 @@
+// Runs the client of a release beside today's, on topics whose schemas the release has derived from validators.
+import { isDeepStrictEqual } from "node:util";
+import * as today from "@pulsewire/client";
+import { PulsarAdmin } from "@pulsewire/client/admin";
+import { beforeAll, describe, expect, it } from "vitest";
+import { forSuite } from "../../suite.ts";
+import { history } from "../../validators/edits.ts";
+import { EXAMPLES } from "../../validators/examples.ts";
+import { DESCRIBING, type Library, outputOf } from "../../validators/libraries.ts";
+import { Generator, type Model, textOf } from "../../validators/model.ts";
+import { expectRead, newTopic, print, seeds, startBroker } from "../../validators/trial.ts";
+import { releasedClient } from "./released-client.ts";
+
+const broker = forSuite(startBroker);
+let released: typeof today;
+beforeAll(async () => {
+  released = await releasedClient("0.1.0+ef05bc8");
+});
+
+/** Returns `undefined` for what the release rejects. */
+function attempt<T>(action: () => T): T | undefined {
+  try {
+    return action();
+  } catch {
+    return undefined;
+  }
+}
+
+function infoOf({ jsonSchema }: typeof today, validator: today.StandardValidator, options = {}): object {
+  const { info } = jsonSchema(validator, options);
+  return { ...info, schema: new TextDecoder().decode(info?.schema) };
+}
+
+function generatorFor({ name, lacks }: Library, seed: number): Generator {
+  return new Generator(seed, name, [...lacks, "set", "map", "tuple", "odd names", "other roots"]);
+}
+
+it("derives the definitions of ef05bc8 for the examples", () => {
+  const supported = EXAMPLES.filter(({ validator }) => attempt(() => released.jsonSchema(validator)));
+  expect(supported.length).toBeGreaterThan(80);
+  for (const { name, validator } of supported) {
+    for (const options of [{}, { name: "Order" }]) {
+      expect.soft(infoOf(today, validator, options), name).toEqual(infoOf(released, validator, options));
+    }
+  }
+});
+
+describe.each(DESCRIBING)("ef05bc8 with $name", (library) => {
+  it("derives the same definitions for generated validators", () => {
+    let compared = 0;
+    for (const seed of seeds(50)) {
+      const model = generatorFor(library, seed).root();
+      const validator = library.render(model);
+      const expected = attempt(() => infoOf(released, validator));
+      if (expected === undefined) continue;
+      expect(infoOf(today, validator), `seed ${seed}: ${textOf(model)}`).toEqual(expected);
+      compared++;
+    }
+    expect(compared).toBeGreaterThan(seeds(50).length / 2);
+  });
+
+  it.each(seeds(3))("works beside today's workers through harmless edits, seed %i", async (seed) => {
+    const generator = generatorFor(library, seed);
+    /** Returns values that the release can send to itself. */
+    const workingValues = (model: Model): unknown[] => {
+      const validator = library.render(model);
+      const schema = attempt(() => released.jsonSchema(validator));
+      const works = (value: unknown) =>
+        isDeepStrictEqual({ value: schema!.decode(schema!.encode(value)!) }, outputOf(validator, value));
+      return Array.from({ length: 4 }, () => generator.value(model)).filter((value) => attempt(() => works(value)));
+    };
+    let first: Model;
+    let values: unknown[];
+    do {
+      first = generator.root();
+      values = workingValues(first);
+    } while (values.length === 0);
+    const versions = history(first, 3, generator);
+    print(versions);
+
+    const topic = newTopic();
+    await using oldClient = new released.PulsarClient({ serviceUrl: broker().serviceUrl });
+    await using newClient = new today.PulsarClient({ serviceUrl: broker().serviceUrl });
+    const start = async (client: today.PulsarClient, model: Model, validator = library.render(model)) => {
+      const options = { topic, schema: (client === oldClient ? released : today).jsonSchema(validator) };
+      const consumer = await client.subscribe({ ...options, subscription: generator.unique("worker") });
+      return { model, validator, consumer, producer: await client.createProducer(options) };
+    };
+    const old = await start(oldClient, first);
+    const workers = [old];
+    const send = async (writer: typeof old, value: unknown, readers = workers): Promise<void> => {
+      const id = String(await writer.producer.send({ value }));
+      for (const reader of readers) {
+        let message = await reader.consumer.receive();
+        // Skip what was meant for others, and what arrives again after the unload.
+        while (String(message.id) !== id) message = await reader.consumer.receive();
+        expectRead(reader, message, outputOf(writer.validator, value)!.value);
+      }
+    };
+    const oldSchema = released.jsonSchema(old.validator);
+    for (const { model } of versions) {
+      const worker = await start(newClient, model);
+      workers.push(worker);
+      for (const value of values) await send(old, value);
+      for (const value of [...values.filter((one) => outputOf(worker.validator, one)), generator.value(model)]) {
+        const isForOld = attempt(() => oldSchema.encode(outputOf(worker.validator, value)!.value)) !== undefined;
+        await send(worker, value, isForOld ? workers : workers.slice(1));
+      }
+    }
+    // The old worker reconnects, and another one starts.
+    await new PulsarAdmin({ serviceUrl: broker().adminUrl }).topics.unload(topic);
+    workers.push(await start(oldClient, first, old.validator));
+    for (const worker of workers) {
+      if (outputOf(worker.validator, values[0])) await send(worker, values[0]);
+    }
+  });
+});

@@ -1,0 +1,89 @@
+// Generates validators, values and edits from seeds. `trial.ts` lists the options.
+import { deepStrictEqual } from "node:assert";
+import { jsonSchema, PulsarClient } from "@pulsewire/client";
+import { describe, expect, it } from "vitest";
+import { forSuite } from "../suite.ts";
+import { HARMFUL, history } from "./edits.ts";
+import { LIBRARIES, outputOf } from "./libraries.ts";
+import { type Field, Generator, type Model } from "./model.ts";
+import { expectRead, newTopic, print, seeds, startBroker } from "./trial.ts";
+
+const broker = forSuite(startBroker);
+const connect = (): PulsarClient => new PulsarClient({ serviceUrl: broker().serviceUrl });
+
+describe.each(LIBRARIES)("$name", ({ name, lacks, render }) => {
+  it.each(seeds(20))("returns every valid value equal, seed %i", (seed) => {
+    const generator = new Generator(seed, `values of ${name}`, lacks);
+    const model = generator.root();
+    print([{ edit: "validator", model }]);
+    const validator = render(model);
+    const schema = jsonSchema(validator);
+    for (let i = 0; i < 20; i++) {
+      const value = generator.value(model);
+      const payload = schema.encode(value)!;
+      expect(() => JSON.parse(new TextDecoder().decode(payload))).not.toThrow();
+      deepStrictEqual({ value: schema.decode(payload) }, outputOf(validator, value));
+    }
+  });
+
+  it.each(seeds(3))("accepts a chain of harmless edits and its rollback, seed %i", async (seed) => {
+    const generator = new Generator(seed, `edits of ${name}`, lacks);
+    const versions = history(generator.root(), 4, generator);
+    // In reverse, the topic starts with everything that the edits have added.
+    if (seed % 3 === 0) versions.reverse();
+    print(versions);
+    await using client = connect();
+    const topic = newTopic();
+    const workers = [];
+    const sent = [];
+    for (const { model } of [...versions, ...versions.slice(0, -1).reverse()]) {
+      const validator = render(model);
+      const schema = jsonSchema(validator);
+      const subscription: string = `worker-${workers.length}`;
+      workers.push({
+        model,
+        validator,
+        consumer: await client.subscribe({ topic, schema, subscription, initialPosition: "Earliest" }),
+      });
+      const producer = await client.createProducer({ topic, schema });
+      const values = [generator.value(model), generator.value(model)];
+      await Promise.all(values.map((value) => producer.send({ value })));
+      sent.push(...values.map((value) => outputOf(validator, value)!.value));
+    }
+    for (const worker of workers) {
+      for (const value of sent) expectRead(worker, await worker.consumer.receive(), value);
+    }
+  });
+
+  describe.each(Object.entries(HARMFUL))("the edit to %s", (edit, [before, after]) => {
+    it.each(seeds(1))("is rejected with the name of the field, seed %i", async (seed) => {
+      const generator = new Generator(seed, `${edit} of ${name}`, lacks);
+      const { fields } = generator.event(2);
+      const other = generator.event(1);
+      const inField = (model: Model): Model => ({
+        kind: "object",
+        fields: [{ name: "outer", model, presence: "required" }],
+      });
+      const place = generator.pick(["top", "field", "array", "event"] as const);
+      const schemaWith = (field: Field | undefined) => {
+        const top: Model = { kind: "object", fields: field ? [...fields, field] : fields };
+        const model = {
+          top,
+          field: inField(top),
+          array: inField({ kind: "array", parts: [top] }),
+          event: inField({ kind: "events", parts: [other, top], isDiscriminated: true }),
+        }[place];
+        print([{ edit: place, model }]);
+        return jsonSchema(render(model));
+      };
+      await using client = connect();
+      const topic = newTopic();
+      await client.createProducer({ topic, schema: schemaWith(before) });
+      const outcome = await client.createProducer({ topic, schema: schemaWith(after) }).then(
+        () => "accepted",
+        (error) => `${error.code}: ${error.message}`,
+      );
+      expect(outcome).toMatch(/^IncompatibleSchema: .*subject/s);
+    });
+  });
+});
