@@ -1,11 +1,16 @@
 import type { Shape, ShapeField } from "../shape.ts";
-import { ANY, checked, HIDDEN, instanceOf, literals, named, numeric, object, union } from "./reading.ts";
+import { ANY, checked, HIDDEN, instanceOf, literals, named, numeric, object } from "./reading.ts";
 
 /** The properties of all kinds of nodes. Each has only its own. */
 interface Ark {
   kind: string;
   inner: Partial<Record<"domain" | "proto" | "in", Ark> & Record<"divisor" | "min" | "max", Rule>> & {
-    structure?: { props: Property[]; index?: { value: Ark }[]; undeclared?: string; sequence?: Sequence };
+    structure?: {
+      props: Property[];
+      index?: { signature: Ark; value: Ark }[];
+      undeclared?: string;
+      sequence?: Sequence;
+    };
     predicate?: unknown;
     /** In version 3, the first step is the input. */
     morphs: [Ark];
@@ -75,5 +80,7 @@ function constrained({ inner }: Ark, read: (part: Ark) => Shape): Shape {
       }),
     );
   if (structure.index === undefined) return object(fields, structure.undeclared ? undefined : ANY);
-  return object(fields.length > 0 ? fields : undefined, union(...structure.index.map(({ value }) => read(value))));
+  // With a pattern, the type of a value depends on its key.
+  if (structure.index.some(({ signature }) => signature.kind !== "domain")) return object(fields, HIDDEN);
+  return object(fields.length > 0 ? fields : undefined, read(structure.index[0]!.value));
 }

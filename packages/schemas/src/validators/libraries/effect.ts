@@ -70,7 +70,7 @@ export function readEffect(node: Ast, read: (part: Ast) => Shape): Shape {
       const rest = node.indexSignatures.map(({ type }) => read(type));
       // A struct without fields keeps all keys.
       if (rest.length === 0) return object(fields, fields.length > 0 ? undefined : ANY);
-      return object(fields.length > 0 ? fields : undefined, union(...rest));
+      return object(fields.length > 0 ? fields : undefined, rest.length > 1 ? HIDDEN : rest[0]);
     }
     case "Declaration":
       return declared(node, node.typeParameters.map(read));

@@ -35,18 +35,10 @@ export function structureOf(validator: StandardValidator, describes = true): Rea
     return { ...own, described: own.shape, title: undefined };
   // Zod's converter breaks a lazy schema for good if its target is not initialised yet.
   const json = isPartial && "_zod" in validator ? undefined : readJsonSchema(validator);
-  if (own === undefined || own.shape === HIDDEN) {
-    const described = json?.shape ?? HIDDEN;
-    // The JSON Schema of a known library has dates as strings, so only the validator can tell them.
-    const shape: Shape = own ? { kind: "hidden", declared: json?.shape } : described;
-    return { shape, described, title: json?.title, isPartial };
-  }
+  // A string or a number in a JSON Schema can stand for a date or a bigint.
+  const shape: Shape = own && own.shape !== HIDDEN ? own.shape : { kind: "hidden", declared: json?.shape };
   // Effect describes a bigint as text, but the payload has a number.
-  const isMisleading = reader === READERS.effect && shapesIn(own.shape).some(({ kind }) => kind === "bigint");
-  return {
-    shape: own.shape,
-    described: json && !json.isPartial && !isMisleading ? json.shape : own.shape,
-    title: json?.title,
-    isPartial,
-  };
+  const isMisleading = reader === READERS.effect && shapesIn(shape).some(({ kind }) => kind === "bigint");
+  const described = json && !json.isPartial && !isMisleading ? json.shape : shape;
+  return { shape, described, title: json?.title, isPartial };
 }

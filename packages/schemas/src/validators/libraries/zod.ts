@@ -37,6 +37,7 @@ interface Definition extends Record<Part, Zod>, Partial<Record<"element" | "rest
   coerce?: boolean;
   checks?: (Zod & Definition)[];
   shape: Record<string, Zod> | (() => Record<string, Zod>);
+  mode?: string;
   unknownKeys?: string;
   options: Zod[];
   items: Zod[];
@@ -70,7 +71,8 @@ export function readZod(node: Zod, read: (part: Zod) => Shape): Shape {
       return object(fields, rest ?? (def.unknownKeys === "passthrough" ? ANY : undefined));
     }
     case "record":
-      return object(undefined, read(def.valueType));
+      // A loose record takes any value under the keys that do not match.
+      return object(undefined, def.mode === "loose" ? HIDDEN : read(def.valueType));
     case "array":
     case "set":
       return { kind: type, items: read(def.element ?? def.valueType ?? def.type) };
