@@ -11,6 +11,10 @@ import { Generator, type Model, textOf } from "../../validators/model.ts";
 import { expectRead, newTopic, print, seeds, startBroker } from "../../validators/trial.ts";
 import { releasedClient } from "./released-client.ts";
 
+const RECEIVE_MS = 30_000;
+/** The release has registered types for these that do not describe their values. */
+const MISDESCRIBED = /two lists|TypeBox: a tuple/;
+
 const broker = forSuite(startBroker);
 let released: typeof today;
 beforeAll(async () => {
@@ -38,9 +42,28 @@ function generatorFor({ name, lacks }: Library, seed: number): Generator {
 it("derives the definitions of ef05bc8 for the examples", () => {
   const supported = EXAMPLES.filter(({ validator }) => attempt(() => released.jsonSchema(validator)));
   expect(supported.length).toBeGreaterThan(80);
-  for (const { name, validator } of supported) {
+  for (const { name, validator } of supported.filter(({ name }) => !MISDESCRIBED.test(name))) {
     for (const options of [{}, { name: "Order" }]) {
       expect.soft(infoOf(today, validator, options), name).toEqual(infoOf(released, validator, options));
+    }
+  }
+});
+
+it("sends the examples to topics that ef05bc8 has registered", async () => {
+  await using oldClient = new released.PulsarClient({ serviceUrl: broker().serviceUrl });
+  await using client = new today.PulsarClient({ serviceUrl: broker().serviceUrl });
+  for (const { name, validator, values } of EXAMPLES) {
+    const schema = attempt(() => released.jsonSchema(validator));
+    if (schema === undefined) continue;
+    const options = { topic: newTopic(), schema: today.jsonSchema(validator) };
+    await using old = await oldClient.createProducer({ ...options, schema });
+    await using consumer = await client.subscribe({ ...options, subscription: "s" });
+    await using producer = await client.createProducer(options);
+    for (const value of values) {
+      for (const writer of attempt(() => schema.encode(value)) ? [old, producer] : [producer]) {
+        await writer.send({ value });
+        expect.soft({ value: (await consumer.receive(RECEIVE_MS)).value }, name).toEqual(outputOf(validator, value));
+      }
     }
   }
 });
@@ -89,11 +112,12 @@ describe.each(DESCRIBING)("ef05bc8 with $name", (library) => {
     const old = await start(oldClient, first);
     const workers = [old];
     const send = async (writer: typeof old, value: unknown, readers = workers): Promise<void> => {
-      const id = String(await writer.producer.send({ value }));
+      const key = generator.unique("message");
+      await writer.producer.send({ key, value });
       for (const reader of readers) {
-        let message = await reader.consumer.receive();
+        let message = await reader.consumer.receive(RECEIVE_MS);
         // Skip what was meant for others, and what arrives again after the unload.
-        while (String(message.id) !== id) message = await reader.consumer.receive();
+        while (message.key !== key) message = await reader.consumer.receive(RECEIVE_MS);
         expectRead(reader, message, outputOf(writer.validator, value)!.value);
       }
     };
