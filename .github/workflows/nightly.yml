@@ -21,6 +21,7 @@ jobs:
           # These take their seeds from the time of day, and print them.
           - npm run test:faults && npm run test:crash && npm run test:differential
           - micromamba create -qy -p /tmp/node -c conda-forge nodejs && PATH=/tmp/node/bin:$PATH npm run test:long
+          - TEST_ALL=1 TEST_SERVER=real npm run test:long -- test/validators
           - npm run test:versions
           - npm run test:profiles
           - sudo apt-get update && sudo apt-get install --yes postgresql && npm run test:cluster

@@ -4,14 +4,21 @@ import { jsonSchema, PulsarClient } from "@pulsewire/client";
 import { describe, expect, it } from "vitest";
 import { forSuite } from "../suite.ts";
 import { HARMFUL, history } from "./edits.ts";
-import { LIBRARIES, outputOf } from "./libraries.ts";
-import { type Field, Generator, type Model } from "./model.ts";
+import { LIBRARIES, type Library, outputOf } from "./libraries.ts";
+import { type Field, Generator, type Model, textOf } from "./model.ts";
 import { expectRead, newTopic, print, seeds, startBroker } from "./trial.ts";
 
 const broker = forSuite(startBroker);
 const connect = (): PulsarClient => new PulsarClient({ serviceUrl: broker().serviceUrl });
 
-describe.each(LIBRARIES)("$name", ({ name, lacks, render }) => {
+/** A team that changes its library with most edits. */
+const CHANGING: Library = {
+  name: "changing libraries",
+  lacks: LIBRARIES.flatMap(({ lacks }) => lacks),
+  render: (model) => LIBRARIES[textOf(model).length % LIBRARIES.length]!.render(model),
+};
+
+describe.each([...LIBRARIES, CHANGING])("$name", ({ name, lacks, render }) => {
   it.each(seeds(20))("returns every valid value equal, seed %i", (seed) => {
     const generator = new Generator(seed, `values of ${name}`, lacks);
     const model = generator.root();
@@ -51,7 +58,7 @@ describe.each(LIBRARIES)("$name", ({ name, lacks, render }) => {
       sent.push(...values.map((value) => outputOf(validator, value)!.value));
     }
     for (const worker of workers) {
-      for (const value of sent) expectRead(worker, await worker.consumer.receive(), value);
+      for (const value of sent) expectRead(worker, await worker.consumer.receive(30_000), value);
     }
   });
 

@@ -36,7 +36,9 @@ function infoOf({ jsonSchema }: typeof today, validator: today.StandardValidator
 }
 
 function generatorFor({ name, lacks }: Library, seed: number): Generator {
-  return new Generator(seed, name, [...lacks, "set", "map", "tuple", "odd names", "other roots"]);
+  // The release has registered a bigint of Effect as a string, and could not send it.
+  const unsent = name.startsWith("Effect") ? (["bigint"] as const) : [];
+  return new Generator(seed, name, [...lacks, ...unsent, "set", "map", "tuple", "odd names", "other roots"]);
 }
 
 it("derives the definitions of ef05bc8 for the examples", () => {
