@@ -11,11 +11,14 @@ import { expectRead, newTopic, print, seeds, startBroker } from "./trial.ts";
 const broker = forSuite(startBroker);
 const connect = (): PulsarClient => new PulsarClient({ serviceUrl: broker().serviceUrl });
 
+/** Effect's JSON Schema registers bytes as a string, which other libraries read as text. */
+const ALIKE = LIBRARIES.filter(({ name }) => name !== "Effect 4 with JSON Schema");
+
 /** A team that changes its library with most edits. */
 const CHANGING: Library = {
   name: "changing libraries",
   lacks: LIBRARIES.flatMap(({ lacks }) => lacks),
-  render: (model) => LIBRARIES[textOf(model).length % LIBRARIES.length]!.render(model),
+  render: (model) => ALIKE[textOf(model).length % ALIKE.length]!.render(model),
 };
 
 describe.each([...LIBRARIES, CHANGING])("$name", ({ name, lacks, render }) => {
@@ -67,6 +70,8 @@ describe.each([...LIBRARIES, CHANGING])("$name", ({ name, lacks, render }) => {
       const generator = new Generator(seed, `${edit} of ${name}`, lacks);
       const { fields } = generator.event(2);
       const other = generator.event(1);
+      // A definition has no tags, so only a required field keeps the edited event from passing as the other one.
+      other.fields.push({ name: "reason", model: { kind: "string" }, presence: "required" });
       const inField = (model: Model): Model => ({
         kind: "object",
         fields: [{ name: "outer", model, presence: "required" }],
@@ -93,4 +98,17 @@ describe.each([...LIBRARIES, CHANGING])("$name", ({ name, lacks, render }) => {
       expect(outcome).toMatch(/^IncompatibleSchema: .*subject/s);
     });
   });
+});
+
+it.each(LIBRARIES)("keeps the bytes of earlier messages when $name gains a bigint", async ({ render }) => {
+  const data: Field = { name: "data", model: { kind: "bytes" }, presence: "required" };
+  const schemaOf = (...fields: Field[]) => jsonSchema(render({ kind: "object", fields }));
+  await using client = connect();
+  const topic = newTopic();
+  const producer = await client.createProducer({ topic, schema: schemaOf(data) });
+  const schema = schemaOf(data, { name: "id", model: { kind: "bigint" }, presence: "optional" });
+  const consumer = await client.subscribe({ topic, schema, subscription: "s" });
+  const value = { data: new Uint8Array([0]) };
+  await producer.send({ value });
+  expect((await consumer.receive()).value).toEqual(value);
 });

@@ -21,6 +21,8 @@ interface ReadStructure extends Structure {
    * existing topics have its names, order and types. It does not tell dates from strings, or bigints from numbers.
    */
   readonly described: Shape;
+  /** The shape to compare with the definition of a topic, if that is not `shape`. */
+  readonly stored?: Shape | undefined;
   /** Whether a later call can show more, as when the target of a lazy validator is not initialised yet. */
   readonly isPartial: boolean;
 }
@@ -37,8 +39,18 @@ export function structureOf(validator: StandardValidator, describes = true): Rea
   const json = isPartial && "_zod" in validator ? undefined : readJsonSchema(validator);
   // A string or a number in a JSON Schema can stand for a date or a bigint.
   const shape: Shape = own && own.shape !== HIDDEN ? own.shape : { kind: "hidden", declared: json?.shape };
-  // Effect describes a bigint as text, but the payload has a number.
-  const isMisleading = reader === READERS.effect && shapesIn(shape).some(({ kind }) => kind === "bigint");
-  const described = json && !json.isPartial && !isMisleading ? json.shape : shape;
-  return { shape, described, title: json?.title, isPartial };
+  // Effect describes bytes and bigints as text. That is true of bytes, but the payload has a number for a bigint.
+  const isDescribedByEffect = reader === READERS.effect && validator["~standard"].jsonSchema !== undefined;
+  const stored =
+    isDescribedByEffect && own?.shape === shape ? readAll(validator, withTextForBytes(reader!)).shape : undefined;
+  const isMisleading = isDescribedByEffect && shapesIn(shape).some(({ kind }) => kind === "bigint");
+  const described = json && !json.isPartial && !isMisleading ? json.shape : (stored ?? shape);
+  return { shape, described, stored, title: json?.title, isPartial };
+}
+
+function withTextForBytes<Node>(reader: Reader<Node>): Reader<Node> {
+  return (node, read) => {
+    const shape = reader(node, read);
+    return shape.kind === "bytes" ? { kind: "string" } : shape;
+  };
 }
