@@ -48,7 +48,7 @@ const TO_SHARE =
 export function validatorSchema(validator: StandardValidator, options: ValidatorOptions): Schema<unknown> {
   const { definition, validateReceived = true, parse = parseValue, dialect } = options;
   const isDerived = definition === undefined;
-  const { shape: early, described, title, isPartial } = structureOf(validator, isDerived);
+  const { shape: early, described, stored, title, isPartial } = structureOf(validator, isDerived);
   // A lazy validator can refer to one that its module defines later.
   const reader = once(
     () => new ValidatedReader(validator, isPartial ? structureOf(validator, false).shape : early, parse),
@@ -94,8 +94,7 @@ export function validatorSchema(validator: StandardValidator, options: Validator
     // Other clients can share the version that Python has registered, so its payloads are told by their layout.
     return make(dialect ?? (dialectOf(writer) === "java" ? "java" : undefined), writer);
   };
-  // Effect describes bytes as a string, and its topics have them in that form.
-  const shape = (): Shape => (takesBytes && !hasBytes ? described : reader().shape);
+  const shape = (): Shape => stored ?? reader().shape;
   const negotiator = isDerived ? negotiatorFor(schema, { shape, codec, dialect }) : undefined;
   return withAbilities(schema, { negotiator, readerFor });
 }

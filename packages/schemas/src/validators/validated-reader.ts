@@ -6,12 +6,12 @@ import { parseValue } from "../json/json-values.ts";
 import { DEPTH_MAX } from "../limits.ts";
 import { timeTypeOf } from "../logical-types.ts";
 import { fieldOf, isObject } from "../plain-data.ts";
-import { shapesIn } from "./alternatives.ts";
+import { alternativesOf, shapesIn, shapesUnder } from "./alternatives.ts";
 import { Payload, type PayloadOrigin } from "./payload.ts";
 import { type Restore, restorer } from "./restore.ts";
 import { search, type Validation, validation } from "./search.ts";
 import type { Shape } from "./shape.ts";
-import { issuesError, type StandardValidator } from "./standard-validator.ts";
+import { issuesError, type StandardValidator, validate } from "./standard-validator.ts";
 
 /** Reads the values of a validator from JSON. */
 export class ValidatedReader {
@@ -19,6 +19,8 @@ export class ValidatedReader {
   readonly shape: Shape;
   readonly #parse: (text: string) => unknown;
   readonly #restore: Restore;
+  /** Whether JSON that the validator accepts as it is needs neither a conversion nor a limit of depth. */
+  readonly #isLiteral: boolean;
   /** Only set if the validator hides a part of its structure. */
   readonly #restoreDeclared: Restore | undefined;
 
@@ -27,6 +29,7 @@ export class ValidatedReader {
     this.shape = shape;
     this.#parse = parse;
     this.#restore = restorer(shape, false);
+    this.#isLiteral = isLiteral(shape, new Map());
     this.#restoreDeclared = shapesIn(shape).some(({ kind }) => kind === "hidden") ? restorer(shape, true) : undefined;
   }
 
@@ -36,6 +39,9 @@ export class ValidatedReader {
    */
   read(payload: string, origin: PayloadOrigin): unknown {
     const text = this.#parse === parseValue ? inLayoutOf(origin.dialect, payload) : payload;
+    const quick = this.#isLiteral && origin.type === undefined ? this.#parse(text) : undefined;
+    const accepted = quick === undefined ? undefined : validate(this.validator, quick);
+    if (accepted !== undefined && accepted.issues === undefined) return accepted.value;
     const { result } = this.validate(text, origin);
     if (result.issues === undefined) return result.value;
     const { writer, dialect } = origin;
@@ -71,6 +77,17 @@ export class ValidatedReader {
     const second = declared === json ? first : validation(this.validator, declared);
     return search(this.validator, second.result.issues === undefined ? second : first, payload);
   }
+}
+
+function isLiteral(shape: Shape, known: Map<Shape, boolean>): boolean {
+  if (known.has(shape)) return known.get(shape) as boolean;
+  known.set(shape, false);
+  const converts = /date|bigint|bytes|set|map|hidden/.test(shape.kind) || ("coerces" in shape && shape.coerces);
+  // Another member of a union can accept an object whose own member rejects a null, and then drop its fields.
+  const hasChoice = alternativesOf(shape).filter(({ kind }) => kind === "object" || kind === "array").length > 1;
+  return known
+    .set(shape, !converts && !hasChoice && shapesUnder(shape).every((part) => isLiteral(part, known)))
+    .get(shape) as boolean;
 }
 
 /** Returns whether JSON has the required fields and the kinds of a type. Later versions can add symbols, members and digits. */
