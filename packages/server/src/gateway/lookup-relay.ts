@@ -9,7 +9,14 @@ import {
   CommandLookupTopicResponseLookupType as LookupType,
   ServerError,
 } from "@pulsewire/protocol";
-import { authorizationHeaders, type Channel, type Network, REDIRECTS_MAX, ReachError } from "@pulsewire/runtime";
+import {
+  authorizationHeaders,
+  type Channel,
+  hostAndPort,
+  type Network,
+  REDIRECTS_MAX,
+  ReachError,
+} from "@pulsewire/runtime";
 import { type AllowedBrokers, notAllowed, type Route } from "./allowed-brokers.ts";
 import type { BrokerAddress } from "./broker-address.ts";
 import { commandOf, DELIVERY_BYTES_MAX, FrameSplitter, typeOf } from "./frame-splitter.ts";
@@ -116,7 +123,9 @@ export class LookupRelay {
   #leadsTo(broker = ""): boolean {
     const { allowed, entry, isExtended } = this.#options;
     const route = isExtended ? allowed.find(broker) : undefined;
-    if (route === undefined || route.proxyTo !== undefined || route.address.port !== entry.port) return false;
+    if (route === undefined || route.address.port !== entry.port) return false;
+    // A single broker can act as its own proxy.
+    if (route.proxyTo !== undefined) return route.proxyTo === hostAndPort(entry);
     const hosts = [route.address.host, entry.host];
     // A standalone broker calls itself localhost.
     return hosts[0] === hosts[1] || hosts.every((host) => host === "localhost" || host === "127.0.0.1");
