@@ -284,7 +284,8 @@ export class SendQueue {
   #resolve(send: PendingSend, receipt: CommandSendReceipt): void {
     this.#owner.onSettled(send, true);
     send.resolve(receipt.messageId?.ledgerId ?? -1, receipt.messageId?.entryId ?? -1);
-    this.#releaseBarriers();
+    // Later entries can have been rejected before this receipt.
+    this.#trim();
   }
 
   #reject(send: PendingSend, error: PulsarError, after?: Promise<void>): void {
