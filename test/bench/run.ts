@@ -32,6 +32,7 @@ import { move } from "./suites/move.ts";
 import { offload, offloadMemory } from "./suites/offload.ts";
 import { outages } from "./suites/outages.ts";
 import { pitfalls } from "./suites/pitfalls.ts";
+import { publicGateway } from "./suites/public-gateway.ts";
 import { readers } from "./suites/readers.ts";
 import { replication } from "./suites/replication.ts";
 import { durable, durableLatency, servers } from "./suites/servers.ts";
@@ -71,6 +72,7 @@ const suites: readonly Suite[] = [
   offload,
   offloadMemory,
   gateway,
+  publicGateway,
   webConsole,
   terminal,
   move,

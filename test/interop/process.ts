@@ -93,8 +93,8 @@ export function startOurServer(flags: readonly string[] = []): Promise<RunningSe
 }
 
 /** Starts a gateway to a cluster. */
-export function startGateway({ serviceUrl, adminUrl }: ServerAddress): Promise<RunningServer> {
-  return start(["gateway", "--cluster", serviceUrl, "--admin-url", adminUrl]);
+export function startGateway({ serviceUrl, adminUrl }: ServerAddress, ...flags: string[]): Promise<RunningServer> {
+  return start(["gateway", "--cluster", serviceUrl, "--admin-url", adminUrl, ...flags]);
 }
 
 async function start(command: readonly string[]): Promise<RunningServer> {

@@ -1,4 +1,5 @@
 // Uses our client, our gateway and our server together with a real broker of Pulsar 4.2.4.
+
 import { describe } from "vitest";
 import { testBehaviours } from "../explore/on-real-broker.ts";
 import { forSuite, runsAll } from "../suite.ts";
@@ -11,6 +12,7 @@ import { testNest } from "./nestjs/cases.ts";
 import { testHarms } from "./pitfalls/harms.ts";
 import { startGateway } from "./process.ts";
 import { testProtobuf } from "./protobuf/cases.ts";
+import { testPublicGateway } from "./public-gateway.ts";
 import { startRealBroker } from "./real-broker.ts";
 import { testRegistry } from "./registry/cases.ts";
 import { testReplication } from "./replication/cases.ts";
@@ -44,5 +46,6 @@ describe("gateway", () => {
     GATEWAY_SAMPLE,
   );
 });
+describe("public gateway", () => testPublicGateway(broker));
 describe("replication", () => testReplication(broker));
 describe("moving", () => testMoving(broker));

@@ -17,6 +17,10 @@ export class FrameSplitter {
     this.#bytesMax = bytesMax;
   }
 
+  get isEmpty(): boolean {
+    return this.#partial.length === 0;
+  }
+
   /** Returns the complete frames. Throws a `ProtocolError` for a frame that is too large. */
   push(chunk: Uint8Array): Uint8Array[] {
     // Join the chunks only when the frame is complete. Otherwise, many tiny chunks would be copied again and again.

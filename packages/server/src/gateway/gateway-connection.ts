@@ -13,6 +13,8 @@ import { type AllowedBrokers, notAllowed, type Route } from "./allowed-brokers.t
 import type { BrokerAddress } from "./broker-address.ts";
 import { commandOf, DELIVERY_BYTES_MAX, FrameSplitter } from "./frame-splitter.ts";
 import { LookupRelay } from "./lookup-relay.ts";
+import { PageGuard } from "./page-guard.ts";
+import type { PageRules } from "./page-rules.ts";
 
 /** Time that a client has to send CONNECT, in ms. */
 const CONNECT_MS = 10_000;
@@ -20,6 +22,9 @@ const CONNECT_MS = 10_000;
 const STALL_MS = 120_000;
 /** Maximum size of CONNECT, which contains the credentials. */
 const CONNECT_BYTES_MAX = 1024 * 1024;
+const PAGE_CONNECT_BYTES_MAX = 64 * 1024;
+/** Maximum number of reads for an unfinished message before a page has authenticated. It limits what strangers can store. */
+const EARLY_READS_MAX = 16;
 /** The request id in an ERROR that answers CONNECT, which has no request id. */
 const CONNECT_REQUEST = -1;
 
@@ -31,6 +36,8 @@ export interface GatewayConnectionOptions {
   entry(): BrokerAddress;
   /** Maximum size of a frame with a message that a WebSocket client sends, in bytes. */
   frameBytesMax: number;
+  /** Set for a public gateway. */
+  rules?: PageRules | undefined;
   onRejected(reason: string): void;
   onClosed(): void;
 }
@@ -40,7 +47,7 @@ type Forward = (chunk: Uint8Array) => void;
 
 /**
  * A client with its own connection to a broker. The first command, CONNECT, names the broker. Everything after it passes
- * through unread, except on connections for lookups.
+ * through unread, except on connections for lookups and in a public gateway.
  */
 export class GatewayConnection {
   readonly #client: Channel;
@@ -48,6 +55,10 @@ export class GatewayConnection {
   readonly #first = new FrameSplitter(CONNECT_BYTES_MAX);
   readonly #timer: Timer;
   #stallTimer: Timer | undefined;
+  #floodTimer: Timer | undefined;
+  #isBrokerFull = false;
+  /** Undefined once a page has authenticated, and for other clients. */
+  #earlyReads: number | undefined;
   #broker: Channel | undefined;
   #lookups: LookupRelay | undefined;
   #fromClient: Forward = (chunk) => this.#readConnect(chunk);
@@ -58,10 +69,16 @@ export class GatewayConnection {
   constructor(client: Channel, options: GatewayConnectionOptions) {
     this.#client = client;
     this.#options = options;
-    this.#timer = options.clock.setTimer(CONNECT_MS, () => this.close(new Error("the client did not send CONNECT")));
+    const { rules } = options;
+    this.#earlyReads = rules && 0;
+    this.#timer = options.clock.setTimer(rules?.authenticateMs ?? CONNECT_MS, () => {
+      if (rules === undefined) this.close(new Error("the client did not send CONNECT"));
+      else this.reject(`the page has not authenticated within ${rules.authenticateMs} ms`, ServerError.ServiceNotReady);
+    });
     const upload = new SlowTransfer(options.clock, () => this.#pingBroker());
     client.setSink({
       onData: (chunk) => {
+        if (this.#isClosed) return;
         if (this.#stallTimer !== undefined) this.#awaitClient();
         upload.end();
         this.#checked(() => this.#fromClient(chunk));
@@ -69,6 +86,8 @@ export class GatewayConnection {
       onProgress: () => {
         if (this.#stallTimer !== undefined) this.#awaitClient();
         upload.onRead();
+        if (this.#earlyReads !== undefined && ++this.#earlyReads > EARLY_READS_MAX)
+          this.#drop("the page sends too much before it has authenticated");
       },
       onDrain: () => {
         this.#stallTimer?.cancel();
@@ -85,12 +104,32 @@ export class GatewayConnection {
     this.#isClosed = true;
     this.#timer.cancel();
     this.#stallTimer?.cancel();
+    this.#floodTimer?.cancel();
     for (const channel of [this.#client, this.#broker]) {
       if (error === undefined) channel?.close();
       else channel?.destroy(error);
     }
     this.#lookups?.close();
     this.#options.onClosed();
+  }
+
+  /** Answers CONNECT with an error, logs it, and closes the connection. */
+  reject(reason: string, error: ServerError): void {
+    this.#log(reason);
+    this.#refuse(reason, error);
+  }
+
+  #drop(reason: string): void {
+    if (!this.#isClosed) this.#log(reason);
+    this.close(new Error(reason));
+  }
+
+  #log(reason: string): void {
+    this.#options.onRejected(`${this.#client.remoteAddress}: ${reason}`);
+  }
+
+  #resumeClient(): void {
+    if (!this.#isBrokerFull && this.#floodTimer === undefined) this.#client.resume();
   }
 
   /** Starts the time in which the client must read its queued data or send something. */
@@ -116,20 +155,30 @@ export class GatewayConnection {
       work();
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
-      this.#options.onRejected(`${this.#client.remoteAddress}: ${error.message}`);
+      this.#log(error.message);
       this.close(error);
     }
   }
 
   #readConnect(chunk: Uint8Array): void {
+    const { rules } = this.#options;
+    if (rules !== undefined && chunk.length > PAGE_CONNECT_BYTES_MAX)
+      throw new ProtocolError("FrameTooLarge", `the first message has ${chunk.length} bytes`);
     const [frame, ...others] = this.#first.push(chunk);
     if (frame === undefined) return;
     const command = commandOf(frame);
     if (command.type !== CommandType.CONNECT) {
-      this.close(new Error("the first command was not CONNECT"));
+      this.#drop("the first command was not CONNECT");
       return;
     }
-    this.#timer.cancel();
+    if (rules === undefined) this.#timer.cancel();
+    else if (!rules.allowsAnonymous && !command.body.authData?.length) {
+      this.reject(
+        "the public gateway needs credentials; set the client's option authentication",
+        ServerError.AuthenticationError,
+      );
+      return;
+    }
     this.#client.pause();
     // A client can send further commands before it receives the answer.
     this.#fromClient = (later) => void others.push(later);
@@ -175,7 +224,9 @@ export class GatewayConnection {
     this.#broker = broker;
     const toBroker: Forward = (chunk) => {
       this.#sendsWholeFrames = this.#sendsWholeFrames !== false && isWholeFrames(chunk);
-      if (!broker.write(chunk)) this.#client.pause();
+      if (broker.write(chunk)) return;
+      this.#isBrokerFull = true;
+      this.#client.pause();
     };
     const { transport, isExtended = false } = this.#client;
     const inPieces = takesPieces(this.#client, connect.clientVersion);
@@ -184,29 +235,63 @@ export class GatewayConnection {
       broker.pause();
       this.#awaitClient();
     };
-    const onRejected = (reason: string): void => this.#options.onRejected(`${this.#client.remoteAddress}: ${reason}`);
+    const onRejected = (reason: string): void => this.#log(reason);
     if (entry !== undefined)
       this.#lookups = new LookupRelay({ ...this.#options, entry, connect, isExtended, onRejected, toBroker, toClient });
     const needsFrames = transport === "websocket" && !isExtended;
-    const { fromClient, fromBroker } = this.#lookups ?? {
+    const relay = this.#lookups ?? {
       fromClient: toBroker,
       fromBroker: needsFrames ? frameByFrame(toClient, new FrameSplitter(DELIVERY_BYTES_MAX)) : toClient,
     };
+    const { rules } = this.#options;
+    const { fromClient, fromBroker } = rules === undefined ? relay : this.#guard(rules, relay, toClient);
     this.#fromClient = fromClient;
     broker.setSink({
       onData: (chunk) => this.#checked(() => fromBroker(chunk)),
-      onDrain: () => this.#client.resume(),
+      onDrain: () => {
+        this.#isBrokerFull = false;
+        this.#resumeClient();
+      },
       onClose: (error) => this.close(error),
     });
     broker.write(encodeFrame({ type: CommandType.CONNECT, body: connect }));
     this.#checked(() => {
       for (const chunk of waiting) if (chunk.length > 0) fromClient(chunk);
     });
-    this.#client.resume();
+    this.#resumeClient();
   }
 
-  #refuse(message: string): void {
-    const body = { requestId: CONNECT_REQUEST, error: ServerError.ServiceNotReady, message };
+  #guard(
+    rules: PageRules,
+    { fromClient, fromBroker }: Record<"fromClient" | "fromBroker", Forward>,
+    toClient: Forward,
+  ): PageGuard {
+    const { clock, frameBytesMax } = this.#options;
+    return new PageGuard({
+      ...{ clock, frameBytesMax, rules, fromClient, fromBroker },
+      answer: (frame) =>
+        this.#client.queuedBytes > 2 * frameBytesMax
+          ? this.#drop("the page does not read its answers")
+          : toClient(frame),
+      onRejected: (reason) => this.#log(reason),
+      onAuthenticated: () => {
+        this.#timer.cancel();
+        this.#earlyReads = undefined;
+      },
+      onFlood: (waitMs) => {
+        if (this.#isClosed) return;
+        this.#client.pause();
+        this.#floodTimer?.cancel();
+        this.#floodTimer = clock.setTimer(waitMs, () => {
+          this.#floodTimer = undefined;
+          this.#resumeClient();
+        });
+      },
+    });
+  }
+
+  #refuse(message: string, error: ServerError = ServerError.ServiceNotReady): void {
+    const body = { requestId: CONNECT_REQUEST, error, message };
     this.#client.write(encodeFrame({ type: CommandType.ERROR, body }));
     this.close();
   }

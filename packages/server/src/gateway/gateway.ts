@@ -1,3 +1,4 @@
+import { ServerError } from "@pulsewire/protocol";
 import {
   type Channel,
   type ClientTlsOptions,
@@ -18,6 +19,7 @@ import { addressesOf, type BrokerAddress } from "./broker-address.ts";
 import { ClusterMembers } from "./cluster-members.ts";
 import { GatewayConnection } from "./gateway-connection.ts";
 import { GatewayHttp } from "./gateway-http.ts";
+import type { PageRules } from "./page-rules.ts";
 
 /** The maximum size of a message in a cluster with default settings. */
 const MESSAGE_SIZE_DEFAULT = 5 * 1024 * 1024;
@@ -50,6 +52,8 @@ export interface GatewayOptions {
   maxMessageSize?: number | undefined;
   /** Reads the files of the web console. Default: the gateway does not serve the console. */
   readConsoleFile?: ReadConsoleFile | undefined;
+  /** Makes the gateway public: it then serves only the binary WebSocket, within these rules. */
+  rules?: PageRules | undefined;
   /** Called with the reason why a client was rejected. */
   onRejected(reason: string): void;
 }
@@ -98,16 +102,17 @@ export class Gateway implements AsyncDisposable {
     return gateway;
   }
 
+  /** A public gateway has none. */
   get serviceUrl(): string {
     return this.#url("pulsar", 0, "+ssl");
   }
 
   get webSocketUrl(): string {
-    return `${this.#url("ws", 1)}${WEBSOCKET_PATH}`;
+    return `${this.#url("ws", -1)}${WEBSOCKET_PATH}`;
   }
 
   get adminUrl(): string {
-    return this.#url("http", 1);
+    return this.#url("http", -1);
   }
 
   /** Number of open connections. */
@@ -130,22 +135,25 @@ export class Gateway implements AsyncDisposable {
   }
 
   async #listen(): Promise<void> {
-    const { network, host, port, httpPort, tls } = this.#options;
+    const { network, host, port, httpPort, tls, rules, onRejected } = this.#options;
     const onChannel = (channel: Channel): void => this.#accept(channel);
-    this.#listeners.push(await listenBinary({ network, host, port, tls, onChannel }));
+    if (rules === undefined) this.#listeners.push(await listenBinary({ network, host, port, tls, onChannel }));
     const web = {
       ...{ network, host, port: httpPort, tls, messageBytesMax: this.#frameBytesMax },
       access: new WebAccess({ ...this.#options, advertisedAddress: host }),
       onWebSocket: onChannel,
-      onRequest: this.#http.answer,
+      onRequest: rules === undefined ? this.#http.answer : notServed,
+      onRefused: (remoteAddress: string, reason: string) => onRejected(`${remoteAddress}: ${withFlags(reason)}`),
     };
     this.#listeners.push(await listenWeb(web));
   }
 
   #accept(channel: Channel): void {
-    const { connectionsMax, onRejected, network, clock } = this.#options;
-    if (this.#connections.size >= connectionsMax) {
-      onRejected(`${channel.remoteAddress}: the gateway has ${connectionsMax} connections, the maximum`);
+    const { connectionsMax, onRejected, network, clock, rules } = this.#options;
+    const isFull = this.#connections.size >= connectionsMax;
+    const full = `the gateway has ${connectionsMax} connections, the maximum`;
+    if (isFull && rules === undefined) {
+      onRejected(`${channel.remoteAddress}: ${full}`);
       channel.destroy(new Error("the gateway has too many connections"));
       return;
     }
@@ -153,16 +161,30 @@ export class Gateway implements AsyncDisposable {
       network,
       clock,
       frameBytesMax: this.#frameBytesMax,
+      rules,
       allowed: this.#allowed,
       entry: () => this.#entry[this.#next++ % this.#entry.length] as BrokerAddress,
       onRejected,
       onClosed: () => this.#connections.delete(connection),
     });
-    this.#connections.add(connection);
+    if (isFull) connection.reject(full, ServerError.TooManyRequests);
+    else this.#connections.add(connection);
   }
 
-  #url(scheme: string, listener: 0 | 1, secure = "s"): string {
-    const address = hostAndPort(this.#listeners[listener] as Listener);
+  #url(scheme: string, listener: 0 | -1, secure = "s"): string {
+    const address = hostAndPort(this.#listeners.at(listener) as Listener);
     return `${scheme}${this.#options.tls === undefined ? "" : secure}://${address}`;
   }
+}
+
+async function notServed(): Promise<Response> {
+  return Response.json({ reason: `This gateway serves only the WebSocket ${WEBSOCKET_PATH}` }, { status: 404 });
+}
+
+/** Names the options of the command instead of the settings of a cluster. */
+function withFlags(reason: string): string {
+  return reason.replace(
+    /(?:the setting )?allowed(Hosts|Origins)(=?)/g,
+    (_, name: string, equals: string) => `--allowed-${name.toLowerCase()}${equals && " "}`,
+  );
 }

@@ -2,6 +2,7 @@ import type { Clock } from "@pulsewire/runtime";
 
 /** Maximum number of lines in a second. Otherwise, clients could fill the disk with them. */
 const LINES_MAX = 10;
+const LENGTH_MAX = 1000;
 const SECOND_MS = 1000;
 
 /** Prints why clients were rejected. */
@@ -25,7 +26,7 @@ export class RejectionLog {
       this.#lines = 0;
       this.#omitted = 0;
     }
-    if (this.#lines++ < LINES_MAX) this.#print(`Rejected ${reason}`);
+    if (this.#lines++ < LINES_MAX) this.#print(`Rejected ${reason.slice(0, LENGTH_MAX)}`);
     else this.#omitted++;
   }
 }

@@ -30,6 +30,8 @@ export interface WebListenerOptions {
   /** Answers the upgrades of clients that use Pulsar's JSON API. Default: rejects them with status 404. */
   onJsonWebSocket?: HttpHandlers["upgrade"];
   onRequest: HttpHandlers["fetch"];
+  /** Called when `access` rejects a request. A browser hides the reason from its page. */
+  onRefused?(remoteAddress: string, reason: string): void;
 }
 
 /** Listens for HTTP requests and for WebSocket clients. Rejects with a `NetworkError`. */
@@ -46,7 +48,10 @@ export function listenWeb(options: WebListenerOptions): Promise<Listener> {
     },
     upgrade: (url, headers, ...peer) => {
       const refusal = access.refusal(url, headers);
-      if (refusal !== undefined) return { refusal };
+      if (refusal !== undefined) {
+        options.onRefused?.(peer[0], refusal);
+        return { refusal };
+      }
       if (url.pathname.startsWith(JSON_WEBSOCKET_PATH)) return options.onJsonWebSocket?.(url, headers, ...peer);
       return url.pathname === WEBSOCKET_PATH ? { messageBytesMax, accept } : undefined;
     },
@@ -57,10 +62,11 @@ export function listenWeb(options: WebListenerOptions): Promise<Listener> {
  * Rejects requests from pages that are not allowed to use the server. Adds CORS headers to all other answers, so that
  * pages can read them.
  */
-function guarded({ access, onRequest }: WebListenerOptions): HttpHandlers["fetch"] {
+function guarded({ access, onRequest, onRefused }: WebListenerOptions): HttpHandlers["fetch"] {
   const app = new (loadHono().Hono)<{ Bindings: { peer: [remoteAddress: string, peerCertificate?: Uint8Array] } }>();
   app.use(async (c, next) => {
     const reason = access.refusal(new URL(c.req.url), c.req.raw.headers);
+    if (reason !== undefined) onRefused?.(c.env.peer[0], reason);
     return reason === undefined ? next() : c.json({ reason }, 403);
   });
   const readable = loadCors().cors({ origin: (origin) => origin, exposeHeaders: ["*"], maxAge: PREFLIGHT_AGE_S });

@@ -28,3 +28,17 @@ it("names the admin URL of the cluster, and says when it is a guess", async () =
   expect(banner).toContain(`The gateway to ${serviceUrl} and ${adminUrl} is running.`);
   expect(banner).not.toContain("guess");
 });
+
+it("becomes public only before a cluster that asks for credentials, unless it is told to", async () => {
+  await using open = await startRunningCluster();
+  await expect(bannerOf("--public", "--url", open.serviceUrl)).rejects.toThrow("add --allow-anonymous");
+  expect(await bannerOf("--public", "--allow-anonymous", "--url", open.serviceUrl)).toMatch(
+    /running.\n {2}WebSocket .*\nPress/,
+  );
+  await expect(bannerOf("--max-producers", "1", "--url", open.serviceUrl)).rejects.toThrow(
+    "--max-producers needs --public",
+  );
+  const { serviceUrl } = open;
+  await open.close();
+  await expect(bannerOf("--public", "--url", serviceUrl)).rejects.toThrow("cannot check");
+});

@@ -17,14 +17,19 @@ import { checkedUrl, usualAdminUrl } from "@pulsewire/tools/target/urls";
 import { awaitSignal } from "@pulsewire/tools/terminal/await-signal";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { addressesOf } from "../../gateway/broker-address.ts";
 import { Gateway } from "../../gateway/gateway.ts";
+import { isOpenCluster } from "../../gateway/open-cluster.ts";
+import { PAGE_DEFAULTS, type PageRules } from "../../gateway/page-rules.ts";
 import { RejectionLog } from "../../gateway/rejection-log.ts";
 import { readConsoleFile } from "../../start/read-console-file.ts";
 
 const DESCRIPTION = `Connects browsers and other clients to a Pulsar cluster that they cannot reach themselves, as Pulsar's proxy does.
 
 Serves the web console, forwards the admin REST API, and relays clients over TCP and WebSocket. Credentials pass through
-unchanged, so the cluster checks the rights of each client. The default admin port is 8080, or 8443 for TLS.`;
+unchanged, so the cluster checks the rights of each client. The default admin port is 8080, or 8443 for TLS.
+
+With --public, it relays only the messages of pages, within limits. Use that for a site on the internet.`;
 
 /** The cluster behind the gateway. */
 interface Backend {
@@ -49,7 +54,18 @@ interface Options extends TargetOptions {
   maxConnections: number;
   maxMessageSize?: number;
   json?: true;
+  public?: true;
+  allowAnonymous?: true;
+  allowSubscriptions?: string;
+  maxProducers: number;
+  maxConsumers: number;
+  maxMessageRate: number;
+  maxByteRate: number;
+  authTimeoutMs: number;
 }
+
+/** Starts the description of each option that needs `--public`. */
+const IF_PUBLIC = "with --public: ";
 
 /** Runs a gateway to a Pulsar cluster. */
 export const gateway: CliCommand = {
@@ -59,18 +75,15 @@ export const gateway: CliCommand = {
     const options = command.opts<Options>();
     const backend =
       (await backendOf(options)) ?? command.error("error: required option '--cluster <url>' not specified");
+    const stray = command.options.find(
+      (option) =>
+        option.description.startsWith(IF_PUBLIC) && command.getOptionValueSource(option.attributeName()) === "cli",
+    );
+    if (stray !== undefined && !options.public) throw new UsageError(`${stray.long} needs --public`);
+    if (options.public && !options.allowAnonymous) await requireCredentials(backend, runtime);
     const interruption = awaitSignal();
     await using opened = await open(options, backend, runtime);
-    const { serviceUrl, webSocketUrl, adminUrl } = opened;
-    if (options.json === true) console.log(JSON.stringify({ serviceUrl, webSocketUrl, adminUrl }));
-    else {
-      console.log(`The gateway to ${backend.serviceUrl} and ${backend.adminUrl} is running.
-  Console    ${adminUrl}/console/
-  Pulsar     ${serviceUrl}
-  WebSocket  ${webSocketUrl}
-  Admin      ${adminUrl}/admin/v2
-Press Ctrl-C to stop.`);
-    }
+    announce(opened, backend, options);
     if (backend.isAdminGuessed) {
       console.error(
         `The admin URL ${backend.adminUrl} is a guess, and can belong to another cluster. Set --admin-url.`,
@@ -82,6 +95,61 @@ Press Ctrl-C to stop.`);
     return 0;
   },
 };
+
+function announce(opened: Gateway, backend: Backend, options: Options): void {
+  if (options.public) {
+    const { webSocketUrl } = opened;
+    const banner = `The public gateway to ${backend.serviceUrl} is running.\n  WebSocket  ${webSocketUrl}\nPress Ctrl-C to stop.`;
+    console.log(options.json ? JSON.stringify({ webSocketUrl }) : banner);
+    return;
+  }
+  const { serviceUrl, webSocketUrl, adminUrl } = opened;
+  if (options.json === true) console.log(JSON.stringify({ serviceUrl, webSocketUrl, adminUrl }));
+  else {
+    console.log(`The gateway to ${backend.serviceUrl} and ${backend.adminUrl} is running.
+  Console    ${adminUrl}/console/
+  Pulsar     ${serviceUrl}
+  WebSocket  ${webSocketUrl}
+  Admin      ${adminUrl}/admin/v2
+Press Ctrl-C to stop.`);
+  }
+  if (/^(localhost|127(\.\d+){3}|::1)$/i.test(options.host)) return;
+  console.error(
+    `Warning: other machines can reach the console, the admin API, the metrics with all topic names, and every subscription. ` +
+      "For pages on the internet, use --public.",
+  );
+}
+
+/** Throws a `UsageError` unless the cluster rejects a client without credentials. */
+async function requireCredentials(
+  { serviceUrl, clusterTls }: Backend,
+  { network, clock }: ServerRuntime,
+): Promise<void> {
+  let isOpen: boolean;
+  try {
+    isOpen = await isOpenCluster(network, clock, addressesOf(serviceUrl, clusterTls));
+  } catch (error) {
+    throw new UsageError(
+      `--public cannot check that ${serviceUrl} asks for credentials: ${(error as Error).message}. Check --cluster`,
+    );
+  }
+  if (!isOpen) return;
+  throw new UsageError(
+    `${serviceUrl} asks for no credentials, so every visitor could use its topics. Enable authentication, or add --allow-anonymous`,
+  );
+}
+
+function rulesOf(options: Options): PageRules {
+  return {
+    subscriptions: list(options.allowSubscriptions),
+    allowsAnonymous: options.allowAnonymous === true,
+    producersMax: options.maxProducers,
+    consumersMax: options.maxConsumers,
+    messagesPerSecond: options.maxMessageRate,
+    bytesPerSecond: options.maxByteRate,
+    authenticateMs: options.authTimeoutMs,
+  };
+}
 
 /** Returns `undefined` if nothing names a cluster. Leaves out all credentials, which every client would get otherwise. */
 async function backendOf({ cluster, trustCerts, ...given }: Options): Promise<Backend | undefined> {
@@ -137,11 +205,53 @@ function parser(): Command {
       "web pages that may use the gateway, such as https://app.example.com",
       joined,
     )
-    .option("--max-connections <number>", "maximum number of clients", whole("--max-connections", 1_000_000), 10_000)
+    .option(
+      "--max-connections <number>",
+      "maximum number of connections",
+      whole("--max-connections", 1_000_000),
+      10_000,
+    )
     .option(
       "--max-message-size <bytes>",
       "the cluster's setting maxMessageSize, if it is above the default",
       whole("--max-message-size", 1024 ** 3),
+    )
+    .option("--public", "serve only the messages of pages, over WebSocket")
+    .option("--allow-anonymous", `${IF_PUBLIC}accept a cluster and pages without credentials`)
+    .option(
+      "--allow-subscriptions <names>",
+      `${IF_PUBLIC}durable subscriptions that pages may use, such as inbox-*`,
+      joined,
+    )
+    .option(
+      "--max-producers <number>",
+      `${IF_PUBLIC}producers of a connection`,
+      whole("--max-producers", 10_000),
+      PAGE_DEFAULTS.producersMax,
+    )
+    .option(
+      "--max-consumers <number>",
+      `${IF_PUBLIC}consumers and readers of a connection`,
+      whole("--max-consumers", 10_000),
+      PAGE_DEFAULTS.consumersMax,
+    )
+    .option(
+      "--max-message-rate <number>",
+      `${IF_PUBLIC}messages that a connection sends in a second`,
+      whole("--max-message-rate", 1_000_000, 1),
+      PAGE_DEFAULTS.messagesPerSecond,
+    )
+    .option(
+      "--max-byte-rate <bytes>",
+      `${IF_PUBLIC}bytes that a connection sends in a second`,
+      whole("--max-byte-rate", 1024 ** 3, 1),
+      PAGE_DEFAULTS.bytesPerSecond,
+    )
+    .option(
+      "--auth-timeout-ms <ms>",
+      `${IF_PUBLIC}time that a page has to authenticate`,
+      whole("--auth-timeout-ms", 600_000, 1),
+      PAGE_DEFAULTS.authenticateMs,
     )
     .option("--json", "print the addresses as one line of JSON")
     .addHelpText(
@@ -149,6 +259,7 @@ function parser(): Command {
       examples(
         "pulsewire gateway --url pulsar://pulsar.example.com:6650",
         "pulsewire gateway --context prod --port 0 --http-port 9000",
+        "pulsewire gateway --public --context prod --allowed-origins https://app.example.com",
       ),
     );
   return withTargetOptions(command, { credentials: false });
@@ -177,6 +288,7 @@ async function open(
       allowedOrigins: list(options.allowedOrigins),
       connectionsMax: options.maxConnections,
       readConsoleFile,
+      rules: options.public && rulesOf(options),
       maxMessageSize: options.maxMessageSize,
       onRejected: (reason) => rejections.add(reason),
     });
@@ -191,10 +303,10 @@ function list(text = ""): string[] {
   return text.split(",").flatMap((item) => item.trim() || []);
 }
 
-function whole(option: string, max: number): (text: string) => number {
+function whole(option: string, max: number, min = 0): (text: string) => number {
   return (text) => {
     const value = Number(text);
-    if (/^\d+$/.test(text) && value <= max) return value;
-    throw new InvalidArgumentError(`${option} must be an integer from 0 to ${max}.`);
+    if (/^\d+$/.test(text) && value >= min && value <= max) return value;
+    throw new InvalidArgumentError(`${option} must be an integer from ${min} to ${max}.`);
   };
 }
