@@ -9,6 +9,7 @@ import { startCluster } from "@pulsewire/server";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { EXPLAIN_PATH } from "../../packages/server/src/admin/explain/explain-path.ts";
 import { Gateway, type GatewayOptions } from "../../packages/server/src/gateway/gateway.ts";
+import { open as openExample } from "../../protocol/example/client.mjs";
 
 const runtime = createNodeRuntime();
 const rejected: string[] = [];
@@ -43,6 +44,16 @@ afterAll(async () => {
 });
 
 describe("a gateway", () => {
+  it("serves the protocol's example, which reads one frame from each message", async () => {
+    const received: string[] = [];
+    const topic = "persistent://public/default/example";
+    const example = await openExample(gateway.webSocketUrl, topic, "s", (data: Buffer) => received.push(`${data}`));
+    const sent = ["a", "b", "c".repeat(200_000), "d"];
+    await Promise.all(sent.map((text) => example.send(text)));
+    await expect.poll(() => received).toEqual(sent);
+    await example.close();
+  });
+
   it.each(["serviceUrl", "webSocketUrl"] as const)("relays clients to the owner of each topic: %s", async (url) => {
     await using client = new PulsarClient({ serviceUrl: gateway[url] });
     // Enough topics that each broker owns some of them.

@@ -67,8 +67,9 @@ export class AllowedBrokers {
     return broker;
   }
 
-  /** Returns the route to a broker, or `undefined` if clients may not connect to it. */
-  find(target: string): Route | undefined {
+  /** Returns the route to a broker by its `host:port` or URL, or `undefined` if clients may not connect to it. */
+  find(broker: string): Route | undefined {
+    const target = broker.replace(/^pulsar(\+ssl)?:\/\//, "");
     const known = this.#known.get(target);
     if (known !== undefined || !this.#members.isAllowed(target)) return known;
     // A target can match a pattern without being an address.
