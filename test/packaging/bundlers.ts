@@ -1,10 +1,10 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { gzipSync } from "node:zlib";
 import type { Cluster } from "@pulsewire/server";
 import { build } from "esbuild";
 import type { Browser } from "playwright-core";
 import { beforeAll, expect, it } from "vitest";
+import { pageBytes } from "../bench/everyday/page-size.ts";
 import { launchChromium } from "../browser/chromium.ts";
 import { outputOf } from "../interop/process.ts";
 import { forSuite } from "../suite.ts";
@@ -96,7 +96,6 @@ export function testBundlers(cluster: () => Cluster): void {
   beforeAll(() => {
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, "page.js"), PAGE);
-    writeFileSync(join(folder, "typed.js"), TYPED);
   });
   const browser = forSuite(launchChromium);
   for (const [bundler, make] of Object.entries({ esbuild: withEsbuild, webpack: withWebpack })) {
@@ -106,37 +105,6 @@ export function testBundlers(cluster: () => Cluster): void {
     });
   }
   it(`a browser bundle with a typed topic is at most ${BUNDLE_BYTES_MAX / 1024} KB gzipped`, async () => {
-    const result = await build({
-      entryPoints: [join(folder, "typed.js")],
-      outdir: join(folder, "dist-typed"),
-      bundle: true,
-      minify: true,
-      splitting: true,
-      format: "esm",
-      platform: "browser",
-      write: false,
-      metafile: true,
-      logLevel: "silent",
-    });
-    const bytes = result.outputFiles
-      // The size without chunks that a page loads on demand, such as codecs.
-      .filter(({ path }) => atOnce(result.metafile.outputs, path))
-      .reduce((sum, { contents }) => sum + gzipSync(contents).length, 0);
-    expect(bytes).toBeLessThanOrEqual(BUNDLE_BYTES_MAX);
+    expect(await pageBytes(folder, TYPED)).toBeLessThanOrEqual(BUNDLE_BYTES_MAX);
   });
-}
-
-type Outputs = Record<string, { imports: { path: string; kind: string }[]; entryPoint?: string }>;
-
-function atOnce(outputs: Outputs, path: string): boolean {
-  const names = Object.keys(outputs);
-  const entry = names.find((name) => outputs[name]?.entryPoint?.endsWith("typed.js"));
-  const loaded = new Set<string>();
-  const visit = (name: string): void => {
-    if (loaded.has(name)) return;
-    loaded.add(name);
-    for (const one of outputs[name]?.imports ?? []) if (one.kind === "import-statement") visit(one.path);
-  };
-  if (entry !== undefined) visit(entry);
-  return [...loaded].some((name) => path.endsWith(name.split("/").at(-1) as string));
 }

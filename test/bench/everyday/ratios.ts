@@ -39,6 +39,7 @@ export const RATIOS: readonly Ratio[] = [
   { row: "RxJS", to: ["run"], measure: "receive", required: 1.4, target: 1.2 },
   { row: "WebSocket", to: ["bytes"], measure: "send", required: 1.4, target: 1.15 },
   { row: "WebSocket", to: ["bytes"], measure: "receive", required: 1.2, target: 1.15 },
+  { row: "Chromium, typed service", to: ["typed service"], measure: BOTH, required: 2, target: 1.3 },
   { row: "32 partitions", to: ["bytes"], measure: BOTH, required: 1.5, target: 1.2 },
   { row: "await each send", to: ["official, await each send"], measure: "send rate", required: 2.5, target: 4 },
 ];

@@ -2,11 +2,12 @@ import type { Context, Suite } from "../context.ts";
 import { entrantsOf, prepareTools } from "../everyday/entrants.ts";
 import { startInstalled } from "../everyday/installation.ts";
 import { type Entrant, measure, type Plan } from "../everyday/measure.ts";
+import { pageBytes, READING_PAGES } from "../everyday/page-size.ts";
 import { TICK_MS } from "../everyday/pauses.ts";
 import { figuresOf } from "../everyday/report.ts";
 import { countOf, ROWS, type RowName } from "../everyday/rows.ts";
 import { withStages } from "../everyday/stages.ts";
-import type { Findings } from "../figures.ts";
+import { type Findings, OURS } from "../figures.ts";
 import { type BenchServer, realMissing, startReal } from "../servers.ts";
 
 const PLAN: Plan = { messages: 50_000, rounds: 7, warmUp: { rounds: 2, ms: 2000 } };
@@ -37,6 +38,22 @@ async function onOurServer(context: Context): Promise<Findings> {
   const tools = await prepareTools(names, remarks);
   return withStages(context, startInstalled, async (stages) => {
     const { figures, notes } = await findingsOf(entrantsOf(names, stages, tools), PLAN, context);
+    for (const { side, installation } of stages) {
+      if (side !== OURS) continue;
+      for (const [what, script] of Object.entries(READING_PAGES)) {
+        const value = (await pageBytes(installation.folder, script)) / 1024;
+        figures.push({
+          section: "Size of a page, gzipped",
+          what,
+          who: OURS,
+          value,
+          unit: "KB",
+          more: false,
+          target: 70,
+          required: false,
+        });
+      }
+    }
     return { figures, notes: [...notes, ...remarks, "The suite everyday-real has the ratio to Java and Go."] };
   });
 }
