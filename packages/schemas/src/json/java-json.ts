@@ -1,6 +1,5 @@
 // The forms in which Java's client writes large numbers, instants and the names of fields in JSON.
 import type { AvroType } from "../avro-type.ts";
-import { timeFromJava } from "./java-times.ts";
 import { javaClassOf } from "./json-dialect.ts";
 
 /** Returns whether a type is `BigDecimal` or `BigInteger`, which Java registers as a string and writes as a number. */
@@ -26,10 +25,4 @@ export function nameLike(key: string, names: readonly string[]): string | undefi
     [field, field.replace(/^(is|m)(?=[A-Z_])/, "")].some((name) => bare(name) === bare(key));
   const found = names.includes(key) ? [key] : names.filter(isLike);
   return found.length === 1 ? found[0] : undefined;
-}
-
-/** Returns the `Date` of a number that has the nine decimals with which Java writes an instant. */
-export function dateOfInstant(json: unknown): Date | undefined {
-  const ms = typeof json === "string" ? undefined : timeFromJava({ kind: "timestamp", unit: 1_000_000n }, json, false);
-  return ms === undefined ? undefined : new Date(Number(ms));
 }
