@@ -17,6 +17,7 @@ export { isDate, isRegExp, isThenable, shareIdentity } from "./kit/identity.ts";
 export { isBytes } from "./kit/is-bytes.ts";
 export { looksSecret } from "./kit/looks-secret.ts";
 export { hasFakeTimers, microtask } from "./kit/microtask.ts";
+export { mockSockets } from "./kit/mocked-sockets.ts";
 export { nearestName } from "./kit/nearest-name.ts";
 export { pause } from "./kit/pause.ts";
 export { pemText } from "./kit/pem-text.ts";

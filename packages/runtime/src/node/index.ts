@@ -1,5 +1,6 @@
 import { AsyncLocalStorage, AsyncResource } from "node:async_hooks";
 import { readFile, writeFile } from "node:fs/promises";
+import { types } from "node:util";
 import { decodeText } from "../kit/decode-text.ts";
 import { createMemoryMessenger } from "../memory/memory-messenger.ts";
 import { type Network, NetworkError } from "../network.ts";
@@ -50,6 +51,11 @@ export async function writeBytes(path: string, bytes: Uint8Array): Promise<void>
 /** Returns a variable of the process's environment. */
 export function environmentVariable(name: string): string | undefined {
   return process.env[name];
+}
+
+/** Returns whether a library such as msw intercepts the global `WebSocket` at present, which it does with a proxy. */
+export function isWebSocketIntercepted(): boolean {
+  return types.isProxy(globalThis.WebSocket);
 }
 
 /** Creates a store whose value follows the asynchronous calls of a function. */

@@ -1,6 +1,7 @@
 import { connect as connectTcp, type Socket } from "node:net";
 import type { PeerCertificate } from "node:tls";
 import { platformDelay } from "../kit/long-timer.ts";
+import { connectToMock } from "../kit/mocked-sockets.ts";
 import { pemText } from "../kit/pem-text.ts";
 import { type Address, type Channel, type ClientTlsOptions, type ConnectOptions, NetworkError } from "../network.ts";
 import { portOf } from "../reach/service-url.ts";
@@ -160,6 +161,8 @@ async function connectWebSocket(
   options: ConnectOptions,
   order: AddressOrder,
 ): Promise<Channel> {
+  const mocked = connectToMock(address, options);
+  if (mocked !== undefined) return mocked;
   // Loaded on first use, because it takes a third of the time to import the client.
   const { WebSocket } = await import("ws");
   const url = new URL(address.url);

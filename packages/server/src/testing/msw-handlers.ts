@@ -1,5 +1,5 @@
 import type { Channel } from "@pulsewire/runtime";
-import { type HttpHandler, HttpResponse, http, type WebSocketHandler, ws } from "msw";
+import { type HttpHandler, HttpResponse, http, passthrough, type WebSocketHandler, ws } from "msw";
 import { checkNames } from "../check-names.ts";
 import { urlsIn } from "../cluster/url-list.ts";
 import { serveToPages } from "./page-runtime.ts";
@@ -33,6 +33,9 @@ interface InterceptedClient {
 
 const INTERNAL_ERROR = 1011;
 
+/** Marks the connections from the handlers to their cluster, whose own URL can be the mocked one. */
+export const RELAY_HEADER = "x-pulsewire-msw";
+
 /**
  * Returns msw handlers that serve an application's WebSocket and REST URLs from a cluster. With `network: "memory"`,
  * the cluster opens no ports.
@@ -64,7 +67,7 @@ export function pulsarHandlers(
   const brokers = urlsIn(cluster.webSocketUrl);
   const webSocketUrls = urlsIn(webSocketUrl);
   const links = webSocketUrls.flatMap((given, i) =>
-    spellings(given).map((url) =>
+    socketSpellings(given).map((url) =>
       ws.link(url).addEventListener("connection", ({ client }) => {
         void serve(cluster, brokers[i] ?? (brokers[0] as string), client as unknown as InterceptedClient);
       }),
@@ -74,7 +77,7 @@ export function pulsarHandlers(
     http.all(`${origin}/admin/*`, answer),
     http.all(`${origin}/lookup/*`, answer),
   ]);
-  return [...refuseUpgrades(webSocketUrls.flatMap(spellings)), ...links, ...rest];
+  return [...refuseUpgrades(webSocketUrls.flatMap(socketSpellings)), ...links, ...rest];
 }
 
 /**
@@ -88,15 +91,19 @@ function withoutPage(given: Headers): Headers {
 }
 
 /**
- * Rejects the upgrade request of a client in Node that opens its own sockets, and explains how to create the client
- * instead. Without this handler, msw would answer the request but not serve the connection. The explanation is also
- * printed, because the client's error shows only the status.
+ * Rejects an upgrade request, which would otherwise reach the network. It comes from an older client in Node, or if msw
+ * found no global `WebSocket` to intercept. The remedy is also printed, because the client's error shows only the status.
  */
 function refuseUpgrades(webSocketUrls: readonly string[]): HttpHandler[] {
   let isExplained = false;
   const refuse = ({ request }: { request: Request }): Response | undefined => {
-    if (request.headers.get("upgrade")?.toLowerCase() !== "websocket") return undefined;
-    const statusText = "In Node, create the client with runtime: pageRuntime() from @pulsewire/server/msw";
+    const { headers } = request;
+    if (headers.has(RELAY_HEADER)) return passthrough();
+    // happy-dom removes the headers of an upgrade.
+    if (headers.get("upgrade")?.toLowerCase() !== "websocket" && headers.get("user-agent") !== "Pulsewire")
+      return undefined;
+    const statusText =
+      "Call pulsarHandlers before server.listen(). An older client also needs runtime: pageRuntime() from @pulsewire/server/msw";
     if (!isExplained) console.error(`msw cannot serve this WebSocket. ${statusText}`);
     isExplained = true;
     return new HttpResponse(statusText, { status: 426, statusText });
@@ -115,6 +122,12 @@ function spellings(url: string): string[] {
   return [url, `${scheme}://${host}:${scheme === "wss" || scheme === "https" ? 8443 : 8080}${path}`];
 }
 
+/** Same as `spellings`, for a WebSocket. A client adds the default path, and a URL loses the port of its scheme. */
+export function socketSpellings(url: string): string[] {
+  const withPath = url.replace(/^(wss?:\/\/[^/?*]+)\/?$/, "$1/ws/binary");
+  return spellings(withPath).map((one) => one.replace(/^(ws:\/\/[^/]+):80(?=\/)|^(wss:\/\/[^/]+):443(?=\/)/, "$1$2"));
+}
+
 /** Connects an intercepted WebSocket to a broker, and passes on frames in both directions. */
 async function serve(cluster: TestCluster, url: string, client: InterceptedClient): Promise<void> {
   const early: Uint8Array[] = [];
@@ -131,7 +144,11 @@ async function serve(cluster: TestCluster, url: string, client: InterceptedClien
     channel?.close();
   });
   try {
-    const opened = await cluster.runtime.network.connect({ transport: "websocket", url });
+    const opened = await cluster.runtime.network.connect({
+      transport: "websocket",
+      url,
+      headers: { [RELAY_HEADER]: "1" },
+    });
     opened.setSink({
       // Copy the data. msw keeps it until the application reads it, but the cluster may reuse the buffer.
       onData: (chunk) => client.send(new Uint8Array(chunk).buffer),

@@ -13,6 +13,12 @@ const nothing = (): void => undefined;
 const SILENT = { debug: nothing, info: nothing, warn: nothing, error: nothing };
 const URL_OF_THE_APP = "wss://pulsar.example.com/ws/binary";
 
+function listen(cluster: TestCluster, webSocketUrl: string): Disposable {
+  const server = setupServer(...pulsarHandlers(cluster, { webSocketUrl }));
+  server.listen({ onUnhandledRequest: "error" });
+  return { [Symbol.dispose]: () => server.close() };
+}
+
 afterEach(() => {
   vi.restoreAllMocks();
 });
@@ -149,19 +155,44 @@ it("closing the cluster closes the application's connection", async () => {
   }
 });
 
-it("a client that opens its own sockets in Node is rejected with an error that explains what to change", async () => {
+it.each([URL_OF_THE_APP, "ws://localhost:1", "wss://localhost:443/live?site=a", "ws://localhost:1,localhost:2/"])(
+  "serves %s to a client without a runtime that is older than the handlers",
+  async (url) => {
+    await using client = new PulsarClient({ serviceUrl: url });
+    await using t = await startTestCluster({ network: "memory" });
+    using _ = listen(t, url);
+    await client.send("orders", "apples");
+    expect(await t.messages("orders")).toHaveLength(1);
+  },
+);
+
+it("keeps a client from a running server only while msw mocks its URL", async () => {
+  await using real = await startTestCluster();
   await using t = await startTestCluster({ network: "memory" });
-  const server = setupServer(...pulsarHandlers(t, { webSocketUrl: URL_OF_THE_APP }));
-  server.listen({ onUnhandledRequest: "error" });
-  const printed = vi.spyOn(console, "error");
-  try {
-    await using client = new PulsarClient({ serviceUrl: URL_OF_THE_APP, operationTimeoutMs: 300, logger: SILENT });
-    const failing = client.createProducer({ topic: "orders" });
-    await expect(failing).rejects.toThrow(/426/);
-    expect(printed.mock.calls).toEqual([[expect.stringContaining("runtime: pageRuntime()")]]);
-  } finally {
-    server.close();
+  const send = async (text: string): Promise<void> => {
+    await using client = new PulsarClient({ serviceUrl: real.webSocketUrl });
+    await client.send("orders", text);
+  };
+  for (const [cluster, text] of [
+    [t, "mocked"],
+    [real, "relayed"],
+  ] as const) {
+    using _ = listen(cluster, real.webSocketUrl);
+    await send(text);
   }
+  await send("afterwards");
+  expect((await t.messages("orders")).map((message) => message.text())).toEqual(["mocked"]);
+  expect((await real.messages("orders")).map((message) => message.text())).toEqual(["relayed", "afterwards"]);
+});
+
+it("rejects a client with an explanation if msw does not intercept the global WebSocket", async () => {
+  await using t = await startTestCluster({ network: "memory" });
+  using _ = listen(t, URL_OF_THE_APP);
+  const printed = vi.spyOn(console, "error");
+  await using client = new PulsarClient({ serviceUrl: URL_OF_THE_APP, operationTimeoutMs: 300, logger: SILENT });
+  vi.stubGlobal("WebSocket", undefined);
+  await expect(client.createProducer({ topic: "orders" }).finally(vi.unstubAllGlobals)).rejects.toThrow(/426/);
+  expect(printed.mock.calls).toEqual([[expect.stringContaining("before server.listen()")]]);
 });
 
 it("pulsarHandlers rejects unknown options, and a first argument that is not a cluster", async () => {

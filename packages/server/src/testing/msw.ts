@@ -4,9 +4,18 @@
  * @module @pulsewire/server/msw
  */
 
-import type { HttpHandler, WebSocketHandler } from "msw";
+import { mockSockets } from "@pulsewire/runtime";
+import { isWebSocketIntercepted } from "@pulsewire/runtime/node";
+import { createWebRuntime } from "@pulsewire/runtime/web";
+import { type HttpHandler, matchRequestUrl, type WebSocketHandler } from "msw";
 import { WebSocket as NodeWebSocket } from "ws";
-import { pulsarHandlers as handlersOf, type PulsarHandlersOptions } from "./msw-handlers.ts";
+import { urlsIn } from "../cluster/url-list.ts";
+import {
+  pulsarHandlers as handlersOf,
+  type PulsarHandlersOptions,
+  RELAY_HEADER,
+  socketSpellings,
+} from "./msw-handlers.ts";
 import type { TestCluster } from "./test-cluster.ts";
 
 export type { PulsarHandlersOptions } from "./msw-handlers.ts";
@@ -18,7 +27,7 @@ export type { TestCluster, TestClusterOptions } from "./test-cluster.ts";
  * Returns msw handlers that serve an application's WebSocket and REST URLs from a cluster. With `network: "memory"`,
  * the cluster opens no ports.
  *
- * In Node, create the application's client with `runtime: pageRuntime()`. msw needs a global `WebSocket`. Node 20 does
+ * While msw listens, clients in Node reach these URLs through the global `WebSocket`, which msw intercepts. Node 20 does
  * not have one, so this function defines it.
  *
  * @example
@@ -30,5 +39,16 @@ export function pulsarHandlers(
   options: PulsarHandlersOptions = {},
 ): (HttpHandler | WebSocketHandler)[] {
   globalThis.WebSocket ??= NodeWebSocket as unknown as typeof globalThis.WebSocket;
-  return handlersOf(cluster, options);
+  const handlers = handlersOf(cluster, options);
+  for (const url of urlsIn(options.webSocketUrl ?? cluster.webSocketUrl).flatMap(socketSpellings)) leadToMsw(url);
+  return handlers;
+}
+
+/** Applies to each connection, because an application can create its client before the test has created handlers. */
+function leadToMsw(url: string): void {
+  mockSockets(url, (address, options) => {
+    if (!isWebSocketIntercepted() || address.headers?.[RELAY_HEADER] !== undefined) return undefined;
+    if (!matchRequestUrl(new URL(address.url), url).matches) return undefined;
+    return createWebRuntime().network.connect(address, options);
+  });
 }

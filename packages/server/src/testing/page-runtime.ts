@@ -30,9 +30,8 @@ export function serveToPages(cluster: TestCluster): void {
 }
 
 /**
- * Returns a runtime that uses the global `WebSocket` and `fetch`, for a client whose connections msw intercepts. Without
- * this runtime, a client in Node opens sockets that msw cannot see. The client uses the cluster's clock, and `settle`
- * waits for its handlers.
+ * Returns a runtime that uses the global `WebSocket` and `fetch`, for a client whose connections msw intercepts. The
+ * client uses the cluster's clock, and `settle` waits for its handlers.
  * @param cluster Needed by tests that run at the same time. Default: the latest open cluster of `pulsarHandlers`.
  *
  * @example
