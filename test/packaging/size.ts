@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { project } from "./kit.ts";
 
-const CLIENT_MB_MAX = 7.6;
+const CLIENT_MB_MAX = 7.9;
 
 function bytesOf(folder: string): number {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());

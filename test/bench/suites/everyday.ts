@@ -39,7 +39,7 @@ async function onOurServer(context: Context): Promise<Findings> {
   return withStages(context, startInstalled, async (stages) => {
     const { figures, notes } = await findingsOf(entrantsOf(names, stages, tools), PLAN, context);
     for (const { side, installation } of stages) {
-      if (side !== OURS) continue;
+      if (side !== "now") continue;
       for (const [what, script] of Object.entries(READING_PAGES)) {
         const value = (await pageBytes(installation.folder, script)) / 1024;
         figures.push({
