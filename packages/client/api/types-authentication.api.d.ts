@@ -77,6 +77,7 @@ interface Channel {
     readonly localAddress: string;
     readonly peerCertificate: Uint8Array | undefined;
     readonly copiesBytes?: true | undefined;
+    readonly isExtended?: boolean | undefined;
     setSink(sink: ChannelSink): void;
     write(head: Uint8Array, body?: Uint8Array): boolean;
     writeText(text: string): boolean;

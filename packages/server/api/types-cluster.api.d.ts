@@ -160,11 +160,6 @@ interface Random {
     bytes(length: number): Uint8Array;
     fork(name: string): Random;
 }
-type NodeId = string;
-interface Messenger {
-    attach(node: NodeId, receive: (from: NodeId, message: unknown) => void): Disposable;
-    send(from: NodeId, to: NodeId, message: unknown): void;
-}
 type Transport = "tcp" | "tls" | "websocket" | "memory";
 interface ClientTlsOptions {
     ca?: string | Uint8Array | undefined;
@@ -221,6 +216,7 @@ interface Channel {
     readonly localAddress: string;
     readonly peerCertificate: Uint8Array | undefined;
     readonly copiesBytes?: true | undefined;
+    readonly isExtended?: boolean | undefined;
     setSink(sink: ChannelSink): void;
     write(head: Uint8Array, body?: Uint8Array): boolean;
     writeText(text: string): boolean;
@@ -280,6 +276,11 @@ interface Network {
     connect(address: Address, options?: ConnectOptions): Promise<Channel>;
     listen(options: ListenOptions, onChannel: (channel: Channel) => void): Promise<Listener>;
     listenHttp(options: ListenOptions, handlers: HttpHandlers): Promise<Listener>;
+}
+type NodeId = string;
+interface Messenger {
+    attach(node: NodeId, receive: (from: NodeId, message: unknown) => void): Disposable;
+    send(from: NodeId, to: NodeId, message: unknown): void;
 }
 interface ScratchFile {
     append(bytes: Uint8Array): Promise<number>;
