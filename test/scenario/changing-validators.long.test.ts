@@ -47,6 +47,13 @@ describe("after an edit that the broker refuses", () => {
       z.object({ e: z.union([Lost, Paid, Placed]) }),
       { e: lost },
     ],
+    [
+      "an event in place of another",
+      z.object({ e: z.union([Placed, Paid]) }),
+      z.object({ e: z.union([Placed, Lost]) }),
+      { e: lost },
+    ],
+    ["a field with a fallback", small, small.extend({ k: z.string().catch("a") }), { n: 1, k: "b" }],
     ["an event in a list", z.array(Placed), z.array(z.union([Lost, Placed])), [lost]],
     ["a key that is no name", small, large.extend({ "x-id": z.string().optional() }), { n: 1, note: "a", "x-id": "b" }],
   ])("the topic's definition describes %s, and keeps its earlier readers", async (_, before, after, value) => {
@@ -69,6 +76,15 @@ describe("after an edit that the broker refuses", () => {
     );
     for (const producer of producers) await producer.send({ value: { n: 1 } });
     expect((await t.messages(topicOf(small))).map(({ value }) => value)).toEqual([{ n: 1 }, { n: 1 }]);
+  });
+
+  test("a service restarts after another producer has registered a version without its field", async () => {
+    await using t = await start();
+    const strict = large.required();
+    for (const validator of [large, strict, large.omit({ note: true })])
+      await t.client.createProducer({ topic: topicOf(validator) });
+    await t.client.send(topicOf(strict), { n: 1, note: "a" });
+    expect(await firstValue(t, jsonSchema(strict))).toEqual({ n: 1, note: "a" });
   });
 
   test("a message can bring the schema", async () => {

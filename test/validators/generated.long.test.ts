@@ -11,7 +11,7 @@ import { expectRead, newTopic, print, seeds, startBroker } from "./trial.ts";
 const broker = forSuite(startBroker);
 const connect = (): PulsarClient => new PulsarClient({ serviceUrl: broker().serviceUrl });
 
-/** Effect's JSON Schema registers bytes as a string, which other libraries read as text. */
+/** Effect's JSON Schema registers bytes as a string, which is another type for the other libraries. */
 const ALIKE = LIBRARIES.filter(({ name }) => name !== "Effect 4 with JSON Schema");
 
 /** A team that changes its library with most edits. */
@@ -111,4 +111,18 @@ it.each(LIBRARIES)("keeps the bytes of earlier messages when $name gains a bigin
   const value = { data: new Uint8Array([0]) };
   await producer.send({ value });
   expect((await consumer.receive()).value).toEqual(value);
+});
+
+it.each(LIBRARIES)("lets every library read the bytes of $name", async ({ render }) => {
+  const model = { kind: "object", fields: [{ name: "data", model: { kind: "bytes" }, presence: "required" }] };
+  await using client = connect();
+  const topic = newTopic();
+  const consumers = await Promise.all(
+    LIBRARIES.map((other, i) =>
+      client.subscribe({ topic, schema: jsonSchema(other.render(model)), subscription: `s${i}` }),
+    ),
+  );
+  const value = { data: new Uint8Array([0]) };
+  await (await client.createProducer({ topic, schema: jsonSchema(render(model)) })).send({ value });
+  for (const consumer of consumers) expect((await consumer.receive()).value).toEqual(value);
 });

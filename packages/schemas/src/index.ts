@@ -66,7 +66,7 @@ export { type ReadProblem, readProblems } from "./read-problems.ts";
 export { sameType } from "./same-type.ts";
 export { encodeAvroJson } from "./standard-json.ts";
 export { alternativesOf, shapesIn } from "./validators/alternatives.ts";
-export { avroDefinition, eventsOf } from "./validators/avro-definition.ts";
+export { avroDefinition, eventsOf, isAvroName } from "./validators/avro-definition.ts";
 export { structureOf } from "./validators/libraries/structure.ts";
 export type { PayloadOrigin } from "./validators/payload.ts";
 export type { Shape } from "./validators/shape.ts";

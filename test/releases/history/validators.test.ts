@@ -32,7 +32,9 @@ function attempt<T>(action: () => T): T | undefined {
 
 function infoOf({ jsonSchema }: typeof today, validator: today.StandardValidator, options = {}): object {
   const { info } = jsonSchema(validator, options);
-  return { ...info, schema: new TextDecoder().decode(info?.schema) };
+  // Pulsar does not compare properties.
+  const { "pulsewire.bytes": _, ...properties } = info?.properties ?? {};
+  return { ...info, properties, schema: new TextDecoder().decode(info?.schema) };
 }
 
 function generatorFor({ name, lacks }: Library, seed: number): Generator {

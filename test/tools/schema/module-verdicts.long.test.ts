@@ -92,7 +92,10 @@ it.each([
 it.each([
   ["FULL/same", {}],
   ["FULL/tightened", { required: ["count"] }],
-  ["FULL/member", { values: ["type", "reason"], members: ["type", "amount", "at", "reason"], opaque: ["details"] }],
+  [
+    "FULL/member",
+    { values: ["type", "reason"], forms: ["at"], members: ["type", "amount", "at", "reason"], opaque: ["details"] },
+  ],
 ])("lists what the registry cannot see of %s", (name, expected) => {
   const listed = Object.fromEntries(resultOf(name).unchecked.map(({ kind, fields }) => [kind, fields]));
   expect(listed).toEqual({ ...expected, refinements: [] });

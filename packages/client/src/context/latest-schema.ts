@@ -1,8 +1,10 @@
+import { toPulsarError } from "../errors/errors.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 import type { ClientContext } from "./client-context.ts";
 
 /** Time in ms after which an answer is out of date. */
 const FRESH_MS = 2000;
+const EARLIER_MAX = 32;
 
 /** The latest schema of a topic. Both fields are `undefined` if it has none. */
 export interface LatestSchema {
@@ -35,4 +37,25 @@ export function schemaAhead(context: ClientContext, topic: string): SchemaAhead 
     const loaded = await loading;
     return loaded && pool.losses === losses && runtime.clock.monotonicMs() < loaded.untilMs ? loaded.latest : undefined;
   };
+}
+
+/** Resolves with the versions before the latest, the newest first. Rejects with a `PulsarError`. */
+export async function earlierSchemas(
+  { lookup }: ClientContext,
+  topic: string,
+  { version }: LatestSchema,
+): Promise<SchemaInfo[]> {
+  // A lookup over HTTP does not report the number of the latest version.
+  const end = version?.reduce((sum, byte) => sum * 256 + byte, 0) ?? EARLIER_MAX;
+  const loading = Array.from({ length: Math.min(end, EARLIER_MAX) }, (_, i) => {
+    const number = new DataView(new ArrayBuffer(8));
+    number.setBigUint64(0, BigInt(end - 1 - i));
+    return lookup.getSchema(topic, new Uint8Array(number.buffer)).catch(unlessRetryable);
+  });
+  return (await Promise.all(loading)).flatMap((info) => info ?? []);
+}
+
+/** Goes on without the topic's schema if the registry does not show it. The broker then decides alone. */
+export function unlessRetryable(error: unknown): undefined {
+  if (toPulsarError(error).retryable) throw error;
 }

@@ -4,7 +4,7 @@ import { negotiatorOf, type Reading } from "../schema/negotiator.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 import type { ClientContext } from "./client-context.ts";
-import type { LatestSchema } from "./latest-schema.ts";
+import { earlierSchemas, type LatestSchema, latestSchema, unlessRetryable } from "./latest-schema.ts";
 
 type Offered = Schema<never, unknown> | undefined;
 
@@ -22,11 +22,13 @@ export async function offerToWrite<T>(
     return await offer(accepted ?? schema?.info);
   } catch (error) {
     if (negotiator === undefined || toPulsarError(error).code !== "IncompatibleSchema") throw error;
-    const registered = await context.lookup.getSchema(topic, undefined).catch(unlessRetryable);
-    if (registered === undefined) throw error;
+    const latest = await latestSchema(context, topic).catch(unlessRetryable);
+    if (latest?.registered === undefined) throw error;
+    const { registered } = latest;
+    const earlier = holds(() => negotiator.fallbackFor(registered)) ? [] : await earlierSchemas(context, topic, latest);
     let fallback: SchemaInfo;
     try {
-      fallback = negotiator.fallbackFor(registered);
+      fallback = negotiator.fallbackFor(registered, earlier);
     } catch (reason) {
       throw explained(error, topic, reasonOf(reason));
     }
@@ -34,10 +36,20 @@ export async function offerToWrite<T>(
   }
 }
 
-/** Returns what a consumer offers. `found` is `undefined` if the registry hides the schema. Throws a `PulsarError`. */
-export function offerToRead(topic: string, schema: Offered, found: LatestSchema | undefined): Reading {
+/** Resolves with what a consumer offers. `found` is `undefined` if the registry hides the schema. Rejects with a `PulsarError`. */
+export async function offerToRead(
+  context: ClientContext,
+  topic: string,
+  schema: Offered,
+  found: LatestSchema | undefined,
+): Promise<Reading> {
+  const negotiator = negotiatorOf(schema);
+  if (found === undefined || negotiator === undefined) return { offer: schema?.info };
+  const earlier = holds(() => !negotiator.readingOf(found.registered).problem)
+    ? []
+    : await earlierSchemas(context, topic, found);
   try {
-    return (found && negotiatorOf(schema)?.readingOf(found.registered)) ?? { offer: schema?.info };
+    return negotiator.readingOf(found.registered, earlier);
   } catch (reason) {
     throw new PulsarError("IncompatibleSchema", `${topic}: ${reasonOf(reason)}`, { cause: reason });
   }
@@ -53,7 +65,10 @@ export function explained(error: unknown, topic: string, problem: string | undef
   });
 }
 
-/** Goes on without the topic's schema if the registry does not show it. The broker then decides alone. */
-export function unlessRetryable(error: unknown): undefined {
-  if (toPulsarError(error).retryable) throw error;
+function holds(claim: () => unknown): boolean {
+  try {
+    return Boolean(claim());
+  } catch {
+    return false;
+  }
 }

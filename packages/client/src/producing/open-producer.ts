@@ -1,6 +1,6 @@
 import type { ClientContext } from "../context/client-context.ts";
+import { unlessRetryable } from "../context/latest-schema.ts";
 import { fetchSchema } from "../context/retry.ts";
-import { unlessRetryable } from "../context/schema-offers.ts";
 import { ProducerStatsRecorder } from "../observability/producer-stats.ts";
 import { negotiatorOf, writerFor } from "../schema/negotiator.ts";
 import type { ResolvedProducerOptions } from "./options/producer-options.ts";

@@ -2,7 +2,15 @@ import { joinLengthPrefixed, splitLengthPrefixed } from "@pulsewire/protocol";
 import { InvalidConfigurationError, reasonOf, SchemaError } from "../errors/errors.ts";
 import { checkOptions, oneOf } from "../options/check-options.ts";
 import { checkSchema } from "./check-schema.ts";
-import { abilitiesOf, type Negotiator, negotiatorOf, type Reading, readerFor, withAbilities } from "./negotiator.ts";
+import {
+  abilitiesOf,
+  lookingBack,
+  type Negotiator,
+  negotiatorOf,
+  type Reading,
+  readerFor,
+  withAbilities,
+} from "./negotiator.ts";
 import type { Schema, SchemaReader } from "./schema.ts";
 import { isSchemaTypeName, type SchemaInfo } from "./schema-info.ts";
 
@@ -55,7 +63,8 @@ export function keyValueSchema<K, V, KR = K, VR = V>(
   if (abilitiesOf(key) === undefined && abilitiesOf(value) === undefined) return pair;
   return withAbilities(pair, {
     negotiator:
-      (negotiatorOf(key) ?? negotiatorOf(value)) && pairNegotiator(pair as Schema<unknown>, [key, value], separated),
+      (negotiatorOf(key) ?? negotiatorOf(value)) &&
+      lookingBack(pairNegotiator(pair as Schema<unknown>, [key, value], separated)),
     readerFor: (writer) => (needsWriter || writer?.type === "KEY_VALUE" ? readerOf(writer) : pair),
   });
 }

@@ -9,9 +9,9 @@ export interface Negotiator {
   /** Returns the schema for a producer. On a topic of Java or Python, it has their definition and forms. */
   writerFor(registered: SchemaInfo | undefined): Schema<unknown>;
   /** Returns what a producer offers if the broker refuses its definition. Throws with the field that does not fit. */
-  fallbackFor(registered: SchemaInfo): SchemaInfo;
+  fallbackFor(registered: SchemaInfo, earlier?: readonly SchemaInfo[]): SchemaInfo;
   /** Throws if the consumer can read nothing, and the broker would not notice. */
-  readingOf(registered: SchemaInfo | undefined): Reading;
+  readingOf(registered: SchemaInfo | undefined, earlier?: readonly SchemaInfo[]): Reading;
 }
 
 /** How a consumer subscribes. */
@@ -44,6 +44,35 @@ export function abilitiesOf(schema: object | undefined): Abilities | undefined {
 
 export function negotiatorOf(schema: object | undefined): Negotiator | undefined {
   return abilitiesOf(schema)?.negotiator;
+}
+
+/**
+ * Makes a negotiator try the `earlier` versions, the newest first, if the latest does not fit. Another producer can have
+ * registered one without the fields of this program. The broker then compares the earlier version with the latest.
+ */
+export function lookingBack(negotiator: Negotiator): Negotiator {
+  const { fallbackFor, readingOf } = negotiator;
+  const firstOf = <T>(versions: readonly SchemaInfo[], use: (version: SchemaInfo) => T | undefined): T | undefined => {
+    for (const version of versions) {
+      try {
+        const result = use(version);
+        if (result !== undefined) return result;
+      } catch {
+        // The caller reports why the latest version does not fit.
+      }
+    }
+    return undefined;
+  };
+  negotiator.fallbackFor = (latest, earlier = []) => firstOf([latest, ...earlier], fallbackFor) ?? fallbackFor(latest);
+  negotiator.readingOf = (latest, earlier = []) => {
+    const readable = (version: SchemaInfo): Reading | undefined => {
+      const reading = readingOf(version);
+      if (reading.problem !== undefined) return undefined;
+      return version === latest ? reading : { offer: reading.offer ?? version };
+    };
+    return (latest && firstOf([latest, ...earlier], readable)) ?? readingOf(latest);
+  };
+  return negotiator;
 }
 
 /** Returns the schema with which a producer writes to a topic. */

@@ -245,3 +245,26 @@ describe("the structure of a validator", () => {
     expect(() => jsonSchema(node).decode(nested(5000))).toThrow("levels deep");
   });
 });
+
+let ids = 0;
+const WITH_ID = z.object({ id: z.string().default(() => `id-${ids++}`), inner: z.object({ n: z.int() }) });
+
+it.each([
+  WITH_ID.extend({
+    tags: z
+      .string()
+      .transform((tags) => tags.split(","))
+      .default([]),
+  }),
+  WITH_ID.extend({
+    twice: z
+      .number()
+      .default(1)
+      .transform((n) => n * 2),
+  }),
+  WITH_ID.transform(({ id, inner }) => ({ id, n: inner.n })),
+])("writes computed defaults and no stripped keys beside a transform (%#)", (validator) => {
+  const payload = jsonSchema(validator).encode({ inner: { n: 1, secret: 1 }, secret: 2 });
+  expect(JSON.parse(text(payload))).toMatchObject({ id: expect.any(String), inner: { n: 1 } });
+  expect(text(payload)).not.toContain("secret");
+});

@@ -23,7 +23,7 @@ import { reasonOf } from "../errors/errors.ts";
 import { textDecoder, textEncoder } from "../kit/text-codec.ts";
 import { definitionText, jsonInfo, typeOf } from "./definition.ts";
 import { adapting, dialectOf, withDialect } from "./json-dialect.ts";
-import { type Negotiator, type VersionReader, withAbilities } from "./negotiator.ts";
+import { lookingBack, type Negotiator, type VersionReader, withAbilities } from "./negotiator.ts";
 import type { Schema } from "./schema.ts";
 import type { SchemaInfo } from "./schema-info.ts";
 
@@ -38,6 +38,7 @@ interface ValidatorOptions {
 /** The validator's codec for payloads of one origin. */
 type Codec = (origin: PayloadOrigin, isDerived: boolean) => Pick<Schema<unknown>, "encode" | "decode">;
 
+const BYTES_IN_STRINGS = "pulsewire.bytes";
 const TO_READ =
   "correct the validator, or make the field optional; to subscribe without this check, pass { definition: false } to jsonSchema";
 const TO_WRITE = "keep the topic's required fields and types, and make new fields optional";
@@ -61,8 +62,14 @@ export function validatorSchema(validator: StandardValidator, options: Validator
     };
   };
   const name = options.name ?? title ?? "Value";
+  const takesBytes = hasBytesIn(early);
+  // Effect describes bytes as a string. Without the property, other validators would take their base64 for text.
+  const properties =
+    takesBytes && stored !== undefined && !hasBytesIn(described) ? { [BYTES_IN_STRINGS]: "base64" } : {};
   const plain =
-    definition === false ? undefined : jsonInfo(definitionText(definition ?? avroDefinition(described, name)), {});
+    definition === false
+      ? undefined
+      : jsonInfo(definitionText(definition ?? avroDefinition(described, name)), properties);
   const isShared = isDerived && (dialect === "java" || dialect === "python");
   const info = isShared ? jsonInfo(definitionText(avroDefinition(early, name, dialect)), {}) : plain;
   const defined = plain && typeOf(plain);
@@ -72,7 +79,10 @@ export function validatorSchema(validator: StandardValidator, options: Validator
     const writer = written === undefined ? own : jsonTypeOf(written, dialect);
     const isForeign = dialect === "java" || (writer !== undefined && typesIn(writer).some(timeTypeOf));
     const type = definition ? own : isForeign ? writer : undefined;
-    return { info: info && withDialect(info, dialect), ...codec({ type, writer, own, dialect }, isDerived) };
+    return {
+      info: info && withDialect(info, dialect),
+      ...codec({ type, writer, own: version?.properties[BYTES_IN_STRINGS] ? writer : own, dialect }, isDerived),
+    };
   };
   const hasBytes = defined !== undefined && typesIn(defined).some(({ kind }) => kind === "bytes");
   // A validator that departs from its definition can describe an annotated Java class.
@@ -83,7 +93,6 @@ export function validatorSchema(validator: StandardValidator, options: Validator
   // A derived definition has the validator's own names and forms, so only its bytes depend on the dialect.
   const schema = adapting(make, dialect, isDerived && !hasBytes ? undefined : defined, departs);
   // Bytes cannot be read without the writer's version. Other values stay readable without the registry.
-  const takesBytes = shapesIn(early).some(({ kind }) => kind === "bytes");
   if (hasBytes && takesBytes) schema.readerFor = (writer) => make(dialect, writer);
   const { decode } = schema;
   const readerFor: VersionReader = (writer) => {
@@ -156,7 +165,11 @@ function negotiatorFor(schema: Schema<unknown>, { shape, codec, dialect }: Deriv
       return { offer: own, problem };
     },
   };
-  return negotiator;
+  return lookingBack(negotiator);
+}
+
+function hasBytesIn(shape: Shape): boolean {
+  return shapesIn(shape).some(({ kind }) => kind === "bytes");
 }
 
 function isWritable(shape: Shape, topic: TopicDefinition): boolean {

@@ -1,7 +1,15 @@
 // How a validator writes to a topic whose definition differs from its own. Pulsar compares JSON schemas by the rules of
 // Avro's binary form, and so refuses edits that no reader of JSON notices. A producer then keeps the topic's definition,
 // and adds only what these rules allow: optional fields, and attributes that say where the JSON has outgrown a type.
-import { type AvroRecord, type AvroType, branchesOf, hasType, namedTypes, typeUnder } from "../avro-type.ts";
+import {
+  type AvroRecord,
+  type AvroType,
+  branchesOf,
+  fieldNamed,
+  hasType,
+  namedTypes,
+  typeUnder,
+} from "../avro-type.ts";
 import { parseWrittenJson, writeJson } from "../json/json.ts";
 import { isOpaque, type JsonDialect, jsonTypeOf, type Widening } from "../json/json-dialect.ts";
 import { type Misfit, misfitError } from "../misfit.ts";
@@ -68,17 +76,28 @@ export function extendedDefinition(root: Shape, topic: TopicDefinition, converts
       const [best] = fits.filter(isFit).sort((a, b) => a.length - b.length);
       const rivals = shapes.filter((other) => groupOf(other) !== undefined && groupOf(other) === groupOf(shape));
       const known = branches.filter((branch) => groupOf(branch) === groupOf(shape));
-      // A union has gained a member if it still has all earlier ones.
-      const hasGrown = (): boolean =>
-        known.length > 0 &&
-        rivals.length > known.length &&
-        known.every((branch) => rivals.some((rival) => isFit(compare(rival, branch))));
       const isSubclass = dialect === "java" && rivals.length > 1 && known.length > 0;
       if (best !== undefined) changes.push(...best);
-      else if (isSubclass || hasGrown()) changes.push("any");
+      else if (isSubclass || isNewMember(shape, rivals, known)) changes.push("any");
       else return deepest([mismatch(shape, type), ...(fits as Misfit[])]) as Misfit;
     }
     return changes.includes("any") ? ["any"] : [...new Set(changes)];
+  }
+
+  /** The definition has no tags, so only fields tell a new member of a union from a changed one. */
+  function isNewMember(shape: Alternative, rivals: readonly Alternative[], known: readonly AvroType[]): boolean {
+    const gone = known.filter((branch) => !rivals.some((rival) => isFit(compare(rival, branch))));
+    if (gone.length === known.length) return false;
+    if (gone.length === 0) return rivals.length > known.length;
+    if (!isRecord(shape) || shape.fields.every(({ name }) => gone.some((branch) => fieldNamed(branch, name))))
+      return false;
+    return gone.every((branch) => {
+      const own =
+        branch.kind === "record"
+          ? branch.fields.filter(({ name }) => !known.every((other) => fieldNamed(other, name)))
+          : [];
+      return own.length > 0 && !shape.fields.some((field) => own.some(({ name }) => name === field.name));
+    });
   }
 
   function record(shape: ObjectShape, type: AvroRecord, isMerged: boolean): Fit {

@@ -4,13 +4,13 @@ import { collectionData, differences, Edit, partAt } from "../json/differences.t
 import { JsonConversion } from "../json/json-conversion.ts";
 import { inLayoutOf } from "../json/json-dialect.ts";
 import { valueText } from "../json/json-values.ts";
-import { type PlainJson, plainJson } from "../json/plain-json.ts";
+import { isPlainObject, type PlainJson, plainJson } from "../json/plain-json.ts";
 import { DEPTH_MAX } from "../limits.ts";
 import { type Misfit, misfitError } from "../misfit.ts";
-import { isObject } from "../plain-data.ts";
-import { alternativesOf, isEmpty, shapesIn, shapesUnder } from "./alternatives.ts";
+import { isObject, setOwn } from "../plain-data.ts";
+import { alternativesOf, isEmpty, membersOf, narrowing, shapesIn, shapesUnder, unionOf } from "./alternatives.ts";
 import type { PayloadOrigin } from "./payload.ts";
-import type { Shape } from "./shape.ts";
+import type { ObjectShape, Shape } from "./shape.ts";
 import { type ShapedText, shapedText } from "./shaped-text.ts";
 import { issuesError, pathOf, validate } from "./standard-validator.ts";
 import type { ValidatedReader } from "./validated-reader.ts";
@@ -60,23 +60,53 @@ export class ValidatedWriter {
     }
     const dropped = changes.find((path) => path.at(-1) === "__proto__" && partAt(result.value, path) === undefined);
     if (dropped !== undefined) throw misfitError({ path: dropped, problem: "is a key that the validator drops" });
-    let value = result.value;
-    for (let round = 1; ; round++) {
-      const { json, isPlain, misfits: found } = this.#convert(value, input);
-      const text = found.length > 0 ? "" : inLayoutOf(this.#origin.dialect, valueText(json));
-      const isUntouched = round === 1 && isPlain && changes.length === 0;
-      const misfits = found.length > 0 || isUntouched ? found : this.#losses(text, result.value, value, input);
-      if (misfits[0] === undefined) return text;
-      if (Object.is(value, input)) throw misfitError(misfits[0]);
-      const edit = new Edit(value);
-      for (const { path } of misfits) {
-        // Take the smallest part around the misfit that the validator has changed.
+    const first = this.#attempt(result.value, input, result.value, changes.length === 0);
+    return typeof first === "string" ? first : this.#writeTransformed(input, result.value, first);
+  }
+
+  /** Replaces the parts that a consumer would not get back with their input, until it does. */
+  #writeTransformed(raw: unknown, validated: unknown, first: Misfit[]): string {
+    const { validator, shape } = this.#reader;
+    const declared = declaredPart(raw, [shape], undefined, 0);
+    // An option of the library can keep keys that the shape does not show.
+    const trial = validate(validator, declared);
+    const isEnough =
+      trial.issues === undefined &&
+      differences(trial.value, validated).every((path) => partAt(trial.value, path) !== undefined);
+    const input = isEnough ? declared : raw;
+    let value = validated;
+    let outcome: string | Misfit[] = first;
+    for (let round = 1; round < ROUNDS_MAX; round++) {
+      const edit: Edit = new Edit(value);
+      for (const { path } of outcome) {
+        // Take the smallest part around the misfit that the validator has changed or added.
         const part = [...path];
-        while (part.length > 0 && !isChanged(input, value, part)) part.pop();
+        const isAdded = (): boolean =>
+          partAt(input, part) === undefined &&
+          partAt(value, part) !== undefined &&
+          isObject(partAt(input, part.slice(0, -1)));
+        while (part.length > 0 && !isChanged(input, value, part) && !isAdded()) part.pop();
         edit.set(part, partAt(input, part));
       }
-      value = round < ROUNDS_MAX ? edit.value : input;
+      value = edit.value;
+      if (Object.is(value, input)) break;
+      outcome = this.#attempt(value, input, validated, false);
+      if (typeof outcome === "string") return outcome;
     }
+    // Keep the defaults that have passed through a transform, because a consumer could compute other ones.
+    outcome = this.#attempt(declaredPart(input, [shape], validated, 0), input, validated, false);
+    if (typeof outcome !== "string") outcome = this.#attempt(input, input, validated, false);
+    if (typeof outcome === "string") return outcome;
+    throw misfitError(outcome[0] as Misfit);
+  }
+
+  /** Returns the JSON of a value, or the reasons why a consumer would not get the validated value from it. */
+  #attempt(value: unknown, input: unknown, validated: unknown, isUntouched: boolean): string | Misfit[] {
+    const { json, isPlain, misfits } = this.#convert(value, input);
+    if (misfits.length > 0) return misfits;
+    const text = inLayoutOf(this.#origin.dialect, valueText(json));
+    const losses = isUntouched && isPlain ? [] : this.#losses(text, validated, value, input);
+    return losses.length === 0 ? text : losses;
   }
 
   #convert(value: unknown, input: unknown): { json: unknown; isPlain: boolean; misfits: Misfit[] } {
@@ -108,6 +138,33 @@ export class ValidatedWriter {
       .filter((path) => this.#origin.dialect !== "java" || partAt(validated, path) !== undefined)
       .map((path) => ({ path, problem }));
   }
+}
+
+/** Returns an input without the keys that its validator strips, and with the defaults that `validated` has for it. */
+function declaredPart(input: unknown, shapes: readonly Shape[], validated: unknown, depth: number): unknown {
+  if (!Array.isArray(input) && !isPlainObject(input, depth)) return input;
+  const members = [...new Set(membersOf(unionOf(shapes), false).map(({ shape }) => shape))];
+  const alike = members.filter(({ kind }) => kind === (Array.isArray(input) ? "array" : "object"));
+  if (alike.length === 0 || members.some(({ kind }) => kind === "any" || kind === "hidden")) return input;
+  const under = (key: PropertyKey, inner: readonly Shape[]): unknown =>
+    declaredPart(partAt(input, [key]), inner, partAt(validated, [key]), depth + 1);
+  if (Array.isArray(input)) return input.map((_, i) => under(i, alike.flatMap(shapesUnder)));
+  const objects = narrowing(alike.map((shape) => ({ shape, accepts: undefined })))(input).map(
+    ({ shape }) => shape as ObjectShape,
+  );
+  const result = {};
+  for (const key of Object.keys(input)) {
+    const inner = objects.flatMap(
+      ({ fields, items }) => fields?.find(({ name }) => name === key)?.shape ?? items ?? [],
+    );
+    if (inner.length > 0) setOwn(result, key, under(key, inner));
+  }
+  for (const { name, presence } of objects.flatMap(({ fields }) => fields ?? [])) {
+    const part =
+      presence === "defaulted" && partAt(result, [name]) === undefined ? partAt(validated, [name]) : undefined;
+    if (part !== undefined) setOwn(result, name, part);
+  }
+  return result;
 }
 
 function isChanged(input: unknown, value: unknown, path: Misfit["path"]): boolean {

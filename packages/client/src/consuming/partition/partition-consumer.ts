@@ -5,9 +5,9 @@ import type { Connection } from "../../connection/connection.ts";
 import type { ConsumerHandler, Detachment } from "../../connection/handlers.ts";
 import { Attachment } from "../../context/attachment.ts";
 import type { ClientContext } from "../../context/client-context.ts";
-import { type LatestSchema, latestSchema, type SchemaAhead } from "../../context/latest-schema.ts";
+import { type LatestSchema, latestSchema, type SchemaAhead, unlessRetryable } from "../../context/latest-schema.ts";
 import { MemoryShare } from "../../context/memory-limit.ts";
-import { explained, offerToRead, unlessRetryable } from "../../context/schema-offers.ts";
+import { explained, offerToRead } from "../../context/schema-offers.ts";
 import {
   ConnectionError,
   connectionLost,
@@ -501,7 +501,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     // A consumer that could read the topic once is not checked again, so that a new version cannot end it.
     if (negotiatorOf(options.schema) && this.#reading === undefined) {
       latest = (await this.#own.schemaAhead?.()) ?? (await latestSchema(context, topic).catch(unlessRetryable));
-      this.#reading = offerToRead(topic, options.schema, latest);
+      this.#reading = await offerToRead(context, topic, options.schema, latest);
     }
     const { offer } = this.#reading ?? { offer: options.schema?.info };
     const continuity = this.#gaps ?? this.#durable;

@@ -136,7 +136,8 @@ function presenceOf(node: Zod): ShapeField["presence"] {
   const inner = parts.map((part) => part && presenceOf(part));
   // In zod 3, `optional` returns before the default applies.
   if (inner.includes("defaulted") && (type !== "optional" || node._zod)) return "defaulted";
-  return type === "optional" || inner.includes("optional") ? "optional" : "required";
+  if (type === "optional" || inner.includes("optional")) return "optional";
+  return type === "catch" ? "defaulted" : "required";
 }
 
 function ruleOf({ kind, check = kind, format = kind, value, inclusive }: Definition): NumberRule {

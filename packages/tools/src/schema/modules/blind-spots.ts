@@ -1,4 +1,4 @@
-import { type AvroType, alternativesOf, branchesOf, isOpaque, type Shape } from "@pulsewire/schemas";
+import { type AvroType, alternativesOf, branchesOf, isAvroName, isOpaque, type Shape } from "@pulsewire/schemas";
 import { joined } from "../cluster/field-pairs.ts";
 
 /** Maximum number of fields in a line. */
@@ -8,6 +8,7 @@ const TEXTS = {
   values: ["Enum values and event types", "Deploy consumers before you send a new one, or give an enum .catch()."],
   members: ["Required fields of a union's members", "Make a new field of an existing member optional."],
   required: ["Required here, but optional in the topic", "A message without it fails, unless you add a default."],
+  forms: ["Dates, bigints, bytes, tuples and unusual keys", "Use a new field instead of changing such a type or key."],
   opaque: ["Opaque parts", "Every change passes, so deploy consumers that read both forms first."],
   refinements: ["Refinements, such as .max()", "Loosen them in consumers first, and tighten them in producers first."],
 } as const;
@@ -31,6 +32,8 @@ export function blindSpots(shape: Shape, types: readonly AvroType[]): BlindSpot[
     const branches = place.types.flatMap(branchesOf);
     if (members.some((member) => "values" in member && member.values !== undefined)) found.get("values")?.add(path);
     if (branches.some(isOpaque) && members.length > 0) found.get("opaque")?.add(path);
+    if (members.some((member) => /date|bigint|bytes/.test(member.kind) || ("first" in member && member.first)))
+      found.get("forms")?.add(path);
     if (members.every((member) => seen.has(member))) continue;
     for (const member of members) seen.add(member);
 
@@ -38,6 +41,7 @@ export function blindSpots(shape: Shape, types: readonly AvroType[]): BlindSpot[
     const registered = branches.flatMap((branch) => (branch.kind === "record" ? branch.fields : []));
     const fields = objects.flat();
     for (const name of new Set(fields.map((field) => field.name))) {
+      if (!isAvroName(name)) found.get("forms")?.add(joined(path, name));
       const own = fields.filter((field) => field.name === name);
       const theirs = registered.filter((field) => field.name === name).map(({ type }) => type);
       const required = own.filter((field) => field.presence === "required" && !takesNothing(field.shape)).length;

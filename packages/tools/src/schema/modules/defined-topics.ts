@@ -35,13 +35,13 @@ export async function definedTopics(
       all.add(topic);
       if (selected.length > 0 && !selected.includes(topic)) continue;
       const versions = await registry.versions(topic);
-      const [latest] = versions.slice(-1).map((version) => ({
+      const [latest, ...earlier] = versions.toReversed().map((version) => ({
         name: topicOf(name).localName,
         type: version.type as SchemaTypeName,
         schema: rules.bytesOf(version),
         properties: version.properties,
       }));
-      const offers = await running.offers({ index, latest });
+      const offers = await running.offers({ index, latest, earlier });
       if (offers.producer.info !== undefined) requireVersions(topic, versions, options);
       defined.push({ registry, rules, topic, path, versions, exportName, offers });
     }

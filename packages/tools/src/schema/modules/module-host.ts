@@ -30,6 +30,7 @@ export interface Offers {
 export interface Question {
   readonly index: number;
   readonly latest: SchemaInfo | undefined;
+  readonly earlier: readonly SchemaInfo[];
 }
 
 export type Loaded = { readonly topics: readonly ExportedTopic[] } | { readonly error: string; readonly code?: string };
@@ -66,7 +67,7 @@ export async function hostModule(load: () => Promise<unknown>): Promise<void> {
     return found;
   }
 
-  function offersOf({ schema }: TopicDefinition, latest: SchemaInfo | undefined): Offers {
+  function offersOf({ schema }: TopicDefinition, { latest, earlier }: Question): Offers {
     const negotiator: ReturnType<typeof negotiatorOf> =
       schema && Object.getOwnPropertyDescriptor(schema, Symbol.for("pulsewire.schema"))?.value.negotiator;
     const attempt = (offer: () => Offer): Offer => {
@@ -78,9 +79,9 @@ export async function hostModule(load: () => Promise<unknown>): Promise<void> {
     };
     return {
       producer: attempt(() => ({ info: (negotiator?.writerFor(latest) ?? schema?.bind?.(latest) ?? schema)?.info })),
-      fallback: negotiator && latest && attempt(() => ({ info: negotiator.fallbackFor(latest) })),
+      fallback: negotiator && latest && attempt(() => ({ info: negotiator.fallbackFor(latest, earlier) })),
       consumer: attempt(() => {
-        const { offer, problem } = negotiator?.readingOf(latest) ?? { offer: schema?.info };
+        const { offer, problem } = negotiator?.readingOf(latest, earlier) ?? { offer: schema?.info };
         return { info: offer, problem };
       }),
       shape: withoutCode(negotiator?.shape, new Map()) as Shape | undefined,
@@ -105,8 +106,8 @@ export async function hostModule(load: () => Promise<unknown>): Promise<void> {
     const definitions = [...found.keys()];
     // What the module has started, such as a connection to a database, may fail without affecting its definitions.
     process.on("uncaughtException", (error) => console.error(error));
-    process.on("message", ({ index, latest }: Question) =>
-      send(offersOf(definitions[index] as TopicDefinition, latest)),
+    process.on("message", (question: Question) =>
+      send(offersOf(definitions[question.index] as TopicDefinition, question)),
     );
     process.channel?.ref();
     send({ topics: [...found].map(([{ name }, exportName]) => ({ name, exportName })) });

@@ -1,8 +1,7 @@
 import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
 import type { ClientContext } from "../../../context/client-context.ts";
-import type { LatestSchema } from "../../../context/latest-schema.ts";
+import { type LatestSchema, unlessRetryable } from "../../../context/latest-schema.ts";
 import { fetchSchema } from "../../../context/retry.ts";
-import { unlessRetryable } from "../../../context/schema-offers.ts";
 import { PulsarError, reasonOf, SchemaError, switchedError, toPulsarError } from "../../../errors/errors.ts";
 import { findInCauses, ownTrouble, troubleOf } from "../../../errors/trouble.ts";
 import { isTextDecoder } from "../../../kit/text-codec.ts";
