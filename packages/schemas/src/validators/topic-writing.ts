@@ -89,7 +89,10 @@ export function extendedDefinition(root: Shape, topic: TopicDefinition, converts
     const gone = known.filter((branch) => !rivals.some((rival) => isFit(compare(rival, branch))));
     if (gone.length === known.length) return false;
     if (gone.length === 0) return rivals.length > known.length;
-    if (!isRecord(shape) || shape.fields.every(({ name }) => gone.some((branch) => fieldNamed(branch, name))))
+    if (
+      !isRecord(shape) ||
+      shape.fields.every(({ name }) => !isAvroName(name) || gone.some((branch) => fieldNamed(branch, name)))
+    )
       return false;
     return gone.every((branch) => {
       const own =
