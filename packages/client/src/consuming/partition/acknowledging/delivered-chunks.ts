@@ -10,7 +10,7 @@ const ACKNOWLEDGED_MAX = 1000;
  * only the first and last chunk.
  */
 export class DeliveredChunks {
-  #chunks = new RecentMap<readonly ChunkPlace[]>();
+  #chunks = new RecentMap<readonly ChunkPlace[] | undefined>();
   /** Messages that were acknowledged before they were delivered. */
   readonly #acknowledged = new Map<string, AckPlace>();
 
@@ -19,9 +19,14 @@ export class DeliveredChunks {
     this.#acknowledged.clear();
   }
 
-  /** Records a delivered chunked message. The position is that of its last chunk. */
-  add(ledgerId: number, entryId: number, chunks: readonly ChunkPlace[]): void {
-    this.#chunks.set(`${ledgerId}:${entryId}`, chunks);
+  /**
+   * Records a delivered message. The position is that of its last chunk. A cluster that has lost its data repeats ids, so
+   * a message without chunks replaces an earlier one with them.
+   */
+  add(ledgerId: number, entryId: number, chunks: readonly ChunkPlace[] | undefined): void {
+    if (chunks === undefined && this.#chunks.size === 0) return;
+    const key = `${ledgerId}:${entryId}`;
+    if (chunks !== undefined || this.#chunks.get(key) !== undefined) this.#chunks.set(key, chunks);
   }
 
   /** Returns the position with all known chunks. */

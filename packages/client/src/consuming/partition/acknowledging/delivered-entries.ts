@@ -20,7 +20,7 @@ export class DeliveredEntries {
     if (ledgerId !== this.#ledgerId) this.#ledgers.set(String(ledgerId), true);
     this.#ledgerId = ledgerId;
     if (batchSize > 0) this.#batchSizes.set(`${ledgerId}:${entryId}`, batchSize);
-    else if (chunks !== undefined) this.chunks.add(ledgerId, entryId, chunks);
+    else this.chunks.add(ledgerId, entryId, chunks);
   }
 
   /** Forgets all entries, because the topic was migrated to another cluster with other ids. */
