@@ -95,7 +95,7 @@ const SUITES: TestUserConfig = {
     project("packaging", "packaging/*"),
     project("image", "image/*", { maxConcurrency: 2, testTimeout: 90_000 }),
     project("faults", "faults/*", { maxConcurrency: 6, globalSetup: BUNDLED_CLI }),
-    project("production", "production/*", { testTimeout: 180_000 }),
+    project("production", "production/*", { testTimeout: 180_000, fileParallelism: false }),
     project("leaks", "leaks/*", { globalSetup: BUNDLED_CLI }),
     project("interop", "interop/*", { globalSetup: BUNDLED_CLI }),
     project("versions", "interop/versions/*"),

@@ -11,7 +11,11 @@ import { must } from "../interop/process.ts";
 import { freePort, realPulsarHome, startRealBroker, startRealProxy } from "../interop/real-broker.ts";
 
 const NGINX = process.env.NGINX ?? "/usr/sbin/nginx";
-const secret = (name: string): string => join(realPulsarHome, "secure", name);
+
+/** Creates the authority, the certificates and the tokens, unless they exist. */
+export const createSecrets = (): Promise<void> => must("bash", [join(realPulsarHome, "make-secure.sh")]);
+/** Returns the path of one of these files. */
+export const secret = (name: string): string => join(realPulsarHome, "secure", name);
 
 export interface SecuredCluster {
   /** The proxy's port for messages. */
@@ -31,13 +35,21 @@ export interface SecuredCluster {
 
 /** Starts the cluster. Passes `atEnd` a function that stops each part. */
 export async function startSecuredCluster(atEnd: (stop: () => Promise<unknown>) => void): Promise<SecuredCluster> {
-  if (!existsSync(NGINX)) throw new Error("Install nginx (on Debian: apt-get install nginx), or set NGINX to its path");
-  await must("bash", [join(realPulsarHome, "make-secure.sh")]);
+  await createSecrets();
   const superToken = await readFile(secret("admin.token"), "utf8");
   const inner = { binary: await freePort(), web: await freePort() };
   const outer = { binary: await freePort(), web: await freePort() };
   const ports = { own: await freePort(), proxy: outer.web, gateway: await freePort() };
-  atEnd(await startNginx(ports));
+  const locations = `proxy_http_version 1.1;
+    location / { return 404; }
+    location /pulsar/ { proxy_pass https://127.0.0.1:${ports.proxy}/; }
+    location /tools/pulsewire/ {
+      proxy_pass http://127.0.0.1:${ports.gateway}/;
+      proxy_set_header Host $http_host;
+      proxy_set_header Upgrade $http_upgrade;
+      proxy_set_header Connection $http_connection;
+    }`;
+  atEnd(await startNginx(ports.own, locations));
   const brokerUrl = `pulsar+ssl://127.0.0.1:${inner.binary}`;
   const broker = await startRealBroker(
     [
@@ -105,25 +117,18 @@ function securitySettings(identity: "client" | "server"): string[] {
 }
 
 /** Starts nginx, and resolves with the function that stops it. */
-async function startNginx(ports: { own: number; proxy: number; gateway: number }): Promise<() => Promise<void>> {
+export async function startNginx(port: number, locations: string): Promise<() => Promise<void>> {
+  if (!existsSync(NGINX)) throw new Error("Install nginx (on Debian: apt-get install nginx), or set NGINX to its path");
   const folder = await mkdtemp(join(tmpdir(), "pulsewire-nginx-"));
   const settings = `daemon off; master_process off; pid nginx.pid; events {}
     http {
       access_log off;
       ${["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map((name) => `${name}_temp_path ${name};`).join(" ")}
       server {
-        listen 127.0.0.1:${ports.own} ssl;
+        listen 127.0.0.1:${port} ssl;
         ssl_certificate "${secret("server.cert.pem")}";
         ssl_certificate_key "${secret("server.key.pem")}";
-        proxy_http_version 1.1;
-        location / { return 404; }
-        location /pulsar/ { proxy_pass https://127.0.0.1:${ports.proxy}/; }
-        location /tools/pulsewire/ {
-          proxy_pass http://127.0.0.1:${ports.gateway}/;
-          proxy_set_header Host $http_host;
-          proxy_set_header Upgrade $http_upgrade;
-          proxy_set_header Connection $http_connection;
-        }
+        ${locations}
       }
     }`;
   await writeFile(join(folder, "nginx.conf"), settings);
