@@ -74,6 +74,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
       ["Move from pulsar-client", "migrating-from-pulsar-client"],
       ["NestJS", "nestjs"],
       ["RxJS", "rxjs"],
+      ["Live pages", "live-pages"],
       ["Producers and consumers", "client"],
       ["Consuming", "consuming"],
       ["Transactions", "transactions"],

@@ -59,6 +59,18 @@ export const SESSIONS: Readonly<Record<string, Session>> = {
     ],
     prints: ["42 apples", "real"],
   },
+  "docs/guides/live-pages.md": {
+    steps: [
+      "start",
+      0,
+      "pulsewire admin topics permissions public/site/chat",
+      "stop",
+      TOKENS,
+      `${OTHER} ${WITH_TOKENS}`,
+      1,
+    ],
+    prints: ["visitor", `gateway to pulsar://${OTHER_HOST}:6650`],
+  },
   "docs/guides/load-balancing.md": {
     steps: ["start", 0, "pulsar-admin ns-isolation-policy get standalone bank"],
     prints: ["broker-1:8080"],
