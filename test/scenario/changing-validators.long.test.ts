@@ -109,6 +109,7 @@ describe("after an edit that the broker refuses", () => {
     [Placed.partial({ id: true }), "id is required by the topic's definition"],
     [Placed.extend({ id: z.string().nullable() }), "id has the type null"],
     [Placed.extend({ total: z.string() }), 'total has the type string in the validator, but "int"'],
+    [Placed.extend({ total: z.custom(() => true) }), "total has the type custom"],
     [z.union([Paid, Lost]), "at is required"],
   ])("a producer that earlier workers could not read learns the field (%#)", async (after, message) => {
     await using t = await start();

@@ -35,3 +35,7 @@ export function typeOf(info: SchemaInfo): AvroType | undefined {
 export function jsonInfo(definition: string, properties: SchemaInfo["properties"]): SchemaInfo {
   return { name: "", type: "JSON", schema: new TextEncoder().encode(definition), properties };
 }
+
+export function textOf(info: SchemaInfo | undefined): string {
+  return new TextDecoder().decode(info?.schema);
+}

@@ -268,3 +268,19 @@ it.each([
   expect(JSON.parse(text(payload))).toMatchObject({ id: expect.any(String), inner: { n: 1 } });
   expect(text(payload)).not.toContain("secret");
 });
+
+it("writes no stripped keys of the items of maps and sets", () => {
+  const item = z.object({ n: z.string().transform(Number) });
+  const given = { n: "1", secret: 2 };
+  const schema = withField(z.tuple([z.map(z.string(), item), z.set(item)]));
+  expect(text(schema.encode({ a: [new Map([["k", given]]), new Set([given])] }))).toBe(
+    '{"a":[{"k":{"n":"1"}},[{"n":"1"}]]}',
+  );
+});
+
+it.each([z.record(z.string(), z.string()), z.object({ b: z.string().optional(), c: z.string() }).catch({ c: "" })])(
+  "reads null as a missing key (%#)",
+  (validator) => {
+    expect(withField(validator).decode(utf8('{"a":{"b":null,"c":"x"}}'))).toStrictEqual({ a: { c: "x" } });
+  },
+);

@@ -1,5 +1,5 @@
 // Which part of a topic's definition describes which part of a validator.
-import { type AvroField, type AvroRecord, type AvroType, fieldNamed } from "../avro-type.ts";
+import { type AvroField, type AvroRecord, type AvroType, branchesOf, fieldNamed } from "../avro-type.ts";
 import { fieldLike, isBigNumber } from "../json/java-json.ts";
 import { type JsonDialect, javaClassOf } from "../json/json-dialect.ts";
 import { timeTypeOf } from "../logical-types.ts";
@@ -25,39 +25,20 @@ export function sharesField({ fields = [] }: ObjectShape, type: AvroRecord): boo
 }
 
 /** Returns the field of a record that describes a validator's field. Java writes other names than it registers. */
-export function fieldFor(
-  field: ShapeField,
-  shape: ObjectShape,
-  type: AvroRecord,
-  dialect: JsonDialect | undefined,
-): AvroField | undefined {
-  const defined = fieldNamed(type, (dialect === "java" && fieldLike(field.name, type)) || field.name);
-  if (defined !== undefined || dialect !== "java" || canBeMissing(field)) return defined;
-  // `@JsonProperty` mostly shortens a name or spells it out, as `qty` for `quantity`.
-  const taken = new Set(shape.fields?.map(({ name }) => fieldLike(name, type)));
-  return type.fields.find(
-    ({ name }) => !taken.has(name) && (abbreviates(name, field.name) || abbreviates(field.name, name)),
-  );
-}
-
-function abbreviates(short: string, long: string): boolean {
-  const letters = short.toLowerCase().replaceAll(/[^a-z0-9]/g, "");
-  const words = long
-    .replaceAll(/[A-Z]/g, " $&")
-    .toLowerCase()
-    .split(/[^a-z0-9]/);
-  const start = words.findIndex((word) => word[0] === letters[0]);
-  let found = 0;
-  for (const letter of start < 0 ? "" : words.slice(start).join("")) if (letter === letters[found]) found++;
-  return found > 1 && found === letters.length;
+export function fieldFor(name: string, type: AvroRecord, dialect: JsonDialect | undefined): AvroField | undefined {
+  return fieldNamed(type, (dialect === "java" && fieldLike(name, type)) || name);
 }
 
 /** Returns whether the JSON of a type can stand for a value without parts. Without a dialect, it must be our own form. */
-export function isFormOf({ kind }: Alternative, type: AvroType, dialect: JsonDialect | undefined): boolean {
+export function isFormOf(shape: Alternative, type: AvroType, dialect: JsonDialect | undefined): boolean {
+  const { kind } = shape;
   const isJava = dialect === "java";
   const isTime = dialect !== undefined && timeTypeOf(type) !== undefined;
   // `@JsonValue` writes a class as one of its fields.
-  if (isJava && type.kind === "record") return type.fields.length === 1;
+  if (isJava && type.kind === "record") {
+    const inner = type.fields.length === 1 ? type.fields.flatMap((field) => branchesOf(field.type)) : [];
+    return inner.some((branch) => branch.kind !== "record" && isFormOf(shape, branch, dialect));
+  }
   switch (kind) {
     case "string":
       return /string|enum|bytes|fixed/.test(type.kind) || (isJava && (isTime || type.kind === "long"));
@@ -82,7 +63,7 @@ export function isFormOf({ kind }: Alternative, type: AvroType, dialect: JsonDia
 }
 
 export function mismatch({ kind }: Alternative, type: AvroType): Misfit {
-  const name = /^(int|long|double)$/.test(kind) ? "number" : kind;
+  const name = /^(int|long|double)$/.test(kind) ? "number" : kind === "hidden" ? "custom" : kind;
   return { path: [], problem: `has the type ${name} in the validator, but ${namesOf(type)} in the topic's definition` };
 }
 

@@ -117,6 +117,13 @@ export function restorer(root: Shape, reveals: boolean): Restore {
           continue;
         }
         reading.cost += items === undefined ? COST.droppedKey : COST.undeclared;
+        if (part === null && items !== undefined && !allows(items, /null|undefined|any|hidden/)) {
+          // The maps of Java and Python can have a null for a missing value.
+          set(key, undefined);
+          delete result[key];
+          reading.cost += COST.droppedKey;
+          continue;
+        }
         const value = items === undefined ? part : at(key, stepOf(items), part, reading);
         if (value !== part) set(key, value);
       }

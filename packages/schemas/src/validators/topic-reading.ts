@@ -20,7 +20,7 @@ import {
 } from "./correspondence.ts";
 import type { ObjectShape, Shape, ShapeField } from "./shape.ts";
 
-/** Returns the field because of which a validator rejects every value of a type, or all but the empty ones. */
+/** Returns the field that prevents a validator from reading a type, if there is one. */
 export function unreadablePart(root: Shape, rootType: AvroType, dialect: JsonDialect | undefined): Misfit | undefined {
   const compare = oncePerPair<Misfit | undefined>(undefined, (shape, type) => {
     if (isOpaque(type) || shape.kind === "any" || shape.kind === "hidden") return undefined;
@@ -52,7 +52,7 @@ export function unreadablePart(root: Shape, rootType: AvroType, dialect: JsonDia
 
   function record(shape: ObjectShape, type: AvroRecord, isSubclass: boolean): Misfit | undefined {
     const { fields = [] } = shape;
-    const found = fields.map((field) => fieldFor(field, shape, type, dialect));
+    const found = fields.map((field) => fieldFor(field.name, type, dialect));
     const spare = dialect === "java" ? type.fields.filter((field) => !found.includes(field)) : [];
     // `@JsonUnwrapped` lifts the fields of a nested class.
     const isLifted = ({ name }: ShapeField): boolean =>
@@ -60,7 +60,11 @@ export function unreadablePart(root: Shape, rootType: AvroType, dialect: JsonDia
     // If a validator mirrors a whole class but for some names, `@JsonProperty` has probably changed those.
     const isMirror = sharesField(shape, type) && spare.length <= found.filter((field) => field === undefined).length;
     const isRenamed = (field: ShapeField): boolean =>
-      isMirror && spare.some(({ type }) => either(field.shape, type) === undefined);
+      spare.some(
+        ({ name, type }) =>
+          (isMirror || abbreviates(name, field.name) || abbreviates(field.name, name)) &&
+          either(field.shape, type) === undefined,
+      );
     for (const [i, field] of fields.entries()) {
       const { name } = field;
       const defined = found[i];
@@ -76,4 +80,17 @@ export function unreadablePart(root: Shape, rootType: AvroType, dialect: JsonDia
   }
 
   return either(root, rootType);
+}
+
+/** `@JsonProperty` often shortens a name or spells it out, as `qty` for `quantity`. */
+function abbreviates(short: string, long: string): boolean {
+  const letters = short.toLowerCase().replaceAll(/[^a-z0-9]/g, "");
+  const words = long
+    .replaceAll(/[A-Z]/g, " $&")
+    .toLowerCase()
+    .split(/[^a-z0-9]/);
+  const start = words.findIndex((word) => word[0] === letters[0]);
+  let found = 0;
+  for (const letter of start < 0 ? "" : words.slice(start).join("")) if (letter === letters[found]) found++;
+  return found > 1 && found === letters.length;
 }

@@ -54,7 +54,7 @@ type Part = Record<string, unknown>;
 export function extendedDefinition(root: Shape, topic: TopicDefinition, converts: boolean): string {
   const dialect = converts ? topic.dialect : undefined;
   const compare = oncePerPair<Fit>([], (shape, type) => {
-    if (isOpaque(type) || shape.kind === "hidden" || (shape.kind === "any" && converts)) return [];
+    if (isOpaque(type) || ((shape.kind === "hidden" || shape.kind === "any") && converts)) return [];
     if (isRecord(shape) && type.kind === "record") return record(shape, type, false);
     if (type.kind === (isRecord(shape) ? "map" : containerOf(shape))) {
       const items = itemsOf(shape).flatMap(type.kind === "map" && shape.kind === "object" ? written : alternativesOf);
@@ -109,7 +109,7 @@ export function extendedDefinition(root: Shape, topic: TopicDefinition, converts
     const unwritten = new Set(type.fields);
     for (const field of shape.fields ?? []) {
       const { name } = field;
-      const defined = fieldFor(field, shape, type, dialect);
+      const defined = fieldFor(name, type, dialect);
       if (defined === undefined) {
         if (!isAvroName(name) && type.properties.otherKeys === true) continue;
         if (!canBeMissing(field) && !isEventOf(shape, type)) return { path: [name], problem: NOT_DEFINED };

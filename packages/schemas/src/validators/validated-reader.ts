@@ -1,3 +1,4 @@
+import { isDate } from "@pulsewire/runtime";
 import { type AvroType, branchesOf } from "../avro-type.ts";
 import { partAt } from "../json/differences.ts";
 import { ForeignJson } from "../json/foreign-json.ts";
@@ -5,13 +6,14 @@ import { inLayoutOf, isOpaque, javaClassOf } from "../json/json-dialect.ts";
 import { parseValue } from "../json/json-values.ts";
 import { DEPTH_MAX } from "../limits.ts";
 import { timeTypeOf } from "../logical-types.ts";
+import { mustBe } from "../misfit.ts";
 import { fieldOf, isObject } from "../plain-data.ts";
 import { alternativesOf, shapesIn, shapesUnder } from "./alternatives.ts";
 import { Payload, type PayloadOrigin } from "./payload.ts";
 import { type Restore, restorer } from "./restore.ts";
 import { search, type Validation, validation } from "./search.ts";
 import type { Shape } from "./shape.ts";
-import { issuesError, type StandardValidator, validate } from "./standard-validator.ts";
+import { issuesError, pathOf, type StandardValidator, validate } from "./standard-validator.ts";
 
 /** Reads the values of a validator from JSON. */
 export class ValidatedReader {
@@ -39,16 +41,25 @@ export class ValidatedReader {
    */
   read(payload: string, origin: PayloadOrigin): unknown {
     const text = this.#parse === parseValue ? inLayoutOf(origin.dialect, payload) : payload;
-    const quick = this.#isLiteral && origin.type === undefined ? this.#parse(text) : undefined;
+    // A fallback of the validator would hide a null that stands for a missing key.
+    const quick =
+      this.#isLiteral && origin.type === undefined && !text.includes("null") ? this.#parse(text) : undefined;
     const accepted = quick === undefined ? undefined : validate(this.validator, quick);
     if (accepted !== undefined && accepted.issues === undefined) return accepted.value;
-    const { result } = this.validate(text, origin);
+    const { given, result } = this.validate(text, origin);
     if (result.issues === undefined) return result.value;
     const { writer, dialect } = origin;
     const json = this.#parse(text);
     // Annotations can give the fields of a Java class any name and form.
     const mayBeNewer = writer === undefined || (dialect === "java" && isObject(json)) || resembles(writer, json, 0);
-    throw Object.assign(issuesError(result.issues), { mayBeNewer });
+    // The validator has seen an invalid date in place of the JSON, so its own text would not help.
+    const issues = result.issues.map((issue) => {
+      const [path, part] = [pathOf(issue), partAt(given, pathOf(issue))];
+      return isDate(part) && Number.isNaN(+part)
+        ? { path, message: mustBe("a date that exists, in ISO 8601", partAt(json, path)) }
+        : issue;
+    });
+    throw Object.assign(issuesError(issues), { mayBeNewer });
   }
 
   /** Throws only if the text is no JSON, or exceeds a limit. */

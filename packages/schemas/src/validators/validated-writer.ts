@@ -4,10 +4,10 @@ import { collectionData, differences, Edit, partAt } from "../json/differences.t
 import { JsonConversion } from "../json/json-conversion.ts";
 import { inLayoutOf } from "../json/json-dialect.ts";
 import { valueText } from "../json/json-values.ts";
-import { isPlainObject, type PlainJson, plainJson } from "../json/plain-json.ts";
+import { type PlainJson, plainJson } from "../json/plain-json.ts";
 import { DEPTH_MAX } from "../limits.ts";
 import { type Misfit, misfitError } from "../misfit.ts";
-import { isObject, setOwn } from "../plain-data.ts";
+import { classOf, isObject, setOwn } from "../plain-data.ts";
 import { alternativesOf, isEmpty, membersOf, narrowing, shapesIn, shapesUnder, unionOf } from "./alternatives.ts";
 import type { PayloadOrigin } from "./payload.ts";
 import type { ObjectShape, Shape } from "./shape.ts";
@@ -142,18 +142,23 @@ export class ValidatedWriter {
 
 /** Returns an input without the keys that its validator strips, and with the defaults that `validated` has for it. */
 function declaredPart(input: unknown, shapes: readonly Shape[], validated: unknown, depth: number): unknown {
-  if (!Array.isArray(input) && !isPlainObject(input, depth)) return input;
+  const own = Array.isArray(input) ? "array" : classOf(input).toLowerCase();
+  if (depth >= DEPTH_MAX || !["array", "object", "set", "map"].includes(own)) return input;
   const members = [...new Set(membersOf(unionOf(shapes), false).map(({ shape }) => shape))];
-  const alike = members.filter(({ kind }) => kind === (Array.isArray(input) ? "array" : "object"));
+  const alike = members.filter(({ kind }) => kind === own);
   if (alike.length === 0 || members.some(({ kind }) => kind === "any" || kind === "hidden")) return input;
   const under = (key: PropertyKey, inner: readonly Shape[]): unknown =>
     declaredPart(partAt(input, [key]), inner, partAt(validated, [key]), depth + 1);
   if (Array.isArray(input)) return input.map((_, i) => under(i, alike.flatMap(shapesUnder)));
+  const item = (part: unknown): unknown => declaredPart(part, alike.flatMap(shapesUnder), undefined, depth + 1);
+  if (own === "set") return new Set(Array.from(input as Set<unknown>, item));
+  if (own === "map")
+    return new Map(Array.from(input as Map<unknown, unknown>, ([key, part]) => [item(key), item(part)]));
   const objects = narrowing(alike.map((shape) => ({ shape, accepts: undefined })))(input).map(
     ({ shape }) => shape as ObjectShape,
   );
   const result = {};
-  for (const key of Object.keys(input)) {
+  for (const key of Object.keys(input as object)) {
     const inner = objects.flatMap(
       ({ fields, items }) => fields?.find(({ name }) => name === key)?.shape ?? items ?? [],
     );
