@@ -120,7 +120,7 @@ module.exports = {
           "^packages/client/src/compat/client\\.ts$",
           `${server}/(cluster|start)/`,
           `${server}/regions/`,
-          `${server}/testing/(platform|msw-browser|page-runtime)\\.ts$`,
+          `${server}/testing/(platform|msw|msw-browser|page-runtime)\\.ts$`,
           `${server}/cli`,
           tools,
           ...tests,

@@ -176,3 +176,28 @@ test("messages$ says why it has paused, until a delivery is released", async () 
   await t.time.advance(11_000);
   expect(t.client.health().stalls).toBeUndefined();
 });
+
+test("status$ becomes idle when the last stream leaves during an outage", async () => {
+  await using t = await start();
+  const status = record(status$(t.client), ({ state }) => state);
+  const view = record(watch$(t.client, { topic }));
+  await t.settle();
+  await t.cluster.faults.broker(0).kill();
+  await t.time.advance(3000);
+  view.stop();
+  await t.time.advance(60_000);
+  expect(status.values.slice(-2)).toEqual(["disconnected", "idle"]);
+});
+
+test("table$ keeps the later write of a key that has moved to another partition", async () => {
+  await using t = await start(2);
+  const view = record(table$(t.client, { topic }));
+  await t.settle();
+  await t.admin.request("POST", "/admin/v2/persistent/public/default/t/partitions", { body: 3 });
+  for (const key of ["kept", "removed"]) await t.client.send("t-partition-2", "old", { key });
+  await t.time.advance(1000);
+  await t.client.send("t-partition-0", "new", { key: "kept" });
+  await t.client.send("t-partition-0", "", { key: "removed" });
+  await t.time.advance(120_000);
+  expect([...view.values.at(-1)]).toEqual([["kept", "new"]]);
+});

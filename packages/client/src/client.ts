@@ -130,10 +130,7 @@ export class CoreClient implements AsyncDisposable {
     const { serviceUrlProvider, logger } = o;
     const first = serviceUrlProvider?.initial.authentication ?? o.authentication;
     const service = new CurrentService(o.serviceUrl, bind(first), checkTls(serviceUrlProvider?.initial.tls) ?? o.tls);
-    this.#status = new StatusFeed(
-      () => this.#currentStatus(),
-      (callback) => clock.soon(callback),
-    );
+    this.#status = new StatusFeed(() => this.#currentStatus(), clock);
     const pool = new ConnectionPool({ ...o, service, clock, network, random, identity, onChange: this.#status.check });
     serviceUrlProvider?.start(new ServiceSwitch({ ...o, runtime, logger, pool, service, bind }));
     this.#serviceUrlProvider = serviceUrlProvider;
@@ -203,8 +200,8 @@ export class CoreClient implements AsyncDisposable {
   #currentStatus(): ConnectionStatus {
     if (this.#closing !== undefined) return { connected: false, state: "closed" };
     const { pool } = this.#context;
-    const error =
-      this.#disconnected().find(({ error }) => error)?.error ?? (pool.isConnected ? undefined : pool.lastError);
+    const isTrying = !pool.isConnected && (this.#opening.size > 0 || pool.isDialing);
+    const error = this.#disconnected().find(({ error }) => error)?.error ?? (isTrying ? pool.lastError : undefined);
     if (error !== undefined) return { connected: false, state: "disconnected", error };
     if (this.#open.size === 0 && this.#opening.size > 0) return { connected: false, state: "connecting" };
     return { connected: pool.isConnected, state: pool.isConnected ? "connected" : "idle" };

@@ -66,6 +66,14 @@ export class ConnectionPool {
     return [...this.#dialers.values()].find(({ failure }) => failure !== undefined)?.failure;
   }
 
+  /** Whether something has tried to connect in the last seconds. */
+  get isDialing(): boolean {
+    const sinceMs = this.#options.clock.monotonicMs() - SILENT_MS_MAX;
+    return (
+      this.#connections.size > this.#open.size || [...this.#dialers.values()].some(({ dialedMs }) => dialedMs > sinceMs)
+    );
+  }
+
   get isConnected(): boolean {
     return this.#open.size > 0;
   }

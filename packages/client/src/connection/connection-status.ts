@@ -1,3 +1,4 @@
+import { type Clock, TimeLimit } from "@pulsewire/runtime";
 import type { PulsarError } from "../errors/errors.ts";
 
 /** Whether a client is connected. Emitted by `status$`. */
@@ -16,22 +17,28 @@ export interface ConnectionStatus {
   readonly error?: PulsarError;
 }
 
+const AGAIN_MS = 1000;
+
 /** Tells listeners about changes of the status. It only computes the status while it has listeners. */
 export class StatusFeed {
   readonly #current: () => ConnectionStatus;
-  readonly #soon: (callback: () => void) => void;
+  readonly #clock: Clock;
+  /** No event tells when a failure no longer matters. */
+  readonly #again: TimeLimit;
   readonly #listeners = new Map<(status: ConnectionStatus) => void, ConnectionStatus>();
   #isDue = false;
 
-  constructor(current: () => ConnectionStatus, soon: (callback: () => void) => void) {
+  constructor(current: () => ConnectionStatus, clock: Clock) {
     this.#current = current;
-    this.#soon = soon;
+    this.#clock = clock;
+    this.#again = new TimeLimit(clock, AGAIN_MS, () => this.check(), { recurring: true });
   }
 
   /** Calls a listener now and after each change. Returns a function that removes it. */
   listen(listener: (status: ConnectionStatus) => void): () => void {
     const status = this.#current();
     this.#listeners.set(listener, status);
+    this.check();
     listener(status);
     return () => void this.#listeners.delete(listener);
   }
@@ -40,9 +47,11 @@ export class StatusFeed {
   readonly check = (): void => {
     if (this.#isDue || this.#listeners.size === 0) return;
     this.#isDue = true;
-    this.#soon(() => {
+    this.#clock.soon(() => {
       this.#isDue = false;
       const status = this.#current();
+      if (status.state === "disconnected") this.#again.start();
+      else this.#again.cancel();
       for (const [listener, known] of this.#listeners) {
         if (known.state === status.state && known.error?.retryable === status.error?.retryable) continue;
         this.#listeners.set(listener, status);

@@ -20,11 +20,11 @@ export interface ViewClient {
   createReader<T = Uint8Array>(options: ReaderOptions<T, TopicToRead<T>>): Promise<Reader<T>>;
 }
 
-/** Options of `watch$`. Without a start or a stored position, it emits the messages that are sent from now on. */
+/** Options of `watch$`. Without a start or a stored position, it emits the messages that are sent once it is open. */
 export interface WatchOptions<T = Uint8Array> extends Omit<ReaderSettings<T, TopicToRead<T>>, "readerListener"> {
   /**
    * Called with the position once the stream is open, and after each message. Store it and pass it as `startPosition`, so
-   * that a reload misses nothing, even before the first message.
+   * that a reload misses nothing, even before the first message. A non-persistent topic has no position.
    */
   onPosition?: (position: string) => void;
 }
@@ -68,12 +68,13 @@ export function watch$<T = Uint8Array>(client: ViewClient, options: WatchOptions
     own,
     (link) => own.createReader(reading, link),
     async (reader, emit, signal) => {
-      onPosition?.(reader.position);
+      const report = reader.topic.startsWith("non-persistent://") ? undefined : onPosition;
+      report?.(reader.position);
       for await (const message of reader) {
         if (signal.aborted) return;
         const get = reader.capturePosition();
         emit(Object.defineProperty(message, "position", { get, configurable: true }) as WatchedMessage<T>);
-        onPosition?.(get());
+        report?.(get());
       }
     },
   );
@@ -124,7 +125,7 @@ export function table$<T = Uint8Array>(
  * the client closes.
  *
  * @example
- * status$(client).subscribe(({ connected }) => showBanner(!connected));
+ * status$(client).subscribe(({ state }) => showBanner(state === "disconnected"));
  */
 export function status$(client: ViewClient): Observable<ConnectionStatus> {
   const { statusFeed } = clientOf("status$", client, {});

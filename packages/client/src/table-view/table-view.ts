@@ -1,6 +1,8 @@
+import { partitionIndexOf } from "@pulsewire/protocol";
 import { type Clock, isBytes, keepUnwrapped } from "@pulsewire/runtime";
 import type { Gap } from "../consuming/options/gap.ts";
 import type { StreamLink } from "../consuming/options/stream-link.ts";
+import { RecentMap } from "../consuming/partition/acknowledging/recent-map.ts";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
 import type { EndMarks } from "../consuming/partition/topic-end.ts";
 import {
@@ -23,8 +25,14 @@ import { type TableViewOptions, tableViewReader } from "./table-view-options.ts"
 /** Called with a key and its new value, or with `undefined` if the key has been removed. */
 export type TableViewListener<T> = (key: string, value: T | undefined) => void;
 
-/** The last message of each key. */
-type Load<T> = Map<string, { readonly value: T | undefined; readonly topic: string; readonly publishTime: number }>;
+/** The last message of a key. */
+interface Write<T> {
+  readonly value: T | undefined;
+  readonly topic: string;
+  readonly publishTime: number;
+}
+
+type Load<T> = Map<string, Write<T>>;
 
 /** Time in ms between attempts to read the topic again. */
 const RELOAD_AGAIN_MS = 1000;
@@ -53,6 +61,9 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
   readonly #listeners = new Set<TableViewListener<T>>();
   /** Set while the view reads the whole topic. Its values stay as they are until then. */
   #load: Load<T> | undefined;
+  /** On a partitioned topic, the last messages of the keys that exist, and of those that were removed recently. */
+  readonly #written: Load<T> = new Map();
+  #removed = new RecentMap<Write<T>>();
   #ended: PulsarError | undefined;
   #reading: Promise<void> | undefined;
 
@@ -188,6 +199,9 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
     const load = this.#load;
     if (load === undefined) return;
     this.#load = undefined;
+    this.#written.clear();
+    this.#removed = new RecentMap();
+    for (const [key, write] of load) this.#remember(key, write);
     const lost = [...this.#values.keys()].filter((key) => !load.has(key)).length;
     if (lost > 0)
       this.#logger.error(`the table view of ${this.topic} removes keys that the topic no longer has: ${lost}`);
@@ -245,12 +259,22 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
       );
       return;
     }
-    if (this.#load === undefined) return void this.#set(key, value);
     const { topic, publishTime, entry } = message as Message<unknown> as ReceivedMessage;
-    const known = this.#load.get(key);
+    const known = this.#load === undefined ? (this.#written.get(key) ?? this.#removed.get(key)) : this.#load.get(key);
     // A key moves when partitions are added, and only the time orders the messages of different partitions.
-    const isOlder = known !== undefined && known.topic !== topic && publishTime < known.publishTime;
-    if (!isOlder && entry.life === entry.owner.life) this.#load.set(key, { value, topic, publishTime });
+    if (known !== undefined && known.topic !== topic && publishTime < known.publishTime) return;
+    const write = { value, topic, publishTime };
+    if (this.#load === undefined) {
+      this.#remember(key, write);
+      this.#set(key, value);
+    } else if (entry.life === entry.owner.life) this.#load.set(key, write);
+  }
+
+  #remember(key: string, write: Write<T>): void {
+    if (partitionIndexOf(write.topic) < 0) return;
+    if (write.value !== undefined) return void this.#written.set(key, write);
+    this.#written.delete(key);
+    this.#removed.set(key, write);
   }
 
   #set(key: string, value: T | undefined): void {

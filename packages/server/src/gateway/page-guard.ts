@@ -144,16 +144,17 @@ export class PageGuard {
     // A marker can move a replicated subscription.
     if (markerType !== undefined) return "no markers";
     const producer = this.#producers.get(String(producerId)) ?? {};
+    const count = Math.max(1, numMessages, numMessagesInBatch);
     if (chunkId === 0) {
       const bytes = this.#has("bytes")
         ? undefined
         : `${bytesPerSecond} bytes a second for each connection (--max-byte-rate)`;
-      producer.refusal = this.#has("messages")
+      producer.refusal = this.#has("messages", count)
         ? bytes
         : `${messagesPerSecond} messages a second for each connection (--max-message-rate)`;
     }
     if (producer.refusal !== undefined) return producer.refusal;
-    this.#rates.messages.take(Math.max(1, numMessages, numMessagesInBatch));
+    this.#rates.messages.take(count);
     this.#rates.bytes.take(entry.length);
     return undefined;
   }
@@ -219,8 +220,8 @@ export class PageGuard {
     return String(requestId) !== String(OWN_REQUEST);
   }
 
-  #has(rate: "messages" | "bytes" | "requests"): boolean {
-    return this.#rates[rate].available(this.#options.clock.monotonicMs()) >= 1;
+  #has(rate: "messages" | "bytes" | "requests", count = 1): boolean {
+    return this.#rates[rate].available(this.#options.clock.monotonicMs()) >= count;
   }
 
   #refuse({ type, body }: Command, message: string, error: ServerError = ServerError.NotAllowedError): void {
