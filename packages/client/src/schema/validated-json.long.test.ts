@@ -207,7 +207,11 @@ describe("the structure of a validator", () => {
     ["a union behind a preprocessor", z.preprocess((json) => json, z.union([z.object({ n: z.int() }), paid])), event],
     ["a custom date", z.custom((value) => value instanceof Date), DATE],
     ["bigints beyond 64 bits", z.array(z.bigint()), [10n ** 20n, -(10n ** 20n), 10n ** 400n, 2n ** 64n]],
-    ["dates of every year", z.array(z.date()), [new Date(-8.64e15), new Date(8.64e15), new Date("0001-01-01")]],
+    [
+      "dates of every year",
+      z.array(z.date()),
+      [new Date(-8.64e15), new Date(8.64e15), new Date("0001-01-01"), new Date("2024-02-29")],
+    ],
     ["collections", z.map(z.date(), z.set(z.bigint().optional())), new Map([[DATE, new Set([1n, undefined])]])],
     ["text that needs escapes", z.tuple([z.date(), z.string()]), [DATE, '"\\\n\ud800😀']],
   ])("restores %s", (_, validator, a) => {

@@ -24,8 +24,9 @@ export interface PayloadOrigin {
 }
 
 const MILLISECOND = 1_000_000n;
-/** The form of `toISOString`. */
-const USUAL_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
+/** The form of `toISOString`, for the days that every year has. JavaScript takes 30 February for a day in March. */
+const USUAL_TIME =
+  /^\d{4}-(?!02-(?:29|3)|(?:0[469]|11)-31)(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d\.\d{3}Z$/;
 
 /** Says what the parts of one payload stand for. */
 export class Payload {
@@ -37,6 +38,11 @@ export class Payload {
   constructor(text: string, origin: PayloadOrigin) {
     this.#text = text;
     this.#origin = origin;
+  }
+
+  /** Whether the JSON has the forms that this client writes. */
+  get isOwn(): boolean {
+    return this.#origin.type === undefined;
   }
 
   /** Returns the value of a kind that the JSON at a path stands for, or `undefined` if it stands for none. */
@@ -82,11 +88,7 @@ export class Payload {
   }
 
   #date(json: unknown, path: Path): Date | undefined {
-    if (typeof json === "string" && USUAL_TIME.test(json)) {
-      const date = new Date(json);
-      // JavaScript takes 30 February for a day in March.
-      return date.getUTCDate() === Number(json.slice(8, 10)) ? date : undefined;
-    }
+    if (typeof json === "string" && USUAL_TIME.test(json)) return new Date(json);
     const types = this.#typesAt(path);
     const type = types.find(({ kind }) => kind === "long" || kind === "int");
     const kind = (type && timeTypeOf(type)?.kind) ?? kindOfTime(json);
@@ -147,7 +149,7 @@ export class Payload {
 
   /** Returns a time in the unit of the definition, unless the JSON has it as a whole number. */
   #units(json: unknown, path: Path): bigint | undefined {
-    if (this.#origin.type === undefined) return undefined;
+    if (this.isOwn) return undefined;
     const time = this.#typesAt(path).map(timeTypeOf).find(Boolean);
     return time && !Number.isInteger(this.#exact(json, path)) ? this.#time(time, json, path) : undefined;
   }

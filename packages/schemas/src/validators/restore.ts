@@ -10,6 +10,14 @@ export type Restore = (json: unknown, payload: Payload) => unknown;
 /** JSON does not name the member of a union. The one with the lowest sum of these costs describes a value best. */
 const COST = { misfit: 2 ** 48, tag: -(2 ** 32), droppedKey: 2 ** 24, undeclared: 2 ** 16, converted: 1 };
 
+const PLAIN: Partial<Record<Shape["kind"], string>> = {
+  string: "string",
+  boolean: "boolean",
+  double: "number",
+  int: "number",
+  long: "number",
+};
+
 interface Reading {
   readonly payload: Payload;
   readonly path: PropertyKey[];
@@ -28,6 +36,8 @@ type Step = (json: unknown, reading: Reading) => unknown;
 
 interface Slot extends ShapeField {
   readonly step: Step;
+  /** The `typeof` of the values that need no step in this client's own JSON. */
+  readonly plain: string | undefined;
   /** Whether `null` stands for a missing key, because other languages write it for that. */
   readonly dropsNull: boolean;
   /** The value of a required key that the JSON lacks. */
@@ -65,7 +75,8 @@ export function restorer(root: Shape, reveals: boolean): Restore {
     const value = allows(shape, /undefined|any/) ? undefined : null;
     const filler = presence === "required" && allows(shape, /null|undefined|any/) ? { value } : undefined;
     const dropsNull = presence !== "required" && !allows(shape, /null|any|hidden/);
-    return { name, shape, presence, step: stepOf(shape), dropsNull, filler };
+    const plain = "values" in shape && shape.values !== undefined ? undefined : PLAIN[shape.kind];
+    return { name, shape, presence, step: stepOf(shape), plain, dropsNull, filler };
   }
 
   function object({ fields = [], items }: ObjectShape): Step {
@@ -79,6 +90,7 @@ export function restorer(root: Shape, reveals: boolean): Restore {
       slots ??= fields.map(slotOf);
       let result = json;
       let missing = required;
+      const { isOwn } = reading.payload;
       let next = 0;
       let others: string[] | undefined;
       for (const key in json) {
@@ -92,6 +104,7 @@ export function restorer(root: Shape, reveals: boolean): Restore {
         const slot = slots[index] as Slot;
         if (slot.presence === "required") missing--;
         const part = json[key];
+        if (isOwn && typeof part === slot.plain) continue;
         const isDropped = part === null && slot.dropsNull;
         const value = isDropped ? undefined : at(key, slot.step, part, reading);
         if (value === part) continue;
