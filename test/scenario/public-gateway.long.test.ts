@@ -1,4 +1,5 @@
 import { MessageId, tokenAuthentication } from "@pulsewire/client";
+import { watch$ } from "@pulsewire/client/rxjs";
 import { CommandType, createFrameDecoder, encodeFrame, ServerError } from "@pulsewire/protocol";
 import { startCluster } from "@pulsewire/server";
 import { startTestCluster } from "@pulsewire/server/testing";
@@ -116,4 +117,22 @@ it.each([
   for (const page of pages.slice(0, 2)) page.write(Uint8Array.from(bytes));
   await t.time.advance(10);
   expect([pages.map(({ isOpen }) => isOpen), log.length]).toEqual([[false, false, true], 2]);
+});
+
+it("lets a stream wait for a free place, and fails it if its topic outgrows the limit", async () => {
+  const { t, gateway, dial } = await start({
+    connectionsMax: 2,
+    rules: { ...PAGE_DEFAULTS, consumersMax: 1, authenticateMs: 50_000 },
+  });
+  await t.admin.topics.createPartitioned("t", 1);
+  await Promise.all([dial(), dial()]);
+  const page = t.createClient({ serviceUrl: gateway.webSocketUrl, authentication: tokenAuthentication("any") });
+  const events = [];
+  watch$(page, { topic: "t", onPosition: () => events.push("open") }).subscribe({
+    error: ({ code }) => events.push(code),
+  });
+  await t.time.advance(100_000);
+  await t.admin.request("POST", "/admin/v2/persistent/public/default/t/partitions", { body: 3 });
+  await t.time.advance(100_000);
+  expect(events).toEqual(["open", "NotAllowedError"]);
 });

@@ -71,8 +71,8 @@ export const CLIENT_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("keep a consumer's schema versions", "messages of another life are decoded with the wrong schema", [
     "client/src/consuming/partition/intake/message-intake.ts",
-    "this.#origin.values = valueReaderOf(context, options.schema, consumer);",
-    "this.#origin.values ??= valueReaderOf(context, options.schema, { topic: consumer.topic, life: 0 });",
+    "this.#origin.values = valueReaderOf(context, options.schema, consumer, latest);",
+    "this.#origin.values ??= valueReaderOf(context, options.schema, { topic: consumer.topic, life: 0 }, latest);",
   ]),
   defect("keep a producer's schema versions", "messages are stored with the version number of another life", [
     `${PRODUCING}/partition/producer-wire.ts`,

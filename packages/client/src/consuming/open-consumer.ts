@@ -245,6 +245,10 @@ class OpeningSource implements PartitionSource {
       return partition;
     } catch (error) {
       if (this.#isTaken(found, toPulsarError(error))) return "taken";
+      // A view would otherwise lack a partition for good, and its page has no log that anyone reads.
+      const refusal = toPulsarError(error);
+      const isRefused = refusal.serverError !== undefined && !refusal.retryable && !isMissingTopic(refusal);
+      if (isRefused && this.#options.isReader) this.#open.link?.onError(refusal);
       const about = { kind: "subscribe", topic: partition.topic, subscription: this.#options.subscription } as const;
       if (!this.#closed)
         this.#context.stalls.report(this, { ...about, reason: "cannot subscribe yet, retrying", error });

@@ -3,7 +3,7 @@ import { type ClientRuntime, inCurrentZone, pause, type Timer } from "@pulsewire
 import { Observable, type Subscriber } from "rxjs";
 import type { ConnectionStatus, StatusFeed } from "../connection/connection-status.ts";
 import type { StreamLink } from "../consuming/options/stream-link.ts";
-import { AlreadyClosedError, ConnectionError, InvalidConfigurationError, toPulsarError } from "../errors/errors.ts";
+import { AlreadyClosedError, InvalidConfigurationError, toPulsarError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { describe, optionalFunction } from "../options/check-options.ts";
@@ -173,9 +173,8 @@ async function outlasting<S>(client: Client, signal: AbortSignal, open: () => Pr
     try {
       return await open();
     } catch (error) {
-      const { code, retryable } = toPulsarError(error);
-      const isOutage = error instanceof ConnectionError || code === "Timeout" || code === "ServiceNotReady";
-      if (!retryable || !(page?.isOffline || (isOutage && client.hasConnected))) throw error;
+      const { retryable, serverError } = toPulsarError(error);
+      if (!retryable || !(client.hasConnected || serverError !== undefined || page?.isOffline)) throw error;
       await pause(clock, REOPEN_MS);
     }
   }

@@ -7,7 +7,9 @@ type Written = (error?: Error | null) => void;
  * pipe is no failure, because a reader such as `head` closes it on purpose.
  */
 export function checkStandardOutput(): void {
-  const { stdout } = process;
+  const { stdout, stderr } = process;
+  // A server must outlive a log that is full or closed, and has no other place to say so.
+  stderr.on("error", () => undefined);
   if (fstatSync(stdout.fd).isFile()) stdout.write = writeWhole;
   let hasFailed = false;
   stdout.on("error", ({ code, message }: NodeJS.ErrnoException) => {

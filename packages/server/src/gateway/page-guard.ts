@@ -149,7 +149,7 @@ export class PageGuard {
       const bytes = this.#has("bytes")
         ? undefined
         : `${bytesPerSecond} bytes a second for each connection (--max-byte-rate)`;
-      producer.refusal = this.#has("messages", count)
+      producer.refusal = this.#has("messages", Math.min(count, messagesPerSecond * BURST_S))
         ? bytes
         : `${messagesPerSecond} messages a second for each connection (--max-message-rate)`;
     }

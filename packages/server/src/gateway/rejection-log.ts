@@ -21,12 +21,15 @@ export class RejectionLog {
   add(reason: string): void {
     const nowMs = this.#clock.monotonicMs();
     if (nowMs - this.#sinceMs >= SECOND_MS) {
-      if (this.#omitted > 0) this.#print(`Rejected ${this.#omitted} more clients`);
       this.#sinceMs = nowMs;
       this.#lines = 0;
-      this.#omitted = 0;
     }
     if (this.#lines++ < LINES_MAX) this.#print(`Rejected ${reason.slice(0, LENGTH_MAX)}`);
-    else this.#omitted++;
+    else if (this.#omitted++ === 0) this.#clock.setTimer(this.#sinceMs + SECOND_MS - nowMs, () => this.#printOmitted());
+  }
+
+  #printOmitted(): void {
+    this.#print(`Rejected ${this.#omitted} more clients`);
+    this.#omitted = 0;
   }
 }
