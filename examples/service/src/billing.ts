@@ -15,7 +15,7 @@ export async function startBilling(client: PulsarClient): Promise<void> {
     type: "Key_Shared",
     // Retry after 1, 2, 4, 8 and 16 seconds. An event that still fails becomes a dead letter.
     negativeAckRedeliveryBackoff: multiplierRedeliveryBackoff({ minDelayMs: 1000 }),
-    deadLetterPolicy: { maxRedeliverCount: 5 },
+    deadLetterPolicy: { maxRedeliverCount: 5, keepLetters: true },
   });
   // This runs until the client is closed. If the consumer fails, the rejection ends the process.
   void consumer.run(
