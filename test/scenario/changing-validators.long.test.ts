@@ -183,9 +183,12 @@ test("a validator reads messages whose schema has been deleted", async () => {
   expect(await firstValue(t, jsonSchema(Lost))).toEqual(lost);
 });
 
-test("a copy of a schema keeps the application's own methods", async () => {
-  await using t = await start();
-  const schema = { ...jsonSchema(Lost), encode: () => utf8("own"), decode: (data) => data.length };
-  await t.client.send(defineTopic("t", { schema }), lost);
-  expect(await firstValue(t, schema)).toBe(3);
-});
+test.each([{}, { definition: { type: "record", name: "R", fields: [] } }])(
+  "a copy of a schema keeps the application's own methods: %j",
+  async (options) => {
+    await using t = await start();
+    const schema = { ...jsonSchema(Lost, options), encode: () => utf8("own"), decode: (data) => data.length };
+    await t.client.send(defineTopic("t", { schema }), lost);
+    expect(await firstValue(t, schema)).toBe(3);
+  },
+);

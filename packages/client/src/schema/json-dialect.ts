@@ -38,8 +38,8 @@ export function adapting(
     (part.kind === "record" && part.fields.some(({ name }) => /[A-Z]/.test(name)));
   if (dialect !== undefined || type === undefined || !(always || typesIn(type).some(differs))) return make(dialect);
   const usual = make(undefined);
-  return {
-    ...usual,
-    bind: (registered) => (dialectOf(registered) === undefined ? usual : make(dialectOf(registered))),
-  };
+  const bind: Schema<unknown>["bind"] = (registered) =>
+    dialectOf(registered) === undefined ? usual : make(dialectOf(registered));
+  // A copy with an application's own `encode` would lose it to `bind`, so it inherits only a `bind` that its type needs.
+  return Object.defineProperty({ ...usual, bind }, "bind", { enumerable: typesIn(type).some(differs) });
 }
