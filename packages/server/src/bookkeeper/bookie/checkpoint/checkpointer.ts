@@ -3,11 +3,12 @@ import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import { WriteCache } from "../cache/write-cache.ts";
 import { type DiskSpace, NoSpaceError } from "../disk-space.ts";
 import { LogCompaction } from "../entry-log/compaction.ts";
-import { liveBytesOf } from "../entry-log/entry-log.ts";
+import { type EntryLog, liveBytesOf } from "../entry-log/entry-log.ts";
 import type { EntryLogs } from "../entry-log/entry-logs.ts";
 import type { IndexRecords, LocationIndex } from "../entry-log/location-index.ts";
 import type { JournalMark } from "../journal/journal-file.ts";
 import type { LedgerSnapshot, LedgerTable } from "../ledgers/ledger-table.ts";
+import type { BookieSettings } from "../storage-settings.ts";
 import { type Checkpoint, writeCheckpoint } from "./checkpoint.ts";
 
 /** The part of the journal that checkpoints use. */
@@ -20,6 +21,7 @@ export interface CheckpointedJournal {
 
 export interface CheckpointerOptions {
   disk: Disk;
+  settings: BookieSettings;
   table: LedgerTable;
   logs: EntryLogs;
   index: LocationIndex;
@@ -36,6 +38,9 @@ export interface CheckpointerOptions {
 /** A checkpoint with its index. The entry logs that it lists are kept until the snapshot is released. */
 export interface StorageSnapshot {
   readonly checkpoint: Checkpoint;
+  /** The logs of the checkpoint, each with its existing ledgers. */
+  readonly logs: readonly Omit<EntryLog, "file">[];
+  readonly settings: BookieSettings;
   readonly index: IndexRecords;
   release(): Promise<void>;
 }
@@ -234,7 +239,8 @@ export class Checkpointer {
       await index.close();
       await release();
     };
-    return { checkpoint: this.#last, index, release: close };
+    const logs = Array.from(this.#options.logs.all(), (log) => ({ ...log, ledgers: new Map(log.ledgers) }));
+    return { checkpoint: this.#last, logs, settings: this.#options.settings, index, release: close };
   }
 
   #freeze(request?: Frozen["request"]): Frozen {

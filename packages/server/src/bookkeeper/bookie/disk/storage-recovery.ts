@@ -105,6 +105,7 @@ async function recover(
   const cacheBytesMax = (settings.dbStorage_writeCacheMaxSizeMb * MEGABYTE) / 2;
   const checkpointer = new Checkpointer({
     disk,
+    settings,
     table,
     logs,
     index,

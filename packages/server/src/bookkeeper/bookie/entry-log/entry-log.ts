@@ -25,10 +25,15 @@ export interface EntryLog {
 }
 
 /** Returns the size of a log's records that belong to existing ledgers. */
-export function liveBytesOf(log: EntryLog): number {
+export function liveBytesOf(log: Pick<EntryLog, "ledgers">): number {
   let live = 0;
   for (const bytes of log.ledgers.values()) live += bytes;
   return live;
+}
+
+/** Returns the size of a log's records that no ledger needs. */
+export function garbageBytesOf(log: EntryLog): number {
+  return Math.max(0, (log.mapOffset ?? log.lengthBytes) - ENTRY_LOG_HEADER_BYTES - liveBytesOf(log));
 }
 
 /** Returns whether less than a fraction of a log's stored entries belong to existing ledgers. */

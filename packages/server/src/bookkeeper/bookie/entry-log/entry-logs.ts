@@ -50,12 +50,13 @@ export class EntryLogs {
   readonly #unneeded: UnlistedLog[] = [];
   #snapshots = 0;
   #current: EntryLog | undefined;
-  #nextLogId = 1;
+  #nextLogId: number;
   #buffer: Uint8Array = new Uint8Array(0);
   #view: DataView = new DataView(this.#buffer.buffer);
   #buffered = 0;
 
-  constructor(disk: Disk, settings: BookieSettings) {
+  constructor(disk: Disk, settings: BookieSettings, firstLogId = 1) {
+    this.#nextLogId = firstLogId;
     this.#disk = disk;
     this.#settings = settings;
   }

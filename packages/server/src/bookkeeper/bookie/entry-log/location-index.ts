@@ -83,6 +83,14 @@ function decodedRun(key: Uint8Array, value: Uint8Array): Run {
 }
 
 /**
+ * Returns the runs among the records of an index.
+ * @throws StorageError `Corrupt` if a checksum is wrong.
+ */
+export async function* decodedRuns(records: IndexRecords): AsyncGenerator<Run> {
+  for await (const [key, value] of records) if (key.length !== SEQUENCE_KEY.length) yield decodedRun(key, value);
+}
+
+/**
  * Maps entries to their locations in the entry logs. Has one key per run of entries. The index can be rebuilt from the
  * logs.
  */

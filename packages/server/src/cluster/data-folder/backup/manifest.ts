@@ -1,5 +1,6 @@
 import { crc32c } from "@pulsewire/protocol";
-import type { Disk, DiskFile } from "@pulsewire/runtime";
+import type { Disk } from "@pulsewire/runtime";
+import { copyBytes } from "../../../bookkeeper/bookie/copy-bytes.ts";
 import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
 
 /** The file that lists the content of a backup. It is written last, so a backup without this file is incomplete. */
@@ -10,7 +11,6 @@ export const UNFINISHED_FILE = "BACKUP.new";
 export const DATA_FOLDER = "data";
 const FORMAT = "pulsewire-backup";
 const FORMAT_VERSION = 1;
-const PIECE_BYTES = 4 * 1024 * 1024;
 
 const DATABASE_FILES = String.raw`(CURRENT|MANIFEST-\d+|\d+\.(log|ldb))`;
 const BOOKIE_FILES = String.raw`(VERSION|checkpoint|entry-logs/\d+\.log|index/${DATABASE_FILES})`;
@@ -104,23 +104,4 @@ export async function filesIn(disk: Disk, folders: readonly string[]): Promise<B
     }
   }
   return files;
-}
-
-/** Reads the first bytes of a file, writes them to another file if one is given, and returns their checksum. */
-export async function copyBytes(
-  from: DiskFile,
-  sizeBytes: number,
-  to?: DiskFile,
-  signal?: AbortSignal,
-): Promise<number> {
-  let checksum = crc32c(new Uint8Array(0));
-  for (let offset = 0; offset < sizeBytes; ) {
-    signal?.throwIfAborted();
-    const piece = await from.read(offset, Math.min(PIECE_BYTES, sizeBytes - offset));
-    if (piece.length === 0) throw new StorageError("Corrupt", `a file ends at byte ${offset} instead of ${sizeBytes}`);
-    checksum = crc32c(piece, 0, piece.length, checksum);
-    await to?.append(piece);
-    offset += piece.length;
-  }
-  return checksum;
 }

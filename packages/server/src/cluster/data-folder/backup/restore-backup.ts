@@ -1,6 +1,7 @@
 import type { Clock, Disk, Random } from "@pulsewire/runtime";
 import { createNodeDisk, createReadOnlyDisk, hasSpecialFile, isInside, removeAll } from "@pulsewire/runtime/node";
 import { readCheckpoint } from "../../../bookkeeper/bookie/checkpoint/checkpoint.ts";
+import { copyBytes } from "../../../bookkeeper/bookie/copy-bytes.ts";
 import { readCookie, writeCookie } from "../../../bookkeeper/bookie/disk/cookie.ts";
 import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
 import { LEDGER_ID_KEY } from "../../../bookkeeper/client/ledger-metadata-store.ts";
@@ -11,7 +12,7 @@ import { createInstanceId, INSTANCE_KEY } from "../metadata-end.ts";
 import { storageErrorOf, withPath } from "../path-errors.ts";
 import type { BackupReport } from "./backup-report.ts";
 import { claimEmptyFolder } from "./claim-empty-folder.ts";
-import { type BackedUpFile, copyBytes, DATA_FOLDER, MANIFEST_FILE, readManifest } from "./manifest.ts";
+import { type BackedUpFile, DATA_FOLDER, MANIFEST_FILE, readManifest } from "./manifest.ts";
 
 export interface RestoreOptions {
   /** The folder of the backup. */

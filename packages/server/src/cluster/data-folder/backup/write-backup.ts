@@ -1,13 +1,15 @@
 import type { Clock, Disk } from "@pulsewire/runtime";
 import { createNodeDisk, removeAll } from "@pulsewire/runtime/node";
-import { writeCheckpoint } from "../../../bookkeeper/bookie/checkpoint/checkpoint.ts";
 import type { StorageSnapshot } from "../../../bookkeeper/bookie/checkpoint/checkpointer.ts";
 import { writeCookie } from "../../../bookkeeper/bookie/disk/cookie.ts";
+import { copySnapshot } from "../../../bookkeeper/bookie/disk/copy-snapshot.ts";
 import type { DiskLedgerStorage } from "../../../bookkeeper/bookie/disk/disk-ledger-storage.ts";
-import { ENTRY_LOG_FOLDER, entryLogPath } from "../../../bookkeeper/bookie/entry-log/entry-log.ts";
+import { type Snapshots, takeSnapshots } from "../../../bookkeeper/bookie/disk/take-snapshots.ts";
+import { ENTRY_LOG_FOLDER, liveBytesOf } from "../../../bookkeeper/bookie/entry-log/entry-log.ts";
 import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
-import type { DiskMetadata } from "../../../metadata/disk-metadata-store.ts";
-import { decodeNumber, REVISION_KEY } from "../../../metadata/metadata-change-log.ts";
+import { LEDGERS_KEY, ledgerKey } from "../../../bookkeeper/wire/ledger-key.ts";
+import type { DiskMetadata, MetadataRecords } from "../../../metadata/disk-metadata-store.ts";
+import { decodeNumber, REVISION_KEY, VALUE_PREFIX } from "../../../metadata/metadata-change-log.ts";
 import { VERSION } from "../../../version.ts";
 import { INDEX_FOLDER } from "../bookie-index.ts";
 import { currentFormat, FORMAT_FILE } from "../data-format.ts";
@@ -16,7 +18,7 @@ import { openLevel } from "../level-database.ts";
 import { withPath } from "../path-errors.ts";
 import type { BackupReport } from "./backup-report.ts";
 import { claimEmptyFolder } from "./claim-empty-folder.ts";
-import { copyBytes, DATA_FOLDER, filesIn, UNFINISHED_FILE, writeManifest } from "./manifest.ts";
+import { DATA_FOLDER, filesIn, UNFINISHED_FILE, writeManifest } from "./manifest.ts";
 
 /** A running bookie to back up. */
 export interface BackupBookie {
@@ -70,7 +72,10 @@ export async function writeBackup(options: BackupOptions): Promise<BackupReport>
 async function copyCluster(options: BackupOptions, target: Disk): Promise<BackupReport> {
   const { to, cluster, clock, bookies, signal } = options;
   const timeMs = clock.now();
-  const taken = await takeSnapshots(options);
+  const taken = await takeSnapshots(
+    bookies.map(({ storage }) => storage),
+    () => options.metadata.records(),
+  );
   try {
     return await withPath(to, async () => {
       await checkSpace(target, to, taken.bookies);
@@ -92,29 +97,10 @@ function incompleteBackup(path: string): StorageError {
   return new StorageError("Foreign", `${what}. If it was interrupted, delete it, or choose another folder`);
 }
 
-interface Snapshots {
-  metadata: ReturnType<DiskMetadata["records"]>;
-  bookies: readonly StorageSnapshot[];
-}
-
-async function takeSnapshots({ metadata, bookies }: BackupOptions): Promise<Snapshots> {
-  const resumeDeletions = bookies.map(({ storage }) => storage.postponeDeletions());
-  // Do not await anything between these two lines. The parts would otherwise belong to different moments.
-  const records = metadata.records();
-  const taking = await Promise.allSettled(bookies.map(({ storage }) => storage.snapshot()));
-  for (const resume of resumeDeletions) resume();
-  const taken = taking.flatMap((result) => (result.status === "fulfilled" ? [result.value] : []));
-  const failed = taking.find((result) => result.status === "rejected");
-  if (failed === undefined) return { metadata: records, bookies: taken };
-  await records.close();
-  for (const { release } of taken) await release();
-  throw failed.reason;
-}
-
-/** Rejects if the disk has too little space for the entry logs, which are almost all of the data. */
-async function checkSpace(target: Disk, path: string, bookies: Snapshots["bookies"]): Promise<void> {
-  const logs = bookies.flatMap(({ checkpoint }) => checkpoint.logs);
-  const neededBytes = logs.reduce((sum, { lengthBytes }) => sum + lengthBytes, 0);
+/** Rejects if the disk has too little space for the live entries, which are almost all of the data. */
+async function checkSpace(target: Disk, path: string, bookies: readonly StorageSnapshot[]): Promise<void> {
+  const logs = bookies.flatMap((snapshot) => snapshot.logs);
+  const neededBytes = logs.reduce((sum, log) => sum + liveBytesOf(log), 0);
   const { totalBytes, usedBytes } = await target.usage();
   const freeBytes = totalBytes - usedBytes;
   if (neededBytes <= freeBytes) return;
@@ -123,17 +109,23 @@ async function checkSpace(target: Disk, path: string, bookies: Snapshots["bookie
   throw new StorageError("Failed", `${path}: ${what}`);
 }
 
-async function copyAll({ from, to, cluster, clock, bookies, signal }: BackupOptions, taken: Snapshots): Promise<void> {
+async function copyAll(
+  { from, to, cluster, clock, bookies, signal }: BackupOptions,
+  taken: Snapshots<MetadataRecords>,
+): Promise<void> {
   const root = `${to}/${DATA_FOLDER}`;
   const disk = createNodeDisk(root);
   await writeCookie(disk, FORMAT_FILE, currentFormat(cluster));
   let revision = 0;
-  await copyRecords(taken.metadata, { location: `${root}/metadata`, keyEncoding: "utf8", signal }, (key, value) => {
+  const ledgerKeys = new Set<string>();
+  const exists = (ledgerId: number): boolean => ledgerKeys.has(VALUE_PREFIX + ledgerKey(ledgerId));
+  await copyRecords(taken.metadata, { location: `${root}/metadata`, signal }, (key, value) => {
     if (key === REVISION_KEY) revision = decodeNumber(value);
+    else if (key.startsWith(VALUE_PREFIX + LEDGERS_KEY)) ledgerKeys.add(key);
   });
   await writeEnd(disk, clock, "metadata.end", [revision, 0]);
   const copying = bookies.map((bookie, i) =>
-    copyBookie({ from, root, clock, signal }, bookie, taken.bookies[i] as StorageSnapshot),
+    copyBookie({ from, root, clock, signal }, bookie, taken.bookies[i] as StorageSnapshot, exists),
   );
   // Wait for all bookies even if one fails, because the files are deleted afterwards.
   await Promise.allSettled(copying);
@@ -144,49 +136,32 @@ async function copyAll({ from, to, cluster, clock, bookies, signal }: BackupOpti
 async function copyBookie(
   { from, root, clock, signal }: Pick<BackupOptions, "from" | "clock" | "signal"> & { root: string },
   { place, cookie }: BackupBookie,
-  { checkpoint, index }: StorageSnapshot,
+  snapshot: StorageSnapshot,
+  exists: (ledgerId: number) => boolean,
 ): Promise<void> {
   const source = createNodeDisk(`${from}/bookies/${place}`);
   const disk = createNodeDisk(`${root}/bookies/${place}`);
   await writeCookie(disk, "VERSION", cookie);
-  for (const { logId, lengthBytes } of checkpoint.logs) {
-    await copyFile(source, disk, { path: entryLogPath(logId), sizeBytes: lengthBytes, signal });
-  }
-  if (checkpoint.logs.length > 0) await disk.syncFolder(ENTRY_LOG_FOLDER);
-  await copyRecords(index, { location: `${root}/bookies/${place}/${INDEX_FOLDER}`, keyEncoding: "view", signal });
-  // The entry logs contain all entries of the checkpoint, so the journal continues with an empty file.
-  const { limboEndsFrom: _replayed, ...rest } = checkpoint;
-  const mark = { fileId: checkpoint.mark.fileId + 1, offset: 0 };
-  await writeCheckpoint(disk, { ...rest, mark });
-  await writeEnd(createNodeDisk(root), clock, `bookies/${place}.end`, [mark.fileId, mark.offset]);
-}
-
-async function copyFile(
-  from: Disk,
-  to: Disk,
-  { path, sizeBytes, signal }: { path: string; sizeBytes: number; signal: AbortSignal },
-): Promise<void> {
-  const [source, copy] = [await from.open(path), await to.open(path)];
+  const index = await openLevel<Uint8Array>(`${root}/bookies/${place}/${INDEX_FOLDER}`, "view");
   try {
-    await copyBytes(source, sizeBytes, copy, signal);
-    await copy.sync();
+    const mark = await copySnapshot(snapshot, { from: source, to: disk, index, exists, signal });
+    await writeEnd(createNodeDisk(root), clock, `bookies/${place}.end`, [mark.fileId, mark.offset]);
   } finally {
-    await source.close();
-    await copy.close();
+    await index.close();
   }
 }
 
-/** Writes records to a new database. */
-async function copyRecords<K>(
-  records: AsyncIterable<[K, Uint8Array]>,
-  { location, keyEncoding, signal }: { location: string; keyEncoding: "utf8" | "view"; signal: AbortSignal },
-  onRecord?: (key: K, value: Uint8Array) => void,
+/** Writes the metadata to a new database. */
+async function copyRecords(
+  records: MetadataRecords,
+  { location, signal }: { location: string; signal: AbortSignal },
+  onRecord: (key: string, value: Uint8Array) => void,
 ): Promise<void> {
-  const level = await openLevel<K>(location, keyEncoding);
+  const level = await openLevel<string>(location, "utf8");
   try {
     let batch = level.batch();
     for await (const [key, value] of records) {
-      onRecord?.(key, value);
+      onRecord(key, value);
       batch.put(key, value);
       if (batch.length < BATCH_RECORDS) continue;
       await batch.write(SYNC);
