@@ -398,6 +398,7 @@ export async function closeParts(parts: Parts): Promise<void> {
   // Close the other parts of the cluster even if a broker fails to close.
   const closed = await Promise.allSettled(brokers.map((node) => node.close()));
   await stopBookies(bookies);
+  faults.discardDelayed();
   await pool.close();
   await session.close();
   await folder?.close();

@@ -83,7 +83,12 @@ export class RunningCluster implements Cluster {
     this.options = options;
     this.#runtime = runtime;
     this.#parts = parts;
-    void parts.shutdown.lastClosed.then(() => this.#onLost(undefined));
+    this.#awaitShutdown();
+  }
+
+  /** A callback that `#restore` created would share its scope, and so keep the previous parts in memory. */
+  #awaitShutdown(): void {
+    void this.#parts.shutdown.lastClosed.then(() => this.#onLost(undefined));
   }
 
   get serviceUrl(): string {
@@ -203,7 +208,7 @@ export class RunningCluster implements Cluster {
     this.#parts.admin.dynamicSettings.revert();
     try {
       this.#parts = await retryPorts(this.#runtime.clock, () => startParts(options, this.#runtime, ports));
-      void this.#parts.shutdown.lastClosed.then(() => this.#onLost(undefined));
+      this.#awaitShutdown();
     } catch (error) {
       this.#closing = this.#closeControl();
       this.#onLost(error);

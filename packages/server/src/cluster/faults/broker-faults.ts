@@ -29,7 +29,7 @@ export class BrokerFaultControl implements BrokerFaults {
     const { cluster, index } = this.#options;
     const node = this.#node;
     this.#gate.kill();
-    // Keep the stopped node in the list. Closing it together with the cluster has no effect.
+    // Keep the stopped node in the list, so that its metadata session ends with the cluster.
     const stopped = node.abandon();
     if (stopped === node) return;
     cluster.brokers[index] = stopped;

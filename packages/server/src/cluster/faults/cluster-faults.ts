@@ -19,7 +19,7 @@ import { checkedNodes } from "./fault-arguments.ts";
 import { FaultLinks, undoing } from "./fault-links.ts";
 import type { FaultyCluster } from "./faulty-cluster.ts";
 import { gatedMetadata, METADATA_NODE } from "./gated-metadata.ts";
-import { gatedRuntime } from "./gated-runtime.ts";
+import { gatedClock, gatedRuntime } from "./gated-runtime.ts";
 import { MetadataFaultControl } from "./metadata-faults.ts";
 import { NodeGate } from "./node-gate.ts";
 
@@ -34,6 +34,7 @@ export class ClusterFaultControl implements ClusterFaults {
   readonly commands: CommandFaultControl;
   readonly #options: ClusterFaultControlOptions;
   readonly #links = new FaultLinks();
+  readonly #delayClock: Clock;
   readonly #gates = new Map<NodeId, NodeGate>();
   readonly #runtimes = new Map<NodeId, ServerRuntime>();
   #cluster: FaultyCluster | undefined;
@@ -42,7 +43,8 @@ export class ClusterFaultControl implements ClusterFaults {
 
   constructor(options: ClusterFaultControlOptions) {
     this.#options = options;
-    this.commands = new CommandFaultControl(options.clock);
+    this.#delayClock = gatedClock(options.clock, this.#links.delays);
+    this.commands = new CommandFaultControl(this.#delayClock);
   }
 
   broker(which: number | string): BrokerFaults {
@@ -118,7 +120,7 @@ export class ClusterFaultControl implements ClusterFaults {
 
   /** Wraps the metadata session of a node's process, so that faults affect it. Only the cluster calls this method. */
   metadataFor(session: MetadataStore, node: NodeId): MetadataStore {
-    return gatedMetadata(session, { gate: this.#gateOf(node), links: this.#links, clock: this.#options.clock });
+    return gatedMetadata(session, { gate: this.#gateOf(node), links: this.#links, clock: this.#delayClock });
   }
 
   /**
@@ -128,6 +130,11 @@ export class ClusterFaultControl implements ClusterFaults {
   close(): void {
     this.#closed = true;
     for (const gate of this.#gates.values()) gate.resumeNow();
+  }
+
+  /** Discards delayed commands and messages. Only the cluster calls this method, once it has stopped. */
+  discardDelayed(): void {
+    this.#links.delays.kill();
   }
 
   /** Ends the processes of all nodes. Only the cluster calls this method, once it has stopped. */

@@ -1,5 +1,6 @@
 import type { NodeId } from "@pulsewire/runtime";
 import type { Nodes } from "./contracts.ts";
+import { NodeGate } from "./node-gate.ts";
 
 export function nodesOf(nodes: Nodes): readonly NodeId[] {
   return typeof nodes === "string" ? [nodes] : nodes;
@@ -10,6 +11,8 @@ export function nodesOf(nodes: Nodes): readonly NodeId[] {
  * faults can affect the same link. Each fault lasts until it is disposed.
  */
 export class FaultLinks {
+  /** Owns the timers of delayed messages. They outlive their senders, and end with the cluster. */
+  readonly delays: NodeGate = new NodeGate("network");
   readonly #blocked = new Map<string, number>();
   readonly #slow = new Map<NodeId, number>();
 

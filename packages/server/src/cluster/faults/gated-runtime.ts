@@ -22,12 +22,12 @@ export function gatedRuntime(runtime: ServerRuntime, gate: NodeGate, links: Faul
   return {
     ...runtime,
     clock: gatedClock(runtime.clock, gate),
-    messenger: gatedMessenger(runtime.messenger, runtime.clock, gate, links),
+    messenger: gatedMessenger(runtime.messenger, gatedClock(runtime.clock, links.delays), gate, links),
     network: gatedNetwork(runtime.network, gate),
   };
 }
 
-function gatedClock(clock: Clock, gate: NodeGate): Clock {
+export function gatedClock(clock: Clock, gate: NodeGate): Clock {
   return {
     now: () => clock.now(),
     monotonicMs: () => clock.monotonicMs(),

@@ -56,7 +56,7 @@ export interface BrokerNode {
   close(): Promise<void>;
   /**
    * Stops the broker without closing anything, as in a crash. Returns the stopped node. Calling `close` on the stopped
-   * node has no effect.
+   * node only ends its metadata session.
    */
   abandon(): BrokerNode;
 }
@@ -105,7 +105,7 @@ function brokerNode(nodeId: string, broker: Broker, session: NodeSession, listen
       const stopped: BrokerNode = {
         ...node,
         session: session.current,
-        close: async () => undefined,
+        close: () => session.current.close(),
         abandon: () => stopped,
       };
       return stopped;
