@@ -27,6 +27,9 @@ const RECURRING_MS = 2000;
  */
 const SHORT_MS = 100;
 
+/** A change of the other clock's date that this clock follows, in ms. The date jumps when the machine wakes up. */
+const DATE_JUMP_MS = 1000;
+
 /** Real time to wait, once per move, for work that does not end, such as a client that sends without a pause. */
 const STALL_MS = 500;
 
@@ -44,8 +47,8 @@ export class MovableClock implements Clock {
   readonly #base: Clock;
   readonly #entries = new Set<Entry>();
   readonly #reaction: Reaction;
-  /** The difference between both times of the other clock. It stays the same, so that `now` agrees with the timers. */
-  readonly #epochMs: number;
+  /** The difference between both times of the other clock. It ignores small changes, so that `now` agrees with the timers. */
+  #epochMs: number;
   #aheadMs: number;
   /** The time at which the clock stands. Undefined unless it is paused. */
   #pausedMs: number | undefined;
@@ -64,7 +67,11 @@ export class MovableClock implements Clock {
   }
 
   now(): number {
-    return Math.floor(this.#epochMs + this.monotonicMs());
+    if (this.#pausedMs !== undefined) return Math.floor(this.#epochMs + this.#pausedMs);
+    const baseMs = this.#base.monotonicMs();
+    const epochMs = this.#base.now() - baseMs;
+    if (Math.abs(epochMs - this.#epochMs) > DATE_JUMP_MS) this.#epochMs = epochMs;
+    return Math.floor(this.#epochMs + (baseMs + this.#aheadMs));
   }
 
   monotonicMs(): number {

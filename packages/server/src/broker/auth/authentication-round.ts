@@ -1,14 +1,13 @@
 import { type Command, CommandType, type FeatureFlags, PROTOCOL_VERSION } from "@pulsewire/protocol";
 import type { Channel, Clock, Timer } from "@pulsewire/runtime";
 import { VERSION } from "../../version.ts";
+import { setDateTimer } from "../turns/date-timer.ts";
 import type { Authentication, AuthenticationOutcome, Authenticator } from "./authenticator.ts";
 
 /** The challenge by which a broker requests new credentials (Pulsar's `AuthData.REFRESH_AUTH_DATA`). */
 const REFRESH_CHALLENGE: Uint8Array = new TextEncoder().encode("PulsarAuthRefresh");
 /** The server version in CONNECTED and AUTH_CHALLENGE. */
 export const SERVER_VERSION: string = `Pulsewire ${VERSION}`;
-/** The longest delay of a timer, in ms. A longer wait needs several timers in a row. */
-const TIMER_MS_MAX = 2 ** 31 - 1;
 
 /** What an authentication needs from its connection. */
 export interface AuthenticatedConnection {
@@ -87,12 +86,8 @@ export class AuthenticationRound {
 
   /** Closes the connection when the credentials of a proxy's client expire, because the proxy cannot refresh them. */
   endAt(expiresAtMs: number): void {
-    const leftMs = expiresAtMs - this.#clock.now();
-    const next = (): void =>
-      leftMs <= TIMER_MS_MAX
-        ? this.#connection.fail("the credentials of the proxy's client have expired")
-        : this.endAt(expiresAtMs);
-    this.#originalExpiry = this.#clock.setTimer(Math.min(Math.max(leftMs, 0), TIMER_MS_MAX), next);
+    const end = (): void => this.#connection.fail("the credentials of the proxy's client have expired");
+    this.#originalExpiry = setDateTimer(this.#clock, expiresAtMs, end);
   }
 
   stop(): void {
@@ -103,9 +98,8 @@ export class AuthenticationRound {
   }
 
   #awaitExpiry(expiresAtMs: number): void {
-    const leftMs = expiresAtMs - this.#clock.now();
-    if (leftMs <= 0) this.#expired();
-    else this.#expiry = this.#clock.setTimer(Math.min(leftMs, TIMER_MS_MAX), () => this.#awaitExpiry(expiresAtMs));
+    if (expiresAtMs <= this.#clock.now()) this.#expired();
+    else this.#expiry = setDateTimer(this.#clock, expiresAtMs, () => this.#awaitExpiry(expiresAtMs));
   }
 
   #expired(): void {

@@ -8,6 +8,7 @@ import {
   type TransactionId,
   transactionNotFound,
 } from "../../subscription/transaction-id.ts";
+import { setDateTimer } from "../../turns/date-timer.ts";
 import { CoordinatorCounters } from "./coordinator-counters.ts";
 import type { Participants } from "./participants.ts";
 import { RecordLog } from "./record-log.ts";
@@ -241,7 +242,8 @@ export class TransactionCoordinator {
       this.counters.timedOut++;
       this.end(this.#idOf(id), "abort").catch(continuedByNextOwner);
     };
-    if (!this.#closed) this.#timers.set(id, this.#options.clock.setTimer(delayMs, expire));
+    const { clock } = this.#options;
+    if (!this.#closed) this.#timers.set(id, setDateTimer(clock, clock.now() + delayMs, expire));
   }
 
   #end(id: number, action: TransactionAction, isFirst: boolean): Promise<void> {

@@ -1,5 +1,6 @@
 import { Heap, type Timer } from "@pulsewire/runtime";
 import type { Position } from "../../../managed-ledger/position.ts";
+import { setDateTimer } from "../../turns/date-timer.ts";
 import type { SubscriptionContext } from "../contracts.ts";
 import { PositionMap } from "./position-map.ts";
 
@@ -59,11 +60,8 @@ export class DelayedMessages {
     const first = this.#heap.peek();
     if (first === undefined || (this.#timer !== undefined && this.#timer.dueMs <= first.deliverAtMs)) return;
     this.#timer?.timer.cancel();
-    // Limit the delay to the maximum of a timer, 2^31 - 1 ms. When that timer expires, another one waits for the
-    // remaining time.
-    const { clock } = this.#timing;
-    const delayMs = Math.min(Math.max(0, first.deliverAtMs - clock.now()), 2 ** 31 - 1);
-    this.#timer = { dueMs: first.deliverAtMs, timer: clock.setTimer(delayMs, () => this.#onTimer()) };
+    const dueMs = first.deliverAtMs;
+    this.#timer = { dueMs, timer: setDateTimer(this.#timing.clock, dueMs, () => this.#onTimer()) };
   }
 
   #onTimer(): void {
