@@ -98,7 +98,7 @@ async function attach(
       ? await context.topic(name, name.partitionIndex >= 0)
       : context.nonPersistentTopic(name);
     if (topic === undefined) return new BrokerError(ServerError.TopicNotFound, `Topic ${name} not found`);
-    return await RequestProducer.attach(topic, schema, delay);
+    return await RequestProducer.attach(topic, schema, delay, context.settings.maxMessageSize);
   } catch (error) {
     if (!(error instanceof BrokerError) || error.code === ServerError.IncompatibleSchema) throw error;
     return error;

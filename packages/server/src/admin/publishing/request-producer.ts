@@ -8,6 +8,7 @@ import {
 } from "@pulsewire/protocol";
 import { type Deferred, deferred } from "@pulsewire/runtime";
 import { BrokerError } from "../../broker/broker-error.ts";
+import { oversizeOf } from "../../broker/limits/message-rules.ts";
 import type { PublishLimits, RateWait } from "../../broker/limits/rate-wait.ts";
 import type { AttachedProducer, ProducerSession, Publication } from "../../broker/topic/publishing/producer.ts";
 import type { Topic } from "../../broker/topic/topic.ts";
@@ -21,18 +22,20 @@ export class RequestProducer implements ProducerSession {
   /** The version of the schema. Empty without a schema. */
   schemaVersion: Uint8Array = new Uint8Array(0);
   readonly #delay: RateWait;
+  readonly #maxMessageSize: number;
   #producer: AttachedProducer | undefined;
   #nextSequenceId = 0;
   /** The messages without a result, by sequence id and in the order in which they were published. */
   readonly #underWay = new Map<number, Deferred<Position>>();
 
-  private constructor(delay: RateWait) {
+  private constructor(delay: RateWait, maxMessageSize: number) {
+    this.#maxMessageSize = maxMessageSize;
     this.#delay = delay;
   }
 
   /** Attaches a producer to a topic. The topic's publish rate extends the delay. Rejects with a `BrokerError`. */
-  static async attach(topic: Topic, schema: Schema, delay: RateWait): Promise<RequestProducer> {
-    const session = new RequestProducer(delay);
+  static async attach(topic: Topic, schema: Schema, delay: RateWait, maxMessageSize: number): Promise<RequestProducer> {
+    const session = new RequestProducer(delay, maxMessageSize);
     const grant = await topic.addProducer({
       producerId: 0,
       // The broker generates a name, so that requests at the same time do not exclude each other.
@@ -55,11 +58,13 @@ export class RequestProducer implements ProducerSession {
 
   /** Publishes a message. Rejects with a `BrokerError`. */
   publish(metadata: MessageMetadata, payload: Uint8Array): Promise<Position> {
+    const entry = encodeEntry(metadata, payload);
+    const oversize = oversizeOf(entry.length, this.#maxMessageSize, payload);
+    if (oversize !== undefined) return Promise.reject(oversize);
     const producer = this.#producer as AttachedProducer;
     const sequenceId = this.#nextSequenceId++;
     const result = deferred<Position>();
     this.#underWay.set(sequenceId, result);
-    const entry = encodeEntry(metadata, payload);
     producer.topic.publish({ producer, sequenceId, highestSequenceId: 0, metadata: parseMetadata(entry), entry });
     return result.promise;
   }

@@ -6,7 +6,7 @@ import type { EffectivePolicies } from "../policies/effective-policies.ts";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
 import type { BrokerLimits } from "./broker-limits.ts";
 import { checkEncryption, checkSubscriptionType, hostOf, type NewSubscriber } from "./client-limits.ts";
-import { messageRuleOf } from "./message-rules.ts";
+import { messageRuleOf, oversizeOf } from "./message-rules.ts";
 import { SubscribeLimit } from "./subscribe-limit.ts";
 import { TopicRateLimits } from "./topic-rate-limits.ts";
 
@@ -55,8 +55,8 @@ export class TopicRules {
     this.#subscribeLimit.check(this.#policies.subscribeRate, consumer);
   }
 
-  /** Returns why the policies forbid a message, or undefined if they allow it. */
+  /** Returns why the policies or the limit of size forbid a message, or undefined if they allow it. */
   violationOf(metadata: Decoded<MessageMetadata>, sizeBytes: number): BrokerError | undefined {
-    return this.#messageRule?.(metadata, sizeBytes);
+    return this.#messageRule?.(metadata, sizeBytes) ?? oversizeOf(sizeBytes, this.#options.settings.maxMessageSize);
   }
 }

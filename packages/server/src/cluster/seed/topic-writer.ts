@@ -1,13 +1,11 @@
 import { encodeEntry, type MessageMetadata, parseMetadata, type Schema, serverErrorName } from "@pulsewire/protocol";
 import { type Deferred, deferred } from "@pulsewire/runtime";
+import { oversizeOf } from "../../broker/limits/message-rules.ts";
 import type { AttachedProducer, ProducerSession, Publication } from "../../broker/topic/publishing/producer.ts";
 import type { Topic } from "../../broker/topic/topic.ts";
 
 /** Number of messages that are written at the same time. */
 const WINDOW = 1000;
-
-/** Clients accept frames that exceed `maxMessageSize` by 10 KB. This leaves room for the command. */
-const METADATA_BYTES_MAX = 9 * 1024;
 
 /** Where a writer continues the work of an earlier one. */
 export interface Continuation {
@@ -70,11 +68,8 @@ export class TopicWriter implements ProducerSession {
     const sequenceId = this.#sequenceId++;
     if (sequenceId < this.#stored) return;
     const entry = encodeEntry({ ...metadata, producerName: producer.name, sequenceId }, payload);
-    if (payload.length > maxMessageSize || entry.length > maxMessageSize + METADATA_BYTES_MAX) {
-      throw new TypeError(
-        `a message has ${entry.length} bytes, so no client could receive it; raise maxMessageSize (${maxMessageSize})`,
-      );
-    }
+    const oversize = oversizeOf(entry.length, maxMessageSize, payload);
+    if (oversize !== undefined) throw new TypeError(oversize.message);
     this.#underWay++;
     producer.topic.publish({ producer, sequenceId, highestSequenceId: 0, metadata: parseMetadata(entry), entry });
   }
