@@ -21,6 +21,8 @@ import { Entry, type Position } from "./position.ts";
  * meantime.
  */
 const RETRY_AFTER_FAILED_CREATION_MS = 10_000;
+/** Milliseconds between two attempts to replace a ledger that is too old. */
+const RETRY_AFTER_FAILED_ROLLOVER_MS = 60_000;
 
 /** The last ledger of the list and its writer. */
 interface OpenLedger {
@@ -387,9 +389,13 @@ export class AppendLog implements AppendOwner {
     for (const append of waiting) this.#accept(append);
   }
 
+  /** Replaces a ledger that has entries. Tries again until the ledger is closed, which cancels the timer. */
   #tooOld(): void {
-    if (this.#state.kind === "open" && this.#state.ledger.sentEntries > 0) this.#startSwitch(this.#state.ledger);
-    else this.#ageTimer = this.#clock.setTimer(this.settings.maxRolloverMs, () => this.#tooOld(), { recurring: true });
+    const { kind, ledger } = this.#state;
+    const isUsed = ledger !== undefined && ledger.sentEntries > 0;
+    const delayMs = isUsed ? RETRY_AFTER_FAILED_ROLLOVER_MS : this.settings.maxRolloverMs;
+    this.#ageTimer = this.#clock.setTimer(delayMs, () => this.#tooOld(), { recurring: true });
+    if (isUsed && (kind === "open" || kind === "writerless")) this.#startSwitch(ledger);
   }
 
   #writerFailed(error: BookKeeperError): void {
