@@ -26,7 +26,7 @@ export const OFFLOAD_MUTATIONS: readonly Mutation[] = [
     edits: [
       {
         file: TIERED_LEDGERS,
-        from: "      if (clock.now() - offload.changedMs < deletionLagMs) continue;\n",
+        from: "      if (!isPastLag(slot, settings(), clock.now())) continue;\n",
         to: "      if (deletionLagMs < 0) continue;\n",
       },
     ],

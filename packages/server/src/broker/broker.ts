@@ -52,9 +52,10 @@ import { isMultiPhase } from "./settings/load-settings.ts";
 import { profileOf } from "./settings/profiles.ts";
 import type { ClientObserver } from "./topic/client-observer.ts";
 import { watchInactiveTopics } from "./topic/inactive-topics.ts";
-import { startPeriodicChecks } from "./topic/periodic-checks.ts";
+import { type PeriodicCheck, periodicChecks, startPeriodicChecks } from "./topic/periodic-checks.ts";
 import { PolicyWatch } from "./topic/policy-watch.ts";
 import { ProducerNames } from "./topic/publishing/producer-names.ts";
+import { retriedLater } from "./topic/retried-later.ts";
 import type { Topic } from "./topic/topic.ts";
 import type { SubscriptionFactory, TopicContext } from "./topic/topic-context.ts";
 import type { FeatureKind } from "./topic/topic-feature.ts";
@@ -110,6 +111,8 @@ export class Broker implements BrokerContext, AsyncDisposable {
   readonly lookup: TopicLookup;
   readonly calls: PendingCalls = new PendingCalls();
   readonly topics: Topics;
+  /** The periodic work on persistent topics. */
+  readonly checks: readonly PeriodicCheck[];
   readonly topicFeed: TopicFeed;
   readonly scalable: BrokerScalableTopics;
   readonly transactions: BrokerTransactions;
@@ -194,6 +197,7 @@ export class Broker implements BrokerContext, AsyncDisposable {
       onError,
     });
     this.#topicFeatures = this.#listTopicFeatures();
+    this.checks = periodicChecks(clock, settings, this.#topicFeatures);
     this.topics = new Topics({
       context: this.#topicContext(),
       ledgers: options.ledgers,
@@ -246,13 +250,7 @@ export class Broker implements BrokerContext, AsyncDisposable {
     const loaded = (): Iterable<Topic> => topics.loaded.values();
     this.#policyWatch = new PolicyWatch({ namespaces: resources.namespaces, metadata, loaded, onError });
     this.#watches.push(
-      ...startPeriodicChecks({
-        clock,
-        settings,
-        features: this.#topicFeatures,
-        topics: () => topics.persistent(),
-        onError,
-      }),
+      ...startPeriodicChecks({ clock, checks: this.checks, topics: () => topics.persistent(), onError }),
       watchInactiveTopics({ clock, settings, resources, topics, onError }),
       ...this.#features.flatMap((feature) => feature.start?.() ?? []),
       metadata.onSessionExpired(() => this.#sessionExpired()),
@@ -418,7 +416,7 @@ export class Broker implements BrokerContext, AsyncDisposable {
     const reason = this.#options.storageFull?.();
     if (reason !== undefined && !this.#makingRoom) {
       this.#makingRoom = true;
-      for (const { housekeeping } of this.topics.persistent()) housekeeping.trimLedgers();
+      for (const { housekeeping } of this.topics.persistent()) housekeeping.trimLedgers().catch(retriedLater);
       this.clock.setTimer(MAKE_ROOM_MS, () => {
         this.#makingRoom = false;
       });

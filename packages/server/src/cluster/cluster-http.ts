@@ -20,6 +20,7 @@ import type { PitfallWatch } from "../pitfalls/pitfall-watch.ts";
 import { bookieHealth } from "./nodes/bookie-health.ts";
 import type { RecoveryControl } from "./nodes/recovery-control.ts";
 import type { BookieNode, UnstartedBookie } from "./nodes/storage-nodes.ts";
+import type { TopicSweep } from "./nodes/topic-sweep.ts";
 import type { HttpContext, HttpHandler } from "./options/cluster-options.ts";
 
 export interface ClusterHttpOptions {
@@ -31,6 +32,7 @@ export interface ClusterHttpOptions {
   /** The rates of all loaded topics. */
   rates: RateSampler;
   loadManager: LoadManager<Broker>;
+  sweep: TopicSweep;
   bookies: readonly BookieNode[];
   /** Bookies that could not be started. */
   unstarted: readonly UnstartedBookie[];
@@ -173,6 +175,7 @@ export class ClusterHttp {
       offloads: this.#options.offloads,
       clusterName: admin.clusterName,
       topics: () => this.#samples(),
+      unloadedTopics: () => this.#options.sweep.samples(),
       ledgers: () => admin.loadedLedgers(),
       loadTimes: () => directory.all.map(({ topics }) => topics.loadTimes),
       resources: admin.resources,

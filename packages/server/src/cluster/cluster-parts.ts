@@ -40,6 +40,7 @@ import {
   stopBookies,
 } from "./nodes/storage-nodes.ts";
 import { storedLedgers } from "./nodes/stored-ledgers.ts";
+import { TopicSweep } from "./nodes/topic-sweep.ts";
 import { putInZones } from "./nodes/zones.ts";
 import { authorizerOf } from "./options/client-access.ts";
 import type { ResolvedOptions } from "./options/resolved-options.ts";
@@ -93,6 +94,7 @@ export interface Parts {
   authorizer: Authorizer;
   rates: RateSampler;
   loadManager: LoadManager<Broker>;
+  sweep: TopicSweep;
   /** Undefined if the cluster does not watch for pitfalls. */
   pitfalls: PitfallWatch | undefined;
 }
@@ -270,6 +272,15 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
       }),
     onError,
   });
+  const sweep = new TopicSweep({
+    clock,
+    clusterName,
+    settings,
+    resources,
+    metadata: session,
+    brokers: () => directory.all,
+    onError,
+  });
   const brokers: BrokerNode[] = [];
   const shutdown = new BrokerShutdown({ clock, brokers: () => brokers, onError });
   const http = new ClusterHttp({
@@ -279,6 +290,7 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
     directory,
     rates,
     loadManager,
+    sweep,
     bookies,
     unstarted,
     statistics,
@@ -311,6 +323,7 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
     authorizer,
     rates,
     loadManager,
+    sweep,
     pitfalls: base.pitfalls,
   };
 }
@@ -394,7 +407,7 @@ export async function closeParts(parts: Parts): Promise<void> {
   const { brokers, bookies, session, recovery, rates, loadManager, folder, pool, faults, pitfalls } = parts;
   faults.close();
   await folder?.endBackup();
-  for (const part of [recovery, loadManager, rates, pitfalls]) part?.[Symbol.dispose]();
+  for (const part of [recovery, parts.sweep, loadManager, rates, pitfalls]) part?.[Symbol.dispose]();
   // Close the other parts of the cluster even if a broker fails to close.
   const closed = await Promise.allSettled(brokers.map((node) => node.close()));
   await stopBookies(bookies);

@@ -124,6 +124,12 @@ export class LedgerList {
     return this.rank(to) - this.rank(from);
   }
 
+  /** Returns the size of the ledgers that have entries after a position. */
+  bytesKeptBy(position: Position | undefined): number {
+    if (position === undefined || this.count(position, this.lastEntry()) === 0) return 0;
+    return this.since(this.next(position).ledgerId).reduce((sum, slot) => sum + slot.sizeBytes, 0);
+  }
+
   rank({ ledgerId, entryId }: Position): number {
     const slot = this.#slots[this.#lowerBound(ledgerId)];
     if (slot === undefined) {

@@ -1,6 +1,9 @@
 import { BookKeeperError } from "../bookkeeper/client/bookkeeper-error.ts";
+import { ledgerKey } from "../bookkeeper/wire/ledger-key.ts";
+import type { MetadataStore } from "../metadata/metadata-store.ts";
 import type { LedgerClient } from "./ledger-client.ts";
 import type { LedgerList } from "./ledger-list.ts";
+import { fromMetadataError } from "./managed-ledger-error.ts";
 import type { LedgerRecord, ManagedLedgerRecord } from "./managed-ledger-record.ts";
 import type { Entry, Position } from "./position.ts";
 
@@ -10,6 +13,7 @@ import type { Entry, Position } from "./position.ts";
  */
 export async function recoverLedgers(
   bookkeeper: LedgerClient,
+  metadata: MetadataStore,
   record: ManagedLedgerRecord,
   list: LedgerList,
 ): Promise<void> {
@@ -19,8 +23,19 @@ export async function recoverLedgers(
     const isOpen = ledger.ledgerId === lastId && ledger.offload === undefined;
     const known = isOpen ? await recovered(bookkeeper, ledger) : ledger;
     if (known === undefined) continue;
-    if (known.entries > 0) list.append({ ...known, closedAtMs: known.closedAtMs ?? known.createdMs });
+    if (known.entries > 0)
+      list.append({ ...known, closedAtMs: known.closedAtMs ?? (await closingTimeOf(metadata, known)) });
     else bookkeeper.deleteLedger(known.ledgerId).catch(() => undefined);
+  }
+}
+
+/** Returns when a ledger was closed, at the latest. Its retention starts then. */
+async function closingTimeOf(metadata: MetadataStore, { ledgerId, createdMs }: LedgerRecord): Promise<number> {
+  const key = ledgerKey(ledgerId);
+  try {
+    return (await metadata.get(key))?.stat.modifiedMs ?? createdMs;
+  } catch (error) {
+    throw fromMetadataError(error, key);
   }
 }
 

@@ -162,8 +162,9 @@ export class LogManagedLedger extends ReadableLedger implements ManagedLedger {
     });
   }
 
-  trim(): Promise<void> {
-    return this.#serial.run(() => this.#trim(true));
+  async trim(): Promise<void> {
+    await this.#serial.run(() => this.#trim(true));
+    await this.registry.dropHistory();
   }
 
   truncate(): Promise<void> {
@@ -230,7 +231,7 @@ export class LogManagedLedger extends ReadableLedger implements ManagedLedger {
 
   async #takeOver(): Promise<void> {
     const stored = (await this.#records.load()) ?? { ledgers: [] };
-    await recoverLedgers(this.dataLedgers, stored, this.list);
+    await recoverLedgers(this.dataLedgers, this.#options.metadata, stored, this.list);
     const record = await withLastIndex(stored, this.list, (position) => this.readEntry(position));
     const claims = await this.registry.claim();
     await this.#log.start(record, claims.writes);

@@ -51,6 +51,14 @@ export interface TieredLedgers {
    * @returns False if ledgers are already being offloaded.
    */
   offloadBefore(position: Position): boolean;
+  /** Offloads the ledgers that the thresholds select by now. Resolves when no copy or deletion is in progress. */
+  catchUp(): Promise<void>;
+}
+
+/** A summary of a log up to a position. See `ManagedCursor.storeFrom`. */
+export interface DerivedState {
+  readonly position: Position;
+  readonly properties: Readonly<Record<string, string>>;
 }
 
 /**
@@ -132,7 +140,10 @@ export interface ManagedLedger {
    * has taken over. Appends notice this without asking.
    */
   confirmOwner(): Promise<void>;
-  /** Deletes closed ledgers that all durable cursors have consumed, unless the retention settings keep them. */
+  /**
+   * Deletes closed ledgers that all durable cursors have consumed, unless the retention settings keep them. Also deletes
+   * the earlier states of idle cursors.
+   */
   trim(): Promise<void>;
   /** Moves all cursors to the end and deletes all closed ledgers. */
   truncate(): Promise<void>;
@@ -237,6 +248,11 @@ export interface ManagedCursor extends EntrySource {
   /** Acknowledges all entries. */
   clearBacklog(): void;
   setProperties(properties: Readonly<Record<string, string>>): Promise<void>;
+  /**
+   * Makes the cursor store what `state` returns, and only when it is flushed or closed. Acknowledgements then release
+   * ledgers without a write. For state that is large, and that the entries after the position restore.
+   */
+  storeFrom(state: () => DerivedState): void;
   /** Stores all acknowledgements made so far. */
   flush(): Promise<void>;
   close(): Promise<void>;

@@ -105,10 +105,7 @@ export abstract class ReadableLedger implements CursorHost {
   }
 
   get backlogBytes(): number {
-    const slowest = this.registry.slowest();
-    if (slowest === undefined || this.list.count(slowest, this.list.lastEntry()) === 0) return 0;
-    const { ledgerId } = this.list.next(slowest);
-    return this.list.slots.reduce((sum, slot) => sum + (slot.ledgerId >= ledgerId ? slot.sizeBytes : 0), 0);
+    return this.list.bytesKeptBy(this.registry.slowest());
   }
 
   get cursors(): ReadonlyMap<string, ManagedCursor> {

@@ -1,7 +1,7 @@
 import { TopicName } from "@pulsewire/protocol";
 import type { Resources } from "../broker/resources/resources.ts";
 import type { MetricSettings } from "../broker/settings/metric-settings.ts";
-import type { TopicSample } from "./series/topic-series.ts";
+import type { StorageSample } from "./series/storage-series.ts";
 
 /** Labels that the metrics of topics already have. Prometheus rejects all metrics if a line repeats a label. */
 const TAKEN =
@@ -13,12 +13,12 @@ export function isLabelName(name: string): boolean {
 }
 
 /** Adds the allowed properties of each topic to its sample. A partition has the properties of its topic. */
-export async function* withCustomLabels(
-  samples: Iterable<TopicSample>,
+export async function* withCustomLabels<Sample extends StorageSample>(
+  samples: Iterable<Sample>,
   { namespaces, partitionedTopics, topicProperties }: Resources,
   settings: MetricSettings,
-): AsyncGenerator<TopicSample> {
-  const labelsOf = async ({ namespace, topic, stats }: TopicSample): Promise<Record<string, string>> => {
+): AsyncGenerator<Sample> {
+  const labelsOf = async ({ namespace, topic, stats }: Sample): Promise<Record<string, string>> => {
     const policies = await namespaces.get(namespace);
     const allowed = policies?.allowed_topic_property_keys_for_metrics ?? settings.allowedTopicPropertyKeysForMetrics;
     if (allowed.length === 0 || !stats.persistent) return {};

@@ -13,6 +13,7 @@ import type { BookieSample } from "./bookie-metrics.ts";
 import type { ConnectionSample } from "./connection-metrics.ts";
 import type { LoadSource } from "./load-metrics.ts";
 import type { RateSampler } from "./rate-sampler.ts";
+import type { UnloadedSample } from "./series/storage-series.ts";
 import type { TopicSample } from "./series/topic-series.ts";
 
 /** Where the metrics of a cluster come from. */
@@ -31,6 +32,7 @@ export interface MetricsSource {
   /** Whether the cluster can store messages. */
   healthy(): boolean;
   topics(): Iterable<TopicSample>;
+  unloadedTopics(): Iterable<UnloadedSample>;
   /** The managed ledgers of all loaded topics. */
   ledgers(): Iterable<{ name: TopicName; ledger: ManagedLedger }>;
   /** The load times of each broker's topics. */

@@ -11,6 +11,7 @@ import type { MetricsSource } from "./metrics-source.ts";
 import { offloadMetrics } from "./offload-metrics.ts";
 import { scalableMetrics } from "./scalable-metrics.ts";
 import type { MetricTable } from "./series/series.ts";
+import { type StorageSample, storageSampleOf } from "./series/storage-series.ts";
 import { topicLoadMetrics } from "./topic-load-metrics.ts";
 import { TopicMetrics } from "./topic-metrics.ts";
 import { transactionMetrics } from "./transaction-metrics.ts";
@@ -27,8 +28,8 @@ export async function renderMetrics(source: MetricsSource, clock: Clock): Promis
   const { clusterName: cluster, settings } = source;
   const slices = new TimeSlices(clock);
   const samples = settings.exposeCustomTopicMetricLabelsEnabled
-    ? withCustomLabels(source.topics(), source.resources, settings)
-    : source.topics();
+    ? withCustomLabels(allTopics(source), source.resources, settings)
+    : allTopics(source);
   const topics = await TopicMetrics.read(source, samples, slices);
   const tables = [
     ...clusterMetrics(source, topics.perNamespace),
@@ -74,4 +75,12 @@ function streamOf(text: AsyncGenerator<string>): ReadableStream<Uint8Array> {
       await text.return(undefined);
     },
   });
+}
+
+/** Yields each topic once, also if it is loaded or unloaded in between. */
+function* allTopics(source: MetricsSource): Generator<StorageSample> {
+  const seen = new Set<string>();
+  const unloaded = [...source.unloadedTopics()];
+  for (const sample of source.topics()) if (!seen.has(sample.topic) && seen.add(sample.topic)) yield sample;
+  for (const sample of unloaded) if (!seen.has(sample.name.toString())) yield storageSampleOf(sample);
 }

@@ -8,6 +8,7 @@ import { BROKER_SERIES, BrokerTotals } from "./series/broker-series.ts";
 import { LEDGER_SERIES, NamespaceLedgers } from "./series/ledger-series.ts";
 import { REPLICATION_SERIES } from "./series/replication-series.ts";
 import { labelsOf, type MetricTable, SeriesTable } from "./series/series.ts";
+import { BACKLOG_SERIES, STORAGE_SERIES, type StorageSample } from "./series/storage-series.ts";
 import { CONSUMER_SERIES, PRODUCER_SERIES, type Rated, SUBSCRIPTION_SERIES } from "./series/subscription-series.ts";
 import { TOPIC_SERIES, type TopicSample } from "./series/topic-series.ts";
 import { consumerKey } from "./topic-counters.ts";
@@ -21,6 +22,8 @@ export class TopicMetrics {
   readonly #cluster: string;
   readonly #settings: MetricSettings;
   readonly #rates: Pick<RateSampler, "ratesOf">;
+  readonly #storage = new SeriesTable(STORAGE_SERIES);
+  readonly #backlogs = new SeriesTable([BACKLOG_SERIES]);
   readonly #topics = new SeriesTable<TopicSample>(TOPIC_SERIES);
   readonly #subscriptions = new SeriesTable<Rated<SubscriptionStats>>(SUBSCRIPTION_SERIES);
   readonly #consumers = new SeriesTable<Rated<ConsumerStats>>(CONSUMER_SERIES);
@@ -40,7 +43,7 @@ export class TopicMetrics {
   /** Reads the values of all topics. */
   static async read(
     source: { clusterName: string; settings: MetricSettings; rates: Pick<RateSampler, "ratesOf"> },
-    samples: AsyncIterable<TopicSample> | Iterable<TopicSample>,
+    samples: AsyncIterable<TopicSample | StorageSample> | Iterable<TopicSample | StorageSample>,
     slices: TimeSlices,
   ): Promise<TopicMetrics> {
     const metrics = new TopicMetrics(source.clusterName, source.settings, source.rates);
@@ -52,24 +55,35 @@ export class TopicMetrics {
     return metrics;
   }
 
-  /** Number of topics per namespace. */
+  /** Number of loaded topics per namespace. */
   get perNamespace(): ReadonlyMap<string, number> {
     return new Map([...this.#namespaces].map(([namespace, { topics }]) => [namespace, topics]));
   }
 
   get tables(): readonly MetricTable[] {
     const ofTopics = [this.#topics, this.#subscriptions, this.#consumers, this.#replication, this.#producers];
-    return [this.#broker, ...ofTopics, this.#ledgers];
+    return [this.#broker, this.#storage, this.#backlogs, ...ofTopics, this.#ledgers];
   }
 
-  #add(sample: TopicSample): void {
+  #add(sample: TopicSample | StorageSample): void {
     const { namespace, stats } = sample;
     const ledgers = this.#namespaces.get(namespace) ?? new NamespaceLedgers();
     this.#namespaces.set(namespace, ledgers);
-    ledgers.add(sample);
-    this.#totals.add(sample);
+    for (const sums of [ledgers, this.#totals]) {
+      sums.addStored(stats);
+      if ("rates" in sample) sums.addLoaded(sample);
+    }
     if (!this.#settings.exposeTopicLevelMetricsInPrometheus) return;
     const topic = this.#labelsOfTopic(sample);
+    this.#storage.add(topic, stats);
+    for (const [subscription, { msgBacklog }] of stats.subscriptions) {
+      this.#backlogs.add(`${topic},${labelsOf({ subscription })}`, msgBacklog);
+    }
+    if ("rates" in sample) this.#addLoaded(sample, topic);
+  }
+
+  #addLoaded(sample: TopicSample, topic: string): void {
+    const { stats } = sample;
     this.#topics.add(topic, sample);
     for (const s of stats.subscriptions.values()) this.#addSubscription(sample.topic, topic, s);
     if (this.#settings.replicationMetricsEnabled) this.#addReplication(sample, topic);
@@ -113,7 +127,7 @@ export class TopicMetrics {
     }
   }
 
-  #labelsOfTopic({ namespace, topic, labels }: TopicSample): string {
+  #labelsOfTopic({ namespace, topic, labels }: StorageSample): string {
     const cluster = this.#cluster;
     if (!this.#settings.splitTopicAndPartitionLabelInPrometheus)
       return labelsOf({ cluster, namespace, topic, ...labels });

@@ -2,7 +2,7 @@ import type { Clock } from "@pulsewire/runtime";
 import type { InactiveTopicPolicies } from "../policies/delivery-policies.ts";
 
 export interface InactivityOptions {
-  clock: Clock;
+  clock: Pick<Clock, "monotonicMs">;
   /** Returns the current policies. */
   policies(): InactiveTopicPolicies;
   /** Returns whether producers or other topics use the topic. Consumers only count through their subscriptions. */
@@ -22,6 +22,11 @@ export class Inactivity {
   constructor(options: InactivityOptions) {
     this.#options = options;
     this.#lastActiveMs = options.clock.monotonicMs();
+  }
+
+  /** Sets when the topic was last used, on the monotonic clock. */
+  usedAt(timeMs: number): void {
+    this.#lastActiveMs = timeMs;
   }
 
   /** Returns whether the policies require that the topic is deleted now. Called regularly. */

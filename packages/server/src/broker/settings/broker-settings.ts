@@ -84,6 +84,8 @@ export interface BrokerSettings
   brokerDeduplicationSnapshotIntervalSeconds: number;
   /** Maximum number of producers per topic whose last sequence id is remembered. Default: 10,000. */
   brokerDeduplicationMaxNumberOfProducers: number;
+  /** Minutes after which deduplication forgets the last sequence id of a disconnected producer. Default: 360. */
+  brokerDeduplicationProducerInactivityTimeoutMinutes: number;
   /**
    * Number of unacknowledged messages at which a consumer stops receiving messages. 0 means no limit. Default: 50,000.
    */
@@ -219,6 +221,7 @@ export const BROKER_SETTINGS: SettingTable<BrokerSettings> = {
   brokerDeduplicationEntriesInterval: [positive, 1000],
   brokerDeduplicationSnapshotIntervalSeconds: [positiveOrOff, 120],
   brokerDeduplicationMaxNumberOfProducers: [positive, 10_000],
+  brokerDeduplicationProducerInactivityTimeoutMinutes: [positiveOrOff, 360],
   maxUnackedMessagesPerConsumer: [count, 50_000],
   maxUnackedMessagesPerSubscription: [count, 200_000],
   activeConsumerFailoverDelayTimeMillis: [count, 1000],

@@ -11,22 +11,28 @@ import type { FeatureHost } from "./topic-feature.ts";
 
 export interface TopicHousekeepingOptions {
   topic: FeatureHost & Pick<Topic, "producers"> & { readonly features: AttachedFeatures };
-  context: Pick<TopicContext, "clock" | "storageFull">;
+  context: Pick<TopicContext, "clock" | "settings" | "storageFull">;
   publisher: Publisher;
   subscriptions: Subscriptions;
 }
 
-/** The periodic work on a persistent topic. Failures are ignored, because the next run tries again. */
+/** The periodic work on a persistent topic. If a step rejects, the next run tries again. */
 export class TopicHousekeeping {
   readonly inactivity: Inactivity;
   readonly #options: TopicHousekeepingOptions;
   #lastSnapshotMs: number;
+  /**
+   * Since when it is known which clients use the topic, on the monotonic clock. A client can have been connected until
+   * then, so nothing counts as unused for longer.
+   */
+  #watchedSinceMs: number;
 
   constructor(options: TopicHousekeepingOptions) {
     this.#options = options;
     const { topic, subscriptions } = options;
     const { clock } = options.context;
     this.#lastSnapshotMs = clock.monotonicMs();
+    this.#watchedSinceMs = this.#lastSnapshotMs;
     this.inactivity = new Inactivity({
       clock,
       policies: () => topic.policies.inactiveTopics,
@@ -40,25 +46,50 @@ export class TopicHousekeeping {
     });
   }
 
+  /** Counts the time before the topic was loaded, in which no client has used it. */
+  wasUnusedFor(ms: number): void {
+    this.#watchedSinceMs -= ms;
+    this.#lastSnapshotMs -= ms;
+    this.inactivity.usedAt(this.#watchedSinceMs);
+  }
+
+  producerLeft(name: string): void {
+    const nowMs = this.#options.context.clock.monotonicMs();
+    this.inactivity.usedAt(nowMs);
+    this.#options.publisher.deduplication?.producerLeft(name, nowMs);
+  }
+
   /** Stores the deduplication table if it changed and the last time was long enough ago. */
-  takeSnapshot(): void {
+  async takeSnapshot(): Promise<void> {
     const { topic, context, publisher } = this.#options;
     const { deduplicationSnapshotSeconds: seconds } = topic.policies;
     const nowMs = context.clock.monotonicMs();
     if (seconds <= 0 || nowMs - this.#lastSnapshotMs < seconds * 1000) return;
     this.#lastSnapshotMs = nowMs;
-    publisher.takeSnapshot();
+    await publisher.deduplication?.snapshot();
   }
 
-  /** Deletes ledgers that all subscriptions have consumed and that retention does not keep. */
-  trimLedgers(): void {
+  /** Makes deduplication forget the producers that have been away for a long time. */
+  async forgetProducers(): Promise<void> {
+    const { topic, context, publisher } = this.#options;
+    const minutes = context.settings.brokerDeduplicationProducerInactivityTimeoutMinutes;
+    const beforeMs = context.clock.monotonicMs() - minutes * 60_000;
+    publisher.deduplication?.forgetProducers(
+      (name, leftMs = this.#watchedSinceMs) => leftMs <= beforeMs && !topic.producers.has(name),
+    );
+    await publisher.deduplication?.snapshot();
+  }
+
+  /** Deletes ledgers that all subscriptions have consumed and that retention does not keep, and offloads old ones. */
+  async trimLedgers(): Promise<void> {
     const { topic, context } = this.#options;
     if (!topic.isOpen) return;
     // If the storage is full and everything is consumed, close the current ledger early. Only closed ledgers can be
     // deleted.
     const closesEarly = context.storageFull() !== undefined && this.#isConsumed;
     if (closesEarly) topic.ledger.rollover().catch(retriedLater);
-    topic.ledger.trim().catch(retriedLater);
+    await topic.ledger.trim();
+    await topic.ledger.tiered.catchUp();
   }
 
   /**
@@ -74,27 +105,28 @@ export class TopicHousekeeping {
   }
 
   /** Acknowledges messages older than the message TTL on every subscription. */
-  expireMessages(): void {
+  async expireMessages(): Promise<void> {
     const { topic, context } = this.#options;
     const { messageTtlSeconds } = topic.policies;
     if (!topic.isOpen || messageTtlSeconds <= 0) return;
     const before = context.clock.now() - messageTtlSeconds * 1000;
-    for (const holder of topic.backlogHolders()) {
-      if (holder.name !== COMPACTION_CURSOR) holder.expireBefore(before).catch(retriedLater);
-    }
+    const holders = topic
+      .backlogHolders()
+      .filter(({ name, cursor }) => name !== COMPACTION_CURSOR && cursor.backlogEntries > 0);
+    await Promise.all(holders.map((holder) => holder.expireBefore(before)));
   }
 
   /** Deletes subscriptions that no consumer has used for a long time. */
-  expireSubscriptions(): void {
+  async expireSubscriptions(): Promise<void> {
     const { topic, context, subscriptions } = this.#options;
     const { subscriptionExpirationMinutes: minutes } = topic.policies;
-    if (!topic.isOpen || minutes <= 0) return;
+    if (!topic.isOpen || minutes <= 0 || context.clock.monotonicMs() - this.#watchedSinceMs < minutes * 60_000) return;
     const before = context.clock.now() - minutes * 60_000;
-    for (const [name, { cursor, consumers }] of [...subscriptions.byName]) {
-      if (name === COMPACTION_CURSOR || !cursor.durable || consumers.length > 0 || cursor.lastActiveMs >= before)
-        continue;
-      subscriptions.delete(name).catch(retriedLater);
-    }
+    const expired = [...subscriptions.byName].filter(
+      ([name, { cursor, consumers }]) =>
+        name !== COMPACTION_CURSOR && cursor.durable && consumers.length === 0 && cursor.lastActiveMs < before,
+    );
+    await Promise.all(expired.map(([name]) => subscriptions.delete(name)));
   }
 
   get #isConsumed(): boolean {

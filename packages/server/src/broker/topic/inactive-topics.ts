@@ -1,8 +1,11 @@
 import { isSystemTopic, TopicName } from "@pulsewire/protocol";
 import type { Clock, Timer } from "@pulsewire/runtime";
+import { Inactivity } from "../limits/inactivity.ts";
 import type { Resources } from "../resources/resources.ts";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
 import { inTurns } from "../turns/time-slices.ts";
+import type { Topic } from "./topic.ts";
+import type { UnloadedTopic } from "./topic-feature.ts";
 import type { Topics } from "./topics.ts";
 
 export interface InactiveTopicsOptions {
@@ -13,6 +16,8 @@ export interface InactiveTopicsOptions {
   /** Called if a topic cannot be deleted. The next check tries again. */
   onError(error: unknown): void;
 }
+
+type TopicOwner = Pick<InactiveTopicsOptions, "settings" | "resources" | "topics">;
 
 /** Deletes inactive topics regularly. Reads the interval each time, because the setting can change. */
 export function watchInactiveTopics(options: InactiveTopicsOptions): Disposable {
@@ -28,22 +33,40 @@ export function watchInactiveTopics(options: InactiveTopicsOptions): Disposable 
 }
 
 async function deleteInactiveTopics(options: InactiveTopicsOptions): Promise<void> {
-  const { clock, topics } = options;
-  const loaded = [...topics.loaded.values()].filter(
-    ({ name }) => name.domain !== "segment" && !isSystemTopic(`${name}`),
-  );
-  await inTurns(clock, loaded, async (topic) => {
-    // A topic that was unloaded in the meantime no longer knows its clients and subscriptions.
-    if (topic.isClosing || !topic.inactivity.isOver()) return;
-    // Disconnect the consumers that have caught up.
-    await topics.delete(topic.name, true);
-    await deletePartitionedTopic(options, topic.name);
+  const { clock, topics, onError } = options;
+  await inTurns(clock, [...topics.loaded.values()], (topic) => deleteIfInactive(options, topic).catch(onError));
+}
+
+/** Deletes a topic if its policies require that now. */
+export async function deleteIfInactive(broker: TopicOwner, topic: Topic): Promise<void> {
+  // A topic that was unloaded in the meantime no longer knows its clients and subscriptions.
+  if (topic.isClosing || !topic.inactivity.isOver() || isPermanent(topic.name)) return;
+  // Disconnect the consumers that have caught up.
+  await broker.topics.delete(topic.name, true);
+  await deletePartitionedTopic(broker, topic.name);
+}
+
+/** Returns whether `deleteIfInactive` may delete a topic once it is loaded. */
+export function mayBeInactive({ name, policies, log, subscriptions, unusedMs }: UnloadedTopic): boolean {
+  const inactivity = new Inactivity({
+    clock: { monotonicMs: () => unusedMs },
+    policies: () => policies.inactiveTopics,
+    hasClients: () => policies.shadowTopics.length > 0,
+    hasSubscriptions: () => subscriptions.length > 0,
+    hasBacklog: () => subscriptions.some(({ backlogEntries }) => backlogEntries > 0),
+    retentionMinutes: () => (log.list.entryCount === 0 ? 0 : policies.retention.retentionTimeInMinutes),
   });
+  inactivity.usedAt(0);
+  return inactivity.isOver() && !isPermanent(name);
+}
+
+function isPermanent(name: TopicName): boolean {
+  return name.domain === "segment" || isSystemTopic(`${name}`);
 }
 
 /** Deletes a partitioned topic after its last partition (`brokerDeleteInactivePartitionedTopicMetadataEnabled`). */
 async function deletePartitionedTopic(
-  { settings, resources, topics }: InactiveTopicsOptions,
+  { settings, resources, topics }: TopicOwner,
   partition: TopicName,
 ): Promise<void> {
   if (!settings.brokerDeleteInactivePartitionedTopicMetadataEnabled || partition.partitionIndex < 0) return;

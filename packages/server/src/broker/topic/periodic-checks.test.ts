@@ -3,7 +3,7 @@ import { expect, test, vi } from "vitest";
 import { parseSettings } from "../settings/broker-settings.ts";
 import { AttachedFeatures } from "./attached-features.ts";
 import type { TopicHousekeeping } from "./housekeeping.ts";
-import { startPeriodicChecks } from "./periodic-checks.ts";
+import { periodicChecks, startPeriodicChecks } from "./periodic-checks.ts";
 
 test("serves clients between the checks of many topics", async () => {
   const clock = new ManualClock();
@@ -23,7 +23,12 @@ test("serves clients between the checks of many topics", async () => {
   const settings = { ...parseSettings(), retentionCheckIntervalInSeconds: 1 };
   const topics = () => [topicNamed("a"), topicNamed("b"), topicNamed("c")];
   const errors: unknown[] = [];
-  const checks = startPeriodicChecks({ clock, settings, features: [], topics, onError: (error) => errors.push(error) });
+  const checks = startPeriodicChecks({
+    clock,
+    checks: periodicChecks(clock, settings, []),
+    topics,
+    onError: (error) => errors.push(error),
+  });
 
   await clock.advance(1_000);
 

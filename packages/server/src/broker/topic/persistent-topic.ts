@@ -95,6 +95,7 @@ export class PersistentTopic implements Topic, FeatureHost {
       producersMax: () => this.#policies.maxProducers,
       perAddressMax: () => settings.maxSameAddressProducersPerTopic,
       storeEpoch: (epoch) => resources.topicEpochs.set(name, epoch),
+      onRemoved: (producer) => this.housekeeping.producerLeft(producer),
       topicEpoch,
     });
     this.#publisher = new Publisher(ledger, context, {
@@ -375,7 +376,7 @@ export class PersistentTopic implements Topic, FeatureHost {
     if (policies === undefined) return;
     const isNewTtl = policies.messageTtlSeconds !== this.#policies.messageTtlSeconds;
     this.#policies = policies;
-    if (isNewTtl) this.housekeeping.expireMessages();
+    if (isNewTtl) this.housekeeping.expireMessages().catch(retriedLater);
     this.ledger.configure(ledgerOptionsOf(this.#context.settings, this.#policies));
     if (this.#policies.encryptionRequired) this.#producers.disconnectUnencrypted();
     this.#rules.configure(this.#policies);

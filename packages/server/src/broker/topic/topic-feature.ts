@@ -6,6 +6,7 @@ import type {
   ManagedLedgerOptions,
   Position,
 } from "../../managed-ledger/index.ts";
+import type { StoredCursor, StoredLog } from "../../managed-ledger/stored-log.ts";
 import type { Destination } from "../addresses/broker-urls.ts";
 import type { BrokerError } from "../broker-error.ts";
 import type { ClusterUrls } from "../policies/cluster-migration.ts";
@@ -35,8 +36,8 @@ export interface TopicFeature {
    */
   delete?(): Promise<void>;
 
-  /** Does periodic work while the topic is loaded. See `FeatureKind.checkPeriodSeconds`. */
-  check?(): void;
+  /** Does periodic work. If it rejects, the next check tries again. See `FeatureKind.checkPeriodSeconds`. */
+  check?(): void | Promise<void>;
   /** Rejects with a `BrokerError` if a new producer must not connect. */
   admitProducer?(producerName: string | undefined): Promise<void>;
   /** Called when more entries may be readable. Called often, so this must be cheap. */
@@ -76,10 +77,25 @@ export interface FeatureKind<Feature extends TopicFeature = TopicFeature> {
   create(topic: FeatureHost): Feature;
   /** Time between two calls of `TopicFeature.check`. Default: it is not called. */
   readonly checkPeriodSeconds?: number;
+  /** Returns whether to load a topic for `TopicFeature.check`. Default: only loaded topics are checked. */
+  isCheckDue?(topic: UnloadedTopic): boolean;
   /** Returns whether the feature reserves this name of a cursor, so that no subscription can have it. */
   ownsCursor?(name: string): boolean;
   /** Returns how to open the ledger of a topic, or undefined if the topic has an ordinary one. */
   ledgerOpenerOf?(topic: TopicName): Promise<LedgerOpener | undefined>;
+}
+
+/** A stored topic that no broker has loaded. */
+export interface UnloadedTopic {
+  readonly name: TopicName;
+  readonly policies: EffectivePolicies;
+  readonly log: StoredLog;
+  /** The cursors of subscriptions. The slowest comes first. */
+  readonly subscriptions: readonly StoredCursor[];
+  /** The time for which no client has used the topic although it could have, in ms. */
+  readonly unusedMs: number;
+  /** The age that the oldest unacknowledged message can have, in ms. 0 without a backlog. */
+  readonly backlogAgeMs: number;
 }
 
 export type LedgerOpener = (name: string, options: ManagedLedgerOptions) => Promise<ManagedLedger>;

@@ -51,6 +51,8 @@ export class Topics {
   readonly #turns: TurnGate;
   /** The missing topics that are being created. */
   readonly #creating = new Set<TopicName>();
+  /** The topics that only `borrow` has asked for. */
+  readonly #borrowed = new Set<string>();
 
   constructor(options: TopicsOptions) {
     this.#options = options;
@@ -87,6 +89,7 @@ export class Topics {
    */
   load(name: TopicName, creation: TopicCreation, user: TopicUser = "client"): Promise<Topic> {
     const key = name.toString();
+    this.#borrowed.delete(key);
     const loaded = this.#loaded.get(key);
     if (loaded !== undefined) return Promise.resolve(loaded);
     const underWay = this.#loading.get(key)?.topic;
@@ -95,9 +98,42 @@ export class Topics {
     if (this.#loading.size >= maxConcurrentTopicLoadRequest) {
       return Promise.reject(new BrokerError(ServerError.TooManyRequests, "Too many topics are loading"));
     }
-    const loading = this.#load(name, creation, user).finally(() => this.#loading.delete(key));
-    this.#loading.set(key, { name, topic: loading });
-    return this.#inTime(name, loading);
+    return this.#inTime(name, this.#startLoad(name, creation, user));
+  }
+
+  #startLoad(name: TopicName, creation: TopicCreation, user: TopicUser): Promise<Topic> {
+    const key = name.toString();
+    const topic = this.#load(name, creation, user).finally(() => this.#loading.delete(key));
+    this.#loading.set(key, { name, topic });
+    return topic;
+  }
+
+  /** Returns whether a topic is loading, loaded or closing. */
+  holds(name: string): boolean {
+    return this.#loaded.has(name) || this.#loading.has(name) || this.#closing.has(name);
+  }
+
+  /**
+   * Loads a stored topic for some work, and unloads it again. Leaves the topic to any other caller that asks for it in
+   * the meantime, and then returns false. Rejects as `load` does.
+   * @param work Receives a function that returns whether the topic is still without other users.
+   */
+  async borrow(
+    name: TopicName,
+    work: (topic: PersistentTopic, isUnused: () => boolean) => Promise<void>,
+  ): Promise<boolean> {
+    const key = name.toString();
+    if (this.holds(key) || this.#borrowed.has(key)) return false;
+    const isUnused = (): boolean => this.#borrowed.has(key);
+    let topic: Topic | undefined;
+    this.#borrowed.add(key);
+    try {
+      topic = await this.#startLoad(name, "never", "client");
+      if (topic instanceof PersistentTopic && isUnused()) await work(topic, isUnused);
+      return isUnused();
+    } finally {
+      if (this.#borrowed.delete(key) && topic?.isClosing === false) await this.close(topic);
+    }
   }
 
   /**

@@ -32,9 +32,9 @@ export class AckState {
     return this.#markDeleted;
   }
 
-  /** Number of acknowledged entries after `markDeleted`. */
-  get ackedAbove(): number {
-    return this.#acked.count;
+  /** Number of unacknowledged entries. */
+  get backlogEntries(): number {
+    return Math.max(0, this.#list.count(this.#markDeleted, this.#list.lastEntry()) - this.#acked.count);
   }
 
   hasMoreRangesThan(max: number): boolean {

@@ -19,10 +19,14 @@ export interface CursorPersisterOptions {
   onFenced(error: ManagedLedgerError): void;
 }
 
+/** Time without a write after which a cursor deletes its earlier states, in ms. */
+const IDLE_MS = 10 * 60_000;
+
 /** Stores a cursor's state after each change, but at most once per interval. */
 export class CursorPersister {
   readonly #options: CursorPersisterOptions;
   readonly #serial = new Serial();
+  readonly #openedMs: number;
   #state: "clean" | "dirty" | "closed" | "abandoned" = "clean";
   #timer: Timer | undefined;
   /** Set while the timer waits longer than the interval. A change from this time on is stored at once. */
@@ -33,6 +37,7 @@ export class CursorPersister {
 
   constructor(options: CursorPersisterOptions) {
     this.#options = options;
+    this.#openedMs = options.clock.monotonicMs();
   }
 
   changed(): void {
@@ -58,6 +63,16 @@ export class CursorPersister {
         throw new ManagedLedgerError("Closed", "cannot store the latest acknowledgements: the cursor is closed");
       const isInherited = this.#state === "clean" && this.#options.store.isInherited;
       if (this.#state === "dirty" || isInherited) await this.#save();
+    });
+  }
+
+  /** Moves the state of an idle cursor to a new ledger, if its ledger has many earlier states. */
+  async dropHistory(): Promise<void> {
+    const { store, clock } = this.#options;
+    if (!store.hasHistory || clock.monotonicMs() - Math.max(this.#lastSaveMs, this.#openedMs) < IDLE_MS) return;
+    await this.#serial.run(async () => {
+      if (this.#state !== "clean" || !store.hasHistory) return;
+      await this.#save("new").finally(() => this.#retryLater());
     });
   }
 
@@ -97,11 +112,11 @@ export class CursorPersister {
     });
   }
 
-  async #save(): Promise<void> {
+  async #save(ledger?: "new"): Promise<void> {
     this.#state = "clean";
     this.#lastSaveMs = this.#options.clock.monotonicMs();
     try {
-      await this.#options.store.save(this.#options.record());
+      await this.#options.store.save(this.#options.record(), ledger);
     } catch (error) {
       if (error instanceof ManagedLedgerError && error.code === "Fenced") this.#fenced(error);
       else if (this.#state === "clean") this.#state = "dirty";

@@ -136,6 +136,11 @@ export class CursorRegistry {
     return slowest;
   }
 
+  /** Deletes the earlier states of the cursors that have not changed for a while. */
+  async dropHistory(): Promise<void> {
+    for (const cursor of this.cursors.values()) if (cursor.storage?.hasHistory) await cursor.dropHistory();
+  }
+
   abandon(): void {
     for (const cursor of this.cursors.values()) cursor.abandon();
   }

@@ -14,6 +14,8 @@ import type { CursorMetadata, CursorRecord } from "./cursor-record.ts";
  * ledger.
  */
 const RUNS_IN_METADATA_MAX = 1_000;
+/** The bytes of earlier states that the ledger of a cursor can have while it is in use, and while it is idle. */
+const HISTORY_BYTES_MAX = { used: 8 * 1024 * 1024, idle: 4 * 1024 };
 
 export interface CursorStoreOptions {
   ledgerName: string;
@@ -46,6 +48,8 @@ export class CursorStore {
   #version = -1;
   #ledgerId = -1;
   #writer: LedgerWriter | undefined;
+  /** The bytes that `#writer` has appended after its first entry. */
+  #historyBytes = 0;
   /** The value of the last write to the metadata if the result of that write is unknown. */
   #unconfirmedPut: Uint8Array | undefined;
 
@@ -69,6 +73,11 @@ export class CursorStore {
    */
   get isInherited(): boolean {
     return this.#ledgerId >= 0 && this.#writer === undefined;
+  }
+
+  /** Whether a new ledger would free space. */
+  get hasHistory(): boolean {
+    return this.isInherited || this.#historyBytes > HISTORY_BYTES_MAX.idle;
   }
 
   /**
@@ -96,13 +105,13 @@ export class CursorStore {
     await this.#put({ cursorsLedgerId: -1, record });
   }
 
-  async save(record: CursorRecord): Promise<void> {
+  async save(record: CursorRecord, ledger?: "new"): Promise<void> {
     // Create a new ledger if the last write to the metadata is unconfirmed. The metadata may name a different ledger,
     // and the next owner would not read the current one.
     const writer = this.#unconfirmedPut === undefined ? this.#writer : undefined;
-    if (writer !== undefined && !this.#isFull(writer)) {
+    if (writer !== undefined && ledger !== "new" && !this.#isFull(writer)) {
       try {
-        await append(writer, record);
+        this.#historyBytes += await append(writer, record);
         this.ledgerWrites++;
         return;
       } catch (error) {
@@ -116,6 +125,7 @@ export class CursorStore {
 
   /** Returns whether a ledger must be replaced because of its size or age. */
   #isFull({ lastConfirmed, metadata }: LedgerWriter): boolean {
+    if (this.#historyBytes > HISTORY_BYTES_MAX.used) return true;
     const { clock, settings } = this.#options;
     const { cursorMaxEntriesPerLedger, cursorRolloverMs } = settings();
     return lastConfirmed + 1 >= cursorMaxEntriesPerLedger || clock.now() - metadata.createdMs >= cursorRolloverMs;
@@ -194,6 +204,7 @@ export class CursorStore {
     }
     const old = this.#writer;
     this.#writer = writer;
+    this.#historyBytes = 0;
     this.#ledgerId = writer?.ledgerId ?? -1;
     this.#dropLedger(before);
     // Only abandon the writer. Its ledger is deleted, so it does not need to be closed.
@@ -248,8 +259,10 @@ function equal(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && a.every((byte, i) => byte === b[i]);
 }
 
-function append(writer: LedgerWriter, record: CursorRecord): Promise<void> {
+/** Returns the size of the entry in bytes. */
+function append(writer: LedgerWriter, record: CursorRecord): Promise<number> {
+  const entry = encodeJson(record);
   return new Promise((resolve, reject) => {
-    writer.append(encodeJson(record), { onAcknowledged: () => resolve(), onFailed: reject });
+    writer.append(entry, { onAcknowledged: () => resolve(entry.length), onFailed: reject });
   });
 }

@@ -5,6 +5,7 @@ import type {
   AcknowledgeOutcome,
   AckSet,
   BatchAcks,
+  DerivedState,
   ManagedCursor,
   ManagedLedger,
   PositionRange,
@@ -63,6 +64,7 @@ export class LedgerCursor implements ManagedCursor {
   readonly #acks: AckState;
   readonly #persister: CursorPersister | undefined;
   #properties: Readonly<Record<string, string>>;
+  #derivedState: (() => DerivedState) | undefined;
   #readLedgerId = -1;
   #readEntryId = 0;
   /** Incremented when the read position moves during a read, so that the read's result is discarded. */
@@ -118,8 +120,7 @@ export class LedgerCursor implements ManagedCursor {
   }
 
   get backlogEntries(): number {
-    const behind = this.#host.list.count(this.markDeleted, this.#host.list.lastEntry());
-    return Math.max(0, behind - this.#acks.ackedAbove);
+    return this.#acks.backlogEntries;
   }
 
   get deletedRanges(): readonly PositionRange[] {
@@ -263,8 +264,17 @@ export class LedgerCursor implements ManagedCursor {
     await this.#persister?.flush();
   }
 
+  storeFrom(state: () => DerivedState): void {
+    this.#derivedState = state;
+  }
+
   async flush(): Promise<void> {
+    if (this.#derivedState !== undefined) this.#persister?.changed();
     await this.#persister?.flush();
+  }
+
+  async dropHistory(): Promise<void> {
+    await this.#persister?.dropHistory();
   }
 
   async close(): Promise<void> {
@@ -292,12 +302,16 @@ export class LedgerCursor implements ManagedCursor {
     this.#acks.leaveDeletedLedgers();
     if (before !== this.markDeleted) {
       this.#skipAcknowledged();
-      this.#persister?.changed();
-      this.#acknowledgedListener?.();
+      this.#moved();
     }
   }
 
   record(): CursorRecord {
+    if (this.#derivedState !== undefined) {
+      const { position, properties } = this.#derivedState();
+      this.#properties = properties;
+      return { markDeleted: position, acked: [], partial: [], properties, lastActiveMs: this.#lastActiveMs };
+    }
     // List the fields, because a spread with further fields is much slower.
     const { markDeleted, acked, partial } = this.#acks.record(this.#host.cursorSettings.maxRangesToPersist);
     return { markDeleted, acked, partial, properties: this.#properties, lastActiveMs: this.#lastActiveMs };
@@ -319,7 +333,11 @@ export class LedgerCursor implements ManagedCursor {
       this.#skipAcknowledged();
       if (this.durable) this.#reportConsumed(before, mark);
     }
-    this.#persister?.changed();
+    this.#moved();
+  }
+
+  #moved(): void {
+    if (this.#derivedState === undefined) this.#persister?.changed();
     this.#acknowledgedListener?.();
   }
 

@@ -24,6 +24,10 @@ class NoTieredLedgers implements TieredLedgers {
   readonly lastSuccessMs = 0;
   readonly lastFailureMs = 0;
 
+  async catchUp(): Promise<void> {
+    // Only the source offloads ledgers.
+  }
+
   offloadBefore(): boolean {
     this.status = {
       status: "ERROR",
@@ -124,7 +128,8 @@ export class ShadowManagedLedger extends ReadableLedger implements ManagedLedger
   }
 
   async trim(): Promise<void> {
-    // Only the source deletes ledgers.
+    // Only the source deletes ledgers with entries.
+    await this.registry.dropHistory();
   }
 
   async truncate(): Promise<void> {

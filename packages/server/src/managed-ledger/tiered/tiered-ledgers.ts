@@ -29,7 +29,9 @@ export class TopicTieredLedgers implements TieredLedgers {
   #run: Promise<void> | undefined;
   #retry: Timer | undefined;
   #deletion: Timer | undefined;
-  #isDeleting = false;
+  #deleting: Promise<void> | undefined;
+  /** Whether `#deletion` waits after a failure. */
+  #hasDeletionFailed = false;
 
   constructor(options: TieredContext) {
     this.#options = options;
@@ -38,8 +40,7 @@ export class TopicTieredLedgers implements TieredLedgers {
   }
 
   get offloadedBytes(): number {
-    const { slots } = this.#options.list;
-    return slots.reduce((sum, { offload, sizeBytes }) => (offload?.complete === true ? sum + sizeBytes : sum), 0);
+    return offloadedBytesOf(this.#options.list.slots);
   }
 
   offloadBefore(position: Position): boolean {
@@ -61,6 +62,15 @@ export class TopicTieredLedgers implements TieredLedgers {
       }
     });
     return true;
+  }
+
+  async catchUp(): Promise<void> {
+    const { list, clock, settings } = this.#options;
+    if (this.#retry === undefined && !this.#closing.signal.aborted) this.offloadByThreshold();
+    while (this.#run !== undefined) await this.#run;
+    const isDue = (slot: LedgerSlot): boolean => isPastLag(slot, settings(), clock.now());
+    if (!this.#hasDeletionFailed && !this.#closing.signal.aborted && list.slots.some(isDue)) this.#startDeletion();
+    await this.#deleting;
   }
 
   /** Offloads the ledgers that the thresholds select, and those whose copy is damaged. If this fails, tries again later. */
@@ -121,12 +131,12 @@ export class TopicTieredLedgers implements TieredLedgers {
   /** Deletes the bookies' copies whose lag has passed, and sets a timer for the next one. */
   deleteWhenDue(): void {
     this.#deletion?.cancel();
-    if (this.#closing.signal.aborted || this.#isDeleting) return;
+    if (this.#closing.signal.aborted || this.#deleting !== undefined) return;
     const { list, clock, settings } = this.#options;
     const changes = list.slots.flatMap((slot) => (this.#isWaiting(slot) ? [slot.offload?.changedMs ?? 0] : []));
     if (changes.length === 0) return;
     const dueMs = Math.min(...changes) + settings().deletionLagMs;
-    this.#deletion = clock.setTimer(Math.max(0, dueMs - clock.now()), () => this.#deleteFromBookies());
+    this.#deletion = clock.setTimer(Math.max(0, dueMs - clock.now()), () => this.#startDeletion());
   }
 
   /** Stores that the copies of ledgers can be deleted as soon as the topic no longer lists these ledgers. */
@@ -181,11 +191,14 @@ export class TopicTieredLedgers implements TieredLedgers {
         if (!canRetry || left === 0 || this.#closing.signal.aborted) throw error;
       }
       await new Promise<void>((resolve) => {
-        const timer = clock.setTimer(backoff.nextMs(), resolve);
-        this.#closing.signal.addEventListener("abort", () => {
+        const { signal } = this.#closing;
+        const end = (): void => {
+          signal.removeEventListener("abort", end);
           timer.cancel();
           resolve();
-        });
+        };
+        const timer = clock.setTimer(backoff.nextMs(), end);
+        signal.addEventListener("abort", end);
       });
     }
   }
@@ -223,16 +236,19 @@ export class TopicTieredLedgers implements TieredLedgers {
     return offload?.complete === true && !offload.bookkeeperDeleted && !this.#damaged.has(ledgerId);
   }
 
-  /** Deletes the bookies' copies that are due. If this fails for a ledger, continues with the next one. */
-  async #deleteFromBookies(): Promise<void> {
+  #startDeletion(): void {
+    this.#deletion?.cancel();
+    this.#deleting ??= this.#deleteFromBookies().then((isComplete) => this.#deletionEnded(isComplete));
+  }
+
+  /** Deletes the bookies' copies that are due, and returns whether none has failed. Continues after a failure. */
+  async #deleteFromBookies(): Promise<boolean> {
     const { list, clock, settings } = this.#options;
-    const { deletionLagMs } = settings();
     let isComplete = true;
-    this.#isDeleting = true;
     for (const slot of [...list.slots]) {
       const { ledgerId, offload } = slot;
       if (offload === undefined || !this.#isWaiting(slot)) continue;
-      if (clock.now() - offload.changedMs < deletionLagMs) continue;
+      if (!isPastLag(slot, settings(), clock.now())) continue;
       try {
         await deleteFromBookies(this.#options, ledgerId, offload, this.#closing.signal);
       } catch (error) {
@@ -243,11 +259,19 @@ export class TopicTieredLedgers implements TieredLedgers {
         if (!this.#checkFailed(ledgerId, error)) break;
       }
     }
-    this.#isDeleting = false;
+    return isComplete;
+  }
+
+  #deletionEnded(isComplete: boolean): void {
+    this.#deleting = undefined;
+    this.#hasDeletionFailed = !isComplete;
     if (isComplete && this.#damaged.size === 0) this.#checkBackoff.reset();
-    if (isComplete || this.#closing.signal.aborted) return this.deleteWhenDue();
+    if (isComplete || this.#closing.signal.aborted) {
+      this.deleteWhenDue();
+      return;
+    }
     const delayMs = this.#checkBackoff.nextMs();
-    this.#deletion = clock.setTimer(delayMs, () => this.#deleteFromBookies());
+    this.#deletion = this.#options.clock.setTimer(delayMs, () => this.#startDeletion());
     if (this.#damaged.size > 0) this.#retryAfter(delayMs);
   }
 
@@ -258,6 +282,21 @@ export class TopicTieredLedgers implements TieredLedgers {
     if (code === "ObjectDamaged" || code === "ObjectNotFound") this.#damaged.add(ledgerId);
     return !(error instanceof ManagedLedgerError);
   }
+}
+
+export function offloadedBytesOf(slots: readonly LedgerSlot[]): number {
+  return slots.reduce((sum, { offload, sizeBytes }) => (offload?.complete === true ? sum + sizeBytes : sum), 0);
+}
+
+/** Returns whether ledgers have to be offloaded, or have copies to delete. */
+export function isOffloadDue(slots: readonly LedgerSlot[], options: OffloadOptions, nowMs: number): boolean {
+  if (slots.some((slot) => slot.offload?.complete === false || isPastLag(slot, options, nowMs))) return true;
+  return options.target !== undefined && ledgersOverThreshold(slots, options, nowMs).length > 0;
+}
+
+/** Returns whether the bookies have kept an offloaded ledger for long enough. */
+function isPastLag({ offload }: LedgerSlot, { deletionLagMs }: OffloadOptions, nowMs: number): boolean {
+  return offload?.complete === true && !offload.bookkeeperDeleted && nowMs - offload.changedMs >= deletionLagMs;
 }
 
 /**

@@ -1,5 +1,6 @@
 import { COMPACTION_CURSOR, isSystemTopic } from "@pulsewire/protocol";
 import { gauge, type Series } from "./series.ts";
+import { backlogOf, type StorageStats } from "./storage-series.ts";
 import type { TopicSample } from "./topic-series.ts";
 
 /** The sums of all topics. */
@@ -24,22 +25,23 @@ export class BrokerTotals {
   evictionsBySize = 0;
   evictionsByAge = 0;
 
-  add({ topic, stats, rates }: TopicSample): void {
-    this.topics++;
+  addStored(stats: StorageStats): void {
     this.subscriptions += stats.subscriptions.size;
+    this.msgBacklog += backlogOf(stats);
+    this.storedBytes += stats.storedBytes;
+    this.storageSize += stats.storageSize;
+  }
+
+  addLoaded({ topic, stats, rates }: TopicSample): void {
+    this.topics++;
     this.producers += stats.publishers.length;
-    for (const { consumers, msgBacklog } of stats.subscriptions.values()) {
-      this.consumers += consumers.length;
-      this.msgBacklog += msgBacklog;
-    }
+    for (const { consumers } of stats.subscriptions.values()) this.consumers += consumers.length;
     this.msgRateIn += rates.msgRateIn;
     this.msgRateOut += rates.msgRateOut;
     this.msgThroughputIn += rates.msgThroughputIn;
     this.msgThroughputOut += rates.msgThroughputOut;
     this.entryRateIn += rates.entryRateIn;
     this.entryReadRate += rates.entryReadRate;
-    this.storedBytes += stats.storedBytes;
-    this.storageSize += stats.storageSize;
     this[isSystemTopic(topic) ? "systemBytesIn" : "bytesIn"] += stats.bytesInCounter;
     const systemBytesOut = stats.subscriptions.get(COMPACTION_CURSOR)?.bytesOutCounter ?? 0;
     this.systemBytesOut += systemBytesOut;

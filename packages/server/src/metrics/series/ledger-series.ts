@@ -1,4 +1,5 @@
 import { gauge, type Series } from "./series.ts";
+import { backlogOf, type StorageStats } from "./storage-series.ts";
 import type { TopicSample } from "./topic-series.ts";
 
 /** The managed ledgers of a namespace. */
@@ -15,16 +16,20 @@ export class NamespaceLedgers {
   readonly sizes: number[] = new Array(9).fill(0);
   readonly latencies: number[] = new Array(10).fill(0);
 
-  add({ stats, rates }: TopicSample): void {
-    this.topics++;
+  addStored(stats: StorageStats): void {
     if (!stats.persistent) return;
     this.count++;
+    this.msgBacklog += backlogOf(stats);
+    this.storageSize += stats.storageSize;
+  }
+
+  addLoaded({ stats, rates }: TopicSample): void {
+    this.topics++;
+    if (!stats.persistent) return;
     this.bytesRate += rates.msgThroughputIn;
     this.storedBytesRate +=
       rates.msgThroughputIn * (stats.storageSize === 0 ? 1 : stats.storedBytes / stats.storageSize);
     this.entryRate += rates.entryRateIn;
-    for (const { msgBacklog } of stats.subscriptions.values()) this.msgBacklog += msgBacklog;
-    this.storageSize += stats.storageSize;
     for (const [i, count] of rates.sizes.counts.entries()) (this.sizes[i] as number) += count;
     for (const [i, count] of rates.latencies.counts.entries()) (this.latencies[i] as number) += count;
   }

@@ -16,7 +16,6 @@ const BYTE_EVENTS = "Times that deliveries waited for a dispatch rate in bytes";
 
 /** Metrics of a subscription, with the label `subscription` and those of its topic. */
 export const SUBSCRIPTION_SERIES: readonly Series<Subscription>[] = [
-  gauge("pulsar_subscription_back_log", "Unacknowledged entries", ({ stats }) => stats.msgBacklog),
   gauge(
     "pulsar_subscription_back_log_no_delayed",
     "Unacknowledged entries that are due",

@@ -1,21 +1,18 @@
 import type { CompactionStats, TopicStats } from "../../broker/topic/topic-statistics.ts";
 import type { TopicRates } from "../rate-sampler.ts";
 import { gauge, type Series } from "./series.ts";
+import type { StorageSample } from "./storage-series.ts";
 
-/** The statistics of a topic. */
-export interface TopicSample {
-  readonly namespace: string;
-  readonly topic: string;
+/** The statistics of a loaded topic. */
+export interface TopicSample extends StorageSample {
   readonly stats: TopicStats;
   readonly rates: TopicRates;
-  /** Additional labels from the properties of the topic. Default: none. */
-  readonly labels?: Readonly<Record<string, string>>;
 }
 
 const SIZES = ["128", "512", "1_kb", "2_kb", "4_kb", "16_kb", "100_kb", "1_mb", "overflow"];
 const LATENCIES = ["le_0_5", "le_1", "le_5", "le_10", "le_20", "le_50", "le_100", "le_200", "le_1000", "overflow"];
 
-function sum(stats: TopicStats, of: (subscription: { msgBacklog: number; consumers: readonly unknown[] }) => number) {
+function sum(stats: TopicStats, of: (subscription: { consumers: readonly unknown[] }) => number) {
   let total = 0;
   for (const subscription of stats.subscriptions.values()) total += of(subscription);
   return total;
@@ -50,9 +47,8 @@ function compactionSeries(): Series<TopicSample>[] {
   ];
 }
 
-/** Metrics of a topic, with the labels `cluster`, `namespace` and `topic`. */
+/** Metrics of a loaded topic, with the labels `cluster`, `namespace` and `topic`. */
 export const TOPIC_SERIES: readonly Series<TopicSample>[] = [
-  gauge("pulsar_subscriptions_count", "Subscriptions", ({ stats }) => stats.subscriptions.size),
   gauge("pulsar_producers_count", "Connected producers", ({ stats }) => stats.publishers.length),
   gauge("pulsar_consumers_count", "Connected consumers", ({ stats }) => sum(stats, (s) => s.consumers.length)),
   gauge("pulsar_rate_in", "Messages published per second", ({ rates }) => rates.msgRateIn),
@@ -68,16 +64,6 @@ export const TOPIC_SERIES: readonly Series<TopicSample>[] = [
     "pulsar_publish_rate_limit_times",
     "Times that producers had to wait",
     ({ stats }) => stats.publishRateLimitedTimes,
-  ),
-  gauge("pulsar_msg_backlog", "Unacknowledged entries of all subscriptions", ({ stats }) =>
-    sum(stats, (s) => s.msgBacklog),
-  ),
-  gauge("pulsar_storage_size", "Stored bytes, including all copies", ({ stats }) => stats.storedBytes),
-  gauge("pulsar_storage_logical_size", "Stored bytes of one copy", ({ stats }) => stats.storageSize),
-  gauge(
-    "pulsar_storage_backlog_size",
-    "Stored bytes from the first ledger that the slowest subscription needs",
-    ({ stats }) => stats.backlogSize,
   ),
   gauge(
     "pulsar_storage_backlog_age_seconds",
@@ -106,7 +92,6 @@ export const TOPIC_SERIES: readonly Series<TopicSample>[] = [
     ({ stats }) => stats.backlog?.evictionsByAge ?? 0,
     'quota_type="time"',
   ),
-  gauge("pulsar_storage_offloaded_size", "Bytes in tiered storage", ({ stats }) => stats.offloadedStorageSize),
   gauge("pulsar_txn_tb_active_total", "Open transactions", ({ stats }) => stats.transactions?.ongoing ?? 0),
   gauge("pulsar_txn_tb_committed_total", "Committed transactions", ({ stats }) => stats.transactions?.committed ?? 0),
   gauge("pulsar_txn_tb_aborted_total", "Aborted transactions", ({ stats }) => stats.transactions?.aborted ?? 0),

@@ -1,6 +1,6 @@
 import { COMPACTION_CURSOR, ServerError } from "@pulsewire/protocol";
 import type { Clock, Codec } from "@pulsewire/runtime";
-import { comparePositions, EARLIEST_POSITION } from "../../../managed-ledger/index.ts";
+import { comparePositions, EARLIEST_POSITION, type LedgerInfo, type Position } from "../../../managed-ledger/index.ts";
 import { BrokerError } from "../../broker-error.ts";
 import { bytesAfter } from "../../limits/backlog-size.ts";
 import type { EffectivePolicies } from "../../policies/effective-policies.ts";
@@ -31,7 +31,22 @@ export function compactionFeature(context: CompactionContext): FeatureKind<Topic
     isNeeded: ({ policies, ledger }) => policies.compactionThresholdBytes > 0 || ledger.compacted.record !== undefined,
     create: (topic) => new TopicCompaction(topic, context),
     checkPeriodSeconds: context.settings.brokerServiceCompactionMonitorIntervalInSeconds,
+    isCheckDue: ({ policies, log }) =>
+      isOverThreshold(
+        policies,
+        log.list.slots,
+        log.cursors.find(({ name }) => name === COMPACTION_CURSOR)?.markDeleted,
+      ),
   };
+}
+
+/** Returns whether the messages after the compacted ones exceed the threshold. */
+function isOverThreshold(
+  { compactionThresholdBytes: thresholdBytes }: EffectivePolicies,
+  ledgers: readonly LedgerInfo[],
+  compacted: Position = EARLIEST_POSITION,
+): boolean {
+  return thresholdBytes > 0 && bytesAfter(ledgers, compacted) > thresholdBytes;
 }
 
 /** The state of a topic that has not been compacted since it was loaded. */
@@ -84,14 +99,14 @@ export class TopicCompaction implements TopicFeature {
     this.#running = this.#run();
   }
 
-  /** Starts a compaction if the uncompacted messages exceed the threshold. */
-  check(): void {
-    const { ledger, isOpen, policies } = this.#topic;
-    const thresholdBytes = policies.compactionThresholdBytes;
-    if (!isOpen || thresholdBytes <= 0 || this.#status.status === "RUNNING") return;
-    const done = ledger.cursors.get(COMPACTION_CURSOR)?.markDeleted;
-    const bytes = done === undefined ? ledger.sizeBytes : bytesAfter(ledger.ledgers, done);
-    if (bytes > thresholdBytes) this.start();
+  /** Compacts the topic if the uncompacted messages exceed the threshold. */
+  async check(): Promise<void> {
+    const { ledger, isOpen, policies, name } = this.#topic;
+    if (!isOpen || !isOverThreshold(policies, ledger.ledgers, ledger.cursors.get(COMPACTION_CURSOR)?.markDeleted))
+      return;
+    if (this.#status.status !== "RUNNING") this.start();
+    await this.#running;
+    if (this.#status.status === "ERROR") throw new Error(`Cannot compact ${name}: ${this.#status.lastError}`);
   }
 
   /**

@@ -6,7 +6,13 @@ import { bytesAfter, positionBefore } from "../../limits/backlog-size.ts";
 import type { BacklogQuota, BacklogQuotas } from "../../policies/policies.ts";
 import type { BrokerSettings } from "../../settings/broker-settings.ts";
 import { retriedLater } from "../../topic/retried-later.ts";
-import type { BacklogHolder, FeatureHost, FeatureKind, TopicFeature } from "../../topic/topic-feature.ts";
+import type {
+  BacklogHolder,
+  FeatureHost,
+  FeatureKind,
+  TopicFeature,
+  UnloadedTopic,
+} from "../../topic/topic-feature.ts";
 import type { BacklogStats, TopicStats } from "../../topic/topic-statistics.ts";
 
 /** Share of the quota that remains after messages were evicted. */
@@ -21,7 +27,17 @@ export function quotaFeature(clock: Clock, settings: BrokerSettings): FeatureKin
       backlogQuotas.destination_storage.limitSize !== NO_LIMIT || backlogQuotas.message_age.limitTime !== NO_LIMIT,
     create: (topic) => new TopicQuotas(topic, clock, settings),
     checkPeriodSeconds: settings.backlogQuotaCheckIntervalInSeconds,
+    isCheckDue: (topic) => settings.backlogQuotaCheckEnabled && hasMessagesToEvict(topic),
   };
+}
+
+function hasMessagesToEvict({ policies, log, subscriptions: [slowest], backlogAgeMs }: UnloadedTopic): boolean {
+  if (slowest === undefined || slowest.backlogEntries === 0) return false;
+  const { destination_storage: size, message_age: age } = policies.backlogQuotas;
+  if (!stopsProducers(age) && age.limitTime > 0 && backlogAgeMs > age.limitTime * 1000) return true;
+  return (
+    !stopsProducers(size) && size.limitSize >= 0 && bytesAfter(log.list.slots, slowest.markDeleted) >= size.limitSize
+  );
 }
 
 /**
@@ -47,8 +63,8 @@ export class TopicQuotas implements TopicFeature {
     for (const { quota } of await this.#exceeded()) if (stopsProducers(quota)) throw quotaError(quota);
   }
 
-  check(): void {
-    if (this.#settings.backlogQuotaCheckEnabled) this.enforce();
+  async check(): Promise<void> {
+    if (this.#settings.backlogQuotaCheckEnabled && this.#topic.isOpen) await this.#enforce();
   }
 
   /** Applies the actions of the quotas that the backlog exceeds, in the background. */

@@ -6,6 +6,7 @@ import { ownerOf, type Peer } from "../../ownership/owner-of.ts";
 import type { PartitionedTopics } from "../../resources/partitioned-topics.ts";
 import type { BrokerSettings } from "../../settings/broker-settings.ts";
 import { type TransactionAction, type TransactionId, transactionNotFound } from "../../subscription/transaction-id.ts";
+import { retriedLater } from "../../topic/retried-later.ts";
 import type { Topics } from "../../topic/topics.ts";
 import type { BrokerFeature } from "../broker-feature.ts";
 import type { TransactionCoordinator } from "./coordinator.ts";
@@ -45,6 +46,7 @@ export class BrokerTransactions implements BrokerFeature, TopicTransactionContex
   readonly logs: TransactionLogs;
   readonly #broker: TransactionBroker;
   readonly #settings: BrokerSettings;
+  readonly #clock: Clock;
 
   constructor({
     broker,
@@ -57,6 +59,7 @@ export class BrokerTransactions implements BrokerFeature, TopicTransactionContex
   }: BrokerTransactionsOptions) {
     this.#broker = broker;
     this.#settings = settings;
+    this.#clock = clock;
     this.logs = new TransactionLogs(ledgers, settings);
     const { logs } = this;
     this.coordinators = new TransactionCoordinators({
@@ -68,6 +71,14 @@ export class BrokerTransactions implements BrokerFeature, TopicTransactionContex
       checkOwnership,
       onError,
     });
+  }
+
+  /** Trims the logs of the coordinators regularly. */
+  start(): Disposable {
+    const ticker = this.#clock.setTicker(this.#settings.retentionCheckIntervalInSeconds * 1000, () => {
+      for (const { ledger } of this.coordinators.loaded.values()) ledger.trim().catch(retriedLater);
+    });
+    return { [Symbol.dispose]: () => ticker.cancel() };
   }
 
   leave(): Promise<void> {

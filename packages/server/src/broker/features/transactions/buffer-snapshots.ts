@@ -5,12 +5,17 @@ import {
   type ManagedLedger,
   type Position,
 } from "../../../managed-ledger/index.ts";
+import { bytesAfter } from "../../limits/backlog-size.ts";
 import type { TransactionSettings } from "../../settings/transaction-settings.ts";
 
 /** The cursor that stores the snapshots. It exists only if the topic has been used in a transaction. */
 export const TRANSACTION_CURSOR = "pulsar.transactions";
 
 const PROPERTY = "finished";
+/** The approximate size of an aborted transaction in a snapshot, in bytes. */
+const ABORTED_BYTES = 100;
+/** The size up to which a snapshot is always worth storing, in bytes. */
+const SMALL_BYTES = 1000;
 
 /** What a topic has to know about transactions whose messages it does not read again when it loads. */
 export interface BufferSnapshot {
@@ -24,8 +29,8 @@ export interface BufferSnapshot {
 export interface CurrentState {
   /** The last entry that the topic does not have to read again. */
   readonly position: Position;
-  /** Changes whenever the snapshot does. */
-  readonly changes: number;
+  /** Number of aborted transactions. */
+  readonly aborted: number;
   snapshot(): BufferSnapshot;
 }
 
@@ -39,6 +44,9 @@ export interface BufferSnapshotsOptions {
 /**
  * Stores the finished transactions of a topic in the properties of a cursor. The position of the cursor is the last
  * entry that the snapshot covers. When the topic loads, it reads only the later entries.
+ *
+ * A snapshot contains all aborted transactions whose messages are still stored. So a large one is only written again
+ * when the topic has grown by its size, has started another ledger, or closes.
  */
 export class BufferSnapshots {
   readonly #options: BufferSnapshotsOptions;
@@ -48,8 +56,8 @@ export class BufferSnapshots {
   #watch: Disposable | undefined;
   #finishedSince = 0;
   #savedMs = 0;
-  /** `CurrentState.changes` of the stored snapshot. */
-  #storedChanges = 0;
+  /** What the stored snapshot covers. Undefined before `start`. */
+  #stored: Pick<CurrentState, "position" | "aborted"> | undefined;
 
   constructor(options: BufferSnapshotsOptions) {
     this.#options = options;
@@ -89,7 +97,16 @@ export class BufferSnapshots {
 
   /** Starts to store snapshots when the topic changes. */
   start(): void {
-    this.#watch ??= this.#options.ledger.onAdvance(() => this.#saveLater());
+    const { ledger, current } = this.#options;
+    const cursor = this.#cursor as ManagedCursor;
+    this.#stored = { position: cursor.markDeleted, aborted: current().aborted };
+    cursor.storeFrom(() => {
+      const { position, snapshot } = current();
+      const finished = snapshot();
+      const isEmpty = finished.aborted.length + finished.committed.length === 0;
+      return { position, properties: isEmpty ? {} : { [PROPERTY]: JSON.stringify(finished) } };
+    });
+    this.#watch ??= ledger.onAdvance(() => this.#saveLater());
   }
 
   /** Called when a transaction has finished. */
@@ -98,20 +115,27 @@ export class BufferSnapshots {
     if (this.#finishedSince >= this.#options.settings.transactionBufferSnapshotMaxTransactionCount) this.#saveNow();
   }
 
+  /** Releases the entries of finished transactions, and stores a snapshot if that pays. Rejects with a `ManagedLedgerError`. */
+  async update(): Promise<void> {
+    const cursor = this.#cursor;
+    const stored = this.#stored;
+    if (cursor === undefined || stored === undefined) return;
+    const { ledger, current } = this.#options;
+    const { position, aborted } = current();
+    this.#finishedSince = 0;
+    if (comparePositions(position, cursor.markDeleted) > 0) cursor.acknowledgeCumulative(position);
+    const grownBytes = bytesAfter(ledger.ledgers, stored.position) - bytesAfter(ledger.ledgers, position);
+    // The next owner should not need a closed ledger, which can be in tiered storage.
+    const isInClosedLedger = ledger.nextPosition(stored.position).ledgerId !== ledger.ledgers.at(-1)?.ledgerId;
+    const hasGrown = grownBytes > 0 && (isInClosedLedger || aborted * ABORTED_BYTES <= grownBytes + SMALL_BYTES);
+    if (hasGrown || aborted < stored.aborted / 2) await this.save();
+  }
+
   /** Stores a snapshot. Rejects with a `ManagedLedgerError`. */
   async save(): Promise<void> {
-    const cursor = this.#cursor;
-    if (cursor === undefined) return;
-    this.#finishedSince = 0;
-    const { changes, position, snapshot } = this.#options.current();
-    // Store the properties first. If the broker crashes in between, the topic reads more entries than necessary, which
-    // has no effect on the result.
-    if (changes !== this.#storedChanges) {
-      await cursor.setProperties({ [PROPERTY]: JSON.stringify(snapshot()) });
-      this.#storedChanges = changes;
-    }
-    if (comparePositions(position, cursor.markDeleted) > 0) cursor.acknowledgeCumulative(position);
-    await cursor.flush();
+    const { position, aborted } = this.#options.current();
+    await this.#cursor?.flush();
+    this.#stored = { position, aborted };
     this.#savedMs = this.#options.clock.now();
   }
 
@@ -128,7 +152,7 @@ export class BufferSnapshots {
   #saveNow(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
-    // Ignore a failure, because the next snapshot replaces this one.
-    this.save().catch(() => undefined);
+    // Ignore a failure, because the periodic check tries again.
+    this.update().catch(() => undefined);
   }
 }

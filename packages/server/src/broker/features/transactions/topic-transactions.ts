@@ -72,6 +72,9 @@ export function transactionFeature(options: TopicTransactionsOptions): FeatureKi
     isNeeded: ({ ledger }) => ledger.cursors.has(TRANSACTION_CURSOR),
     create: (topic) => new TopicTransactions(topic, options),
     ownsCursor: (name) => name === TRANSACTION_CURSOR,
+    checkPeriodSeconds: options.settings.retentionCheckIntervalInSeconds,
+    isCheckDue: ({ log }) =>
+      log.cursors.some(({ name, backlogEntries }) => name === TRANSACTION_CURSOR && backlogEntries > 0),
   };
 }
 
@@ -148,6 +151,11 @@ export class TopicTransactions implements TopicFeature, TransactionHooks {
     await this.messages.recover();
     await this.acks.recover();
     this.recovered = { startMs, endMs: this.#options.clock.now() };
+  }
+
+  async check(): Promise<void> {
+    await this.messages.snapshots.update();
+    await this.acks.ledger?.trim();
   }
 
   /** Prepares the topic for transactions. Rejects with a `ManagedLedgerError`. */

@@ -1,5 +1,5 @@
 import { encodeEntry } from "@pulsewire/protocol";
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import type { ManagedLedger, Position } from "../../../managed-ledger/index.ts";
 import { StorageFixture } from "../../../managed-ledger/storage-fixture.ts";
 import { parseSettings } from "../../settings/broker-settings.ts";
@@ -9,6 +9,7 @@ async function open(storage: StorageFixture, ledger: ManagedLedger): Promise<Tra
   const noEffect = (): void => undefined;
   const options = { ledger, clock: storage.clock, settings: parseSettings(), onJoined: noEffect, onReadable: noEffect };
   const buffer = new TransactionBuffer(options);
+  await buffer.recover();
   await buffer.snapshots.prepare();
   return buffer;
 }
@@ -38,19 +39,43 @@ it("makes a message of a terminated topic readable once its commit is stored", a
   expect(buffer.counts).toEqual({ ongoing: 0, committed: 1, aborted: 0 });
 });
 
-it("stores the aborted transactions only when they have changed", async () => {
+async function withAborted(count: number) {
   const storage = await StorageFixture.start();
   const ledger = await storage.open();
   const buffer = await open(storage, ledger);
-  const { cursor } = buffer.snapshots;
-  if (cursor === undefined) throw new Error("no cursor");
-  const stored = vi.spyOn(cursor, "setProperties");
-  await publish(ledger, buffer, 1);
-  await buffer.end({ mostSigBits: 0, leastSigBits: 1 }, "abort");
+  const positions: Position[] = [];
+  const abort = async () => {
+    positions.push(await publish(ledger, buffer, positions.length));
+    await buffer.end({ mostSigBits: 0, leastSigBits: positions.length - 1 }, "abort");
+    await buffer.snapshots.update();
+  };
+  for (let i = 0; i < count; i++) await abort();
+  return { storage, ledger, buffer, positions, abort };
+}
+
+it("stores a long list of aborted transactions rarely, and keeps no backlog for it", async () => {
+  const { ledger, buffer, abort } = await withAborted(200);
   await buffer.snapshots.save();
-  await publish(ledger, buffer, 2);
-  await buffer.end({ mostSigBits: 0, leastSigBits: 2 }, "commit");
-  await buffer.snapshots.save();
-  expect(stored).toHaveBeenCalledTimes(1);
-  expect(cursor.markDeleted).toMatchObject({ entryId: ledger.lastConfirmed.entryId });
+  const before = buffer.snapshots.cursor.storage.ledgerWrites;
+  for (let i = 0; i < 50; i++) await abort();
+  expect(buffer.snapshots.cursor.storage.ledgerWrites).toBe(before);
+  expect(ledger.backlogBytes).toBe(0);
+});
+
+it("hides the transactions that were aborted after the last snapshot, after a takeover", async () => {
+  const { storage, positions } = await withAborted(100);
+  const ledger = await storage.open();
+  const buffer = await open(storage, ledger);
+  for (const position of positions) expect(buffer.isAborted(await ledger.readEntry(position))).toBe(true);
+});
+
+it("remembers aborted and open transactions after the topic is truncated", async () => {
+  const { storage, ledger, buffer, positions } = await withAborted(100);
+  await publish(ledger, buffer, 1000);
+  await ledger.truncate();
+  await ledger.close();
+  const next = await storage.open();
+  const restored = await open(storage, next);
+  expect(restored.isAborted(await next.readEntry(positions.at(-1)))).toBe(true);
+  expect(restored.counts.ongoing).toBe(1);
 });

@@ -54,8 +54,8 @@ export class TransactionBuffer {
   readonly #unmarked = new Set<string>();
   /** Transactions that ended without a marker, and are not in a stored snapshot yet. */
   readonly #unsaved = new Set<string>();
-  /** Number of changes to what a snapshot contains. */
-  #changes = 0;
+  /** The first ledger of the topic when aborted transactions were last forgotten. */
+  #firstLedgerId = -1;
   readonly #endings = new Map<string, Promise<void>>();
   /** The last position that consumers can read. Undefined if no transaction is open. */
   #maxRead: Position | undefined;
@@ -182,10 +182,7 @@ export class TransactionBuffer {
     if (action === "commit") {
       this.#open.delete(key);
       this.#committedCount++;
-      if (marker === undefined) {
-        this.#unmarked.add(key);
-        this.#changes++;
-      }
+      if (marker === undefined) this.#unmarked.add(key);
     } else {
       this.#abortedCount++;
       this.#abort(key, marker ?? this.#options.ledger.lastConfirmed);
@@ -197,7 +194,6 @@ export class TransactionBuffer {
     // When the topic loads, the snapshot can already contain a transaction whose entries are read again.
     const first = this.#aborted.get(key)?.first ?? this.#open.get(key) ?? marker;
     this.#aborted.set(key, { first, marker });
-    this.#changes++;
     this.#open.delete(key);
   }
 
@@ -226,7 +222,7 @@ export class TransactionBuffer {
   #current(): CurrentState {
     this.#forgetDeleted();
     return {
-      changes: this.#changes,
+      aborted: this.#aborted.size,
       position: this.maxReadPosition,
       snapshot: () => ({
         aborted: Array.from(this.#aborted, ([id, { first, marker }]) => ({ id, first, marker })),
@@ -238,10 +234,9 @@ export class TransactionBuffer {
   /** Forgets the aborted transactions whose messages are deleted. */
   #forgetDeleted(): void {
     const { firstPosition } = this.#options.ledger;
-    for (const [id, { marker }] of this.#aborted) {
-      if (comparePositions(marker, firstPosition) >= 0) continue;
-      this.#aborted.delete(id);
-      this.#changes++;
-    }
+    if (firstPosition.ledgerId === this.#firstLedgerId) return;
+    this.#firstLedgerId = firstPosition.ledgerId;
+    for (const [id, { marker }] of this.#aborted)
+      if (comparePositions(marker, firstPosition) < 0) this.#aborted.delete(id);
   }
 }

@@ -1,14 +1,8 @@
 import type { Decoded, Int64, MessageMetadata } from "@pulsewire/protocol";
-import {
-  comparePositions,
-  type Entry,
-  type ManagedCursor,
-  type ManagedLedger,
-  type Position,
-} from "../../../managed-ledger/index.ts";
+import type { Entry, ManagedCursor, ManagedLedger } from "../../../managed-ledger/index.ts";
 import { readRemaining } from "../../../managed-ledger/read-remaining.ts";
 import { isLastChunk, larger, propertiesOf, sequenceIdsOf, sourceOrderOf } from "./deduplication-ids.ts";
-import { replicatorProducerName } from "./remote-producer.ts";
+import { replicatorProducerName, sourceClusterOf } from "./remote-producer.ts";
 
 /** The cursor that stores the snapshots. */
 export const DEDUPLICATION_CURSOR = "pulsar.dedup";
@@ -40,8 +34,11 @@ export class Deduplication {
   readonly #cursor: ManagedCursor;
   readonly #pushed = new Map<string, Int64>();
   readonly #persisted = new Map<string, Int64>();
+  /** When producers have disconnected, on the monotonic clock. Lacks those that have not since the topic was loaded. */
+  readonly #leftMs = new Map<string, number>();
+  /** How often producers were forgotten: in all, and before the stored snapshot. */
+  readonly #purges = { done: 0, stored: 0 };
   #entriesSinceSnapshot = 0;
-  #lastPersisted: Position | undefined;
   #snapshotUnderWay: Promise<void> | undefined;
 
   private constructor(options: DeduplicationOptions, cursor: ManagedCursor) {
@@ -79,14 +76,14 @@ export class Deduplication {
   }
 
   /** Called when an entry is stored. */
-  persisted(producerName: string, highestSequenceId: Int64, position: Position): void {
+  persisted(producerName: string, highestSequenceId: Int64): void {
     this.#remember(producerName, highestSequenceId);
-    this.#advance(position);
+    this.#entriesSinceSnapshot++;
   }
 
   /** Called when any chunk of a message except the last is stored. */
-  chunkPersisted(position: Position): void {
-    this.#advance(position);
+  chunkPersisted(): void {
+    this.#entriesSinceSnapshot++;
   }
 
   /**
@@ -95,6 +92,23 @@ export class Deduplication {
   forgetPushed(): void {
     this.#pushed.clear();
     for (const [name, sequenceId] of this.#persisted) this.#pushed.set(name, sequenceId);
+  }
+
+  /** Called when a producer has disconnected. */
+  producerLeft(producerName: string, nowMs: number): void {
+    if (this.#pushed.has(producerName)) this.#leftMs.set(producerName, nowMs);
+  }
+
+  /**
+   * Forgets inactive producers, so that their names can start again with any sequence id. Keeps replicators, which repeat
+   * messages after an outage of any length.
+   */
+  forgetProducers(isInactive: (producerName: string, leftMs: number | undefined) => boolean): void {
+    for (const name of new Set([...this.#persisted.keys(), ...this.#leftMs.keys()])) {
+      if (sourceClusterOf(name) !== undefined || !isInactive(name, this.#leftMs.get(name))) continue;
+      this.#forget(name);
+      this.#purges.done++;
+    }
   }
 
   /**
@@ -109,22 +123,22 @@ export class Deduplication {
   }
 
   async #snapshot(): Promise<void> {
-    const position = this.#lastPersisted;
-    if (position === undefined || comparePositions(position, this.#cursor.markDeleted) <= 0) return;
+    // Include the markers at the end of the log. The cursor would otherwise keep their ledger forever.
+    const { ledger } = this.#options;
+    const position = ledger.lastConfirmed;
+    const hasMoved = ledger.countEntries(this.#cursor.markDeleted, position) > 0;
+    const { done, stored } = this.#purges;
+    if (!hasMoved && done === stored) return;
     this.#entriesSinceSnapshot = 0;
     await this.#cursor.setProperties(propertiesOf(this.#persisted));
-    this.#cursor.acknowledgeCumulative(position);
+    this.#purges.stored = done;
+    if (hasMoved) this.#cursor.acknowledgeCumulative(position);
     await this.#cursor.flush();
   }
 
   /** Whether enough entries were stored since the last snapshot. */
   get snapshotDue(): boolean {
     return this.#entriesSinceSnapshot >= this.#options.entriesInterval && this.#snapshotUnderWay === undefined;
-  }
-
-  #advance(position: Position): void {
-    this.#lastPersisted = position;
-    this.#entriesSinceSnapshot++;
   }
 
   #remember(producerName: string, sequenceId: Int64): void {
@@ -136,9 +150,13 @@ export class Deduplication {
     this.#persisted.set(producerName, sequenceId);
     if (this.#persisted.size <= this.#options.producersMax) return;
     const [oldest] = this.#persisted.keys();
-    if (oldest === undefined) return;
-    this.#persisted.delete(oldest);
-    this.#pushed.delete(oldest);
+    if (oldest !== undefined) this.#forget(oldest);
+  }
+
+  #forget(producerName: string): void {
+    this.#persisted.delete(producerName);
+    this.#pushed.delete(producerName);
+    this.#leftMs.delete(producerName);
   }
 
   async #recover(): Promise<void> {
@@ -157,7 +175,7 @@ export class Deduplication {
     else if (!replicatedFrom && metadata.markerType === undefined && isLastChunk(metadata)) {
       this.#remember(metadata.producerName, highestOf(metadata));
     }
-    this.#advance(entry);
+    this.#entriesSinceSnapshot++;
   }
 }
 

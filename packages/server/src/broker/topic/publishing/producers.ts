@@ -27,6 +27,8 @@ export interface ProducersOptions {
   perAddressMax: () => number;
   /** Stores a new epoch before it takes effect. */
   storeEpoch(epoch: number): Promise<void>;
+  /** Called when a producer is no longer attached. */
+  onRemoved?(name: string): void;
   topicEpoch: number | undefined;
 }
 
@@ -95,6 +97,7 @@ export class Producers {
     }
     producer.state = "removed";
     if (this.#byName.get(producer.name) === producer) this.#byName.delete(producer.name);
+    this.#options.onRemoved?.(producer.name);
     if (this.#exclusive === producer) this.#exclusive = undefined;
     this.#promoteNext();
   }
@@ -108,7 +111,10 @@ export class Producers {
   removeAll(error: BrokerError): AttachedProducer[] {
     this.#removals++;
     const all = [...this.#byName.values()];
-    for (const producer of all) producer.state = "removed";
+    for (const producer of all) {
+      producer.state = "removed";
+      this.#options.onRemoved?.(producer.name);
+    }
     this.#byName.clear();
     this.#exclusive = undefined;
     this.#rejectWaiting(error);

@@ -82,17 +82,11 @@ export class Publisher {
         entriesInterval: settings.brokerDeduplicationEntriesInterval,
         producersMax: settings.brokerDeduplicationMaxNumberOfProducers,
       });
-    } else if (!enabled && this.#ledger.cursors.has(DEDUPLICATION_CURSOR)) {
+    } else if ((!enabled || this.#deduplication === undefined) && this.#ledger.cursors.has(DEDUPLICATION_CURSOR)) {
+      // Also delete the cursor of a terminated topic, where it would keep the last ledger forever.
       this.#deduplication = undefined;
       await this.#ledger.deleteCursor(DEDUPLICATION_CURSOR);
     }
-  }
-
-  /**
-   * Stores the deduplication table if it has changed. Ignores a failure, because the next snapshot replaces this one.
-   */
-  takeSnapshot(): void {
-    this.#deduplication?.snapshot().catch(() => undefined);
   }
 
   publish(publication: Publication): void {
@@ -141,9 +135,10 @@ export class Publisher {
     const deduplication = this.#deduplication;
     if (deduplication !== undefined) {
       const id = deduplicationIdOf(publication);
-      if (id === undefined) deduplication.chunkPersisted(position);
-      else deduplication.persisted(producer.name, id, position);
-      if (deduplication.snapshotDue) this.takeSnapshot();
+      if (id === undefined) deduplication.chunkPersisted();
+      else deduplication.persisted(producer.name, id);
+      // Ignore a failure, because the next snapshot replaces this one.
+      if (deduplication.snapshotDue) deduplication.snapshot().catch(() => undefined);
     }
     producer.session.published(publication, position);
     this.#settle();
