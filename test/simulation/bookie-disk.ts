@@ -10,14 +10,14 @@ import {
   parseBookieSettings,
 } from "../../packages/server/src/bookkeeper/bookie/storage-settings.ts";
 
-/** Small values, so that even a short run includes checkpoints, new files, replays and full disks. */
+/** Small values, so that even a short run includes checkpoints, new files, clean-ups, replays and full disks. */
 export const BOOKIE_SETTINGS: BookieSettings = parseBookieSettings({
   flushInterval: 700,
   journalMaxSizeMB: 1,
   logSizeLimit: 20_000,
   dbStorage_writeCacheMaxSizeMb: 1,
   minorCompactionInterval: 3,
-  majorCompactionInterval: 0,
+  majorCompactionInterval: 20,
   diskCheckInterval: 500,
 });
 

@@ -21,7 +21,26 @@ const BOOKIES: readonly Series<BookieSample>[] = [
   counter("bookie_journal_JOURNAL_ADD_ENTRY_count", "Entries added to the journal", (b) =>
     b.storage === undefined ? 0 : b.stats.addedEntries,
   ),
-  gauge("bookie_held_bytes", "Bytes stored on the bookie", (b) => b.bytes),
+  gauge("bookie_held_bytes", "Bytes of the entries of existing ledgers", (b) => b.bytes),
+  gauge("bookie_ACTIVE_ENTRY_LOG_TOTAL", "Entry logs", (b) => b.storage?.entryLogs ?? 0),
+  gauge("bookie_ENTRY_LOG_SPACE_BYTES", "Size of the entry logs", (b) => b.storage?.entryLogBytes ?? 0),
+  counter(
+    "bookie_RECLAIMED_COMPACTION_SPACE_BYTES",
+    "Bytes freed by compactions",
+    (b) => b.storage?.reclaimedBytes ?? 0,
+  ),
+  gauge(
+    "pulsewire_bookie_journal_bytes",
+    "Size of the journal (Pulsewire only)",
+    (b) => b.storage?.journalFileBytes ?? 0,
+  ),
+  gauge("pulsewire_bookie_index_bytes", "Size of the index (Pulsewire only)", (b) => b.storage?.indexBytes ?? 0),
+  gauge("pulsewire_bookie_disk_bytes", "Size of the disk (Pulsewire only)", (b) => b.storage?.diskBytes ?? 0),
+  gauge(
+    "pulsewire_bookie_disk_free_bytes",
+    "Free space of the disk (Pulsewire only)",
+    (b) => b.storage?.freeBytes ?? 0,
+  ),
   counter("bookkeeper_server_ADD_ENTRY_count", "Written entries", (b) => b.stats.addedEntries),
   counter("bookkeeper_server_READ_ENTRY_count", "Read entries", (b) => b.stats.readEntries),
   counter("bookie_WRITE_BYTES", "Bytes of written entries", (b) => b.stats.addedBytes),

@@ -1,7 +1,10 @@
+import type { Disk } from "@pulsewire/runtime";
 import { StorageError } from "./storage-error.ts";
 import type { BookieSettings } from "./storage-settings.ts";
 
 const MEGABYTE = 1024 * 1024;
+
+export type DiskUsage = Awaited<ReturnType<Disk["usage"]>>;
 
 /** The space of a storage on a disk that can become full. */
 export interface DiskSpace {

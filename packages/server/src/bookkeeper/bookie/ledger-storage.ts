@@ -24,6 +24,17 @@ export interface StorageFigures {
   readonly readCacheBytes: number;
   /** Number of batches of adds that are waiting for space in the write cache. */
   readonly throttledAdds: number;
+  /** Size of the journal's files. */
+  readonly journalFileBytes: number;
+  readonly entryLogs: number;
+  readonly entryLogBytes: number;
+  /** Size of the index's files at the last clean-up. */
+  readonly indexBytes: number;
+  /** Space that compactions have freed. */
+  readonly reclaimedBytes: number;
+  /** Size and free space of the disk at its last check. */
+  readonly diskBytes: number;
+  readonly freeBytes: number;
 }
 
 /**

@@ -21,7 +21,7 @@ export interface BookieSettings {
    * the allocation. Default: 0.25 (BookKeeper: 16).
    */
   journalPreAllocSizeMB: number;
-  /** Size in megabytes at which a new journal file is created. Default: 2048. */
+  /** Size in megabytes at which a new journal file is created. Default: 512 (BookKeeper: 2048). */
   journalMaxSizeMB: number;
   /**
    * Size of the write cache in megabytes. The cache contains entries that are not in entry logs yet. One half is filled
@@ -39,23 +39,23 @@ export interface BookieSettings {
    * 10,000.
    */
   dbStorage_maxThrottleTimeMs: number;
-  /** Maximum milliseconds between checkpoints. Default: 60,000. */
+  /** Maximum milliseconds between checkpoints, and between searches for space to free. Default: 60,000. */
   flushInterval: number;
-  /** Size in bytes at which a new entry log is created. Default: 1 GiB. */
+  /** Size in bytes at which a new entry log is created. Default: 128 MiB (BookKeeper: 1 GiB). */
   logSizeLimit: number;
   /**
    * Fraction of live entries below which a minor compaction rewrites an entry log. 0 disables minor compactions.
    * Default: 0.2.
    */
   minorCompactionThreshold: number;
-  /** Seconds between minor compactions. 0 disables them. Default: 3600. */
+  /** Maximum seconds between minor compactions. 0 disables them. Default: 3600. */
   minorCompactionInterval: number;
   /**
    * Fraction of live entries below which a major compaction rewrites an entry log. 0 disables major compactions.
    * Default: 0.8.
    */
   majorCompactionThreshold: number;
-  /** Seconds between major compactions. 0 disables them. Default: 86,400. */
+  /** Maximum seconds between major compactions. 0 disables them. Default: 86,400. */
   majorCompactionInterval: number;
   /**
    * Milliseconds between garbage collections, which delete the entries of deleted ledgers. 0 disables them. Default:
@@ -81,13 +81,13 @@ export const BOOKIE_SETTINGS: SettingTable<BookieSettings> = {
   journalBufferedWritesThreshold: [positive, 512 * 1024],
   journalFlushWhenQueueEmpty: [flag, true],
   journalPreAllocSizeMB: [{ kind: "number", min: 0, max: 64 }, 0.25],
-  journalMaxSizeMB: [megabytes, 2048],
+  journalMaxSizeMB: [megabytes, 512],
   dbStorage_writeCacheMaxSizeMb: [megabytes, 64],
   dbStorage_readAheadCacheMaxSizeMb: [megabytes, 16],
   dbStorage_readAheadCacheBatchSize: [{ kind: "integer", min: 1, max: 1000 }, 100],
   dbStorage_maxThrottleTimeMs: [count, 10_000],
   flushInterval: [positive, 60_000],
-  logSizeLimit: [{ kind: "integer", min: 1024, max: 2 ** 31 - 1 }, 1024 ** 3],
+  logSizeLimit: [{ kind: "integer", min: 1024, max: 2 ** 31 - 1 }, 128 * 1024 ** 2],
   minorCompactionThreshold: [share, 0.2],
   minorCompactionInterval: [count, 3600],
   majorCompactionThreshold: [share, 0.8],
@@ -98,6 +98,11 @@ export const BOOKIE_SETTINGS: SettingTable<BookieSettings> = {
   diskCheckInterval: [positive, 10_000],
   diskReserveMb: [count, 16],
 };
+
+/** Returns how much garbage is not worth freeing, in each of the journal, the entry logs and the index. */
+export function slackBytesOf({ logSizeLimit }: BookieSettings): number {
+  return Math.min(256 * 1024, logSizeLimit / 8);
+}
 
 export function bookieSettingNames(): readonly string[] {
   return Object.keys(BOOKIE_SETTINGS);

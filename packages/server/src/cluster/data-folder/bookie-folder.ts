@@ -4,6 +4,7 @@ import type { Bookie } from "../../bookkeeper/bookie/bookie.ts";
 import { CHECKPOINT_PATH } from "../../bookkeeper/bookie/checkpoint/checkpoint.ts";
 import { claimFolder } from "../../bookkeeper/bookie/disk/cookie.ts";
 import { DiskLedgerStorage } from "../../bookkeeper/bookie/disk/disk-ledger-storage.ts";
+import type { DiskGauges } from "../../bookkeeper/bookie/disk/disk-storage-options.ts";
 import { DiskUsageMonitor } from "../../bookkeeper/bookie/disk/disk-usage-monitor.ts";
 import type { DiskSpace } from "../../bookkeeper/bookie/disk-space.ts";
 import { ENTRY_LOG_FOLDER } from "../../bookkeeper/bookie/entry-log/entry-log.ts";
@@ -12,7 +13,7 @@ import { JOURNAL_FOLDER } from "../../bookkeeper/bookie/journal/journal-file.ts"
 import { type LostLedgers, NO_LOST_LEDGERS } from "../../bookkeeper/bookie/ledgers/deleted-ledgers.ts";
 import { damageError, StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import type { BookieSettings } from "../../bookkeeper/bookie/storage-settings.ts";
-import { deleteFiles, INDEX_FOLDER, openIndex } from "./bookie-index.ts";
+import { deleteFiles, INDEX_FOLDER, indexBytesOf, openIndex } from "./bookie-index.ts";
 import type { DiskReserve } from "./disk-reserve.ts";
 import { storageErrorOf, withPath } from "./path-errors.ts";
 import { healthReporter } from "./store-health.ts";
@@ -79,7 +80,8 @@ export async function openBookieFolder(options: BookieFolderOptions): Promise<Bo
     monitor?.check();
   };
   const space = await withPath(path, () => spaceOf(options, disk, () => monitor?.check()));
-  const storage = await openStorage(options, disk, { space, onDamage, onHealthChange });
+  const gauges: DiskGauges = { indexBytes: () => indexBytesOf(path), usage: () => monitor?.usage };
+  const storage = await openStorage(options, disk, { space, gauges, onDamage, onHealthChange });
   const empty = (): Promise<void> => withPath(path, () => emptyFolder(disk));
   return {
     storage,
@@ -104,6 +106,7 @@ async function spaceOf({ shared }: BookieFolderOptions, disk: Disk, onChanged: (
 
 interface StorageHooks {
   space: DiskSpace;
+  gauges: DiskGauges;
   onDamage: (file: string, error: StorageError) => void;
   onHealthChange: () => void;
 }
@@ -111,7 +114,7 @@ interface StorageHooks {
 async function openStorage(
   options: BookieFolderOptions,
   disk: Disk,
-  { space, onDamage, onHealthChange }: StorageHooks,
+  { space, gauges, onDamage, onHealthChange }: StorageHooks,
 ): Promise<DiskLedgerStorage> {
   const { path, clock, settings, lostLedgers = async () => NO_LOST_LEDGERS } = options;
   const index = await openIndex(path, disk, (error) => onDamage(`${path}/${INDEX_FOLDER}`, error));
@@ -126,6 +129,7 @@ async function openStorage(
       lostLedgers,
       end,
       space,
+      gauges,
       onDamage: (damage) => {
         const file = `${path}/${damage.file}`;
         onDamage(file, damageError({ ...damage, file }));

@@ -1,6 +1,8 @@
 import type { Disk } from "@pulsewire/runtime";
+import { createReadOnlyDisk } from "@pulsewire/runtime/node";
 import { CHECKPOINT_PATH } from "../../bookkeeper/bookie/checkpoint/checkpoint.ts";
 import type { IndexLevel } from "../../bookkeeper/bookie/entry-log/location-index.ts";
+import { fileBytesOf } from "../../bookkeeper/bookie/file-size.ts";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import { MetadataError } from "../../metadata/index.ts";
 import { checkLevelLogs } from "../../metadata/level-log-check.ts";
@@ -62,6 +64,17 @@ async function openReadableLevel(location: string): Promise<IndexLevel> {
     await level.close();
     throw error;
   }
+}
+
+/** Returns the size of the files that hold the records of an open index. */
+export async function indexBytesOf(folder: string): Promise<number> {
+  const disk = createReadOnlyDisk(`${folder}/${INDEX_FOLDER}`);
+  let bytes = 0;
+  for (const name of await disk.list("")) {
+    // LevelDB can delete a file at any time. Closing its file LOCK would release the lock.
+    if (/^\d+\.(log|ldb)$/.test(name)) bytes += await fileBytesOf(disk, name).catch(() => 0);
+  }
+  return bytes;
 }
 
 /** Deletes all files of a folder. */

@@ -2,10 +2,11 @@ import { type Deferred, type Disk, deferred } from "@pulsewire/runtime";
 import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import { WriteCache } from "../cache/write-cache.ts";
 import { type DiskSpace, NoSpaceError } from "../disk-space.ts";
-import { LogCompaction } from "../entry-log/compaction.ts";
-import { type EntryLog, liveBytesOf } from "../entry-log/entry-log.ts";
+import { compactionCandidates, copyLog } from "../entry-log/compaction.ts";
+import { type EntryLog, garbageBytesOf, liveBytesOf } from "../entry-log/entry-log.ts";
 import type { EntryLogs } from "../entry-log/entry-logs.ts";
 import type { IndexRecords, LocationIndex } from "../entry-log/location-index.ts";
+import type { Run } from "../entry-log/run.ts";
 import type { JournalMark } from "../journal/journal-file.ts";
 import type { LedgerSnapshot, LedgerTable } from "../ledgers/ledger-table.ts";
 import type { BookieSettings } from "../storage-settings.ts";
@@ -48,6 +49,8 @@ export interface StorageSnapshot {
 /** The state that a checkpoint writes to disk. If the write fails, the state is kept for the next attempt. */
 interface Frozen {
   cache: WriteCache;
+  /** Whether the entries are in the logs and the index, so that another attempt does not write them again. */
+  isInLogs: boolean;
   deletedLedgers: ReadonlySet<number>;
   ledgers: LedgerSnapshot[];
   limboByDefault: boolean;
@@ -57,7 +60,7 @@ interface Frozen {
   request: Deferred<StorageSnapshot> | undefined;
 }
 
-interface CompactionRequest {
+export interface CompactionRequest {
   threshold: number;
   alsoCurrent: boolean;
 }
@@ -87,6 +90,9 @@ export class Checkpointer {
   #next: Promise<void> | undefined;
   /** What the next task does after its checkpoint. Covers all calls of `compact` that wait for it. */
   #wantedCompaction: CompactionRequest | undefined;
+  #wantsIndexCompaction = false;
+  #compactions = 0;
+  #reclaimedBytes = 0;
 
   constructor(options: CheckpointerOptions) {
     this.#options = options;
@@ -108,6 +114,16 @@ export class Checkpointer {
    */
   resumed(): void {
     for (const frozen of this.#frozen) frozen.cut = undefined;
+  }
+
+  /** Number of compacted entry logs. */
+  get compactions(): number {
+    return this.#compactions;
+  }
+
+  /** Size of the garbage in the compacted entry logs. */
+  get reclaimedBytes(): number {
+    return this.#reclaimedBytes;
   }
 
   /** Memory used by entries that are only in the journal. */
@@ -153,8 +169,8 @@ export class Checkpointer {
   }
 
   /**
-   * Rewrites the entry logs with few live entries. Skips a log if the disk has no space for its copy. If a log is
-   * damaged, rewrites the others and then rejects.
+   * Writes a checkpoint, and then rewrites one entry log with few live entries, so that adds never wait for more than one.
+   * Skips a log if the disk has no space for its copy. Rejects if the log is damaged.
    * @param alsoCurrent Whether to include the log that is being written. Default: false.
    */
   compact(threshold: number, alsoCurrent = false): Promise<void> {
@@ -165,19 +181,44 @@ export class Checkpointer {
     return this.#run();
   }
 
-  async #compact({ threshold, alsoCurrent }: CompactionRequest): Promise<void> {
-    const { logs, index, table } = this.#options;
+  /** Writes a checkpoint, and then rewrites the files of the index without their deleted records. */
+  compactIndex(): Promise<void> {
+    this.#wantsIndexCompaction = true;
+    return this.#run();
+  }
+
+  async #work(compaction: CompactionRequest | undefined): Promise<void> {
     await this.#flush();
-    if (alsoCurrent && (await logs.sealIfSparse(threshold))) await this.#flush(true);
-    const compaction = new LogCompaction({ logs, index, table });
-    for (const log of compaction.candidates(threshold)) {
-      if (!(await this.#ifSpace(liveBytesOf(log), () => compaction.copy(log))) || log.isDamaged) continue;
-      // Write a checkpoint before the index refers to the copies. Otherwise a crash would discard the copies.
-      await this.#flush(true);
-      await compaction.switchIndex(log, this.#sequence);
+    if (compaction !== undefined) await this.#compact(compaction);
+    if (!this.#wantsIndexCompaction) return;
+    this.#wantsIndexCompaction = false;
+    await this.#options.index.compact();
+  }
+
+  async #compact({ threshold, alsoCurrent }: CompactionRequest): Promise<void> {
+    const sealed = alsoCurrent ? await this.#options.logs.sealIfSparse(threshold) : undefined;
+    const candidates = compactionCandidates(this.#options, threshold);
+    for (const log of sealed === undefined ? candidates : [sealed, ...candidates]) {
+      if (await this.#ifSpace(liveBytesOf(log), () => this.#replace(log))) return;
     }
-    if (compaction.logs > 0) await this.#flush(true);
-    if (compaction.damage !== undefined) throw compaction.damage;
+  }
+
+  /**
+   * Replaces a log with copies of its live entries. One checkpoint adds the copies and drops the log, so a crash leaves
+   * exactly one of the two. Meanwhile the index refers to both, and a read uses the one that exists.
+   */
+  async #replace(log: EntryLog): Promise<void> {
+    const { logs, index, space } = this.#options;
+    const garbageBytes = garbageBytesOf(log);
+    const { originals, copies } = await copyLog(log, this.#options);
+    await this.#addToIndex(copies);
+    log.ledgers.clear();
+    await this.#commit(this.#last);
+    this.#compactions++;
+    this.#reclaimedBytes += garbageBytes;
+    await index.write([], originals, this.#sequence);
+    await logs.removeUnlisted();
+    space?.onChanged();
   }
 
   /**
@@ -220,16 +261,16 @@ export class Checkpointer {
     };
     const compaction = this.#wantedCompaction;
     this.#wantedCompaction = undefined;
-    const running = compaction === undefined ? this.#flush() : this.#compact(compaction);
+    const running = this.#work(compaction);
     this.#running = running;
     running.then(ended, ended);
     return running;
   }
 
-  async #flush(always = false): Promise<void> {
+  async #flush(): Promise<void> {
     // Write the states of snapshots and of a failed checkpoint first.
     while (this.#frozen[0] !== undefined) await this.#write(this.#frozen[0], true);
-    await this.#write(this.#freeze(), always);
+    await this.#write(this.#freeze(), this.#options.logs.hasRemovable);
   }
 
   #takeSnapshot(): StorageSnapshot {
@@ -247,6 +288,7 @@ export class Checkpointer {
     const { table } = this.#options;
     const frozen: Frozen = {
       cache: this.#active,
+      isInLogs: false,
       deletedLedgers: this.#deletedLedgers,
       ledgers: table.snapshot(),
       limboByDefault: table.limboByDefault,
@@ -303,25 +345,40 @@ export class Checkpointer {
   }
 
   async #store(frozen: Frozen, mark: JournalMark): Promise<void> {
-    const { disk, logs, index, table, space } = this.#options;
+    const { logs, index, table, space } = this.#options;
     logs.forgetLedgers(frozen.deletedLedgers);
     await index.deleteLedgers(frozen.deletedLedgers);
-    const runs = await logs.write(this.#entriesOf(frozen.cache), (steps) => this.#shouldSyncInSteps(steps));
-    const sequence = this.#sequence + 1;
-    await index.write(runs, [], sequence);
-    logs.unlistDead();
+    const entries = frozen.isInLogs ? [] : this.#entriesOf(frozen.cache);
+    await this.#addToIndex(await logs.write(entries, (steps) => this.#shouldSyncInSteps(steps)));
+    frozen.isInLogs = true;
     const { ledgers, limboByDefault } = frozen;
     const { limboEndsFrom } = table;
-    const next = { sequence, mark, logs: logs.snapshot(), ledgers, limboByDefault };
+    const next = { mark, ledgers, limboByDefault };
     // Keep `limboEndsFrom` while `mark` is in an older journal file, because that file is replayed again after a crash.
-    this.#last = mark.fileId < limboEndsFrom ? { ...next, limboEndsFrom } : next;
-    await writeCheckpoint(disk, this.#last);
-    this.#sequence = sequence;
+    await this.#commit(mark.fileId < limboEndsFrom ? { ...next, limboEndsFrom } : next);
     this.#mark = mark;
     this.#options.onCheckpoint(mark);
     await logs.removeUnlisted();
     await this.#journal.trim(mark);
     space?.onChanged();
+  }
+
+  async #addToIndex(runs: readonly Run[]): Promise<void> {
+    try {
+      await this.#options.index.write(runs, [], this.#sequence + 1);
+    } catch (error) {
+      this.#options.logs.discard(runs);
+      throw error;
+    }
+  }
+
+  /** Writes the next checkpoint, which lists the logs that have live entries. */
+  async #commit(state: Omit<Checkpoint, "sequence" | "logs">): Promise<void> {
+    const { disk, logs } = this.#options;
+    logs.unlistDead();
+    this.#last = { ...state, sequence: this.#sequence + 1, logs: logs.snapshot() };
+    await writeCheckpoint(disk, this.#last);
+    this.#sequence++;
   }
 
   /** Returns whether entries can be expected during the checkpoint, but fill less than a quarter of the cache. */

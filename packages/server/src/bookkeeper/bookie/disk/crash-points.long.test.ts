@@ -3,8 +3,11 @@ import { drainMicrotasks } from "@pulsewire/runtime/node";
 import { createSimulation, type Simulation } from "@pulsewire/simulator";
 import { expect, test } from "vitest";
 import type { LedgerEntry } from "../../wire/ledger-entry.ts";
+import { ENTRY_LOG_HEADER_BYTES } from "../entry-log/entry-log.ts";
 import type { IndexLevel } from "../entry-log/location-index.ts";
+import { JOURNAL_HEADER_BYTES } from "../journal/journal-file.ts";
 import type { LostLedgers } from "../ledgers/deleted-ledgers.ts";
+import { RECORD_HEAD_BYTES } from "../records/entry-record.ts";
 import { CrashingDisk, type CrashPoint } from "./crashing-disk-fixture.ts";
 import { DiskLedgerStorage } from "./disk-ledger-storage.ts";
 import {
@@ -154,4 +157,32 @@ test.each([
     }
   },
   120_000,
+);
+
+test.each([0, 1])(
+  "a crash at any disk operation of a clean-up leaves one copy of each live entry (probability of losing unsynced data: %i)",
+  async (loss) => {
+    const kept = entriesOf(2, 0, 9);
+    const liveBytes = kept.reduce((sum, { payload }) => sum + RECORD_HEAD_BYTES + payload.length, 0);
+    let operation = 0;
+    for (let crashed = true; crashed; operation++) {
+      const machine = await machineOf(operation, loss);
+      await run(machine, undefined, async (storage) => {
+        await add(storage, [...entriesOf(1, 0, 9), ...kept]);
+        await storage.checkpoint();
+        await storage.delete(1);
+      });
+      ({ crashed } = await run(machine, { operation, when: "after" }, (storage) => storage.cleanUp()));
+      await run(machine, undefined, async (storage) => {
+        await storage.cleanUp();
+        expect(storage.figures).toMatchObject({
+          entryLogBytes: ENTRY_LOG_HEADER_BYTES + liveBytes,
+          journalFileBytes: JOURNAL_HEADER_BYTES,
+        });
+        expect(await textsOf(storage, 2, 0, 9)).toEqual(textsFrom(2, 0, 9));
+      });
+      expect(machine.damage).toEqual([]);
+    }
+    expect(operation).toBeGreaterThan(50);
+  },
 );

@@ -3,6 +3,7 @@ import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import type { ResultCode } from "../../wire/result-code.ts";
 import type { Checkpointer, StorageSnapshot } from "../checkpoint/checkpointer.ts";
 import { settingsWithin } from "../disk-space.ts";
+import type { EntryLogs } from "../entry-log/entry-logs.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { JournalWaiter } from "../journal/journal-group.ts";
 import type { AddListener, LedgerStorage, StorageFigures } from "../ledger-storage.ts";
@@ -10,7 +11,8 @@ import type { LedgerTable } from "../ledgers/ledger-table.ts";
 import { RecordKind } from "../records/entry-record.ts";
 import { StorageError } from "../storage-error.ts";
 import { type BookieSettings, parseBookieSettings } from "../storage-settings.ts";
-import type { DiskLedgerStorageOptions } from "./disk-storage-options.ts";
+import { CleanUp } from "./clean-up.ts";
+import type { DiskGauges, DiskLedgerStorageOptions } from "./disk-storage-options.ts";
 import type { EntryReader } from "./entry-reader.ts";
 import type { StorageHealth } from "./storage-health.ts";
 import type { StorageParts } from "./storage-parts.ts";
@@ -62,6 +64,9 @@ export class DiskLedgerStorage implements LedgerStorage {
   readonly #table: LedgerTable;
   readonly #journal: Journal;
   readonly #checkpointer: Checkpointer;
+  readonly #logs: EntryLogs;
+  readonly #gauges: DiskGauges | undefined;
+  readonly #cleanUp: CleanUp;
   readonly #reader: EntryReader;
   readonly #health: StorageHealth;
   readonly #onError: (error: unknown) => void;
@@ -83,7 +88,15 @@ export class DiskLedgerStorage implements LedgerStorage {
     this.#reader = reader;
     this.#health = health;
     this.#onError = onError;
-    this.#tickers = [clock.setTicker(settings.flushInterval, () => void this.#checkpointSoon())];
+    this.#logs = parts.logs;
+    this.#gauges = parts.gauges;
+    this.#cleanUp = new CleanUp(parts, {
+      checkpoint: () => this.#checkpointSoon(),
+      onStep: () => this.#storeWaiting(),
+    });
+    // Earlier processes may have ended before their first periodic clean-up.
+    if (journal.position.fileId > 1) this.#cleanUp.runSoon();
+    this.#tickers = [clock.setTicker(settings.flushInterval, () => void this.cleanUp())];
     const { minorCompactionInterval, minorCompactionThreshold } = settings;
     this.#compactEvery(minorCompactionInterval, minorCompactionThreshold);
     this.#compactEvery(settings.majorCompactionInterval, settings.majorCompactionThreshold);
@@ -117,6 +130,11 @@ export class DiskLedgerStorage implements LedgerStorage {
     return this.#table.ids();
   }
 
+  /** The highest id of a ledger that the storage has stored, fenced or deleted, or -1. */
+  get lastLedgerId(): number {
+    return this.#table.snapshot().reduce((last, [ledgerId]) => Math.max(last, ledgerId), -1);
+  }
+
   get losses(): number {
     return this.#table.losses;
   }
@@ -134,6 +152,7 @@ export class DiskLedgerStorage implements LedgerStorage {
   }
 
   get figures(): StorageFigures {
+    const { totalBytes = 0, usedBytes = 0 } = this.#gauges?.usage() ?? {};
     return {
       journalSyncs: this.#journal.syncs,
       journalBytes: this.#journal.writtenBytes,
@@ -141,6 +160,13 @@ export class DiskLedgerStorage implements LedgerStorage {
       writeCacheBytes: this.#checkpointer.cachedBytes,
       readCacheBytes: this.#reader.cachedBytes,
       throttledAdds: this.#waiting.length,
+      journalFileBytes: this.#journal.fileBytes,
+      entryLogs: this.#logs.size,
+      entryLogBytes: this.#logs.fileBytes,
+      indexBytes: this.#cleanUp.indexBytes,
+      reclaimedBytes: this.#checkpointer.reclaimedBytes,
+      diskBytes: totalBytes,
+      freeBytes: totalBytes - usedBytes,
     };
   }
 
@@ -201,6 +227,7 @@ export class DiskLedgerStorage implements LedgerStorage {
     if (this.#deletions !== undefined) return this.#deletions.promise.then(() => this.delete(ledgerId));
     const known = this.#table.get(ledgerId) !== undefined;
     if (!known && this.#table.isDeleted(ledgerId)) return;
+    this.#cleanUp.onDeleted(this.#table.get(ledgerId)?.bytes ?? 0);
     this.#table.delete(ledgerId);
     if (known) {
       this.#checkpointer.deleteLedger(ledgerId);
@@ -234,9 +261,13 @@ export class DiskLedgerStorage implements LedgerStorage {
    * Compacts entry logs with few live entries: copies these entries and deletes the logs.
    * @param threshold Fraction of live entries below which a log is compacted, from 0 to 1.
    */
-  async compact(threshold: number): Promise<void> {
-    await this.#checkpointer.compact(threshold);
-    this.#storeWaiting();
+  compact(threshold: number): Promise<void> {
+    return this.#cleanUp.compact(() => ({ threshold, alsoCurrent: false }));
+  }
+
+  /** Writes a checkpoint, and frees the space that is worth the work. Reports failures, and never rejects. */
+  cleanUp(): Promise<void> {
+    return this.#cleanUp.run();
   }
 
   /**
@@ -247,8 +278,7 @@ export class DiskLedgerStorage implements LedgerStorage {
     if (this.#closing !== undefined) return;
     this.#journal.rollWithNextGroup();
     if (!(await this.#checkpointSoon()) || this.#closing !== undefined) return;
-    await this.#checkpointer.compact(RECLAIM_THRESHOLD, true).catch(this.#onError);
-    this.#storeWaiting();
+    await this.#cleanUp.compact(() => ({ threshold: RECLAIM_THRESHOLD, alsoCurrent: true })).catch(this.#onError);
   }
 
   /** Closes the storage. First writes a checkpoint, so that the next start does not have to replay the journal. */
@@ -265,6 +295,7 @@ export class DiskLedgerStorage implements LedgerStorage {
       add.listener.onStored("StorageFailed");
     }
     try {
+      await this.#cleanUp.stop();
       await this.#checkpointer.checkpoint();
     } catch (error) {
       // Report the error but continue to close. The next start replays the journal.
@@ -289,7 +320,9 @@ export class DiskLedgerStorage implements LedgerStorage {
     }
     if (stored === 0) listener.onStored(codes ?? "Ok");
     else this.#journal.wait(new AddBatch(listener, codes ?? "Ok"));
-    if (this.#checkpointer.due) void this.#checkpointSoon();
+    if (!this.#checkpointer.due) return;
+    this.#cleanUp.onCacheFull();
+    void this.#checkpointSoon();
   }
 
   #record(kind: RecordKind, ledgerId: number): Promise<void> {
@@ -330,6 +363,7 @@ export class DiskLedgerStorage implements LedgerStorage {
   }
 
   #throttle(entries: readonly LedgerEntry[], recovery: boolean, listener: AddListener): void {
+    this.#cleanUp.onCacheFull();
     this.#waiting.push({ entries, recovery, listener, sinceMs: this.#clock.monotonicMs() });
     this.#throttleTimer ??= this.#clock.setTicker(THROTTLE_CHECK_MS, () => this.#failOverdue(), { keepAlive: true });
   }

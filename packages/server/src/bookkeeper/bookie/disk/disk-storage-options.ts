@@ -1,10 +1,18 @@
 import type { Clock, Disk } from "@pulsewire/runtime";
-import type { DiskSpace } from "../disk-space.ts";
+import type { DiskSpace, DiskUsage } from "../disk-space.ts";
 import type { IndexLevel } from "../entry-log/location-index.ts";
 import type { JournalEnd } from "../journal/journal-end.ts";
 import type { LostLedgers } from "../ledgers/deleted-ledgers.ts";
 import type { Damage, StorageError } from "../storage-error.ts";
 import type { BookieSettings } from "../storage-settings.ts";
+
+/** Sizes that a storage cannot measure itself. */
+export interface DiskGauges {
+  /** Returns the size of the files that hold the records of the index. */
+  indexBytes(): Promise<number>;
+  /** Returns the usage of the disk at its last check, if there was one. */
+  usage(): DiskUsage | undefined;
+}
 
 export interface DiskLedgerStorageOptions {
   disk: Disk;
@@ -21,6 +29,8 @@ export interface DiskLedgerStorageOptions {
   lostLedgers?: () => Promise<LostLedgers>;
   /** The free space of the disk. Default: the storage writes until the disk fails. */
   space?: DiskSpace;
+  /** Default: the sizes are reported as 0, and the index is never compacted. */
+  gauges?: DiskGauges;
   /** Stores the end of the journal outside this disk, so that a truncated journal can be detected. */
   end?: JournalEnd;
   /** Called for each damaged part of a file that is found when the storage is opened. */

@@ -1,5 +1,6 @@
 import type { Clock, Disk, Timer } from "@pulsewire/runtime";
 import type { Bookie } from "../bookie.ts";
+import type { DiskUsage } from "../disk-space.ts";
 import type { LedgerStorage } from "../ledger-storage.ts";
 import { StorageError } from "../storage-error.ts";
 import type { BookieSettings } from "../storage-settings.ts";
@@ -22,6 +23,7 @@ export interface DiskUsageMonitorOptions {
 export class DiskUsageMonitor implements Disposable {
   readonly #options: DiskUsageMonitorOptions;
   readonly #ticker: Timer;
+  #usage: DiskUsage | undefined;
   #full = false;
   #stopped = false;
   #checking = false;
@@ -31,6 +33,11 @@ export class DiskUsageMonitor implements Disposable {
     this.#options = options;
     this.#ticker = options.clock.setTicker(options.settings.diskCheckInterval, () => this.check());
     options.group?.add(this);
+  }
+
+  /** The result of the last check. */
+  get usage(): DiskUsage | undefined {
+    return this.#usage;
   }
 
   /** Checks the disk usage immediately. */
@@ -62,7 +69,8 @@ export class DiskUsageMonitor implements Disposable {
 
   async #check(): Promise<void> {
     const { disk, settings, onFull, group = [this] } = this.#options;
-    const { usedBytes, totalBytes } = await disk.usage();
+    this.#usage = await disk.usage();
+    const { usedBytes, totalBytes } = this.#usage;
     const share = totalBytes === 0 ? 0 : usedBytes / totalBytes;
     // Bookies of one disk must agree, although they check at different times. If only some of them were read-only, a
     // ledger could be created neither on the writable ones nor on the others.

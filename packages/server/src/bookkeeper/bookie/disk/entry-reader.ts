@@ -75,7 +75,8 @@ export class EntryReader {
       for await (const run of this.#options.index.find(ledgerId, entryId)) {
         const found = await this.#readRun(run, entryId);
         if (typeof found === "object") return found;
-        if (outcome !== "damaged") outcome = found;
+        // Search again after any move. A run that a crash has left looks damaged, although the entry has another copy.
+        if (outcome !== "moved") outcome = found;
       }
       return outcome;
     } catch (error) {

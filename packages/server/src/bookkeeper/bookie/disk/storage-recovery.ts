@@ -139,7 +139,19 @@ async function recover(
   checkpointer.attach(journal);
   const readCacheBytesMax = settings.dbStorage_readAheadCacheMaxSizeMb * MEGABYTE;
   const reader = new EntryReader({ table, checkpointer, logs, index, cacheBytesMax: readCacheBytesMax });
-  return { clock, settings, table, journal, checkpointer, reader, health, onError };
+  return {
+    clock,
+    settings,
+    table,
+    journal,
+    logs,
+    index,
+    gauges: options.gauges,
+    checkpointer,
+    reader,
+    health,
+    onError,
+  };
 }
 
 function endDamage(found: JournalMark, last: JournalMark): Damage {

@@ -1,96 +1,75 @@
-import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import type { LedgerTable } from "../ledgers/ledger-table.ts";
-import { entryOf, RecordKind } from "../records/entry-record.ts";
-import { RecordScanner } from "../records/record-scanner.ts";
-import { ENTRY_LOG_HEADER_BYTES, type EntryLog, isSparse } from "./entry-log.ts";
+import { type BookieSettings, slackBytesOf } from "../storage-settings.ts";
+import { type EntryLog, liveShareOf } from "./entry-log.ts";
 import type { EntryLogs } from "./entry-logs.ts";
+import { copyLiveEntries } from "./live-entries.ts";
 import type { LocationIndex } from "./location-index.ts";
 import type { Run } from "./run.ts";
 
-export interface CompactionOptions {
+export interface CompactionParts {
   logs: EntryLogs;
   index: LocationIndex;
   table: LedgerTable;
+  settings: BookieSettings;
 }
 
-/** Maximum number of bytes copied at once. */
-const COPY_BYTES_MAX = 8 * 1024 * 1024;
+/** Returns whether a log is closed and too small for a file of its own. Each failed write can leave such a log. */
+export function isRemnant(log: EntryLog, { logs, settings }: CompactionParts): boolean {
+  return !logs.isCurrent(log) && log.lengthBytes < slackBytesOf(settings);
+}
+
+/** Returns the closed logs that are worth rewriting, starting with the lowest fraction of live entries. */
+export function compactionCandidates(parts: CompactionParts, threshold: number): EntryLog[] {
+  return Array.from(parts.logs.all(), (log) => ({ log, share: liveShareOf(log) }))
+    .filter(({ log }) => !parts.logs.isCurrent(log) && log.isDamaged !== true)
+    .filter(({ log, share }) => share < threshold || isRemnant(log, parts))
+    .sort((a, b) => a.share - b.share)
+    .map(({ log }) => log);
+}
 
 /**
- * Rewrites entry logs that have few live entries. For each log, the caller copies the entries, writes a checkpoint, and
- * switches the index to the copies. The next checkpoint then deletes the log.
+ * Appends the live entries of a log to the current log, and returns their old and new runs. Rejects if the log is damaged,
+ * and marks it, because its unreadable entries would otherwise be deleted.
  */
-export class LogCompaction {
-  readonly #options: CompactionOptions;
-  #copies: Run[] = [];
-  #logs = 0;
-  #damage: Error | undefined;
-
-  constructor(options: CompactionOptions) {
-    this.#options = options;
+export async function copyLog(
+  log: EntryLog,
+  { logs, index, table }: CompactionParts,
+): Promise<{ originals: Run[]; copies: Run[] }> {
+  const originals: Run[] = [];
+  const copies: Run[] = [];
+  if (log.ledgers.size === 0) return { originals, copies };
+  for (const ledgerId of log.ledgers.keys()) {
+    for await (const run of index.runsOf(ledgerId)) if (run.logId === log.logId) originals.push(run);
   }
-
-  /** Number of logs compacted so far. */
-  get logs(): number {
-    return this.#logs;
-  }
-
-  /** The reason why a log could not be copied, if there is one. */
-  get damage(): Error | undefined {
-    return this.#damage;
-  }
-
-  candidates(threshold: number): EntryLog[] {
-    const { logs } = this.#options;
-    return [...logs.all()].filter((log) => !logs.isCurrent(log) && log.isDamaged !== true && isSparse(log, threshold));
-  }
-
-  /** Copies the live entries of a log, or marks it as damaged. */
-  async copy(log: EntryLog): Promise<void> {
-    this.#copies = [];
-    const scanner = new RecordScanner(log.file, log.mapOffset ?? log.lengthBytes);
-    let entries: LedgerEntry[] = [];
-    let bytes = 0;
-    const flush = async (): Promise<void> => {
-      this.#copies.push(...(await this.#options.logs.write(entries)));
-      entries = [];
-      bytes = 0;
-    };
-    for (let offset = ENTRY_LOG_HEADER_BYTES; ; ) {
-      const scanned = await scanner.at(offset);
-      if (scanned.kind === "end") break;
-      // Do not compact a damaged log. Otherwise its unreadable entries would be deleted.
-      if (scanned.kind === "broken") {
-        log.isDamaged = true;
-        this.#damage ??= new Error(`cannot compact entry log ${log.logId}: the log is damaged at byte ${offset}`);
-        return;
-      }
-      offset = scanned.endOffset;
-      if (scanned.kind === "damaged") {
-        const { table } = this.#options;
+  try {
+    const brokenOffset = await copyLiveEntries(log, {
+      // Entries outside the runs of the index are duplicates that a failed checkpoint or compaction has left.
+      needs: coverageOf(originals),
+      onDamaged: (ledgerId) => {
         // Reporting the loss for a deleted ledger would create it again.
-        if (table.get(scanned.head.ledgerId) !== undefined) table.entriesLost(scanned.head.ledgerId);
-        continue;
-      }
-      if (scanned.head.kind !== RecordKind.Entry || !log.ledgers.has(scanned.head.ledgerId)) continue;
-      entries.push(entryOf(scanned.head, scanned.payload));
-      bytes += scanned.payload.length;
-      if (bytes >= COPY_BYTES_MAX) await flush();
-    }
-    await flush();
+        if (table.get(ledgerId) !== undefined) table.entriesLost(ledgerId);
+      },
+      write: async (entries) => {
+        for (const run of await logs.write(entries)) copies.push(run);
+      },
+    });
+    if (brokenOffset === undefined) return { originals, copies };
+    log.isDamaged = true;
+    throw new Error(`cannot compact entry log ${log.logId}: the log is damaged at byte ${brokenOffset}`);
+  } catch (error) {
+    logs.discard(copies);
+    throw error;
   }
+}
 
-  /** Makes the index refer to the copied entries. Afterwards the log is no longer needed. */
-  async switchIndex(log: EntryLog, sequence: number): Promise<void> {
-    const { index, table } = this.#options;
-    const old: Run[] = [];
-    for (const ledgerId of log.ledgers.keys()) {
-      for await (const run of index.runsOf(ledgerId)) if (run.logId === log.logId) old.push(run);
+/** Returns a function that tells whether one of the runs contains an offset. The offsets of its calls must ascend. */
+function coverageOf(runs: readonly Run[]): (offset: number) => boolean {
+  const ahead = [...runs].sort((a, b) => b.offset - a.offset);
+  return (offset) => {
+    for (let run = ahead.at(-1); run !== undefined; run = ahead.at(-1)) {
+      if (offset < run.offset + run.lengthBytes) return offset >= run.offset;
+      ahead.pop();
     }
-    // Skip ledgers that have been deleted in the meantime.
-    const copies = this.#copies.filter((run) => table.get(run.ledgerId) !== undefined);
-    await index.write(copies, old, sequence);
-    log.ledgers.clear();
-    this.#logs++;
-  }
+    return false;
+  };
 }

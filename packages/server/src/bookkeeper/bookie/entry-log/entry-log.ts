@@ -38,7 +38,14 @@ export function garbageBytesOf(log: EntryLog): number {
 
 /** Returns whether less than a fraction of a log's stored entries belong to existing ledgers. */
 export function isSparse(log: EntryLog, threshold: number): boolean {
-  return liveBytesOf(log) < threshold * (log.lengthBytes - ENTRY_LOG_HEADER_BYTES);
+  return liveShareOf(log) < threshold;
+}
+
+/** Returns the fraction of a log's stored entries that belong to existing ledgers. */
+export function liveShareOf(log: EntryLog): number {
+  const garbageBytes = garbageBytesOf(log);
+  const liveBytes = liveBytesOf(log);
+  return garbageBytes === 0 ? 1 : liveBytes / (liveBytes + garbageBytes);
 }
 
 /** An entry log as stored in a checkpoint. `ledgers` is set only if the log does not have a ledger map yet. */

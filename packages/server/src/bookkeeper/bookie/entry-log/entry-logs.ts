@@ -48,6 +48,8 @@ export class EntryLogs {
   readonly #unlisted: UnlistedLog[] = [];
   /** Logs to delete once no snapshot needs them. */
   readonly #unneeded: UnlistedLog[] = [];
+  /** Logs whose deletion has failed. */
+  readonly #undeletedIds = new Set<number>();
   #snapshots = 0;
   #current: EntryLog | undefined;
   #nextLogId: number;
@@ -98,6 +100,12 @@ export class EntryLogs {
     return this.#logs.size;
   }
 
+  /** Size of all files, including those that wait for their deletion. */
+  get fileBytes(): number {
+    const logs = [...this.#logs.values(), ...this.#unlisted, ...this.#unneeded];
+    return logs.reduce((sum, { file }) => sum + (file?.sizeBytes ?? 0), 0);
+  }
+
   all(): Iterable<EntryLog> {
     return this.#logs.values();
   }
@@ -132,6 +140,7 @@ export class EntryLogs {
       }
       await this.#sync();
     } catch (error) {
+      this.discard(runs.end());
       const failed = this.#current;
       // Free the space of the incomplete write, which may have filled the disk. If this fails, the next start frees it.
       await failed?.file.truncate(failed === first ? sizeBefore : 0).catch(() => undefined);
@@ -143,18 +152,18 @@ export class EntryLogs {
 
   /**
    * Stops appending to the current log if few of its entries are live, so that it can be compacted or deleted. Returns
-   * whether it did.
+   * the log if it did.
    */
-  async sealIfSparse(threshold: number): Promise<boolean> {
+  async sealIfSparse(threshold: number): Promise<EntryLog | undefined> {
     const log = this.#current;
-    if (log === undefined || !isSparse(log, threshold)) return false;
+    if (log === undefined || !isSparse(log, threshold)) return undefined;
     try {
       await this.#seal(log);
     } catch (error) {
       await this.#abandonCurrent();
       throw error;
     }
-    return true;
+    return log;
   }
 
   /** Returns the current state for a checkpoint. */
@@ -167,6 +176,16 @@ export class EntryLogs {
         ? { logId, lengthBytes, ledgers: [...log.ledgers] }
         : { logId, lengthBytes, mapOffset };
     });
+  }
+
+  /** Counts written runs as garbage, because the index will not refer to them. */
+  discard(runs: readonly Run[]): void {
+    for (const { logId, ledgerId, lengthBytes } of runs) {
+      const ledgers = this.#logs.get(logId)?.ledgers;
+      const leftBytes = (ledgers?.get(ledgerId) ?? 0) - lengthBytes;
+      if (leftBytes > 0) ledgers?.set(ledgerId, leftBytes);
+      else ledgers?.delete(ledgerId);
+    }
   }
 
   forgetLedgers(ledgerIds: Iterable<number>): void {
@@ -199,6 +218,16 @@ export class EntryLogs {
     return this.#removeUnneeded();
   }
 
+  /** Repeats the deletions that have failed. Never rejects, because each failure has been reported before. */
+  async retryDeletions(): Promise<void> {
+    for (const logId of this.#undeletedIds) {
+      await this.#disk.remove(entryLogPath(logId)).then(
+        () => this.#undeletedIds.delete(logId),
+        () => undefined,
+      );
+    }
+  }
+
   /** Keeps the files of all current logs until the returned function is called. */
   keep(): () => Promise<void> {
     this.#snapshots++;
@@ -215,7 +244,11 @@ export class EntryLogs {
   async read(run: Run): Promise<{ entries: (LedgerEntry | undefined)[]; bytes: number } | undefined> {
     const log = this.#logs.get(run.logId);
     if (log === undefined) return undefined;
-    const bytes = await log.file.read(run.offset, run.lengthBytes);
+    const bytes = await log.file.read(run.offset, run.lengthBytes).catch((error: unknown) => {
+      // A compaction can close the file during the read.
+      if (this.#logs.has(run.logId)) throw error;
+    });
+    if (bytes === undefined) return undefined;
     const entries: (LedgerEntry | undefined)[] = [];
     for (let at = 0; entries.length < run.count; ) {
       const head = readHead(bytes, at);
@@ -266,11 +299,16 @@ export class EntryLogs {
 
   async #removeUnneeded(): Promise<void> {
     while (this.#snapshots === 0) {
-      // Try each log once, so that a file that cannot be deleted does not fail all checkpoints. The next start retries.
+      // Try each log once, so that a file that cannot be deleted does not fail all checkpoints.
       const log = this.#unneeded.shift();
       if (log === undefined) return;
-      await log.file?.close();
-      await this.#disk.remove(entryLogPath(log.logId));
+      try {
+        await log.file?.close();
+        await this.#disk.remove(entryLogPath(log.logId));
+      } catch (error) {
+        this.#undeletedIds.add(log.logId);
+        throw error;
+      }
     }
   }
 

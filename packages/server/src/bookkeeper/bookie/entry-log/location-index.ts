@@ -4,7 +4,10 @@ import { StorageError } from "../storage-error.ts";
 import type { Run } from "./run.ts";
 
 /** An ordered key-value store of bytes. Batches are atomic. With the option `sync`, they are also durable. */
-export type IndexLevel = AbstractLevel<string | Uint8Array, Uint8Array, Uint8Array>;
+export type IndexLevel = AbstractLevel<string | Uint8Array, Uint8Array, Uint8Array> & {
+  /** Rewrites the files of a range of keys. Only LevelDB has this method. */
+  compactRange?(start: Uint8Array, end: Uint8Array): Promise<void>;
+};
 
 /** The records of an index at one moment. */
 export interface IndexRecords extends AsyncIterable<[key: Uint8Array, value: Uint8Array]> {
@@ -47,6 +50,8 @@ function keyOf(ledgerId: number, entryId: number, logId: number, offset: number)
 }
 
 const VALUE_BYTES = 12;
+/** A key and a value with the overhead of LevelDB. Compression usually halves it. */
+const STORED_RUN_BYTES_MAX = 64;
 
 /** Returns a checksum of a key and its value, because the database itself does not detect all damage. */
 function checksumOf(key: Uint8Array, value: Uint8Array): number {
@@ -97,9 +102,21 @@ export async function* decodedRuns(records: IndexRecords): AsyncGenerator<Run> {
 export class LocationIndex {
   readonly #level: IndexLevel;
   #failed = false;
+  #runs = 0;
+  #changes = 0;
 
   constructor(level: IndexLevel) {
     this.#level = level;
+  }
+
+  /** The most space that the current records need in LevelDB's tables. Valid after `isSound` or `clear`. */
+  get neededBytes(): number {
+    return this.#runs * STORED_RUN_BYTES_MAX;
+  }
+
+  /** Number of writes since the index was opened. */
+  get changes(): number {
+    return this.#changes;
   }
 
   /** Returns the sequence of the last checkpoint that the index contains, or -1 for an empty index. */
@@ -142,7 +159,11 @@ export class LocationIndex {
   /** Returns whether all records can be read and have a correct checksum. */
   async isSound(): Promise<boolean> {
     try {
-      for await (const [key, value] of this.#level.iterator({ gt: SEQUENCE_KEY })) decodedRun(key, value);
+      this.#runs = 0;
+      for await (const [key, value] of this.#level.iterator({ gt: SEQUENCE_KEY })) {
+        decodedRun(key, value);
+        this.#runs++;
+      }
       return true;
     } catch (error) {
       if (error instanceof StorageError) return false;
@@ -163,6 +184,7 @@ export class LocationIndex {
     putNumber(new DataView(value.buffer), 0, sequence);
     batch.put(SEQUENCE_KEY, value);
     await this.#change(() => batch.write(SYNC));
+    this.#runs += added.length - removed.length;
   }
 
   /** Removes all runs of the given ledgers. The removal is durable after the next `write`. */
@@ -171,22 +193,41 @@ export class LocationIndex {
     for (const ledgerId of ledgerIds) {
       const gte = keyOf(ledgerId, 0, 0, 0);
       const lte = keyOf(ledgerId, NUMBER_MAX, NUMBER_MAX, NUMBER_MAX);
-      await this.#change(() => this.#level.clear({ gte, lte }));
+      const keys = await this.#change(() => this.#level.keys({ gte, lte }).all());
+      await this.#delete(keys);
+      this.#runs -= keys.length;
     }
   }
 
   async clear(): Promise<void> {
     await this.#mend();
     await this.#change(() => this.#level.clear());
+    this.#runs = 0;
+  }
+
+  /** Frees the space of deleted records. LevelDB itself does that only after megabytes of further writes. */
+  async compact(): Promise<void> {
+    await this.#mend();
+    const end = Uint8Array.of(RUN_PREFIX + 1);
+    // LevelDB rewrites a table of its last level only if newer keys overlap it. The first round can create such a table.
+    for (let round = 0; round < 2; round++) {
+      await this.#delete([Uint8Array.of(RUN_PREFIX), end]);
+      await this.#level.compactRange?.(SEQUENCE_KEY, end);
+    }
   }
 
   close(): Promise<void> {
     return this.#level.close();
   }
 
-  async #change(write: () => Promise<void>): Promise<void> {
+  #delete(keys: readonly Uint8Array[]): Promise<void> {
+    return this.#change(() => this.#level.batch(keys.map((key) => ({ type: "del", key }))));
+  }
+
+  async #change<T>(write: () => Promise<T>): Promise<T> {
+    this.#changes++;
     try {
-      await write();
+      return await write();
     } catch (error) {
       this.#failed = true;
       throw error;

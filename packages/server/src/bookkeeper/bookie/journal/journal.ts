@@ -1,5 +1,6 @@
 import { type Clock, type Disk, type DiskFile, Ring, type Timer } from "@pulsewire/runtime";
 import type { LedgerEntry } from "../../wire/ledger-entry.ts";
+import { fileBytesOf } from "../file-size.ts";
 import type { RecordKind } from "../records/entry-record.ts";
 import { StorageError } from "../storage-error.ts";
 import type { BookieSettings } from "../storage-settings.ts";
@@ -57,6 +58,8 @@ export class Journal {
   #inFlight: JournalGroup | undefined;
   #file: DiskFile;
   #fileId: number;
+  /** The sizes of the files before the current one, by their ids. */
+  readonly #earlierBytes: Map<number, number>;
   /** The offset at which the allocated space of the current file ends. */
   #allocatedEnd = 0;
   /** The offset at which the last durable group of the current file ends. */
@@ -71,7 +74,8 @@ export class Journal {
   #syncs = 0;
   #writtenBytes = 0;
 
-  constructor(options: JournalOptions, file: DiskFile) {
+  constructor(options: JournalOptions, file: DiskFile, earlierBytes: Map<number, number>) {
+    this.#earlierBytes = earlierBytes;
     this.#options = options;
     this.#file = file;
     this.#fileId = options.fileId;
@@ -79,7 +83,10 @@ export class Journal {
   }
 
   static async create(options: JournalOptions): Promise<Journal> {
-    return new Journal(options, await createJournalFile(options.disk, options.fileId));
+    const { disk, fileId } = options;
+    const earlierBytes = new Map<number, number>();
+    for (const id of await listJournalFiles(disk)) earlierBytes.set(id, await fileBytesOf(disk, journalPath(id)));
+    return new Journal(options, await createJournalFile(disk, fileId), earlierBytes);
   }
 
   /** Whether records can be appended. */
@@ -99,6 +106,13 @@ export class Journal {
 
   get writtenBytes(): number {
     return this.#writtenBytes;
+  }
+
+  /** Size of all files, including the space that is allocated in advance. */
+  get fileBytes(): number {
+    let bytes = Math.max(this.#file.sizeBytes, this.#allocatedEnd);
+    for (const earlier of this.#earlierBytes.values()) bytes += earlier;
+    return bytes;
   }
 
   /** Number of waiters whose records are not durable yet. */
@@ -161,7 +175,9 @@ export class Journal {
   async trim(mark: JournalMark): Promise<void> {
     const { disk } = this.#options;
     for (const fileId of await listJournalFiles(disk)) {
-      if (fileId < mark.fileId) await disk.remove(journalPath(fileId));
+      if (fileId >= mark.fileId) return;
+      await disk.remove(journalPath(fileId));
+      this.#earlierBytes.delete(fileId);
     }
   }
 
@@ -280,6 +296,7 @@ export class Journal {
   }
 
   #begin(next: DiskFile): void {
+    this.#earlierBytes.set(this.#fileId, this.#file.sizeBytes);
     this.#file = next;
     this.#fileId++;
     this.#rollWanted = false;

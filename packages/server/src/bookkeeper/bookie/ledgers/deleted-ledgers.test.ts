@@ -11,7 +11,7 @@ import { MemoryLedgerStorage } from "../memory/memory-ledger-storage.ts";
 import { DeletedLedgers, type LostLedgers } from "./deleted-ledgers.ts";
 import { LedgerTable } from "./ledger-table.ts";
 
-const REMEMBERED_MAX = 10_000;
+const REMEMBERED_MAX = 1000;
 
 describe("deleted ledgers", () => {
   it("are remembered individually up to a maximum number, and older ones only by their highest id", () => {

@@ -1,5 +1,5 @@
-/** Maximum number of deleted ledgers to remember individually. */
-const REMEMBERED_MAX = 10_000;
+/** Maximum number of deleted ledgers to remember individually. Each checkpoint lists them. */
+const REMEMBERED_MAX = 1000;
 
 /** The ledgers that a bookie had stored before it lost its data. */
 export interface LostLedgers {
