@@ -107,11 +107,7 @@ async function openWhole(options: DiskMetadataOptions): Promise<DiskMetadata> {
     await log.close();
     await level.close();
   };
-  const skipSequence = (key: string, last: number): void => {
-    if (state.nextSequence(key) >= last) return;
-    state.restoreSequence(key, last + 1);
-    log.numbered(key, last + 1);
-  };
+  const skipSequence = (key: string, last: number): void => state.skipSequence(key, last);
   return Object.assign(metadata, { close, skipSequence, failure: () => log.failure, records: () => level.iterator() });
 }
 

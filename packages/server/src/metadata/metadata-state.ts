@@ -147,6 +147,13 @@ export class MetadataState {
     return next;
   }
 
+  /** Makes a sequence continue above `last`. */
+  skipSequence(key: string, last: number): void {
+    if ((this.#sequences.get(key) ?? 0) > last) return;
+    this.#sequences.set(key, last + 1);
+    this.#log?.numbered(key, last + 1);
+  }
+
   dropEphemeral(owner: number): void {
     const keys = this.#owned.get(owner);
     this.#owned.delete(owner);

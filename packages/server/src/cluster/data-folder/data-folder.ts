@@ -7,6 +7,7 @@ import { ENTRY_LOG_FOLDER } from "../../bookkeeper/bookie/entry-log/entry-log.ts
 import { JOURNAL_FOLDER } from "../../bookkeeper/bookie/journal/journal-file.ts";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import type { BookieSettings } from "../../bookkeeper/bookie/storage-settings.ts";
+import { LEDGER_ID_KEY } from "../../bookkeeper/client/ledger-metadata-store.ts";
 import { type DiskMetadata, openDiskMetadata } from "../../metadata/disk-metadata-store.ts";
 import type { MetadataStore } from "../../metadata/index.ts";
 import { checkLevelLogs } from "../../metadata/level-log-check.ts";
@@ -138,6 +139,8 @@ export class DataFolder {
       shared: this.#shared,
       journalEnd: () => this.#journalEnds.of(index),
       onOpened: async (storage) => {
+        // If an earlier version has restored this directory, the bookie can have ledgers that are newer than the metadata.
+        this.metadata.skipSequence(LEDGER_ID_KEY, storage.lastLedgerId);
         this.#storages.set(index, { storage, cookie });
         await this.#addBookie(index);
       },

@@ -1,5 +1,6 @@
 import {
   chmodSync,
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -15,6 +16,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { MessageId, PulsarClient } from "@pulsewire/client";
+import { PulsarAdmin } from "@pulsewire/client/admin";
 import { crc32c } from "@pulsewire/protocol";
 import { createNodeDisk, createNodeRuntime } from "@pulsewire/runtime/node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -138,9 +140,33 @@ it("a restored cluster does not reuse the ids of ledgers that only the bookies o
   const files = await filesIn(createNodeDisk(join(backup, "data")), foldersOf([0, 1, 2].map((place) => ({ place }))));
   await writeManifest(disk, { ...(await readManifest(disk, backup)), files });
   await restoreBackup({ from: backup, to: restored, clock, random });
+  // Earlier versions restored the files without reserving any ids.
+  const restoredEarlier = join(root, "restored-earlier");
+  cpSync(join(backup, "data"), restoredEarlier, { recursive: true });
+  for (const path of [restored, restoredEarlier]) {
+    await using copy = await open(path);
+    expect(await send(copy, "news")).toBeGreaterThan(usedId);
+    expect(await textsOf(copy, "news")).toEqual(["news"]);
+  }
+});
+
+it("a backup leaves out a topic that has just been deleted, even if a bookie has missed the deletion", async () => {
+  await using cluster = await startRunningCluster({ dataDir, settings: { dbStorage_writeCacheMaxSizeMb: 1 } });
+  const texts = ["a", "b", "c", "d"];
+  {
+    await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+    await client.subscribe({ topic: "kept", subscription: "s" });
+    for (const text of texts) {
+      await client.send("kept", text);
+      await client.send("deleted", new Uint8Array(600_000));
+    }
+  }
+  await cluster.faults.bookie(0).kill();
+  await new PulsarAdmin({ adminUrl: cluster.adminUrl }).topics.delete("deleted");
+  expect((await cluster.backUp(backup)).sizeBytes).toBeLessThan(50_000);
+  await restoreBackup({ from: backup, to: restored, clock, random });
   await using copy = await open(restored);
-  expect(await send(copy, "news")).toBeGreaterThan(usedId);
-  expect(await textsOf(copy, "news")).toEqual(["news"]);
+  expect(await textsOf(copy, "kept")).toEqual(texts);
 });
 
 describe("a backup is rejected", () => {
