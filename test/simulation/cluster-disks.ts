@@ -1,5 +1,6 @@
-import type { Random } from "@pulsewire/runtime";
+import { type Deferred, deferred, type Random } from "@pulsewire/runtime";
 import type { DiskFaults, Simulation } from "@pulsewire/simulator";
+import type { DiskLedgerStorage } from "../../packages/server/src/bookkeeper/bookie/disk/disk-ledger-storage.ts";
 import { DiskUsageMonitor } from "../../packages/server/src/bookkeeper/bookie/disk/disk-usage-monitor.ts";
 import type { InternalClusterOptions } from "../../packages/server/src/cluster/options/resolved-options.ts";
 import { BOOKIE_SETTINGS, BookieDisk } from "./bookie-disk.ts";
@@ -16,6 +17,7 @@ export class ClusterDisks {
   readonly #simulation: Simulation;
   readonly #random: Random;
   readonly #disks = new Map<string, BookieDisk>();
+  readonly #running = new Map<string, { storage: DiskLedgerStorage; crashed: Deferred<void> }>();
   readonly #calm: Partial<DiskFaults>;
 
   /** @param calm Faults that are always active: the duration of operations, and what a crash removes. */
@@ -34,6 +36,7 @@ export class ClusterDisks {
     const index = this.#random.float() < INDEX_LOST_PROBABILITY ? "lost" : "kept";
     const onHealthChange = (): void => monitor?.update();
     const storage = await disk.open({ clock, index, lostLedgers, onHealthChange });
+    this.#running.set(id, { storage, crashed: deferred() });
     const damage = this.damage.slice(damagesBefore).filter(({ bookie }) => bookie === id);
     return {
       storage,
@@ -59,6 +62,19 @@ export class ClusterDisks {
   /** Ends the node of a killed bookie, and with it all pending operations. */
   crash(id: string): void {
     this.#simulation.crash(id);
+    this.#running.get(id)?.crashed.resolve();
+    this.#running.delete(id);
+  }
+
+  /** Returns the storage of a bookie's process, and a way to wait for its work. Throws if the bookie is down. */
+  processOf(id: string): { storage: DiskLedgerStorage; unlessCrashed<T>(work: Promise<T>): Promise<T> } {
+    const running = this.#running.get(id);
+    if (running === undefined) throw new Error(`${id} is down`);
+    const fail = (): Promise<never> => Promise.reject(new Error(`${id} has crashed`));
+    return {
+      storage: running.storage,
+      unlessCrashed: (work) => Promise.race([work, running.crashed.promise.then(fail)]),
+    };
   }
 
   /** Starts the node for the bookie's next process. */

@@ -86,6 +86,15 @@ export interface StoredLedger {
   entriesLackingCopies?: number;
 }
 
+/** The messages that a subscription still delivers. */
+export interface Backlog {
+  topic: string;
+  subscription: string;
+  /** Whether its messages are acknowledged in transactions. */
+  isTransformed: boolean;
+  waiting: Seen[];
+}
+
 /** The events of a run, as clients observed them. The checkers use only this history and not the cluster. */
 export class History {
   readonly sent: Sent[] = [];
@@ -110,6 +119,22 @@ export class History {
   readonly damage: string[] = [];
   /** Unused data at the end of the run, one line each. */
   readonly orphans: string[] = [];
+  /** What is wrong with the restored backups, one line each. */
+  readonly backupBreaches: string[] = [];
+  /** Only for a restored backup. A run ends without a backlog. */
+  readonly backlogs: Backlog[] = [];
+
+  /** Returns what producers and consumers have observed until now. */
+  copy(): History {
+    const copies = new Map(this.transactions.map((t) => [t, { ...t, inputs: [...t.inputs], outputs: [...t.outputs] }]));
+    return Object.assign(new History(), {
+      sent: this.sent.map((sent) => ({ ...sent, transaction: copies.get(sent.transaction) })),
+      delivered: [...this.delivered],
+      receipts: [...this.receipts],
+      transactions: [...copies.values()],
+      transformedTopics: this.transformedTopics,
+    });
+  }
 }
 
 export function seenOf(topic: string, message: Message, atMs: number): Seen {

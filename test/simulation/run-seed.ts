@@ -1,6 +1,8 @@
 import type { PulsarClient } from "@pulsewire/client";
 import { TopicName } from "@pulsewire/protocol";
 import type { Random } from "@pulsewire/runtime";
+import { restoreAndCheck } from "./backups/restored-backup.ts";
+import { type Backup, takeBackups } from "./backups/taken-backups.ts";
 import { check } from "./checkers/index.ts";
 import { ephemeralKeys, findOrphans, lastingOrphans } from "./checkers/orphans.ts";
 import { ConsumingWorker, FollowingWorker } from "./consuming.ts";
@@ -13,7 +15,7 @@ import { OffloadRun } from "./offload/offload-run.ts";
 import { drawPlan, ORPHAN_GRACE_MS, type Plan, type PlannedStorage, withOffload } from "./plan.ts";
 import { ProducingWorker } from "./producing.ts";
 import { readLog } from "./read-log.ts";
-import { playSeed, type SeedOptions, type SeedResult } from "./seed-runner.ts";
+import { playSeed, type SeedOptions, type SeedResult, stackOf } from "./seed-runner.ts";
 import { type SimulatedCluster, startSimulatedCluster } from "./simulated-cluster.ts";
 import { entriesLackingCopies, readStoredLedgers } from "./stored-ledgers.ts";
 import { TransformingWorker } from "./transactions/transforming.ts";
@@ -136,7 +138,9 @@ class Run {
     const injector = new FaultInjector(context, faultsOf(context));
     this.faults = injector.counts;
     const injecting = injector.run();
+    const backingUp = this.#takeBackups(durationMs);
     await simulation.run(durationMs);
+    const calmMs = simulation.elapsedMs;
     injector.stop();
     for (const producer of this.#producers) producer.stop();
     await simulation.finish(injecting);
@@ -144,6 +148,7 @@ class Run {
     this.#putRight();
     this.#noteDamage(context.harmed);
     simulation.trace.note("run", "settling");
+    const backups = await simulation.finish(backingUp);
     await this.#sendsSettled();
     await simulation.finish(working.producing, SETTLING_MS_MAX);
     // A failed send can still reach the log.
@@ -160,6 +165,23 @@ class Run {
     await this.#noteOrphans(transient.names);
     await this.#simulated.close();
     this.#history.orphans.push(...(await simulation.finish(ephemeralKeys(cluster.metadata.session()))));
+    await this.#restore(backups, calmMs);
+  }
+
+  /** Takes none with tiered storage, whose objects are not part of a backup. */
+  async #takeBackups(durationMs: number): Promise<Backup[]> {
+    if (this.#simulated.disks === undefined || this.#plan.offload !== undefined) return [];
+    return takeBackups(this.#simulated, this.#history, this.#random.fork("backups"), durationMs);
+  }
+
+  /** @param calmMs When the last fault began. */
+  async #restore(backups: readonly Backup[], calmMs: number): Promise<void> {
+    for (const backup of backups) {
+      const failures = await restoreAndCheck(backup, this.#plan).catch((error: unknown) => [stackOf(error)]);
+      this.#history.backupBreaches.push(...failures.map((failure) => `the backup at ${backup.atMs}: ${failure}`));
+      const kind = backup.atMs < calmMs ? "backupDuringFaults" : "backupAfterFaults";
+      this.faults = { ...this.faults, [kind]: (this.faults[kind] ?? 0) + 1 };
+    }
   }
 
   #offloading(): OffloadRun | undefined {

@@ -1,8 +1,9 @@
 import { type Logger, PulsarClient, type PulsarClientOptions } from "@pulsewire/client";
 import type { Random } from "@pulsewire/runtime";
 import { createQuickDrain } from "@pulsewire/runtime/node";
-import { type ClusterOptions, MetadataError } from "@pulsewire/server";
+import { MetadataError } from "@pulsewire/server";
 import { createSimulation, type Simulation, type SimulationOptions } from "@pulsewire/simulator";
+import type { InternalClusterOptions } from "../../packages/server/src/cluster/options/resolved-options.ts";
 import { type RunningCluster, startRunningCluster } from "../../packages/server/src/cluster/running-cluster.ts";
 import type { MetadataStore } from "../../packages/server/src/metadata/index.ts";
 import { ClusterDisks } from "./cluster-disks.ts";
@@ -15,7 +16,9 @@ export interface SimulatedClusterOptions {
   seed: number;
   faults?: SimulationOptions["faults"];
   trace?: SimulationOptions["trace"];
-  cluster?: ClusterOptions;
+  /** The date at the start, in ms since 1970. */
+  startMs?: number;
+  cluster?: InternalClusterOptions;
   /** Random numbers for simulated disks. Default: bookies store entries in memory. */
   disks?: Random;
   /** Random numbers for the tiered storage. Default: the cluster has none. */
@@ -56,7 +59,7 @@ export function metadataLink(simulation: Simulation): (session: MetadataStore, n
 
 export async function startSimulatedCluster(options: SimulatedClusterOptions): Promise<SimulatedCluster> {
   const { seed, faults = {}, trace = {}, cluster: clusterOptions = {} } = options;
-  const simulation = createSimulation({ seed, drain: createQuickDrain(), faults, trace });
+  const simulation = createSimulation({ seed, drain: createQuickDrain(), faults, trace, startMs: options.startMs });
   const runtime = simulation.runtimeFor("cluster");
   const disks = options.disks && new ClusterDisks(simulation, options.disks, faults.disk ?? {});
   const objects = options.objects && new SimulatedObjects(simulation, options.objects);

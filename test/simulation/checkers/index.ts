@@ -11,6 +11,7 @@ import {
 } from "./log-checkers.ts";
 import { metadataIsSound } from "./metadata-checkers.ts";
 import {
+  backlogsAreWhole,
   confirmedStaysAcknowledged,
   deliveredIsStored,
   everythingIsDelivered,
@@ -38,7 +39,24 @@ const ALWAYS: Readonly<Record<string, Checker>> = {
   copiesExistUntilReplaced,
   nothingIsOrphaned,
   crashesLeaveNoDamage,
+  backupsEqualACrash,
 };
+
+/** What holds at any moment of a run, and therefore after a crash at that moment. */
+const AFTER_CRASH: Readonly<Record<string, Checker>> = {
+  acknowledgedIsStored,
+  logIsWhatWasSent,
+  producersKeepTheirOrder,
+  deliveredIsStored,
+  backlogsAreWhole,
+  transactionsAreWhole,
+  eachInputIsTransformedOnce,
+};
+
+/** A restored backup has a state that a crash at its start could have left. */
+function backupsEqualACrash({ backupBreaches }: History): string[] {
+  return backupBreaches;
+}
 
 /** Bookies delete a ledger only when its copy in tiered storage is complete, and the deletion lag has passed. */
 function copiesExistUntilReplaced({ offloadBreaches }: History): string[] {
@@ -60,7 +78,16 @@ const FAILURES_MAX = 3;
 
 /** Checks a history. Returns a line for each failure, with the name of the checker. */
 export function check(history: History, options: { deduplication: boolean }): string[] {
-  const checkers = options.deduplication ? { ...ALWAYS, nothingIsStoredTwice } : ALWAYS;
+  return checkWith(ALWAYS, history, options);
+}
+
+/** Checks the logs and backlogs of a restored backup against what the clients had observed when it began. */
+export function checkBackup(history: History, options: { deduplication: boolean }): string[] {
+  return checkWith(AFTER_CRASH, history, options);
+}
+
+function checkWith(always: typeof ALWAYS, history: History, options: { deduplication: boolean }): string[] {
+  const checkers = options.deduplication ? { ...always, nothingIsStoredTwice } : always;
   return Object.entries(checkers).flatMap(([name, checker]) => {
     const failures = checker(history);
     const reported = failures.slice(0, FAILURES_MAX).map((failure) => `${name}: ${failure}`);

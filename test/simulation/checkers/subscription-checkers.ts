@@ -1,4 +1,12 @@
-import { comparePlaces, type Delivered, type History, type Place, type Seen, textOfPlace } from "../history.ts";
+import {
+  comparePlaces,
+  type Delivered,
+  type History,
+  type Place,
+  type Receipt,
+  type Seen,
+  textOfPlace,
+} from "../history.ts";
 import type { Checker } from "./log-checkers.ts";
 
 /** Time that a message can wait in a consumer's queue before the application receives it, in ms. */
@@ -115,3 +123,22 @@ export const confirmedStaysAcknowledged: Checker = (history) => {
   }
   return failures;
 };
+
+/** A backlog has every message that was not delivered, and none whose acknowledgement was confirmed. */
+export const backlogsAreWhole: Checker = (history) =>
+  history.backlogs.flatMap(({ topic, subscription, waiting }) => {
+    const placesOf = (all: readonly Receipt[]): Set<string> =>
+      new Set(
+        all
+          .filter((one) => one.topic === topic && one.subscription === subscription)
+          .map(({ place }) => textOfPlace(place)),
+      );
+    const delivered = placesOf(history.delivered);
+    const confirmed = placesOf(history.receipts);
+    const backlog = byPlace(waiting);
+    return [...byPlace(history.logs.get(topic) ?? [])].flatMap(([place, { text }]) => {
+      if (backlog.has(place))
+        return confirmed.has(place) ? [`${topic} ${subscription}: ${text} is unacknowledged again`] : [];
+      return delivered.has(place) ? [] : [`${topic} ${subscription}: ${text} is neither delivered nor waiting`];
+    });
+  });

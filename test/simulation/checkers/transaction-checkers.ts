@@ -31,7 +31,7 @@ export const transactionsAreWhole: Checker = (history) => {
   });
 };
 
-/** Exactly one committed transaction has transformed each consumed message. */
+/** Exactly one committed transaction has transformed each message, unless it is still in the backlog. */
 export const eachInputIsTransformedOnce: Checker = (history) => {
   const stored = storedTexts(history);
   const transformed = new Map<string, string[]>();
@@ -45,9 +45,14 @@ export const eachInputIsTransformedOnce: Checker = (history) => {
     }
   }
   const inputs = [...history.transformedTopics].flatMap((topic) => history.logs.get(topic) ?? []);
+  const waiting = new Set(
+    history.backlogs.flatMap((b) => (b.isTransformed ? b.waiting.map(({ place }) => textOfPlace(place)) : [])),
+  );
   return inputs.flatMap(({ place, text }) => {
     const by = transformed.get(textOfPlace(place)) ?? [];
-    return by.length === 1 ? [] : [`${text} was transformed ${by.length} times: ${by.join(", ")}`];
+    return by.length === (waiting.has(textOfPlace(place)) ? 0 : 1)
+      ? []
+      : [`${text} was transformed ${by.length} times: ${by.join(", ")}`];
   });
 };
 
