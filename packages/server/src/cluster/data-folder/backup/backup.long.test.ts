@@ -162,7 +162,7 @@ it("a backup leaves out a topic that has just been deleted, even if a bookie has
     }
   }
   await cluster.faults.bookie(0).kill();
-  await new PulsarAdmin({ adminUrl: cluster.adminUrl }).topics.delete("deleted");
+  await new PulsarAdmin({ serviceUrl: cluster.adminUrl }).topics.delete("deleted");
   expect((await cluster.backUp(backup)).sizeBytes).toBeLessThan(50_000);
   await restoreBackup({ from: backup, to: restored, clock, random });
   await using copy = await open(restored);
