@@ -100,6 +100,11 @@ export interface ServerRuntime extends ClientRuntime {
    * runtime.
    */
   forNode?(node: NodeId): ServerRuntime;
+  /**
+   * Registers a function that returns whether a cluster waits for its disk, and returns a function that unregisters it.
+   * Only clusters whose time can be moved have this method.
+   */
+  observeDisk?(isBusy: () => boolean): () => void;
 }
 
 /** The life of a browser page. */

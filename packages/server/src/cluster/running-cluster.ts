@@ -66,6 +66,7 @@ export class RunningCluster implements Cluster {
   readonly options: ResolvedOptions;
   readonly #runtime: ServerRuntime;
   #parts: Parts;
+  readonly #stopObserving: (() => void) | undefined;
   readonly #restores = new Serial();
   readonly #seeds = new Serial();
   #control: ClusterControl | undefined;
@@ -83,6 +84,7 @@ export class RunningCluster implements Cluster {
     this.options = options;
     this.#runtime = runtime;
     this.#parts = parts;
+    if (parts.folder !== undefined) this.#stopObserving = runtime.observeDisk?.(() => this.#waitsForDisk);
     this.#awaitShutdown();
   }
 
@@ -261,6 +263,7 @@ export class RunningCluster implements Cluster {
   }
 
   async #close(): Promise<void> {
+    this.#stopObserving?.();
     await this.#control?.close();
     await this.#restores.idle;
     this.options.onLastPitfalls?.(await this.pitfalls());
@@ -273,6 +276,11 @@ export class RunningCluster implements Cluster {
 
   get #listeners(): readonly BrokerListeners[] {
     return this.#parts.brokers.map(({ listeners }) => listeners);
+  }
+
+  get #waitsForDisk(): boolean {
+    const { folder, bookies } = this.#parts;
+    return folder?.metadata.isWriting() === true || bookies.some(({ bookie }) => bookie.isBusy);
   }
 
   get #first(): BrokerListeners {

@@ -80,6 +80,8 @@ export class Stillness implements Disposable {
   /** For each consumer, whether the application's code is processing a message. */
   readonly #handlers = new Set<(withOperators: boolean) => boolean>();
   readonly #unsettled = new Set<() => readonly UnsettledMessage[]>();
+  /** For each cluster with a data directory, whether it waits for its disk. */
+  readonly #disks = new Set<() => boolean>();
   readonly #subscriptions = new Set<string>();
   readonly #abandoned = new Map<string, UnsettledMessage>();
   /** Number of payloads that are being compressed, encrypted or decoded again. */
@@ -137,6 +139,10 @@ export class Stillness implements Disposable {
       network: this.#network(runtime.network),
       codec: this.#codec(runtime.codec),
       observeWork,
+      observeDisk: (isBusy) => {
+        this.#disks.add(isBusy);
+        return () => this.#disks.delete(isBusy);
+      },
       observeUnsettled: (list, subscription) => {
         this.#subscriptions.add(subscription);
         this.#unsettled.add(list);
@@ -187,6 +193,7 @@ export class Stillness implements Disposable {
     if (this.#coding > 0)
       return [`${this.#coding} payloads are being compressed, decompressed, encrypted or decrypted`];
     if (this.#loading > 0) return ["a client is loading code"];
+    for (const isBusy of this.#disks) if (isBusy()) return ["the cluster waits for its disk"];
     if (isDue?.() === true) return ["a timer is about to expire"];
     return this.#traffic?.pending(this.#ports, this.#clientPorts, silenceMs) ?? [];
   }

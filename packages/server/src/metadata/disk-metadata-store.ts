@@ -44,6 +44,8 @@ export interface MetadataRecords extends AsyncIterable<[key: string, value: Uint
 export interface DiskMetadata extends MetadataService {
   /** Returns the reason the metadata cannot be written, or `undefined` if it can. */
   failure(): Error | undefined;
+  /** Returns whether changes are on their way to a disk that works. */
+  isWriting(): boolean;
   /** Returns all stored records as they are now. Later changes do not affect the result. */
   records(): MetadataRecords;
   /** Makes a sequence continue above `last`. The change is durable with the next write. */
@@ -108,7 +110,13 @@ async function openWhole(options: DiskMetadataOptions): Promise<DiskMetadata> {
     await level.close();
   };
   const skipSequence = (key: string, last: number): void => state.skipSequence(key, last);
-  return Object.assign(metadata, { close, skipSequence, failure: () => log.failure, records: () => level.iterator() });
+  return Object.assign(metadata, {
+    close,
+    skipSequence,
+    failure: () => log.failure,
+    isWriting: () => log.isWriting,
+    records: () => level.iterator(),
+  });
 }
 
 async function checkFormat(level: MetadataLevel): Promise<void> {

@@ -115,6 +115,11 @@ export class MetadataChangeLog implements ChangeLog {
     return this.#failure;
   }
 
+  /** Whether changes are on their way to a disk that works. */
+  get isWriting(): boolean {
+    return this.#failure === undefined && (this.#building ?? this.#writing) !== undefined;
+  }
+
   restoreSequence(key: string, reserved: number): void {
     this.#reserved.set(key, reserved);
   }

@@ -82,6 +82,7 @@ export class Bookie implements AsyncDisposable {
   #garbage: GarbageCollector | undefined;
   #readOnly = false;
   #killed = false;
+  #unanswered = 0;
 
   constructor(options: BookieOptions) {
     this.#options = options;
@@ -94,6 +95,11 @@ export class Bookie implements AsyncDisposable {
   /** Whether `kill` was called. */
   get killed(): boolean {
     return this.#killed;
+  }
+
+  /** Whether a request waits for its answer. */
+  get isBusy(): boolean {
+    return this.#unanswered > 0 && this.#attachment !== undefined;
   }
 
   get readOnly(): boolean {
@@ -167,6 +173,7 @@ export class Bookie implements AsyncDisposable {
   }
 
   answer(to: NodeId, response: BookieResponse): void {
+    this.#unanswered--;
     if (this.#attachment !== undefined) this.#messenger.send(this.id, to, response);
   }
 
@@ -212,12 +219,14 @@ export class Bookie implements AsyncDisposable {
 
   #receive(from: NodeId, message: unknown): void {
     const request = message as BookieRequest;
-    // Ignore messages that are not requests, and unknown requests from later versions.
+    this.#unanswered++;
     if (request.type === "add") this.#add(from, request);
     else if (request.type === "read") this.#run(from, request, this.#read(request));
     else if (request.type === "read-lac") this.#run(from, request, this.#readLac(request));
     else if (request.type === "delete-ledger") this.#run(from, request, this.#deleteLedger(request));
     else if (request.type === "limbo") this.#run(from, request, this.#limbo(request));
+    // Ignore messages that are not requests, and unknown requests from later versions.
+    else this.#unanswered--;
   }
 
   #add(from: NodeId, request: AddRequest): void {

@@ -89,8 +89,11 @@ export class TopicSweep implements Disposable {
     this.#timer = clock.setTimer(PACE_MS.step, () => this.#step(), { recurring: true });
     const seconds = (clock.monotonicMs() - this.#steppedMs) / 1000;
     this.#steppedMs = clock.monotonicMs();
-    this.#allowed.reads = seconds * PER_SECOND.reads;
-    this.#allowed.visits = seconds * PER_SECOND.visits;
+    // Keep what is left while work is in progress, because a test can move time faster than the sweep works.
+    const isAtWork = this.#isReading || this.#visiting > 0;
+    for (const kind of ["reads", "visits"] as const) {
+      this.#allowed[kind] = (isAtWork ? Math.max(0, this.#allowed[kind]) : 0) + seconds * PER_SECOND[kind];
+    }
     // Without a broker, clients cannot show that they still use a topic.
     if (brokers().length === 0) for (const key of this.#known.keys()) this.#forget(key);
     else void this.#readOn().then(() => this.#visitDue());
