@@ -1,10 +1,10 @@
 import type { ClientRuntime, ClientTlsOptions } from "@pulsewire/runtime";
+import { ERRORS_ONLY, guardedLogger, type Logger } from "@pulsewire/runtime";
 import { type Authentication, checkAuthentication } from "./auth/authentication.ts";
 import type { ConnectionChange } from "./connection/connection-change.ts";
 import { parseServiceUrl, type ServiceHost, type ServiceUrl } from "./connection/service-url.ts";
 import { InvalidConfigurationError } from "./errors/errors.ts";
 import type { ServiceUrlProvider } from "./failover/service-url-provider.ts";
-import { ERRORS_ONLY, guardedLogger, type Logger } from "./kit/logger.ts";
 import type { Telemetry } from "./observability/telemetry.ts";
 import {
   describe,

@@ -1,4 +1,4 @@
-import { type ClientRuntime, deferred, keepUnwrapped } from "@pulsewire/runtime";
+import { type ClientRuntime, deferred, keepUnwrapped, LogLimiter } from "@pulsewire/runtime";
 import { type Authentication, type BoundAuthentication, bindAuthentication } from "./auth/authentication.ts";
 import type { ClientHealth } from "./client-health.ts";
 import { type PulsarClientOptions, resolveClientOptions } from "./client-options.ts";
@@ -44,7 +44,6 @@ import type { MessageId } from "./messages/message-id.ts";
 import { parseTopic } from "./messages/parse-topic.ts";
 import type { SendOptions } from "./messages/producer-message.ts";
 import { FailureLog } from "./observability/failure-log.ts";
-import { LogLimiter } from "./observability/log-limiter.ts";
 import { Stalls } from "./observability/stalls.ts";
 import { isStrayArgument, trueOrFalse } from "./options/check-options.ts";
 import { checkTls } from "./options/check-tls.ts";

@@ -1,4 +1,4 @@
-export type { ClientRuntime, ClientTlsOptions, CompressionName } from "@pulsewire/runtime";
+export type { ClientRuntime, ClientTlsOptions, CompressionName, Logger } from "@pulsewire/runtime";
 export type { StandardValidator } from "@pulsewire/schemas";
 export {
   type Authentication,
@@ -84,7 +84,6 @@ export {
   controlledClusterFailover,
 } from "./failover/controlled-cluster-failover.ts";
 export type { ServiceChoice, ServiceUrlControl, ServiceUrlProvider } from "./failover/service-url-provider.ts";
-export type { Logger } from "./kit/logger.ts";
 export type { EncryptedDataKey, EncryptionContext } from "./messages/encryption-context.ts";
 export type { Message } from "./messages/message.ts";
 export { type ChunkPlace, MessageId, type MessageIdFields } from "./messages/message-id.ts";

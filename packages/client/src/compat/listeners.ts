@@ -1,9 +1,8 @@
-import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
+import type { Logger } from "@pulsewire/runtime";
+import { type Clock, type Deferred, deferred, LogLimiter } from "@pulsewire/runtime";
 import { ErrorReport } from "../kit/error-report.ts";
-import type { Logger } from "../kit/logger.ts";
 import type { Message } from "../messages/message.ts";
 import { FAILURE_LINES } from "../observability/failure-log.ts";
-import { LogLimiter } from "../observability/log-limiter.ts";
 import type { ProcessHold } from "./process-hold.ts";
 
 /** Stands for a listener thread of the official client, on which listeners take turns. */

@@ -1,4 +1,4 @@
-import type { Logger } from "../kit/logger.ts";
+import type { Logger } from "@pulsewire/runtime";
 import type { OnIgnored } from "./values.ts";
 
 /** The levels of log messages. */

@@ -1,4 +1,4 @@
-import type { Logger } from "../kit/logger.ts";
+import type { Logger } from "@pulsewire/runtime";
 import type { Edition } from "./edition.ts";
 import type { Listeners } from "./listeners.ts";
 import type { ProcessHold } from "./process-hold.ts";

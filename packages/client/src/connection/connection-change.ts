@@ -1,7 +1,6 @@
-import type { Clock } from "@pulsewire/runtime";
+import type { Clock, Logger } from "@pulsewire/runtime";
 import type { PulsarError } from "../errors/errors.ts";
 import { ErrorReport } from "../kit/error-report.ts";
-import type { Logger } from "../kit/logger.ts";
 
 /** The producer or consumer that a `ConnectionChange` is about. */
 export interface ConnectionSubject {

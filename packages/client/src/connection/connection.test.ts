@@ -1,9 +1,8 @@
 import { CommandType, ServerError } from "@pulsewire/protocol";
-import { type Channel, ManualClock } from "@pulsewire/runtime";
+import { type Channel, ERRORS_ONLY, ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { type BoundAuthentication, tokenAuthentication } from "../auth/authentication.ts";
 import { CoreClient } from "../client.ts";
-import { ERRORS_ONLY } from "../kit/logger.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { outcome, startFixture } from "../testing/fixture.ts";
 import { Connection } from "./connection.ts";

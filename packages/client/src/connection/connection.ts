@@ -17,10 +17,10 @@ import {
   type Int64,
   MAX_MESSAGE_SIZE_DEFAULT,
 } from "@pulsewire/protocol";
+import type { Logger } from "@pulsewire/runtime";
 import { type Channel, type Clock, FrameJoiner, type FrameOutput, SlowTransfer } from "@pulsewire/runtime";
 import type { BoundAuthentication } from "../auth/authentication.ts";
 import { ConnectionError, connectionLost, type PulsarError, toPulsarError } from "../errors/errors.ts";
-import type { Logger } from "../kit/logger.ts";
 import type { Telemetry } from "../observability/telemetry.ts";
 import { ChallengeResponder } from "./challenge-responder.ts";
 import { EarlyAnswers } from "./early-answers.ts";

@@ -1,4 +1,4 @@
-import { deferred, keepUnwrapped } from "@pulsewire/runtime";
+import { deferred, keepUnwrapped, warnAloud } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { StreamWatch } from "../context/stream-watch.ts";
@@ -12,7 +12,6 @@ import {
   type PulsarError,
   toPulsarError,
 } from "../errors/errors.ts";
-import { warnAloud } from "../kit/logger.ts";
 import type { Message } from "../messages/message.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { BlockedKey } from "../observability/blocked-key.ts";

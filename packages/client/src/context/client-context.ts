@@ -1,8 +1,7 @@
-import type { ClientRuntime, SpareBuffers } from "@pulsewire/runtime";
+import type { ClientRuntime, Logger, SpareBuffers } from "@pulsewire/runtime";
 import type { ConnectionChange } from "../connection/connection-change.ts";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
 import type { CurrentService } from "../connection/current-service.ts";
-import type { Logger } from "../kit/logger.ts";
 import type { Waits } from "../kit/waits.ts";
 import type { Lookup } from "../lookup/lookup.ts";
 import type { FailureLog } from "../observability/failure-log.ts";

@@ -1,10 +1,10 @@
 import type { EncryptionKeys, MessageMetadata } from "@pulsewire/protocol";
+import type { Logger } from "@pulsewire/runtime";
 import { type Clock, type DataKey, type Encryption, isThenable } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
 import { AlreadyClosedError, PulsarError, reasonOf, TimeoutError } from "../errors/errors.ts";
 import { ownTrouble } from "../errors/trouble.ts";
 import { loadEncryption } from "../kit/loaded.ts";
-import type { Logger } from "../kit/logger.ts";
 import type { Waits } from "../kit/waits.ts";
 import { type CryptoKeyReader, checkKeyInfo } from "./crypto-key-reader.ts";
 import { keyStoreFailureOf } from "./key-store-failure.ts";

@@ -1,10 +1,10 @@
+import type { Logger } from "@pulsewire/runtime";
 import { type ClientRuntime, type ClientTlsOptions, ReachError } from "@pulsewire/runtime";
 import type { Authentication, BoundAuthentication } from "../auth/authentication.ts";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
 import type { CurrentService } from "../connection/current-service.ts";
 import { isHttp, parseServiceUrl, type ServiceUrl } from "../connection/service-url.ts";
 import { connectionLost } from "../errors/errors.ts";
-import type { Logger } from "../kit/logger.ts";
 import { requestStatus } from "../lookup/http-requests.ts";
 import { checkTls } from "../options/check-tls.ts";
 import type { ServiceChoice, ServiceUrlControl } from "./service-url-provider.ts";

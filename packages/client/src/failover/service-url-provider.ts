@@ -1,6 +1,5 @@
-import type { ClientRuntime, ClientTlsOptions } from "@pulsewire/runtime";
+import type { ClientRuntime, ClientTlsOptions, Logger } from "@pulsewire/runtime";
 import type { Authentication } from "../auth/authentication.ts";
-import type { Logger } from "../kit/logger.ts";
 
 /** A cluster to connect to. */
 export interface ServiceChoice {

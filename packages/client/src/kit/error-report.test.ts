@@ -1,6 +1,6 @@
+import { guardedLogger } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { ErrorReport } from "./error-report.ts";
-import { guardedLogger } from "./logger.ts";
 
 const text = (error: unknown, payload = ""): string => String(new ErrorReport(error, Buffer.from(payload)));
 

@@ -1,6 +1,6 @@
-import { isBytes } from "@pulsewire/runtime";
+import { isBytes, logText } from "@pulsewire/runtime";
 import { textOf } from "../errors/errors.ts";
-import { logText, withoutPayload } from "./redaction.ts";
+import { withoutPayload } from "./redaction.ts";
 
 /** Maximum number of errors in a report, and of the members of one `AggregateError`. */
 const ERRORS_MAX = 8;

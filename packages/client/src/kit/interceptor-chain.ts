@@ -1,8 +1,8 @@
+import type { Logger } from "@pulsewire/runtime";
 import { isThenable } from "@pulsewire/runtime";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { describe, knownFunctions } from "../options/check-options.ts";
 import { ErrorReport } from "./error-report.ts";
-import type { Logger } from "./logger.ts";
 
 /**
  * The interceptors of one producer or consumer. If an interceptor throws, the error is logged and the next interceptor

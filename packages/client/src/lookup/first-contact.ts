@@ -1,8 +1,8 @@
+import type { Logger } from "@pulsewire/runtime";
 import { type Clock, TimeLimit } from "@pulsewire/runtime";
 import type { CurrentService } from "../connection/current-service.ts";
 import { hostAndPort } from "../connection/service-url.ts";
 import { type PulsarErrorCode, toPulsarError } from "../errors/errors.ts";
-import type { Logger } from "../kit/logger.ts";
 
 /** Failures in this time are not reported, because the cluster may have been started together with the client. */
 const FAILING_MS = 1000;

@@ -1,8 +1,7 @@
 import type { LoggerService } from "@nestjs/common";
 import type { Clock } from "@pulsewire/runtime";
+import { ERRORS_ONLY, guardedLogger, type Logger, LogLimiter } from "@pulsewire/runtime";
 import type { ErrorReport } from "../kit/error-report.ts";
-import { ERRORS_ONLY, guardedLogger, type Logger } from "../kit/logger.ts";
-import { LogLimiter } from "../observability/log-limiter.ts";
 
 const BURST = 10;
 

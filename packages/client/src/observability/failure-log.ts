@@ -1,7 +1,7 @@
+import type { LogLimiter, LogLine } from "@pulsewire/runtime";
 import type { ErrorReport } from "../kit/error-report.ts";
 import { keyText } from "../kit/redaction.ts";
 import type { Message } from "../messages/message.ts";
-import type { LogLimiter, LogLine } from "./log-limiter.ts";
 
 /** Number of failed messages whose errors are kept for the lines about their dead letters. */
 const REMEMBERED_MAX = 1000;

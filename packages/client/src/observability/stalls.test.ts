@@ -1,6 +1,5 @@
-import { ManualClock } from "@pulsewire/runtime";
+import { LogLimiter, ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
-import { LogLimiter } from "./log-limiter.ts";
 import { Stalls } from "./stalls.ts";
 
 const OUTAGE = { kind: "outage", topic: "t", subscription: "s", reason: "s pauses" } as const;

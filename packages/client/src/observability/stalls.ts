@@ -1,8 +1,8 @@
 import { withoutPartition } from "@pulsewire/protocol";
-import type { Clock, Timer } from "@pulsewire/runtime";
+import type { Clock, LogLimiter, LogLine, Timer } from "@pulsewire/runtime";
+import { logText } from "@pulsewire/runtime";
 import { ErrorReport } from "../kit/error-report.ts";
-import { keyText, logText } from "../kit/redaction.ts";
-import type { LogLimiter, LogLine } from "./log-limiter.ts";
+import { keyText } from "../kit/redaction.ts";
 import type { Stall, StallKind } from "./stall.ts";
 import type { Telemetry } from "./telemetry.ts";
 

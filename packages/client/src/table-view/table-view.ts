@@ -1,4 +1,5 @@
 import { partitionIndexOf } from "@pulsewire/protocol";
+import type { Logger } from "@pulsewire/runtime";
 import { type Clock, isBytes, keepUnwrapped } from "@pulsewire/runtime";
 import type { Gap } from "../consuming/options/gap.ts";
 import type { StreamLink } from "../consuming/options/stream-link.ts";
@@ -13,7 +14,6 @@ import {
   toPulsarError,
 } from "../errors/errors.ts";
 import { ErrorReport } from "../kit/error-report.ts";
-import type { Logger } from "../kit/logger.ts";
 import type { Message } from "../messages/message.ts";
 import { optionalFunction } from "../options/check-options.ts";
 import type { TopicToRead } from "../producing/options/topic-definition.ts";

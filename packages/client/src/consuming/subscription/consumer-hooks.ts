@@ -1,8 +1,8 @@
+import { type Logger, warnAloud } from "@pulsewire/runtime";
 import type { ClientContext } from "../../context/client-context.ts";
 import { type PulsarError, toPulsarError } from "../../errors/errors.ts";
 import { ErrorReport } from "../../kit/error-report.ts";
 import { chainOf, type InterceptorChain } from "../../kit/interceptor-chain.ts";
-import { type Logger, warnAloud } from "../../kit/logger.ts";
 import { type Message, orderKeyOf } from "../../messages/message.ts";
 import { MessageId } from "../../messages/message-id.ts";
 import { isSegment, wholeTopic } from "../../messages/parse-topic.ts";

@@ -5,6 +5,7 @@ import {
   CommandType,
   ProducerAccessMode,
 } from "@pulsewire/protocol";
+import type { Logger } from "@pulsewire/runtime";
 import { deferred, type Timer } from "@pulsewire/runtime";
 import { canFence, isPulsar2 } from "../../connection/broker-abilities.ts";
 import type { Connection } from "../../connection/connection.ts";
@@ -12,7 +13,6 @@ import type { ProducerHandler } from "../../connection/handlers.ts";
 import type { ClientContext } from "../../context/client-context.ts";
 import { offerToWrite } from "../../context/schema-offers.ts";
 import { connectionLost, PulsarError, type PulsarErrorCode, toPulsarError } from "../../errors/errors.ts";
-import type { Logger } from "../../kit/logger.ts";
 import { type SchemaInfo, schemaMessage } from "../../schema/schema-info.ts";
 import type { ResolvedProducerOptions } from "../options/producer-options.ts";
 import { watchQueue } from "./queue-watch.ts";

@@ -1,9 +1,9 @@
 import { CommandType, encodeName, PENDING_ACK_SUFFIX } from "@pulsewire/protocol";
+import { warnAloud } from "@pulsewire/runtime";
 import { canAskWithoutCreating, isPulsar2, storesBatchIndexes } from "../../../connection/broker-abilities.ts";
 import type { Connection } from "../../../connection/connection.ts";
 import type { BatchProgress } from "../../../context/client-context.ts";
 import { toPulsarError } from "../../../errors/errors.ts";
-import { warnAloud } from "../../../kit/logger.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { isShared } from "../../options/subscription-type.ts";
 import { AckSet } from "../entries/ack-set.ts";

@@ -6,10 +6,10 @@ import {
   CommandType,
   type MessageIdData,
 } from "@pulsewire/protocol";
+import type { Logger } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
 import type { ConsumerHandler } from "../../../connection/handlers.ts";
 import { connectionLost, PulsarError, toPulsarError } from "../../../errors/errors.ts";
-import type { Logger } from "../../../kit/logger.ts";
 import { type MessageId, messageIdOf } from "../../../messages/message-id.ts";
 import { bits, type TransactionId } from "../../../transactions/transaction-id.ts";
 import { AckSet } from "../entries/ack-set.ts";

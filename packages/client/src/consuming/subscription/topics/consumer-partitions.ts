@@ -1,6 +1,6 @@
+import type { Logger } from "@pulsewire/runtime";
 import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
 import { AlreadyClosedError, InvalidConfigurationError, PulsarError } from "../../../errors/errors.ts";
-import type { Logger } from "../../../kit/logger.ts";
 import type { Message } from "../../../messages/message.ts";
 import { MessageId } from "../../../messages/message-id.ts";
 import { isSegment, wholeTopic } from "../../../messages/parse-topic.ts";

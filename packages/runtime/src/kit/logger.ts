@@ -1,7 +1,7 @@
-import { isThenable } from "@pulsewire/runtime";
-import { logText } from "./redaction.ts";
+import { isThenable } from "./identity.ts";
+import { logText } from "./log-text.ts";
 
-/** Receives the client's log messages. `console` and pino loggers have this interface. */
+/** Receives log messages. `console` and pino loggers have this interface. */
 export interface Logger {
   /** Logs details of normal operation. */
   debug(text: string): void;

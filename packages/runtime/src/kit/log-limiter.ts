@@ -1,5 +1,5 @@
-import type { Clock, Timer } from "@pulsewire/runtime";
-import { type Logger, warnAloud } from "../kit/logger.ts";
+import type { Clock, Timer } from "../clock.ts";
+import { type Logger, warnAloud } from "./logger.ts";
 
 /** Time in ms in which a series regains its whole burst. */
 const REFILL_MS = 300_000;

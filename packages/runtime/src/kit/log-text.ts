@@ -1,0 +1,32 @@
+import { escapeControls } from "./escape-controls.ts";
+
+/** Stands for a secret in the log. */
+export const HIDDEN = "[redacted]";
+const SECRET = "(?:pass(?:word|wd|phrase)|pwd|secret|(?:api|access|account|private|secret)[-_]?key)";
+const ANY_SECRET = `(?:${SECRET}|token|credentials?|signature|authorization|cookie)`;
+
+/** Each matches a credential. Its first group is the text before the credential, which stays. */
+const CREDENTIALS: readonly RegExp[] = [
+  /(:\/\/)(?:[^\s/:@]*:(?!\d+\/)[^\s"]{0,500}|[^\s/:@]+)(?=@)/g,
+  /()-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*-----|$)/gs,
+  /()\beyJ[\w-]{8,}(?:\.[\w-]*)*/g,
+  new RegExp(String.raw`(${ANY_SECRET}\\?["']? ?[:=] ?\\?(["']))(?:\\.|(?!\2).)*`, "gi"),
+  /((?:authorization|cookie)[:=] ?)(?:(?:bearer|basic|token) \S+|[\w.-]+=(?:; |\S)*)/gi,
+  /(\b(?:[Bb]earer|Basic) )(?![a-z]{1,14}(?:[\s,:]|$))[\w.~+/=-]+/g,
+  new RegExp(String.raw`((?:${ANY_SECRET}|[?&](?:key|sig))=)[^\s&;"'\\]+`, "gi"),
+  // Before a colon, such a word can also be the end of a topic's name, or of a phrase such as "invalid token: expired".
+  new RegExp(String.raw`((?:^|[\s{,(][\w-]{0,30})${SECRET}: ?)[^\s"',]+`, "gi"),
+  /((?:^|[\s{,(][\w-]{0,30})(?:token|authorization): ?)(?=[a-z]*[\d_-])[\w.~+/=-]{8,}/gi,
+];
+
+/** Returns a text without passwords, tokens and private keys, as far as their form reveals them. */
+function withoutCredentials(text: string): string {
+  return CREDENTIALS.reduce((rest, pattern) => rest.replace(pattern, `$1${HIDDEN}`), text);
+}
+
+/** Returns a text as a part of one log line, without credentials and control characters. */
+export function logText(text: string, lengthMax = 16_000): string {
+  // Cut after the redaction, because half of a credential is not recognized.
+  const safe = escapeControls(withoutCredentials(text.slice(0, 4 * lengthMax))).replace(/[\u2028\u2029]/g, " ");
+  return safe.length > lengthMax ? `${safe.slice(0, lengthMax).replace(/\p{Surrogate}$/u, "")}…` : safe;
+}
