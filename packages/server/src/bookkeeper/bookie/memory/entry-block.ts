@@ -24,6 +24,7 @@ export class EntryBlock {
   #entries: (LedgerEntry | undefined)[] = [];
   #count = 0;
   #liveEntries = 0;
+  #deadBytes = 0;
   #memoryBytes = 0;
   #place: OverflowPlace | undefined;
 
@@ -78,6 +79,7 @@ export class EntryBlock {
     this.#holders[index] = holders;
     if (holders > 0) return;
     this.#liveEntries--;
+    this.#deadBytes += RECORD_HEAD_BYTES + this.payloadBytes(index);
     if (this.#place !== undefined) return;
     this.#entries[index] = undefined;
     this.#memoryBytes -= this.payloadBytes(index) + ENTRY_OVERHEAD_BYTES;
@@ -106,6 +108,34 @@ export class EntryBlock {
     this.#place = place;
     this.#entries = [];
     this.#memoryBytes = this.#count * REFERENCE_BYTES;
+  }
+
+  /** Size of the records of the entries that a bookie stores. */
+  get liveBytes(): number {
+    return this.encodedBytes - this.#deadBytes;
+  }
+
+  /** Moves the live records of a block in a file to a new place, and frees the old one. Rejects with the system error. */
+  async rewrite(write: (bytes: Uint8Array) => Promise<OverflowPlace>): Promise<void> {
+    const before = this.#place;
+    if (before === undefined || this.isDead) return;
+    const bytes = await before.read(0, this.encodedBytes);
+    const starts = new Uint32Array(this.#count + 1);
+    let end = 0;
+    for (let index = 0; index < this.#count; index++) {
+      if (this.#holders[index] !== 0) {
+        bytes.copyWithin(end, this.#starts[index] as number, this.#starts[index + 1]);
+        end += RECORD_HEAD_BYTES + this.payloadBytes(index);
+      }
+      starts[index + 1] = end;
+    }
+    const place = await write(bytes.subarray(0, end));
+    // The pool has freed the old place if the last entry was released in the meantime.
+    if (this.isDead) return place.free();
+    this.#deadBytes -= this.encodedBytes - end;
+    this.#starts.set(starts);
+    this.#place = place;
+    before.free();
   }
 
   /** Reads an entry from the block's file. Returns `undefined` if the entry is damaged. */

@@ -1,4 +1,5 @@
 import type { ScratchFile } from "@pulsewire/runtime";
+import { drainMicrotasks } from "@pulsewire/runtime/node";
 import { expect, it } from "vitest";
 import { EntryDigest, type LedgerEntry } from "../../wire/ledger-entry.ts";
 import { entryOf } from "../disk/storage-fixture.ts";
@@ -85,6 +86,24 @@ it("an entry pool frees memory and files once no bookie stores the entries any m
   expect(pool.fileBytes).toBeGreaterThan(0);
   for (const reference of references) pool.release(reference);
   expect([pool.memoryBytes, pool.fileBytes]).toEqual([0, 0]);
+  await drainMicrotasks();
+  expect(files.open).toBe(0);
+});
+
+it("an entry pool rewrites a file of which few entries are alive, also after a failed attempt", async () => {
+  const files = new Files();
+  const pool = new EntryPool({ bytesMax: LIMIT_BYTES, openScratchFile: files.openFile });
+  const given = entries(100);
+  const references = await storeTwice(pool, given);
+  files.full = true;
+  for (const [i, reference] of [...references, ...references].entries()) if (i % 20 !== 7) pool.release(reference);
+  await drainMicrotasks();
+  files.full = false;
+  pool.release(references[7] as number);
+  await drainMicrotasks();
+  expect(pool.fileBytes).toBeLessThan(6 * PAYLOAD_BYTES);
+  expect(files.open).toBe(1);
+  for (const i of [7, 27, 47, 67, 87]) expect((await pool.get(references[i] as number))?.crc32c).toBe(given[i]?.crc32c);
   await pool.close();
   expect(files.open).toBe(0);
 });

@@ -3,7 +3,7 @@ import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import type { ResultCode } from "../../wire/result-code.ts";
 import type { AddListener } from "../ledger-storage.ts";
 import { BLOCK_ENTRIES_MAX, EntryBlock } from "./entry-block.ts";
-import { OverflowFiles } from "./overflow-files.ts";
+import { GARBAGE_BYTES_MIN, OverflowFiles, type OverflowPlace } from "./overflow-files.ts";
 
 /** Identifies a stored entry by its block and its index in the block. */
 export type EntryReference = number;
@@ -44,6 +44,9 @@ export class EntryPool {
   #buffer = new ArrayBuffer(0);
   #memoryBytes = 0;
   #moving = false;
+  /** Size of the records that were released since the last search for files to rewrite. */
+  #releasedBytes = 0;
+  #compacting = false;
   #closed = false;
   /**
    * Whether no entries can be moved to files, because no disk is available, the disk is full, or all entries are
@@ -116,9 +119,11 @@ export class EntryPool {
   release(reference: EntryReference): void {
     const block = this.#blockOf(reference);
     const before = block.memoryBytes;
+    const { liveBytes } = block;
     block.release(reference & INDEX_MASK);
     this.#memoryBytes -= before - block.memoryBytes;
     if (block.isDead && (block.place !== undefined || this.#full.delete(block))) this.#drop(block);
+    if (this.fileBytes > 0) this.#onGarbage(liveBytes - block.liveBytes);
   }
 
   /**
@@ -207,9 +212,37 @@ export class EntryPool {
       block.moveTo(place);
       this.#memoryBytes -= before - block.memoryBytes;
       if (block.isDead) this.#drop(block);
+      this.#onGarbage(block.encodedBytes - block.liveBytes);
     } catch (error) {
       this.#full.add(block);
       throw error;
+    }
+  }
+
+  #onGarbage(bytes: number): void {
+    this.#releasedBytes += bytes;
+    if (this.#releasedBytes >= GARBAGE_BYTES_MIN && !this.#compacting && this.#overflow !== undefined)
+      void this.#compactFiles(this.#overflow);
+  }
+
+  /** Rewrites the files that are mostly garbage, because a single live entry would keep a whole file. */
+  async #compactFiles(overflow: OverflowFiles): Promise<void> {
+    this.#compacting = true;
+    // Let the bookie release the other entries of its ledger first.
+    await undefined;
+    const write = (bytes: Uint8Array): Promise<OverflowPlace> =>
+      this.#closed ? Promise.reject(new Error("the entry pool is closed")) : overflow.write(bytes);
+    try {
+      while (this.#releasedBytes >= GARBAGE_BYTES_MIN) {
+        this.#releasedBytes = 0;
+        for (const block of overflow.retireSparse(this.#blocks)) await block.rewrite(write);
+      }
+    } catch (error) {
+      // The entries stay where they are, and the next release tries again.
+      this.#releasedBytes = GARBAGE_BYTES_MIN;
+      if (!this.#closed) this.#onError(error);
+    } finally {
+      this.#compacting = false;
     }
   }
 
