@@ -1,10 +1,13 @@
 // Uses the console as a person does.
 
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { type Consumer, defineTopic, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { type Cluster, startCluster } from "@pulsewire/server";
 import type { Page } from "playwright-core";
-import { beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { controlledLabs } from "../../../packages/server/src/cli/controlled-labs.ts";
 import { startWithControl } from "../../../packages/server/src/start/start-cluster.ts";
 import { root } from "../../bundle.ts";
@@ -68,6 +71,19 @@ it("the console lists pitfalls as they occur, with hostile names as text", async
 });
 
 describe("in the console", () => testActions(browser));
+
+it("the console shows the disk use of each bookie", async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), "pulsewire-console-"));
+  onTestFinished(() => rmSync(dataDir, { recursive: true }));
+  await using cluster = await startCluster({ dataDir, bookies: 1 });
+  await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+  await client.send("orders", new Uint8Array(2_000_000));
+  const view = new ConsolePage(await openPage(browser()), cluster);
+  await view.open("brokers");
+  const row = view.page.getByRole("region", { name: "Disk use" }).getByRole("row").last();
+  expect(await row.textContent()).toMatch(/:3181[\d.]+\sMi?B0\sB[\d.]+\sMi?B.*[MGT]i?B$/);
+  await view.isAccessible("the disk use");
+});
 
 describe("browsing", () => {
   const cluster = forSuite(() => startCluster());

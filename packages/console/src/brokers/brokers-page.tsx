@@ -8,6 +8,7 @@ import { countOf } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { useTitle } from "../ui/use-title.ts";
 import { useViewState } from "../views/view-state.tsx";
+import { DiskUse } from "./disk-use.tsx";
 
 /** Time for which a moved bundle is marked, in ms. */
 const MARKED_MS = 15_000;
@@ -47,6 +48,7 @@ function Brokers({ map }: { map: BundleMap }): ReactNode {
           </li>
         ))}
       </ul>
+      <DiskUse />
       <section className="card" aria-label="Bundles">
         <header>
           <h2>Bundles</h2>

@@ -1,5 +1,5 @@
 import { type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
-import type { Cluster } from "../access/cluster.ts";
+import { readMetrics } from "../access/metrics.ts";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
 import { withSample } from "./history.ts";
 
@@ -8,9 +8,6 @@ export interface LatencySample {
   readonly atMs: number;
   readonly averageMs: number;
 }
-
-/** The metrics of large clusters are not read further than this, in characters. */
-const METRICS_MAX = 8_000_000;
 
 const LINE = /^pulsar_storage_write_latency_(sum|count)\{([^\n]*)\} ([\d.e+]+)/gm;
 
@@ -23,20 +20,6 @@ export function writeLatencyIn(metrics: string, { name }: TopicRef): number | un
     totals[kind as "sum" | "count"] += Number(value);
   }
   return totals.count === 0 ? undefined : totals.sum / totals.count / 1000;
-}
-
-async function readMetrics(cluster: Cluster, signal: AbortSignal): Promise<string> {
-  const response = await cluster.get("/metrics/", signal);
-  if (!response.ok || response.body === null) return "";
-  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
-  let text = "";
-  while (text.length < METRICS_MAX) {
-    const { done, value } = await reader.read();
-    if (done) return text;
-    text += value;
-  }
-  await reader.cancel();
-  return text;
 }
 
 /** Returns what the page has seen of the time to store entries. */
