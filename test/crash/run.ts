@@ -1,6 +1,7 @@
 // Kills a server with a data directory at random moments and checks that no confirmed message is lost.
 // The rounds alternate between our client and the official Python client. In every fifth round (--damage: every Nth, 0
 // for none), files of a bookie are damaged after the kill, and those of another bookie once all copies are restored.
+// For every ten rounds, a further one kills the server while it frees the space of a deleted topic.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,6 +9,7 @@ import { createSeededRandom } from "@pulsewire/runtime";
 import { python, pythonCommand } from "../interop/programs.ts";
 import { chosenArgument, exitCodeOf, readArguments, wholeArgument } from "../run-arguments.ts";
 import { check } from "./check.ts";
+import { killDuringCleanUp } from "./clean-up.ts";
 import { completeCopies, entriesCopied } from "./copies.ts";
 import { damageBookie } from "./damage.ts";
 import { PythonWorkload } from "./python-workload.ts";
@@ -16,6 +18,8 @@ import { type TopicHistory, Workload } from "./workload.ts";
 
 /** Number of rounds that use the same data directory. */
 const ROUNDS_PER_FOLDER = 5;
+
+const ROUNDS_PER_CLEAN_UP = 10;
 
 const USAGE = `npm run test:crash -- [options]
 
@@ -162,6 +166,17 @@ for (let round = 1; round <= rounds; ) {
     good &&= wrong.length === 0;
   }
   if (good || !values.keep) rmSync(folder, { recursive: true, force: true });
+  else console.log(`  the folder is ${folder}`);
+}
+for (let round = 0; round < rounds; round += ROUNDS_PER_CLEAN_UP) {
+  const folder = mkdtempSync(join(tmpdir(), "pulsewire-crash-"));
+  const wrong = await killDuringCleanUp(program, join(folder, "data"), random).catch((error: unknown) => [
+    `clean-up: FAILED: ${String(error)}`,
+  ]);
+  for (const line of wrong.slice(0, 10)) console.log(`  ${line}`);
+  if (wrong.length === 0) passed++;
+  else failed++;
+  if (wrong.length === 0 || !values.keep) rmSync(folder, { recursive: true, force: true });
   else console.log(`  the folder is ${folder}`);
 }
 // Fail if a client never stored and acknowledged a message. A single round can be too short for this.

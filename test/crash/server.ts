@@ -69,6 +69,7 @@ function begin(program: string, dataDir: string, slowBookie?: number): Starting 
     journalMaxSizeMB: 1,
     logSizeLimit: 2_000_000,
     flushInterval: 300,
+    gcWaitTime: 1000,
     // Restores lost copies quickly.
     openLedgerRereplicationGracePeriod: 500,
     rwRereplicateBackoffMs: 500,

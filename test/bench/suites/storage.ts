@@ -9,7 +9,8 @@ import type {
 import { createManagedLedgerFactory } from "../../../packages/server/src/managed-ledger/managed-ledger-factory.ts";
 import { createMemoryMetadata } from "../../../packages/server/src/metadata/metadata-service.ts";
 import type { Context, Suite } from "../context.ts";
-import { type Findings, median, OURS } from "../figures.ts";
+import { diskAtRest } from "../disk-at-rest.ts";
+import { type Figure, type Findings, median, OURS } from "../figures.ts";
 
 const ENTRY_BYTES = 1024;
 const PER_TURN = 100;
@@ -74,8 +75,13 @@ async function run({ quick, progress }: Context): Promise<Findings> {
     await ledger.delete();
   }
   const value = median(rates.slice(1));
-  return { figures: [{ what: "entries appended, 1 KiB", who: OURS, value, unit: "entries/s" }], notes: [] };
+  const figures: Figure[] = [{ what: "entries appended, 1 KiB", who: OURS, value, unit: "entries/s" }];
+  for (const messageBytes of [100, 100_000]) {
+    progress(`disk at rest, messages of ${messageBytes} bytes`);
+    figures.push(await diskAtRest(messageBytes, quick ? 30_000_000 : 100_000_000));
+  }
+  return { figures, notes: [] };
 }
 
-/** Measures one managed ledger on three bookies in the same process, with E=3, Qw=3, Qa=2. */
+/** Measures one managed ledger on three bookies in the same process, with E=3, Qw=3, Qa=2, and the disk at rest. */
 export const storage: Suite = { name: "storage", title: "Storage alone", run };
