@@ -22,6 +22,7 @@ export function checkNames(
 }
 
 function suggestion(name: string, names: readonly string[]): string {
+  if (names.length === 0) return "it takes none";
   const nearest = nearestName(name, names);
   return nearest === undefined ? `the options are ${names.join(", ")}` : `did you mean ${nearest}?`;
 }

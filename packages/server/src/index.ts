@@ -18,7 +18,7 @@ export { BrokerError } from "./broker/broker-error.ts";
 export type { LookupAnswer } from "./broker/ownership/topic-lookup.ts";
 export { type BrokerSettings, settingNames } from "./broker/settings/broker-settings.ts";
 export type { PulsarVersion } from "./broker/settings/profiles.ts";
-export type { Broker, Cluster } from "./cluster/cluster.ts";
+export type { AddBookieOptions, Broker, Cluster } from "./cluster/cluster.ts";
 export type { BackupReport } from "./cluster/data-folder/backup/backup-report.ts";
 export type {
   BookieFaults,

@@ -11,6 +11,8 @@ const bookie = node("bookie", "bookie");
 
 /** How a test causes each fault. Lasting ones end with the test. */
 const CALLS: Readonly<Record<string, (fault: FaultRequest) => string>> = {
+  addBroker: () => "t.cluster.addBroker()",
+  addBookie: () => "t.cluster.addBookie()",
   pauseBroker: broker("pause()"),
   killBroker: broker("kill()"),
   restartBroker: broker("restart()"),
@@ -27,10 +29,11 @@ const CALLS: Readonly<Record<string, (fault: FaultRequest) => string>> = {
 };
 
 const LASTING = /^(pause|slow|metadataUnavailable|partition)/;
-const RETURNS_PROMISE = /^(kill|restart)B(roker|ookie)$/;
+const RETURNS_PROMISE = /^(add|kill|restart)B(roker|ookie)$/;
 
-/** Returns a test in which the same faults happen in the same order. */
+/** Returns a test in which the same faults happen in the same order. The numbers of nodes include added ones. */
 export function asTest(faults: readonly FaultRequest[], brokers: number, bookies: number): string {
+  const added = (type: string): number => faults.filter((fault) => fault.type === type).length;
   const lines = faults.map((fault, index) => {
     const call = CALLS[fault.type]?.(fault) ?? `// ${fault.type}`;
     if (fault.type === "fillBookie") return `await using fault${index + 1} = await ${call};`;
@@ -42,7 +45,7 @@ export function asTest(faults: readonly FaultRequest[], brokers: number, bookies
     'import { expect, it } from "vitest";',
     "",
     'it("survives these faults", async () => {',
-    `  await using t = await startTestCluster({ brokers: ${brokers}, bookies: ${bookies} });`,
+    `  await using t = await startTestCluster({ brokers: ${brokers - added("addBroker")}, bookies: ${bookies - added("addBookie")} });`,
     '  const producer = await t.client.createProducer({ topic: "orders" });',
     ...lines.map((line) => `  ${line}`),
     '  expect(await producer.send("still stored")).toBeDefined();',

@@ -28,14 +28,17 @@ export function FaultsPage(): ReactNode {
   );
 }
 
-/** Starts a fault. */
+const ADDITIONS: Readonly<Record<string, string>> = { addBroker: "/brokers", addBookie: "/bookies" };
+
+/** Starts a fault, or adds a node. */
 type Start = (fault: FaultRequest) => Promise<void>;
 
 function Faults({ control, refetch }: { control: ControlState; refetch: () => unknown }): ReactNode {
   const cluster = useCluster();
   const [started, setStarted] = useState<readonly FaultRequest[]>([]);
   const start: Start = async (fault) => {
-    await controlRequest(cluster, "POST", "/faults", fault);
+    const path = ADDITIONS[fault.type];
+    await controlRequest(cluster, "POST", path ?? "/faults", path === undefined ? fault : {});
     setStarted((before) => [...before, fault]);
     refetch();
   };
@@ -160,6 +163,10 @@ function Nodes({ title, names, stopped, start, actions, field }: NodesProps): Re
         {field === "broker" && names.length - stopped.length <= 1 && (
           <span className="soft">A broker serves this page. Do not reload it while none is running.</span>
         )}
+        <span className="space" />
+        <ActionButton action={() => start({ type: field === "broker" ? "addBroker" : "addBookie" })}>
+          Add {field}
+        </ActionButton>
       </header>
       <ul className="rows">
         {names.map((name, index) => {

@@ -22,9 +22,11 @@ export { readConsoleFile } from "./node-console-files.ts";
 export { createNodeDisk, createReadOnlyDisk } from "./node-disk.ts";
 export { createQuickDrain, drainMicrotasks } from "./node-drain.ts";
 export {
+  absolutePath,
   createFile,
   createFolder,
   hasSpecialFile,
+  isFolder,
   isInside,
   readBytesUpTo,
   removeAll,

@@ -1,6 +1,6 @@
 import { createReadStream } from "node:fs";
 import { lstat, mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
-import { dirname, isAbsolute, join, relative, sep } from "node:path";
+import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 
 /** Reads a whole file. Returns undefined if it has more than `bytesMax` bytes. Rejects with the system error. */
 export async function readBytesUpTo(path: string, bytesMax: number): Promise<Uint8Array | undefined> {
@@ -45,8 +45,17 @@ export async function createFolder(path: string): Promise<void> {
 
 /** Throws the error of `mkdir` unless the folder exists. Systems report an existing folder with different codes. */
 async function acceptFolder(path: string, error: unknown): Promise<void> {
-  const found = await stat(path).catch(() => undefined);
-  if (found?.isDirectory() !== true) throw error;
+  if (!(await isFolder(path))) throw error;
+}
+
+/** Returns whether a folder exists and can be reached. */
+export async function isFolder(path: string): Promise<boolean> {
+  return (await stat(path).catch(() => undefined))?.isDirectory() === true;
+}
+
+/** Resolves a path against the working directory. */
+export function absolutePath(path: string): string {
+  return resolve(path);
 }
 
 /**

@@ -29,7 +29,7 @@ function adviceFor(
   error: unknown,
   { port, httpPort, tlsPort, httpsPort, controlPort, dataDir }: ClusterOptions,
 ): string | undefined {
-  if (error instanceof StorageError && dataDir !== undefined) {
+  if (error instanceof StorageError && dataDir !== undefined && !error.detail.startsWith("the journal directory")) {
     if (error.code === "InUse") return "stop it, or choose another folder with --data-dir";
     if (/ENOTDIR|EEXIST/.test(error.detail)) return "--data-dir needs a folder, not a file";
     const isReadOnly = /EACCES|EPERM|EROFS|Permission denied|Read-only file system/i.test(error.detail);

@@ -4,7 +4,7 @@ import type { GivenSetting } from "@pulsewire/tools/files/properties-file";
 import { printable } from "@pulsewire/tools/printable";
 import { collected, joined } from "@pulsewire/tools/repeated-option";
 import { UsageError } from "@pulsewire/workbench/usage-error";
-import { type Command, InvalidArgumentError } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { PULSAR_VERSIONS, type PulsarVersion } from "../broker/settings/profiles.ts";
 import type { ClusterOptions } from "../cluster/options/cluster-options.ts";
 import { parsePulsarVersion } from "../cluster/options/pulsar-version.ts";
@@ -15,7 +15,7 @@ import { tlsOptions, tlsWarnings } from "./tls-options.ts";
 
 /** The parsed command line. */
 export interface CliOptions {
-  cluster: ClusterOptions;
+  cluster: ClusterOptions & { defaultBookies: number };
   /** Whether to print the cluster's addresses as one line of JSON once it is ready. */
   json: boolean;
   /** The clusters to start. Undefined for a single one. */
@@ -61,6 +61,7 @@ interface Parsed {
   pulsarVersion?: PulsarVersion;
   brokers: number;
   bookies?: number;
+  defaultBookies?: number;
   zones?: number;
   dataDir?: string[];
   memory?: number;
@@ -76,78 +77,95 @@ interface Parsed {
 }
 
 export function serveParser(): Command {
-  return new CliParser("pulsewire serve")
-    .description("Runs an Apache Pulsar cluster in one process. The word serve is optional.")
-    .option("--port <port>", "port of the binary protocol, 0 for a free port (default: 6650)", port("--port"))
-    .option(
-      "--http-port <port>",
-      "port of the admin REST API, the metrics and WebSocket, 0 for a free port (default: 8080)",
-      port("--http-port"),
-    )
-    .option(
-      "--tls-port <port>",
-      "port of the binary protocol over TLS (requires tlsCertificateFilePath and tlsKeyFilePath)",
-      port("--tls-port"),
-    )
-    .option(
-      "--https-port <port>",
-      "port of the admin REST API, the metrics and WebSocket over TLS",
-      port("--https-port"),
-    )
-    .option("--host <host>", "address to listen on (default: 127.0.0.1)")
-    .option(
-      "--pulsar-version <version>",
-      `behave as this version of Pulsar: ${PULSAR_VERSIONS.join(", ")} (default: PULSEWIRE_PULSAR_VERSION, or none)`,
-      version,
-    )
-    .option("--brokers <count>", "brokers", integer("--brokers", 1, 64), 1)
-    .option("--bookies <count>", "bookies (default: 3)", integer("--bookies", 1, 256))
-    .option("--zones <count>", "number of zones to spread the bookies over", integer("--zones", 1, 256))
-    .option("--data-dir <folder>", "store data in this folder (default: in memory)", collected)
-    .option(
-      "--memory <megabytes>",
-      "memory for messages, caches and queues; older messages move to temporary files (default: 1024)",
-      integer("--memory", 64, 1024 * 1024),
-    )
-    .option(
-      "--seed <file>",
-      "create the topics and messages of this YAML or JSON lines file, unless the topics exist; can be repeated",
-      collected,
-    )
-    .option(
-      "--control-port <port>",
-      "port on which tests can reset the cluster, inject faults and move time (default: none)",
-      port("--control-port"),
-    )
-    .option(
-      "--pitfalls",
-      "log what clients do that works in a test and hurts in production, and list it in the console",
-    )
-    .option("--console-control", "let the web console inject faults and move time (default: only without --data-dir)")
-    .option("--no-console-control", "do not let the web console inject faults and move time")
-    .option(
-      "--clusters <names>",
-      "start several clusters that can replicate topics to each other, such as east,west",
-      collected,
-    )
-    .option("--replicate <namespaces>", "namespaces to replicate between the clusters, such as public/default", joined)
-    .option(
-      "--config <file>",
-      "read settings from a file with key=value lines, such as Pulsar's broker.conf; can be repeated",
-      collected,
-    )
-    .option("--set <key=value>", "set one of `pulsewire settings` by its name in Pulsar; can be repeated", setting, {})
-    .version(VERSION, "--version", "print the version")
-    .option("--json", "print the cluster's addresses as one line of JSON once it is ready")
-    .addHelpText(
-      "after",
-      examples(
-        "pulsewire --data-dir ./data",
-        "pulsewire --port 0 --http-port 0 --json",
-        "pulsewire --brokers 3 --set allowAutoTopicCreation=false",
-      ),
-    )
-    .allowExcessArguments(false);
+  return (
+    new CliParser("pulsewire serve")
+      .description("Runs an Apache Pulsar cluster in one process. The word serve is optional.")
+      .option("--port <port>", "port of the binary protocol, 0 for a free port (default: 6650)", port("--port"))
+      .option(
+        "--http-port <port>",
+        "port of the admin REST API, the metrics and WebSocket, 0 for a free port (default: 8080)",
+        port("--http-port"),
+      )
+      .option(
+        "--tls-port <port>",
+        "port of the binary protocol over TLS (requires tlsCertificateFilePath and tlsKeyFilePath)",
+        port("--tls-port"),
+      )
+      .option(
+        "--https-port <port>",
+        "port of the admin REST API, the metrics and WebSocket over TLS",
+        port("--https-port"),
+      )
+      .option("--host <host>", "address to listen on (default: 127.0.0.1)")
+      .option(
+        "--pulsar-version <version>",
+        `behave as this version of Pulsar: ${PULSAR_VERSIONS.join(", ")} (default: PULSEWIRE_PULSAR_VERSION, or none)`,
+        version,
+      )
+      .option("--brokers <count>", "brokers", integer("--brokers", 1, 64), 1)
+      .option(
+        "--bookies <count>",
+        "bookies (default: as many as the data directory has, or 3)",
+        integer("--bookies", 1, 256),
+      )
+      // `pulsewire standalone` has another default.
+      .addOption(new Option("--default-bookies <count>").argParser(integer("--default-bookies", 1, 256)).hideHelp())
+      .option("--zones <count>", "number of zones to spread the bookies over", integer("--zones", 1, 256))
+      .option("--data-dir <folder>", "store data in this folder (default: in memory)", collected)
+      .option(
+        "--memory <megabytes>",
+        "memory for messages, caches and queues; older messages move to temporary files (default: 1024)",
+        integer("--memory", 64, 1024 * 1024),
+      )
+      .option(
+        "--seed <file>",
+        "create the topics and messages of this YAML or JSON lines file, unless the topics exist; can be repeated",
+        collected,
+      )
+      .option(
+        "--control-port <port>",
+        "port on which tests can reset the cluster, inject faults and move time (default: none)",
+        port("--control-port"),
+      )
+      .option(
+        "--pitfalls",
+        "log what clients do that works in a test and hurts in production, and list it in the console",
+      )
+      .option("--console-control", "let the web console inject faults and move time (default: only without --data-dir)")
+      .option("--no-console-control", "do not let the web console inject faults and move time")
+      .option(
+        "--clusters <names>",
+        "start several clusters that can replicate topics to each other, such as east,west",
+        collected,
+      )
+      .option(
+        "--replicate <namespaces>",
+        "namespaces to replicate between the clusters, such as public/default",
+        joined,
+      )
+      .option(
+        "--config <file>",
+        "read settings from a file with key=value lines, such as Pulsar's broker.conf; can be repeated",
+        collected,
+      )
+      .option(
+        "--set <key=value>",
+        "set one of `pulsewire settings` by its name in Pulsar; can be repeated",
+        setting,
+        {},
+      )
+      .version(VERSION, "--version", "print the version")
+      .option("--json", "print the cluster's addresses as one line of JSON once it is ready")
+      .addHelpText(
+        "after",
+        examples(
+          "pulsewire --data-dir ./data",
+          "pulsewire --port 0 --http-port 0 --json",
+          "pulsewire --brokers 3 --set allowAutoTopicCreation=false",
+        ),
+      )
+      .allowExcessArguments(false)
+  );
 }
 
 function portSetting(options: SortedSettings["options"], name: keyof SortedSettings["options"]): number | undefined {
@@ -188,6 +206,17 @@ function bookiesFor({ managedLedgerDefaultEnsembleSize: text }: SortedSettings["
   return Number.isInteger(size) && size > 3 && size <= 256 ? size : 3;
 }
 
+function journalWarnings(
+  { journalDirectories, journalDirectory }: SortedSettings["settings"],
+  dataDir: string | undefined,
+): string[] {
+  const [first = journalDirectory, ...others] = list(journalDirectories);
+  if (first !== undefined && dataDir === undefined) return ["The journal directory has no effect without --data-dir."];
+  return others.length === 0
+    ? []
+    : [printable(`journalDirectories has several folders. The server uses only ${first}.`)];
+}
+
 /** Returns the host names and ports. Options take precedence over settings. */
 function addressOptions({ options }: SortedSettings, parsed: Parsed): ClusterOptions {
   const { advertisedAddress, clusterName } = options;
@@ -221,7 +250,7 @@ export async function parseCommandLine(
     .opts<Parsed>();
   const sorted = await readSettings({ file: fileSettings ?? parsed.config, env, set: parsed.set, host: parsed.host });
   const { settings, warnings } = sorted;
-  const { brokers, bookies = bookiesFor(settings), zones = 1, memory, controlPort, pulsarVersion } = parsed;
+  const { brokers, bookies, zones = 1, memory, controlPort, pulsarVersion } = parsed;
   const ports = {
     tlsPort: parsed.tlsPort ?? portSetting(sorted.options, "brokerServicePortTls"),
     httpsPort: parsed.httpsPort ?? portSetting(sorted.options, "webServicePortTls"),
@@ -232,7 +261,8 @@ export async function parseCommandLine(
     cluster: {
       ...addressOptions(sorted, parsed),
       brokers,
-      bookies,
+      ...(bookies === undefined ? {} : { bookies }),
+      defaultBookies: parsed.defaultBookies ?? bookiesFor(settings),
       zones,
       settings,
       ...data,
@@ -250,6 +280,7 @@ export async function parseCommandLine(
       ...replacedValues("--data-dir", parsed.dataDir),
       ...replacedValues("--clusters", parsed.clusters),
       ...warnings,
+      ...journalWarnings(settings, dataDir),
       ...tlsWarnings(sorted),
     ],
   };

@@ -24,6 +24,7 @@ import { ClusterHttp } from "./cluster-http.ts";
 import type { BackupReport } from "./data-folder/backup/backup-report.ts";
 import type { DataFolder } from "./data-folder/data-folder.ts";
 import { ClusterFaultControl } from "./faults/cluster-faults.ts";
+import { addBookie } from "./nodes/add-bookie.ts";
 import { type BrokerNode, brokerNodeId, startBrokerNode } from "./nodes/broker-node.ts";
 import { BrokerShutdown } from "./nodes/broker-shutdown.ts";
 import { sampleTopicRates, topicLoadsOf } from "./nodes/rate-measurement.ts";
@@ -44,6 +45,7 @@ import { TopicSweep } from "./nodes/topic-sweep.ts";
 import { putInZones } from "./nodes/zones.ts";
 import { authorizerOf } from "./options/client-access.ts";
 import type { ResolvedOptions } from "./options/resolved-options.ts";
+import { journalDirectoryOf } from "./options/storage-settings.ts";
 import { PolicyEventLog } from "./policy-events/policy-event-log.ts";
 import { OffloadedObjects } from "./snapshot/offloaded-objects.ts";
 import { OffloadStorage } from "./tiered-storage/offload-storage.ts";
@@ -99,12 +101,18 @@ export interface Parts {
   pitfalls: PitfallWatch | undefined;
 }
 
+/** The parts of a cluster that has started. Only one node can be added at a time, and none while the cluster closes. */
+export interface GrowingParts extends Parts {
+  addBookie(zone: number | undefined): Promise<BookieNode>;
+  addBroker(): Promise<BrokerNode>;
+}
+
 /** @param ports The ports of each broker, if the cluster had brokers before. Default: as the options say. */
 export async function startParts(
   given: ResolvedOptions,
   runtime: ServerRuntime,
   ports: readonly ListenerPorts[] = [],
-): Promise<Parts> {
+): Promise<GrowingParts> {
   const base = await openBase(given, runtime);
   const parts = partsOf(base, await startStorage(base));
   await startBrokers(base, parts, ports);
@@ -124,7 +132,27 @@ export async function startParts(
         (node) => stopBookies([node]),
       ),
   });
-  return parts;
+  return growing(base, parts);
+}
+
+function growing(base: Base, parts: Parts): GrowingParts {
+  const { faults, options, folder } = base;
+  let nextPlace = Math.max(folder?.nextPlace ?? 0, Math.max(...bookiePlaces(base)) + 1);
+  return {
+    ...parts,
+    addBookie: (zone) => {
+      const place = nextPlace++;
+      return faults.addNode(bookieNodeId(place), () => addBookie(base, parts.bookies, { place, zone }));
+    },
+    addBroker: async () => {
+      const index = parts.brokers.length;
+      const node = await faults.addNode(brokerNodeId(index), () => startBroker(base, parts.http, index));
+      parts.brokers.push(node);
+      options.settings.loadBalancerEnabled = options.balancesBrokers;
+      parts.loadManager.start();
+      return node;
+    },
+  };
 }
 
 async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise<Base> {
@@ -396,6 +424,7 @@ async function openFolder(options: ResolvedOptions, { clock, random }: ServerRun
     clusterName,
     bookies,
     settings: storage.bookie,
+    journalDirectory: journalDirectoryOf(storage.bookie),
     clock,
     random,
     onError,

@@ -13,6 +13,15 @@ import type { ClusterSnapshot } from "./snapshot/cluster-snapshot.ts";
 /** @deprecated Use `BrokerInfo`. */
 export type Broker = BrokerInfo;
 
+/** Options of `cluster.addBookie`. */
+export interface AddBookieOptions {
+  /**
+   * The number of the bookie's zone, 0 to 255. Its rack is `/zone-<number>`. Default: the zone with the fewest bookies,
+   * or none if the cluster has no zones.
+   */
+  zone?: number;
+}
+
 /**
  * A running Pulsar cluster. Returned by `startCluster`.
  *
@@ -52,6 +61,28 @@ export interface Cluster extends AsyncDisposable {
   /** Controls auto-recovery of lost copies, and decommissions bookies. */
   readonly recovery: ClusterRecovery;
   /**
+   * Starts another bookie. Resolves when new ledgers can use it. Stored entries stay where they are. A data directory
+   * keeps the bookie for later starts.
+   *
+   * Rejects with a `TypeError` for an invalid option, or if the cluster is closed or has 256 bookies. Rejects with a
+   * `MetadataError` or a `StorageError` if the bookie cannot start.
+   *
+   * @example
+   * const { id } = await cluster.addBookie({ zone: 2 });
+   */
+  addBookie(options?: AddBookieOptions): Promise<BookieInfo>;
+  /**
+   * Starts another broker on free ports, and adds it to the cluster's URLs. It gets bundles that have no owner, and those
+   * that the load manager moves.
+   *
+   * Rejects with a `TypeError` if the cluster is closed or has 64 brokers. Rejects with a `MetadataError` or a
+   * `NetworkError` if the broker cannot start.
+   *
+   * @example
+   * const { urls } = await cluster.addBroker();
+   */
+  addBroker(): Promise<BrokerInfo>;
+  /**
    * Returns what clients have done that works in a test and hurts in production, since the start or the last `restore`.
    * Rejects with a `TypeError` unless the cluster was started with `pitfalls: true`.
    */
@@ -66,15 +97,16 @@ export interface Cluster extends AsyncDisposable {
   snapshot(): Promise<ClusterSnapshot>;
   /**
    * Replaces the content of the cluster with that of a snapshot, or deletes it. Also ends all faults, and replaces the
-   * objects in `brokers`, `bookies` and `faults`. The URLs stay the same, so clients reconnect by themselves.
+   * objects in `brokers`, `bookies` and `faults`. The URLs stay the same, so clients reconnect by themselves. Added
+   * nodes leave the cluster, except for the bookies of the snapshot.
    *
    * A client that reconnects creates its topic and subscription again if the snapshot does not contain them. This is not
    * possible for partitioned and scalable topics, and for tenants and namespaces other than `public/default`: their
    * producers and consumers fail. Create these before you take the snapshot.
    *
    * Rejects with a `SnapshotError` `NotAllowed` if the cluster has a data directory, and with a `TypeError` if the
-   * snapshot has another cluster name or more bookies. Rejects with a `NetworkError` `AddressInUse` if another program has
-   * started to use one of the ports. The cluster is then closed.
+   * snapshot has another cluster name, or more bookies than this cluster has ever had. Rejects with a `NetworkError`
+   * `AddressInUse` if another program has started to use one of the ports. The cluster is then closed.
    */
   restore(snapshot?: ClusterSnapshot): Promise<void>;
   /**

@@ -1,4 +1,4 @@
-import { type Clock, NetworkError, pause, Serial, type ServerRuntime } from "@pulsewire/runtime";
+import { type Clock, NetworkError, pause, Serial, type ServerRuntime, shareRuntime } from "@pulsewire/runtime";
 import type { ClusterAdmin } from "../admin/cluster-admin.ts";
 import type { Authorizer } from "../broker/auth/authorizer.ts";
 import type { Broker } from "../broker/broker.ts";
@@ -7,10 +7,11 @@ import type { BrokerListeners } from "../listeners/broker-listeners.ts";
 import type { MetadataService, MetadataStore } from "../metadata/index.ts";
 import type { Pitfall } from "../pitfalls/pitfall.ts";
 import type { PitfallWatch } from "../pitfalls/pitfall-watch.ts";
-import type { Cluster } from "./cluster.ts";
-import { backUp, closeParts, type Parts, startParts } from "./cluster-parts.ts";
+import type { AddBookieOptions, Cluster } from "./cluster.ts";
+import { backUp, closeParts, type GrowingParts, startParts } from "./cluster-parts.ts";
 import type { BackupReport } from "./data-folder/backup/backup-report.ts";
 import type { ClusterFaultControl } from "./faults/cluster-faults.ts";
+import { checkNothing, checkWhole } from "./faults/fault-arguments.ts";
 import type { RecoveryControl } from "./nodes/recovery-control.ts";
 import type { BookieNode, UnstartedBookie } from "./nodes/storage-nodes.ts";
 import { takeSnapshot } from "./nodes/take-snapshot.ts";
@@ -18,6 +19,8 @@ import { authenticatorOf } from "./options/client-access.ts";
 import type { BrokerInfo, HttpHandler } from "./options/cluster-options.ts";
 import { contradictionsIn } from "./options/contradictions.ts";
 import {
+  BOOKIES_MAX,
+  BROKERS_MAX,
   type InternalClusterOptions,
   type ResolvedOptions,
   resolveOptions,
@@ -65,9 +68,13 @@ export interface ClusterControl {
 export class RunningCluster implements Cluster {
   readonly options: ResolvedOptions;
   readonly #runtime: ServerRuntime;
-  #parts: Parts;
+  #parts: GrowingParts;
+  /** The largest number of bookies that the cluster has had. */
+  #bookiesMax: number;
+  #sharing: { runtime: ServerRuntime; shares: Disposable[] } | undefined;
+  /** Restores and additions of nodes take turns. */
   readonly #stopObserving: (() => void) | undefined;
-  readonly #restores = new Serial();
+  readonly #changes = new Serial();
   readonly #seeds = new Serial();
   #control: ClusterControl | undefined;
   #closing: Promise<void> | undefined;
@@ -80,10 +87,11 @@ export class RunningCluster implements Cluster {
     this.#onLost = resolve;
   });
 
-  constructor(options: ResolvedOptions, runtime: ServerRuntime, parts: Parts) {
+  constructor(options: ResolvedOptions, runtime: ServerRuntime, parts: GrowingParts) {
     this.options = options;
     this.#runtime = runtime;
     this.#parts = parts;
+    this.#bookiesMax = options.bookies;
     if (parts.folder !== undefined) this.#stopObserving = runtime.observeDisk?.(() => this.#waitsForDisk);
     this.#awaitShutdown();
   }
@@ -137,6 +145,56 @@ export class RunningCluster implements Cluster {
 
   get bookies(): readonly BookieNode[] {
     return this.#parts.bookies;
+  }
+
+  async addBookie(options: AddBookieOptions = {}): Promise<BookieNode> {
+    checkNames("addBookie", options, ["zone"]);
+    const { zone } = options;
+    if (zone !== undefined) {
+      checkWhole("zone", zone, 0);
+      if (zone >= BOOKIES_MAX) throw new TypeError(`zone must be below ${BOOKIES_MAX}, not ${zone}`);
+    }
+    return this.#changes.run(async () => {
+      this.#checkRoom("bookie", this.bookies.length + this.unstartedBookies.length, BOOKIES_MAX);
+      const node = await this.#parts.addBookie(zone);
+      this.#bookiesMax = Math.max(this.#bookiesMax, this.bookies.length);
+      return node;
+    });
+  }
+
+  async addBroker(...nothing: readonly []): Promise<Broker> {
+    checkNothing("addBroker", nothing);
+    return this.#changes.run(async () => {
+      this.#checkRoom("broker", this.brokers.length, BROKERS_MAX);
+      const { broker } = await this.#parts.addBroker();
+      this.#share(this.brokers);
+      return broker;
+    });
+  }
+
+  #checkRoom(kind: "broker" | "bookie", count: number, max: number): void {
+    if (this.#closing !== undefined) throw new TypeError(`cannot add a ${kind}: the cluster is closed`);
+    if (count >= max) throw new TypeError(`cannot add a ${kind}: the cluster has ${max} ${kind}s, which is the limit`);
+  }
+
+  /** Gives a runtime to the clients in this process that use the URL of a broker, until the result is disposed. */
+  shareRuntime(runtime: ServerRuntime): Disposable {
+    this.#sharing = { runtime, shares: [] };
+    this.#share(this.brokers);
+    return {
+      [Symbol.dispose]: () => {
+        this.#share([]);
+        this.#sharing = undefined;
+      },
+    };
+  }
+
+  /** Keeps one share for each broker. Brokers join and leave at the end of the list. */
+  #share(brokers: readonly Broker[]): void {
+    if (this.#sharing === undefined) return;
+    const { runtime, shares } = this.#sharing;
+    for (const share of shares.splice(brokers.length)) share[Symbol.dispose]();
+    for (const { urls } of brokers.slice(shares.length)) shares.push(shareRuntime(Object.values(urls), runtime));
   }
 
   get unstartedBookies(): readonly UnstartedBookie[] {
@@ -194,12 +252,12 @@ export class RunningCluster implements Cluster {
   }
 
   restore(from?: ClusterSnapshot): Promise<void> {
-    return this.#restores.run(() => this.#restore(from));
+    return this.#changes.run(() => this.#restore(from));
   }
 
   async #restore(from: ClusterSnapshot | undefined): Promise<void> {
     if (this.#closing !== undefined) throw new SnapshotError("NotAllowed", "the cluster is closed");
-    const options = restoredOptions(this.options, from);
+    const options = restoredOptions(this.options, from, this.#bookiesMax);
     this.options.onLastPitfalls?.(await this.pitfalls());
     const { brokers, faults } = this.#parts;
     const ports = brokers.map(({ listeners }) => listeners.ports);
@@ -211,6 +269,7 @@ export class RunningCluster implements Cluster {
     try {
       this.#parts = await retryPorts(this.#runtime.clock, () => startParts(options, this.#runtime, ports));
       this.#awaitShutdown();
+      this.#share(this.brokers);
     } catch (error) {
       this.#closing = this.#closeControl();
       this.#onLost(error);
@@ -265,7 +324,7 @@ export class RunningCluster implements Cluster {
   async #close(): Promise<void> {
     this.#stopObserving?.();
     await this.#control?.close();
-    await this.#restores.idle;
+    await this.#changes.idle;
     this.options.onLastPitfalls?.(await this.pitfalls());
     await closeParts(this.#parts);
   }
@@ -290,11 +349,17 @@ export class RunningCluster implements Cluster {
 
 /** Starts a cluster and returns it with additional members for tests. See `startCluster`. */
 export async function startRunningCluster(options: InternalClusterOptions = {}): Promise<RunningCluster> {
-  const given = resolveOptions(options);
+  const given = resolveOptions(options, await storedBookies(options?.dataDir));
   for (const warning of contradictionsIn(options, given.settings)) console.warn(`pulsewire: ${warning}`);
   const runtime = options.runtime ?? (await nodeRuntime());
   const secured = { ...given, authenticator: given.authenticator ?? (await authenticatorOf(given, runtime)) };
   return new RunningCluster(secured, runtime, await startParts(secured, runtime));
+}
+
+/** Returns the number of bookies in a data directory. Leaves an invalid path to the check of the options. */
+async function storedBookies(dataDir: unknown): Promise<number> {
+  if (typeof dataDir !== "string") return 0;
+  return (await import("./data-folder/bookie-places.ts")).countBookies(dataDir);
 }
 
 /** Creates the runtime of Node.js. Loads its module on demand, so that a cluster can also run in a web page. */

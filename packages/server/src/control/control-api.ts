@@ -13,6 +13,7 @@ import { SeedError } from "../cluster/seed/seed-error.ts";
 import { ClusterSnapshot } from "../cluster/snapshot/cluster-snapshot.ts";
 import { SnapshotError } from "../cluster/snapshot/snapshot-error.ts";
 import { formatPosition } from "../managed-ledger/index.ts";
+import { MetadataError } from "../metadata/index.ts";
 import { pitfallsResponse } from "../pitfalls/pitfalls-response.ts";
 import { idText } from "../stored-messages/stored-message.ts";
 import { topicMessages } from "../stored-messages/topic-messages.ts";
@@ -66,6 +67,7 @@ export function createControlApi(
   app.get("/pitfalls", () => pitfallsResponse(cluster.pitfallWatch));
   addContentRoutes(app, controlled);
   addSnapshotRoutes(app, controlled);
+  addNodeRoutes(app, controlled);
   addFaultRoutes(app, controlled);
   addTimeRoutes(app, controlled);
   addLabRoutes(app, cluster.options.loadLabs);
@@ -82,6 +84,7 @@ type App = Hono<RequestBindings>;
 function errorOf(error: unknown): AdminError {
   if (error instanceof SnapshotError) return new AdminError(error.code === "NotAllowed" ? 409 : 400, error.message);
   if (error instanceof SeedError || error instanceof TypeError) return new AdminError(400, error.message);
+  if (error instanceof MetadataError) return new AdminError(503, error.message);
   return adminErrorOf(error);
 }
 
@@ -183,6 +186,18 @@ function addSnapshotRoutes(app: App, { cluster, snapshots, faults, time }: Contr
     existing(c);
     snapshots.delete(c.req.param("name"));
     return c.body(null, 204);
+  });
+}
+
+function addNodeRoutes(app: App, { cluster }: Controlled): void {
+  app.post("/bookies", async (c) => {
+    const { id } = await cluster.addBookie((await jsonBody(c)) ?? {});
+    return c.json({ id }, 201);
+  });
+  app.post("/brokers", async (c) => {
+    checkNames("The request", (await jsonBody(c)) ?? {}, []);
+    const { brokerId, serviceUrl, webServiceUrl } = (await cluster.addBroker()).urls;
+    return c.json({ id: brokerId, serviceUrl, adminUrl: webServiceUrl }, 201);
   });
 }
 

@@ -37,8 +37,8 @@ interface OpenLedger {
  * - `open`: the ledger accepts appends.
  * - `switching`: the next ledger is being created, and appends wait for it. `ledger` is the old ledger until it is
  *   closed.
- * - `writerless`: no ledger could be created. Appends fail until `retryAtMs`. The next append then starts another
- *   attempt. `ledger` is the old ledger, whose writer has failed, until it is closed.
+ * - `writerless`: no ledger could be created. Appends fail until `retryAtMs`, or until a bookie arrives. The next
+ *   append then starts another attempt. `ledger` is the old ledger, whose writer has failed, until it is closed.
  * - `stopping`: the log is being terminated or closed. Appends wait, and fail once the results of all earlier ones are
  *   known. A producer that receives an error sends all messages without a receipt again.
  * - `over`: the log has ended. All later appends fail.
@@ -89,6 +89,8 @@ export class AppendLog implements AppendOwner {
   #lastIndex: number | undefined;
   /** Appends whose result the writer has not reported. */
   #pending = 0;
+  /** The client's `bookieArrivals` when the last switch began. */
+  #bookieArrivals = 0;
   #nextTryAtMs = Number.NEGATIVE_INFINITY;
   /**
    * Appends that a failed or closed writer did not store. They are written to the next ledger before all other appends.
@@ -248,7 +250,10 @@ export class AppendLog implements AppendOwner {
     const state = this.#state;
     if (state.kind === "open") this.#write(state.ledger, append);
     else if (state.kind === "switching" || state.kind === "stopping") this.#held.push(append);
-    else if (state.kind === "writerless" && this.#clock.now() >= state.retryAtMs) {
+    else if (
+      state.kind === "writerless" &&
+      (this.#clock.now() >= state.retryAtMs || this.#options.bookkeeper.bookieArrivals > this.#bookieArrivals)
+    ) {
       this.#held.push(append);
       this.#startSwitch(state.ledger);
     } else microtask(() => append.listener.onAppendFailed(state.error));
@@ -290,6 +295,7 @@ export class AppendLog implements AppendOwner {
   #startSwitch(ledger: OpenLedger | undefined): void {
     this.#state = { kind: "switching", ledger };
     this.#switchError = undefined;
+    this.#bookieArrivals = this.#options.bookkeeper.bookieArrivals;
     void this.#options.serial.run(() => this.#switch());
   }
 

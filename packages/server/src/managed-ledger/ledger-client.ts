@@ -12,6 +12,7 @@ export type LedgerClient = Pick<
   | "closeLedger"
   | "deleteLedger"
   | "readerOf"
+  | "bookieArrivals"
   | "countWritableBookies"
 >;
 
@@ -34,6 +35,10 @@ export class CountingLedgerClient implements LedgerClient {
 
   get pending(): PendingLedgerOperations {
     return this.#pending;
+  }
+
+  get bookieArrivals(): number {
+    return this.#client.bookieArrivals;
   }
 
   createLedger(...options: Parameters<LedgerClient["createLedger"]>): ReturnType<LedgerClient["createLedger"]> {

@@ -8,6 +8,8 @@ export interface SessionOptions {
    * The clock of the node that owns the session. If this clock stops, the session expires. Default: the store's clock.
    */
   clock?: Clock;
+  /** Time without a keep-alive after which the session expires. Default: that of the store. */
+  timeoutMs?: number;
 }
 
 /** A metadata store, in memory or on disk. Each node accesses the store through its own session. */
@@ -54,7 +56,8 @@ class StateService implements MetadataService {
   }
 
   session(options: SessionOptions = {}): MetadataStore {
-    const session = new MetadataSession(this.#state, this.#nextSessionId++, options.clock ?? this.#state.clock);
+    const { clock = this.#state.clock, timeoutMs = this.#state.sessionTimeoutMs } = options;
+    const session = new MetadataSession(this.#state, this.#nextSessionId++, clock, timeoutMs);
     this.#sessions.set(session, session);
     session.onEnd(() => this.#sessions.delete(session));
     return session;

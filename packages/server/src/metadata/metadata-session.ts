@@ -17,6 +17,7 @@ const KEEP_ALIVES_PER_TIMEOUT = 3;
 export class MetadataSession implements MetadataStore {
   readonly sessionId: number;
   readonly #store: MetadataState;
+  readonly #timeoutMs: number;
   readonly #keepAlive: Timer;
   readonly #watches = new Set<Disposable>();
   readonly #expiredListeners = new Set<() => void>();
@@ -29,12 +30,13 @@ export class MetadataSession implements MetadataStore {
    * Creates a session.
    * @param nodeClock The clock of the node. If this clock stops, the session expires.
    */
-  constructor(store: MetadataState, sessionId: number, nodeClock: Clock) {
+  constructor(store: MetadataState, sessionId: number, nodeClock: Clock, timeoutMs: number) {
+    this.#timeoutMs = timeoutMs;
     this.sessionId = sessionId;
     this.#store = store;
     this.#lastSeenMs = store.clock.monotonicMs();
-    this.#expiry = this.#armExpiry(store.sessionTimeoutMs);
-    this.#keepAlive = nodeClock.setTicker(store.sessionTimeoutMs / KEEP_ALIVES_PER_TIMEOUT, () => this.#seen());
+    this.#expiry = this.#armExpiry(timeoutMs);
+    this.#keepAlive = nodeClock.setTicker(timeoutMs / KEEP_ALIVES_PER_TIMEOUT, () => this.#seen());
   }
 
   async get(key: string): Promise<MetadataValue | undefined> {
@@ -142,7 +144,7 @@ export class MetadataSession implements MetadataStore {
     const check = (): void => {
       // Do not expire sessions while the store is unavailable. Afterwards, each session gets its full timeout again.
       if (!this.#store.available) this.#lastSeenMs = this.#store.clock.monotonicMs();
-      const leftMs = this.#lastSeenMs + this.#store.sessionTimeoutMs - this.#store.clock.monotonicMs();
+      const leftMs = this.#lastSeenMs + this.#timeoutMs - this.#store.clock.monotonicMs();
       if (leftMs <= 0) this.expire();
       else this.#expiry = this.#armExpiry(leftMs);
     };

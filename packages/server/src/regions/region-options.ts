@@ -2,6 +2,7 @@ import { RESOURCE_NAME } from "../admin/resource-name.ts";
 import { checkNames } from "../check-names.ts";
 import type { ClusterOptions } from "../cluster/options/cluster-options.ts";
 import { CLUSTER_OPTION_NAMES } from "../cluster/options/resolved-options.ts";
+import { journalDirectoryOf, parseStorageSettings } from "../cluster/options/storage-settings.ts";
 import type { LinkOptions } from "./region-link.ts";
 
 /** Difference between the ports of two regions. */
@@ -32,7 +33,12 @@ export interface RegionsOptions extends Omit<ClusterOptions, OwnOption> {
 /** Checks the options. Throws a `TypeError` if one is invalid. */
 export function checkRegions(options: RegionsOptions): void {
   const shared = CLUSTER_OPTION_NAMES.filter((name) => !OWN_OPTIONS.has(name));
-  checkNames("startClusters", options, ["regions", "replicatedNamespaces", "link", "clock", ...shared]);
+  checkNames(
+    "startClusters",
+    options,
+    ["regions", "replicatedNamespaces", "link", "clock", ...shared],
+    ["defaultBookies"],
+  );
   const { regions, replicatedNamespaces = [], clock = "real" } = options;
   const isName = (name: unknown): boolean => typeof name === "string" && RESOURCE_NAME.test(name);
   if (!Array.isArray(regions) || regions.length === 0) {
@@ -67,8 +73,12 @@ export function clusterOptionsOf(options: RegionsOptions, region: string): Clust
   const ports = Object.entries({ port, httpPort, tlsPort, httpsPort }).flatMap(([name, value]) =>
     value === undefined || value === 0 ? [] : [[name, value + offset]],
   );
+  // The path of the data directory moves the journals back into it, so it stands for the region's folder too.
+  const journals = journalDirectoryOf(parseStorageSettings({ ...shared.settings }).bookie);
+  const isInside = dataDir !== undefined && journals === dataDir;
   return {
     ...shared,
+    ...(isInside ? { settings: { ...shared.settings, journalDirectories: [`${dataDir}/${region}`] } } : {}),
     ...Object.fromEntries(ports),
     ...(dataDir === undefined ? {} : { dataDir: `${dataDir}/${region}` }),
     clusterName: region,

@@ -1,4 +1,4 @@
-import { deferred, type ServerRuntime, shareRuntime } from "@pulsewire/runtime";
+import { deferred, type ServerRuntime } from "@pulsewire/runtime";
 import type { ConnectToCluster } from "../broker/features/replication/remote-cluster.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { type RunningCluster, startRunningCluster } from "../cluster/running-cluster.ts";
@@ -68,7 +68,7 @@ class RunningClusters implements Clusters {
   readonly #links = new Map<string, Link>();
   /** Resolves when all regions know the addresses of the others. */
   readonly #connected = deferred<void>();
-  #sharing: Disposable | undefined;
+  #shares: readonly Disposable[] = [];
   #closing: Promise<void> | undefined;
 
   constructor(options: RegionsOptions, time: ClusterTime) {
@@ -95,12 +95,7 @@ class RunningClusters implements Clusters {
     this.#connected.resolve();
     for (const namespace of this.#options.replicatedNamespaces ?? [])
       await replicateNamespace(this.#clusters, namespace);
-    if (!isVirtual) return;
-    const brokers = [...this.#clusters.values()].flatMap((cluster) => cluster.brokers);
-    this.#sharing = shareRuntime(
-      brokers.flatMap(({ urls }) => Object.values(urls)),
-      runtime,
-    );
+    if (isVirtual) this.#shares = [...this.#clusters.values()].map((cluster) => cluster.shareRuntime(runtime));
   }
 
   cluster(region: string): Cluster {
@@ -158,7 +153,7 @@ class RunningClusters implements Clusters {
   }
 
   async #close(): Promise<void> {
-    this.#sharing?.[Symbol.dispose]();
+    for (const share of this.#shares) share[Symbol.dispose]();
     // Otherwise, the clusters would wait for the last data on a slow link.
     for (const link of this.#links.values()) link.cut();
     this.#connected.resolve();

@@ -1,4 +1,3 @@
-import { shareRuntime } from "@pulsewire/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterOptions, HttpHandler } from "../cluster/options/cluster-options.ts";
 import type { InternalClusterOptions } from "../cluster/options/resolved-options.ts";
@@ -44,10 +43,7 @@ async function startControlledCluster(options: InternalClusterOptions): Promise<
     let cluster: RunningCluster | undefined;
     const controlRequests = (): HttpHandler | undefined => cluster?.controlRequests;
     cluster = await startRunningCluster({ ...options, runtime: time.runtime, controlRequests });
-    const sharing = shareRuntime(
-      cluster.brokers.flatMap(({ urls }) => Object.values(urls)),
-      time.runtime,
-    );
+    const sharing = cluster.shareRuntime(time.runtime);
     await openControl(cluster, time, platform.network, [time, sharing]);
     return cluster;
   } catch (error) {

@@ -11,7 +11,6 @@ import {
   createMemoryNetwork,
   deferred,
   type ServerRuntime,
-  shareRuntime,
   type Timer,
   type Traffic,
 } from "@pulsewire/runtime";
@@ -72,7 +71,7 @@ interface TestClusterParts {
   cluster: RunningCluster;
   time: ClusterTime;
   /** Gives the application's own clients the runtime of the cluster. */
-  sharing: Disposable;
+  sharing: Disposable | undefined;
   /** Keeps the process alive. */
   alive: Timer;
 }
@@ -253,7 +252,7 @@ export class TestCluster implements AsyncDisposable {
   async close(): Promise<void> {
     this.#closed = true;
     this.#closing.resolve();
-    this.#parts.sharing[Symbol.dispose]();
+    this.#parts.sharing?.[Symbol.dispose]();
     try {
       // A handler can wait for something that a failed test never does. Waiting for it would hide the test's error.
       await Promise.all([...this.#clients].map((client) => client.close({ drain: true, timeoutMs: 0 })));
@@ -334,8 +333,8 @@ export async function openTestCluster(
     // Keep the process alive while a test waits for the cluster. Without open ports, nothing else does.
     const alive = platform.clock.setTicker(60_000, () => undefined, { keepAlive: true });
     // Clusters without ports can have equal URLs.
-    const urls = network === "ports" ? urlsOf(cluster) : [];
-    return new TestCluster({ cluster, time, sharing: shareRuntime(urls, time.runtime), alive });
+    const sharing = network === "ports" ? cluster.shareRuntime(time.runtime) : undefined;
+    return new TestCluster({ cluster, time, sharing, alive });
   } catch (error) {
     time[Symbol.dispose]();
     throw error;

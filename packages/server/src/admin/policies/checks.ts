@@ -10,8 +10,6 @@ import { isLabelName } from "../../metrics/custom-labels.ts";
 import type { AdminCall } from "../admin-call.ts";
 import { AdminError } from "../admin-error.ts";
 
-/** Pulsar's default for `managedLedgerMaxEnsembleSize`, `managedLedgerMaxWriteQuorum` and `managedLedgerMaxAckQuorum`. */
-const QUORUM_MAX = 5;
 const MEGABYTE = 1024 * 1024;
 
 /** Returns a check that throws `reason` with status 412 for a negative number. */
@@ -21,12 +19,15 @@ export function notNegative(reason: string): (value: unknown) => void {
   };
 }
 
-export function checkPersistence(value: unknown): void {
+export function checkPersistence(value: unknown, { context: { settings } }: Pick<AdminCall, "context">): void {
   const { bookkeeperEnsemble, bookkeeperWriteQuorum, bookkeeperAckQuorum } = value as PersistencePolicies;
-  const sizes = { Ensemble: bookkeeperEnsemble, WriteQuorum: bookkeeperWriteQuorum, AckQuorum: bookkeeperAckQuorum };
-  for (const [name, size] of Object.entries(sizes)) {
-    if (size <= 0 || size > QUORUM_MAX)
-      throw new AdminError(400, `Bookkeeper-${name} must be <= ${QUORUM_MAX} and > 0.`);
+  const sizes = [
+    ["Ensemble", bookkeeperEnsemble, settings.managedLedgerMaxEnsembleSize],
+    ["WriteQuorum", bookkeeperWriteQuorum, settings.managedLedgerMaxWriteQuorum],
+    ["AckQuorum", bookkeeperAckQuorum, settings.managedLedgerMaxAckQuorum],
+  ] as const;
+  for (const [name, size, max] of sizes) {
+    if (size <= 0 || size > max) throw new AdminError(400, `Bookkeeper-${name} must be <= ${max} and > 0.`);
   }
   if (bookkeeperEnsemble < bookkeeperWriteQuorum || bookkeeperWriteQuorum < bookkeeperAckQuorum) {
     throw new AdminError(

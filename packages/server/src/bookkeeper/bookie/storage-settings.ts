@@ -1,7 +1,26 @@
-import { count, flag, megabytes, parseSettingsOf, positive, type SettingTable, share } from "../../setting-table.ts";
+import {
+  count,
+  flag,
+  list,
+  megabytes,
+  parseSettingsOf,
+  positive,
+  type SettingTable,
+  share,
+  text,
+} from "../../setting-table.ts";
 
 /** Settings of a bookie's storage, with BookKeeper's names. */
 export interface BookieSettings {
+  /**
+   * Folder for the journals of all bookies, usually on a disk of its own. Needs a data directory. The path of the data
+   * directory moves the journals back into it. Default: none.
+   */
+  journalDirectory: string;
+  /** The same as `journalDirectory`, and takes precedence. Only the first folder is used. Default: none. */
+  journalDirectories: readonly string[];
+  /** Timeout of a bookie's metadata session in milliseconds. 0 stands for the timeout of the brokers. Default: 0. */
+  zkTimeout: number;
   /**
    * Whether to sync entries to disk before they are acknowledged. If false, acknowledged entries survive a crash of the
    * process but not of the machine. Default: true.
@@ -76,6 +95,9 @@ export interface BookieSettings {
 }
 
 export const BOOKIE_SETTINGS: SettingTable<BookieSettings> = {
+  journalDirectory: [text, ""],
+  journalDirectories: [list, []],
+  zkTimeout: [count, 0],
   journalSyncData: [flag, true],
   journalMaxGroupWaitMSec: [count, 2],
   journalBufferedWritesThreshold: [positive, 512 * 1024],

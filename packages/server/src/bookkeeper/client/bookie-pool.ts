@@ -21,6 +21,8 @@ export class BookiePool {
   /** Computes the digests for all writers of the client. */
   readonly digest: EntryDigest = new EntryDigest();
   readonly statistics: BookKeeperClientStatistics = { speculativeReads: 0, speculativeWrites: 0, repairedEntries: 0 };
+  /** How often a bookie has registered as writable. */
+  arrivals = 0;
   readonly #options: BookiePoolOptions;
   readonly #linkOptions: BookieLinkOptions;
   readonly #links = new Map<NodeId, BookieLink>();
@@ -138,6 +140,7 @@ export class BookiePool {
     const readOnly = key.startsWith(`${READONLY_BOOKIES_KEY}/`);
     if (type === "created") {
       if (readOnly) this.#readOnly.add(bookie);
+      else this.arrivals++;
       this.#links.get(bookie)?.forgive();
     } else if (type === "deleted") {
       if (readOnly) this.#readOnly.delete(bookie);

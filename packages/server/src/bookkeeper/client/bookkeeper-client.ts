@@ -120,6 +120,11 @@ export class BookKeeperClient {
     return this.#readerOf(await this.recoverLedger(ledgerId));
   }
 
+  /** How often a bookie has become writable. After a change, a ledger that lacked bookies is worth another attempt. */
+  get bookieArrivals(): number {
+    return this.#pool.arrivals;
+  }
+
   /** The client's links to the bookies. Used by auto-recovery. */
   get pool(): BookiePool {
     return this.#pool;

@@ -157,6 +157,19 @@ export interface BrokerSettings
   managedLedgerDefaultWriteQuorum: number;
   /** Number of copies that bookies must store before an entry is acknowledged (Qa). Default: 2. */
   managedLedgerDefaultAckQuorum: number;
+  /** Largest ensemble that the policy of a namespace or topic can set. Default: 5. */
+  managedLedgerMaxEnsembleSize: number;
+  /** Largest write quorum that the policy of a namespace or topic can set. Default: 5. */
+  managedLedgerMaxWriteQuorum: number;
+  /** Largest ack quorum that the policy of a namespace or topic can set. Default: 5. */
+  managedLedgerMaxAckQuorum: number;
+  /**
+   * Milliseconds after which the metadata session of a silent node expires, so that others take over its work. Values
+   * below 500 count as 500. Default: 30,000.
+   */
+  metadataStoreSessionTimeoutMillis: number;
+  /** The former name of `metadataStoreSessionTimeoutMillis`. A positive value takes precedence. Default: -1. */
+  zooKeeperSessionTimeoutMillis: number;
   /** Megabytes of recent entries that a broker caches for all its topics. Default: 64. */
   managedLedgerCacheSizeMB: number;
   /** Number of entries after which a topic continues in a new ledger. Default: 50,000. */
@@ -255,6 +268,11 @@ export const BROKER_SETTINGS: SettingTable<BrokerSettings> = {
   managedLedgerDefaultEnsembleSize: [positive, 3],
   managedLedgerDefaultWriteQuorum: [positive, 3],
   managedLedgerDefaultAckQuorum: [positive, 2],
+  managedLedgerMaxEnsembleSize: [positive, 5],
+  managedLedgerMaxWriteQuorum: [positive, 5],
+  managedLedgerMaxAckQuorum: [positive, 5],
+  metadataStoreSessionTimeoutMillis: [positive, 30_000],
+  zooKeeperSessionTimeoutMillis: [orUnlimited, -1],
   managedLedgerCacheSizeMB: [count, 64],
   managedLedgerMaxEntriesPerLedger: [positive, 50_000],
   managedLedgerMaxSizePerLedgerMbytes: [positive, 2048],

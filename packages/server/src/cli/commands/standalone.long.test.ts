@@ -78,10 +78,13 @@ describe("standalone --wipe-data", { timeout: 60_000 }, () => {
 
 it("names --num-bookies if there are too few bookies", { timeout: 60_000 }, async () => {
   await used("--num-bookies", "2");
-  expect(await run()).toEqual([1, expect.stringContaining("Set --num-bookies to 2 or more, not 1")]);
+  expect(await run("--num-bookies", "1")).toEqual([
+    1,
+    expect.stringContaining("Set --num-bookies to 2 or more, not 1"),
+  ]);
   expect(await run("--num-bookies", "0")).toEqual([1, expect.stringContaining("--num-bookies must be an integer")]);
   expect(await run("--set", "managedLedgerDefaultEnsembleSize=3")).toEqual([
     1,
-    "managedLedgerDefaultEnsembleSize=3 needs 3 bookies, not 1. Lower the setting, or raise --num-bookies",
+    "managedLedgerDefaultEnsembleSize=3 needs 3 bookies, not 2. Lower the setting, or raise --num-bookies",
   ]);
 });

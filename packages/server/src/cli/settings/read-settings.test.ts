@@ -116,7 +116,7 @@ describe.each([
   });
 
   it("get enough bookies for their ensemble", async () => {
-    expect((await parse("managedLedgerDefaultEnsembleSize=5")).cluster.bookies).toBe(5);
+    expect(resolveOptions((await parse("managedLedgerDefaultEnsembleSize=5")).cluster).bookies).toBe(5);
   });
 
   it.each([

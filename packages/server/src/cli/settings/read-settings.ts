@@ -1,3 +1,4 @@
+import { accessSync, constants } from "node:fs";
 import type { GivenSetting } from "@pulsewire/tools/files/properties-file";
 import { printable } from "@pulsewire/tools/printable";
 import { UsageError } from "@pulsewire/workbench/usage-error";
@@ -46,12 +47,17 @@ export interface SortedSettings {
   warnings: string[];
 }
 
+/** The journal directories in the files that Pulsar and BookKeeper ship. They are no choice of the user. */
+const STOCK_JOURNAL = /^(data\/bookkeeper\/journal|\/tmp\/bk-txn)$/;
+
 /** Values that Pulsar accepts for a setting of this server, but that have no effect here. */
 const UNUSED_VALUES: Readonly<Record<string, RegExp>> = {
   // Pulsar reads a URL without the name of a listener as a listener without a URL.
   advertisedListeners: /^[a-z+]+:\/\/[^,]*(,\s*[a-z+]+:\/\/[^,]*)*$/i,
   // A list with a Java class of the user's own.
   brokerEntryMetadataInterceptors: /(^|,)\s*(?!org\.apache\.pulsar\.common\.intercept\.)\w+\.\w/,
+  journalDirectories: STOCK_JOURNAL,
+  journalDirectory: STOCK_JOURNAL,
   loadManagerClassName: /^(?!.*\.((Modular|Extensible|Simple)LoadManagerImpl|NoopLoadManager)$)\w+(\.\w+)+$/,
   managedLedgerOffloadDriver: /^aliyun-oss$/i,
   schemaCompatibilityStrategy: /^UNDEFINED$/,
@@ -98,7 +104,9 @@ export async function readSettings(sources: SettingSources & { host: string | un
     } else if (spec === undefined) {
       if (!checkProtection(name, value, place)) others.push(setting);
     } else if (place !== undefined && UNUSED_VALUES[name]?.test(value)) others.push(setting);
-    else if (value !== "") {
+    else if (isJournalOfAnotherMachine(setting)) {
+      sorted.warnings.push(printable(`${place}: ${name} has no effect, because ${value} is not a writable folder.`));
+    } else if (value !== "") {
       // The cluster reads a version itself, and also accepts a release.
       const isAsGiven = place === undefined || name === "pulsarVersion";
       sorted.settings[name] = isAsGiven ? value : fitted(setting, spec, sorted.warnings);
@@ -108,6 +116,20 @@ export async function readSettings(sources: SettingSources & { host: string | un
   const { warningsAbout } = await import("./ignored-settings.ts");
   sorted.warnings.push(...warningsAbout(others, new Set([...specs.keys(), ...OPTION_SETTINGS]), sources.host));
   return sorted;
+}
+
+/**
+ * Returns whether a file or a variable names a journal directory that this machine lacks. In a container, creating it
+ * could put the journals outside all volumes. A data directory that needs it stops the start itself.
+ */
+function isJournalOfAnotherMachine({ name, value, place }: GivenSetting): boolean {
+  if (place === undefined || value === "" || !/^journalDirector(y|ies)$/.test(name)) return false;
+  try {
+    accessSync(`${value.split(",")[0]?.trim()}/.`, constants.W_OK);
+    return false;
+  } catch {
+    return true;
+  }
 }
 
 /** Returns the warnings about lines that may not mean what the user expects, those of security settings first. */

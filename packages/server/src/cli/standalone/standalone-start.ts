@@ -93,7 +93,11 @@ export function standaloneParser(passedOn: string[]): Command {
     .option("-a, --advertised-address <host>", "the host name in the URLs that clients get")
     .option("--bookkeeper-dir <folder>", "store the data in the subfolder pulsewire of this folder", "data")
     .option("--data-dir <folder>", "store the data in this folder instead")
-    .option("--num-bookies <count>", "bookies (default: the ensemble size of the file, or 1)", bookies)
+    .option(
+      "--num-bookies <count>",
+      "bookies (default: as many as the data has, the ensemble size of the file, or 1)",
+      bookies,
+    )
     .addOption(new Option("--wipe-data", "empty the subfolder pulsewire before the start").conflicts("dataDir"))
     .option("--no-functions-worker", "also -nfw; this server never runs functions")
     .option("--in-container", "listen on bindAddress or all addresses, and accept all host names")
@@ -151,7 +155,8 @@ export async function standaloneStart(given: readonly string[], env: NodeJS.Proc
     args: [
       ...(flags.inContainer ? [`--host=${inFile.get("bindAddress") || "0.0.0.0"}`] : []),
       `--data-dir=${dataDir}`,
-      `--bookies=${flags.numBookies ?? bookiesFor(inFile.get("managedLedgerDefaultEnsembleSize"))}`,
+      ...(flags.numBookies === undefined ? [] : [`--bookies=${flags.numBookies}`]),
+      `--default-bookies=${bookiesFor(inFile.get("managedLedgerDefaultEnsembleSize"))}`,
       ...settingArguments(flags, env, inFile),
       ...passedOn,
     ],

@@ -5,9 +5,12 @@ import type { Listener, ServerRuntime } from "@pulsewire/runtime";
 import { printable } from "@pulsewire/tools/printable";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { currentFormat, FORMAT_FILE, RESTORE_FILE } from "../../cluster/data-folder/data-format.ts";
+import { deleteJournals } from "../../cluster/data-folder/journal-directory.ts";
+import { findJournals } from "../../cluster/data-folder/journal-location.ts";
 import { openLevel } from "../../cluster/data-folder/level-database.ts";
 import { authenticatorOf } from "../../cluster/options/client-access.ts";
 import { type ResolvedOptions, resolveOptions } from "../../cluster/options/resolved-options.ts";
+import { journalDirectoryOf } from "../../cluster/options/storage-settings.ts";
 import type { ParsedStart } from "../command.ts";
 
 /** The files that mark a folder as a data directory. */
@@ -31,6 +34,15 @@ export async function wipeData(dataDir: string, options: ParsedStart, runtime: S
   }
   await checkUnused(dataDir);
   await checkStart(options, runtime);
+  const { clusterName, storage } = resolveOptions(options.cluster);
+  const { current, wanted } = await findJournals({
+    path: dataDir,
+    clusterName,
+    journalDirectory: journalDirectoryOf(storage.bookie),
+  });
+  for (const journals of new Set([current, wanted])) {
+    if (journals?.id !== undefined) await deleteJournals(journals.path).catch(cannotDelete);
+  }
   // Delete the markers last, so that an interrupted run can be repeated. They stay if a mount point does.
   const isEmptied = await empty(dataDir, MARKERS).catch(cannotDelete);
   if (isEmptied) await empty(dataDir).catch(cannotDelete);

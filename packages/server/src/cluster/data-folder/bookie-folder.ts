@@ -1,5 +1,5 @@
 import type { Clock, Disk } from "@pulsewire/runtime";
-import { createGraduallyFreedDisk } from "@pulsewire/runtime/node";
+import { createGraduallyFreedDisk, createNodeDisk } from "@pulsewire/runtime/node";
 import type { Bookie } from "../../bookkeeper/bookie/bookie.ts";
 import { CHECKPOINT_PATH } from "../../bookkeeper/bookie/checkpoint/checkpoint.ts";
 import { claimFolder } from "../../bookkeeper/bookie/disk/cookie.ts";
@@ -16,6 +16,7 @@ import type { BookieSettings } from "../../bookkeeper/bookie/storage-settings.ts
 import { deleteFiles, INDEX_FOLDER, indexBytesOf, openIndex } from "./bookie-index.ts";
 import type { DiskReserve } from "./disk-reserve.ts";
 import { storageErrorOf, withPath } from "./path-errors.ts";
+import { isInJournal, splitDisk } from "./split-disk.ts";
 import { healthReporter } from "./store-health.ts";
 
 /** The folder of one bookie. */
@@ -39,6 +40,8 @@ export interface BookieFolder {
 
 export interface BookieFolderOptions {
   path: string;
+  /** The folder that contains the journal in place of `path`, with the reserve of its disk. */
+  journal: { path: string; reserve: DiskReserve } | undefined;
   /** Identifies the bookie and its cluster. A folder with a different cookie is rejected. */
   cookie: Parameters<typeof claimFolder>[2];
   settings: BookieSettings;
@@ -51,6 +54,8 @@ export interface BookieFolderOptions {
   shared: { bookies: number; reserve: DiskReserve; monitors: Set<DiskUsageMonitor> };
   /** Called each time the storage has been opened. */
   onOpened: (storage: DiskLedgerStorage) => Promise<void>;
+  /** Called before the data is deleted for good. */
+  onLeaving: () => Promise<void>;
   onError: (error: unknown) => void;
   onRecovered: (message: string) => void;
 }
@@ -65,8 +70,10 @@ const FILE_BYTES_MIN = 64 * 1024;
 
 /** Opens or creates the folder of a bookie. Rejects with a `StorageError` if the folder cannot be used. */
 export async function openBookieFolder(options: BookieFolderOptions): Promise<BookieFolder> {
-  const { path } = options;
-  const disk = createGraduallyFreedDisk(path);
+  const { path, journal } = options;
+  const ledgers = createGraduallyFreedDisk(path);
+  const disk =
+    journal === undefined ? ledgers : splitDisk({ ledgers, journal: createGraduallyFreedDisk(journal.path) });
   await withPath(path, () => claimFolder(disk, COOKIE_FILE, options.cookie, path));
   const damagedFiles = new Set<string>();
   const onDamage = (file: string, error: StorageError): void => {
@@ -76,10 +83,11 @@ export async function openBookieFolder(options: BookieFolderOptions): Promise<Bo
   let monitor: DiskUsageMonitor | undefined;
   const onHealthChange = (): void => {
     options.shared.reserve.adjust();
+    journal?.reserve.adjust();
     monitor?.update();
     monitor?.check();
   };
-  const space = await withPath(path, () => spaceOf(options, disk, () => monitor?.check()));
+  const space = await withPath(path, () => spaceOf(options, ledgers, () => monitor?.check()));
   const gauges: DiskGauges = { indexBytes: () => indexBytesOf(path), usage: () => monitor?.usage };
   const storage = await openStorage(options, disk, { space, gauges, onDamage, onHealthChange });
   const empty = (): Promise<void> => withPath(path, () => emptyFolder(disk));
@@ -90,7 +98,7 @@ export async function openBookieFolder(options: BookieFolderOptions): Promise<Bo
       monitor = watchDisk(options, disk, bookie, () => void storage.reclaim());
       return monitor;
     },
-    empty,
+    empty: () => options.onLeaving().finally(empty),
     wipe: async (lostLedgers) => {
       await empty();
       return openBookieFolder({ ...options, lostLedgers });
@@ -98,8 +106,13 @@ export async function openBookieFolder(options: BookieFolderOptions): Promise<Bo
   };
 }
 
-async function spaceOf({ shared }: BookieFolderOptions, disk: Disk, onChanged: () => void): Promise<DiskSpace> {
-  const totalBytes = (await disk.usage()).totalBytes || Number.POSITIVE_INFINITY;
+async function spaceOf(
+  { shared, journal }: BookieFolderOptions,
+  disk: Disk,
+  onChanged: () => void,
+): Promise<DiskSpace> {
+  const usages = await Promise.all([disk.usage(), journal && createNodeDisk(journal.path).usage()]);
+  const totalBytes = Math.min(...usages.map((usage) => usage?.totalBytes || Number.POSITIVE_INFINITY));
   const fileBytesMax = Math.max(FILE_BYTES_MIN, Math.floor((totalBytes * FILES_SHARE) / shared.bookies));
   return { fileBytesMax, claim: (bytes) => shared.reserve.claim(disk, bytes), onChanged };
 }
@@ -131,7 +144,8 @@ async function openStorage(
       space,
       gauges,
       onDamage: (damage) => {
-        const file = `${path}/${damage.file}`;
+        const root = isInJournal(damage.file) ? (options.journal?.path ?? path) : path;
+        const file = `${root}/${damage.file}`;
         onDamage(file, damageError({ ...damage, file }));
       },
       onHealthChange: (failure) => {
@@ -151,7 +165,8 @@ function reportWithPath({ path, onError }: BookieFolderOptions, error: unknown):
 }
 
 function watchDisk(options: BookieFolderOptions, disk: Disk, bookie: Bookie, onFull: () => void): DiskUsageMonitor {
-  const { path, clock, settings, onRecovered, shared } = options;
+  const { journal, clock, settings, onRecovered, shared } = options;
+  const path = journal === undefined ? options.path : `${options.path} or its journal in ${journal.path}`;
   const monitor = new DiskUsageMonitor({
     clock,
     disk,
@@ -159,7 +174,7 @@ function watchDisk(options: BookieFolderOptions, disk: Disk, bookie: Bookie, onF
     settings,
     onFull,
     group: shared.monitors,
-    onError: (error) => reportWithPath(options, error),
+    onError: (error) => reportWithPath({ ...options, path }, error),
     onRecovered: (message) => onRecovered(`${path}: ${message}`),
   });
   monitor.update();

@@ -1,10 +1,7 @@
-import type { Clock, Disk, Random } from "@pulsewire/runtime";
-import { createNodeDisk, isInside } from "@pulsewire/runtime/node";
-import { CHECKPOINT_PATH } from "../../bookkeeper/bookie/checkpoint/checkpoint.ts";
+import { type Clock, type Disk, type Random, Serial } from "@pulsewire/runtime";
+import { createNodeDisk, isInside, removeAll } from "@pulsewire/runtime/node";
 import type { Cookie } from "../../bookkeeper/bookie/disk/cookie.ts";
 import type { DiskLedgerStorage } from "../../bookkeeper/bookie/disk/disk-ledger-storage.ts";
-import { ENTRY_LOG_FOLDER } from "../../bookkeeper/bookie/entry-log/entry-log.ts";
-import { JOURNAL_FOLDER } from "../../bookkeeper/bookie/journal/journal-file.ts";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import type { BookieSettings } from "../../bookkeeper/bookie/storage-settings.ts";
 import { LEDGER_ID_KEY } from "../../bookkeeper/client/ledger-metadata-store.ts";
@@ -12,19 +9,20 @@ import { type DiskMetadata, openDiskMetadata } from "../../metadata/disk-metadat
 import type { MetadataStore } from "../../metadata/index.ts";
 import { checkLevelLogs } from "../../metadata/level-log-check.ts";
 import type { BackupReport } from "./backup/backup-report.ts";
-import { writeBackup } from "./backup/write-backup.ts";
+import { type BackupBookie, writeBackup } from "./backup/write-backup.ts";
 import { type BookieFolder, type BookieFolderOptions, openBookieFolder } from "./bookie-folder.ts";
-import { openDataFormat } from "./data-format.ts";
+import { readPlaces, type StoredPlaces, writeMembers } from "./bookie-places.ts";
+import { FORMAT_FILE, openDataFormat } from "./data-format.ts";
 import { DiskReserve } from "./disk-reserve.ts";
+import { createJournalFolder, type JournalDirectory, openJournalDirectory } from "./journal-directory.ts";
 import { JournalEnds } from "./journal-ends.ts";
+import { type JournalChoice, requireJournals } from "./journal-location.ts";
 import { openLevel } from "./level-database.ts";
 import { createInstanceId, INSTANCE_KEY, MetadataEnd } from "./metadata-end.ts";
 import { isDamage, withPath } from "./path-errors.ts";
 import { healthReporter, writeError } from "./store-health.ts";
 
-export interface DataFolderOptions {
-  path: string;
-  clusterName: string;
+export interface DataFolderOptions extends JournalChoice {
   bookies: number;
   settings: BookieSettings;
   clock: Clock;
@@ -35,6 +33,8 @@ export interface DataFolderOptions {
 
 interface OpenedFolder {
   places: readonly number[];
+  stored: StoredPlaces;
+  journals: JournalDirectory | undefined;
   metadata: DiskMetadata;
   instanceId: string;
   end: MetadataEnd;
@@ -57,6 +57,14 @@ export class DataFolder {
   readonly metadata: DiskMetadata;
   /** The numbers of the bookie folders to open. All folders that contain data are included. */
   readonly places: readonly number[];
+  /** The lowest number above those of all earlier bookies, at the start. */
+  readonly nextPlace: number;
+  /** The numbers of the current bookies. */
+  readonly #members: Set<number>;
+  readonly #memberWrites = new Serial();
+  /** The numbers of the folders with data that no bookie has opened. */
+  readonly #unopened: Set<number>;
+  readonly #journals: JournalDirectory | undefined;
   readonly #options: DataFolderOptions;
   readonly #instanceId: string;
   readonly #end: MetadataEnd;
@@ -67,9 +75,14 @@ export class DataFolder {
   #backup: Promise<BackupReport> | undefined;
   readonly #closing: AbortController = new AbortController();
 
-  private constructor(options: DataFolderOptions, { places, metadata, instanceId, end, reserve }: OpenedFolder) {
+  private constructor(options: DataFolderOptions, opened: OpenedFolder) {
+    const { places, stored, journals, metadata, instanceId, end, reserve } = opened;
     this.#options = options;
     this.places = places;
+    this.nextPlace = stored.next;
+    this.#members = new Set(places);
+    this.#unopened = new Set(stored.withData);
+    this.#journals = journals;
     this.metadata = metadata;
     this.#instanceId = instanceId;
     this.#end = end;
@@ -90,8 +103,12 @@ export class DataFolder {
   static async open(options: DataFolderOptions): Promise<DataFolder> {
     const { path, clusterName, clock, random, settings } = options;
     const disk = createNodeDisk(path);
+    // Leave a new data directory unclaimed if its journal directory cannot be used.
+    if (!(await withPath(path, () => disk.list(""))).includes(FORMAT_FILE)) await requireJournals(options);
     const format = await withPath(path, () => openDataFormat(disk, path, clusterName));
-    const places = await withPath(path, () => placesOf(disk, options));
+    const { current } = await requireJournals(options);
+    const stored = await withPath(path, () => readPlaces(disk, createNodeDisk(current?.path ?? path)));
+    const places = await withPath(path, () => placesOf(disk, stored, options));
     await withPath(path, () => checkLevelLogs(disk, METADATA_FOLDER));
     const end = await withPath(path, () => MetadataEnd.read({ disk, path, clock, places }));
     const reserve = await withPath(path, () => DiskReserve.open({ disk, clock, settings }));
@@ -112,15 +129,19 @@ export class DataFolder {
       },
     });
     const metadata = await withPath(path, () => opening).catch(rejectMetadata);
+    let journals: JournalDirectory | undefined;
     try {
+      journals = await openJournalDirectory(options, places);
+      await withPath(path, () => writeMembers(disk, places));
       await disk.syncFolder("");
       const session = metadata.session();
       const instanceId = await instanceOf(session, random);
       await session.close();
       end.named(new TextEncoder().encode(instanceId));
       reserve.start();
-      return new DataFolder(options, { places, metadata, instanceId, end, reserve });
+      return new DataFolder(options, { places, stored, journals, metadata, instanceId, end, reserve });
     } catch (error) {
+      await journals?.close();
       await metadata.close();
       await end.close();
       throw error;
@@ -128,12 +149,15 @@ export class DataFolder {
   }
 
   /** Opens or creates the folder of a bookie. Rejects with a `StorageError` if the folder cannot be used. */
-  openBookie({ index, bookieId, ...bookie }: BookieOptions): Promise<BookieFolder> {
+  async openBookie({ index, bookieId, ...bookie }: BookieOptions): Promise<BookieFolder> {
     const { path, settings, onError, onRecovered } = this.#options;
     const cookie = { bookie: bookieId, instance: this.#instanceId };
+    const journals = this.#journals;
+    if (journals !== undefined) await withPath(journals.path, () => createJournalFolder(journals.path, index));
     return openBookieFolder({
       ...bookie,
       path: `${path}/bookies/${index}`,
+      journal: journals && { path: `${journals.path}/bookies/${index}`, reserve: journals.reserve },
       cookie,
       settings,
       shared: this.#shared,
@@ -142,11 +166,39 @@ export class DataFolder {
         // If an earlier version has restored this directory, the bookie can have ledgers that are newer than the metadata.
         this.metadata.skipSequence(LEDGER_ID_KEY, storage.lastLedgerId);
         this.#storages.set(index, { storage, cookie });
+        this.#unopened.delete(index);
         await this.#addBookie(index);
       },
+      onLeaving: () => this.#removePlace(index),
       onError,
       onRecovered,
     });
+  }
+
+  /** Makes a new bookie a member, so that it also starts after a crash. Rejects with a `StorageError`. */
+  addPlace(place: number): Promise<void> {
+    this.#members.add(place);
+    return this.#writeMembers();
+  }
+
+  /** Removes a new bookie that could not start, and so has stored no entry. */
+  async discardPlace(place: number): Promise<void> {
+    const wasOpened = this.#storages.has(place);
+    await this.#removePlace(place);
+    if (!wasOpened) return;
+    for (const root of [this.#journals, this.#options]) if (root) await removeAll(`${root.path}/bookies/${place}`);
+  }
+
+  #removePlace(place: number): Promise<void> {
+    this.#members.delete(place);
+    this.#storages.delete(place);
+    return this.#writeMembers();
+  }
+
+  #writeMembers(): Promise<void> {
+    const { path } = this.#options;
+    this.#shared.bookies = this.#members.size;
+    return withPath(path, () => this.#memberWrites.run(() => writeMembers(createNodeDisk(path), [...this.#members])));
   }
 
   /**
@@ -156,6 +208,9 @@ export class DataFolder {
   async backUp(to: string): Promise<BackupReport> {
     if (isInside(to, this.#options.path)) {
       throw new StorageError("Foreign", `${to} is inside the data directory. Choose another folder for the backup`);
+    }
+    if (this.#journals !== undefined && isInside(to, this.#journals.path)) {
+      throw new StorageError("Foreign", `${to} is inside the journal directory. Choose another folder for the backup`);
     }
     if (this.#backup !== undefined) throw new StorageError("InUse", "another backup is still running. Try again later");
     this.#backup = this.#writeBackup(to);
@@ -168,22 +223,17 @@ export class DataFolder {
 
   async #writeBackup(to: string): Promise<BackupReport> {
     const { path: from, clusterName: cluster, clock } = this.#options;
-    const disk = createNodeDisk(from);
-    const bookies = [];
-    for (const place of this.places) {
-      // Skip the empty folder of a bookie that was removed from the cluster.
-      if (!(await hasData(disk, `bookies/${place}`))) continue;
-      const opened = this.#storages.get(place);
-      if (opened === undefined) {
-        throw new StorageError(
-          "Unreadable",
-          `${from}/bookies/${place} could not be opened. Repair it before the backup`,
-        );
-      }
-      bookies.push({ place, ...opened });
+    const [unopened] = this.#unopened;
+    if (unopened !== undefined) {
+      throw new StorageError(
+        "Unreadable",
+        `${from}/bookies/${unopened} could not be opened. Repair it before the backup`,
+      );
     }
+    const bookies = (): BackupBookie[] =>
+      [...this.#storages].map(([place, opened]) => ({ place, ...opened })).sort((a, b) => a.place - b.place);
     const { signal } = this.#closing;
-    return writeBackup({ from, to, cluster, clock, metadata: this.metadata, bookies, signal });
+    return writeBackup({ from, to, cluster, clock, metadata: this.metadata, signal }, bookies);
   }
 
   async #addBookie(index: number): Promise<void> {
@@ -201,6 +251,8 @@ export class DataFolder {
 
   /** Closes the metadata. All brokers and bookies must already be closed. */
   async close(): Promise<void> {
+    await this.#memberWrites.idle;
+    await this.#journals?.close();
     await this.metadata.close();
     await this.#end.close();
     await this.#journalEnds.close();
@@ -212,12 +264,8 @@ export class DataFolder {
  * Returns the numbers of the bookie folders to open. Rejects if more folders contain data than the cluster has bookies,
  * because entries would be missing.
  */
-async function placesOf(disk: Disk, { path, bookies }: DataFolderOptions): Promise<number[]> {
-  const places: number[] = [];
-  for (const name of await disk.list("bookies")) {
-    if (/^\d+$/.test(name) && (await hasData(disk, `bookies/${name}`))) places.push(Number(name));
-  }
-  const count = places.length;
+async function placesOf(disk: Disk, stored: StoredPlaces, { path, bookies }: DataFolderOptions): Promise<number[]> {
+  const count = stored.withData.length;
   if (count > 0 && (await disk.list(METADATA_FOLDER)).length === 0) {
     const what = `${path}/${METADATA_FOLDER} is missing, but ${count} bookies have data`;
     throw new StorageError("Unreadable", `${what}. Restore it from a backup, or use an empty data directory`);
@@ -228,23 +276,9 @@ async function placesOf(disk: Disk, { path, bookies }: DataFolderOptions): Promi
       `${path} has the data of ${count} bookies. Set the number of bookies to ${count} or more, not ${bookies}`,
     );
   }
+  const places = stored.members.slice(0, bookies);
   for (let place = 0; places.length < bookies; place++) if (!places.includes(place)) places.push(place);
   return places.sort((a, b) => a - b);
-}
-
-/**
- * Returns whether a folder contains data. Returns true for an unreadable folder, so that no other bookie uses that
- * folder.
- */
-async function hasData(disk: Disk, folder: string): Promise<boolean> {
-  try {
-    if ((await disk.list(folder)).includes(CHECKPOINT_PATH)) return true;
-    const files = await Promise.all([JOURNAL_FOLDER, ENTRY_LOG_FOLDER].map((part) => disk.list(`${folder}/${part}`)));
-    return files.flat().length > 0;
-  } catch {
-    // Ignore the error here. The bookie reports it when it starts.
-    return true;
-  }
 }
 
 async function instanceOf(session: MetadataStore, random: Random): Promise<string> {

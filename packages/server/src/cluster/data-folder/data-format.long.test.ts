@@ -76,14 +76,14 @@ describe("a data directory in an older format", () => {
 describe("a data directory in a newer format", () => {
   it("is rejected with the version that wrote it, and is not changed", async () => {
     writeFormat1();
-    const format = { format: "pulsewire-data", version: 3, cluster: "standalone", server: "9.1.0" };
+    const format = { format: "pulsewire-data", version: 4, cluster: "standalone", server: "9.1.0" };
     writeFileSync(join(dataDir, "FORMAT"), JSON.stringify(format));
     const before = listing(dataDir);
     await expect(open()).rejects.toMatchObject({
       code: "Foreign",
       message:
-        `Foreign: ${dataDir} was written by Pulsewire 9.1.0 in format 3. This is Pulsewire ${VERSION}, which supports ` +
-        "formats up to 2. Start Pulsewire 9.1.0, or restore a backup that this version made",
+        `Foreign: ${dataDir} was written by Pulsewire 9.1.0 in format 4. This is Pulsewire ${VERSION}, which supports ` +
+        "formats up to 3. Start Pulsewire 9.1.0, or restore a backup that this version made",
     });
     expect(listing(dataDir)).toEqual(before);
   });

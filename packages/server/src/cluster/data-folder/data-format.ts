@@ -10,6 +10,8 @@ export const FORMAT_FILE = "FORMAT";
 export const RESTORE_FILE = "INCOMPLETE-RESTORE";
 /** The format that this server writes. Increase it, and add a step below, if an older server could not read the data. */
 const FORMAT_VERSION = 2;
+/** Format 2 with the journals in another directory. An older server must reject it, because it would miss them. */
+const SEPARATE_JOURNAL_VERSION = 3;
 
 /**
  * Converts a data directory to the next format. An interrupted step runs again, so it must accept data that is already
@@ -32,6 +34,29 @@ interface StoredFormat extends Cookie {
 /** Returns the content of `FORMAT` for a directory that this server writes. */
 export function currentFormat(cluster: string): StoredFormat {
   return { format: FORMAT, version: FORMAT_VERSION, cluster, server: VERSION };
+}
+
+/** What `FORMAT` says about journals outside the data directory. */
+export interface JournalRecord {
+  /** The absolute path of their folder. Missing if the journals are in the data directory. */
+  readonly journal?: string;
+  /** The id in the marker of that folder. */
+  readonly journalId?: string;
+  /** The id that is about to replace `journalId`. */
+  readonly nextJournalId?: string;
+  /** The id in the marker of a folder with an unfinished copy of the journals. */
+  readonly copyId?: string;
+}
+
+export async function readJournalRecord(disk: Disk): Promise<JournalRecord> {
+  return (await readCookie(disk, FORMAT_FILE, "")) ?? {};
+}
+
+/** Replaces the record atomically. The directory must be locked, and have the current format. */
+export async function writeJournalRecord(disk: Disk, record: JournalRecord): Promise<void> {
+  const { cluster } = (await readCookie(disk, FORMAT_FILE, "")) as StoredFormat;
+  const version = record.journal === undefined ? FORMAT_VERSION : SEPARATE_JOURNAL_VERSION;
+  await writeCookie(disk, FORMAT_FILE, { ...currentFormat(cluster), ...record, version });
 }
 
 /** Returns the error for a data directory that contains `RESTORE_FILE`. */
@@ -73,16 +98,19 @@ export async function checkDataFormat(disk: Disk, path: string): Promise<void> {
   checkFormat(stored, path);
 }
 
-function checkFormat({ format, version, server }: StoredFormat, path: string): void {
+function checkFormat({ format, version, server, journal }: StoredFormat, path: string): void {
   if (format !== FORMAT || !Number.isInteger(version)) {
     throw new StorageError("Foreign", `${path} has the format ${String(format)}, not ${FORMAT}`);
   }
-  if (version <= FORMAT_VERSION) return;
+  if (version <= SEPARATE_JOURNAL_VERSION && (version === SEPARATE_JOURNAL_VERSION) !== (typeof journal === "string")) {
+    throw new StorageError("Foreign", `${path}/${FORMAT_FILE} is damaged. Restore it from a backup`);
+  }
+  if (version <= SEPARATE_JOURNAL_VERSION) return;
   const newer = server === undefined ? "a newer version of Pulsewire" : `Pulsewire ${server}`;
   throw new StorageError(
     "Foreign",
     `${path} was written by ${newer} in format ${version}. This is Pulsewire ${VERSION}, which supports formats up to ` +
-      `${FORMAT_VERSION}. Start ${newer}, or restore a backup that this version made`,
+      `${SEPARATE_JOURNAL_VERSION}. Start ${newer}, or restore a backup that this version made`,
   );
 }
 
@@ -92,8 +120,8 @@ async function upgrade(disk: Disk, stored: StoredFormat, current: StoredFormat):
     // Store each step, so that the next start continues there after a crash.
     await writeCookie(disk, FORMAT_FILE, { ...current, version: version + 1 });
   }
-  if (stored.version === FORMAT_VERSION && stored.server !== current.server) {
-    await writeCookie(disk, FORMAT_FILE, current);
+  if (stored.version >= FORMAT_VERSION && stored.server !== current.server) {
+    await writeCookie(disk, FORMAT_FILE, { ...stored, server: current.server });
   }
 }
 

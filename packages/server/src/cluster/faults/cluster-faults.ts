@@ -137,6 +137,18 @@ export class ClusterFaultControl implements ClusterFaults {
     this.#links.delays.kill();
   }
 
+  /** Starts a new node. Ends its process if it cannot start. Only the cluster calls this method. */
+  async addNode<T>(node: NodeId, start: () => Promise<T>): Promise<T> {
+    try {
+      return await start();
+    } catch (error) {
+      this.#gates.get(node)?.kill();
+      this.#gates.delete(node);
+      this.#runtimes.delete(node);
+      throw error;
+    }
+  }
+
   /** Ends the processes of all nodes. Only the cluster calls this method, once it has stopped. */
   killAll(): void {
     for (const gate of this.#gates.values()) gate.kill();

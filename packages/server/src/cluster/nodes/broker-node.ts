@@ -1,4 +1,5 @@
-import type { ServerRuntime } from "@pulsewire/runtime";
+import type { Random, ServerRuntime } from "@pulsewire/runtime";
+import type { BookKeeperClient } from "../../bookkeeper/client/bookkeeper-client.ts";
 import { createBookKeeperClient, type EntryPool } from "../../bookkeeper/index.ts";
 import type { Authorizer } from "../../broker/auth/authorizer.ts";
 import { Broker } from "../../broker/broker.ts";
@@ -17,7 +18,7 @@ import type { HttpHandler } from "../options/cluster-options.ts";
 import type { ResolvedOptions } from "../options/resolved-options.ts";
 import type { PolicyEventLog } from "../policy-events/policy-event-log.ts";
 import type { OffloadStorage } from "../tiered-storage/offload-storage.ts";
-import { NodeSession } from "./node-session.ts";
+import { NodeSession, sessionTimeoutOf } from "./node-session.ts";
 
 export interface BrokerNodeOptions {
   index: number;
@@ -77,18 +78,29 @@ export async function startBrokerNode(node: BrokerNodeOptions): Promise<BrokerNo
     http,
     ports,
   });
+  const { clock, messenger } = runtime;
+  const session = new NodeSession({ ...node, nodeId, clock, timeoutMs: sessionTimeoutOf(options.settings) });
+  const common = { clock, random: runtime.random.fork(nodeId), messenger, metadata: session.metadata, nodeId };
+  const bookkeeper = createBookKeeperClient({ ...common, settings: options.storage.client });
   try {
-    const session = new NodeSession({ ...node, nodeId, clock: runtime.clock });
-    const broker = await startBroker(node, session.metadata, listeners);
+    const broker = await startBroker(node, { ...common, bookkeeper }, listeners);
     listeners.serve(broker);
-    return brokerNode(nodeId, broker, session, listeners);
+    return brokerNode(nodeId, broker, session, listeners, bookkeeper);
   } catch (error) {
+    bookkeeper.close();
+    await session.metadata.close();
     await listeners.close();
     throw error;
   }
 }
 
-function brokerNode(nodeId: string, broker: Broker, session: NodeSession, listeners: BrokerListeners): BrokerNode {
+function brokerNode(
+  nodeId: string,
+  broker: Broker,
+  session: NodeSession,
+  listeners: BrokerListeners,
+  bookkeeper: BookKeeperClient,
+): BrokerNode {
   const node: BrokerNode = {
     nodeId,
     broker,
@@ -97,7 +109,7 @@ function brokerNode(nodeId: string, broker: Broker, session: NodeSession, listen
     },
     listeners,
     close: async () => {
-      await broker.close();
+      await broker.close().finally(() => bookkeeper.close());
       await listeners.close();
     },
     abandon: () => {
@@ -114,12 +126,14 @@ function brokerNode(nodeId: string, broker: Broker, session: NodeSession, listen
   return node;
 }
 
-function startBroker(node: BrokerNodeOptions, metadata: MetadataStore, { urls }: BrokerListeners): Promise<Broker> {
-  const { index, runtime, directory, options } = node;
-  const { clock, codec, random, messenger } = runtime;
-  const nodeId = brokerNodeId(index);
-  const common = { clock, random: random.fork(nodeId), messenger, metadata, nodeId };
-  const bookkeeper = createBookKeeperClient({ ...common, settings: options.storage.client });
+function startBroker(
+  node: BrokerNodeOptions,
+  common: { metadata: MetadataStore; random: Random; bookkeeper: BookKeeperClient },
+  { urls }: BrokerListeners,
+): Promise<Broker> {
+  const { runtime, directory, options } = node;
+  const { clock, codec, random } = runtime;
+  const { metadata, bookkeeper } = common;
   return Broker.start({
     clusterName: options.clusterName,
     urls,

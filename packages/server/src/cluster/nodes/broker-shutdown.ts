@@ -13,7 +13,7 @@ export interface BrokerShutdownOptions {
 /** Closes brokers when an administrator asks them to shut down. */
 export class BrokerShutdown {
   readonly #options: BrokerShutdownOptions;
-  readonly #closed = new Set<BrokerNode>();
+  readonly #closed = new WeakSet<BrokerNode>();
   readonly #lastClosed = deferred<void>();
 
   constructor(options: BrokerShutdownOptions) {

@@ -7,10 +7,20 @@ export interface NodeSessionOptions {
   nodeId: string;
   /** The clock of this node. */
   clock: Clock;
+  timeoutMs: number;
   metadata: MetadataService;
   statistics: MetadataStatistics;
   options: Pick<ResolvedOptions, "metadataFor">;
 }
+
+/** Returns the timeout of a broker's session. As in Pulsar, the former name of the setting takes precedence. */
+export function sessionTimeoutOf(settings: ResolvedOptions["settings"]): number {
+  const { zooKeeperSessionTimeoutMillis: formerMs, metadataStoreSessionTimeoutMillis } = settings;
+  return formerMs > 0 ? formerMs : metadataStoreSessionTimeoutMillis;
+}
+
+/** Shorter sessions would expire during ordinary work. ZooKeeper also raises them to a minimum. */
+const TIMEOUT_MS_MIN = 500;
 
 /** The metadata session of a node. An expired session is replaced with a new one. */
 export class NodeSession {
@@ -18,13 +28,14 @@ export class NodeSession {
   readonly metadata: RenewingMetadata;
   #current: MetadataStore;
 
-  constructor({ nodeId, clock, metadata, statistics, options }: NodeSessionOptions) {
+  constructor({ nodeId, clock, timeoutMs: givenMs, metadata, statistics, options }: NodeSessionOptions) {
+    const timeoutMs = Math.max(givenMs, TIMEOUT_MS_MIN);
     const over = (session: MetadataStore): MetadataStore =>
       new MeteredMetadata(options.metadataFor(session, nodeId), clock, statistics);
-    let first: MetadataStore | undefined = metadata.session({ clock });
+    let first: MetadataStore | undefined = metadata.session({ clock, timeoutMs });
     this.#current = first;
     this.metadata = new RenewingMetadata(() => {
-      this.#current = first ?? metadata.session({ clock });
+      this.#current = first ?? metadata.session({ clock, timeoutMs });
       first = undefined;
       return over(this.#current);
     });

@@ -17,7 +17,7 @@ import type { MetadataService, MetadataStatistics, MetadataStore } from "../../m
 import type { BookieFolder } from "../data-folder/bookie-folder.ts";
 import type { DataFolder } from "../data-folder/data-folder.ts";
 import type { BookieStorage, ResolvedOptions } from "../options/resolved-options.ts";
-import { NodeSession } from "./node-session.ts";
+import { NodeSession, sessionTimeoutOf } from "./node-session.ts";
 
 /** A bookie of a cluster. */
 export interface BookieInfo {
@@ -105,9 +105,18 @@ function unstartedError(id: string, error: StorageError): StorageError {
 
 const FIRST_PORT = 3181;
 
-/** Returns the numbers of the bookies to start. Includes all bookies that have data in the data directory. */
+/** Returns the numbers of the bookies to start. Includes all bookies that have data in the data directory or the snapshot. */
 export function bookiePlaces({ options, folder }: Pick<BookiesOptions, "options" | "folder">): readonly number[] {
-  return folder?.places ?? Array.from({ length: options.bookies }, (_, place) => place);
+  if (folder !== undefined) return folder.places;
+  const places = new Set([...(options.from?.bookies.keys() ?? [])].map((id) => Number(id.split(":")[1]) - FIRST_PORT));
+  for (let place = 0; places.size < options.bookies; place++) places.add(place);
+  return [...places].sort((a, b) => a - b);
+}
+
+/** Starts a bookie that joins a running cluster. */
+export function startNewBookie(bookies: BookiesOptions, place: number): Promise<BookieNode> {
+  const id = bookieNodeId(place);
+  return startAgain(bookies, id, (lost) => firstStored(bookies, place, id, lost));
 }
 
 /**
@@ -189,7 +198,8 @@ async function startNode(
 ): Promise<BookieNode> {
   const { options, runtimeOf } = bookies;
   const { clock, messenger } = runtimeOf(id);
-  const session = new NodeSession({ ...bookies, nodeId: id, clock });
+  const timeoutMs = options.storage.bookie.zkTimeout || sessionTimeoutOf(options.settings);
+  const session = new NodeSession({ ...bookies, nodeId: id, clock, timeoutMs });
   const { onError = () => undefined } = options;
   let asked = false;
   const opening = open(async () => {
@@ -206,6 +216,7 @@ async function startNode(
   const bookie = await starting.catch(async (error: unknown) => {
     // Close the storage if it was opened for this process. Otherwise keep it open for the next process.
     if (takenOver !== true) await storage.close();
+    await metadata.close();
     throw error;
   });
   const lost = [...storage.limboIds()];

@@ -26,17 +26,18 @@ interface SnapshotSource {
  */
 export async function takeSnapshot(source: SnapshotSource): Promise<ClusterSnapshot> {
   const { clusterName, pulsarVersion, clock, brokers, bookies, metadata } = source;
-  const storages = bookies.map(({ id, bookie: { storage } }) => {
-    if (storage instanceof MemoryLedgerStorage) return [id, storage] as const;
+  if (!bookies.every(({ bookie }) => bookie.storage instanceof MemoryLedgerStorage)) {
     throw new SnapshotError(
       "NotAllowed",
       "a cluster with a data directory has no snapshots; copy it with pulsewire backup",
     );
-  });
+  }
   await Promise.all(brokers.map(({ broker }) => storeAcknowledgements(broker)));
   const takenAtMs = clock.now();
   // Do not await anything between these three lines. The images would otherwise belong to different moments.
-  const images = storages.map(async ([id, storage]) => [id, await storage.image()] as const);
+  const images = bookies.map(
+    async ({ id, bookie }) => [id, await (bookie.storage as MemoryLedgerStorage).image()] as const,
+  );
   const image = metadata.image();
   const [stored] = await Promise.all([Promise.all(images), source.offloadedObjects.copyTo(image, takenAtMs)]);
   return new ClusterSnapshot({ clusterName, pulsarVersion, takenAtMs, metadata: image, bookies: new Map(stored) });

@@ -53,7 +53,7 @@ export interface ClusterOptions {
   clusterName?: string;
   /** Number of brokers, 1 to 64. Default: 1. */
   brokers?: number;
-  /** Number of bookies, 1 to 256. Default: 3. */
+  /** Number of bookies, 1 to 256. Default: as many as `dataDir` or `from` has, or else 3. */
   bookies?: number;
   /**
    * Number of zones, at most one per bookie. Bookies without a rack are assigned to the racks `/zone-0`, `/zone-1`, …

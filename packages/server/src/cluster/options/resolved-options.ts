@@ -41,6 +41,8 @@ export interface BookieOpening {
 
 /** Additional options for the tests and the test kit of this repository. */
 export interface InternalClusterOptions extends ClusterOptions {
+  /** Number of bookies if neither `bookies` nor stored data gives one. Default: 3. */
+  defaultBookies?: number;
   /** Connects brokers to other clusters. Default: topics are not replicated. */
   connectToCluster?: ConnectToCluster;
   /** Decides which operations a client may perform. Default: as the setting `authorizationEnabled` says. */
@@ -71,6 +73,8 @@ export interface ResolvedOptions {
   brokers: number;
   bookies: number;
   zones: number;
+  /** Whether the load manager runs once the cluster has several brokers. */
+  balancesBrokers: boolean;
   host: string;
   /** The advertised address in the form used in URLs, with brackets around an IPv6 address. */
   advertisedAddress: string;
@@ -143,6 +147,7 @@ export const CLUSTER_OPTION_NAMES: readonly (keyof ClusterOptions)[] = [
 ];
 
 const INTERNAL_OPTION_NAMES: readonly (keyof InternalClusterOptions)[] = [
+  "defaultBookies",
   "runtime",
   "authorizer",
   "connectToCluster",
@@ -156,6 +161,9 @@ const INTERNAL_OPTION_NAMES: readonly (keyof InternalClusterOptions)[] = [
   "onLastPitfalls",
 ];
 
+export const BROKERS_MAX = 64;
+export const BOOKIES_MAX = 256;
+
 /** The default of `memoryLimitBytes`. */
 const MEMORY_BYTES: number = 2 ** 30;
 
@@ -165,16 +173,25 @@ type QuorumSettings = Pick<
   "managedLedgerDefaultEnsembleSize" | "managedLedgerDefaultWriteQuorum" | "managedLedgerDefaultAckQuorum"
 >;
 
-/** Checks options and adds defaults. Throws a `TypeError` if an option is invalid. */
-export function resolveOptions(options: InternalClusterOptions): ResolvedOptions {
+/**
+ * Checks options and adds defaults. Throws a `TypeError` if an option is invalid.
+ * @param storedBookies Number of bookies in the data directory.
+ */
+export function resolveOptions(options: InternalClusterOptions, storedBookies: number = 0): ResolvedOptions {
   checkNames("startCluster", options, CLUSTER_OPTION_NAMES, INTERNAL_OPTION_NAMES);
   const host = name("host", options.host, "127.0.0.1");
   const from = contentOf(options.from);
-  const bookies = integer("bookies", options.bookies, from?.bookies.size ?? 3, 1, 256);
+  const bookies = integer(
+    "bookies",
+    options.bookies,
+    from?.bookies.size ?? usualBookies(options, storedBookies),
+    1,
+    BOOKIES_MAX,
+  );
   const clusterName = name("clusterName", options.clusterName, from?.clusterName ?? "standalone");
   if (from !== undefined) checkMatch(from, { ...options, bookies, clusterName });
   const { ofBroker, ofStorage } = splitSettings(options.settings);
-  const brokers = integer("brokers", options.brokers, 1, 1, 64);
+  const brokers = integer("brokers", options.brokers, 1, 1, BROKERS_MAX);
   const pulsarVersion = chosenPulsarVersion(options.pulsarVersion, ofBroker.pulsarVersion, from?.pulsarVersion);
   const defaults = profileOf({ pulsarVersion }).settings;
   // As in Pulsar's standalone mode, a single broker has no load manager.
@@ -197,6 +214,7 @@ export function resolveOptions(options: InternalClusterOptions): ResolvedOptions
     clusterName,
     brokers,
     bookies,
+    balancesBrokers: parsed.loadBalancerEnabled || ofBroker.loadBalancerEnabled === undefined,
     zones: integer("zones", options.zones, 1, 1, bookies),
     host,
     advertisedAddress: inUrl(
@@ -247,12 +265,26 @@ export function resolveOptions(options: InternalClusterOptions): ResolvedOptions
   };
 }
 
+/** Returns the default number of bookies. A data directory keeps its number, unless other options need more. */
+function usualBookies(options: InternalClusterOptions, stored: number): number {
+  const { defaultBookies = 3, settings } = options;
+  if (stored === 0) return defaultBookies;
+  const needed = [
+    options.zones,
+    settings?.managedLedgerDefaultEnsembleSize ?? options.ensembleSize,
+    settings?.managedLedgerDefaultWriteQuorum ?? options.writeQuorum,
+    settings?.managedLedgerDefaultAckQuorum ?? options.ackQuorum,
+  ].map(Number);
+  return Math.max(stored, ...needed.filter((count) => Number.isInteger(count) && count <= defaultBookies));
+}
+
 /**
  * Returns the options with which a cluster starts again from a snapshot, or empty. Throws a `SnapshotError` if the
  * cluster has a data directory, and a `TypeError` if the snapshot does not match the cluster.
+ * @param bookies The largest number of bookies that the cluster has had.
  */
-export function restoredOptions(options: ResolvedOptions, snapshot: unknown): ResolvedOptions {
-  const { dataDir, bookies, clusterName } = options;
+export function restoredOptions(options: ResolvedOptions, snapshot: unknown, bookies: number): ResolvedOptions {
+  const { dataDir, clusterName } = options;
   if (dataDir !== undefined || options.storageFor !== undefined) {
     throw new SnapshotError("NotAllowed", "a cluster with a data directory cannot be restored; start another one");
   }

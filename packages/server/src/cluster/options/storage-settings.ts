@@ -27,6 +27,11 @@ export const STORAGE_SETTINGS: SettingTable<BookieSettings & BookKeeperClientSet
   ...AUTO_RECOVERY_SETTINGS,
 };
 
+/** Returns the journal directory that the settings name, if any. */
+export function journalDirectoryOf({ journalDirectories, journalDirectory }: BookieSettings): string | undefined {
+  return journalDirectories[0] || journalDirectory || undefined;
+}
+
 export function storageSettingNames(): readonly string[] {
   return [...bookieSettingNames(), ...bookKeeperClientSettingNames(), ...autoRecoverySettingNames()];
 }

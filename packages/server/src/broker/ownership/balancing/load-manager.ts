@@ -46,7 +46,7 @@ export class LoadManager<B extends BalancedBroker<B>> implements Disposable {
   readonly #transferShedder: Shedder;
   readonly #thresholdShedder: Shedder;
   readonly #splits: SplitSelection;
-  readonly #timers: readonly Timer[];
+  #timers: readonly Timer[] = [];
   /** When each bundle was moved. */
   readonly #movedAtMs = new Map<string, number>();
   #loads: readonly BrokerLoad[] = [];
@@ -54,33 +54,38 @@ export class LoadManager<B extends BalancedBroker<B>> implements Disposable {
   readonly #checks = new Serial();
 
   constructor(options: LoadManagerOptions<B>) {
-    const { clock, settings } = options;
+    const { settings } = options;
     this.#options = options;
     this.#splits = new SplitSelection(settings);
     this.#transferShedder = new TransferShedder(settings);
     this.#thresholdShedder = new ThresholdShedder(settings);
     this.#cpu = this.#readCpu();
+    this.start();
+  }
+
+  /** Starts the regular checks, unless they are running or `loadBalancerEnabled` is false. */
+  start(): void {
+    const { clock, settings, onError } = this.#options;
+    if (!settings.loadBalancerEnabled || this.#timers.length > 0) return;
     // Reads the settings each minute, because they can change.
     const every = (minutes: () => number, check: () => Promise<void>): Timer => {
       let passed = 0;
       return clock.setTicker(MINUTE_MS, () => {
         if (!isBalanced(settings) || ++passed < minutes()) return;
         passed = 0;
-        this.#checks.run(check).catch(options.onError);
+        this.#checks.run(check).catch(onError);
       });
     };
-    this.#timers = settings.loadBalancerEnabled
-      ? [
-          every(
-            () => settings.loadBalancerSplitIntervalMinutes,
-            () => this.#splitLarge(),
-          ),
-          every(
-            () => settings.loadBalancerSheddingIntervalMinutes,
-            () => this.#balance(),
-          ),
-        ]
-      : [];
+    this.#timers = [
+      every(
+        () => settings.loadBalancerSplitIntervalMinutes,
+        () => this.#splitLarge(),
+      ),
+      every(
+        () => settings.loadBalancerSheddingIntervalMinutes,
+        () => this.#balance(),
+      ),
+    ];
   }
 
   /** The load of each broker at the last check. */

@@ -56,12 +56,16 @@ const SYNC: { sync: boolean } = { sync: true };
  *
  * Rejects with a `StorageError` if the backup cannot be written, and then deletes the files that it has written.
  */
-export async function writeBackup(options: BackupOptions): Promise<BackupReport> {
+export async function writeBackup(
+  options: Omit<BackupOptions, "bookies">,
+  bookies: () => readonly BackupBookie[],
+): Promise<BackupReport> {
   const { to } = options;
   await withPath(to, () => claimEmptyFolder(to, UNFINISHED_FILE, () => incompleteBackup(to)));
   const target = createNodeDisk(to);
   try {
-    return await copyCluster(options, target);
+    // Ask for the bookies at the instant of the backup, because one can join at any time.
+    return await copyCluster({ ...options, bookies: bookies() }, target);
   } catch (error) {
     await removeAll(`${to}/${DATA_FOLDER}`).catch(() => undefined);
     await target.remove(UNFINISHED_FILE).catch(() => undefined);

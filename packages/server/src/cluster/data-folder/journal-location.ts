@@ -1,0 +1,92 @@
+import { absolutePath, createNodeDisk, isFolder, isInside } from "@pulsewire/runtime/node";
+import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
+import { type JournalRecord, readJournalRecord } from "./data-format.ts";
+import { withPath } from "./path-errors.ts";
+
+/** Starts the name of the empty file that ties a journal folder to its data directory. An id follows. */
+export const OWNER = "OWNER-";
+
+export interface JournalChoice {
+  /** The data directory. */
+  path: string;
+  clusterName: string;
+  /** The setting. The data directory itself stands for journals inside it. Default: not set. */
+  journalDirectory?: string | undefined;
+}
+
+/** A folder with the journals of one cluster, outside its data directory. */
+interface OwnedFolder {
+  readonly path: string;
+  /** The id in the name of the folder's marker. Undefined for a missing or empty folder. */
+  readonly id: string | undefined;
+}
+
+/** Where the journals are, and where they belong. `undefined` stands for the data directory. */
+export interface JournalLocation {
+  readonly record: JournalRecord;
+  readonly current: OwnedFolder | undefined;
+  readonly wanted: OwnedFolder | undefined;
+}
+
+/**
+ * Finds the journals of a data directory, and changes nothing. `current` is also undefined if they are missing. Rejects
+ * with a `StorageError` if the journal directory has other content, or cannot be created.
+ */
+export async function findJournals(choice: JournalChoice): Promise<JournalLocation> {
+  // A damaged file is reported when the format is checked.
+  const record = await readJournalRecord(createNodeDisk(choice.path)).catch((): JournalRecord => ({}));
+  const isCurrent = (folder: OwnedFolder | undefined): boolean =>
+    folder?.id !== undefined && [record.journalId, record.nextJournalId].includes(folder.id);
+  const wanted = await wantedFolder(choice);
+  if (isCurrent(wanted)) return { record, current: wanted, wanted };
+  if (wanted?.id !== undefined && wanted.id !== record.copyId) {
+    throw new StorageError(
+      "Foreign",
+      `the journals in ${wanted.path} belong to another cluster, or to an older or newer copy of ${choice.path}. ` +
+        "Set journalDirectory to the right folder, or delete these journals if no cluster needs them",
+    );
+  }
+  const recorded = record.journal === undefined ? undefined : await readOwner(record.journal);
+  return { record, current: isCurrent(recorded) ? recorded : undefined, wanted };
+}
+
+/** Same as `findJournals`, but also rejects if the journals or the setting are missing. */
+export async function requireJournals(choice: JournalChoice): Promise<JournalLocation> {
+  const location = await findJournals(choice);
+  const { journal } = location.record;
+  if (journal === undefined) return location;
+  const directory = absolutePath(`${journal}/..`);
+  if (location.current === undefined) {
+    throw new StorageError(
+      "Unreadable",
+      `the journal directory ${directory} is missing, or lacks the journals of ${choice.path}. ` +
+        "Mount it, or set journalDirectory to its new path. If it is lost, restore a backup",
+    );
+  }
+  if (choice.journalDirectory !== undefined) return location;
+  throw new StorageError(
+    "Foreign",
+    `${choice.path} has its journals in a separate directory. Set journalDirectory=${directory}, ` +
+      `or move them back with journalDirectory=${choice.path}`,
+  );
+}
+
+async function wantedFolder({ path, clusterName, journalDirectory }: JournalChoice): Promise<OwnedFolder | undefined> {
+  if (journalDirectory === undefined) return undefined;
+  const directory = absolutePath(journalDirectory);
+  if (directory === absolutePath(path)) return undefined;
+  const parent = absolutePath(`${directory}/..`);
+  // The start creates the data directory and its parents.
+  if (!isInside(path, parent) && !(await isFolder(parent))) {
+    throw new StorageError("Unreadable", `the journal directory ${directory} is missing. Mount or create it`);
+  }
+  // Use a subfolder, because the directory can contain `lost+found`, or the files of BookKeeper or of other regions.
+  return readOwner(absolutePath(`${directory}/pulsewire-${encodeURIComponent(clusterName)}`));
+}
+
+async function readOwner(path: string): Promise<OwnedFolder> {
+  const names = await withPath(`the journal directory ${path}`, () => createNodeDisk(path).list(""));
+  const [marker = "", ...others] = names.filter((name) => name.startsWith(OWNER));
+  // A folder with other content gets the empty id, which no data directory has.
+  return { path, id: names.length === 0 ? undefined : others.length > 0 ? "" : marker.slice(OWNER.length) };
+}
