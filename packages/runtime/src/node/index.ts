@@ -28,6 +28,7 @@ export {
   hasSpecialFile,
   isFolder,
   isInside,
+  isSameFile,
   readBytesUpTo,
   removeAll,
   writePrivateFile,

@@ -53,6 +53,12 @@ export async function isFolder(path: string): Promise<boolean> {
   return (await stat(path).catch(() => undefined))?.isDirectory() === true;
 }
 
+/** Returns whether two existing paths lead to one file or folder, also through links and mounts. */
+export async function isSameFile(a: string, b: string): Promise<boolean> {
+  const [first, second] = await Promise.all([stat(a, { bigint: true }), stat(b, { bigint: true })]);
+  return first.dev === second.dev && first.ino === second.ino;
+}
+
 /** Resolves a path against the working directory. */
 export function absolutePath(path: string): string {
   return resolve(path);

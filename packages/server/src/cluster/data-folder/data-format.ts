@@ -42,6 +42,8 @@ export interface JournalRecord {
   readonly journal?: string;
   /** The id in the marker of that folder. */
   readonly journalId?: string;
+  /** The absolute path of the data directory at its last start, which tells a copy from the original. */
+  readonly data?: string;
   /** The id that is about to replace `journalId`. */
   readonly nextJournalId?: string;
   /** The id in the marker of a folder with an unfinished copy of the journals. */

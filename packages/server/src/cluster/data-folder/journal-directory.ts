@@ -1,5 +1,5 @@
 import type { Clock, Disk, Random } from "@pulsewire/runtime";
-import { createFile, createFolder, createNodeDisk, removeAll } from "@pulsewire/runtime/node";
+import { absolutePath, createFile, createFolder, createNodeDisk, removeAll } from "@pulsewire/runtime/node";
 import { copyBytes } from "../../bookkeeper/bookie/copy-bytes.ts";
 import { JOURNAL_FOLDER } from "../../bookkeeper/bookie/journal/journal-file.ts";
 import type { BookieSettings } from "../../bookkeeper/bookie/storage-settings.ts";
@@ -54,7 +54,7 @@ export async function openJournalDirectory(
       await writeJournalRecord(data, { journal: path, journalId: id, nextJournalId });
       await disk.rename(`${OWNER}${id}`, `${OWNER}${nextJournalId}`);
       await disk.syncFolder("");
-      await writeJournalRecord(data, { journal: path, journalId: nextJournalId });
+      await writeJournalRecord(data, { journal: path, journalId: nextJournalId, data: absolutePath(options.path) });
     } catch (error) {
       await unlock();
       throw error;

@@ -1,4 +1,4 @@
-import { absolutePath, createNodeDisk, isFolder, isInside } from "@pulsewire/runtime/node";
+import { absolutePath, createReadOnlyDisk, isFolder, isInside, isSameFile } from "@pulsewire/runtime/node";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import { type JournalRecord, readJournalRecord } from "./data-format.ts";
 import { withPath } from "./path-errors.ts";
@@ -33,8 +33,29 @@ export interface JournalLocation {
  * with a `StorageError` if the journal directory has other content, or cannot be created.
  */
 export async function findJournals(choice: JournalChoice): Promise<JournalLocation> {
-  // A damaged file is reported when the format is checked.
-  const record = await readJournalRecord(createNodeDisk(choice.path)).catch((): JournalRecord => ({}));
+  const location = await locate(choice);
+  const {
+    current,
+    record: { data },
+  } = location;
+  if (current === undefined || data === undefined) return location;
+  const original = await recordOf(data);
+  if (original.journal !== current.path || original.journalId !== current.id || (await isSameFile(data, choice.path)))
+    return location;
+  throw new StorageError(
+    "Foreign",
+    `${choice.path} is a copy of ${data}, which needs the journals in ${current.path}. ` +
+      "Copy the journal directory too and set journalDirectory to that copy, or move the original away",
+  );
+}
+
+/** Ignores a damaged file, which the check of the format reports. */
+function recordOf(path: string): Promise<JournalRecord> {
+  return readJournalRecord(createReadOnlyDisk(path)).catch(() => ({}));
+}
+
+async function locate(choice: JournalChoice): Promise<JournalLocation> {
+  const record = await recordOf(choice.path);
   const isCurrent = (folder: OwnedFolder | undefined): boolean =>
     folder?.id !== undefined && [record.journalId, record.nextJournalId].includes(folder.id);
   const wanted = await wantedFolder(choice);
@@ -85,7 +106,7 @@ async function wantedFolder({ path, clusterName, journalDirectory }: JournalChoi
 }
 
 async function readOwner(path: string): Promise<OwnedFolder> {
-  const names = await withPath(`the journal directory ${path}`, () => createNodeDisk(path).list(""));
+  const names = await withPath(`the journal directory ${path}`, () => createReadOnlyDisk(path).list(""));
   const [marker = "", ...others] = names.filter((name) => name.startsWith(OWNER));
   // A folder with other content gets the empty id, which no data directory has.
   return { path, id: names.length === 0 ? undefined : others.length > 0 ? "" : marker.slice(OWNER.length) };
