@@ -1,9 +1,12 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { PulsarClient } from "@pulsewire/client";
 import { type Cluster, startCluster } from "@pulsewire/server";
 import { startClusters } from "@pulsewire/server/regions";
 import { startTestCluster } from "@pulsewire/server/testing";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { collectGarbage } from "../../protocol/src/memory-fixture.ts";
 
 const HOUR_MS = 3_600_000;
@@ -62,10 +65,15 @@ describe("the memory of a cluster", () => {
   });
 
   it.each(["real", "virtual"] as const)("is free after faults and a restore, on a %s clock", async (clock) => {
-    await using t = await startTestCluster({ clock });
+    await using t = await startTestCluster({ clock, controlPort: 0 });
+    await Promise.all([t.cluster.addBookie(), t.cluster.addBroker()]);
     const watched = partsOf(t.cluster);
     const snapshot = await t.snapshot();
+    const producer = await t.client.createProducer({ topic: "connected" });
+    await producer.send({ data: "open", transaction: await t.client.newTransaction() });
+    await t.client.subscribe({ topic: "connected", subscription: "s" });
     await disturb(t.cluster);
+    await fetch(`${t.cluster.controlUrl}/faults`, { method: "POST", body: '{"type":"metadataUnavailable"}' });
     await t.cluster.restore(snapshot);
     expect(await kept(watched)).toEqual([]);
   });
@@ -96,8 +104,10 @@ describe("the memory of a cluster", () => {
     ["work", work],
     ["faults", disturb],
   ])("is free when it has closed after %s", async (_name, use) => {
+    const dataDir = mkdtempSync(join(tmpdir(), "pulsewire-freed-"));
+    onTestFinished(() => rmSync(dataDir, { recursive: true }));
     const run = async (): Promise<Watched> => {
-      await using cluster = await startCluster({ controlPort: 0 });
+      await using cluster = await startCluster({ controlPort: 0, dataDir });
       await use(cluster);
       return partsOf(cluster);
     };

@@ -74,10 +74,13 @@ export interface FaultInfo {
   readonly hits?: number;
 }
 
+type StartedFaults = Map<number, { type: string; fault: Fault }>;
+
 /** The faults that were started over HTTP, by their ids. */
 export class NamedFaults {
   readonly #faults: () => ClusterFaults;
-  readonly #started = new Map<number, { type: string; fault: Fault }>();
+  /** A restore replaces the key, which ends the faults and frees them. */
+  readonly #byCluster = new WeakMap<ClusterFaults, StartedFaults>();
   #lastId = 0;
 
   /** @param faults Returns the current faults of the cluster, which change when it is restored. */
@@ -98,10 +101,11 @@ export class NamedFaults {
       );
     }
     checkNames(`the fault ${type}`, fields, known.fields);
+    const started = this.#started;
     const fault = await known.start(this.#faults(), fields);
     if (fault === undefined) return { type: String(type) };
     const id = ++this.#lastId;
-    this.#started.set(id, { type: String(type), fault });
+    started.set(id, { type: String(type), fault });
     return this.#infoOf(id);
   }
 
@@ -122,6 +126,12 @@ export class NamedFaults {
     const { hits } = this.#infoOf(id as number);
     if (hits === undefined) throw new AdminError(400, `Fault ${id} does not count commands`);
     return hits;
+  }
+
+  get #started(): StartedFaults {
+    const started: StartedFaults = this.#byCluster.get(this.#faults()) ?? new Map();
+    this.#byCluster.set(this.#faults(), started);
+    return started;
   }
 
   #infoOf(id: number): FaultInfo {
