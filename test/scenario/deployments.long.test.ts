@@ -58,6 +58,14 @@ async function partitionsVia(options: PulsarClientOptions): Promise<string[]> {
   return await client.getPartitionsForTopic("t");
 }
 
+it("an added broker accepts TLS", async () => {
+  await using growing = await startCluster({ tls: pair, advertisedAddress: "localhost" });
+  const { serviceUrlTls: serviceUrl = "" } = (await growing.addBroker()).urls;
+  expect(growing.serviceUrlTls).toContain(new URL(serviceUrl).host);
+  await using client = new PulsarClient({ serviceUrl, tls: { ca: pair.cert } });
+  expect(await client.getPartitionsForTopic("t")).toHaveLength(1);
+});
+
 describe("a forward proxy", () => {
   function useProxy(url: string): void {
     const env = { http_proxy: url, https_proxy: url, no_proxy: "", NODE_USE_ENV_PROXY: "1" };

@@ -11,6 +11,7 @@ const IDLE_MB = 100;
 const RATIO = 4;
 const IDLE_MS = 5000;
 const LIMITED_MB = 300;
+const RESETS_MB = 10;
 const MIXES: readonly string[] = [
   "small beside non-persistent",
   "medium beside non-persistent",
@@ -66,6 +67,22 @@ async function run({ progress, buildPackages }: Context): Promise<Findings> {
     const value = await limitedMb(caches, mix);
     figures.push({ what: `--memory 64, ${mix}`, who: OURS, value, unit: "MB", more: false, target: LIMITED_MB });
   }
+  progress("resets");
+  const resets = await output([
+    process.execPath,
+    "--expose-gc",
+    ...TSX,
+    join(root, "test/bench/programs/resets.ts"),
+    "2000",
+  ]);
+  figures.push({
+    what: "growth of the heap after 2,000 resets",
+    who: OURS,
+    value: Number(resets.lines[0]),
+    unit: "MB",
+    more: false,
+    target: RESETS_MB,
+  });
   const missing = realMissing();
   if (missing !== undefined) return { figures, notes: [`Apache Pulsar skipped: ${missing}`] };
   const real = await idleMb(startReal);

@@ -56,6 +56,18 @@ describe("the console", () => {
   it.runIf(runsAll)("lists and searches 100,000 topics", () => checkManyTopics(browser()));
 });
 
+it("the console adds a bookie and a broker", async () => {
+  await using cluster = await startWithControl({ consoleControl: true });
+  const view = new ConsolePage(await openPage(browser()), cluster);
+  await view.open("faults");
+  await view.page.getByRole("button", { name: "Add bookie" }).click();
+  await view.page.getByRole("button", { name: "Kill 127.0.0.1:3184" }).click();
+  await view.shows("does not run", "kills the added bookie");
+  await view.page.getByRole("button", { name: "Add broker" }).click();
+  await view.page.getByRole("region", { name: "Brokers" }).getByRole("listitem").nth(1).waitFor();
+  expect([cluster.brokers.length, cluster.bookies.length]).toEqual([2, 4]);
+});
+
 it("the console lists pitfalls as they occur, with hostile names as text", async () => {
   await using cluster = await startCluster({ pitfalls: true });
   await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
