@@ -69,7 +69,7 @@ module.exports = {
     "managed-ledger",
     "offload",
     "bookkeeper",
-    "metadata",
+    "log metadata",
   ],
   "packages/server/src/testing": ["explore"],
   "packages/server/src/testing/explore": ["wire"],
@@ -77,7 +77,7 @@ module.exports = {
   "packages/server/src/cli": ["commands", "standalone", "settings"],
   "packages/server/src/cluster": [
     ".",
-    "faults",
+    "faults monitoring",
     "nodes",
     "options policy-events tiered-storage",
     "data-folder seed snapshot",

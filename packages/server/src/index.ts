@@ -5,7 +5,7 @@
  */
 
 export { ServerError } from "@pulsewire/protocol";
-export { NetworkError, type NetworkErrorCode, type ServerTlsOptions } from "@pulsewire/runtime";
+export { type Logger, NetworkError, type NetworkErrorCode, type ServerTlsOptions } from "@pulsewire/runtime";
 export { BookKeeperError, type BookKeeperErrorCode, StorageError, type StorageErrorCode } from "./bookkeeper/index.ts";
 export type { BrokerUrls } from "./broker/addresses/broker-urls.ts";
 export type {

@@ -19,8 +19,8 @@ export interface AdminServer {
   memoryBytes(user: "ml-cache" | "default"): number;
   /** Starts to close a broker. Without an id, closes the first one. */
   shutDownBroker(brokerId: string | undefined): void;
-  /** Returns the problems that currently prevent the cluster from storing messages. */
-  problems(): readonly string[];
+  /** Returns the problems that currently prevent a broker from storing and reading messages. */
+  problems(brokerId: string | undefined): Promise<readonly string[]>;
 }
 
 /** A request to the admin REST API. */

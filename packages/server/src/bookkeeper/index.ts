@@ -18,6 +18,7 @@ export {
   bookieSettingNames,
   parseBookieSettings,
 } from "./bookie/storage-settings.ts";
+export type { LedgerObserver } from "./client/bookie-pool.ts";
 export {
   BOOKIE_RACKS_KEY,
   type BookieRackGroups,
@@ -25,7 +26,7 @@ export {
   decodeRackGroups,
   encodeRackGroups,
 } from "./client/bookie-racks.ts";
-export { createBookKeeperClient } from "./client/bookkeeper-client.ts";
+export { type BookKeeperClient, createBookKeeperClient } from "./client/bookkeeper-client.ts";
 export { BookKeeperError, type BookKeeperErrorCode } from "./client/bookkeeper-error.ts";
 export {
   BOOKKEEPER_CLIENT_SETTINGS,

@@ -17,7 +17,8 @@ import type { RateSampler } from "../metrics/rate-sampler.ts";
 import type { TopicSample } from "../metrics/series/topic-series.ts";
 import type { OffloadStatistics } from "../offload/offload-statistics.ts";
 import type { PitfallWatch } from "../pitfalls/pitfall-watch.ts";
-import { bookieHealth } from "./nodes/bookie-health.ts";
+import { bookieHealth, isDown, shortageOfBookies } from "./nodes/bookie-health.ts";
+import type { BrokerNode } from "./nodes/broker-node.ts";
 import type { RecoveryControl } from "./nodes/recovery-control.ts";
 import type { BookieNode, UnstartedBookie } from "./nodes/storage-nodes.ts";
 import type { TopicSweep } from "./nodes/topic-sweep.ts";
@@ -33,6 +34,7 @@ export interface ClusterHttpOptions {
   rates: RateSampler;
   loadManager: LoadManager<Broker>;
   sweep: TopicSweep;
+  brokers: readonly BrokerNode[];
   bookies: readonly BookieNode[];
   /** Bookies that could not be started. */
   unstarted: readonly UnstartedBookie[];
@@ -42,6 +44,8 @@ export interface ClusterHttpOptions {
   offloads: OffloadStatistics;
   /** Returns the reason metadata cannot be written, or `undefined` if it can. */
   metadataFailure: () => StorageError | undefined;
+  /** Returns an explanation if the memory for messages is full. */
+  memoryFailure: () => string | undefined;
   recovery: RecoveryControl;
   authorizer: Authorizer;
   /** Starts to close a broker. Without an id, closes the first one. */
@@ -77,7 +81,8 @@ export class ClusterHttp {
     if (pathname === "/metrics/") {
       // Load the metrics module on demand, because most clusters in tests do not need it.
       const { renderMetrics } = await import("../metrics/prometheus.ts");
-      return renderMetrics(this.#source, this.#options.clock);
+      const problems = await this.#problems(context.broker.urls.brokerId, "recentProblem");
+      return renderMetrics(this.#source(problems.length === 0), this.#options.clock);
     }
     if (pathname.startsWith(EXPLAIN_PATH)) return this.#explain(request, context);
     if (pathname.startsWith("/api/v1/"))
@@ -139,7 +144,7 @@ export class ClusterHttp {
         loads,
         memoryBytes: (user) => this.#memoryBytes(user),
         shutDownBroker: this.#options.shutDownBroker,
-        problems: () => this.#problems,
+        problems: (brokerId) => this.#problems(brokerId, "problem"),
       }),
       bookkeeper: createBookKeeperApi({ recovery, authorizer, backUp, damage: () => this.#health }),
     };
@@ -151,22 +156,28 @@ export class ClusterHttp {
     return directory.all.reduce((sum, { entryCache }) => sum + entryCache.usedBytes, 0);
   }
 
-  /** The reasons the cluster cannot store messages. Empty if the cluster is healthy. */
-  get #problems(): readonly string[] {
-    const { bookies, admin, metadataFailure } = this.#options;
-    const failures = [metadataFailure()?.message, ...this.#health.map(({ failure }) => failure)];
-    const writable = bookies.filter(({ bookie }) => !bookie.readOnly).length;
-    const { managedLedgerDefaultEnsembleSize: needed } = admin.settings;
-    const tooFew = `only ${writable} bookies are writable, but each ledger needs ${needed}`;
-    return [...failures, writable < needed ? tooFew : undefined].filter((problem) => problem !== undefined);
+  /** Returns why a broker cannot store and read messages. Tries it, unless the state of the nodes rules it out. */
+  async #problems(brokerId: string | undefined, check: "problem" | "recentProblem"): Promise<readonly string[]> {
+    const { brokers, bookies, unstarted, admin, metadataFailure, memoryFailure } = this.#options;
+    const known = [
+      metadataFailure()?.message,
+      memoryFailure(),
+      ...this.#health.map(({ failure }) => failure),
+      ...shortageOfBookies(bookies, unstarted, admin.settings.managedLedgerDefaultEnsembleSize),
+    ].filter((problem) => problem !== undefined);
+    if (known.length > 0) return known;
+    const node = brokers.find(({ broker }) => broker.urls.brokerId === brokerId);
+    const problem = node === undefined ? "the broker is still starting" : await node.health[check]();
+    return problem === undefined ? [] : [problem];
   }
 
   get #health(): readonly BookieHealth[] {
     return bookieHealth(this.#options.bookies, this.#options.unstarted);
   }
 
-  get #source(): MetricsSource {
+  #source(isHealthy: boolean): MetricsSource {
     const { admin, directory, bookies, statistics, recovery, pool } = this.#options;
+    const down = new Set(bookies.filter(isDown).map(({ id }) => id));
     return {
       metadata: statistics,
       metadataFailing: this.#options.metadataFailure() !== undefined,
@@ -182,6 +193,7 @@ export class ClusterHttp {
       bookies: () =>
         bookies.map(({ id, bookie }) => ({
           id,
+          down: down.has(id),
           writable: !bookie.readOnly,
           ledgers: bookie.storage.ledgerCount,
           bytes: bookie.storage.storedBytes,
@@ -203,7 +215,7 @@ export class ClusterHttp {
       settings: admin.settings,
       rates: this.#options.rates,
       load: this.#options.loadManager,
-      healthy: () => this.#problems.length === 0,
+      healthy: () => isHealthy,
     };
   }
 

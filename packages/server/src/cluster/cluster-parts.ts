@@ -12,6 +12,7 @@ import { ownerOf } from "../broker/ownership/owner-of.ts";
 import { DynamicSettings } from "../broker/resources/dynamic-settings.ts";
 import { bootstrapResources, Resources } from "../broker/resources/resources.ts";
 import type { ListenerPorts } from "../listeners/broker-listeners.ts";
+import { ServerLog } from "../log/server-log.ts";
 import {
   createMemoryMetadata,
   type MetadataService,
@@ -24,8 +25,10 @@ import { ClusterHttp } from "./cluster-http.ts";
 import type { BackupReport } from "./data-folder/backup/backup-report.ts";
 import type { DataFolder } from "./data-folder/data-folder.ts";
 import { ClusterFaultControl } from "./faults/cluster-faults.ts";
+import { watchCluster } from "./monitoring/cluster-watch.ts";
+import { ledgerObserverOf, loggedCallbacks } from "./monitoring/reported-errors.ts";
 import { addBookie } from "./nodes/add-bookie.ts";
-import { type BrokerNode, brokerNodeId, startBrokerNode } from "./nodes/broker-node.ts";
+import { type BrokerNode, brokerNodeId, fullMessage, startBrokerNode } from "./nodes/broker-node.ts";
 import { BrokerShutdown } from "./nodes/broker-shutdown.ts";
 import { sampleTopicRates, topicLoadsOf } from "./nodes/rate-measurement.ts";
 import { RecoveryControl } from "./nodes/recovery-control.ts";
@@ -58,6 +61,7 @@ const ENTRIES_SHARE = 0.5;
 /** Resources shared by all parts of a cluster. */
 interface Base extends BookiesOptions {
   codec: Codec;
+  log: ServerLog | undefined;
   loader: Pick<ServerRuntime, "load">;
   /** Returns the CPU time of the process in ms. Undefined if it is not measured. */
   cpuTimeMs: ServerRuntime["cpuTimeMs"];
@@ -91,6 +95,10 @@ export interface Parts {
   faults: ClusterFaultControl;
   recovery: RecoveryControl;
   http: ClusterHttp;
+  /** Undefined without a logger. */
+  log: ServerLog | undefined;
+  /** Finds the failures for the log, once all nodes run. */
+  watch?: Disposable;
   pool: EntryPool;
   offloadedObjects: OffloadedObjects;
   authorizer: Authorizer;
@@ -132,6 +140,8 @@ export async function startParts(
         (node) => stopBookies([node]),
       ),
   });
+  const { log } = base;
+  if (log !== undefined) parts.watch = watchCluster({ ...base, log, brokers, bookies, settings: given.settings });
   return growing(base, parts);
 }
 
@@ -160,7 +170,8 @@ async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise
   const faults = new ClusterFaultControl({ clock, runtimeOf: (nodeId) => runtime.forNode?.(nodeId) ?? runtime });
   const metadataFor: ResolvedOptions["metadataFor"] = (session, nodeId) =>
     faults.metadataFor(given.metadataFor(session, nodeId), nodeId);
-  const options: ResolvedOptions = { ...given, metadataFor };
+  const log = given.logger && new ServerLog(clock, given.logger);
+  const options: ResolvedOptions = { ...given, metadataFor, ...(log && loggedCallbacks(log, given)) };
   const folder = await openFolder(options, runtime);
   const metadata = folder?.metadata ?? createMemoryMetadata({ clock, image: options.from?.metadata });
   const session = metadata.session();
@@ -179,6 +190,7 @@ async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise
     clock,
     codec,
     loader: runtime,
+    log,
     cpuTimeMs: runtime.cpuTimeMs,
     runtimeOf: (nodeId) => faults.runtimeFor(nodeId),
     folder,
@@ -324,6 +336,8 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
     statistics,
     pool,
     offloads: base.offloadStorage.statistics,
+    brokers,
+    memoryFailure: () => (pool.hasRoom() ? undefined : fullMessage(options)),
     metadataFailure: () => folder?.failure,
     recovery,
     authorizer: base.authorizer,
@@ -346,6 +360,7 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
     faults,
     recovery,
     http,
+    log: base.log,
     pool,
     offloadedObjects,
     authorizer,
@@ -409,6 +424,7 @@ function startBroker(base: Base, http: ClusterHttp, index: number, ports?: Liste
     http: http.handle,
     interceptor: faults.commands,
     observer: base.pitfalls,
+    ledgerObserver: base.log && ledgerObserverOf(base.log, brokerNodeId(index)),
     ...(ports === undefined ? {} : { ports }),
   });
 }
@@ -434,6 +450,7 @@ async function openFolder(options: ResolvedOptions, { clock, random }: ServerRun
 
 export async function closeParts(parts: Parts): Promise<void> {
   const { brokers, bookies, session, recovery, rates, loadManager, folder, pool, faults, pitfalls } = parts;
+  parts.watch?.[Symbol.dispose]();
   faults.close();
   await folder?.endBackup();
   for (const part of [recovery, parts.sweep, loadManager, rates, pitfalls]) part?.[Symbol.dispose]();
@@ -444,5 +461,6 @@ export async function closeParts(parts: Parts): Promise<void> {
   await pool.close();
   await session.close();
   await folder?.close();
+  parts.log?.flush();
   for (const result of closed) if (result.status === "rejected") throw result.reason;
 }

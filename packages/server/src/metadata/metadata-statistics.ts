@@ -1,6 +1,7 @@
 import type { Clock } from "@pulsewire/runtime";
 import type {
   KeyWrite,
+  MetadataError,
   MetadataEvent,
   MetadataStat,
   MetadataStore,
@@ -24,11 +25,22 @@ export interface LatencyHistogram {
   sumMs: number;
 }
 
+/** Time from which an answer counts as slow, in ms. */
+export const SLOW_MS = 400;
+
+/** Learns of trouble with the metadata store. */
+interface MetadataObserver {
+  /** Called when the requests of a session begin or cease to be slow or to find the store unavailable. */
+  onChange(): void;
+  onSessionExpired(nodeId: string): void;
+}
+
 /** Counters of all requests to the metadata store since the start of a cluster. */
 export class MetadataStatistics {
   readonly latencies: ReadonlyMap<string, LatencyHistogram>;
   putBytes = 0;
   sessionsExpired = 0;
+  observer: MetadataObserver | undefined;
 
   constructor() {
     const keys = (["get", "put", "del"] as const).flatMap((type) => [`${type} success`, `${type} fail`]);
@@ -52,6 +64,7 @@ export class MeteredMetadata implements MetadataStore {
   readonly #session: MetadataStore;
   readonly #clock: Clock;
   readonly #statistics: MetadataStatistics;
+  #state: "normal" | "slow" | "unavailable" = "normal";
 
   constructor(session: MetadataStore, clock: Clock, statistics: MetadataStatistics) {
     this.#session = session;
@@ -110,11 +123,17 @@ export class MeteredMetadata implements MetadataStore {
 
   #timed<T>(type: MetadataOperation, request: Promise<T>): Promise<T> {
     const sinceMs = this.#clock.monotonicMs();
-    const ended = (succeeded: boolean): void =>
-      this.#statistics.observe(type, succeeded, this.#clock.monotonicMs() - sinceMs);
+    const ended = (succeeded: boolean, error?: Partial<MetadataError>): void => {
+      const tookMs = this.#clock.monotonicMs() - sinceMs;
+      this.#statistics.observe(type, succeeded, tookMs);
+      const before = this.#state;
+      if (error?.code === "Unavailable") this.#state = "unavailable";
+      else this.#state = tookMs > SLOW_MS ? "slow" : "normal";
+      if (this.#state !== before) this.#statistics.observer?.onChange();
+    };
     request.then(
       () => ended(true),
-      () => ended(false),
+      (error) => ended(false, error),
     );
     return request;
   }

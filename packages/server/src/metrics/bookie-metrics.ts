@@ -3,6 +3,7 @@ import { counter, gauge, labelsOf, type MetricTable, type Series, SeriesTable } 
 
 export interface BookieSample {
   id: string;
+  down: boolean;
   writable: boolean;
   ledgers: number;
   /** Stored bytes. */
@@ -96,7 +97,7 @@ const HEALTH: readonly Series<BookieHealth>[] = [
 
 const STATUS = gauge<number>(
   "bookie_SERVER_STATUS",
-  "1 if the bookie is writable, 0 if it is read-only, -1 if it did not start",
+  "1 if the bookie is writable, 0 if it is read-only, -1 if it is down or did not start",
   (status) => status,
 );
 
@@ -106,7 +107,7 @@ export function bookieMetrics(samples: Iterable<BookieSample>, health: Iterable<
   const conditions = new SeriesTable(HEALTH);
   for (const sample of samples) {
     const labels = labelsOf({ bookie: sample.id });
-    statuses.add(labels, sample.writable ? 1 : 0);
+    statuses.add(labels, sample.down ? -1 : Number(sample.writable));
     bookies.add(labels, sample);
   }
   for (const bookie of health) {

@@ -3,6 +3,7 @@ import { checkNames } from "../check-names.ts";
 import type { ClusterOptions } from "../cluster/options/cluster-options.ts";
 import { CLUSTER_OPTION_NAMES } from "../cluster/options/resolved-options.ts";
 import { journalDirectoryOf, parseStorageSettings } from "../cluster/options/storage-settings.ts";
+import { checkLogger, loggerOf } from "../log/levels.ts";
 import type { LinkOptions } from "./region-link.ts";
 
 /** Difference between the ports of two regions. */
@@ -68,6 +69,7 @@ export function checkRegions(options: RegionsOptions): void {
 /** Returns the options of one cluster. */
 export function clusterOptionsOf(options: RegionsOptions, region: string): ClusterOptions {
   const { regions, replicatedNamespaces: _namespaces, link: _link, clock: _clock, ...shared } = options;
+  const logger = checkLogger(shared.logger);
   const offset = regions.indexOf(region) * PORTS_PER_REGION;
   const { port, httpPort, tlsPort, httpsPort, dataDir } = shared;
   const ports = Object.entries({ port, httpPort, tlsPort, httpsPort }).flatMap(([name, value]) =>
@@ -81,6 +83,7 @@ export function clusterOptionsOf(options: RegionsOptions, region: string): Clust
     ...(isInside ? { settings: { ...shared.settings, journalDirectories: [`${dataDir}/${region}`] } } : {}),
     ...Object.fromEntries(ports),
     ...(dataDir === undefined ? {} : { dataDir: `${dataDir}/${region}` }),
+    ...(logger && { logger: loggerOf((level, text) => logger[level](`[${region}] ${text}`)) }),
     clusterName: region,
   };
 }

@@ -7,8 +7,8 @@ export function listBrokers({ context }: AdminCall): string[] {
 }
 
 /** Returns `ok`, or status 500 with the problems that prevent the cluster from storing messages. */
-export function checkHealth({ c, server }: AdminCall): Response {
-  const problems = server.problems();
+export async function checkHealth({ c, server }: AdminCall): Promise<Response> {
+  const problems = await server.problems(c.env.brokerId);
   if (problems.length > 0) throw new AdminError(500, problems.join("; "));
   return c.text("ok");
 }

@@ -68,6 +68,7 @@ export class BookieLink {
   /** Whether the bookie has left the cluster. */
   #lost = false;
   #closed = false;
+  #ping: { readonly requestId: number; isAnswered: boolean; readonly done: () => void } | undefined;
 
   constructor(bookie: NodeId, options: BookieLinkOptions) {
     this.bookie = bookie;
@@ -156,7 +157,33 @@ export class BookieLink {
     void asked.then(() => timer.cancel());
   }
 
+  /**
+   * Resolves when the bookie has answered a request without effect, and all earlier requests. Does not change the
+   * quarantine. Has no timeout, and never resolves if the next ping comes first.
+   */
+  ping(): Promise<void> {
+    const requestId = this.#nextRequestId++;
+    const request: BookieRequest = { type: "read-lac", requestId, ledgerId: -1, fence: false };
+    return new Promise((done) => {
+      this.#ping = { requestId, isAnswered: false, done };
+      if (!this.#closed) this.#options.messenger.send(this.#options.self, this.bookie, request);
+    });
+  }
+
+  #awaitsBefore(requestId: number, { requestId: answered }: BookieResponse): boolean {
+    for (const id of this.#inFlight.keys()) if (id !== answered) return id < requestId;
+    return false;
+  }
+
   receive(response: BookieResponse): void {
+    const ping = this.#ping;
+    if (ping !== undefined) {
+      ping.isAnswered ||= response.requestId === ping.requestId;
+      if (ping.isAnswered && !this.#awaitsBefore(ping.requestId, response)) {
+        this.#ping = undefined;
+        ping.done();
+      }
+    }
     const flight = this.#inFlight.get(response.requestId);
     // Ignore a response to a request that has already been answered or has timed out.
     if (flight === undefined) return;

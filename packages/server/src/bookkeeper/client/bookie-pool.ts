@@ -7,9 +7,18 @@ import { BookieLink, type BookieLinkOptions, type BookKeeperClientStatistics } f
 import { BookKeeperError } from "./bookkeeper-error.ts";
 import type { PlacementInput, PlacementPolicy, Places } from "./placement.ts";
 
+/** Learns whether a client can create ledgers and write to them. */
+export interface LedgerObserver {
+  /** Called when the client has found the bookies for a new ledger. */
+  onEnsemble(size: number): void;
+  onShortage(size: number, error: BookKeeperError): void;
+  onWriterFailed(error: BookKeeperError): void;
+}
+
 export interface BookiePoolOptions extends Omit<BookieLinkOptions, "statistics"> {
   metadata: MetadataStore;
   placement: PlacementPolicy;
+  observer?: LedgerObserver | undefined;
   /** Maximum milliseconds that an entry waits for its ack quorum. -1 means no limit. */
   addQuorumTimeoutMs: number;
 }
@@ -55,6 +64,10 @@ export class BookiePool {
   onAllReadOnly(listener: () => void): Disposable {
     this.#allReadOnlyListeners.add(listener);
     return { [Symbol.dispose]: () => this.#allReadOnlyListeners.delete(listener) };
+  }
+
+  get observer(): LedgerObserver | undefined {
+    return this.#options.observer;
   }
 
   link(bookie: NodeId): BookieLink {

@@ -1,7 +1,7 @@
 import type { Clock, Messenger, NodeId, Random } from "@pulsewire/runtime";
 import type { KeyWrite, MetadataStore } from "../../metadata/metadata-store.ts";
 import type { LedgerEntry } from "../wire/ledger-entry.ts";
-import { BookiePool } from "./bookie-pool.ts";
+import { BookiePool, type LedgerObserver } from "./bookie-pool.ts";
 import { BookieRacks } from "./bookie-racks.ts";
 import { BookKeeperError } from "./bookkeeper-error.ts";
 import { type BookKeeperClientSettings, parseBookKeeperClientSettings } from "./client-settings.ts";
@@ -31,6 +31,7 @@ export interface BookKeeperClientOptions {
   settings?: Partial<BookKeeperClientSettings>;
   /** Chooses the bookies of ensembles. Default: as configured in `settings`. */
   placement?: PlacementPolicy;
+  observer?: LedgerObserver | undefined;
 }
 
 export interface CreateLedgerOptions extends QuorumSizes {
@@ -63,6 +64,7 @@ export class BookKeeperClient {
       messenger,
       metadata,
       self: nodeId,
+      observer: options.observer,
       requestTimeoutMs: options.requestTimeoutMs ?? settings.bookkeeperClientTimeoutInSeconds * 1000,
       quarantineMs: options.quarantineMs ?? (settings.bookkeeperClientHealthCheckEnabled ? quarantineMs : 0),
       speculativeReadTimeoutMs: settings.bookkeeperClientSpeculativeReadTimeoutInMillis,
@@ -101,9 +103,14 @@ export class BookKeeperClient {
 
   async #newEnsemble({ ensembleSize, writeQuorum, evenIfReadOnly }: CreateLedgerOptions): Promise<NodeId[]> {
     try {
-      return await this.#pool.newEnsemble(ensembleSize, writeQuorum);
+      const bookies = await this.#pool.newEnsemble(ensembleSize, writeQuorum);
+      this.#pool.observer?.onEnsemble(ensembleSize);
+      return bookies;
     } catch (error) {
-      if (evenIfReadOnly !== true || BookKeeperError.from(error).code !== "NotEnoughBookies") throw error;
+      const failure = BookKeeperError.from(error);
+      if (failure.code !== "NotEnoughBookies") throw error;
+      this.#pool.observer?.onShortage(ensembleSize, failure);
+      if (evenIfReadOnly !== true) throw error;
       const readOnly = await this.#pool.readOnlyEnsemble(ensembleSize, writeQuorum);
       if (readOnly === undefined) throw error;
       return readOnly;

@@ -434,6 +434,7 @@ export class LedgerWriter implements AddOwner {
     this.#state = { kind: "failed", error };
     this.#failPending(error);
     this.#onFailed(error);
+    this.#pool.observer?.onWriterFailed(error);
   }
 
   #stopWatching(): void {

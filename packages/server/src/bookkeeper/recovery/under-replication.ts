@@ -135,6 +135,13 @@ export class UnderReplication {
       if (marked || released) listener();
     });
   }
+
+  /** Calls the listener when a ledger gets a mark. */
+  watchMarks(listener: () => void): Disposable {
+    return this.#metadata.watch(`${LEDGERS_KEY}/`, ({ type }) => {
+      if (type === "created") listener();
+    });
+  }
 }
 
 function keyOf(folder: string, ledgerId: number): string {

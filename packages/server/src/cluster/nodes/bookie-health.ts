@@ -22,3 +22,29 @@ export function bookieHealth(
   }));
   return [...started, ...others].sort((a, b) => (a.id < b.id ? -1 : 1));
 }
+
+/** Explains why a read-only bookie accepts no entries. */
+export function readOnlyReason({ bookie }: BookieNode): string {
+  return bookie.storage.failure?.message ?? "its disk is full, or it is being decommissioned";
+}
+
+/** Returns whether a bookie has crashed, or has been silent for so long that its metadata session has expired. */
+export function isDown({ bookie, session }: BookieNode): boolean {
+  return bookie.killed || session.isExpired;
+}
+
+/** Returns the reasons why too few bookies are writable. Empty if they are enough. */
+export function shortageOfBookies(
+  nodes: readonly BookieNode[],
+  unstarted: readonly UnstartedBookie[],
+  needed: number,
+): string[] {
+  const unusable = nodes.filter((node) => isDown(node) || node.bookie.readOnly);
+  const writable = nodes.length - unusable.length;
+  if (writable >= needed) return [];
+  return [
+    `only ${writable} bookies are writable, but each ledger needs ${needed}`,
+    ...unusable.map((node) => `bookie ${node.id} is ${isDown(node) ? "down" : `read-only: ${readOnlyReason(node)}`}`),
+    ...unstarted.map(({ id }) => `bookie ${id} did not start`),
+  ];
+}

@@ -1,6 +1,6 @@
 import type { Random, ServerRuntime } from "@pulsewire/runtime";
 import type { BookKeeperClient } from "../../bookkeeper/client/bookkeeper-client.ts";
-import { createBookKeeperClient, type EntryPool } from "../../bookkeeper/index.ts";
+import { createBookKeeperClient, type EntryPool, type LedgerObserver } from "../../bookkeeper/index.ts";
 import type { Authorizer } from "../../broker/auth/authorizer.ts";
 import { Broker } from "../../broker/broker.ts";
 import type { CommandInterceptor } from "../../broker/connection/command-interceptor.ts";
@@ -18,6 +18,7 @@ import type { HttpHandler } from "../options/cluster-options.ts";
 import type { ResolvedOptions } from "../options/resolved-options.ts";
 import type { PolicyEventLog } from "../policy-events/policy-event-log.ts";
 import type { OffloadStorage } from "../tiered-storage/offload-storage.ts";
+import { HealthCheck } from "./health-check.ts";
 import { NodeSession, sessionTimeoutOf } from "./node-session.ts";
 
 export interface BrokerNodeOptions {
@@ -37,6 +38,7 @@ export interface BrokerNodeOptions {
   http: HttpHandler;
   interceptor: CommandInterceptor;
   observer: ClientObserver | undefined;
+  ledgerObserver: LedgerObserver | undefined;
   /** The ports to listen on when the broker is restarted: those of its previous process. */
   ports?: ListenerPorts;
 }
@@ -52,6 +54,10 @@ export interface BrokerNode {
   readonly broker: Broker;
   /** The current metadata session. */
   readonly session: MetadataStore;
+  /** The metadata store as the broker sees it, across sessions and with faults. */
+  readonly metadata: MetadataStore;
+  readonly bookkeeper: BookKeeperClient;
+  readonly health: HealthCheck;
   readonly listeners: BrokerListeners;
   /** Closes the broker and then its listeners. Closing the broker disconnects its clients. */
   close(): Promise<void>;
@@ -81,7 +87,11 @@ export async function startBrokerNode(node: BrokerNodeOptions): Promise<BrokerNo
   const { clock, messenger } = runtime;
   const session = new NodeSession({ ...node, nodeId, clock, timeoutMs: sessionTimeoutOf(options.settings) });
   const common = { clock, random: runtime.random.fork(nodeId), messenger, metadata: session.metadata, nodeId };
-  const bookkeeper = createBookKeeperClient({ ...common, settings: options.storage.client });
+  const bookkeeper = createBookKeeperClient({
+    ...common,
+    settings: options.storage.client,
+    observer: node.ledgerObserver,
+  });
   try {
     const broker = await startBroker(node, { ...common, bookkeeper }, listeners);
     listeners.serve(broker);
@@ -104,6 +114,9 @@ function brokerNode(
   const node: BrokerNode = {
     nodeId,
     broker,
+    metadata: session.metadata,
+    bookkeeper,
+    health: new HealthCheck(broker.clock, bookkeeper, broker.settings),
     get session() {
       return session.current;
     },
@@ -171,7 +184,8 @@ function startBroker(
   });
 }
 
-function fullMessage({ memoryLimitBytes }: ResolvedOptions): string {
+/** Explains why brokers reject messages while the memory is full. */
+export function fullMessage({ memoryLimitBytes }: ResolvedOptions): string {
   return (
     `The memory for messages is full (memoryLimitBytes=${memoryLimitBytes}), and the disk has no room for temporary files. ` +
     "Acknowledge messages, free disk space, or increase the limit"

@@ -27,6 +27,7 @@ export class NodeSession {
   /** The session that the node uses. */
   readonly metadata: RenewingMetadata;
   #current: MetadataStore;
+  #isExpired = false;
 
   constructor({ nodeId, clock, timeoutMs: givenMs, metadata, statistics, options }: NodeSessionOptions) {
     const timeoutMs = Math.max(givenMs, TIMEOUT_MS_MIN);
@@ -37,8 +38,18 @@ export class NodeSession {
     this.metadata = new RenewingMetadata(() => {
       this.#current = first ?? metadata.session({ clock, timeoutMs });
       first = undefined;
+      this.#isExpired = false;
+      this.#current.onSessionExpired(() => {
+        this.#isExpired = true;
+        statistics.observer?.onSessionExpired(nodeId);
+      });
       return over(this.#current);
     });
+  }
+
+  /** Whether the session has expired, and the node has not opened the next one. */
+  get isExpired(): boolean {
+    return this.#isExpired;
   }
 
   /** The current session, without request statistics and fault injection. */

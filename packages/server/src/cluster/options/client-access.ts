@@ -3,11 +3,12 @@ import type { Authenticator } from "../../broker/auth/authenticator.ts";
 import { ALLOW_ALL, type Authorizer } from "../../broker/auth/authorizer.ts";
 import { RoleAuthorizer } from "../../broker/auth/role-authorizer.ts";
 import type { Resources } from "../../broker/resources/resources.ts";
+import { ServerLog } from "../../log/server-log.ts";
 import type { ResolvedOptions } from "./resolved-options.ts";
 
 /** Creates the authenticator that the settings describe. Loads its module on demand, because few clusters need it. */
 export async function authenticatorOf(
-  { settings, tls, onClientRejected = () => undefined }: ResolvedOptions,
+  { settings, tls, logger, onClientRejected }: ResolvedOptions,
   { clock, readFile }: ServerRuntime,
 ): Promise<Authenticator | undefined> {
   if (!settings.authenticationEnabled) {
@@ -20,7 +21,11 @@ export async function authenticatorOf(
     );
   }
   const { configuredAuthenticator } = await import("../../broker/auth/configured-authenticator.ts");
-  return configuredAuthenticator(settings, { now: () => clock.now(), readFile }, onClientRejected);
+  const log = logger && new ServerLog(clock, logger);
+  return configuredAuthenticator(settings, { now: () => clock.now(), readFile }, (message) => {
+    log?.limited("warn", "rejected", message);
+    onClientRejected?.(message);
+  });
 }
 
 /** Returns what decides about the operations of clients: the option, or the permissions that the cluster stores. */

@@ -1,4 +1,4 @@
-import type { ServerRuntime, ServerTlsOptions } from "@pulsewire/runtime";
+import type { Logger, ServerRuntime, ServerTlsOptions } from "@pulsewire/runtime";
 import type { AutoRecoverySettings, BookieSettings, BookKeeperClientSettings } from "../../bookkeeper/index.ts";
 import type { BrokerUrls } from "../../broker/addresses/broker-urls.ts";
 import type { Authenticator } from "../../broker/auth/authenticator.ts";
@@ -134,6 +134,11 @@ export interface ClusterOptions {
    * Default: `/` leads to the console, and other requests return status 404.
    */
   http?: HttpHandler;
+  /**
+   * Receives the beginning and the end of each failure, and the errors of background tasks. You can pass `console` or a
+   * pino logger. Default: the cluster logs nothing.
+   */
+  logger?: Logger;
   /** Called when a background task fails. The cluster retries the task. Default: errors are ignored. */
   onError?: (error: unknown) => void;
   /** Called with a message when a disk is writable again after `onError` has reported it as full or failing. */

@@ -1,4 +1,4 @@
-import { type Clock, nearestName, type ServerTlsOptions } from "@pulsewire/runtime";
+import { type Clock, type Logger, nearestName, type ServerTlsOptions } from "@pulsewire/runtime";
 import type { LostLedgers } from "../../bookkeeper/index.ts";
 import { type ParsedListeners, parseListeners } from "../../broker/addresses/advertised-listeners.ts";
 import type { Authenticator } from "../../broker/auth/authenticator.ts";
@@ -12,6 +12,7 @@ import { profileOf } from "../../broker/settings/profiles.ts";
 import { checkNames } from "../../check-names.ts";
 import type { ReadConsoleFile } from "../../listeners/console-pages.ts";
 import { isHostname, isOrigin } from "../../listeners/hostname.ts";
+import { checkLogger } from "../../log/levels.ts";
 import type { MetadataStore } from "../../metadata/metadata-store.ts";
 import { checkTarget } from "../../offload/check-target.ts";
 import type { ObjectStore } from "../../offload/object-store.ts";
@@ -100,6 +101,7 @@ export interface ResolvedOptions {
   /** Undefined if the settings decide. */
   authorizer: Authorizer | undefined;
   http: HttpHandler | undefined;
+  logger: Logger | undefined;
   onError: ((error: unknown) => void) | undefined;
   onRecovered: ((message: string) => void) | undefined;
   onClientRejected: ((message: string) => void) | undefined;
@@ -141,6 +143,7 @@ export const CLUSTER_OPTION_NAMES: readonly (keyof ClusterOptions)[] = [
   "settings",
   "authenticator",
   "http",
+  "logger",
   "onError",
   "onRecovered",
   "onClientRejected",
@@ -250,6 +253,7 @@ export function resolveOptions(options: InternalClusterOptions, storedBookies: n
     authorizer: options.authorizer,
     connectToCluster: options.connectToCluster,
     http: options.http,
+    logger: checkLogger(options.logger),
     onError: options.onError,
     onRecovered: options.onRecovered,
     onClientRejected: options.onClientRejected,
