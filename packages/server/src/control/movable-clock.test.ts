@@ -41,3 +41,10 @@ it("moves paused time ahead, and continues from there", async () => {
   await base.advance(99);
   expect(fired).toEqual(["1000", "1500"]);
 });
+
+it("follows the date of the machine after a sleep", () => {
+  const { base, clock } = fixture();
+  const awakeMs = clock.now() + 3_600_000;
+  base.now = () => awakeMs;
+  expect(clock.now()).toBe(awakeMs);
+});

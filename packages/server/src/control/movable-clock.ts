@@ -44,6 +44,8 @@ export type Reaction = (limitMs: number) => Promise<readonly string[]>;
  * in order. So a test can wait for short delays and skip long ones.
  */
 export class MovableClock implements Clock {
+  /** See `STOPS_MAX`. */
+  stopsMax: number = STOPS_MAX;
   readonly #base: Clock;
   readonly #entries = new Set<Entry>();
   readonly #reaction: Reaction;
@@ -177,7 +179,7 @@ export class MovableClock implements Clock {
         this.#run(next);
         await react();
       } else {
-        const lateMs = ms * Math.max(1 / STOPS_MAX, stopMs / RECURRING_MS);
+        const lateMs = ms * Math.max(1 / this.stopsMax, stopMs / RECURRING_MS);
         const startMs = this.#base.monotonicMs();
         await this.#recur(Math.min(next.dueMs + lateMs, targetMs), react);
         stopMs = this.#base.monotonicMs() - startMs;

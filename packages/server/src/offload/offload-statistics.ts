@@ -91,6 +91,8 @@ export class OffloadStatistics {
   of(ledgerName: string): TopicOffloadStatistics {
     let topic = this.#topics.get(ledgerName);
     if (topic === undefined) {
+      // Forget old topics also if no one reads the metrics.
+      this.recent();
       topic = new TopicOffloadStatistics(this.clock);
       this.#topics.set(ledgerName, topic);
     }

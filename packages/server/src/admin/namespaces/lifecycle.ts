@@ -118,6 +118,7 @@ export async function deleteNamespace(context: AdminContext, namespace: string, 
   for (const topic of system) await context.deleteTopic(topic, true);
   for (const topic of await partitionedTopics.list(namespace)) await partitionedTopics.delete(TopicName.parse(topic));
   await context.unloadNamespace(namespace);
+  await context.resources.forgetTopicsOf(namespace);
   await localPolicies.delete(namespace);
   await namespaces.delete(namespace);
 }

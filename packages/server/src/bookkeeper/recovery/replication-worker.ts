@@ -95,6 +95,8 @@ export class ReplicationWorker implements AsyncDisposable {
       this.#strayLocks.delete(ledgerId);
     }
     if (!(await marks.enabled())) return;
+    // Another worker can have restored these ledgers.
+    for (const [ledgerId, atMs] of this.#retryAtMs) if (atMs <= clock.monotonicMs()) this.#retryAtMs.delete(ledgerId);
     const locked = await marks.locked();
     for (const ledgerId of await marks.list()) {
       if (this.#stopped) return;

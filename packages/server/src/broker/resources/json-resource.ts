@@ -72,6 +72,16 @@ export class JsonResource<T> {
     await guard(() => this.#store.delete(key));
   }
 
+  /** Deletes a key and all keys below it, if they exist. */
+  async deleteTree(key: string): Promise<void> {
+    for (const name of await this.children(key)) await this.deleteTree(`${key}/${name}`);
+    try {
+      if (await this.exists(key)) await this.delete(key);
+    } catch (error) {
+      if (!(error instanceof ResourceError && error.code === "NotFound")) throw error;
+    }
+  }
+
   /** Returns the names of the child keys, sorted. */
   async children(key: string): Promise<string[]> {
     return guard(() => this.#store.children(key));

@@ -46,6 +46,11 @@ export const paths = {
   topicProperties: (topic: TopicName): string => `/admin/topic-properties/${managedLedgerName(topic)}`,
   localPolicies: (namespace: string): string => `/admin/local-policies/${namespace}`,
   topicEpoch: (topic: TopicName): string => `/admin/topic-epochs/${managedLedgerName(topic)}`,
+  /** The folders that describe the topics of a namespace. */
+  topicRecordsOf: (namespace: string): string[] =>
+    ["/schemas", "/admin/topic-policies", "/admin/topic-properties", "/admin/topic-epochs"].map(
+      (root) => `${root}/${namespace}`,
+    ),
   brokers: "/loadbalance/brokers",
   broker: (brokerId: string): string => `/loadbalance/brokers/${brokerId}`,
   bundle: (bundle: string): string => `/namespace/${bundle}`,

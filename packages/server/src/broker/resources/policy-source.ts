@@ -17,7 +17,13 @@ export async function readPolicies(source: PolicySource, topic: TopicName): Prom
   if (isChangeEvents(topic)) {
     // Its events carry global policies to the other clusters of the namespace.
     const clusters = (await resources.namespaces.get(topic.namespace))?.replication_clusters ?? [];
-    return { ...systemTopicPolicies(settings), replicationClusters: clusters.includes(clusterName) ? clusters : [] };
+    // Compaction keeps the latest event of each topic, so old events can go.
+    const retention = { retentionTimeInMinutes: -1, retentionSizeInMB: 1 };
+    return {
+      ...systemTopicPolicies(settings),
+      retention,
+      replicationClusters: clusters.includes(clusterName) ? clusters : [],
+    };
   }
   if (isSystemTopic(topic.toString())) return systemTopicPolicies(settings);
   const [namespace, own, migratedTo] = await Promise.all([

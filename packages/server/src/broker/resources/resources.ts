@@ -11,6 +11,7 @@ import type {
 import type { ClusterMigration, ClusterUrls } from "../policies/cluster-migration.ts";
 import { bundleBoundaries, type Policies } from "../policies/policies.ts";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
+import { JsonResource } from "./json-resource.ts";
 import { LocalPoliciesStore } from "./local-policies.ts";
 import { NamedRecords } from "./named-records.ts";
 import { paths } from "./names.ts";
@@ -61,9 +62,11 @@ export class Resources {
   readonly unfinishedSeeds: NamedRecords<true>;
   /** The topics whose deletion has begun and not ended, by their full names. */
   readonly #unfinishedDeletions: NamedRecords<true>;
+  readonly #json: JsonResource<unknown>;
 
   /** @param topicPoliciesChanged Called after the policies of a topic have changed. Default: none. */
   constructor(store: MetadataStore, clock: Clock, settings: ResourceSettings, topicPoliciesChanged?: PolicyListener) {
+    this.#json = new JsonResource(store);
     this.tenants = new Tenants(store);
     this.namespaces = new Namespaces(store);
     this.partitionedTopics = new PartitionedTopics(store, () => settings.maxNumPartitionsPerPartitionedTopic);
@@ -132,6 +135,11 @@ export class Resources {
     if (topic.partitionIndex >= 0 || topic.domain === "segment") return;
     if (topic.persistent || !(await this.#hasPersistentTwin(topic))) await this.schemas.purge(topic);
     await this.topicPolicies.delete(topic);
+  }
+
+  /** Deletes what is left about the topics of an empty namespace, such as the schemas of non-persistent ones. */
+  async forgetTopicsOf(namespace: string): Promise<void> {
+    for (const folder of paths.topicRecordsOf(namespace)) await this.#json.deleteTree(folder);
   }
 
   /** Returns whether a persistent topic has the name of a non-persistent one. They share their schema. */

@@ -126,7 +126,7 @@ export class ScalableTopics {
   /** Deletes a topic and everything that is stored below it. Does nothing if the topic is missing. */
   async delete(topic: TopicName): Promise<void> {
     const named = scalableTopicOf(topic);
-    if (named !== undefined) await this.#deleteBelow(paths.scalableTopic(named));
+    if (named !== undefined) await this.#json.deleteTree(paths.scalableTopic(named));
   }
 
   /** Calls `listener` with the regular name of each topic that is created, changed or deleted, or whose controller changes. */
@@ -138,11 +138,6 @@ export class ScalableTopics {
       listener(`persistent://${tenant}/${namespace}/${decodeName(name)}`);
     });
   }
-
-  async #deleteBelow(path: string): Promise<void> {
-    for (const name of await this.#json.children(path)) await this.#deleteBelow(`${path}/${name}`);
-    if (await this.#json.exists(path)) await this.#json.delete(path).catch(unlessMissing);
-  }
 }
 
 /** Returns whether a topic can be used. A topic without segments is still being migrated. */
@@ -152,8 +147,4 @@ function isReady({ deleted, segments }: ScalableTopic): boolean {
 
 export function scalableNotFound(topic: TopicName): BrokerError {
   return new BrokerError(ServerError.TopicNotFound, `Scalable topic not found: ${scalableName(topic)}`);
-}
-
-function unlessMissing(error: unknown): void {
-  if ((error as { code?: unknown }).code !== "NotFound") throw error;
 }

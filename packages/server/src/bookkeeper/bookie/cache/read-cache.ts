@@ -10,7 +10,7 @@ interface Block {
  */
 export class ReadCache {
   readonly #maxBytes: number;
-  readonly #ledgers = new Map<number, Map<number, LedgerEntry>>();
+  readonly #ledgers = new Map<number, { entries: Map<number, LedgerEntry>; blocks: Set<Block> }>();
   readonly #blocks = new Set<Block>();
   #bytes = 0;
 
@@ -23,7 +23,7 @@ export class ReadCache {
   }
 
   get(ledgerId: number, entryId: number): LedgerEntry | undefined {
-    return this.#ledgers.get(ledgerId)?.get(entryId);
+    return this.#ledgers.get(ledgerId)?.entries.get(entryId);
   }
 
   /**
@@ -35,11 +35,13 @@ export class ReadCache {
     if (first === undefined || bytes > this.#maxBytes) return;
     let ledger = this.#ledgers.get(first.ledgerId);
     if (ledger === undefined) {
-      ledger = new Map();
+      ledger = { entries: new Map(), blocks: new Set() };
       this.#ledgers.set(first.ledgerId, ledger);
     }
-    for (const entry of entries) ledger.set(entry.entryId, entry);
-    this.#blocks.add({ entries, bytes });
+    for (const entry of entries) ledger.entries.set(entry.entryId, entry);
+    const block = { entries, bytes };
+    ledger.blocks.add(block);
+    this.#blocks.add(block);
     this.#bytes += bytes;
     for (const oldest of this.#blocks) {
       if (this.#bytes <= this.#maxBytes) break;
@@ -48,7 +50,7 @@ export class ReadCache {
   }
 
   deleteLedger(ledgerId: number): void {
-    this.#ledgers.delete(ledgerId);
+    for (const block of this.#ledgers.get(ledgerId)?.blocks ?? []) this.#drop(block);
   }
 
   #drop(block: Block): void {
@@ -58,8 +60,9 @@ export class ReadCache {
     if (ledger === undefined) return;
     for (const entry of block.entries) {
       // Keep an entry that has been read again since. It belongs to a later block.
-      if (ledger.get(entry.entryId) === entry) ledger.delete(entry.entryId);
+      if (ledger.entries.get(entry.entryId) === entry) ledger.entries.delete(entry.entryId);
     }
-    if (ledger.size === 0) this.#ledgers.delete(block.entries[0]?.ledgerId ?? -1);
+    ledger.blocks.delete(block);
+    if (ledger.blocks.size === 0) this.#ledgers.delete(block.entries[0]?.ledgerId ?? -1);
   }
 }
