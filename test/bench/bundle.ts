@@ -20,6 +20,7 @@ export interface Bundles {
   avro: string;
   service: string;
   explore: string;
+  sweep: string;
   pitfalls: string;
   remove(): Promise<void>;
 }
@@ -47,11 +48,12 @@ export async function makeBundles(): Promise<Bundles> {
   const { outfile: piles } = await make("test/bench/programs/piles.ts");
   const { outfile: service } = await make("test/bench/programs/service.ts");
   const { outfile: avro } = await make("test/bench/programs/avro.ts");
+  const { outfile: sweep } = await make("test/bench/programs/sweep.ts");
   const { outfile: explore } = await make("test/bench/programs/explore.ts");
   const { outfile: pitfalls } = await make("test/bench/programs/pitfalls.ts");
   const remove = (): Promise<void> => rm(folder, { recursive: true });
   return {
     ...{ cli, cliBytes, client, startCluster, cloneCluster, simulatedSeconds, transactions, compaction, replication },
-    ...{ offload, growth, piles, avro, service, explore, pitfalls, officialApi, remove },
+    ...{ offload, growth, piles, avro, service, explore, sweep, pitfalls, officialApi, remove },
   };
 }

@@ -40,6 +40,7 @@ import { service } from "./suites/service.ts";
 import { simulation } from "./suites/simulation.ts";
 import { start } from "./suites/start.ts";
 import { storage } from "./suites/storage.ts";
+import { sweep } from "./suites/sweep.ts";
 import { terminal } from "./suites/terminal.ts";
 import { transactions } from "./suites/transactions.ts";
 import { worstCases } from "./suites/worst-cases.ts";
@@ -53,6 +54,7 @@ const suites: readonly Suite[] = [
   brokerLoss,
   simulation,
   exploring,
+  sweep,
   pitfalls,
   clientAlone,
   avro,
