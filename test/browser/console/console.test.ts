@@ -68,6 +68,14 @@ it("the console adds a bookie and a broker", async () => {
   expect([cluster.brokers.length, cluster.bookies.length]).toEqual([2, 4]);
 });
 
+it("the console shows why the health check fails", async () => {
+  await using cluster = await startCluster();
+  cluster.faults.bookie(0).kill();
+  const view = new ConsolePage(await openPage(browser()), cluster);
+  await view.open("brokers");
+  await view.shows("bookie 127.0.0.1:3181 is down", "names the cause");
+});
+
 it("the console lists pitfalls as they occur, with hostile names as text", async () => {
   await using cluster = await startCluster({ pitfalls: true });
   await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });

@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { type Bundle, type BundleMap, useBundles } from "../cluster/topics/bundles.ts";
+import { HealthNotice } from "../topics/health-notice.tsx";
 import { ActionButton } from "../ui/action-button.tsx";
 import { type Column, DataTable } from "../ui/data-table.tsx";
 import { Dialog } from "../ui/dialog.tsx";
@@ -36,6 +37,7 @@ function Brokers({ map }: { map: BundleMap }): ReactNode {
         <h1>Brokers</h1>
         <span className="soft">{version}</span>
       </header>
+      <HealthNotice />
       <ul className="brokers">
         {brokers.map((broker, index) => (
           <li key={broker} className="card">

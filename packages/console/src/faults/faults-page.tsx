@@ -1,6 +1,7 @@
 import { type ReactNode, useId, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { type ActiveFault, type ControlState, controlRequest, useControl } from "../cluster/access/control.ts";
+import { HealthNotice } from "../topics/health-notice.tsx";
 import { ActionButton } from "../ui/action-button.tsx";
 import { CopyButton } from "../ui/copy-button.tsx";
 import { countOf } from "../ui/format.ts";
@@ -79,6 +80,7 @@ function Faults({ control, refetch }: { control: ControlState; refetch: () => un
         </header>
       </section>
       <LinkCard control={control} start={start} />
+      <HealthNotice />
     </>
   );
 }
