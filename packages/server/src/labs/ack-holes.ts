@@ -36,13 +36,15 @@ export const ackHoles: Lab = createLab<LabCluster, State>({
     { name: "pulsar_subscription_back_log", meaning: "unacknowledged messages" },
     { name: "pulsar_out_messages_total", meaning: "messages delivered since the broker loaded the topic" },
   ],
-  start: () => LabCluster.start(),
+  start: (logger) => LabCluster.start({ logger }),
   async prepare(cluster) {
     const options = { topic: TOPIC, subscription: "billing", type: "Shared", acknowledgmentGroupTimeMs: 0 } as const;
     const consumer = await cluster.client.subscribe(options);
     const producer = await cluster.client.createProducer({
       ...{ topic: TOPIC, batchingEnabled: false, maxPendingMessages: MESSAGES },
     });
+    // Time only moves in this lab's steps, so that nothing times out on a busy computer.
+    cluster.stopTime(true);
     return { cluster, producer, consumer, waiting: [] };
   },
   steps: [
@@ -50,8 +52,7 @@ export const ackHoles: Lab = createLab<LabCluster, State>({
       text: `A consumer receives ${MESSAGES.toLocaleString("en")} messages. It acknowledges every second one, because the others wait for a slow service.`,
       async run(state, watch) {
         const sending = Array.from({ length: MESSAGES }, (_, i) => state.producer.send(`${i}`));
-        const messages = await receiveMany(state.consumer, MESSAGES);
-        await Promise.all(sending);
+        const [messages] = await Promise.all([receiveMany(state.consumer, MESSAGES), Promise.all(sending)]);
         await acknowledge(state, messages.filter(isOdd));
         state.waiting = messages.filter((message) => !isOdd(message));
         await watch.pass(5, 10_000);
@@ -66,8 +67,9 @@ export const ackHoles: Lab = createLab<LabCluster, State>({
       text: "The broker crashes and starts again.",
       async run(state, watch) {
         await state.cluster.faults.broker(0).restart();
-        const receiving = receiveMany(state.consumer, MESSAGES / 2 + BEYOND);
-        const messages = await watch.passUntil(receiving);
+        const first = await watch.passUntil(state.consumer.receive());
+        const { msgBacklog } = await subscriptionOf(state);
+        const messages = [first, ...(await receiveMany(state.consumer, Number(msgBacklog) - 1))];
         await watch.pass(5, 10_000);
         state.waiting = messages;
         const again = messages.filter(isOdd).length;

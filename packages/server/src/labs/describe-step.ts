@@ -2,7 +2,7 @@ import type { LabMetric } from "./lab-world.ts";
 import { shortTime } from "./numbers.ts";
 import type { StepReport } from "./run-lab.ts";
 
-/** Describes a step as text: what happens, the claims about the outcome, and the metrics that have changed. */
+/** Describes a step as text: what happens, the claims about the outcome, the changed metrics, and the log. */
 export function describeStep(step: StepReport, metrics: readonly LabMetric[]): string {
   const width = Math.max(...metrics.map(({ name }) => name.length));
   const changes = metrics.flatMap(({ name }, i) => {
@@ -14,6 +14,7 @@ export function describeStep(step: StepReport, metrics: readonly LabMetric[]): s
     ...step.claims.map((claim) => (claim.holds ? `   ✓ ${claim.text}` : `   ✗ ${claim.text}: ${claim.found}`)),
     `   ${"time".padEnd(width)}  ${shortTime(step.fromMs)} → ${shortTime(step.toMs)}`,
     ...changes,
+    ...step.log.map((line) => `   ${line}`),
   ].join("\n");
 }
 

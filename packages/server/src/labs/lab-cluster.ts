@@ -6,6 +6,7 @@ import type { PersistentTopic } from "../broker/topic/persistent-topic.ts";
 import type { ClusterFaults } from "../cluster/faults/contracts.ts";
 import { RunningCluster } from "../cluster/running-cluster.ts";
 import { MovableClock } from "../control/movable-clock.ts";
+import { loggerOf } from "../log/levels.ts";
 import { startTestCluster } from "../testing/start-test-cluster.ts";
 import type { TestCluster, TestClusterOptions, VirtualTime } from "../testing/test-cluster.ts";
 import type { LabWorld } from "./lab-world.ts";
@@ -22,7 +23,8 @@ export class LabCluster implements LabWorld {
   private constructor(test: TestCluster, cluster: RunningCluster) {
     this.#test = test;
     this.#cluster = cluster;
-    this.client = test.createClient();
+    // A lab shows the cluster's log. The client would add stack traces of the intended failures.
+    this.client = test.createClient({ logger: loggerOf(() => undefined) });
   }
 
   static async start(options: TestClusterOptions = {}): Promise<LabCluster> {

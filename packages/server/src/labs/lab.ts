@@ -1,3 +1,4 @@
+import type { Logger } from "@pulsewire/runtime";
 import type { LabWatch } from "./lab-watch.ts";
 import type { LabMetric, LabWorld } from "./lab-world.ts";
 
@@ -22,7 +23,7 @@ export interface LabDefinition<World extends LabWorld, State> {
   readonly title: string;
   readonly summary: string;
   readonly metrics: readonly LabMetric[];
-  start(): Promise<World>;
+  start(logger: Logger): Promise<World>;
   /** Prepares clients and topics, before the first step. */
   prepare(world: World): Promise<State>;
   readonly steps: readonly LabStep<State>[];

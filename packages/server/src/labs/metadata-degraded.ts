@@ -57,8 +57,9 @@ export const metadataDegraded: Lab = createLab<LabCluster, State>({
     },
     { name: "pulsar_in_messages_total", meaning: "messages since the start" },
   ],
-  start: () =>
+  start: (logger) =>
     LabCluster.start({
+      logger,
       brokers: 2,
       settings: {
         ...{ managedLedgerMaxEntriesPerLedger: PER_INTERVAL, managedLedgerMinLedgerRolloverTimeMinutes: 0 },

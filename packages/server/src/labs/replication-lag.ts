@@ -79,9 +79,14 @@ export const replicationLag: Lab = createLab<LabRegions, State>({
     { name: "pulsar_replication_delay_in_seconds", meaning: "age of the oldest of them in seconds" },
     { name: "pulsar_storage_size", labels: { topic: TOPIC }, meaning: "stored bytes of the topic, with all copies" },
   ],
-  start: async () =>
+  start: async (logger) =>
     new LabRegions(
-      await startClusters({ regions: ["east", "west"], replicatedNamespaces: ["public/default"], clock: "virtual" }),
+      await startClusters({
+        logger,
+        regions: ["east", "west"],
+        replicatedNamespaces: ["public/default"],
+        clock: "virtual",
+      }),
     ),
   async prepare(regions) {
     const consumer = await regions.east.subscribe(SUBSCRIPTION);

@@ -1,3 +1,4 @@
+import { loggerOf } from "../log/levels.ts";
 import type { Claim, LabDefinition } from "./lab.ts";
 import { type LabSample, LabWatch } from "./lab-watch.ts";
 import type { LabMetric, LabWorld } from "./lab-world.ts";
@@ -9,6 +10,8 @@ export interface StepReport {
   readonly fromMs: number;
   readonly toMs: number;
   readonly claims: readonly Claim[];
+  /** What the cluster logged during the step. Each line starts with its level. */
+  readonly log: readonly string[];
   /** The values of the metrics before and after the step. */
   readonly before: readonly number[];
   readonly after: readonly number[];
@@ -50,7 +53,11 @@ async function runLab<World extends LabWorld, State>(
   { name, title, metrics, start, prepare, steps }: LabDefinition<World, State>,
   onStep?: (step: StepReport) => void,
 ): Promise<LabReport> {
-  await using world = await start();
+  const lines: string[] = [];
+  const logger = loggerOf((level, text) => {
+    if (level !== "debug") lines.push(`${level.toUpperCase().padEnd(5)} ${text}`);
+  });
+  await using world = await start(logger);
   const state = await prepare(world);
   const watch = new LabWatch(world, metrics);
   const reports: StepReport[] = [];
@@ -62,6 +69,7 @@ async function runLab<World extends LabWorld, State>(
     const values = watch.samples.slice(watch.samples.indexOf(before)).map((sample) => sample.values);
     const report = {
       ...{ text, fromMs: before.atMs, toMs: last.atMs, claims, before: before.values, after: last.values },
+      log: lines.splice(0),
       highest: metrics.map((_, i) => Math.max(...values.map((sample) => sample[i] ?? 0))),
     };
     reports.push(report);

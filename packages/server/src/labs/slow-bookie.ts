@@ -10,6 +10,7 @@ const MINUTES = 5;
 interface State {
   readonly cluster: LabCluster;
   readonly producer: Producer;
+  readonly faults: Disposable[];
 }
 
 /** Sends a message in each of several minutes. Returns the longest time until one was confirmed, in ms. */
@@ -32,12 +33,12 @@ export const slowBookie: Lab = createLab<LabCluster, State>({
     { name: "pulsar_storage_write_latency", meaning: "average time to publish a message in µs", as: "mean" },
     { name: "pulsar_in_messages_total", meaning: "messages since the start" },
   ],
-  start: () => LabCluster.start(),
+  start: (logger) => LabCluster.start({ logger }),
   async prepare(cluster) {
     const producer = await cluster.client.createProducer({ topic: "orders", batchingEnabled: false });
     // Time only moves in this lab's steps, so that a busy computer does not change the latencies.
     cluster.stopTime(true);
-    return { cluster, producer };
+    return { cluster, producer, faults: [] };
   },
   steps: [
     {
@@ -49,16 +50,24 @@ export const slowBookie: Lab = createLab<LabCluster, State>({
     {
       text: "One bookie answers a second late.",
       async run(state, watch) {
-        state.cluster.faults.bookie(0).slow(DELAY_MS);
+        state.faults.push(state.cluster.faults.bookie(0).slow(DELAY_MS));
         return [expecting("messages are confirmed at once, by the other two", await longestSendMs(state, watch), 0)];
       },
     },
     {
       text: "A second bookie is just as slow.",
       async run(state, watch) {
-        state.cluster.faults.bookie(1).slow(DELAY_MS);
+        state.faults.push(state.cluster.faults.bookie(1).slow(DELAY_MS));
         const longestMs = await longestSendMs(state, watch);
         return [between("every message waits for one of them", longestMs, 2 * DELAY_MS, 3 * DELAY_MS)];
+      },
+    },
+    {
+      text: "Both bookies are fast again.",
+      async run(state, watch) {
+        for (const fault of state.faults) fault[Symbol.dispose]();
+        await watch.pass(1, 60_000);
+        return [expecting("messages are confirmed at once", await longestSendMs(state, watch), 0)];
       },
     },
   ],

@@ -46,8 +46,9 @@ export const storagePinned: Lab = createLab<LabCluster, State>({
     { name: "pulsar_subscription_back_log", labels: { topic: TOPIC }, meaning: "unacknowledged messages" },
     { name: "pulsar_in_messages_total", labels: { topic: TOPIC }, meaning: "messages since the start" },
   ],
-  start: () =>
+  start: (logger) =>
     LabCluster.start({
+      logger,
       settings: { managedLedgerMaxEntriesPerLedger: 50, managedLedgerMinLedgerRolloverTimeMinutes: 0 },
     }),
   async prepare(cluster) {

@@ -24,7 +24,7 @@ export const tooFewBookies: Lab = createLab<LabCluster, State>({
     { name: "pulsar_health", meaning: "1 if the cluster can store messages" },
     { name: "pulsar_producers_count", meaning: "connected producers" },
   ],
-  start: () => LabCluster.start({ bookies: 4 }),
+  start: (logger) => LabCluster.start({ logger, bookies: 4 }),
   async prepare(cluster) {
     const create = (topic: string): Promise<Producer> => cluster.client.createProducer({ topic, sendTimeoutMs: 0 });
     return { cluster, producers: await Promise.all(TOPICS.map(create)), full: [], waiting: [] };

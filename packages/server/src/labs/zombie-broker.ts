@@ -63,7 +63,8 @@ export const zombieBroker: Lab = createLab<LabCluster, State>({
     { name: "pulsar_in_messages_total", meaning: "messages that the brokers have received" },
   ],
   // With one bundle, both topics have the same owner.
-  start: () => LabCluster.start({ brokers: 2, bookies: 8, settings: { defaultNumberOfNamespaceBundles: 1 } }),
+  start: (logger) =>
+    LabCluster.start({ logger, brokers: 2, bookies: 8, settings: { defaultNumberOfNamespaceBundles: 1 } }),
   async prepare(cluster) {
     const orders = await cluster.client.createProducer({ ...PRODUCER, topic: ORDERS });
     const [a = 0] = cluster.holdersOf(ORDERS);
