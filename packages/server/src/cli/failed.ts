@@ -5,13 +5,20 @@ import { CommanderError } from "commander";
 import type { ClusterOptions } from "../cluster/options/cluster-options.ts";
 import { SeedError, StorageError } from "../index.ts";
 
+type Print = (text: string) => void;
+
 /** Reports a failed start as `failed` does. Says what to do if the cause is a port, the data folder or the number of bookies. */
-export function failedToStart(error: unknown, options: ClusterOptions = {}, bookiesFlag = "--bookies"): number {
+export function failedToStart(
+  error: unknown,
+  options: ClusterOptions = {},
+  bookiesFlag = "--bookies",
+  print: Print = console.error,
+): number {
   const shortage = shortageOfBookies(error, bookiesFlag);
-  if (shortage !== undefined) return failed(new UsageError(shortage));
+  if (shortage !== undefined) return failed(new UsageError(shortage), print);
   const advice = adviceFor(error, options);
-  if (advice === undefined) return failed(error);
-  console.error(`${(error as NetworkError | StorageError).detail}; ${advice}`);
+  if (advice === undefined) return failed(error, print);
+  print(`${(error as NetworkError | StorageError).detail}; ${advice}`);
   return 1;
 }
 
@@ -55,11 +62,11 @@ function adviceFor(
  * Prints an expected error in one line and returns the exit code. Throws an unexpected error again, so that Node prints
  * its stack.
  */
-export function failed(error: unknown): number {
+export function failed(error: unknown, print: Print): number {
   if (error instanceof CommanderError) return error.exitCode;
   if (error instanceof NetworkError || error instanceof StorageError || error instanceof SeedError) {
-    console.error(error instanceof SeedError ? printable(error.detail) : error.detail);
-  } else if (error instanceof UsageError || error instanceof TypeError) console.error(error.message);
+    print(error instanceof SeedError ? printable(error.detail) : error.detail);
+  } else if (error instanceof UsageError || error instanceof TypeError) print(error.message);
   else throw error;
   return 1;
 }

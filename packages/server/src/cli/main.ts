@@ -1,5 +1,4 @@
 import { createNodeRuntime } from "@pulsewire/runtime/node";
-import { failure } from "@pulsewire/tools/command";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { CommanderError } from "commander";
 import type { OnReady, Serve } from "./command.ts";
@@ -21,11 +20,14 @@ export async function main(args: readonly string[], onReady?: OnReady): Promise<
       await ofCommand?.(cluster);
       await onReady?.(cluster);
     });
+  let print: (text: string) => void = console.error;
   try {
+    if (name === "standalone" || name === "gateway") print = (await import("./command-log.ts")).commandLog(rest).fatal;
     return await (await commandNamed(name)).run(rest, createNodeRuntime(), serve);
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode;
-    if (error instanceof UsageError) return failure(error.message);
-    return (await import("./commands/server-commands.ts")).failed(error);
+    if (!(error instanceof UsageError)) return (await import("./commands/server-commands.ts")).failed(error, print);
+    print(error.message);
+    return 1;
   }
 }

@@ -10,6 +10,7 @@ import type { ClusterOptions } from "../cluster/options/cluster-options.ts";
 import { parsePulsarVersion } from "../cluster/options/pulsar-version.ts";
 import type { RegionsOptions } from "../regions/region-options.ts";
 import { VERSION } from "../version.ts";
+import { withLogOptions } from "./command-log.ts";
 import { PLAIN_PORTS, readSettings, type SortedSettings } from "./settings/read-settings.ts";
 import { tlsOptions, tlsWarnings } from "./tls-options.ts";
 
@@ -77,7 +78,7 @@ interface Parsed {
 }
 
 export function serveParser(): Command {
-  return (
+  return withLogOptions(
     new CliParser("pulsewire serve")
       .description("Runs an Apache Pulsar cluster in one process. The word serve is optional.")
       .option("--port <port>", "port of the binary protocol, 0 for a free port (default: 6650)", port("--port"))
@@ -164,7 +165,7 @@ export function serveParser(): Command {
           "pulsewire --brokers 3 --set allowAutoTopicCreation=false",
         ),
       )
-      .allowExcessArguments(false)
+      .allowExcessArguments(false),
   );
 }
 

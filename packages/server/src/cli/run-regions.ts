@@ -1,3 +1,4 @@
+import type { Logger } from "@pulsewire/runtime";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { loadClient } from "@pulsewire/tools/load-client";
 import { awaitSignal } from "@pulsewire/tools/terminal/await-signal";
@@ -14,20 +15,21 @@ import { PitfallLog } from "./pitfall-log.ts";
 export async function runRegions(
   { cluster, seeds, json }: CliOptions,
   given: Pick<RegionsOptions, "regions" | "replicatedNamespaces">,
+  logger: Logger,
 ): Promise<number> {
   const { controlPort, clusterName, ...shared } = cluster;
   if (controlPort !== undefined) throw new UsageError("--control-port cannot be combined with --clusters");
   if (clusterName !== undefined)
-    console.error("The setting clusterName has no effect, because --clusters names the clusters.");
+    logger.warn("The setting clusterName has no effect, because --clusters names the clusters.");
   const { startClusters } = await loadClient("--clusters", () => import("../regions/regions.ts"));
-  await using clusters = await startClusters({ onError: report, onClientRejected: console.error, ...shared, ...given });
+  await using clusters = await startClusters({ logger, ...shared, ...given });
   // The other clusters receive the messages of replicated namespaces from the first one.
   const [first = ""] = clusters.regions;
   await (clusters.cluster(first) as RunningCluster).seedAll(seeds, { skipExisting: true });
   const interruption = awaitSignal();
   const { clock } = createNodeRuntime();
   const npx = awaitEndOfNpx(clock);
-  const log = new PitfallLog(console.error);
+  const log = new PitfallLog(logger.warn);
   const watched = shared.pitfalls ? clusters.regions.map((region) => clusters.cluster(region)) : [];
   const pitfalls = async (): Promise<Pitfall[]> => (await Promise.all(watched.map((one) => one.pitfalls()))).flat();
   using _following = shared.pitfalls ? log.follow({ pitfalls }, clock) : undefined;
@@ -41,10 +43,6 @@ export async function runRegions(
     npx.ignore();
   }
   return 0;
-}
-
-function report(error: unknown): void {
-  console.error(error instanceof Error ? error.message : String(error));
 }
 
 function greeting(clusters: Clusters): string {

@@ -1,14 +1,12 @@
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { loadClient } from "@pulsewire/tools/load-client";
 import { awaitSignal } from "@pulsewire/tools/terminal/await-signal";
-import { ReplicationError } from "../broker/features/replication/replication-error.ts";
 import { EVERY_ADDRESS } from "../cluster/options/resolved-options.ts";
 import type { RunningCluster } from "../cluster/running-cluster.ts";
-import { StorageError } from "../index.ts";
-import { ManagedLedgerError } from "../managed-ledger/index.ts";
 import { startWithControl } from "../start/start-cluster.ts";
 import { addressesOf } from "./cluster-addresses.ts";
 import type { OnReady, ServeInput } from "./command.ts";
+import { type CommandLog, commandLog } from "./command-log.ts";
 import { connectToCluster } from "./connect-to-cluster.ts";
 import { failed, failedToStart } from "./failed.ts";
 import { awaitEndOfNpx } from "./npx.ts";
@@ -18,41 +16,49 @@ import { runRegions } from "./run-regions.ts";
 
 /** Runs a cluster until the process receives a signal. Returns the exit code. */
 export async function runServer(input: ServeInput, onReady?: OnReady): Promise<number> {
+  let log: CommandLog;
+  try {
+    log = commandLog(input.args);
+  } catch (error) {
+    return failed(error, console.error);
+  }
+  return serve(input, log, onReady);
+}
+
+async function serve(input: ServeInput, log: CommandLog, onReady?: OnReady): Promise<number> {
   const { args, env, fileSettings, bookiesFlag, beforeStart } = input;
   let options: CliOptions | undefined;
   let cluster: RunningCluster;
-  const log = new PitfallLog(console.error);
+  const pitfalls = new PitfallLog(log.warn);
   try {
     options = await parseCommandLine(args, env, fileSettings);
-    for (const warning of options.warnings) console.error(warning);
-    if (options.regions !== undefined) return await runRegions(options, options.regions);
+    for (const warning of options.warnings) log.warn(warning);
+    if (options.regions !== undefined) return await runRegions(options, options.regions, log);
     await beforeStart?.(options);
     cluster = await startWithControl({
-      onError: report,
-      onRecovered: console.error,
-      onClientRejected: console.error,
+      logger: log,
       connectToCluster,
       consoleControl: options.consoleControl,
       loadLabs: async () => (await loadClient("Labs", () => import("./controlled-labs.ts"))).controlledLabs(),
-      ...(options.cluster.pitfalls ? { onLastPitfalls: log.add } : {}),
+      ...(options.cluster.pitfalls ? { onLastPitfalls: pitfalls.add } : {}),
       ...options.cluster,
     });
     await seed(cluster, options.seeds);
   } catch (error) {
-    return failedToStart(error, options?.cluster, bookiesFlag);
+    return failedToStart(error, options?.cluster, bookiesFlag, log.fatal);
   }
   const interruption = awaitSignal();
   const { clock } = createNodeRuntime();
   const npx = awaitEndOfNpx(clock);
-  using _following = options.cluster.pitfalls ? log.follow(cluster, clock) : undefined;
+  using _following = options.cluster.pitfalls ? pitfalls.follow(cluster, clock) : undefined;
   if (options.json) console.log(JSON.stringify(addressesOf(cluster)));
   else console.log(greeting(cluster));
   try {
     await onReady?.(cluster);
     const failure = await Promise.race([interruption.received, npx.ended, cluster.lost]);
     if (failure !== undefined) {
-      console.error("The server stops, because the cluster cannot start again:");
-      return failed(failure);
+      log.fatal("The server stops, because the cluster cannot start again:");
+      return failed(failure, log.fatal);
     }
   } finally {
     await cluster.close();
@@ -71,15 +77,6 @@ async function seed(cluster: RunningCluster, paths: readonly string[]): Promise<
     await cluster.close();
     throw error;
   }
-}
-
-/**
- * Prints errors about unreadable data and about other clusters. Ignores other background errors, because the failed work
- * is retried.
- */
-function report(error: unknown): void {
-  const cannotBeRead = error instanceof ManagedLedgerError && error.code === "ReadFailed";
-  if (error instanceof StorageError || error instanceof ReplicationError || cannotBeRead) console.error(error.message);
 }
 
 function greeting(cluster: RunningCluster): string {

@@ -1,4 +1,12 @@
-import { type Clock, NetworkError, pause, Serial, type ServerRuntime, shareRuntime } from "@pulsewire/runtime";
+import {
+  type Clock,
+  guardedLogger,
+  NetworkError,
+  pause,
+  Serial,
+  type ServerRuntime,
+  shareRuntime,
+} from "@pulsewire/runtime";
 import type { ClusterAdmin } from "../admin/cluster-admin.ts";
 import type { Authorizer } from "../broker/auth/authorizer.ts";
 import type { Broker } from "../broker/broker.ts";
@@ -350,7 +358,10 @@ export class RunningCluster implements Cluster {
 /** Starts a cluster and returns it with additional members for tests. See `startCluster`. */
 export async function startRunningCluster(options: InternalClusterOptions = {}): Promise<RunningCluster> {
   const given = resolveOptions(options, await storedBookies(options?.dataDir));
-  for (const warning of contradictionsIn(options, given.settings)) console.warn(`pulsewire: ${warning}`);
+  for (const warning of contradictionsIn(options, given.settings)) {
+    if (given.logger === undefined) console.warn(`pulsewire: ${warning}`);
+    else guardedLogger(given.logger).warn(warning);
+  }
   const runtime = options.runtime ?? (await nodeRuntime());
   const secured = { ...given, authenticator: given.authenticator ?? (await authenticatorOf(given, runtime)) };
   return new RunningCluster(secured, runtime, await startParts(secured, runtime));

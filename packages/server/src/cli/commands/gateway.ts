@@ -1,5 +1,6 @@
 import {
   type ClientTlsOptions,
+  type Logger,
   NetworkError,
   ReachError,
   readServiceUrl,
@@ -23,6 +24,7 @@ import { isOpenCluster } from "../../gateway/open-cluster.ts";
 import { PAGE_DEFAULTS, type PageRules } from "../../gateway/page-rules.ts";
 import { RejectionLog } from "../../gateway/rejection-log.ts";
 import { readConsoleFile } from "../../start/read-console-file.ts";
+import { commandLog, withLogOptions } from "../command-log.ts";
 
 const DESCRIPTION = `Connects browsers and other clients to a Pulsar cluster that they cannot reach themselves, as Pulsar's proxy does.
 
@@ -73,8 +75,9 @@ export const gateway: CliCommand = {
   async run(args, runtime) {
     const command = parser().parse([...args], { from: "user" });
     const options = command.opts<Options>();
+    const log = commandLog(args);
     const backend =
-      (await backendOf(options)) ?? command.error("error: required option '--cluster <url>' not specified");
+      (await backendOf(options, log)) ?? command.error("error: required option '--cluster <url>' not specified");
     const stray = command.options.find(
       (option) =>
         option.description.startsWith(IF_PUBLIC) && command.getOptionValueSource(option.attributeName()) === "cli",
@@ -82,21 +85,19 @@ export const gateway: CliCommand = {
     if (stray !== undefined && !options.public) throw new UsageError(`${stray.long} needs --public`);
     if (options.public && !options.allowAnonymous) await requireCredentials(backend, runtime);
     const interruption = awaitSignal();
-    await using opened = await open(options, backend, runtime);
-    announce(opened, backend, options);
+    await using opened = await open(options, backend, runtime, log);
+    announce(opened, backend, options, log);
     if (backend.isAdminGuessed) {
-      console.error(
-        `The admin URL ${backend.adminUrl} is a guess, and can belong to another cluster. Set --admin-url.`,
-      );
+      log.warn(`The admin URL ${backend.adminUrl} is a guess, and can belong to another cluster. Set --admin-url.`);
     }
-    await warnUnlessReachable(backend, runtime);
+    await warnUnlessReachable(backend, runtime, log);
     await interruption.received;
     interruption.ignore();
     return 0;
   },
 };
 
-function announce(opened: Gateway, backend: Backend, options: Options): void {
+function announce(opened: Gateway, backend: Backend, options: Options, log: Logger): void {
   if (options.public) {
     const { webSocketUrl } = opened;
     const banner = `The public gateway to ${backend.serviceUrl} is running.\n  WebSocket  ${webSocketUrl}\nPress Ctrl-C to stop.`;
@@ -114,7 +115,7 @@ function announce(opened: Gateway, backend: Backend, options: Options): void {
 Press Ctrl-C to stop.`);
   }
   if (/^(localhost|127(\.\d+){3}|::1)$/i.test(options.host)) return;
-  console.error(
+  log.warn(
     `Warning: other machines can reach the console, the admin API, the metrics with all topic names, and every subscription. ` +
       "For pages on the internet, use --public.",
   );
@@ -152,13 +153,12 @@ function rulesOf(options: Options): PageRules {
 }
 
 /** Returns `undefined` if nothing names a cluster. Leaves out all credentials, which every client would get otherwise. */
-async function backendOf({ cluster, trustCerts, ...given }: Options): Promise<Backend | undefined> {
+async function backendOf({ cluster, trustCerts, ...given }: Options, log: Logger): Promise<Backend | undefined> {
   const url = cluster === undefined ? given.url : checkedUrl(cluster, "--cluster");
   const ca = trustCerts === undefined ? {} : { ca: readCertificates(["--trust-certs", trustCerts]) };
   const target = await resolveTarget({ ...given, url }, process.env);
   if (target.isDefault) return undefined;
-  if (target.proxy)
-    console.error(printable(`Warning: the gateway ignores ${target.proxy.label}, and connects directly`));
+  if (target.proxy) log.warn(printable(`Warning: the gateway ignores ${target.proxy.label}, and connects directly`));
   const serviceUrl = target.url.value;
   const adminUrl = target.adminUrl?.value ?? usualAdminUrl(serviceUrl);
   const { cert: _cert, key: _key, ...checks } = target.tlsFor(serviceUrl) ?? target.tlsFor(adminUrl) ?? {};
@@ -169,13 +169,14 @@ async function backendOf({ cluster, trustCerts, ...given }: Options): Promise<Ba
 async function warnUnlessReachable(
   { adminUrl: url, clusterTls: tls = {} }: Backend,
   { network }: ServerRuntime,
+  log: Logger,
 ): Promise<void> {
   try {
     const admin = new WebService(network, { serviceUrl: readServiceUrl(url), tls, timeoutMs: 5000 });
     await admin.send({ method: "GET", path: "/admin/v2/clusters" });
   } catch (error) {
     if (!(error instanceof NetworkError || error instanceof ReachError)) throw error;
-    console.error(`No cluster answers at ${url}. Check --cluster and --admin-url: ${printable(error.message)}`);
+    log.warn(`No cluster answers at ${url}. Check --cluster and --admin-url: ${printable(error.message)}`);
   }
 }
 
@@ -262,18 +263,19 @@ function parser(): Command {
         "pulsewire gateway --public --context prod --allowed-origins https://app.example.com",
       ),
     );
-  return withTargetOptions(command, { credentials: false });
+  return withTargetOptions(withLogOptions(command), { credentials: false });
 }
 
 async function open(
   options: Options,
   { isAdminGuessed: _, ...backend }: Backend,
   runtime: ServerRuntime,
+  log: Logger,
 ): Promise<Gateway> {
   const { cert, key } = options;
   if ((cert === undefined) !== (key === undefined)) throw new UsageError("--cert and --key must be used together");
   const tls = cert && key ? readIdentity(["--cert", cert], ["--key", key]) : undefined;
-  const rejections = new RejectionLog(runtime.clock, (line) => console.error(printable(line)));
+  const rejections = new RejectionLog(runtime.clock, (line) => log.warn(printable(line)));
   try {
     return await Gateway.open({
       network: runtime.network,

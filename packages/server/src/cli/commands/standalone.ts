@@ -1,5 +1,6 @@
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { ParsedStart, ServingCommand } from "../command.ts";
+import { commandLog } from "../command-log.ts";
 import { writeAddressFile } from "../standalone/address-file.ts";
 import { standaloneParser, standaloneStart } from "../standalone/standalone-start.ts";
 import { wipeData } from "../standalone/wipe-data.ts";
@@ -12,13 +13,14 @@ export const standalone: ServingCommand = {
       given,
       process.env,
     );
+    const log = commandLog(args);
     const beforeStart = async (options: ParsedStart): Promise<void> => {
       if (wipesData) await wipeData(dataDir, options, runtime);
     };
     return serve({ args, env: {}, fileSettings, bookiesFlag: "--num-bookies", beforeStart }, async (cluster) => {
-      if (addressFile !== undefined) writeAddressFile(addressFile, cluster);
+      if (addressFile !== undefined) writeAddressFile(addressFile, cluster, log);
       for (const hint of hints) console.log(hint);
-      for (const note of notes) console.error(note);
+      for (const note of notes) log.warn(note);
       console.log(readinessLines(cluster));
     });
   },

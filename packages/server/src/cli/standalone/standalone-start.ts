@@ -47,6 +47,8 @@ const OWN_FLAGS: readonly string[] = [
   "--pulsar-version",
   "--seed",
   "--set",
+  "--log-level",
+  "--log-format",
 ];
 
 const BOOKIES_MAX = 256;
