@@ -1,5 +1,5 @@
-import { P as Pitfall, a1 as NodeId, a2 as Disk, a3 as Messenger, a4 as ServerRuntime, a5 as Clock, a6 as Random, C as ClusterOptions, a as Cluster } from './types-cluster.d.js';
-export { E as PitfallCode } from './types-cluster.d.js';
+import { P as Pitfall, a3 as NodeId, a4 as Disk, a5 as Messenger, a6 as ServerRuntime, a7 as Clock, a8 as Random, C as ClusterOptions, a as Cluster } from './types-cluster.d.js';
+export { G as PitfallCode } from './types-cluster.d.js';
 import { PulsarClient, PulsarClientOptions } from '@pulsewire/client';
 import { T as TestClientOptions, a as TestClusterOptions, b as TestCluster } from './types-start-test-cluster.d.js';
 export { M as MessagesOptions, S as SettleOptions, c as TopicMessage, V as VirtualTime, s as startTestCluster } from './types-start-test-cluster.d.js';

@@ -277,6 +277,12 @@ interface Network {
     listen(options: ListenOptions, onChannel: (channel: Channel) => void): Promise<Listener>;
     listenHttp(options: ListenOptions, handlers: HttpHandlers): Promise<Listener>;
 }
+interface Logger {
+    debug(text: string): void;
+    info(text: string): void;
+    warn(text: string): void;
+    error(text: string): void;
+}
 type NodeId = string;
 interface Messenger {
     attach(node: NodeId, receive: (from: NodeId, message: unknown) => void): Disposable;
@@ -327,6 +333,7 @@ interface ServerRuntime extends ClientRuntime {
     readonly cpuTimeMs?: (() => number) | undefined;
     openScratchFile?(): Promise<ScratchFile>;
     forNode?(node: NodeId): ServerRuntime;
+    observeDisk?(isBusy: () => boolean): () => void;
 }
 interface Page {
     readonly isHidden: boolean;
@@ -392,6 +399,9 @@ declare class StorageError extends Error {
     constructor(code: StorageErrorCode, detail: string, options?: ErrorOptions);
 }
 interface BookieSettings {
+    journalDirectory: string;
+    journalDirectories: readonly string[];
+    zkTimeout: number;
     journalSyncData: boolean;
     journalMaxGroupWaitMSec: number;
     journalBufferedWritesThreshold: number;
@@ -707,6 +717,7 @@ interface BrokerSettings extends AccessSettings, EntrySettings, DeliverySettings
     brokerDeduplicationEntriesInterval: number;
     brokerDeduplicationSnapshotIntervalSeconds: number;
     brokerDeduplicationMaxNumberOfProducers: number;
+    brokerDeduplicationProducerInactivityTimeoutMinutes: number;
     maxUnackedMessagesPerConsumer: number;
     maxUnackedMessagesPerSubscription: number;
     activeConsumerFailoverDelayTimeMillis: number;
@@ -737,6 +748,11 @@ interface BrokerSettings extends AccessSettings, EntrySettings, DeliverySettings
     managedLedgerDefaultEnsembleSize: number;
     managedLedgerDefaultWriteQuorum: number;
     managedLedgerDefaultAckQuorum: number;
+    managedLedgerMaxEnsembleSize: number;
+    managedLedgerMaxWriteQuorum: number;
+    managedLedgerMaxAckQuorum: number;
+    metadataStoreSessionTimeoutMillis: number;
+    zooKeeperSessionTimeoutMillis: number;
     managedLedgerCacheSizeMB: number;
     managedLedgerMaxEntriesPerLedger: number;
     managedLedgerMaxSizePerLedgerMbytes: number;
@@ -898,6 +914,7 @@ interface ClusterOptions {
     settings?: ClusterSettings & AnySettings | undefined;
     authenticator?: Authenticator | undefined;
     http?: HttpHandler | undefined;
+    logger?: Logger | undefined;
     onError?: ((error: unknown) => void) | undefined;
     onRecovered?: ((message: string) => void) | undefined;
     onClientRejected?: ((message: string) => void) | undefined;
@@ -954,6 +971,9 @@ interface SeedOptions {
     skipExisting?: boolean | undefined;
 }
 type Broker = BrokerInfo;
+interface AddBookieOptions {
+    zone?: number | undefined;
+}
 interface Cluster extends AsyncDisposable {
     readonly serviceUrl: string;
     readonly serviceUrlTls: string | undefined;
@@ -967,6 +987,8 @@ interface Cluster extends AsyncDisposable {
     readonly unstartedBookies: readonly UnstartedBookie[];
     readonly faults: ClusterFaults;
     readonly recovery: ClusterRecovery;
+    addBookie(options?: AddBookieOptions): Promise<BookieInfo>;
+    addBroker(): Promise<BrokerInfo>;
     pitfalls(): Promise<Pitfall[]>;
     snapshot(): Promise<ClusterSnapshot>;
     restore(snapshot?: ClusterSnapshot): Promise<void>;
@@ -986,5 +1008,5 @@ interface Cluster extends AsyncDisposable {
     close(): Promise<void>;
     [Symbol.asyncDispose](): Promise<void>;
 }
-export { MetadataError as M, NetworkError as N, ServerError as S, StorageError as Y, settingNames as a0, ClusterSnapshot as o };
-export type { UnstartedBookie as $, AuthenticatingPeer as A, BrokerUrls as B, ClusterOptions as C, DecommissionOptions as D, PitfallCode as E, FailSendOptions as F, PulsarVersion as G, HeldCommands as H, RestartOptions as I, SeedMessage as J, SeedNamespace as K, SeedOptions as L, OrphansFound as O, Pitfall as P, SeedRecord as Q, RecoveryProgress as R, SeedSchema as T, SeedTenant as U, SeedTopic as V, ServerErrorName as W, ServerTlsOptions as X, StorageErrorCode as Z, UnderReplicatedLedger as _, Cluster as a, NodeId as a1, Disk as a2, Messenger as a3, ServerRuntime as a4, Clock as a5, Random as a6, Authentication as b, AuthenticationOutcome as c, Authenticator as d, BackupReport as e, BookieFaults as f, BookieInfo as g, Broker as h, BrokerFaults as i, BrokerInfo as j, BrokerSettings as k, ClusterFaults as l, ClusterRecovery as m, ClusterSettings as n, CommandFault as p, CommandFaults as q, CommandFilter as r, CommandName as s, HttpContext as t, HttpHandler as u, MetadataErrorCode as v, MetadataFaults as w, MetadataStore as x, NetworkErrorCode as y, Nodes as z };
+export { MetadataError as M, NetworkError as N, ServerError as S, StorageError as _, settingNames as a2, ClusterSnapshot as p };
+export type { StorageErrorCode as $, AddBookieOptions as A, BrokerUrls as B, ClusterOptions as C, DecommissionOptions as D, Nodes as E, FailSendOptions as F, PitfallCode as G, HeldCommands as H, PulsarVersion as I, RestartOptions as J, SeedMessage as K, Logger as L, OrphansFound as O, Pitfall as P, SeedNamespace as Q, RecoveryProgress as R, SeedOptions as T, SeedRecord as U, SeedSchema as V, SeedTenant as W, SeedTopic as X, ServerErrorName as Y, ServerTlsOptions as Z, Cluster as a, UnderReplicatedLedger as a0, UnstartedBookie as a1, NodeId as a3, Disk as a4, Messenger as a5, ServerRuntime as a6, Clock as a7, Random as a8, AuthenticatingPeer as b, Authentication as c, AuthenticationOutcome as d, Authenticator as e, BackupReport as f, BookieFaults as g, BookieInfo as h, Broker as i, BrokerFaults as j, BrokerInfo as k, BrokerSettings as l, ClusterFaults as m, ClusterRecovery as n, ClusterSettings as o, CommandFault as q, CommandFaults as r, CommandFilter as s, CommandName as t, HttpContext as u, HttpHandler as v, MetadataErrorCode as w, MetadataFaults as x, MetadataStore as y, NetworkErrorCode as z };
