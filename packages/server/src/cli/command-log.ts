@@ -11,6 +11,8 @@ const FORMATS = ["text", "json"] as const;
 export interface CommandLog extends Logger {
   /** Prints why the command ends. The text form has no time, like the errors of other commands. */
   fatal(text: string): void;
+  /** Prints a pitfall as a warning. The text form has no time, because scripts look for lines that start with `Pitfall`. */
+  pitfall(text: string): void;
 }
 
 /** Adds the options that `commandLog` reads. */
@@ -46,7 +48,8 @@ export function commandLog(args: readonly string[]): CommandLog {
         .join("\n"),
     );
   });
-  return { ...logger, fatal: isJson ? logger.error : console.error };
+  const pitfall = isJson || LEVELS[lowest] === "error" ? logger.warn : console.error;
+  return { ...logger, pitfall, fatal: isJson ? logger.error : console.error };
 }
 
 function choice<T extends string>(name: string, flag: unknown, allowed: readonly T[]): T | undefined {

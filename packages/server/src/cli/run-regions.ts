@@ -1,4 +1,3 @@
-import type { Logger } from "@pulsewire/runtime";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { loadClient } from "@pulsewire/tools/load-client";
 import { awaitSignal } from "@pulsewire/tools/terminal/await-signal";
@@ -7,6 +6,7 @@ import type { RunningCluster } from "../cluster/running-cluster.ts";
 import type { Pitfall } from "../pitfalls/pitfall.ts";
 import type { Clusters, RegionsOptions } from "../regions/regions.ts";
 import { addressesOf } from "./cluster-addresses.ts";
+import type { CommandLog } from "./command-log.ts";
 import { awaitEndOfNpx } from "./npx.ts";
 import type { CliOptions } from "./options.ts";
 import { PitfallLog } from "./pitfall-log.ts";
@@ -15,7 +15,7 @@ import { PitfallLog } from "./pitfall-log.ts";
 export async function runRegions(
   { cluster, seeds, json }: CliOptions,
   given: Pick<RegionsOptions, "regions" | "replicatedNamespaces">,
-  logger: Logger,
+  logger: CommandLog,
 ): Promise<number> {
   const { controlPort, clusterName, ...shared } = cluster;
   if (controlPort !== undefined) throw new UsageError("--control-port cannot be combined with --clusters");
@@ -29,7 +29,7 @@ export async function runRegions(
   const interruption = awaitSignal();
   const { clock } = createNodeRuntime();
   const npx = awaitEndOfNpx(clock);
-  const log = new PitfallLog(logger.warn);
+  const log = new PitfallLog(logger.pitfall);
   const watched = shared.pitfalls ? clusters.regions.map((region) => clusters.cluster(region)) : [];
   const pitfalls = async (): Promise<Pitfall[]> => (await Promise.all(watched.map((one) => one.pitfalls()))).flat();
   using _following = shared.pitfalls ? log.follow({ pitfalls }, clock) : undefined;

@@ -29,7 +29,7 @@ async function serve(input: ServeInput, log: CommandLog, onReady?: OnReady): Pro
   const { args, env, fileSettings, bookiesFlag, beforeStart } = input;
   let options: CliOptions | undefined;
   let cluster: RunningCluster;
-  const pitfalls = new PitfallLog(log.warn);
+  const pitfalls = new PitfallLog(log.pitfall);
   try {
     options = await parseCommandLine(args, env, fileSettings);
     for (const warning of options.warnings) log.warn(warning);
