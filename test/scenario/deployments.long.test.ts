@@ -63,7 +63,8 @@ it("an added broker accepts TLS", async () => {
   const { serviceUrlTls: serviceUrl = "" } = (await growing.addBroker()).urls;
   expect(growing.serviceUrlTls).toContain(new URL(serviceUrl).host);
   await using client = new PulsarClient({ serviceUrl, tls: { ca: pair.cert } });
-  expect(await client.getPartitionsForTopic("t")).toHaveLength(1);
+  await (await client.createProducer({ topic: "t" })).send("secure");
+  expect(JSON.stringify(await growing.exportTopics(["t"]))).toContain("secure");
 });
 
 describe("a forward proxy", () => {

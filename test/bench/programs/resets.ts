@@ -13,7 +13,8 @@ async function test(): Promise<void> {
   if (!answer.ok) throw new Error(await answer.text());
 }
 
-await test();
+// The heap also contains compiled code, of which the first rounds create about 4 MB.
+for (let round = 0; round < 100; round++) await test();
 const before = await usedBytes();
 for (let round = 0; round < Number(process.argv[2]); round++) await test();
 console.log(JSON.stringify(((await usedBytes()) - before) / 1e6));
