@@ -1,7 +1,9 @@
 // Policies and storage metrics apply to topics that no broker has loaded.
+
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
 
@@ -109,7 +111,7 @@ describe.each(["an unload", "a crash"])("after %s", (how) => {
   it("offloads by age, and deletes the copy on the bookies", async () => {
     const { t, metric } = await unloaded({
       managedLedgerOffloadDriver: "filesystem",
-      fileSystemURI: folder(),
+      fileSystemURI: pathToFileURL(folder()).href,
       managedLedgerOffloadThresholdInSeconds: 3600,
     });
     expect(await metric("pulsar_storage_offloaded_size")).toEqual([0]);
