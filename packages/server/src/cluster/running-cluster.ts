@@ -80,8 +80,8 @@ export class RunningCluster implements Cluster {
   /** The largest number of bookies that the cluster has had. */
   #bookiesMax: number;
   #sharing: { runtime: ServerRuntime; shares: Disposable[] } | undefined;
-  /** Restores and additions of nodes take turns. */
   readonly #stopObserving: (() => void) | undefined;
+  /** Restores and additions of nodes take turns. */
   readonly #changes = new Serial();
   readonly #seeds = new Serial();
   #control: ClusterControl | undefined;
