@@ -131,6 +131,27 @@ describe("the bookies of a data directory", { timeout: 60_000 }, () => {
   });
 });
 
+describe("a backup", () => {
+  it("names an entry log that has vanished", async () => {
+    await fill();
+    await using cluster = await start();
+    await cluster.backUp(at("first"));
+    remove("data/bookies/0/entry-logs");
+    await expect(cluster.backUp(at("second"))).rejects.toThrow(/bookies\/0: entry-logs\/.* is missing or cut short/);
+  });
+
+  it("leaves the data disk below the threshold of its bookies", async () => {
+    await fill();
+    await using cluster = await start();
+    const { createNodeDisk } = node;
+    vi.spyOn(node, "createNodeDisk").mockImplementation((path) => ({
+      ...createNodeDisk(path),
+      usage: async () => ({ totalBytes: 1e12, usedBytes: 0.95e12 - 1 }),
+    }));
+    await expect(cluster.backUp(at("backup"))).rejects.toThrow("below diskUsageThreshold");
+  });
+});
+
 describe("a journal directory", { timeout: 60_000 }, () => {
   const journalsIn = (path: string): string[] =>
     existsSync(at(path))
@@ -207,6 +228,7 @@ describe("a journal directory", { timeout: 60_000 }, () => {
     await rejects({ journal: "outdated" }, "older or newer copy");
     await rejects({ dataDir: at("new"), journal: "journal" }, "another cluster");
     await rejects({ dataDir: at("new"), journal: "not/mounted" }, "is missing");
+    await rejects({ journal: "journal/pulsewire-standalone" }, "is inside the folder of the journals");
     copy("data", "copy");
     for (const journal of ["journal", "copy"]) await rejects({ dataDir: at("copy"), journal }, "is a copy of");
     renameSync(at("journal"), at("remounted"));
@@ -216,6 +238,24 @@ describe("a journal directory", { timeout: 60_000 }, () => {
     await reopen({ journal: "remounted" });
     renameSync(at("data"), at("moved"));
     await reopen({ dataDir: at("moved"), journal: "remounted" });
+  });
+
+  it("replaces an outdated copy with the original", async () => {
+    {
+      await using cluster = await start({ bookies: 1, journal: "journal" });
+      copy("journal", "outdated");
+      await cluster.seed(ORDERS);
+    }
+    await reopen({ journal: "outdated" });
+  });
+
+  it("fails the health check when it is deleted", async () => {
+    const errors = [];
+    const settings = { journalDirectory: at("journal"), diskCheckInterval: 50, diskReserveMb: 0 };
+    await using cluster = await start({ bookies: 1, settings, onError: (error) => errors.push(error) });
+    renameSync(at("journal"), at("gone"));
+    await expect.poll(async () => (await fetch(`${cluster.adminUrl}/admin/v2/brokers/health`)).status).toBe(500);
+    expect(String(errors)).toContain("the folder is missing");
   });
 
   it("is locked against a copy of the data directory", async () => {

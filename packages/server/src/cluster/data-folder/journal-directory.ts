@@ -114,7 +114,14 @@ async function move(
     await removeAll(`${wanted.path}/bookies`);
     for (const folder of ["", "..", "../.."]) await createNodeDisk(wanted.path).syncFolder(folder);
   }
-  for (const place of places) await copyJournal(createNodeDisk(current?.path ?? path), wanted?.path ?? path, place);
+  const target = wanted?.path ?? path;
+  try {
+    for (const place of places) await copyJournal(createNodeDisk(current?.path ?? path), target, place);
+  } catch (error) {
+    // An incomplete copy would keep the disk full.
+    await Promise.allSettled(places.map((place) => deleteFiles(createNodeDisk(target), journalOf(place))));
+    throw error;
+  }
   await writeJournalRecord(data, wanted === undefined ? {} : { journal: wanted.path, journalId: copyId });
   if (current !== undefined) await deleteJournals(current.path);
 }

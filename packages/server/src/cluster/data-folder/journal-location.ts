@@ -59,16 +59,40 @@ async function locate(choice: JournalChoice): Promise<JournalLocation> {
   const isCurrent = (folder: OwnedFolder | undefined): boolean =>
     folder?.id !== undefined && [record.journalId, record.nextJournalId].includes(folder.id);
   const wanted = await wantedFolder(choice);
-  if (isCurrent(wanted)) return { record, current: wanted, wanted };
+  if (wanted !== undefined && record.journal !== undefined && (await isBelow(wanted.path, record.journal))) {
+    throw new StorageError(
+      "Foreign",
+      `${choice.journalDirectory} is inside the folder of the journals. Set journalDirectory=${absolutePath(`${record.journal}/..`)}`,
+    );
+  }
+  if (wanted !== undefined && isCurrent(wanted)) {
+    // A copy of the journals can be older than their original, so move the original if it still exists.
+    const original = record.journal === undefined ? undefined : await readOwner(record.journal).catch(() => undefined);
+    const hasOriginal =
+      original !== undefined && isCurrent(original) && !(await isSameFile(original.path, wanted.path));
+    const isOwn = record.data !== undefined && (await isSame(record.data, choice.path));
+    return { record, current: hasOriginal && isOwn ? original : wanted, wanted };
+  }
   if (wanted?.id !== undefined && wanted.id !== record.copyId) {
     throw new StorageError(
       "Foreign",
       `the journals in ${wanted.path} belong to another cluster, or to an older or newer copy of ${choice.path}. ` +
-        "Set journalDirectory to the right folder, or delete these journals if no cluster needs them",
+        "Check both paths, and that the data directory has its file FORMAT. Delete these journals only if no cluster needs them",
     );
   }
   const recorded = record.journal === undefined ? undefined : await readOwner(record.journal);
   return { record, current: isCurrent(recorded) ? recorded : undefined, wanted };
+}
+
+/** Returns false if a path is missing. */
+function isSame(a: string, b: string): Promise<boolean> {
+  return isSameFile(a, b).catch(() => false);
+}
+
+/** Returns whether a folder, or a link to it, is among the parents of an absolute path. */
+async function isBelow(path: string, folder: string): Promise<boolean> {
+  const parent = absolutePath(`${path}/..`);
+  return parent !== path && ((await isSame(parent, folder)) || isBelow(parent, folder));
 }
 
 /** Same as `findJournals`, but also rejects if the journals or the setting are missing. */

@@ -25,7 +25,7 @@ export function bookieHealth(
 
 /** Explains why a read-only bookie accepts no entries. */
 export function readOnlyReason({ bookie }: BookieNode): string {
-  return bookie.storage.failure?.message ?? "its disk is full, or it is being decommissioned";
+  return bookie.storage.failure?.message ?? "its disk is full or missing, or it is being decommissioned";
 }
 
 /** Returns whether a bookie has crashed, or has been silent for so long that its metadata session has expired. */

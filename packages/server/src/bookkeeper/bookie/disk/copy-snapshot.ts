@@ -9,6 +9,7 @@ import { decodedRuns, type IndexLevel, LocationIndex } from "../entry-log/locati
 import type { Run } from "../entry-log/run.ts";
 import type { JournalMark } from "../journal/journal-file.ts";
 import { LedgerTable } from "../ledgers/ledger-table.ts";
+import { StorageError } from "../storage-error.ts";
 
 export interface SnapshotCopyOptions {
   /** The disk of the bookie. */
@@ -55,6 +56,10 @@ export async function copySnapshot(snapshot: StorageSnapshot, options: SnapshotC
       if (ledgers.size === 0) continue;
       const log: EntryLog = { ...listed, ledgers, file: await from.open(entryLogPath(listed.logId)) };
       try {
+        if (log.file.sizeBytes < log.lengthBytes) {
+          const detail = `${entryLogPath(log.logId)} is missing or cut short. Restart the server, which then repairs it`;
+          throw new StorageError("Corrupt", detail);
+        }
         if (garbageBytesOf(log) > 0 && (await rewrite(log)) === undefined) continue;
         await copyWhole(log, options);
         wholeIds.add(log.logId);

@@ -25,6 +25,8 @@ export class DiskUsageMonitor implements Disposable {
   readonly #ticker: Timer;
   #usage: DiskUsage | undefined;
   #full = false;
+  /** Whether the folder has been deleted or moved. Writes to its open files succeed, but no start would find them. */
+  #isGone = false;
   #stopped = false;
   #checking = false;
   #checksAgain = false;
@@ -42,12 +44,12 @@ export class DiskUsageMonitor implements Disposable {
 
   /** Checks the disk usage immediately. */
   check(): void {
-    if (this.#stopped) return;
+    if (this.#stopped || this.#isGone) return;
     this.#checksAgain = this.#checking;
     if (this.#checking) return;
     this.#checking = true;
     this.#check()
-      .catch((error: unknown) => this.#options.onError(error))
+      .catch((error: unknown) => this.#failed(error))
       .finally(() => {
         this.#checking = false;
         if (this.#checksAgain) this.check();
@@ -58,7 +60,7 @@ export class DiskUsageMonitor implements Disposable {
   update(): void {
     if (this.#stopped) return;
     const { bookie, onError } = this.#options;
-    bookie.setReadOnly(this.#full || bookie.storage.failure !== undefined).catch(onError);
+    bookie.setReadOnly(this.#full || this.#isGone || bookie.storage.failure !== undefined).catch(onError);
   }
 
   [Symbol.dispose](): void {
@@ -82,6 +84,13 @@ export class DiskUsageMonitor implements Disposable {
       for (const monitor of group) if (monitor.#full !== isFull) monitor.check();
     }
     if (isFull && !this.#stopped) onFull?.();
+  }
+
+  #failed(cause: unknown): void {
+    this.#isGone = (cause as { code?: unknown }).code === "ENOENT";
+    if (this.#isGone) this.update();
+    const detail = "the folder is missing; the bookie is read-only until the next start";
+    this.#options.onError(this.#isGone ? new StorageError("Failed", detail, { cause }) : cause);
   }
 
   #change(isFull: boolean, percent: string): void {

@@ -82,7 +82,7 @@ async function copyCluster(options: BackupOptions, target: Disk): Promise<Backup
   );
   try {
     return await withPath(to, async () => {
-      await checkSpace(target, to, taken.bookies);
+      await checkSpace(target, options, taken.bookies);
       await copyAll(options, taken);
       const files = await filesIn(createNodeDisk(`${to}/${DATA_FOLDER}`), foldersOf(bookies));
       await target.syncFolder("");
@@ -102,15 +102,23 @@ function incompleteBackup(path: string): StorageError {
 }
 
 /** Rejects if the disk has too little space for the live entries, which are almost all of the data. */
-async function checkSpace(target: Disk, path: string, bookies: readonly StorageSnapshot[]): Promise<void> {
+async function checkSpace(
+  target: Disk,
+  { from, to }: BackupOptions,
+  bookies: readonly StorageSnapshot[],
+): Promise<void> {
   const logs = bookies.flatMap((snapshot) => snapshot.logs);
   const neededBytes = logs.reduce((sum, log) => sum + liveBytesOf(log), 0);
   const { totalBytes, usedBytes } = await target.usage();
-  const freeBytes = totalBytes - usedBytes;
+  // Disks of exactly the same size count as one. A backup must not make its bookies read-only.
+  const isDataDisk = (await createNodeDisk(from).usage()).totalBytes === totalBytes;
+  const limitBytes = (bookies[0]?.settings.diskUsageThreshold ?? 1) * totalBytes;
+  const isLimited = isDataDisk && usedBytes < limitBytes;
+  const freeBytes = (isLimited ? limitBytes : totalBytes) - usedBytes;
   if (neededBytes <= freeBytes) return;
   const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1024 / 1024)} MB`;
   const what = `the backup needs ${megabytes(neededBytes)}, but only ${megabytes(freeBytes)} are free`;
-  throw new StorageError("Failed", `${path}: ${what}`);
+  throw new StorageError("Failed", `${to}: ${what}${isLimited ? " below diskUsageThreshold" : ""}`);
 }
 
 async function copyAll(
@@ -148,7 +156,9 @@ async function copyBookie(
   await writeCookie(disk, "VERSION", cookie);
   const index = await openLevel<Uint8Array>(`${root}/bookies/${place}/${INDEX_FOLDER}`, "view");
   try {
-    const mark = await copySnapshot(snapshot, { from: source, to: disk, index, exists, signal });
+    const mark = await withPath(`cannot copy ${from}/bookies/${place}`, () =>
+      copySnapshot(snapshot, { from: source, to: disk, index, exists, signal }),
+    );
     await writeEnd(createNodeDisk(root), clock, `bookies/${place}.end`, [mark.fileId, mark.offset]);
   } finally {
     await index.close();
