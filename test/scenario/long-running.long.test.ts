@@ -134,3 +134,35 @@ it.each(["persistent", "non-persistent"])("limits a message over REST as clients
   expect(messagePublishResults[0].errorMsg).toContain("maxMessageSize (20000)");
   expect((await consumer.receive()).data).toHaveLength(20_000);
 });
+
+it("keeps a topic whose readers connect only between the checks for inactivity", async () => {
+  const t = await start({
+    brokerDeleteInactiveTopicsEnabled: true,
+    brokerDeleteInactiveTopicsMaxInactiveDurationSeconds: 3600,
+  });
+  await sendOnce(t, "a");
+  for (let i = 0; i < 3; i++) {
+    await t.time.advance(40 * MINUTE);
+    expect(await stored(t)).toEqual(["a"]);
+  }
+});
+
+it("forgets only disconnected producers at the limit of deduplication", async () => {
+  const t = await start({ brokerDeduplicationEnabled: true, brokerDeduplicationMaxNumberOfProducers: 2 });
+  const connected = await t.client.createProducer({ topic: "orders" });
+  await connected.send({ data: "service", sequenceId: 1 });
+  for (const name of ["a", "b", "a"]) await sendOnce(t, { data: name, sequenceId: 1 }, name);
+  await connected.send({ data: "repeated", sequenceId: 1 });
+  expect(await stored(t)).toEqual(["service", "a", "b", "a"]);
+});
+
+it("keeps the messages of a producer whose name a REST request has used before a crash", async () => {
+  const t = await start({ brokerDeduplicationEnabled: true });
+  await t.admin.subscriptions.create("orders", "s");
+  const messages = [{ payload: "rest", sequenceId: 100 }];
+  await post(t, "topics/persistent/public/default/orders", { producerName: "job", messages });
+  await t.cluster.faults.broker(0).kill();
+  await t.cluster.faults.broker(0).restart();
+  await sendOnce(t, { data: "client", sequenceId: 1 }, "job");
+  expect(await stored(t)).toEqual(["rest", "client"]);
+});

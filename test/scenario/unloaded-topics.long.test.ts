@@ -109,13 +109,16 @@ describe.each(["an unload", "a crash"])("after %s", (how) => {
   });
 
   it("offloads by age, and deletes the copy on the bookies", async () => {
-    const { t, metric } = await unloaded({
+    const { t, metric, topics } = await unloaded({
       managedLedgerOffloadDriver: "filesystem",
       fileSystemURI: pathToFileURL(folder()).href,
       managedLedgerOffloadThresholdInSeconds: 3600,
     });
     expect(await metric("pulsar_storage_offloaded_size")).toEqual([0]);
-    await t.time.advance(6 * HOUR);
+    await t.time.advance(HOUR);
+    // The clock does not wait for the tiered storage.
+    await expect.poll(() => topics().holds(TOPIC)).toBe(false);
+    await t.time.advance(5 * HOUR);
     expect(t.cluster.bookies[0].bookie.storage.storedBytes).toBeLessThan(5000);
     expect((await metric("pulsar_storage_offloaded_size"))[0]).toBeGreaterThan(10_000);
   });
@@ -141,4 +144,58 @@ it("leaves a borrowed topic to a client that arrives meanwhile", async () => {
   const wasUnused = await topics().borrow(name, () => t.client.subscribe({ topic: TOPIC, subscription: "s" }));
   expect(wasUnused).toBe(false);
   expect(topics().get(TOPIC).subscriptions.get("s").consumers).toHaveLength(1);
+});
+
+it("does not count an outage of the metadata store as time without use", async () => {
+  const { t, metric, unload } = await start({ subscriptionExpirationTimeMinutes: 60 });
+  await unload();
+  await t.time.advance(30 * MINUTE);
+  {
+    using _ = t.cluster.faults.metadata.unavailable();
+    await t.time.advance(2 * HOUR);
+  }
+  await t.time.advance(20 * MINUTE);
+  expect(await metric("pulsar_subscriptions_count")).toEqual([1]);
+  await t.time.advance(20 * MINUTE);
+  expect(await metric("pulsar_subscriptions_count")).toEqual([0]);
+});
+
+it.each([0, 1])("continues while broker %i is paused", async (index) => {
+  const { t } = await start({ ttlDurationDefaultInSeconds: 600 }, { brokers: 2 });
+  await t.admin.topics.unload(TOPIC);
+  using _ = t.cluster.faults.broker(index).pause();
+  await t.time.advance(HOUR);
+  expect(t.cluster.bookies[0].bookie.storage.storedBytes).toBeLessThan(1000);
+});
+
+it("counts the inactivity of a topic from the end of its last subscription", async () => {
+  const { t, unload } = await start({
+    subscriptionExpirationTimeMinutes: 120,
+    brokerDeleteInactiveTopicsEnabled: true,
+    brokerDeleteInactiveTopicsMaxInactiveDurationSeconds: 7200,
+  });
+  await unload();
+  await t.time.advance(3.5 * HOUR);
+  expect(await t.admin.topics.list("public/default")).toEqual([TOPIC]);
+  await t.time.advance(HOUR);
+  expect(await t.admin.topics.list("public/default")).toEqual([]);
+});
+
+it("keeps a replicated subscription", async () => {
+  const { t, unload } = await start({ subscriptionExpirationTimeMinutes: 10 });
+  await (await t.client.subscribe({ topic: TOPIC, subscription: "standby", replicateSubscriptionState: true })).close();
+  await unload();
+  await t.time.advance(HOUR);
+  expect(await t.admin.subscriptions.list(TOPIC)).toEqual(["standby"]);
+});
+
+it("reports a topic ten seconds after its unload, and a terminated one after its last message", async () => {
+  const { t, metric, unload } = await start({ ttlDurationDefaultInSeconds: 600 });
+  await t.time.advance(1000);
+  await t.admin.topics.terminate(TOPIC);
+  await unload();
+  await t.time.advance(10_000);
+  expect(await metric("pulsar_subscription_back_log")).toEqual([10]);
+  await t.time.advance(HOUR);
+  expect(await metric("pulsar_storage_size")).toEqual([0]);
 });

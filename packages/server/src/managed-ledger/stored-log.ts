@@ -18,6 +18,8 @@ export interface StoredCursor {
   readonly backlogEntries: number;
   readonly lastActiveMs: number;
   readonly hasProperties: boolean;
+  /** Only the properties that the reader has asked for, because the others can be large. */
+  readonly properties: Readonly<Record<string, string>>;
 }
 
 /** What the metadata says about a managed ledger that is not open. */
@@ -27,19 +29,25 @@ export interface StoredLog {
   readonly cursors: readonly StoredCursor[];
   /** False if the last owner has not closed it. Only a takeover then finds its latest entries and acknowledgements. */
   readonly isComplete: boolean;
+  readonly isTerminated: boolean;
 }
 
 /**
  * Reads a managed ledger without taking it over, and without asking a bookie. Returns undefined if it does not exist.
  * Rejects with a `MetadataError`.
  */
-export async function readStoredLog(metadata: MetadataStore, name: string): Promise<StoredLog | undefined> {
+export async function readStoredLog(
+  metadata: MetadataStore,
+  name: string,
+  properties: readonly string[],
+): Promise<StoredLog | undefined> {
   const key = managedLedgerKey(name);
   const found = await metadata.get(key);
   if (found === undefined) return undefined;
   const list = new LedgerList();
   let isComplete = true;
-  for (const ledger of decodeJson<ManagedLedgerRecord>(found.value).ledgers) {
+  const { ledgers, terminatedAt } = decodeJson<ManagedLedgerRecord>(found.value);
+  for (const ledger of ledgers) {
     const end = ledger.closedAtMs === undefined ? await endOf(metadata, ledger.ledgerId) : ledger;
     isComplete &&= end !== undefined;
     const { entries, sizeBytes, closedAtMs } = end ?? ledger;
@@ -59,9 +67,11 @@ export async function readStoredLog(metadata: MetadataStore, name: string): Prom
       backlogEntries: acks.backlogEntries,
       lastActiveMs: record.lastActiveMs,
       hasProperties: Object.keys(record.properties).length > 0,
+      properties: Object.fromEntries(Object.entries(record.properties).filter(([key]) => properties.includes(key))),
     });
   }
-  return { list, cursors: cursors.toSorted((a, b) => comparePositions(a.markDeleted, b.markDeleted)), isComplete };
+  cursors.sort((a, b) => comparePositions(a.markDeleted, b.markDeleted));
+  return { list, cursors, isComplete, isTerminated: terminatedAt !== undefined };
 }
 
 /** Returns the final size of a ledger, or undefined if it is not closed. */

@@ -2,6 +2,7 @@ import { type MessageMetadata, type Schema, ServerError, type TopicName } from "
 import { BrokerError } from "../../broker/broker-error.ts";
 import { RateWait } from "../../broker/limits/rate-wait.ts";
 import { decodeSchemaVersion } from "../../broker/schemas/schema-info.ts";
+import { BORROWED_NAME } from "../../broker/topic/publishing/deduplication.ts";
 import type { Topic } from "../../broker/topic/topic.ts";
 import { inTurns } from "../../broker/turns/time-slices.ts";
 import type { AdminCall } from "../admin-call.ts";
@@ -143,6 +144,7 @@ function metadataOf(message: RequestMessage, producerName: string, nowMs: number
   const deliverAfterMs = integer("deliverAfterMs");
   return {
     producerName,
+    uuid: producerName === PRODUCER_NAME ? undefined : BORROWED_NAME,
     sequenceId: integer("sequenceId") ?? 0,
     publishTime: nowMs,
     properties: Object.entries(isRecord(properties) ? properties : {}).map(([k, v]) => ({ key: k, value: String(v) })),

@@ -29,18 +29,26 @@ export class Inactivity {
     this.#lastActiveMs = timeMs;
   }
 
+  /** Notes a use that may end before the next call of `isOver`. */
+  look(): void {
+    if (inactivityLimitMs(this.#options) === undefined) this.#lastActiveMs = this.#options.clock.monotonicMs();
+  }
+
   /** Returns whether the policies require that the topic is deleted now. Called regularly. */
   isOver(): boolean {
-    const { clock, policies, hasClients, hasSubscriptions, hasBacklog } = this.#options;
-    const { deleteWhileInactive, inactiveTopicDeleteMode, maxInactiveDurationSeconds } = policies();
-    const nowMs = clock.monotonicMs();
-    const keepsSubscriptions = inactiveTopicDeleteMode !== "delete_when_subscriptions_caught_up";
-    if (!deleteWhileInactive || hasClients() || (keepsSubscriptions ? hasSubscriptions() : hasBacklog())) {
-      this.#lastActiveMs = nowMs;
-      return false;
-    }
-    const retentionMinutes = this.#options.retentionMinutes?.() ?? 0;
-    if (retentionMinutes < 0) return false;
-    return nowMs - this.#lastActiveMs >= Math.max(maxInactiveDurationSeconds, retentionMinutes * 60) * 1000;
+    this.look();
+    const limitMs = inactivityLimitMs(this.#options);
+    return limitMs !== undefined && this.#options.clock.monotonicMs() - this.#lastActiveMs >= limitMs;
   }
+}
+
+/** Returns for how long a topic can stay as it is before it is deleted. Returns undefined if it counts as active. */
+export function inactivityLimitMs(topic: Omit<InactivityOptions, "clock">): number | undefined {
+  const { deleteWhileInactive, inactiveTopicDeleteMode, maxInactiveDurationSeconds } = topic.policies();
+  if (!deleteWhileInactive || topic.hasClients()) return undefined;
+  const keepsSubscriptions = inactiveTopicDeleteMode !== "delete_when_subscriptions_caught_up";
+  if (keepsSubscriptions ? topic.hasSubscriptions() : topic.hasBacklog()) return undefined;
+  const retentionMinutes = topic.retentionMinutes?.() ?? 0;
+  if (retentionMinutes < 0) return Number.POSITIVE_INFINITY;
+  return Math.max(maxInactiveDurationSeconds, retentionMinutes * 60) * 1000;
 }

@@ -82,7 +82,7 @@ export interface BrokerSettings
   brokerDeduplicationEntriesInterval: number;
   /** Seconds between two snapshots of the deduplication state. Default: 120. */
   brokerDeduplicationSnapshotIntervalSeconds: number;
-  /** Maximum number of producers per topic whose last sequence id is remembered. Default: 10,000. */
+  /** Number of producers per topic above which deduplication forgets disconnected ones. Default: 10,000. */
   brokerDeduplicationMaxNumberOfProducers: number;
   /** Minutes after which deduplication forgets the last sequence id of a disconnected producer. Default: 360. */
   brokerDeduplicationProducerInactivityTimeoutMinutes: number;

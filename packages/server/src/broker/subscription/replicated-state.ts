@@ -2,7 +2,7 @@ import { COMPACTED_PROGRESS } from "@pulsewire/protocol";
 import type { ManagedCursor } from "../../managed-ledger/index.ts";
 
 /** The property of a cursor whose subscription has the same position in all clusters. */
-const REPLICATED = "pulsar.replicated.subscription";
+export const REPLICATED = "pulsar.replicated.subscription";
 
 type Properties = Readonly<Record<string, string>>;
 

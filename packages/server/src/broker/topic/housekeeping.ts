@@ -1,6 +1,7 @@
 import { COMPACTION_CURSOR } from "@pulsewire/protocol";
-import { comparePositions } from "../../managed-ledger/index.ts";
+import { comparePositions, type ManagedCursor } from "../../managed-ledger/index.ts";
 import { Inactivity } from "../limits/inactivity.ts";
+import { isReplicated } from "../subscription/replicated-state.ts";
 import type { AttachedFeatures } from "./attached-features.ts";
 import type { Publisher } from "./publishing/publisher.ts";
 import { retriedLater } from "./retried-later.ts";
@@ -50,7 +51,6 @@ export class TopicHousekeeping {
   wasUnusedFor(ms: number): void {
     this.#watchedSinceMs -= ms;
     this.#lastSnapshotMs -= ms;
-    this.inactivity.usedAt(this.#watchedSinceMs);
   }
 
   producerLeft(name: string): void {
@@ -123,8 +123,7 @@ export class TopicHousekeeping {
     if (!topic.isOpen || minutes <= 0 || context.clock.monotonicMs() - this.#watchedSinceMs < minutes * 60_000) return;
     const before = context.clock.now() - minutes * 60_000;
     const expired = [...subscriptions.byName].filter(
-      ([name, { cursor, consumers }]) =>
-        name !== COMPACTION_CURSOR && cursor.durable && consumers.length === 0 && cursor.lastActiveMs < before,
+      ([, { cursor, consumers }]) => cursor.durable && consumers.length === 0 && isExpired(cursor, before),
     );
     await Promise.all(expired.map(([name]) => subscriptions.delete(name)));
   }
@@ -132,4 +131,12 @@ export class TopicHousekeeping {
   get #isConsumed(): boolean {
     return this.#options.topic.backlogHolders().every(({ cursor }) => cursor.backlogEntries === 0);
   }
+}
+
+/** Returns whether a subscription without consumers has expired. A replicated one can have consumers in another cluster. */
+export function isExpired(
+  cursor: Pick<ManagedCursor, "name" | "properties" | "lastActiveMs">,
+  beforeMs: number,
+): boolean {
+  return cursor.name !== COMPACTION_CURSOR && !isReplicated(cursor) && cursor.lastActiveMs < beforeMs;
 }

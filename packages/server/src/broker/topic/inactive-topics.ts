@@ -1,6 +1,6 @@
 import { isSystemTopic, TopicName } from "@pulsewire/protocol";
 import type { Clock, Timer } from "@pulsewire/runtime";
-import { Inactivity } from "../limits/inactivity.ts";
+import { inactivityLimitMs } from "../limits/inactivity.ts";
 import type { Resources } from "../resources/resources.ts";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
 import { inTurns } from "../turns/time-slices.ts";
@@ -46,18 +46,16 @@ export async function deleteIfInactive(broker: TopicOwner, topic: Topic): Promis
   await deletePartitionedTopic(broker, topic.name);
 }
 
-/** Returns whether `deleteIfInactive` may delete a topic once it is loaded. */
-export function mayBeInactive({ name, policies, log, subscriptions, unusedMs }: UnloadedTopic): boolean {
-  const inactivity = new Inactivity({
-    clock: { monotonicMs: () => unusedMs },
+/** Returns for how long a topic can stay unloaded before `deleteIfInactive` deletes it, or undefined if it is needed. */
+export function unloadedLimitMs({ name, policies, log, subscriptions }: UnloadedTopic): number | undefined {
+  if (isPermanent(name)) return undefined;
+  return inactivityLimitMs({
     policies: () => policies.inactiveTopics,
     hasClients: () => policies.shadowTopics.length > 0,
     hasSubscriptions: () => subscriptions.length > 0,
     hasBacklog: () => subscriptions.some(({ backlogEntries }) => backlogEntries > 0),
     retentionMinutes: () => (log.list.entryCount === 0 ? 0 : policies.retention.retentionTimeInMinutes),
   });
-  inactivity.usedAt(0);
-  return inactivity.isOver() && !isPermanent(name);
 }
 
 function isPermanent(name: TopicName): boolean {

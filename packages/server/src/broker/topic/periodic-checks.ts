@@ -1,8 +1,8 @@
-import { COMPACTION_CURSOR } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/runtime";
 import { hasLedgersToRelease, type StoredCursor } from "../../managed-ledger/stored-log.ts";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
 import { inTurns } from "../turns/time-slices.ts";
+import { isExpired } from "./housekeeping.ts";
 import { ledgerOptionsOf } from "./ledger-options.ts";
 import type { PersistentTopic } from "./persistent-topic.ts";
 import { DEDUPLICATION_CURSOR } from "./publishing/deduplication.ts";
@@ -46,9 +46,9 @@ export function periodicChecks(
       run: (topic) => topic.housekeeping.expireSubscriptions(),
       isDue: ({ policies, subscriptions, unusedMs }) => {
         const limitMs = policies.subscriptionExpirationMinutes * 60_000;
-        const isExpired = ({ name, lastActiveMs }: StoredCursor): boolean =>
-          name !== COMPACTION_CURSOR && clock.now() - lastActiveMs > limitMs;
-        return limitMs > 0 && unusedMs >= limitMs && subscriptions.some(isExpired);
+        return (
+          limitMs > 0 && unusedMs >= limitMs && subscriptions.some((cursor) => isExpired(cursor, clock.now() - limitMs))
+        );
       },
     },
     {

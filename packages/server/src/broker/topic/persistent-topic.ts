@@ -266,6 +266,7 @@ export class PersistentTopic implements Topic, FeatureHost {
   }
 
   removeConsumer(subscription: string, consumer: BrokerConsumer): void {
+    this.inactivity.look();
     consumer.close();
     this.#subscriptions.consumerRemoved(subscription).catch(retriedLater);
   }
@@ -389,7 +390,9 @@ export class PersistentTopic implements Topic, FeatureHost {
 
   /** Applies the policies that have stored state. Deduplication comes first, because a feature can terminate the log. */
   async #applyPolicies(): Promise<void> {
-    await this.#publisher.configureDeduplication(this.#policies.deduplicationEnabled, this.#context.settings);
+    await this.#publisher.configureDeduplication(this.#policies.deduplicationEnabled, this.#context.settings, (name) =>
+      this.producers.has(name),
+    );
     await this.features.applyPolicies();
   }
 

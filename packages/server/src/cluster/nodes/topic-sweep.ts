@@ -5,8 +5,9 @@ import { BrokerError } from "../../broker/broker-error.ts";
 import { ownerOf } from "../../broker/ownership/owner-of.ts";
 import { managedLedgerName, paths, topicOfLedger } from "../../broker/resources/names.ts";
 import { type PolicySource, readPolicies } from "../../broker/resources/policy-source.ts";
+import { REPLICATED } from "../../broker/subscription/replicated-state.ts";
 import { isForeign } from "../../broker/topic/foreign-namespace.ts";
-import { deleteIfInactive, mayBeInactive } from "../../broker/topic/inactive-topics.ts";
+import { deleteIfInactive, unloadedLimitMs } from "../../broker/topic/inactive-topics.ts";
 import { type PeriodicCheck, runCheck } from "../../broker/topic/periodic-checks.ts";
 import type { PersistentTopic } from "../../broker/topic/persistent-topic.ts";
 import type { UnloadedTopic } from "../../broker/topic/topic-feature.ts";
@@ -21,10 +22,9 @@ import type { UnloadedSample } from "../../metrics/series/storage-series.ts";
 const PACE_MS = { first: 500, step: 10_000, pass: 60_000 };
 /** The topics that the sweep reads and loads for each second that has passed. */
 const PER_SECOND = { reads: 40, visits: 1 };
-/** Number of visits that can be in progress. A further one only starts if the others have outlasted a step. */
-const VISITS_MAX = 4;
-/** The time between two visits of a topic, in ms. It doubles with each visit after which a check is still due. */
+/** The time between two visits of a topic, in ms. It doubles with each visit that leaves a check due, or never ends. */
 const REST_MS = { min: 2 * 60_000, max: 6 * 60 * 60_000 };
+const TOPIC_KEY = new RegExp(`^${MANAGED_LEDGERS_KEY}/([^/]+/[^/]+)/persistent/([^/]+)$`);
 
 export interface TopicSweepOptions extends PolicySource {
   clock: Clock;
@@ -39,8 +39,10 @@ interface KnownTopic extends UnloadedSample {
   writeQuorum: number;
   /** When the oldest unacknowledged message was published, or an estimate, in ms since 1970. */
   oldestMs: number | undefined;
-  /** This and `nextVisitMs` are times of the monotonic clock. */
+  /** Since when no client has used the topic, and since when it has counted as inactive, in the time of `#servedMs`. */
   unusedSinceMs: number;
+  inactiveSinceMs: number;
+  /** A time of the monotonic clock. */
   nextVisitMs: number;
   restMs: number;
 }
@@ -54,12 +56,20 @@ export class TopicSweep implements Disposable {
   /** By the key of the topic's list of ledgers, which changes with each load. */
   readonly #known = new Map<string, KnownTopic>();
   readonly #due = new Set<KnownTopic>();
+  /** The topics to read as soon as they are unloaded, by key. */
+  readonly #changed = new Map<string, TopicName>();
   readonly #watch: Disposable;
   /** What is left of the reads and visits that the past time allows. */
   readonly #allowed = { reads: 0, visits: 0 };
   #pass: AsyncIterator<TopicName> | undefined;
   #nextPassMs = 0;
   #steppedMs: number;
+  /** The brokers that were registered at the last step. Empty during an outage of the metadata store. */
+  #serving: readonly Broker[] = [];
+  /** The time in which clients could load topics. In an outage, they cannot show that they still use one. */
+  #servedMs = 0;
+  /** The step up to which `#servedMs` has counted. */
+  #countedMs = 0;
   #isReading = false;
   #visiting = 0;
   /** Undefined after the sweep has ended. */
@@ -75,7 +85,10 @@ export class TopicSweep implements Disposable {
 
   /** Returns the unloaded topics that the sweep has read. Omits shadow topics, whose sources have their entries. */
   samples(): UnloadedSample[] {
-    return [...this.#known.values()].filter(({ name, log }) => log.list.slots.length > 0 && !this.#isHeld(name));
+    const brokers = this.#options.brokers();
+    return [...this.#known.values()].filter(
+      ({ name, log }) => (log.list.slots.length > 0 || log.isTerminated) && !isHeld(name, brokers),
+    );
   }
 
   [Symbol.dispose](): void {
@@ -85,7 +98,7 @@ export class TopicSweep implements Disposable {
   }
 
   #step(): void {
-    const { clock, brokers } = this.#options;
+    const { clock } = this.#options;
     this.#timer = clock.setTimer(PACE_MS.step, () => this.#step(), { recurring: true });
     const seconds = (clock.monotonicMs() - this.#steppedMs) / 1000;
     this.#steppedMs = clock.monotonicMs();
@@ -94,43 +107,65 @@ export class TopicSweep implements Disposable {
     for (const kind of ["reads", "visits"] as const) {
       this.#allowed[kind] = (isAtWork ? Math.max(0, this.#allowed[kind]) : 0) + seconds * PER_SECOND[kind];
     }
-    // Without a broker, clients cannot show that they still use a topic.
-    if (brokers().length === 0) for (const key of this.#known.keys()) this.#forget(key);
-    else void this.#readOn().then(() => this.#visitDue());
+    if (!this.#isReading) void this.#work();
   }
 
-  /** Continues the pass over all topics. Never rejects. */
-  async #readOn(): Promise<void> {
-    if (this.#isReading || (this.#pass === undefined && this.#steppedMs < this.#nextPassMs)) return;
-    if (this.#pass === undefined) this.#nextPassMs = this.#steppedMs + PACE_MS.pass;
-    this.#pass ??= storedTopics(this.#options);
+  /** Never rejects. */
+  async #work(): Promise<void> {
     this.#isReading = true;
+    await this.#findBrokers();
     const slices = new TimeSlices(this.#options.clock);
-    while (this.#pass !== undefined && this.#timer !== undefined && this.#allowed.reads-- > 0) {
-      try {
-        const next = await this.#pass.next();
-        if (next.done) this.#pass = undefined;
-        else await this.#look(next.value);
-      } catch (error) {
-        this.#report(error);
+    try {
+      for await (const name of this.#serving.length > 0 ? this.#topicsToRead() : []) {
+        await this.#look(name).catch((error: unknown) => this.#report(error));
+        if (this.#timer === undefined || --this.#allowed.reads <= 0) break;
+        if (slices.over) await slices.pause();
       }
-      if (slices.over) await slices.pause();
+    } catch (error) {
+      this.#report(error);
     }
     this.#isReading = false;
+    await this.#visitDue();
+  }
+
+  async #findBrokers(): Promise<void> {
+    const { metadata, brokers } = this.#options;
+    // The log reports an outage of the metadata store.
+    const registered = await metadata.children(paths.brokers).catch((): string[] => []);
+    const serving = brokers().filter(({ urls }) => registered.includes(urls.brokerId));
+    if (serving.length > 0 && this.#serving.length > 0) this.#servedMs += this.#steppedMs - this.#countedMs;
+    this.#countedMs = this.#steppedMs;
+    this.#serving = serving;
+  }
+
+  /** Yields the topics that have just been unloaded, and then continues the pass over all topics. */
+  async *#topicsToRead(): AsyncGenerator<TopicName> {
+    for (const [key, name] of this.#changed) {
+      if (isHeld(name, this.#serving)) continue;
+      this.#changed.delete(key);
+      yield name;
+    }
+    if (this.#pass === undefined) {
+      if (this.#steppedMs < this.#nextPassMs) return;
+      this.#nextPassMs = this.#steppedMs + PACE_MS.pass;
+      this.#pass = storedTopics(this.#options);
+    }
+    for (let next = await this.#pass.next(); !next.done; next = await this.#pass.next()) yield next.value;
+    this.#pass = undefined;
   }
 
   async #look(name: TopicName): Promise<void> {
-    if (this.#isHeld(name)) return;
+    if (isHeld(name, this.#serving) || isTransactionLog(name.toString())) return;
     const known = this.#known.get(paths.ledger(name)) ?? (await this.#read(name));
     if (known !== undefined && known.nextVisitMs <= this.#steppedMs && (await this.#isDue(known))) this.#due.add(known);
   }
 
   /** Returns undefined if the topic has been deleted or loaded. */
   async #read(name: TopicName): Promise<KnownTopic | undefined> {
-    const { metadata, clock, brokers } = this.#options;
-    const log = await readStoredLog(metadata, managedLedgerName(name));
+    const { metadata, brokers } = this.#options;
+    const log = await readStoredLog(metadata, managedLedgerName(name), [REPLICATED]);
     const topics = brokers()[0]?.topics;
-    if (log === undefined || topics === undefined || this.#isHeld(name)) return undefined;
+    if (log === undefined || topics === undefined || isHeld(name, this.#serving)) return undefined;
     const subscriptions = log.cursors.filter((cursor) => !topics.reserves(cursor.name));
     const slowest = subscriptions.find(canExpire);
     const known: KnownTopic = {
@@ -139,7 +174,8 @@ export class TopicSweep implements Disposable {
       subscriptions,
       writeQuorum: 0,
       oldestMs: slowest && log.list.get(log.list.next(slowest.markDeleted).ledgerId)?.createdMs,
-      unusedSinceMs: clock.monotonicMs(),
+      unusedSinceMs: this.#servedMs,
+      inactiveSinceMs: this.#servedMs,
       nextVisitMs: 0,
       restMs: REST_MS.min,
     };
@@ -155,25 +191,30 @@ export class TopicSweep implements Disposable {
     known.writeQuorum = policies.writeQuorum;
     // Brokers refuse to load a topic that another cluster serves.
     if (policies.migratedTo !== undefined || isForeign(policies.replicationClusters, clusterName)) return false;
-    const unusedMs = clock.monotonicMs() - known.unusedSinceMs;
+    const unusedMs = this.#servedMs - known.unusedSinceMs;
     const backlogAgeMs = oldestMs === undefined ? 0 : clock.now() - oldestMs;
     const topic: UnloadedTopic = { name, policies, log, subscriptions, unusedMs, backlogAgeMs };
-    if (checksAfter(unusedMs, brokers()[0]).some((check) => check.isDue(topic))) return true;
-    return unusedMs >= settings.brokerDeleteInactiveTopicsFrequencySeconds * 1000 && mayBeInactive(topic);
+    const limitMs = unloadedLimitMs(topic);
+    const periodMs = settings.brokerDeleteInactiveTopicsFrequencySeconds * 1000;
+    if (limitMs === undefined) known.inactiveSinceMs = this.#servedMs;
+    else if (this.#servedMs - known.inactiveSinceMs >= Math.max(limitMs, periodMs)) return true;
+    return checksAfter(unusedMs, brokers()[0]).some((check) => check.isDue(topic));
   }
 
-  /** Never rejects. */
+  /** Each step calls this, so a visit that waits for a paused broker delays no other. Never rejects. */
   async #visitDue(): Promise<void> {
-    if (this.#visiting === VISITS_MAX) return;
     const { clock } = this.#options;
     this.#visiting++;
     for (const known of this.#due) {
-      if (this.#timer === undefined || this.#allowed.visits-- <= 0) break;
+      if (this.#timer === undefined || this.#serving.length === 0 || this.#allowed.visits-- <= 0) break;
       this.#due.delete(known);
       known.nextVisitMs = clock.monotonicMs() + known.restMs;
+      known.restMs = Math.min(2 * known.restMs, REST_MS.max);
       await this.#visit(known).catch((error: unknown) => {
         // Clients cannot use a topic that does not load.
-        known.unusedSinceMs = clock.monotonicMs();
+        known.unusedSinceMs = this.#servedMs;
+        known.inactiveSinceMs = this.#servedMs;
+        known.restMs = REST_MS.min;
         this.#report(error);
       });
     }
@@ -181,15 +222,17 @@ export class TopicSweep implements Disposable {
   }
 
   async #visit(before: KnownTopic): Promise<void> {
-    const { clock, brokers } = this.#options;
-    const { name, unusedSinceMs } = before;
-    const [first] = brokers();
+    const { clock } = this.#options;
+    const { name, unusedSinceMs, inactiveSinceMs } = before;
+    const [first] = this.#serving;
     const owner = await first?.calls.answerTo(ownerOf(first, name, false));
     if (owner === undefined || this.#known.get(paths.ledger(name)) !== before) return;
-    const unusedMs = clock.monotonicMs() - unusedSinceMs;
+    const unusedMs = this.#servedMs - unusedSinceMs;
     let oldestMs: number | undefined;
     const visit = owner.topics.borrow(name, async (topic, isUnused) => {
       topic.housekeeping.wasUnusedFor(unusedMs);
+      topic.inactivity.usedAt(clock.monotonicMs() - (this.#servedMs - inactiveSinceMs));
+      topic.inactivity.look();
       for (const check of checksAfter(unusedMs, owner)) await runCheck(check, topic, (error) => this.#report(error));
       oldestMs = await oldestBacklogMs(topic);
       if (isUnused()) await deleteIfInactive(owner, topic);
@@ -197,19 +240,18 @@ export class TopicSweep implements Disposable {
     const after = (await owner.calls.answerTo(visit)) ? await this.#read(name) : undefined;
     if (after === undefined) return;
     after.unusedSinceMs = unusedSinceMs;
+    after.inactiveSinceMs = inactiveSinceMs;
     after.oldestMs = oldestMs ?? after.oldestMs;
-    if (await this.#isDue(after)) after.restMs = Math.min(2 * before.restMs, REST_MS.max);
+    if (await this.#isDue(after)) after.restMs = before.restMs;
     after.nextVisitMs = clock.monotonicMs() + after.restMs;
-  }
-
-  #isHeld(name: TopicName): boolean {
-    return this.#options.brokers().some(({ topics }) => topics.holds(name.toString()));
   }
 
   #forget(key: string): void {
     const known = this.#known.get(key);
     if (known !== undefined) this.#due.delete(known);
     this.#known.delete(key);
+    const [, namespace, encoded] = TOPIC_KEY.exec(key) ?? [];
+    if (namespace !== undefined && encoded !== undefined) this.#changed.set(key, topicOfLedger(namespace, encoded));
   }
 
   /** Reports an error, unless the topic has only moved or has been deleted. A later pass tries again. */
@@ -218,6 +260,10 @@ export class TopicSweep implements Disposable {
     if (this.#timer === undefined || code === ServerError.ServiceNotReady || code === ServerError.TopicNotFound) return;
     this.#options.onError(error);
   }
+}
+
+function isHeld(name: TopicName, brokers: readonly Broker[]): boolean {
+  return brokers.some(({ topics }) => topics.holds(name.toString()));
 }
 
 /** Returns the checks that a loaded topic would have had within this time. */
@@ -240,10 +286,7 @@ async function oldestBacklogMs({ ledger, subscriptions, isOpen }: PersistentTopi
 async function* storedTopics({ resources, metadata }: TopicSweepOptions): AsyncGenerator<TopicName> {
   for (const tenant of await resources.tenants.list()) {
     for (const namespace of await resources.namespaces.list(tenant)) {
-      for (const encoded of await metadata.children(paths.ledgers(namespace))) {
-        const topic = topicOfLedger(namespace, encoded);
-        if (!isTransactionLog(topic.toString())) yield topic;
-      }
+      for (const encoded of await metadata.children(paths.ledgers(namespace))) yield topicOfLedger(namespace, encoded);
       for (const encoded of await metadata.children(paths.scalableTopics(namespace))) {
         for (const name of await resources.topics.segments(topicOfLedger(namespace, encoded)))
           yield TopicName.parse(name);

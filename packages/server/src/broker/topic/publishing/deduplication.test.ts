@@ -7,7 +7,13 @@ import { orderOf } from "./deduplication-ids.ts";
 import { replicatorProducerName } from "./remote-producer.ts";
 
 const open = (ledger: ManagedLedger) =>
-  Deduplication.open({ ledger, clusterName: "east", entriesInterval: 1000, producersMax: 10 });
+  Deduplication.open({
+    ledger,
+    clusterName: "east",
+    entriesInterval: 1000,
+    producersMax: 10,
+    isConnected: () => false,
+  });
 
 it("recognizes the very first message of another cluster after the topic was loaded again", async () => {
   const fixture = await StorageFixture.start();

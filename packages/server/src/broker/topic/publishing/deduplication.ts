@@ -7,6 +7,12 @@ import { replicatorProducerName, sourceClusterOf } from "./remote-producer.ts";
 /** The cursor that stores the snapshots. */
 export const DEDUPLICATION_CURSOR = "pulsar.dedup";
 
+/**
+ * The `uuid` of a message that carries the name of another producer, whose sequence ids it must not affect. Clients read
+ * this field only in chunks.
+ */
+export const BORROWED_NAME = "borrowed-name";
+
 /** The result of checking a message. */
 export type DeduplicationVerdict =
   | "new"
@@ -21,7 +27,9 @@ export interface DeduplicationOptions {
   clusterName: string;
   /** Number of entries between two snapshots. */
   entriesInterval: number;
+  /** Connected producers and replicators are remembered beyond this number. */
   producersMax: number;
+  isConnected(producerName: string): boolean;
 }
 
 /**
@@ -77,7 +85,9 @@ export class Deduplication {
 
   /** Called when an entry is stored. */
   persisted(producerName: string, highestSequenceId: Int64): void {
+    const { size } = this.#persisted;
     this.#remember(producerName, highestSequenceId);
+    if (this.#persisted.size > size) this.#limitProducers();
     this.#entriesSinceSnapshot++;
   }
 
@@ -148,9 +158,14 @@ export class Deduplication {
     // producer is always the first, and is removed first.
     this.#persisted.delete(producerName);
     this.#persisted.set(producerName, sequenceId);
-    if (this.#persisted.size <= this.#options.producersMax) return;
-    const [oldest] = this.#persisted.keys();
-    if (oldest !== undefined) this.#forget(oldest);
+  }
+
+  #limitProducers(): void {
+    const { producersMax, isConnected } = this.#options;
+    for (const name of this.#persisted.keys()) {
+      if (this.#persisted.size <= producersMax) return;
+      if (!isConnected(name) && sourceClusterOf(name) === undefined) this.#forget(name);
+    }
   }
 
   #forget(producerName: string): void {
@@ -172,7 +187,12 @@ export class Deduplication {
     // The order of the very first message of a cluster is 0.
     if (replicatedFrom && source !== undefined)
       this.#remember(replicatorProducerName(replicatedFrom, this.#options.clusterName), source);
-    else if (!replicatedFrom && metadata.markerType === undefined && isLastChunk(metadata)) {
+    else if (
+      !replicatedFrom &&
+      metadata.markerType === undefined &&
+      metadata.uuid !== BORROWED_NAME &&
+      isLastChunk(metadata)
+    ) {
       this.#remember(metadata.producerName, highestOf(metadata));
     }
     this.#entriesSinceSnapshot++;

@@ -73,7 +73,11 @@ export class Publisher {
   }
 
   /** Enables or disables deduplication. */
-  async configureDeduplication(enabled: boolean, settings: DeduplicationSettings): Promise<void> {
+  async configureDeduplication(
+    enabled: boolean,
+    settings: DeduplicationSettings,
+    isConnected: (producerName: string) => boolean,
+  ): Promise<void> {
     const isWritable = this.#ledger.terminatedAt === undefined && !this.#ledger.readOnly;
     if (enabled && isWritable && this.#deduplication === undefined) {
       this.#deduplication = await Deduplication.open({
@@ -81,6 +85,7 @@ export class Publisher {
         clusterName: this.#clusterName,
         entriesInterval: settings.brokerDeduplicationEntriesInterval,
         producersMax: settings.brokerDeduplicationMaxNumberOfProducers,
+        isConnected,
       });
     } else if ((!enabled || this.#deduplication === undefined) && this.#ledger.cursors.has(DEDUPLICATION_CURSOR)) {
       // Also delete the cursor of a terminated topic, where it would keep the last ledger forever.
