@@ -258,6 +258,16 @@ describe("a journal directory", { timeout: 60_000 }, () => {
     expect(String(errors)).toContain("the folder is missing");
   });
 
+  it("can be replaced after a clean stop, as the error advises", async () => {
+    await fill({ journal: "journal" });
+    remove("journal");
+    mkdirSync(at("journal/pulsewire-standalone/bookies"), { recursive: true });
+    const { message } = await start({ journal: "journal" }).catch((error) => error);
+    writeFileSync(/the empty file (.*) instead/.exec(message)[1], "");
+    await using cluster = await start({ journal: "journal" });
+    expect(JSON.stringify(await cluster.exportTopics(["orders"]))).toContain("42 apples");
+  });
+
   it("is locked against a copy of the data directory", async () => {
     await using _cluster = await start({ bookies: 1, journal: "journal" });
     copy("data", "copy");

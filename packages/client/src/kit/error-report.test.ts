@@ -68,6 +68,7 @@ describe("an error report", () => {
   it.each([
     'password authentication failed for user "app"',
     "invalid token: expired",
+    'invalid token: "exp" claim timestamp check failed',
     "the bearer token is missing",
     "persistent://public/default/reset-password: closed",
     "http://localhost:5173/@fs/app.js",

@@ -10,7 +10,7 @@ const CREDENTIALS: readonly RegExp[] = [
   /(:\/\/)(?:[^\s/:@]*:(?!\d+\/)[^\s"]{0,500}|[^\s/:@]+)(?=@)/g,
   /()-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*-----|$)/gs,
   /()\beyJ[\w-]{8,}(?:\.[\w-]*)*/g,
-  new RegExp(String.raw`(${ANY_SECRET}\\?["']? ?[:=] ?\\?(["']))(?:\\.|(?!\2).)*`, "gi"),
+  new RegExp(String.raw`(${ANY_SECRET}\\?["']? ?[:=] ?\\?(["']))(?![a-z]{3}" claim)(?:\\.|(?!\2).)*`, "gi"),
   /((?:authorization|cookie)[:=] ?)(?:(?:bearer|basic|token) \S+|[\w.-]+=(?:; |\S)*)/gi,
   /(\b(?:[Bb]earer|Basic) )(?![a-z]{1,14}(?:[\s,:]|$))[\w.~+/=-]+/g,
   new RegExp(String.raw`((?:${ANY_SECRET}|[?&](?:key|sig))=)[^\s&;"'\\]+`, "gi"),

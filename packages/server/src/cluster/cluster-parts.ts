@@ -342,7 +342,7 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
     recovery,
     authorizer: base.authorizer,
     shutDownBroker: (brokerId) => shutdown.start(brokerId),
-    backUp: (to) => backUp(folder, to),
+    backUp: (to) => backUp(base, to),
     fallback: options.http,
     control: options.controlRequests,
     pitfalls: base.pitfalls,
@@ -371,10 +371,13 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
   };
 }
 
-export async function backUp(folder: DataFolder | undefined, to: string): Promise<BackupReport> {
+export async function backUp({ folder, log }: Pick<Base, "folder" | "log">, to: string): Promise<BackupReport> {
   if (typeof to !== "string" || to === "") throw new TypeError(`backUp needs the path of a folder, not ${String(to)}`);
   if (folder === undefined) throw new StorageError("Unreadable", "the cluster has no data directory to back up");
-  return folder.backUp(to);
+  return folder.backUp(to).catch((error: Error) => {
+    log?.limited("error", "backup", `A backup failed: ${error.message}`);
+    throw error;
+  });
 }
 
 /** Starts the brokers. Closes the cluster if a broker cannot be started. */

@@ -227,7 +227,7 @@ export class RunningCluster implements Cluster {
 
   /** See `Cluster.backUp`. */
   backUp(folder: string): Promise<BackupReport> {
-    return backUp(this.#parts.folder, folder);
+    return backUp(this.#parts, folder);
   }
 
   get recovery(): RecoveryControl {

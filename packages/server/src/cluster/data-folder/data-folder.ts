@@ -181,12 +181,15 @@ export class DataFolder {
     return this.#writeMembers();
   }
 
-  /** Removes a new bookie that could not start, and so has stored no entry. */
-  async discardPlace(place: number): Promise<void> {
-    const wasOpened = this.#storages.has(place);
-    await this.#removePlace(place);
-    if (!wasOpened) return;
-    for (const root of [this.#journals, this.#options]) if (root) await removeAll(`${root.path}/bookies/${place}`);
+  /** Removes a new bookie that could not start, and so has stored no entry. Keeps a folder with foreign files. */
+  async discardPlace(place: number, cause: unknown): Promise<void> {
+    const isForeign = cause instanceof StorageError && cause.code === "Foreign";
+    try {
+      for (const root of isForeign ? [] : [this.#journals, this.#options])
+        if (root) await removeAll(`${root.path}/bookies/${place}`);
+    } finally {
+      await this.#removePlace(place);
+    }
   }
 
   #removePlace(place: number): Promise<void> {

@@ -73,7 +73,8 @@ async function locate(choice: JournalChoice): Promise<JournalLocation> {
     const isOwn = record.data !== undefined && (await isSame(record.data, choice.path));
     return { record, current: hasOriginal && isOwn ? original : wanted, wanted };
   }
-  if (wanted?.id !== undefined && wanted.id !== record.copyId) {
+  const lacksMarker = wanted?.id === "" && wanted.path === record.journal;
+  if (wanted?.id !== undefined && wanted.id !== record.copyId && !lacksMarker) {
     throw new StorageError(
       "Foreign",
       `the journals in ${wanted.path} belong to another cluster, or to an older or newer copy of ${choice.path}. ` +
@@ -98,14 +99,15 @@ async function isBelow(path: string, folder: string): Promise<boolean> {
 /** Same as `findJournals`, but also rejects if the journals or the setting are missing. */
 export async function requireJournals(choice: JournalChoice): Promise<JournalLocation> {
   const location = await findJournals(choice);
-  const { journal } = location.record;
+  const { journal, journalId } = location.record;
   if (journal === undefined) return location;
   const directory = absolutePath(`${journal}/..`);
   if (location.current === undefined) {
     throw new StorageError(
       "Unreadable",
       `the journal directory ${directory} is missing, or lacks the journals of ${choice.path}. ` +
-        "Mount it, or set journalDirectory to its new path. If it is lost, restore a backup",
+        "Mount it, or set journalDirectory to its new path. If it is lost, restore a backup. " +
+        `If the server has stopped cleanly, you can create the empty file ${journal}/${OWNER}${journalId} instead`,
     );
   }
   if (choice.journalDirectory !== undefined) return location;

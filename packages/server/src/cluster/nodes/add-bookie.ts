@@ -18,7 +18,7 @@ export async function addBookie(
     bookies.push(node);
     return node;
   } catch (error) {
-    await folder?.discardPlace(place).catch((failure: unknown) => options.onError?.(failure));
+    await folder?.discardPlace(place, error).catch((failure: unknown) => options.onError?.(failure));
     throw error;
   }
 }
