@@ -166,3 +166,15 @@ it("keeps the messages of a producer whose name a REST request has used before a
   await sendOnce(t, { data: "client", sequenceId: 1 }, "job");
   expect(await stored(t)).toEqual(["rest", "client"]);
 });
+
+it("keeps a subscription that became due to expire during an outage of the metadata store", async () => {
+  const t = await start({ subscriptionExpirationTimeMinutes: 60 });
+  await t.admin.subscriptions.create("orders", "s");
+  await sendOnce(t, "order");
+  {
+    using _ = t.cluster.faults.metadata.unavailable();
+    await t.time.advance(90 * MINUTE);
+  }
+  await t.time.advance(10 * MINUTE);
+  expect((await t.admin.topics.stats("orders")).subscriptions.s.msgBacklog).toBe(1);
+});

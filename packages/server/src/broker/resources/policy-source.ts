@@ -32,7 +32,8 @@ export async function readPolicies(source: PolicySource, topic: TopicName): Prom
     resources.migratedTo(clusterName, topic.namespace),
   ]);
   const combined = effectivePolicies(settings, namespace, own, clusterName);
-  const policies = { ...(topic.namespace === SYSTEM_NAMESPACE ? withAutoCreation(combined) : combined), migratedTo };
+  const policies = topic.namespace === SYSTEM_NAMESPACE ? withAutoCreation(combined) : combined;
+  policies.migratedTo = migratedTo;
   // Like Pulsar, do not replicate scalable topics.
   if (topic.domain === "segment") policies.replicationClusters = [clusterName];
   const group = namespace?.resource_group_name;

@@ -12,7 +12,7 @@ import type { FeatureHost } from "./topic-feature.ts";
 
 export interface TopicHousekeepingOptions {
   topic: FeatureHost & Pick<Topic, "producers"> & { readonly features: AttachedFeatures };
-  context: Pick<TopicContext, "clock" | "settings" | "storageFull">;
+  context: Pick<TopicContext, "clock" | "settings" | "storageFull" | "resources">;
   publisher: Publisher;
   subscriptions: Subscriptions;
 }
@@ -122,10 +122,17 @@ export class TopicHousekeeping {
     const { subscriptionExpirationMinutes: minutes } = topic.policies;
     if (!topic.isOpen || minutes <= 0 || context.clock.monotonicMs() - this.#watchedSinceMs < minutes * 60_000) return;
     const before = context.clock.now() - minutes * 60_000;
-    const expired = [...subscriptions.byName].filter(
-      ([, { cursor, consumers }]) => cursor.durable && consumers.length === 0 && isExpired(cursor, before),
-    );
-    await Promise.all(expired.map(([name]) => subscriptions.delete(name)));
+    const expired = (): string[] =>
+      [...subscriptions.byName]
+        .filter(([, { cursor, consumers }]) => cursor.durable && consumers.length === 0 && isExpired(cursor, before))
+        .map(([name]) => name);
+    if (expired().length === 0) return;
+    await context.resources.namespaces.get(topic.name.namespace).catch((error: unknown) => {
+      // Consumers cannot connect during an outage of the metadata store, so give them another period.
+      this.#watchedSinceMs = context.clock.monotonicMs();
+      throw error;
+    });
+    if (topic.isOpen) await Promise.all(expired().map((name) => subscriptions.delete(name)));
   }
 
   get #isConsumed(): boolean {
