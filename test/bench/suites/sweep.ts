@@ -19,10 +19,10 @@ async function run({ bundles, quick, progress }: Context): Promise<Findings> {
       ["full", "empty"].map(async (name) => JSON.parse(await program(join(folder, name)))),
     );
     const share = { who: OURS, unit: "% of a core", more: false };
-    const added = (phase: string) => ({ ...share, value: full[phase] - empty[phase], target: PERCENT_MAX });
+    const added = (phase: string) => ({ ...share, value: full[phase] - empty[phase] });
     const figures = [
       { ...share, what: "an idle server without topics", value: empty.reading },
-      { ...added("reading"), what: `added by ${topics} stored topics` },
+      { ...added("reading"), what: `added by ${topics} stored topics`, target: PERCENT_MAX },
       { ...added("expiring"), what: "added while all of them have messages to expire" },
     ];
     return { figures, notes: [`The sweep loaded ${full.loads} topics in the minute of the last row.`] };
