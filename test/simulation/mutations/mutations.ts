@@ -375,4 +375,17 @@ export const MUTATIONS: readonly Mutation[] = [
   ...SCALABLE_MUTATIONS,
   ...WORKER_MUTATIONS,
   ...CLIENT_MUTATIONS,
+  {
+    name: "back up the metadata after the bookies",
+    breaks: "the metadata of a backup refers to entries that its bookies lack",
+    of: "cluster",
+    seedsMax: 200,
+    edits: [
+      {
+        file: "packages/server/src/bookkeeper/bookie/disk/take-snapshots.ts",
+        from: "return { metadata, bookies };",
+        to: "return { metadata: freezeMetadata(), bookies };",
+      },
+    ],
+  },
 ];
