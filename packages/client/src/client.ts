@@ -1,4 +1,12 @@
-import { type ClientRuntime, deferred, keepUnwrapped, LogLimiter } from "@pulsewire/runtime";
+import {
+  type CallObserver,
+  type ClientObserver,
+  type ClientRuntime,
+  deferred,
+  keepUnwrapped,
+  LogLimiter,
+  observed,
+} from "@pulsewire/runtime";
 import { type Authentication, type BoundAuthentication, bindAuthentication } from "./auth/authentication.ts";
 import type { ClientHealth } from "./client-health.ts";
 import { type PulsarClientOptions, resolveClientOptions } from "./client-options.ts";
@@ -66,7 +74,7 @@ import { Sender } from "./producing/sender.ts";
 import { TopicProducer } from "./producing/topic-producer.ts";
 import type { Reader } from "./reading/reader.ts";
 import type { ReaderOptions } from "./reading/reader-options.ts";
-import { openReader } from "./reading/topic-reader.ts";
+import { openReader, TopicReader } from "./reading/topic-reader.ts";
 import { SEGMENT_SUPPORT } from "./scalable/segment-support.ts";
 import { openTableView, type TableView } from "./table-view/table-view.ts";
 import type { TableViewOptions } from "./table-view/table-view-options.ts";
@@ -110,6 +118,7 @@ export class CoreClient implements AsyncDisposable {
   /** Functions that reject the pending calls for new producers and consumers. */
   readonly #refusals = new Set<(error: AlreadyClosedError) => void>();
   readonly #status: StatusFeed;
+  readonly #observer: ClientObserver | undefined;
   readonly #leavePage: (() => void) | undefined;
   #coordinators: TransactionCoordinators | undefined;
   #draining: Promise<CloseResult> | undefined;
@@ -178,6 +187,7 @@ export class CoreClient implements AsyncDisposable {
       () => this.#flush(),
       () => this.reconnect(),
     );
+    this.#observer = runtime.observeCalls?.(this);
     runtime.observeClient?.(this);
   }
 
@@ -217,7 +227,7 @@ export class CoreClient implements AsyncDisposable {
   }
 
   createProducer<T = Uint8Array>(options: ProducerOptions<T, TopicToWrite<T>>): Promise<Producer<T>> {
-    return this.#call(() => {
+    return this.#create(() => {
       const resolved = resolveProducerOptions(producerOptionsOf(options), this.#context.runtime.codec.compressions);
       const key = isDefinition(options.topic) ? options.topic.key : undefined;
       return this.#track(this.#openProducer(Object.assign(resolved, { key })));
@@ -229,11 +239,15 @@ export class CoreClient implements AsyncDisposable {
   }
 
   send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T>, options?: SendOptions): Promise<MessageId> {
-    return this.#sender.send(topic, value, options);
+    const sender = this.#sender;
+    return (
+      this.#observer?.step("send", value, sender.send.bind(sender, topic, value, options)) ??
+      sender.send(topic, value, options)
+    );
   }
 
   subscribe<T = Uint8Array>(options: ConsumerOptions<T, TopicToRead<T>>, link?: StreamLink): Promise<Consumer<T>> {
-    return this.#call(async () => {
+    return this.#create(async () => {
       const resolved = resolveConsumerOptions(options);
       if (this.#draining !== undefined) throw new AlreadyClosedError("the client is draining");
       const opening = this.#subscriptions.open(resolved, (onClosed) =>
@@ -256,7 +270,7 @@ export class CoreClient implements AsyncDisposable {
   }
 
   createReader<T = Uint8Array>(options: ReaderOptions<T, TopicToRead<T>>, link?: StreamLink): Promise<Reader<T>> {
-    return this.#openReader(options, false, linkOf(link));
+    return this.#handOver(() => this.#openReader(options, false, linkOf(link)));
   }
 
   #openReader<T>(
@@ -307,7 +321,7 @@ export class CoreClient implements AsyncDisposable {
   }
 
   newTransaction(options?: TransactionOptions): Promise<Transaction> {
-    return this.#call(async () => await forCallerOf(this.#beginTransaction(resolveTransactionTimeout(options))));
+    return this.#create(async () => await forCallerOf(this.#beginTransaction(resolveTransactionTimeout(options))));
   }
 
   async #beginTransaction(timeoutMs: number): Promise<CoordinatedTransaction> {
@@ -361,7 +375,11 @@ export class CoreClient implements AsyncDisposable {
 
   close(options: DrainOptions): Promise<CloseResult>;
   close(options?: CloseOptions): Promise<void>;
-  async close(options?: CloseOptions): Promise<unknown> {
+  close(options?: CloseOptions): Promise<unknown> {
+    return observed(this.#observer, "close", () => this.#closeWith(options));
+  }
+
+  async #closeWith(options: CloseOptions | undefined): Promise<unknown> {
     const drainMs = resolveDrainMs(
       isStrayArgument(options, "drain") ? undefined : options,
       this.#context.operationTimeoutMs,
@@ -506,5 +524,22 @@ export class CoreClient implements AsyncDisposable {
   #call<T>(call: () => Promise<T>): Promise<T> {
     const { pace } = this.#context;
     return this.#closing === undefined ? pace.run(call) : pace.reject(new AlreadyClosedError("the client is closed"));
+  }
+
+  #create<T>(call: () => Promise<T>): Promise<T> {
+    return this.#handOver(() => this.#call(call));
+  }
+
+  /** Gives an observer to an object for the application. The client's own producers, readers and transactions have none. */
+  #handOver<T>(open: () => Promise<T>): Promise<T> {
+    const observer = this.#observer;
+    if (observer === undefined) return open();
+    return observer.open(async () => {
+      const made = await open();
+      const consumer = made instanceof TopicReader ? made.consumer : made;
+      (made as { observer?: CallObserver }).observer =
+        consumer instanceof SubscriptionConsumer ? observer.receiver(consumer) : observer.parts;
+      return made;
+    });
   }
 }

@@ -1,3 +1,10 @@
+export {
+  type CallObserver,
+  type ClientObserver,
+  observed,
+  type ReceiverObserver,
+  type ReceiverState,
+} from "./call-observer.ts";
 export type { Clock, Timer, TimerOptions } from "./clock.ts";
 export type { Codec, CompressionName } from "./codec.ts";
 export { CodecUnavailableError } from "./compression/errors.ts";

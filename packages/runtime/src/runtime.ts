@@ -1,3 +1,4 @@
+import type { ClientObserver } from "./call-observer.ts";
 import type { Clock } from "./clock.ts";
 import type { Codec } from "./codec.ts";
 import type { Disk } from "./disk.ts";
@@ -74,6 +75,8 @@ export interface ClientRuntime {
       timeoutMs: number;
     }): Promise<void>;
   }): void;
+  /** @internal Returns the observer of a new client. Only `explore` has this method. */
+  observeCalls?(client: object): ClientObserver;
   /** Returns whether a message begins a new batch although the open one has room. Only `explore` has this function. */
   readonly splitsBatch?: (topic: string, payload: Uint8Array) => boolean;
   /**

@@ -1,4 +1,4 @@
-import { deferred, keepUnwrapped, warnAloud } from "@pulsewire/runtime";
+import { deferred, keepUnwrapped, observed, type ReceiverObserver, warnAloud } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { StreamWatch } from "../context/stream-watch.ts";
@@ -87,6 +87,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   readonly subscription: string;
   readonly handlers: ConsumerCore["handlers"];
+  /** Set under `explore`, once the application has this object. */
+  observer: ReceiverObserver | undefined;
   readonly #context: ClientContext;
   readonly #options: ResolvedConsumerOptions;
   readonly #parts: SubscriptionConsumerParts;
@@ -154,6 +156,10 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     return this.#partitions.topics;
   }
 
+  get hasPattern(): boolean {
+    return this.#options.topicsPattern !== undefined;
+  }
+
   get isConnected(): boolean {
     return [...this.#partitions].every((p) => p.connected);
   }
@@ -218,6 +224,11 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   receive(options: number | ReceiveOptions = NO_OPTIONS): Promise<ReceivedMessage> {
+    // A closure here would cost every call an allocation.
+    return this.observer?.receive(options, this.#receive.bind(this, options)) ?? this.#receive(options);
+  }
+
+  #receive(options: number | ReceiveOptions): Promise<ReceivedMessage> {
     if (!this.handlers.isReceiving) return this.#context.pace.reject(this.handlers.receivedElsewhere());
     return this.#inbox.queue.receive(typeof options === "number" ? { timeoutMs: options } : options);
   }
@@ -228,11 +239,13 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   batchReceive(policy?: BatchReceivePolicy): Promise<ReceivedMessage[]> {
-    return this.#context.pace.run(() => {
-      if (!this.handlers.isReceiving) throw this.handlers.receivedElsewhere();
-      const own = policy === undefined ? undefined : resolveBatchPolicy(policy, "the policy of batchReceive");
-      return this.#inbox.queue.batchReceive(own ?? this.#options.batchReceivePolicy);
-    });
+    const receive = (): Promise<ReceivedMessage[]> =>
+      this.#context.pace.run(() => {
+        if (!this.handlers.isReceiving) throw this.handlers.receivedElsewhere();
+        const own = policy === undefined ? undefined : resolveBatchPolicy(policy, "the policy of batchReceive");
+        return this.#inbox.queue.batchReceive(own ?? this.#options.batchReceivePolicy);
+      });
+    return this.observer?.receive(policy, receive) ?? receive();
   }
 
   run(
@@ -250,19 +263,21 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   #run(call: "run" | "runBatches", handler: Handler, options: RunBatchesOptions<unknown>): Promise<void> {
-    return this.#call(async () => {
-      const resolved = resolveRunOptions(call, handler, options, this.#options);
-      if (resolved.transactionTimeoutMs !== undefined) await this.#tryTransaction(resolved.transactionTimeoutMs);
-      // A run that has just been stopped finishes its handlers first.
-      while (this.handlers.stopping !== undefined) await this.handlers.stopping;
-      if (this.#state.kind === "failed") throw this.#endedError();
-      if (this.#state.kind !== "live") return this.#context.pace.wait();
-      this.handlers.throwIfReceiving();
-      if (resolved.signal?.aborted === true) return this.#context.pace.wait();
-      this.#partitions.followWorkers(resolved.concurrency * (resolved.batches?.maxMessages ?? 1));
-      await runHandler(this.handlers, handler, resolved);
-      if (this.#state.kind === "live") await this.#partitions.confirmAcknowledgements();
-    });
+    const run = (): Promise<void> =>
+      this.#call(async () => {
+        const resolved = resolveRunOptions(call, handler, options, this.#options);
+        if (resolved.transactionTimeoutMs !== undefined) await this.#tryTransaction(resolved.transactionTimeoutMs);
+        // A run that has just been stopped finishes its handlers first.
+        while (this.handlers.stopping !== undefined) await this.handlers.stopping;
+        if (this.#state.kind === "failed") throw this.#endedError();
+        if (this.#state.kind !== "live") return this.#context.pace.wait();
+        this.handlers.throwIfReceiving();
+        if (resolved.signal?.aborted === true) return this.#context.pace.wait();
+        this.#partitions.followWorkers(resolved.concurrency * (resolved.batches?.maxMessages ?? 1));
+        await runHandler(this.handlers, handler, resolved);
+        if (this.#state.kind === "live") await this.#partitions.confirmAcknowledgements();
+      });
+    return this.observer?.run(call, run) ?? run();
   }
 
   /** Rejects if the cluster refuses transactions, so that no message uses up its attempts for that reason. */
@@ -290,8 +305,9 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   [Symbol.asyncIterator](): AsyncGenerator<ReceivedMessage, void, undefined> {
+    this.observer?.onLoop();
     return messagesUntilClosed({
-      next: () => this.receive(),
+      next: () => this.#receive(NO_OPTIONS),
       cancel: (receive) => this.cancel(receive),
       onProcessing: (isBusy) => this.handlers.onLoop(isBusy),
     });
@@ -306,23 +322,40 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     message: Message<unknown> | MessageId | readonly (Message<unknown> | MessageId)[],
     options?: AcknowledgeOptions,
   ): Promise<void> {
-    return this.#core.acknowledger.acknowledge(message, options);
+    const { acknowledger } = this.#core;
+    return (
+      this.observer?.step("acknowledge", message, acknowledger.acknowledge.bind(acknowledger, message, options)) ??
+      acknowledger.acknowledge(message, options)
+    );
   }
 
   acknowledgeCumulative(message: Message<unknown> | MessageId, options?: AcknowledgeOptions): Promise<void> {
-    return this.#core.acknowledger.acknowledgeCumulative(message, options);
+    const { acknowledger } = this.#core;
+    return (
+      this.observer?.step(
+        "acknowledgeCumulative",
+        message,
+        acknowledger.acknowledgeCumulative.bind(acknowledger, message, options),
+      ) ?? acknowledger.acknowledgeCumulative(message, options)
+    );
   }
 
   negativeAcknowledge(message: Message<unknown> | MessageId): void {
-    this.#core.acknowledger.negativeAcknowledge(message);
+    if (this.observer?.isOver() !== true) this.#core.acknowledger.negativeAcknowledge(message);
   }
 
   async reconsumeLater(message: Message<unknown>, options: ReconsumeOptions = {}): Promise<void> {
-    await this.#core.acknowledger.reconsumeLater(message, options, false).catch(this.#context.pace.reject);
+    await this.#reconsumeLater(message, options, false);
   }
 
   async reconsumeLaterCumulative(message: Message<unknown>, options: ReconsumeOptions = {}): Promise<void> {
-    await this.#core.acknowledger.reconsumeLater(message, options, true).catch(this.#context.pace.reject);
+    await this.#reconsumeLater(message, options, true);
+  }
+
+  #reconsumeLater(message: Message<unknown>, options: ReconsumeOptions, isCumulative: boolean): Promise<void> {
+    return observed(this.observer, "wait", () =>
+      this.#core.acknowledger.reconsumeLater(message, options, isCumulative).catch(this.#context.pace.reject),
+    );
   }
 
   redeliverUnacknowledgedMessages(): void {
@@ -332,6 +365,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   pause(options?: PauseOptions): void {
     const given = isStrayArgument(options, "handlers") ? undefined : options;
     checkOptions("pause", given, { handlers: true });
+    this.observer?.onPause(true);
     if (trueOrFalse("handlers", given?.handlers, false)) this.handlers.setPaused(true);
     this.#paused = true;
     for (const partition of this.#partitions) partition.pause();
@@ -347,6 +381,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   resume(): void {
+    // Report it first, because a handler that starts below can pause again.
+    this.observer?.onPause(false);
     this.#paused = false;
     this.#reportPause();
     for (const partition of this.#partitions) partition.resume();
@@ -354,12 +390,14 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   seek(position: SeekPosition | SeekFunction, options: SeekOptions = {}): Promise<void> {
-    return this.#call(async () => {
-      checkOptions("seek", options, { inclusive: true });
-      const inclusive = trueOrFalse("inclusive", options.inclusive, false);
-      await this.#partitions.seek(position, inclusive, (id) => this.#ownerOf(id, "seek"));
-      this.#inbox.workers?.wake();
-    });
+    return observed(this.observer, "wait", () =>
+      this.#call(async () => {
+        checkOptions("seek", options, { inclusive: true });
+        const inclusive = trueOrFalse("inclusive", options.inclusive, false);
+        await this.#partitions.seek(position, inclusive, (id) => this.#ownerOf(id, "seek"));
+        this.#inbox.workers?.wake();
+      }),
+    );
   }
 
   getLastMessageIds(): Promise<MessageId[]> {
@@ -374,12 +412,14 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   hasMessageAvailable(): Promise<boolean> {
-    return this.#call(async () => {
-      if (this.#inbox.queue.length > 0) return true;
-      const available = await this.#partitions.hasMessageAvailable();
-      // Check the queue again, because a message may have arrived in the meantime.
-      return this.#inbox.queue.length > 0 || available;
-    });
+    return observed(this.observer, "wait", () =>
+      this.#call(async () => {
+        if (this.#inbox.queue.length > 0) return true;
+        const available = await this.#partitions.hasMessageAvailable();
+        // Check the queue again, because a message may have arrived in the meantime.
+        return this.#inbox.queue.length > 0 || available;
+      }),
+    );
   }
 
   /** Like `hasMessageAvailable`, but ignores the messages that were published after the first call with `marks`. */
@@ -406,7 +446,11 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     if (this.#options.autoUpdatePartitionsIntervalMs > 0) this.#partitions.check();
   }
 
-  async unsubscribe(options: UnsubscribeOptions = {}): Promise<void> {
+  unsubscribe(options: UnsubscribeOptions = {}): Promise<void> {
+    return observed(this.observer, "close", () => this.#unsubscribe(options));
+  }
+
+  async #unsubscribe(options: UnsubscribeOptions): Promise<void> {
     checkOptions("unsubscribe", options, { force: true });
     const force = trueOrFalse("force", options.force, false);
     const deleting = this.#call(() =>
@@ -423,7 +467,11 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   close(options: DrainOptions): Promise<CloseResult>;
   close(options?: CloseOptions): Promise<void>;
-  async close(options?: CloseOptions): Promise<unknown> {
+  close(options?: CloseOptions): Promise<unknown> {
+    return observed(this.observer, "close", () => this.#closeWith(options));
+  }
+
+  async #closeWith(options: CloseOptions | undefined): Promise<unknown> {
     const given = isStrayArgument(options, "drain") ? undefined : options;
     const drainMs = resolveDrainMs(given, this.#context.operationTimeoutMs);
     const closing = this.#beginClosing(drainMs);

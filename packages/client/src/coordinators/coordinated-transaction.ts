@@ -1,4 +1,4 @@
-import { type Clock, keepUnwrapped, shareIdentity, type Timer } from "@pulsewire/runtime";
+import { type CallObserver, type Clock, keepUnwrapped, observed, shareIdentity, type Timer } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, switchedError, toPulsarError } from "../errors/errors.ts";
 import { ownTrouble, troubleOf } from "../errors/trouble.ts";
 import { checkOptions, wholeNumber } from "../options/check-options.ts";
@@ -25,6 +25,8 @@ export class CoordinatedTransaction implements Transaction {
   /** Whether a consumer commits the transaction, once it has added the messages of its handler. */
   isOfConsumer = false;
   mayHaveDuplicates = false;
+  /** Set under `explore`, once the application has this object. */
+  observer: CallObserver | undefined;
   readonly #coordinators: TransactionCoordinators;
   readonly #clock: Clock;
   readonly #timeoutMs: number;
@@ -77,7 +79,7 @@ export class CoordinatedTransaction implements Transaction {
   }
 
   async commit(): Promise<void> {
-    if (!this.isOfConsumer) return this.commitNow();
+    if (!this.isOfConsumer) return this.observer?.step("commit", undefined, () => this.commitNow()) ?? this.commitNow();
     throw new InvalidConfigurationError(
       "the consumer commits this transaction when its handler returns; remove commit",
     );
@@ -106,11 +108,13 @@ export class CoordinatedTransaction implements Transaction {
     );
   }
 
-  async abort(): Promise<void> {
-    this.#throwIfNotOpen();
-    this.#state = "ABORTING";
-    await this.#settled();
-    await this.#end("ABORT");
+  abort(): Promise<void> {
+    return observed(this.observer, "wait", async () => {
+      this.#throwIfNotOpen();
+      this.#state = "ABORTING";
+      await this.#settled();
+      await this.#end("ABORT");
+    });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -1,4 +1,4 @@
-import { isBytes, keepUnwrapped, type TimeLimit } from "@pulsewire/runtime";
+import { type CallObserver, isBytes, keepUnwrapped, observed, type TimeLimit } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { WatchedSends } from "../context/broker-watch.ts";
 import type { ClientContext } from "../context/client-context.ts";
@@ -35,6 +35,8 @@ export class TopicProducer implements Producer<unknown> {
   }
 
   readonly topic: string;
+  /** Set under `explore`, once the application has this object. */
+  observer: CallObserver | undefined;
   readonly #context: ClientContext;
   readonly #partitions: ProducerPartitions;
   readonly #values: ValueWriter;
@@ -125,7 +127,11 @@ export class TopicProducer implements Producer<unknown> {
   }
 
   send(message: ProducerMessage<unknown> | Uint8Array | string): Promise<MessageId> {
-    return this.sendWith(this.#values, message, 0);
+    // A closure here would cost every call an allocation.
+    return (
+      this.observer?.step("send", message, this.sendWith.bind(this, this.#values, message, 0)) ??
+      this.sendWith(this.#values, message, 0)
+    );
   }
 
   /** Sends a message that has used a part of its send timeout. */
@@ -251,17 +257,21 @@ export class TopicProducer implements Producer<unknown> {
   }
 
   flush(): Promise<void> {
-    return this.#context.pace.run(async () => {
-      await this.#whenRouted();
-      await this.#partitions.flush();
-      // A producer that has ended has nothing to wait for.
-      if (!this.isConnected) await this.#context.pace.wait();
-    });
+    return observed(this.observer, "wait", () =>
+      this.#context.pace.run(async () => {
+        await this.#whenRouted();
+        await this.#partitions.flush();
+        // A producer that has ended has nothing to wait for.
+        if (!this.isConnected) await this.#context.pace.wait();
+      }),
+    );
   }
 
   close(): Promise<void> {
-    this.#closing ??= this.#close();
-    return this.#closing;
+    return observed(this.observer, "close", () => {
+      this.#closing ??= this.#close();
+      return this.#closing;
+    });
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -1,4 +1,4 @@
-import { keepUnwrapped } from "@pulsewire/runtime";
+import { keepUnwrapped, observed, type ReceiverObserver } from "@pulsewire/runtime";
 import { messagesUntilClosed } from "../consuming/handling/messages-until-closed.ts";
 import { openConsumer } from "../consuming/open-consumer.ts";
 import type { ReceiveOptions, SeekFunction, SeekOptions, SeekPosition } from "../consuming/options/consumer.ts";
@@ -23,6 +23,8 @@ export class TopicReader implements Reader<unknown> {
   }
 
   readonly topic: string;
+  /** Set under `explore`, once the application has this object. */
+  observer: ReceiverObserver | undefined;
   readonly #consumer: SubscriptionConsumer;
 
   constructor(topic: string, consumer: SubscriptionConsumer) {
@@ -58,6 +60,10 @@ export class TopicReader implements Reader<unknown> {
   }
 
   readNext(options?: number | ReceiveOptions): Promise<Message<unknown>> {
+    return this.observer?.receive(options, this.#readNext.bind(this, options)) ?? this.#readNext(options);
+  }
+
+  #readNext(options: number | ReceiveOptions | undefined): Promise<Message<unknown>> {
     const queued = options === undefined ? this.#consumer.poll() : undefined;
     return queued === undefined ? this.#read(this.#consumer.receive(options)) : Promise.resolve(this.onRead(queued));
   }
@@ -77,11 +83,11 @@ export class TopicReader implements Reader<unknown> {
   }
 
   hasMessageAvailable(): Promise<boolean> {
-    return this.#consumer.hasMessageAvailable();
+    return observed(this.observer, "wait", () => this.#consumer.hasMessageAvailable());
   }
 
   seek(position: SeekPosition | SeekFunction, options: SeekOptions = {}): Promise<void> {
-    return this.#consumer.seek(position, options);
+    return observed(this.observer, "wait", () => this.#consumer.seek(position, options));
   }
 
   getLastMessageIds(): Promise<MessageId[]> {
@@ -89,6 +95,7 @@ export class TopicReader implements Reader<unknown> {
   }
 
   [Symbol.asyncIterator](): AsyncGenerator<Message<unknown>, void, undefined> {
+    this.observer?.onLoop();
     let receive: Promise<ReceivedMessage>;
     const next = (): Promise<Message<unknown>> => {
       receive = this.#consumer.receive();
@@ -102,7 +109,7 @@ export class TopicReader implements Reader<unknown> {
   }
 
   close(): Promise<void> {
-    return this.#consumer.close();
+    return observed(this.observer, "close", () => this.#consumer.close());
   }
 
   [Symbol.asyncDispose](): Promise<void> {
