@@ -25,11 +25,6 @@ interface ExploreOptions {
     timeoutMs?: number | undefined;
     cluster?: Omit<TestClusterOptions, "clock" | "dataDir" | "controlPort"> | undefined;
 }
-interface Exploration {
-    launch<T>(start: (instance: Instance) => T | Promise<T>): Promise<Launched<T>>;
-    onEnd(cleanUp: () => unknown): void;
-}
-type ExploredTest = (t: TestCluster, exploration: Exploration) => unknown;
 interface ExploreSummary {
     readonly runs: number;
     readonly occurred: Readonly<Partial<Record<Behaviour, number>>>;
@@ -45,6 +40,11 @@ declare class ExploreError extends Error {
     readonly behaviours: readonly Behaviour[];
     readonly replay: string | undefined;
 }
+interface Exploration {
+    launch<T>(start: (instance: Instance) => T | Promise<T>): Promise<Launched<T>>;
+    onEnd(cleanUp: () => unknown): void;
+}
+type ExploredTest = (t: TestCluster, exploration: Exploration) => unknown;
 declare function explore(test: ExploredTest, options?: ExploreOptions): Promise<ExploreSummary>;
 interface TestHooks {
     before?: Hook | undefined;

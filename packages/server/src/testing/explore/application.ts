@@ -1,15 +1,17 @@
 import { PulsarClient } from "@pulsewire/client";
 import { murmur3Hash } from "@pulsewire/protocol";
+import type { Clock } from "@pulsewire/runtime";
 import { type Channel, deferred, type ServerRuntime, type UnsettledMessage } from "@pulsewire/runtime";
-import { FaultLinks } from "../../cluster/faults/fault-links.ts";
-import { gatedRuntime } from "../../cluster/faults/gated-runtime.ts";
+import { gatedClock } from "../../cluster/faults/gated-runtime.ts";
 import { NodeGate } from "../../cluster/faults/node-gate.ts";
 import type { TestClientOptions } from "../test-cluster.ts";
 import type { Behaviour } from "./behaviours.ts";
 import type { CleanUps } from "./clean-ups.ts";
 import type { Point } from "./decisions.ts";
 import { DurableViews, ENDED, isPromise, type Stepping } from "./durable.ts";
+import { Leases } from "./leases.ts";
 import { type ClientOwner, never, type ObservedClients } from "./observed-clients.ts";
+import type { ProcessContexts } from "./process-contexts.ts";
 import type { Scene } from "./scene.ts";
 import { COLLECTING_MS } from "./skipping-clock.ts";
 
@@ -77,8 +79,9 @@ export interface ApplicationParts {
   readonly clients: ObservedClients;
   /** What runs at the end of the run. */
   readonly cleanUps: CleanUps;
-  /** Gives a runtime to the clients that are created with only the cluster's URL, while a process starts. */
-  sharing<T>(runtime: ServerRuntime, start: () => Promise<T>): Promise<T>;
+  readonly contexts: ProcessContexts;
+  /** The platform's clock. */
+  readonly real: Clock;
   /** Counts as work of the application until a promise has settled. */
   track(restarting: Promise<unknown>): void;
   /** Called if the application cannot start again. */
@@ -99,7 +102,7 @@ export function launch<T>(
     const own = new ApplicationProcess(parts, restart);
     process = own;
     try {
-      const current = await parts.sharing(own.runtime, () => Promise.race([start(own.instance), own.ended]));
+      const current = await parts.contexts.start(own.runtime, () => Promise.race([start(own.instance), own.ended]));
       if (own.isDead) return;
       launched.current = current;
       first.resolve(launched as Launched<T>);
@@ -127,6 +130,7 @@ export function launch<T>(
 class ApplicationProcess implements Stepping, ClientOwner {
   readonly instance: Instance;
   readonly runtime: ServerRuntime;
+  readonly leases: Leases;
   readonly #scene: Scene;
   readonly #gate = new NodeGate("application");
   readonly #onCrashed: () => void;
@@ -141,6 +145,7 @@ class ApplicationProcess implements Stepping, ClientOwner {
 
   constructor(parts: ApplicationParts, onCrashed: () => void) {
     this.#scene = parts.scene;
+    this.leases = new Leases(parts.real);
     this.#onCrashed = onCrashed;
     this.#cleanUps = parts.cleanUps.another();
     this.runtime = this.#runtimeOn(parts);
@@ -181,7 +186,7 @@ class ApplicationProcess implements Stepping, ClientOwner {
   /** Ends the process, and releases what it holds. */
   exit(): Promise<void> {
     this.#die();
-    return this.#cleanUps.run();
+    return this.leases.exit(this.#cleanUps.run());
   }
 
   crash(): void {
@@ -198,18 +203,18 @@ class ApplicationProcess implements Stepping, ClientOwner {
   }
 
   /** Returns a runtime whose timers and connections end silently with a crash. */
-  #runtimeOn({ runtime, clients }: ApplicationParts): ServerRuntime {
+  #runtimeOn({ runtime, clients, contexts, real }: ApplicationParts): ServerRuntime {
     const gate = this.#gate;
     const connect: ServerRuntime["network"]["connect"] = async (...args) => {
       if (gate.dead) return never();
       const channel = await runtime.network.connect(...args);
       gate.own({ [Symbol.dispose]: () => channel.destroy() });
       if (gate.dead) channel.destroy();
-      return silentWhenDead(channel, gate);
+      return passedThrough(channel, (event) => gate.pass(() => contexts.run(this.runtime, event)));
     };
     return {
       ...runtime,
-      clock: gatedRuntime(runtime, gate, new FaultLinks()).clock,
+      clock: contexts.clockOf(this.#clockOn(runtime.clock, real), () => this.runtime),
       network: {
         ...runtime.network,
         connect,
@@ -224,7 +229,28 @@ class ApplicationProcess implements Stepping, ClientOwner {
           end?.();
         };
       },
-      observeClient: (client) => clients.add(client, this),
+      ...clients.hooksOf(this),
+    };
+  }
+
+  /**
+   * Returns a clock that stops with a crash. A clean-up such as `app.close()` of NestJS then waits for handlers that never
+   * end, so its time limits expire at once.
+   */
+  #clockOn(clock: Clock, real: Clock): Clock {
+    const gated = gatedClock(clock, this.#gate);
+    let skippedMs = 0;
+    return {
+      ...gated,
+      monotonicMs: () => clock.monotonicMs() + skippedMs,
+      setTimer: (delayMs, callback, options) => {
+        if (!this.hasCrashed || this.leases.hasExited || !options?.keepAlive)
+          return gated.setTimer(delayMs, callback, options);
+        return real.setTimer(0, () => {
+          skippedMs += delayMs;
+          callback();
+        });
+      },
     };
   }
 
@@ -314,13 +340,13 @@ class ApplicationProcess implements Stepping, ClientOwner {
   }
 }
 
-function silentWhenDead(channel: Channel, gate: NodeGate): Channel {
+function passedThrough(channel: Channel, pass: (event: () => void) => void): Channel {
   const setSink = channel.setSink.bind(channel);
   channel.setSink = (sink) =>
     setSink({
-      onData: (chunk) => gate.pass(() => sink.onData(chunk)),
-      onDrain: () => gate.pass(() => sink.onDrain()),
-      onClose: (error) => gate.pass(() => sink.onClose(error)),
+      onData: (chunk) => pass(() => sink.onData(chunk)),
+      onDrain: () => pass(() => sink.onDrain()),
+      onClose: (error) => pass(() => sink.onClose(error)),
     });
   return channel;
 }

@@ -64,7 +64,7 @@ export const BEHAVIOURS: Readonly<Record<Behaviour, Traits>> = {
     letter: "o",
     isOptional: true,
     remedy:
-      "A call that times out may have taken effect. Make it safe to repeat, and do not undo it as if it had failed.",
+      "A call that times out may or may not have taken effect. Make it safe to repeat, and repeat it. Do not ignore its error, and do not undo it.",
   },
   abort: {
     letter: "x",

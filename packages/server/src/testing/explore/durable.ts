@@ -1,4 +1,5 @@
 // Views of what outlives a process of the application, such as a database. Each call through a view is a step.
+import { isConnection, isTransaction, type Leases } from "./leases.ts";
 import { quoted } from "./subject.ts";
 
 type Method = (...args: unknown[]) => unknown;
@@ -6,6 +7,7 @@ type Method = (...args: unknown[]) => unknown;
 /** The process that uses a view. */
 export interface Stepping {
   readonly isDead: boolean;
+  readonly leases: Leases;
   /** Rejects when the process ends. */
   readonly ended: Promise<never>;
   /** Makes a call that can fail, and before and after which the process can crash. */
@@ -68,13 +70,21 @@ export class DurableViews {
     }
     const call = (value as Method).bind(target);
     if (typeof key === "symbol") return call;
-    if (key !== "then") return (...args: unknown[]) => this.#call(`${name}.${key}`, call, args);
+    // Giving a connection back cannot fail, and changes no data.
+    if (key === "release" && isConnection(target)) {
+      return (...args: unknown[]) => {
+        if (this.#process.isDead) return NOTHING;
+        this.#process.leases.released(target);
+        return call(...args);
+      };
+    }
+    if (key !== "then") return (...args: unknown[]) => this.#call(`${name}.${key}`, call, args, target);
     // A query that is built in several calls only runs when it is awaited.
     return (...callbacks: Parameters<Promise<unknown>["then"]>) =>
       (this.#step(name, () => Promise.resolve(target)) as Promise<unknown>).then(...callbacks);
   }
 
-  #call(name: string, call: Method, args: readonly unknown[]): unknown {
+  #call(name: string, call: Method, args: readonly unknown[], owner?: object): unknown {
     const own = args.map((one) =>
       this.#hasViews(one) ? one.map((item) => this.#targetOf(item)) : this.#targetOf(one),
     );
@@ -85,7 +95,17 @@ export class DurableViews {
       const result = call(
         ...own.map((one) => (isScope && typeof one === "function" ? this.#scope(one as Method, text) : one)),
       );
-      return isPromise(result) ? result.then(viewed) : viewed(result);
+      const { leases, ended } = this.#process;
+      if (isPromise(result)) {
+        return result.then((value) => {
+          leases.add(value, owner);
+          return viewed(value);
+        });
+      }
+      // A transaction of knex is no promise, but runs at once. A process that ends before it awaits it cannot see it fail.
+      if (name.endsWith(".transaction") && typeof own[0] === "function")
+        ended.catch(() => Promise.allSettled([result]));
+      return viewed(result);
     });
   }
 
@@ -145,6 +165,7 @@ function hasMethods(value: unknown, depth: number): boolean {
 
 /** Returns whether a result leads to more I/O, as a collection, a connection or a query does. Rows stay as they are. */
 function isHandle(value: unknown): value is object {
+  if (isConnection(value) || isTransaction(value)) return true;
   if (typeof value !== "object" || value === null || Array.isArray(value) || ArrayBuffer.isView(value)) return false;
   if (typeof (value as PromiseLike<unknown>).then === "function") return true;
   for (let at: object | null = value; at !== null; at = Object.getPrototypeOf(at)) {

@@ -2,16 +2,20 @@ import { environmentVariable } from "../platform.ts";
 import type { Behaviour } from "./behaviours.ts";
 import { planOf } from "./decisions.ts";
 import { Habits } from "./habits.ts";
+import type { RunResult } from "./judge.ts";
 import { type ExploreOptions, type ResolvedExploreOptions, resolveExploreOptions } from "./options.ts";
 import {
   disturbedFailure,
   type ExploreSummary,
   inconclusiveFailure,
   inconclusiveRuns,
+  NOTHING_DISTURBED,
   undisturbedFailure,
+  unmetText,
+  untriedFailure,
   withText,
 } from "./report.ts";
-import { type ExploredTest, Run, type RunResult } from "./run.ts";
+import { type ExploredTest, Run } from "./run.ts";
 import { Search } from "./search.ts";
 import { HangError } from "./watchdog.ts";
 
@@ -21,7 +25,8 @@ import { HangError } from "./watchdog.ts";
  *
  * Rejects with:
  * - an `ExploreError` that names the fewest events that make the test fail, and whose `cause` is the test's own error,
- * - an `ExploreError` without events if most runs were inconclusive,
+ * - an `ExploreError` without events if most runs were inconclusive, if nothing was disturbed, or if an included `crash` or
+ *   `failed-call` could never happen,
  * - a `TypeError` for an invalid option, and for a replay whose events no longer occur.
  *
  * @example
@@ -40,6 +45,9 @@ export async function explore(test: ExploredTest, options: ExploreOptions = {}):
   return resolved.replay === undefined ? explorer.search() : explorer.replay(planOf(resolved.replay));
 }
 
+/** The runs with which each search begins. */
+const UNDISTURBED_RUNS = 2;
+
 class Explorer {
   readonly #test: ExploredTest;
   readonly #options: ResolvedExploreOptions;
@@ -47,12 +55,17 @@ class Explorer {
   readonly #habits = new Habits();
   #baseline: RunResult | undefined;
   #runs = 0;
+  #isAsync = false;
   /** The numbers of runs with a plan, and of those that prove nothing. */
-  readonly #counts = { disturbed: 0, impatient: 0, early: 0, unfinished: new Map<string, number>() };
+  readonly #counts = { disturbed: 0, impatient: 0, early: 0, late: 0, unfinished: new Map<string, number>() };
   #inconclusive: RunResult | undefined;
 
   constructor(test: ExploredTest, options: ResolvedExploreOptions) {
-    this.#test = test;
+    this.#test = (t, exploration) => {
+      const result = test(t, exploration);
+      this.#isAsync = typeof Object(result).then === "function";
+      return result;
+    };
     this.#options = options;
   }
 
@@ -73,7 +86,16 @@ class Explorer {
       search.learn(plan, result);
     }
     const withoutChance = [...behaviours].filter((name) => !search.possible.has(name));
-    return this.#summary({ withoutChance, untried: search.untried, isDeterministic });
+    const summary = this.#summary({ withoutChance, untried: search.untried, isDeterministic });
+    if (runs > UNDISTURBED_RUNS && Object.keys(summary.occurred).length === 0) {
+      // The options can spare everything on purpose, and a synchronous function cannot have asserted a delivery.
+      const isIntended = !this.#isAsync || (search.possible.size === 0 && baseline.hasSent);
+      if (!isIntended) throw untriedFailure(NOTHING_DISTURBED);
+      console.warn(`pulsewire: ${NOTHING_DISTURBED}`);
+    }
+    const unmet = unmetText(withoutChance);
+    if (unmet !== "") throw untriedFailure(unmet);
+    return summary;
   }
 
   async replay(plan: readonly string[]): Promise<ExploreSummary> {
@@ -147,7 +169,9 @@ class Explorer {
   #summary(found: Pick<ExploreSummary, "withoutChance" | "untried" | "isDeterministic">): ExploreSummary {
     const counts = this.#counts;
     const inconclusive = inconclusiveRuns(counts);
-    if (2 * inconclusive > counts.disturbed) throw inconclusiveFailure(counts, this.#inconclusive as RunResult);
+    const isEmpty = inconclusive > 0 && inconclusive === counts.disturbed;
+    if (isEmpty || 2 * (inconclusive - counts.late) > counts.disturbed - counts.late)
+      throw inconclusiveFailure(counts, this.#inconclusive as RunResult);
     const pitfalls = this.#baseline?.pitfalls ?? [];
     const summary = { runs: this.#runs, occurred: this.#occurred, inconclusive, pitfalls, ...found };
     return withText(summary, this.#baseline?.unmatched ?? [], counts);

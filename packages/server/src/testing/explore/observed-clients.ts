@@ -1,20 +1,17 @@
 // Stands between the application and its clients, as the taps stand between the clients and the brokers.
 import { withoutPartition } from "@pulsewire/protocol";
-import { type ClientRuntime, type Deferred, deferred } from "@pulsewire/runtime";
-import { callText, isPromise } from "./durable.ts";
+import {
+  type CallObserver,
+  type ClientObserver,
+  type ClientRuntime,
+  type Deferred,
+  deferred,
+  type ReceiverObserver,
+  type ReceiverState,
+} from "@pulsewire/runtime";
+import { callText } from "./durable.ts";
 
 type Client = Parameters<NonNullable<ClientRuntime["observeClient"]>>[0];
-type Method = (...args: unknown[]) => unknown;
-
-/** The methods of a client that create an object with calls of its own. */
-const FACTORIES = ["createProducer", "subscribe", "createReader", "newTransaction"];
-/** The calls before and after which a process can crash. */
-const STEPS = ["send", "acknowledge", "acknowledgeCumulative", "commit"];
-/** The other calls that wait for the cluster. */
-const CALLS = ["flush", "reconsumeLater", "reconsumeLaterCumulative", "abort", "seek", "hasMessageAvailable"];
-const RECEIVES = ["receive", "batchReceive", "readNext"];
-/** The methods with which a consumer calls the application, or runs the loop for it. */
-const RUNS = ["run", "runBatches", Symbol.asyncIterator];
 
 export const never = (): Promise<never> => new Promise(() => undefined);
 
@@ -66,7 +63,7 @@ export interface ClientEvents {
 export class ObservedClients {
   readonly #events: ClientEvents;
   readonly #receivers: Receiver[] = [];
-  readonly #clients: { readonly close: Client["close"]; readonly owner: ClientOwner | undefined }[] = [];
+  readonly #clients: { readonly client: Client; readonly owner: ClientOwner | undefined }[] = [];
   readonly #calls = new Set<{ readonly owner: ClientOwner | undefined }>();
   #state: "open" | "closing" | "closed" = "open";
 
@@ -90,24 +87,22 @@ export class ObservedClients {
     return this.#receivers;
   }
 
-  add(client: Client, owner?: ClientOwner): void {
-    const receivers: Receiver[] = [];
-    this.#clients.push({ close: client.close.bind(client), owner });
-    this.#observeClosing(client, owner, receivers);
-    intercept(client, FACTORIES, (call, factory, [options]) => {
-      // A client that a test has kept from an earlier run says that it is closed.
-      if (this.#state === "closed") return call();
-      return this.#call(owner, async () => {
-        const made = (await call()) as object;
-        const isReceiver = factory === "subscribe" || factory === "createReader";
-        const own = isReceiver ? [this.#observeReceiver(made, owner, Object(options))] : [];
-        receivers.push(...own);
-        this.#observeCalls(made, owner);
-        this.#observeClosing(made, owner, own);
-        return made;
-      });
-    });
-    intercept(client, ["send"], (call, _, [, value]) => this.#step(owner, () => callText("send", value), call));
+  /** Returns the members of a runtime whose clients belong to a process, or to the test. */
+  hooksOf(owner?: ClientOwner): Required<Pick<ClientRuntime, "observeCalls" | "observeClient">> {
+    const observed = new WeakSet<object>();
+    return {
+      observeCalls: (client) => {
+        observed.add(client);
+        return this.#clientObserver(owner);
+      },
+      observeClient: (client) => {
+        if (!observed.has(client))
+          throw new TypeError(
+            "explore needs the version of @pulsewire/client that was released with this @pulsewire/server",
+          );
+        this.#clients.push({ client, owner });
+      },
+    };
   }
 
   /** Closes all clients without the application noticing. */
@@ -115,7 +110,7 @@ export class ObservedClients {
     this.#state = "closing";
     // The client of a crashed process has no timers or connections to close with.
     const open = this.#clients.filter(({ owner }) => owner?.hasCrashed !== true);
-    await Promise.allSettled(open.map(({ close }) => close({ drain: true, timeoutMs: 0 })));
+    await Promise.allSettled(open.map(({ client }) => client.close({ drain: true, timeoutMs: 0 })));
     this.#state = "closed";
   }
 
@@ -123,74 +118,71 @@ export class ObservedClients {
     return this.#state !== "open" || owner?.isDead === true;
   }
 
-  #observeCalls(made: object, owner: ClientOwner | undefined): void {
-    intercept(made, CALLS, (call) => this.#call(owner, call));
-    intercept(made, STEPS, (call, method, [first]) => {
-      const result = this.#step(owner, () => callText(method, first), call);
-      // The client lets applications ignore the promise of an acknowledgement.
-      if (method.startsWith("acknowledge") && isPromise(result)) result.catch(() => undefined);
-      return result;
-    });
-    intercept(made, ["negativeAcknowledge"], (call) => (this.#isOver(owner) ? undefined : call()));
+  #clientObserver(owner: ClientOwner | undefined): ClientObserver {
+    const receivers: Receiver[] = [];
+    return {
+      ...this.#callObserver(owner, receivers),
+      parts: this.#callObserver(owner, []),
+      // A client that a test has kept from an earlier run says that it is closed.
+      open: (call) => (this.#state === "closed" ? call() : this.#call(owner, call)),
+      receiver: (state) => {
+        const receiver = receiverOf(state, this.#receivers.length, owner);
+        this.#receivers.push(receiver);
+        receivers.push(receiver);
+        return this.#receiverObserver(receiver);
+      },
+    };
   }
 
-  #observeClosing(made: object, owner: ClientOwner | undefined, receivers: readonly Receiver[]): void {
-    intercept(made, ["close", "unsubscribe"], (call) => {
-      // A function of `onExit` must not wait for handlers that have been stopped.
-      if (owner?.hasCrashed === true || (owner?.isDead === true && this.#state === "open")) {
-        for (const receiver of receivers) receiver.abandoned.resolve();
-        return Promise.resolve({ drained: false });
-      }
-      if (receivers.some(({ isClosed }) => !isClosed)) this.#events.onClosing(receivers);
-      for (const receiver of receivers) receiver.isClosed = true;
-      return call();
-    });
+  /** @param receivers Those that close with the object. */
+  #callObserver(owner: ClientOwner | undefined, receivers: readonly Receiver[]): CallObserver {
+    return {
+      wait: (call) => this.#call(owner, call),
+      step: <T>(name: string, subject: unknown, call: () => Promise<T>) => {
+        const make = (): Promise<T> => this.#call(owner, call);
+        const result = owner === undefined ? make() : (owner.step(callText(name, subject), make) as Promise<T>);
+        // The client lets applications ignore the promise of an acknowledgement.
+        if (name.startsWith("acknowledge")) result.catch(() => undefined);
+        return result;
+      },
+      close: <T>(call: () => Promise<T>) => {
+        // A function of `onExit` must not wait for handlers that have been stopped.
+        if (owner?.hasCrashed === true || (owner?.isDead === true && this.#state === "open")) {
+          for (const receiver of receivers) receiver.abandoned.resolve();
+          return Promise.resolve({ drained: false } as T);
+        }
+        if (receivers.some(({ isClosed }) => !isClosed)) this.#events.onClosing(receivers);
+        for (const receiver of receivers) receiver.isClosed = true;
+        return call();
+      },
+    };
   }
 
-  #observeReceiver(made: object, owner: ClientOwner | undefined, options: Record<string, unknown>): Receiver {
-    const consumer = made as {
-      subscription?: string;
-      topic?: string;
-      topics?: readonly string[];
-      queuedMessages?: number;
-    };
-    const receiver: Receiver = {
-      subscription: consumer.subscription,
-      topics: [...new Set((consumer.topics ?? [String(consumer.topic)]).map(withoutPartition))].sort(),
-      hasPattern: options.topicsPattern !== undefined,
-      index: this.#receivers.length,
-      owner,
-      mode: (options.messageListener ?? options.readerListener) === undefined ? "pulls" : "is called",
-      isClosed: false,
-      isPaused: false,
-      waiting: 0,
-      hasReceived: false,
-      abandoned: deferred(),
-      queued: () => consumer.queuedMessages ?? 0,
-    };
-    this.#receivers.push(receiver);
-    intercept(made, RECEIVES, (call, _, [given]) => {
-      const receive = (): Promise<unknown> => this.#receive(receiver, call);
+  #receiverObserver(receiver: Receiver): ReceiverObserver {
+    const { owner } = receiver;
+    return {
+      ...this.#callObserver(owner, [receiver]),
+      isOver: () => this.#isOver(owner),
       // A caller with a signal expects rejections, and RxJS needs one to complete its observable.
-      return Object(given).signal === undefined ? this.#silenced(owner, receive) : receive();
-    });
-    intercept(made, ["pause", "resume"], (call, method) => {
-      // Record it first, because `resume` can call a handler that pauses again.
-      if (method === "resume" && receiver.isPaused) this.#events.onResume(receiver);
-      receiver.isPaused = method === "pause";
-      return call();
-    });
-    intercept(made, RUNS, (call, method) => {
-      receiver.mode = method === "runBatches" ? "collects" : "is called";
-      // The client's own loop ends by itself when the consumer closes.
-      Reflect.deleteProperty(made, "receive");
-      const result = call();
-      return owner !== undefined && isPromise(result) ? Promise.race([result, receiver.abandoned.promise]) : result;
-    });
-    return receiver;
+      receive: (options, call) =>
+        Object(options).signal === undefined
+          ? this.#silenced(owner, () => this.#receive(receiver, call))
+          : this.#receive(receiver, call),
+      run: (name, call) => {
+        receiver.mode = name === "runBatches" ? "collects" : "is called";
+        return owner === undefined ? call() : Promise.race([call(), receiver.abandoned.promise]);
+      },
+      onLoop: () => {
+        receiver.mode = "is called";
+      },
+      onPause: (isPaused) => {
+        if (!isPaused && receiver.isPaused) this.#events.onResume(receiver);
+        receiver.isPaused = isPaused;
+      },
+    };
   }
 
-  async #receive(receiver: Receiver, call: () => unknown): Promise<unknown> {
+  async #receive<T>(receiver: Receiver, call: () => Promise<T>): Promise<T> {
     receiver.waiting++;
     receiver.hasReceived = false;
     this.#events.onReceive(receiver);
@@ -204,20 +196,16 @@ export class ObservedClients {
     }
   }
 
-  #step(owner: ClientOwner | undefined, text: () => string, call: () => unknown): unknown {
-    return owner === undefined ? this.#call(owner, call) : owner.step(text(), () => this.#call(owner, call));
-  }
-
-  #call(owner: ClientOwner | undefined, call: () => unknown): Promise<unknown> {
+  #call<T>(owner: ClientOwner | undefined, call: () => Promise<T>): Promise<T> {
     return this.#silenced(owner, () => {
-      const result = Promise.resolve(call());
+      const result = call();
       const pending = { owner };
       this.#calls.add(pending);
       return result.finally(() => this.#calls.delete(pending));
     });
   }
 
-  #silenced(owner: ClientOwner | undefined, call: () => Promise<unknown>): Promise<unknown> {
+  #silenced<T>(owner: ClientOwner | undefined, call: () => Promise<T>): Promise<T> {
     if (this.#isOver(owner)) return never();
     return call().then(
       (value) => (this.#isOver(owner) ? never() : value),
@@ -226,16 +214,19 @@ export class ObservedClients {
   }
 }
 
-/** Passes the calls of those methods that an object has through a function. */
-function intercept(
-  target: object,
-  methods: readonly (string | symbol)[],
-  around: (call: () => unknown, method: string, args: readonly unknown[]) => unknown,
-): void {
-  for (const method of methods) {
-    const original: unknown = Reflect.get(target, method);
-    if (typeof original !== "function") continue;
-    const value: Method = (...args) => around(() => original.apply(target, args), String(method), args);
-    Reflect.defineProperty(target, method, { value, configurable: true, writable: true });
-  }
+function receiverOf(state: ReceiverState, index: number, owner: ClientOwner | undefined): Receiver {
+  return {
+    subscription: state.isReader ? undefined : state.subscription,
+    topics: [...new Set(state.topics.map(withoutPartition))].sort(),
+    hasPattern: state.hasPattern,
+    index,
+    owner,
+    mode: state.handlers.isReceiving ? "pulls" : "is called",
+    isClosed: false,
+    isPaused: false,
+    waiting: 0,
+    hasReceived: false,
+    abandoned: deferred(),
+    queued: () => state.queuedMessages,
+  };
 }

@@ -2,7 +2,7 @@ import { escapeControls } from "@pulsewire/runtime";
 import { type Pitfall, pitfallText } from "../../pitfalls/pitfall.ts";
 import { environmentVariable } from "../platform.ts";
 import { BEHAVIOURS, type Behaviour } from "./behaviours.ts";
-import type { RunResult } from "./run.ts";
+import type { RunResult } from "./judge.ts";
 import { quoted } from "./subject.ts";
 import { HangError } from "./watchdog.ts";
 
@@ -31,7 +31,7 @@ export interface ExploreSummary {
   readonly pitfalls: readonly Pitfall[];
 }
 
-/** Rejects `explore` if a run has failed, or if most runs prove nothing. `cause` is the test's own error. */
+/** Rejects `explore` if a run has failed, or if the search proves nothing. `cause` is the test's own error. */
 export class ExploreError extends Error {
   /** Always `ExploreError`. */
   override readonly name = "ExploreError";
@@ -56,6 +56,7 @@ export interface RunCounts {
   readonly disturbed: number;
   readonly impatient: number;
   readonly early: number;
+  readonly late: number;
   /** For each reason why the application did not finish, the number of runs. */
   readonly unfinished: ReadonlyMap<string, number>;
 }
@@ -66,8 +67,6 @@ export function withText(summary: ExploreSummary, unmatched: readonly string[], 
   const lines = [
     `No failure in ${runs} ${runs === 1 ? "run" : "runs"}. Runs with each behaviour: ${counts.join(", ") || "none"}.`,
     withoutChance.length > 0 && `The test gave no chance to: ${withoutChance.join(", ")}.`,
-    withoutChance.includes("crash") && "Only an application that is started with launch can crash.",
-    withoutChance.includes("failed-call") && "Only calls through durable, in an application of launch, can fail.",
     unmatchedText(unmatched),
     untried > 0 && `${untried} single events were not tried. Raise the option runs to try them.`,
     ...inconclusiveLines(verdicts),
@@ -77,15 +76,17 @@ export function withText(summary: ExploreSummary, unmatched: readonly string[], 
   return Object.defineProperty(summary, "toString", { value: () => lines.filter(Boolean).join("\n") });
 }
 
-export function inconclusiveRuns({ early, impatient, unfinished }: RunCounts): number {
-  return [...unfinished.values()].reduce((sum, runs) => sum + runs, early + impatient);
+export function inconclusiveRuns({ early, late, impatient, unfinished }: RunCounts): number {
+  return [...unfinished.values()].reduce((sum, runs) => sum + runs, early + late + impatient);
 }
 
-function inconclusiveLines({ early, impatient, unfinished }: RunCounts): (string | false)[] {
+function inconclusiveLines({ early, late, impatient, unfinished }: RunCounts): (string | false)[] {
   return [
     ...[...unfinished].map(([reason, runs]) => `In ${runs} runs, ${reason}`),
     early > 0 &&
       `In ${early} runs, the test ended before the application had handled the disturbance. Call await t.settle() before the assertions, also after polling.`,
+    late > 0 &&
+      `In ${late} runs, the disturbance came after the last t.settle(). To test those messages too, settle and assert after them.`,
     impatient > 0 &&
       `In ${impatient} runs, the test itself gave up on something that was delayed or had failed. Let it wait with t.settle() or try again, or name its own topics in the option ignore.`,
   ];
@@ -95,6 +96,29 @@ function inconclusiveLines({ early, impatient, unfinished }: RunCounts): (string
 export function inconclusiveFailure(counts: RunCounts, { error }: RunResult): ExploreError {
   const text = `The search is inconclusive: ${inconclusiveRuns(counts)} of ${counts.disturbed} disturbed runs prove nothing.`;
   return new ExploreError([text, ...inconclusiveLines(counts)].filter(Boolean).join("\n"), { error, occurrences: [] });
+}
+
+export const NOTHING_DISTURBED =
+  "The search has disturbed nothing, so it proves nothing. Start the application inside the function that explore calls, with t.client or t.serviceUrl. Send a message to a persistent topic, and await t.settle(). Check the options ignore and exclude too.";
+
+/** What a test must do for the behaviours that need its help. */
+const NEEDS: Partial<Record<Behaviour, string>> = {
+  crash:
+    "Start the application with launch. Let it send or acknowledge with its own client, or pass its database through durable",
+  "failed-call": "Start the application with launch, and pass its database through durable",
+};
+
+/** Says which of these behaviours, which could never happen, the test has asked for. Empty if there is none. */
+export function unmetText(withoutChance: readonly Behaviour[]): string {
+  return withoutChance
+    .filter((name) => name in NEEDS)
+    .map((name) => `The option include asks for ${name}, which could never happen. ${NEEDS[name]}. Or remove ${name}.`)
+    .join("\n");
+}
+
+/** Returns the error for a search that has not tried what it should. */
+export function untriedFailure(text: string): ExploreError {
+  return new ExploreError(text, { error: undefined, occurrences: [] });
 }
 
 function unmatchedText(names: readonly string[]): string | false {

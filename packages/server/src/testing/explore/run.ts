@@ -1,25 +1,25 @@
 import { TopicName } from "@pulsewire/protocol";
-import { createSeededRandom, deferred, hasFakeTimers, type ServerRuntime, shareRuntime } from "@pulsewire/runtime";
+import { createSeededRandom, deferred, type ServerRuntime } from "@pulsewire/runtime";
 import type { AdminTopic } from "../../admin/admin-context.ts";
 import type { RunningCluster } from "../../cluster/running-cluster.ts";
-import type { Pitfall } from "../../pitfalls/pitfall.ts";
-import { abandonedOf, FIRST_ACKNOWLEDGEMENT_MS } from "../pitfall-check.ts";
-import { createContextStore, observeTraffic, platformRuntime } from "../platform.ts";
+import { observeTraffic, platformRuntime } from "../platform.ts";
 import { checkedTestOptions, openTestCluster, type TestCluster, urlsOf } from "../test-cluster.ts";
-import { type ApplicationParts, causesOf, type Instance, isFailedCall, type Launched, launch } from "./application.ts";
-import { ApplicationWork, realPause } from "./application-work.ts";
+import { type ApplicationParts, type Instance, type Launched, launch } from "./application.ts";
+import { ApplicationWork } from "./application-work.ts";
 import { CleanUps } from "./clean-ups.ts";
-import { behaviourOf, Decisions, type Occurrence, type Point } from "./decisions.ts";
+import { behaviourOf, Decisions } from "./decisions.ts";
 import { Delays } from "./delays.ts";
 import { ExploredTime } from "./explored-time.ts";
 import type { Habits } from "./habits.ts";
-import { type Leftover, leftoversOf, subscriptionsOf, unusualLeftovers } from "./leftovers.ts";
+import { Judge, type Outcome, type Precedents, type RunResult } from "./judge.ts";
+import { subscriptionsOf } from "./leftovers.ts";
 import { ObservedClients } from "./observed-clients.ts";
 import type { ResolvedExploreOptions } from "./options.ts";
+import { ProcessContexts } from "./process-contexts.ts";
 import { Scene } from "./scene.ts";
-import { COLLECTING_MS, SkippingClock } from "./skipping-clock.ts";
-import { labelOf, quoted, topicText } from "./subject.ts";
-import { HangError, LongHoldError, Watchdog } from "./watchdog.ts";
+import { SkippingClock } from "./skipping-clock.ts";
+import { labelOf, topicText } from "./subject.ts";
+import { Watchdog } from "./watchdog.ts";
 import { TappedNetwork } from "./wire/tapped-network.ts";
 
 /** What a test gets in addition to its cluster. */
@@ -42,46 +42,8 @@ export interface Exploration {
 /** A test that `explore` runs many times. It must create everything that it changes. */
 export type ExploredTest = (t: TestCluster, exploration: Exploration) => unknown;
 
-export interface RunResult {
-  /**
-   * Three verdicts prove nothing. `impatient` means that the test itself gave up on something that a disturbance had delayed
-   * or failed. `early` means that it passed before the application could notice the disturbance. `unfinished`
-   * means that the application did not finish in the time that a run has, for the reason in `doubt`.
-   */
-  readonly verdict: "passed" | "failed" | "impatient" | "early" | "unfinished";
-  readonly doubt: string | undefined;
-  readonly error: unknown;
-  /** Whether the test ended while the application was still working. */
-  readonly wasWorking: boolean;
-  /** The work that the test had stopped waiting for, or that had not ended. */
-  readonly unfinished: readonly string[];
-  /** The receivers that the test had stopped waiting for. They are loops, or the test's own. */
-  readonly dropped: readonly string[];
-  readonly points: readonly Point[];
-  readonly occurrences: readonly Occurrence[];
-  /** The subscriptions on which transactions have acknowledged, by their topics. */
-  readonly transactional: ReadonlyMap<string, ReadonlySet<string>>;
-  /** What was left after each call of `settle`, and at the end. */
-  readonly leftovers: readonly (readonly Leftover[])[];
-  /** The names in the option `ignore` that nothing has had. */
-  readonly unmatched: readonly string[];
-  /** Only the first run has them. Disturbances cause some themselves. */
-  readonly pitfalls: readonly Pitfall[];
-}
-
-/** What earlier runs of the search have found. */
-export interface Precedents {
-  /** The undisturbed run. Undefined for that run itself. */
-  readonly baseline: RunResult | undefined;
-  readonly habits: Habits;
-}
-
-type Outcome = Pick<RunResult, "verdict" | "error">;
-
 /** Virtual time that closing may skip, in ms. */
 const CLOSING_MS = 40_000;
-/** Number of deliveries of one message that show that the application retries it. */
-const RETRIES_MIN = 5;
 /** Keeps acknowledged messages, which a move would otherwise delete before the test has read them with `t.messages`. */
 const RETENTION = { defaultRetentionTimeInMinutes: -1, defaultRetentionSizeInMB: -1 } as const;
 
@@ -89,7 +51,6 @@ const RETENTION = { defaultRetentionTimeInMinutes: -1, defaultRetentionSizeInMB:
 export class Run {
   readonly #options: ResolvedExploreOptions;
   readonly #plan: readonly string[];
-  readonly #baseline: RunResult | undefined;
   readonly #habits: Habits;
   readonly #platform: ServerRuntime = platformRuntime();
   readonly #clock: SkippingClock;
@@ -99,13 +60,9 @@ export class Run {
   readonly #work: ApplicationWork;
   readonly #delays: Delays;
   readonly #cleanUps: CleanUps;
-  readonly #leftovers: Leftover[][] = [];
+  readonly #judge: Judge;
+  readonly #contexts = new ProcessContexts();
   readonly #failure = deferred<never>();
-  /** The number of disturbances that `settle` or `advance` has waited for. Undefined before the first call. */
-  #awaited: number | undefined;
-  /** For each consumer that the test has closed since then, whether the application was still working. */
-  #closings: (() => boolean)[] = [];
-  #doubt: string | undefined;
   #cluster: RunningCluster | undefined;
 
   constructor(options: ResolvedExploreOptions, plan: readonly string[], { baseline, habits }: Precedents) {
@@ -120,7 +77,7 @@ export class Run {
       },
       onResume: (receiver) => work.onResume(receiver),
       onClosing: (receivers) => {
-        this.#closings.push(this.#inFlight());
+        this.#judge.onClosing();
         for (const receiver of receivers) work.onClosing(receiver);
       },
     });
@@ -137,7 +94,8 @@ export class Run {
       nameOf: (message) => this.#scene.nameOf(message),
     });
     const clock: SkippingClock = new SkippingClock({
-      real: platform.clock,
+      // What a process sends must not carry its context through the cluster to other clients.
+      real: this.#contexts.clockOf(platform.clock, () => undefined),
       isComputing: () => this.#time.stillness.isComputing,
       hasOutsiders: () => network.hasOutsiders,
       isWorking: () => !clients.isCalling && work.isWorking,
@@ -148,7 +106,7 @@ export class Run {
       clock,
       network,
       random: createSeededRandom(1),
-      observeClient: (client) => clients.add(client),
+      ...clients.hooksOf(),
       splitsBatch: (topic, payload) => {
         const label = labelOf(payload);
         const describe = (): string => `${label.text} on ${topicText(topic)} began a new batch.`;
@@ -158,7 +116,6 @@ export class Run {
     this.#options = options;
     this.#plan = plan;
     this.#cleanUps = new CleanUps(platform.clock, options.timeoutMs);
-    this.#baseline = baseline;
     this.#habits = habits;
     this.#clock = clock;
     this.#clients = clients;
@@ -169,14 +126,8 @@ export class Run {
       traffic: hasPorts ? observeTraffic() : undefined,
       timeoutMs: options.timeoutMs,
       startMs: options.cluster.from?.takenAtMs,
-      isBehind: () => this.#unusual().length > 0,
-      onCaughtUp: (call) => {
-        if (call === "settle") this.#doubt = this.#retryingText();
-        if (call === "settle") this.#leftovers.push(leftoversOf(this.#topics));
-        this.#awaited = decisions.occurrences.length;
-        this.#closings = [];
-        delays.hasStalled = false;
-      },
+      isBehind: () => this.#judge.isBehind,
+      onCaughtUp: (call) => this.#judge.onCaughtUp(call),
     });
     const delays = new Delays({ ...shared, clock, work, time: this.#time, limitMs: options.timeoutMs * 0.75 });
     this.#delays = delays;
@@ -194,6 +145,18 @@ export class Run {
       unload: async (topic) => this.#cluster?.admin.unloadTopic(TopicName.parse(topic)),
       failoverDelayMs: () => this.#cluster?.options.settings.activeConsumerFailoverDelayTimeMillis ?? 0,
     });
+    this.#judge = new Judge({
+      ...shared,
+      baseline,
+      clock,
+      work,
+      delays,
+      time: this.#time,
+      scene: this.#scene,
+      stopped: this.#failure.promise.catch(() => undefined),
+      topics: () => this.#topics,
+      pitfallWatch: () => this.#cluster?.pitfallWatch,
+    });
   }
 
   /** Runs the test on a new cluster, and closes it. Only rejects if the cluster cannot start. */
@@ -201,12 +164,13 @@ export class Run {
     try {
       const t = await this.#open();
       try {
-        return await this.#cleanUpAfter(await this.#judge(test, t));
+        return await this.#cleanUpAfter(await this.#runTest(test, t));
       } finally {
         await this.#close(t);
       }
     } finally {
       this.#clock.stop();
+      this.#contexts.close();
     }
   }
 
@@ -221,38 +185,22 @@ export class Run {
 
   #exploration(t: TestCluster): Exploration {
     const urls = this.#options.cluster.network === "memory" ? [] : urlsOf(t.cluster);
-    const starting = new Set<ServerRuntime>();
-    // Several processes can start at once. Only the async context shows which of them creates a client.
-    const starts = createContextStore<ServerRuntime>();
-    let shared: Disposable | undefined;
+    this.#contexts.share(urls, t.runtime);
     const parts: ApplicationParts = {
       scene: this.#scene,
       serviceUrl: t.serviceUrl,
       runtime: t.runtime,
       clients: this.#clients,
       cleanUps: this.#cleanUps,
-      sharing: async (runtime, start) => {
-        starting.add(runtime);
-        shared ??= shareRuntime(urls, t.runtime, () => starts.getStore() ?? [...starting].at(-1));
-        try {
-          return await starts.run(runtime, start);
-        } finally {
-          starting.delete(runtime);
-          if (starting.size === 0) {
-            starts.disable();
-            shared?.[Symbol.dispose]();
-            shared = undefined;
-            if (!t.isClosed) shareRuntime(urls, t.runtime);
-          }
-        }
-      },
+      contexts: this.#contexts,
+      real: this.#platform.clock,
       track: (restarting) => this.#work.track(restarting),
       onFailed: this.#failure.reject,
     };
     return { launch: (start) => launch(parts, start), onEnd: (cleanUp) => this.#cleanUps.add("onEnd", cleanUp) };
   }
 
-  async #judge(test: ExploredTest, t: TestCluster): Promise<RunResult> {
+  async #runTest(test: ExploredTest, t: TestCluster): Promise<RunResult> {
     const scene = this.#scene;
     const work = this.#work;
     using watchdog = new Watchdog({
@@ -265,6 +213,7 @@ export class Run {
       isDisturbed: () => scene.decisions.occurrences.length > 0,
       topics: () => this.#topics,
       deliveries: () => scene.deliveries,
+      activity: () => `Meanwhile, ${this.#clock.expiredTimers} virtual timers expired${scene.busiestText()}`,
       hasCrashed: () => scene.decisions.occurrences.some(({ point }) => point.behaviour === "crash"),
       onFailed: this.#failure.reject,
     });
@@ -274,103 +223,7 @@ export class Run {
     } catch (error) {
       outcome = { verdict: "failed", error };
     }
-    this.#habits.holdsLong ||= watchdog.hasHeldLong && outcome.verdict === "passed" && work.messages.length === 0;
-    scene.decisions.close();
-    this.#delays.close();
-    const { points, occurrences, unmatched } = scene.decisions;
-    const unfinished = [...watchdog.abandoned, ...work.describe()];
-    const wasWorking = work.snapshot();
-    const wasInFlight = [...this.#closings, this.#inFlight()];
-    const { deliveries } = scene;
-    const isAwaited = this.#awaited === occurrences.length;
-    const isCutShort = (): boolean =>
-      !isAwaited && (wasInFlight.some((was) => was()) || scene.deliveries > deliveries || this.#hasBacklog());
-    if (await this.#isImpatient(outcome.error)) outcome = { ...outcome, verdict: "impatient" };
-    if (outcome.error instanceof LongHoldError) this.#doubt = outcome.error.message;
-    if (this.#doubt !== undefined && (outcome.verdict === "passed" || outcome.error instanceof LongHoldError)) {
-      outcome = { ...outcome, verdict: "unfinished" };
-    }
-    if (!(outcome.error instanceof HangError)) {
-      await this.#letFinish(!isAwaited);
-      if (outcome.verdict === "passed" && this.#plan.length > 0 && isCutShort()) {
-        outcome = { ...outcome, verdict: "early" };
-      } else if (
-        outcome.verdict === "failed" &&
-        isCutShort() &&
-        (this.#delays.hasStalled || (await this.#catchesUp()))
-      ) {
-        outcome = { ...outcome, verdict: "impatient" };
-      }
-    }
-    // Messages that the application still has are not among those that a run usually leaves.
-    const held = new Set(
-      work.messages.flatMap(({ topic, subscription }) => (work.isByHand(topic, subscription) ? [] : subscription)),
-    );
-    const left = leftoversOf(this.#topics).filter(({ subscription }) => !held.has(subscription as string));
-    return {
-      ...outcome,
-      doubt: this.#doubt,
-      wasWorking: wasWorking(),
-      unfinished,
-      dropped: [...work.dropped],
-      points,
-      occurrences,
-      leftovers: [...this.#leftovers, left],
-      transactional: scene.transactional,
-      unmatched: [...unmatched],
-      pitfalls: this.#baseline === undefined && outcome.verdict === "passed" ? await this.#pitfalls() : [],
-    };
-  }
-
-  /** Returns the pitfalls, once an application that has acknowledged nothing has had some more time. */
-  async #pitfalls(): Promise<Pitfall[]> {
-    const { stillness } = this.#time;
-    const real = this.#platform.clock;
-    const endMs = real.monotonicMs() + FIRST_ACKNOWLEDGEMENT_MS;
-    for (;;) {
-      const isIdle = stillness.busyHandlers === 0 && !hasFakeTimers();
-      const held = stillness.unsettled.filter(
-        ({ topic, subscription }) => isIdle && !this.#work.isByHand(topic, subscription),
-      );
-      const found = (await this.#cluster?.pitfallWatch?.list(abandonedOf(stillness, held))) ?? [];
-      const isSuspected = held.length > 0 && found.some(({ code }) => code === "never-acknowledged");
-      if (!isSuspected || real.monotonicMs() >= endMs) return found;
-      await realPause(real);
-    }
-  }
-
-  /** Says which subscription has had its ten minutes of backoffs, and is still retrying. */
-  #retryingText(): string | undefined {
-    for (const { topic, subscription } of this.#unusual()) {
-      if (subscription === undefined || this.#scene.mostDeliveries(topic, subscription) < RETRIES_MIN) continue;
-      return `${quoted(subscription)} on ${topicText(topic)} was still retrying a message after ten minutes. Acknowledge a message that comes again, also if storing it fails as a duplicate.`;
-    }
-    return undefined;
-  }
-
-  /** Returns a function that says whether a disturbance or the application was still at work now. */
-  #inFlight(): () => boolean {
-    return this.#clock.isExpecting || this.#work.isCollecting ? () => true : this.#work.snapshot();
-  }
-
-  /** Lets running code end, so that it does not change a database during the next run. */
-  async #letFinish(flushes: boolean): Promise<void> {
-    const finish = async (): Promise<void> => {
-      await this.#work.finished();
-      // What clients still send shows whether the test has seen everything.
-      if (flushes) await this.#clock.idle(2 * COLLECTING_MS);
-      await this.#work.finished();
-    };
-    await Promise.race([this.#work.during("end", finish), this.#failure.promise.catch(() => undefined)]);
-  }
-
-  /** Returns whether a subscription of the application has messages left. */
-  #hasBacklog(): boolean {
-    const consumed = new Set(this.#clients.allReceivers.map(({ subscription }) => subscription));
-    return subscriptionsOf(this.#topics).some(
-      ({ topic, name, backlog, consumers }) =>
-        backlog > 0 && (consumers > 0 || consumed.has(name)) && !this.#work.isByHand(topic, name),
-    );
+    return await this.#judge.resultOf(outcome, watchdog);
   }
 
   /** Runs the hooks of the test and its processes. Their error replaces any verdict but a failure. */
@@ -389,37 +242,6 @@ export class Run {
     this.#clock.expect(CLOSING_MS);
     await Promise.race([this.#clients.close(), new Promise<void>((late) => this.#clock.setTimer(CLOSING_MS, late))]);
     await t.close();
-  }
-
-  /** Returns whether the test ended with the error of a call that a disturbance had made fail, or was still delaying. */
-  async #isImpatient(error: unknown): Promise<boolean> {
-    const behaviours = this.#scene.decisions.occurrences.map(({ point }) => point.behaviour);
-    const codes = causesOf(error).map((cause) => {
-      // Errors of `compat` have no code, but contain the name of Pulsar's result.
-      const { code, message } = cause as { code?: unknown; message?: unknown };
-      return code ?? (/^Failed to .*: TimeOut/.test(String(message)) ? "Timeout" : undefined);
-    });
-    if (isFailedCall(error) || (behaviours.includes("abort") && codes.includes("InvalidTxnStatus"))) return true;
-    if (behaviours.length === 0 || !codes.includes("Timeout")) return false;
-    return this.#clock.isExpecting || this.#catchesUp();
-  }
-
-  /** Returns whether the run is behind only because of a backoff. An application that is stuck does not catch up. */
-  async #catchesUp(): Promise<boolean> {
-    const before = this.#unusual();
-    const catchUp = (): Promise<void> => this.#work.during("end", () => this.#time.catchUp());
-    if (before.length > 0) await Promise.race([catchUp(), this.#failure.promise.catch(() => undefined)]);
-    const after = this.#unusual();
-    return before.some(
-      (one) => !after.some((left) => left.topic === one.topic && left.subscription === one.subscription),
-    );
-  }
-
-  /** Returns what a disturbance has left, and the undisturbed run had finished by now. */
-  #unusual(): Leftover[] {
-    const usual = this.#baseline?.leftovers;
-    if (usual === undefined || this.#scene.decisions.occurrences.length === 0) return [];
-    return unusualLeftovers(this.#topics, usual[Math.min(this.#leftovers.length, usual.length - 1)] ?? []);
   }
 
   get #topics(): readonly AdminTopic[] {

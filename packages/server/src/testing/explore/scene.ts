@@ -2,7 +2,7 @@ import { type MessageIdData, withoutPartition } from "@pulsewire/protocol";
 import type { Clock, UnsettledMessage } from "@pulsewire/runtime";
 import { positionText } from "../../control/stillness.ts";
 import type { Decisions } from "./decisions.ts";
-import { labelOfEntry, nameOf, type Subject } from "./subject.ts";
+import { labelOfEntry, nameOf, type Subject, topicText } from "./subject.ts";
 
 /** The longest time that a client may need to attach again, in ms. */
 const RETURN_MS = 5000;
@@ -45,6 +45,8 @@ export class Scene {
   readonly #consumers = new Map<string, number>();
   /** The producers and consumers that are about to attach again. */
   readonly #away = new Map<string, () => void>();
+  /** The number of entries that were sent to each topic or delivered from it. */
+  readonly #traffic = new Map<string, number>();
   #moves = 0;
 
   constructor(options: SceneOptions) {
@@ -71,7 +73,18 @@ export class Scene {
     const position = `${topic} ${ledgerId}:${entryId}`;
     this.#counts.set(name, counts.set(position, (counts.get(position) ?? 0) + 1));
     this.deliveries++;
+    this.countEntry(topic);
     this.#entries.set(position, entry);
+  }
+
+  countEntry(topic: string): void {
+    this.#traffic.set(topic, (this.#traffic.get(topic) ?? 0) + 1);
+  }
+
+  /** Returns the end of a sentence that names the busiest topic. Empty if there was no message. */
+  busiestText(): string {
+    const [busiest] = [...this.#traffic].sort((a, b) => b[1] - a[1]);
+    return busiest === undefined ? "" : `, and ${topicText(busiest[0])} had ${busiest[1]} sends and deliveries`;
   }
 
   /** Returns how often a subscription has got the entry that it has got most often. */

@@ -1,8 +1,8 @@
 import { createSeededRandom, type Random } from "@pulsewire/runtime";
 import { BEHAVIOUR_NAMES, BEHAVIOURS, type Behaviour } from "./behaviours.ts";
-import type { Point } from "./decisions.ts";
+import { behaviourOf, type Point } from "./decisions.ts";
+import type { RunResult } from "./judge.ts";
 import type { ResolvedExploreOptions } from "./options.ts";
-import type { RunResult } from "./run.ts";
 
 /** The share of the runs that single events can take, if there are more of them than runs. */
 const SINGLES_SHARE = 0.8;
@@ -25,6 +25,8 @@ export class Search {
   readonly #singles: string[];
   /** All known events, also those that only follow a disturbance. */
   readonly #known = new Set<string>();
+  /** The events that hit only the calls of the test itself. */
+  readonly #useless = new Set<string>();
   readonly #tried = new Set<string>();
   /** Pairs of an event and another that it has made possible. */
   readonly #sequels: string[][] = [];
@@ -48,7 +50,7 @@ export class Search {
   next(run: number): readonly string[] | undefined {
     const mayBeSingle = run <= this.#options.runs * SINGLES_SHARE || this.#known.size < 2;
     if (mayBeSingle && this.#singles.length > 0) return this.#singles.splice(0, 1);
-    const known = [...this.#known];
+    const known = [...this.#known].filter((id) => !this.#useless.has(id));
     for (let repeats = 0; repeats < REPEATS_MAX && known.length > 1; repeats++) {
       const sequel = this.#random.integer(2) === 0 ? this.#takeOne(this.#sequels) : undefined;
       const count = Math.min(known.length, 2 + this.#random.integer(COMBINED_MAX - 1));
@@ -62,7 +64,14 @@ export class Search {
   }
 
   /** Adds the points of a run to those that combinations can use. */
-  learn(plan: readonly string[], { points }: RunResult): void {
+  learn(plan: readonly string[], { points, verdict }: RunResult): void {
+    const [first = ""] = plan;
+    // Every combination with such an event would be inconclusive too.
+    const isOfTest = verdict === "late" || (verdict === "impatient" && behaviourOf(first) === "timeout");
+    if (plan.length === 1 && isOfTest) {
+      this.#useless.add(first);
+      return;
+    }
     for (const point of points.filter((one) => this.#isAllowed(one))) {
       const id = this.idOf(point);
       this.possible.add(point.behaviour);

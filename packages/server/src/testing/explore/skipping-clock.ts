@@ -33,6 +33,7 @@ export interface SkippingClockOptions {
  * waits for a database sees no timeouts.
  */
 export class SkippingClock implements Clock {
+  expiredTimers = 0;
   readonly #options: SkippingClockOptions;
   readonly #startMs: number;
   /** In the order of their creation, which decides between equal times. */
@@ -187,6 +188,7 @@ export class SkippingClock implements Clock {
     this.#skippedMs += Math.max(0, next.dueMs - this.#nowMs);
     this.#stillTimers = next.dueMs > this.#nowMs ? 0 : this.#stillTimers + 1;
     this.#nowMs = Math.max(this.#nowMs + (this.#stillTimers > STILL_TIMERS_MAX ? 1 : 0), next.dueMs);
+    this.expiredTimers++;
     next.callback();
     return true;
   }

@@ -57,6 +57,8 @@ export interface WatchdogParts {
   hasCrashed(): boolean;
   /** Returns the number of entries that consumers have got. */
   deliveries(): number;
+  /** Says what has happened most often. */
+  activity(): string;
   onFailed(error: unknown): void;
 }
 
@@ -110,15 +112,17 @@ export class Watchdog implements Disposable {
     const unfinished = work.describe();
     const limitMs = mayBeBatch ? HOLD_FACTOR * timeoutMs : timeoutMs;
     this.#hasHeldLong ||= mayBeBatch && idleRealMs >= timeoutMs && work.messages.some(({ timesOut }) => !timesOut);
-    if (work.giveUp({ idleMs: idleRealMs, periodMs: WATCH_MS })) {
+    if (nowMs - this.#startMs >= BUSY_FACTOR * timeoutMs) {
+      this.#hang(
+        `The run did not end within ${BUSY_FACTOR * timeoutMs} ms (${BUSY_FACTOR} times timeoutMs). ${this.#parts.activity()}`,
+      );
+    } else if (work.giveUp({ idleMs: idleRealMs, periodMs: WATCH_MS })) {
       this.abandoned.push(...unfinished);
       clock.noteProgress();
     } else if (mayBeBatch && habits.holdsLong && idleRealMs >= Math.max(HOLD_MS_MIN, 2 * habits.workMs)) {
       onFailed(new LongHoldError(LONG_HOLD));
     } else if (idleRealMs >= limitMs) {
       this.#hang(`Nothing happened for ${limitMs} ms (${mayBeBatch ? `${HOLD_FACTOR} times ` : ""}timeoutMs)`);
-    } else if (nowMs - this.#startMs >= BUSY_FACTOR * timeoutMs) {
-      this.#hang(`The run did not end within ${BUSY_FACTOR * timeoutMs} ms (${BUSY_FACTOR} times timeoutMs)`);
     } else if (idleRealMs >= 4 * WATCH_MS && work.wait === undefined && !clock.isExpecting && !work.isBusy) {
       this.#passing ??= this.#passBackoffs().catch(onFailed);
     }

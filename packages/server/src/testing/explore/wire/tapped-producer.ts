@@ -14,6 +14,8 @@ export class TappedProducer {
   /** The messages without a receipt, by their sequence id. */
   readonly #pending = new Map<string, Subject>();
   #isDetached = false;
+  /** Whether all sends are lost, until either side closes the producer. */
+  #isLosing = false;
 
   constructor(scene: Scene, ends: Ends, body: CommandProducer) {
     this.#scene = scene;
@@ -25,7 +27,10 @@ export class TappedProducer {
   fromClient(frame: Frame): void {
     if (frame.command.type === CommandType.CLOSE_PRODUCER) this.#scene.returned(this.who);
     else if (this.#isDetached) return;
-    if (frame.command.type === CommandType.SEND) this.#scene.options.onSend();
+    if (frame.command.type === CommandType.SEND) {
+      this.#scene.options.onSend();
+      this.#scene.countEntry(this.#body.topic);
+    }
     this.#sends.push(frame);
   }
 
@@ -34,6 +39,7 @@ export class TappedProducer {
     if (frame.command.type === CommandType.CLOSE_PRODUCER) {
       this.#scene.left(this.who);
       this.#sends.drop();
+      this.#isLosing = false;
     }
     this.#receipts.push(frame);
   }
@@ -45,6 +51,8 @@ export class TappedProducer {
 
   #send(frame: Frame): void {
     const { command, entry } = frame;
+    this.#isLosing &&= command.type !== CommandType.CLOSE_PRODUCER;
+    if (this.#isLosing) return;
     const label = command.type === CommandType.SEND && entry !== undefined ? labelOfEntry(entry) : undefined;
     const pass = (): void => this.#ends.toBroker(frame);
     if (command.type !== CommandType.SEND || label === undefined) {
@@ -59,7 +67,26 @@ export class TappedProducer {
       transactions.set(transaction, subject);
     const describe = (): string => `${nameOf(subject)} reached the broker late, after the messages of other producers.`;
     if (decisions.occurs("slow-send", subject, describe)) this.#scene.options.afterOthers(this.#sends.hold(pass));
-    else pass();
+    else if (!this.#loses(subject)) pass();
+  }
+
+  /** Returns whether a send goes into a dead connection. The client notices that only after its time limit. */
+  #loses({ topic, label }: Subject): boolean {
+    if (!this.#canLeave || !this.#ends.sharesClock) return false;
+    // The other fingerprint keeps this event apart from the late receipt of the same message.
+    const subject = { topic, label: { ...label, fingerprint: ~label.fingerprint } };
+    const describe = (): string => `${nameOf(subject)} was not stored, and its send timed out.`;
+    if (!this.#scene.decisions.occurs("timeout", subject, describe)) return false;
+    this.#isLosing = true;
+    this.#scene.after(TIMEOUT_MS, () => {
+      if (this.#isLosing && !this.#isDetached) this.#detach();
+    });
+    return true;
+  }
+
+  /** An exclusive producer that leaves can lose its topic for good. */
+  get #canLeave(): boolean {
+    return (this.#body.producerAccessMode ?? ProducerAccessMode.Shared) === ProducerAccessMode.Shared;
   }
 
   #confirm(frame: Frame): void {
@@ -75,14 +102,12 @@ export class TappedProducer {
     this.#pending.delete(key);
     const { decisions } = this.#scene;
     const name = nameOf(subject);
-    // An exclusive producer that leaves can lose its topic for good.
-    const canLeave = (this.#body.producerAccessMode ?? ProducerAccessMode.Shared) === ProducerAccessMode.Shared;
     const lost = (): string => {
       const others = followersText(followers);
       return `${name} was stored and then sent again, because its receipt was lost with the connection.${others}`;
     };
     const followers = this.#pending.size;
-    if (canLeave && decisions.occurs("lost-receipt", subject, lost)) this.#detach();
+    if (this.#canLeave && decisions.occurs("lost-receipt", subject, lost)) this.#detach();
     else if (
       decisions.occurs("slow-receipt", subject, () => `${name} was delivered before its producer got the receipt.`)
     )
