@@ -9,6 +9,7 @@ missing_packages() {
   python3 -c 'import ensurepip' 2>/dev/null || echo python3-venv
   has javac || echo openjdk-17-jdk-headless
   has mvn || echo maven
+  [ -x "$(pg_config --bindir 2>/dev/null)/initdb" ] || echo postgresql
   has go || echo golang-go
   has script || echo bsdutils
   PATH=$PATH:/usr/sbin has ip || echo iproute2
