@@ -662,6 +662,7 @@ interface ReplicationSettings {
     replicatedSubscriptionsSnapshotFrequencyMillis: number;
     replicatedSubscriptionsSnapshotTimeoutSeconds: number;
     replicatedSubscriptionsSnapshotMaxCachedPerSubscription: number;
+    clusterMigrationCheckDurationSeconds: number;
 }
 interface ScalableSettings {
     scalableTopicsEnabled: boolean;
@@ -759,6 +760,7 @@ interface BrokerSettings extends AccessSettings, EntrySettings, DeliverySettings
     managedLedgerMinLedgerRolloverTimeMinutes: number;
     managedLedgerMaxLedgerRolloverTimeMinutes: number;
     managedLedgerMaxUnackedRangesToPersist: number;
+    managedLedgerPersistIndividualAckAsLongArray: boolean;
     managedLedgerDefaultMarkDeleteRateLimit: number;
     managedLedgerCursorMaxEntriesPerLedger: number;
     managedLedgerCursorRolloverTimeInSeconds: number;

@@ -10,6 +10,7 @@ import { OperationRouter } from "./operation-router.ts";
 import { FORMER_OPERATIONS, OPERATIONS } from "./operation-table.ts";
 import type { RequestBindings } from "./request-bindings.ts";
 import { BODY_BYTES_MAX, limitedBody } from "./request-body.ts";
+import { needsOwner, redirectToOwner } from "./topics/redirect.ts";
 
 /** Answers a request of a client with these roles. */
 export type RequestHandler = (request: Request, client: RequestBindings["Bindings"]) => Response | Promise<Response>;
@@ -57,10 +58,12 @@ function errorResponse(c: Context, status: number, reason: string): Response {
   return c.json({ reason }, status as ContentfulStatusCode);
 }
 
-async function perform({ permission, action }: Operation, call: AdminCall): Promise<Response> {
+async function perform(operation: Operation, call: AdminCall): Promise<Response> {
+  const { permission, action } = operation;
   await requirePermission(permission, call);
   if (typeof action === "string") throw new AdminError(501, action);
-  const result = await action(call);
+  const redirect = needsOwner(operation, call) ? await redirectToOwner(call) : undefined;
+  const result = redirect ?? (await action(call));
   if (result instanceof Response) return result;
   return result === undefined ? call.c.body(null, 204) : call.c.json(result);
 }

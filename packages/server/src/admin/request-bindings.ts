@@ -10,6 +10,8 @@ export interface RequestBindings {
     isAnonymous?: boolean;
     /** The broker that received the request. */
     brokerId?: string;
+    /** Whether the client can follow a redirect to another broker. */
+    reachesOtherBrokers?: boolean;
   };
 }
 

@@ -228,7 +228,7 @@ export class Broker implements BrokerContext, AsyncDisposable {
       compactionFeature({ clock, codec, settings }),
       replicationFeature(this.replication.context),
       // Must follow replication. Otherwise it would find no replicators, and move the topic before its messages.
-      migrationFeature(onError),
+      migrationFeature(settings, onError),
       quotaFeature(clock, settings),
       globalPoliciesFeature({ resources: this.resources, onError }),
     ];
@@ -405,6 +405,7 @@ export class Broker implements BrokerContext, AsyncDisposable {
       storageFull: () => this.#storageFull(),
       policiesOf: (topic) => this.policiesOf(topic),
       policyChanges: () => this.#policyWatch?.changes ?? 0,
+      delete: (topic) => this.topics.delete(topic.name, true),
       unload: (topic) => {
         this.topics.close(topic).catch(this.#onError);
       },

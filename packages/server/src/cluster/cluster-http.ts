@@ -96,7 +96,11 @@ export class ClusterHttp {
       return guardedPitfallsResponse(pitfalls, authorizer, this.#clientOf(request, context));
     }
     if (fallback === undefined || pathname.startsWith("/admin/") || pathname.startsWith("/lookup/")) {
-      return (await this.#rest).admin(request, { ...rolesOf(context), brokerId: context.broker.urls.brokerId });
+      // Brokers reject the pages of each other's consoles, and the network in memory follows no redirects.
+      const isOfPage = request.headers.has("origin") || request.headers.has("referer");
+      const reachesOtherBrokers = !isOfPage && context.remoteAddress !== "memory";
+      const { brokerId } = context.broker.urls;
+      return (await this.#rest).admin(request, { ...rolesOf(context), brokerId, reachesOtherBrokers });
     }
     return fallback(request, context);
   };

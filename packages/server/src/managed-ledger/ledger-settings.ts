@@ -16,6 +16,7 @@ const DEFAULTS: ManagedLedgerSettings = {
   retentionMs: 0,
   retentionBytes: 0,
   maxRangesToPersist: 10_000,
+  persistsAcksByLedger: false,
   cursorPersistIntervalMs: 1_000,
   cursorFlushMs: 0,
   batchAcks: "stored",

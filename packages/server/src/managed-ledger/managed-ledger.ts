@@ -335,6 +335,8 @@ export interface ManagedLedgerOptions {
    * 10,000.
    */
   maxRangesToPersist?: number;
+  /** Whether `maxRangesToPersist` counts entries and applies only between ledgers, as in Pulsar 4. Default: false. */
+  persistsAcksByLedger?: boolean;
   /** Minimum ms between two writes of a cursor (`managedLedgerDefaultMarkDeleteRateLimit`). Default: 1,000. */
   cursorPersistIntervalMs?: number;
   /**

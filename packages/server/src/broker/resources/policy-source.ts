@@ -3,6 +3,7 @@ import { isSystemTopic } from "@pulsewire/protocol";
 import { type EffectivePolicies, effectivePolicies } from "../policies/effective-policies.ts";
 import { isChangeEvents, SYSTEM_NAMESPACE, systemTopicPolicies, withAutoCreation } from "../policies/system-topics.ts";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
+import { profileOf } from "../settings/profiles.ts";
 import type { Resources } from "./resources.ts";
 
 export interface PolicySource {
@@ -38,6 +39,10 @@ export async function readPolicies(source: PolicySource, topic: TopicName): Prom
   if (topic.domain === "segment") policies.replicationClusters = [clusterName];
   const group = namespace?.resource_group_name;
   if (group === undefined) return policies;
-  const rates = await resources.resourceGroups.get(group);
-  return rates === undefined ? policies : { ...policies, resourceGroup: { name: group, rates } };
+  const stored = await resources.resourceGroups.get(group);
+  if (stored === undefined) return policies;
+  const rates = profileOf(settings).limitsGroupDispatch
+    ? stored
+    : { ...stored, dispatchRateInMsgs: -1, dispatchRateInBytes: -1 };
+  return { ...policies, resourceGroup: { name: group, rates } };
 }

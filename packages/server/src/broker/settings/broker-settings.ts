@@ -184,6 +184,12 @@ export interface BrokerSettings
    * Maximum number of ranges of individually acknowledged messages that are stored per subscription. Default: 10,000.
    */
   managedLedgerMaxUnackedRangesToPersist: number;
+  /**
+   * Stores the acknowledgements of whole ledgers, until they cover more entries than
+   * `managedLedgerMaxUnackedRangesToPersist`. Only applies with `pulsarVersion` 4.0 or 4.2.
+   * Default: false (Pulsar 4.2: true).
+   */
+  managedLedgerPersistIndividualAckAsLongArray: boolean;
   /** Maximum number of times per second that a subscription's position is stored. 0 means no limit. Default: 1. */
   managedLedgerDefaultMarkDeleteRateLimit: number;
   /** Number of records after which a subscription's position continues in a new ledger. Default: 50,000. */
@@ -279,6 +285,7 @@ export const BROKER_SETTINGS: SettingTable<BrokerSettings> = {
   managedLedgerMinLedgerRolloverTimeMinutes: [count, 10],
   managedLedgerMaxLedgerRolloverTimeMinutes: [positive, 240],
   managedLedgerMaxUnackedRangesToPersist: [positive, 10_000],
+  managedLedgerPersistIndividualAckAsLongArray: [flag, false],
   managedLedgerDefaultMarkDeleteRateLimit: [{ kind: "number", min: 0, max: INT_MAX }, 1],
   managedLedgerCursorMaxEntriesPerLedger: [positive, 50_000],
   managedLedgerCursorRolloverTimeInSeconds: [positive, 14_400],

@@ -35,6 +35,8 @@ export interface Profile {
   readonly storesAcksLate: boolean;
   /** Whether a topic that loads has forgotten which messages of a partly acknowledged batch were acknowledged. */
   readonly forgetsBatchAcks: boolean;
+  /** Whether `managedLedgerPersistIndividualAckAsLongArray` makes a cursor store whole ledgers. */
+  readonly storesAcksByLedger: boolean;
   readonly batchParts: BatchParts;
   /** Whether the REST API answers a misspelt or incompatible schema with status 500. */
   readonly failsOnWrongSchemas: boolean;
@@ -51,6 +53,26 @@ export interface Profile {
   readonly ringPoints: RingPoints;
   /** Whether white space around a token, such as the newline of its file, is ignored. */
   readonly trimsTokens: boolean;
+  /** Whether the dispatch rates of resource groups take effect. */
+  readonly limitsGroupDispatch: boolean;
+  /** Whether a transaction can end after a topic with its messages was terminated. */
+  readonly endsTransactionsAfterTermination: boolean;
+  /** Whether the broker makes up for the Go client, which names a transaction only in SEND, and also after its end. */
+  readonly repairsGoTransactions: boolean;
+  /** Whether policies and storage metrics cover the topics that no broker has loaded. */
+  readonly sweepsUnloadedTopics: boolean;
+  /** Whether policies delete inactive topics even if the broker starts without `brokerDeleteInactiveTopicsEnabled`. */
+  readonly alwaysChecksInactivity: boolean;
+  /** Whether loaded topics migrate without waiting for `clusterMigrationCheckDurationSeconds`. */
+  readonly migratesAtOnce: boolean;
+  /** Whether a loaded topic is deleted when this cluster is removed from its clusters. */
+  readonly deletesForeignTopics: boolean;
+  /** Whether a replicated subscription of another cluster moves one with its name that is not replicated. */
+  readonly movesUnreplicatedSubscriptions: boolean;
+  /** Whether a broker redirects the admin requests for a topic to its owner. */
+  readonly redirectsToOwner: boolean;
+  /** Whether the JSON WebSocket API rejects the parameters that the Java client rejects. */
+  readonly checksWebSocketQuery: boolean;
 }
 
 const NAMESPACE = "/admin/v2/namespaces/:tenant/:namespace";
@@ -77,6 +99,7 @@ const OWN: Profile = {
   missingRoutes: [],
   storesAcksLate: false,
   forgetsBatchAcks: false,
+  storesAcksByLedger: false,
   batchParts: "combined",
   failsOnWrongSchemas: false,
   transactionsNeedSystemTopics: false,
@@ -85,6 +108,16 @@ const OWN: Profile = {
   countsLeaving: false,
   groupsKeylessMessages: false,
   trimsTokens: false,
+  limitsGroupDispatch: true,
+  endsTransactionsAfterTermination: true,
+  repairsGoTransactions: true,
+  sweepsUnloadedTopics: true,
+  alwaysChecksInactivity: true,
+  migratesAtOnce: true,
+  deletesForeignTopics: false,
+  movesUnreplicatedSubscriptions: false,
+  redirectsToOwner: false,
+  checksWebSocketQuery: false,
   ringPoints: "name, number of the name and point",
 };
 
@@ -98,6 +131,7 @@ const PULSAR: Profile = {
     isDelayedDeliveryDeliverAtTimeStrict: false,
     managedLedgerDefaultEnsembleSize: 2,
     managedLedgerDefaultWriteQuorum: 2,
+    managedLedgerPersistIndividualAckAsLongArray: true,
     transactionCoordinatorEnabled: false,
     webSocketServiceEnabled: false,
   },
@@ -105,6 +139,16 @@ const PULSAR: Profile = {
   forgetsBatchAcks: true,
   batchParts: "left out",
   failsOnWrongSchemas: true,
+  limitsGroupDispatch: false,
+  endsTransactionsAfterTermination: false,
+  repairsGoTransactions: false,
+  sweepsUnloadedTopics: false,
+  alwaysChecksInactivity: false,
+  migratesAtOnce: false,
+  deletesForeignTopics: true,
+  movesUnreplicatedSubscriptions: true,
+  redirectsToOwner: true,
+  checksWebSocketQuery: true,
 };
 
 const V5_0: Profile = {
@@ -141,6 +185,7 @@ const V4_2: Profile = {
     CommandType.WATCH_TC_ASSIGNMENTS_CLOSE,
   ],
   missingRoutes: ["/admin/v2/scalable"],
+  storesAcksByLedger: true,
 };
 
 const V4_0: Profile = {
@@ -149,6 +194,7 @@ const V4_0: Profile = {
   settings: {
     ...V4_2.settings,
     acknowledgmentAtBatchIndexLevelEnabled: false,
+    managedLedgerPersistIndividualAckAsLongArray: false,
     replicatedSubscriptionsSnapshotMaxCachedPerSubscription: 10,
     schemaJsonAllowLegacyJacksonFormat: true,
   },
@@ -173,6 +219,7 @@ const V3: Profile = {
     "/admin/v2/schemas/:tenant/:namespace/:topic/metadata",
     "/admin/v3/transactions/abortTransaction",
   ],
+  storesAcksByLedger: false,
   groupsKeylessMessages: true,
 };
 

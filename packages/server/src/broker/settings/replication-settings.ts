@@ -1,4 +1,4 @@
-import { flag, positive, positiveOrOff, type SettingTable } from "../../setting-table.ts";
+import { count, flag, positive, positiveOrOff, type SettingTable } from "../../setting-table.ts";
 
 /** Settings of geo-replication. */
 export interface ReplicationSettings {
@@ -22,6 +22,11 @@ export interface ReplicationSettings {
   replicatedSubscriptionsSnapshotTimeoutSeconds: number;
   /** Maximum number of snapshots that a subscription remembers. Default: 30. */
   replicatedSubscriptionsSnapshotMaxCachedPerSubscription: number;
+  /**
+   * Seconds between two checks for loaded topics that have to migrate. With 0, they only migrate after an unload. Only
+   * applies with `pulsarVersion`. Default: 0.
+   */
+  clusterMigrationCheckDurationSeconds: number;
 }
 
 export const REPLICATION_SETTINGS: SettingTable<ReplicationSettings> = {
@@ -35,4 +40,5 @@ export const REPLICATION_SETTINGS: SettingTable<ReplicationSettings> = {
   replicatedSubscriptionsSnapshotFrequencyMillis: [positive, 1000],
   replicatedSubscriptionsSnapshotTimeoutSeconds: [positive, 30],
   replicatedSubscriptionsSnapshotMaxCachedPerSubscription: [positive, 30],
+  clusterMigrationCheckDurationSeconds: [count, 0],
 };

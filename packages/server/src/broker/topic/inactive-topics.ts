@@ -3,6 +3,7 @@ import type { Clock, Timer } from "@pulsewire/runtime";
 import { inactivityLimitMs } from "../limits/inactivity.ts";
 import type { Resources } from "../resources/resources.ts";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
+import { profileOf } from "../settings/profiles.ts";
 import { inTurns } from "../turns/time-slices.ts";
 import type { Topic } from "./topic.ts";
 import type { UnloadedTopic } from "./topic-feature.ts";
@@ -22,14 +23,16 @@ type TopicOwner = Pick<InactiveTopicsOptions, "settings" | "resources" | "topics
 /** Deletes inactive topics regularly. Reads the interval each time, because the setting can change. */
 export function watchInactiveTopics(options: InactiveTopicsOptions): Disposable {
   const { clock, settings, onError } = options;
+  // Pulsar reads this setting when it starts, and then ignores the policies too.
+  const isOn = settings.brokerDeleteInactiveTopicsEnabled || profileOf(settings).alwaysChecksInactivity;
   const next = (): Timer =>
     clock.setTimer(settings.brokerDeleteInactiveTopicsFrequencySeconds * 1000, check, { recurring: true });
   const check = (): void => {
     timer = next();
     deleteInactiveTopics(options).catch(onError);
   };
-  let timer = next();
-  return { [Symbol.dispose]: () => timer.cancel() };
+  let timer = isOn ? next() : undefined;
+  return { [Symbol.dispose]: () => timer?.cancel() };
 }
 
 async function deleteInactiveTopics(options: InactiveTopicsOptions): Promise<void> {

@@ -15,7 +15,7 @@ const MINUTE_MS = 60_000;
 export function ledgerOptionsOf(settings: BrokerSettings, policies: EffectivePolicies): ManagedLedgerOptions {
   const { retentionTimeInMinutes, retentionSizeInMB } = policies.retention;
   const rate = policies.markDeleteRate;
-  const { storesAcksLate, forgetsBatchAcks } = profileOf(settings);
+  const { storesAcksLate, storesAcksByLedger, forgetsBatchAcks } = profileOf(settings);
   const keptBatchAcks = forgetsBatchAcks ? "until closed" : "stored";
   return {
     ensembleSize: policies.ensembleSize,
@@ -28,6 +28,7 @@ export function ledgerOptionsOf(settings: BrokerSettings, policies: EffectivePol
     retentionMs: retentionTimeInMinutes < 0 ? -1 : retentionTimeInMinutes * MINUTE_MS,
     retentionBytes: retentionSizeInMB < 0 ? -1 : retentionSizeInMB * MEGABYTE,
     maxRangesToPersist: settings.managedLedgerMaxUnackedRangesToPersist,
+    persistsAcksByLedger: storesAcksByLedger && settings.managedLedgerPersistIndividualAckAsLongArray,
     cursorPersistIntervalMs: rate > 0 ? 1000 / rate : 0,
     cursorFlushMs: storesAcksLate ? Math.min(settings.managedLedgerCursorPositionFlushSeconds * 1000, INT_MAX) : 0,
     batchAcks: settings.acknowledgmentAtBatchIndexLevelEnabled ? keptBatchAcks : "ignored",

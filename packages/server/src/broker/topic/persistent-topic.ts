@@ -11,6 +11,7 @@ import { BrokerError } from "../broker-error.ts";
 import type { Inactivity } from "../limits/inactivity.ts";
 import { TopicRules } from "../limits/topic-rules.ts";
 import type { EffectivePolicies } from "../policies/effective-policies.ts";
+import { profileOf } from "../settings/profiles.ts";
 import type { BrokerConsumer, Subscription, SubscriptionStats } from "../subscription/contracts.ts";
 import { addUnlessHeld } from "../subscription/held-error.ts";
 import { AttachedFeatures } from "./attached-features.ts";
@@ -100,6 +101,7 @@ export class PersistentTopic implements Topic, FeatureHost {
     });
     this.#publisher = new Publisher(ledger, context, {
       storedInTransaction: (id, position) => this.features.transactions?.stored(id, position),
+      heldByTransaction: (id, position) => this.features.transactions?.hold(id, position),
       writeFailed: (error) => this.#writeFailed(error),
       drained: () => this.#drained(),
     });
@@ -384,8 +386,19 @@ export class PersistentTopic implements Topic, FeatureHost {
     for (const subscription of this.#subscriptions.byName.values()) subscription.policiesChanged();
     this.#subscriptions.notifyAll();
     if (this.#state.kind !== "open") return;
-    if (isForeign(this.#policies.replicationClusters, this.#context.clusterName)) this.unload();
+    if (isForeign(this.#policies.replicationClusters, this.#context.clusterName)) await this.#leaveCluster();
     else await this.#applyPolicies();
+  }
+
+  /** Unloads a topic that only other clusters store. Pulsar deletes it, unless its namespace allows this cluster. */
+  async #leaveCluster(): Promise<void> {
+    const { settings, resources, clusterName } = this.#context;
+    const isKept =
+      !profileOf(settings).deletesForeignTopics ||
+      (await resources.namespaces.get(this.name.namespace))?.allowed_clusters?.includes(clusterName);
+    if (this.isClosing) return;
+    if (isKept) this.unload();
+    else await this.#context.delete(this);
   }
 
   /** Applies the policies that have stored state. Deduplication comes first, because a feature can terminate the log. */

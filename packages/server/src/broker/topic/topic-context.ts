@@ -39,6 +39,8 @@ export interface TopicContext {
   policyChanges(): number;
   /** Closes a topic in the background, for example because another broker has taken it over. */
   unload(topic: Topic): void;
+  /** Disconnects the clients of a topic and deletes it. */
+  delete(topic: Topic): Promise<void>;
   /** Called when a subscription cannot read its messages. */
   onError(error: unknown): void;
 }

@@ -150,6 +150,8 @@ export interface FeatureHost extends VisibleLog {
 export interface TransactionHooks extends VisibleLog {
   /** Called when a message of a transaction has been stored. */
   stored(id: TransactionId, position: Position): void;
+  /** Like `stored`, but does not ask the coordinator whether the transaction has already ended. */
+  hold(id: TransactionId, position: Position): void;
   /** Returns the transactions as a subscription sees them. */
   of(subscription: string): SubscriptionTransactions;
 }

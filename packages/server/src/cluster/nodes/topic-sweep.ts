@@ -5,6 +5,7 @@ import { BrokerError } from "../../broker/broker-error.ts";
 import { ownerOf } from "../../broker/ownership/owner-of.ts";
 import { managedLedgerName, paths, topicOfLedger } from "../../broker/resources/names.ts";
 import { type PolicySource, readPolicies } from "../../broker/resources/policy-source.ts";
+import { profileOf } from "../../broker/settings/profiles.ts";
 import { REPLICATED } from "../../broker/subscription/replicated-state.ts";
 import { isForeign } from "../../broker/topic/foreign-namespace.ts";
 import { deleteIfInactive, unloadedLimitMs } from "../../broker/topic/inactive-topics.ts";
@@ -58,7 +59,7 @@ export class TopicSweep implements Disposable {
   readonly #due = new Set<KnownTopic>();
   /** The topics to read as soon as they are unloaded, by key. */
   readonly #changed = new Map<string, TopicName>();
-  readonly #watch: Disposable;
+  readonly #watch: Disposable | undefined;
   /** What is left of the reads and visits that the past time allows. */
   readonly #allowed = { reads: 0, visits: 0 };
   #pass: AsyncIterator<TopicName> | undefined;
@@ -79,6 +80,7 @@ export class TopicSweep implements Disposable {
     const { clock, metadata } = options;
     this.#options = options;
     this.#steppedMs = clock.monotonicMs() - PACE_MS.step;
+    if (!profileOf(options.settings).sweepsUnloadedTopics) return;
     this.#watch = metadata.watch(`${MANAGED_LEDGERS_KEY}/`, ({ key }) => this.#forget(key));
     this.#timer = clock.setTimer(PACE_MS.first, () => this.#step(), { recurring: true });
   }
@@ -92,7 +94,7 @@ export class TopicSweep implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    this.#watch[Symbol.dispose]();
+    this.#watch?.[Symbol.dispose]();
     this.#timer?.cancel();
     this.#timer = undefined;
   }

@@ -44,6 +44,18 @@ export function parseJsonRequest(url: URL): JsonRequest | undefined {
   };
 }
 
+/** Throws an `UpgradeError` for the parameters that this server could serve, but that Pulsar rejects. */
+export function checkAsPulsar({ kind, query }: JsonRequest): void {
+  const invalid = (reason: string): UpgradeError => new UpgradeError(400, `Invalid query params: ${reason}`);
+  if (kind === "producer" && query.text("producerName") === "") throw invalid("producerName must not be empty");
+  if (kind !== "consumer") return;
+  const ackTimeoutMs = query.integer("ackTimeoutMillis", 0);
+  if (ackTimeoutMs > 0 && ackTimeoutMs < 1000) throw invalid("ackTimeoutMillis must be 0 or at least 1000");
+  if (query.text("deadLetterTopic") !== undefined && query.integer("maxRedeliverCount", 0) === 0) {
+    throw invalid("deadLetterTopic needs a maxRedeliverCount of at least 1");
+  }
+}
+
 function topicOf(text: string): TopicName {
   try {
     return TopicName.parse(text);

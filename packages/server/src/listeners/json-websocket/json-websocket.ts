@@ -1,10 +1,11 @@
 import type { PulsarErrorCode } from "@pulsewire/client";
 import { toPulsarError } from "@pulsewire/client/embedded";
 import type { WebSocketAnswer } from "@pulsewire/runtime";
+import { profileOf } from "../../broker/settings/profiles.ts";
 import { credentialsOf } from "../http-authentication.ts";
 import { JsonConsumer } from "./json-consumer.ts";
 import { JsonProducer } from "./json-producer.ts";
-import { parseJsonRequest, UpgradeError } from "./json-request.ts";
+import { checkAsPulsar, parseJsonRequest, UpgradeError } from "./json-request.ts";
 import { type JsonSessionOptions, reasonOf } from "./json-session.ts";
 
 /** The HTTP status for an error of the broker, as in Pulsar. */
@@ -39,6 +40,7 @@ export async function openJsonWebSocket(
   try {
     const request = parseJsonRequest(url);
     if (request === undefined) return undefined;
+    if (profileOf(settings).checksWebSocketQuery) checkAsPulsar(request);
     const options = {
       ...context,
       credentials: credentialsOf(headers, context.peerCertificate !== undefined),

@@ -118,8 +118,8 @@ export class AckState {
     this.#moveTo({ ledgerId: first.ledgerId, entryId: -1 });
   }
 
-  record(runsMax: number): Pick<CursorRecord, "markDeleted" | "acked" | "partial"> {
-    const acked = this.#acked.runs(runsMax);
+  record(runsMax: number, byLedger = false): Pick<CursorRecord, "markDeleted" | "acked" | "partial"> {
+    const acked = byLedger ? this.#acked.runsOfWholeLedgers(runsMax) : this.#acked.runs(runsMax);
     const partial = (this.#batchAcks === "stored" ? this.#partial : this.#kept).records(runsMax);
     return { markDeleted: this.#markDeleted, acked, partial };
   }

@@ -2,6 +2,11 @@ import type { PositionRange } from "../managed-ledger.ts";
 import type { Position } from "../position.ts";
 import { EntryBitset } from "./entry-bitset.ts";
 
+/** Number of ranges up to which Pulsar 4 stores a closing cursor as ranges instead of a bit set for each ledger. */
+const FEW_RUNS = 1000;
+/** Limits the size of a record with whole ledgers, unless the configured limit is higher. */
+const WHOLE_LEDGERS_RUNS_MAX = 200_000;
+
 /** Ranges of acknowledged entry ids in one ledger, stored as first, last, first, last, … */
 export interface LedgerRuns {
   ledgerId: number;
@@ -74,6 +79,19 @@ export class AckedEntries {
         return --left > 0;
       });
       result.push({ ledgerId, runs });
+    }
+    return result;
+  }
+
+  /** Returns the ranges that Pulsar 4 stores: those of each ledger with at most `max` acknowledged entries before it. */
+  runsOfWholeLedgers(max: number): LedgerRuns[] {
+    if (!this.hasMoreRunsThan(FEW_RUNS)) return this.runs(max);
+    const result: LedgerRuns[] = [];
+    let entries = 0;
+    for (const ledger of this.runs(Math.max(max, WHOLE_LEDGERS_RUNS_MAX))) {
+      if (entries > max) break;
+      result.push(ledger);
+      entries += this.#ledger(ledger.ledgerId).count;
     }
     return result;
   }

@@ -25,7 +25,10 @@ export interface CursorHost {
   readonly clock: Clock;
   readonly cursorTimers: SharedTimers;
   readonly list: LedgerList;
-  readonly cursorSettings: Pick<ManagedLedgerSettings, "maxRangesToPersist" | "batchAcks" | "combinesBatchAcks"> &
+  readonly cursorSettings: Pick<
+    ManagedLedgerSettings,
+    "maxRangesToPersist" | "persistsAcksByLedger" | "batchAcks" | "combinesBatchAcks"
+  > &
     PersistPacing;
   cached(ledgerId: number, entryId: number): Entry | undefined;
   readEntries(ledgerId: number, first: number, last: number): Promise<Entry[]>;
@@ -312,8 +315,9 @@ export class LedgerCursor implements ManagedCursor {
       this.#properties = properties;
       return { markDeleted: position, acked: [], partial: [], properties, lastActiveMs: this.#lastActiveMs };
     }
+    const { maxRangesToPersist, persistsAcksByLedger } = this.#host.cursorSettings;
     // List the fields, because a spread with further fields is much slower.
-    const { markDeleted, acked, partial } = this.#acks.record(this.#host.cursorSettings.maxRangesToPersist);
+    const { markDeleted, acked, partial } = this.#acks.record(maxRangesToPersist, persistsAcksByLedger);
     return { markDeleted, acked, partial, properties: this.#properties, lastActiveMs: this.#lastActiveMs };
   }
 

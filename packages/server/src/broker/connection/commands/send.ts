@@ -21,7 +21,13 @@ import {
 } from "@pulsewire/protocol";
 import { BrokerError } from "../../broker-error.ts";
 import { attachTransactions } from "../../features/transactions/topic-transactions.ts";
-import { isTransactionId, type TransactionBits, transactionIdOf } from "../../subscription/transaction-id.ts";
+import { profileOf } from "../../settings/profiles.ts";
+import {
+  isTransactionId,
+  type TransactionBits,
+  type TransactionId,
+  transactionIdOf,
+} from "../../subscription/transaction-id.ts";
 import type { AttachedProducer, ProducerTopic } from "../../topic/publishing/producer.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
 
@@ -77,7 +83,8 @@ export function handleSend(connection: BrokerConnection, body: CommandSend, entr
     refuse(connection, body, ServerError.NotAllowedError, "Only brokers can replicate messages");
     return;
   }
-  const inTransaction = metadata.txnidLeastBits !== undefined || isInTransaction(producer.topic, body, metadata);
+  const inTransaction =
+    metadata.txnidLeastBits !== undefined || isInTransaction(connection, producer.topic, body, metadata);
   if (typeof inTransaction === "boolean" && producer.held === undefined)
     publish(connection, producer, body, metadata, entry, inTransaction);
   else
@@ -123,13 +130,16 @@ function publish(
   entry: Uint8Array,
   inTransaction: boolean,
 ): void {
+  let heldBy: TransactionId | undefined;
   if (inTransaction) {
-    if (metadata.txnidLeastBits === undefined) {
+    const isUnnamed = metadata.txnidLeastBits === undefined;
+    if (isUnnamed && !profileOf(connection.broker.settings).repairsGoTransactions) heldBy = transactionIdOf(body);
+    else if (isUnnamed) {
       // The Go client names the transaction only in the command. Readers of the log need it to hide aborted messages.
       metadata = { ...metadata, txnidMostBits: body.txnidMostBits, txnidLeastBits: body.txnidLeastBits };
       entry = encodeEntry(metadata, parseEntry(entry).payload);
     }
-    const problem = transactionProblem(producer.topic, body, metadata);
+    const problem = transactionProblem(producer.topic, body, isUnnamed ? body : metadata);
     if (problem !== undefined) {
       refuse(connection, body, ServerError.NotAllowedError, problem);
       return;
@@ -137,7 +147,7 @@ function publish(
   }
   connection.pendingPublishes.begin();
   const { sequenceId, highestSequenceId = 0 } = body;
-  producer.topic.publish({ producer, sequenceId, highestSequenceId, metadata, entry });
+  producer.topic.publish({ producer, sequenceId, highestSequenceId, metadata, entry, heldBy });
 }
 
 /**
@@ -145,6 +155,7 @@ function publish(
  * last transaction in the commands of all later batches.
  */
 function isInTransaction(
+  connection: BrokerConnection,
   topic: ProducerTopic,
   body: CommandSend,
   metadata: MessageMetadata,
@@ -153,7 +164,8 @@ function isInTransaction(
   if (id === undefined) return false;
   const transactions = attachTransactions(topic);
   if (metadata.numMessagesInBatch === undefined || transactions === undefined) return true;
-  return isTransactionId(body) && transactions.isOpen(id);
+  if (!isTransactionId(body)) return false;
+  return profileOf(connection.broker.settings).repairsGoTransactions ? transactions.isOpen(id) : transactions.ready;
 }
 
 /** Returns why a topic cannot store a message in a transaction, or undefined if it can. */

@@ -3,6 +3,8 @@ import { deferred } from "@pulsewire/runtime";
 import { BrokerError } from "../../broker-error.ts";
 import type { ClusterUrls } from "../../policies/cluster-migration.ts";
 import type { EffectivePolicies } from "../../policies/effective-policies.ts";
+import type { BrokerSettings } from "../../settings/broker-settings.ts";
+import { profileOf } from "../../settings/profiles.ts";
 import type { Subscription } from "../../subscription/contracts.ts";
 import type { FeatureHost, FeatureKind, MigrationHooks, TopicFeature } from "../../topic/topic-feature.ts";
 import { TopicMigratedError } from "../../topic/topic-migrated-error.ts";
@@ -17,6 +19,8 @@ const WAIT_MS = 5000;
 export interface TopicMigrationOptions {
   readonly topic: Pick<FeatureHost, "name" | "ledger" | "disconnectProducers" | "notifyEnd">;
   readonly replication: Pick<TopicReplication, "replicators" | "sends" | "isMigrated" | "markMigrated" | "handoverTo">;
+  /** Whether a migration only starts when the topic is loaded or checked. Default: false. */
+  readonly waitsForCheck?: boolean;
   onError(error: unknown): void;
 }
 
@@ -32,11 +36,18 @@ type State =
 export type MovingSubscription = Pick<Subscription, "name" | "cursor">;
 
 /** Topics get this feature when their namespace is migrated. It needs the feature of replication. */
-export function migrationFeature(onError: (error: unknown) => void): FeatureKind<TopicMigration> {
+export function migrationFeature(
+  settings: BrokerSettings,
+  onError: (error: unknown) => void,
+): FeatureKind<TopicMigration> {
+  const waitsForCheck = !profileOf(settings).migratesAtOnce;
+  const checkPeriodSeconds = settings.clusterMigrationCheckDurationSeconds;
   return {
     type: TopicMigration,
     isNeeded: ({ policies }) => policies.migratedTo !== undefined,
-    create: (topic) => new TopicMigration({ topic, replication: topic.features.attach(TopicReplication), onError }),
+    create: (topic) =>
+      new TopicMigration({ topic, replication: topic.features.attach(TopicReplication), waitsForCheck, onError }),
+    ...(waitsForCheck && checkPeriodSeconds > 0 && { checkPeriodSeconds }),
   };
 }
 
@@ -53,6 +64,8 @@ export class TopicMigration implements TopicFeature, MigrationHooks {
   /** The cluster that the policy names now. It can change or be withdrawn while the topic moves. */
   #target: ClusterUrls | undefined;
   #handover: Pick<SubscriptionHandover, "move" | "terminate"> | undefined;
+  /** Whether the topic was loaded or checked since the policy has named a cluster. */
+  #isChecked = false;
 
   constructor(options: TopicMigrationOptions) {
     this.#options = options;
@@ -74,16 +87,26 @@ export class TopicMigration implements TopicFeature, MigrationHooks {
     return this.#state.kind === "moving" ? this.#state.ended : undefined;
   }
 
+  async open(): Promise<void> {
+    this.#isChecked = true;
+  }
+
+  check(): Promise<void> {
+    this.#isChecked = true;
+    return this.applyPolicies({ migratedTo: this.#target });
+  }
+
   /** Resolves when a topic that is not replicated has moved. Other topics move in the background. */
   async applyPolicies({ migratedTo: to }: Pick<EffectivePolicies, "migratedTo">): Promise<void> {
     const { kind } = this.#state;
     this.#target = to;
     if (to === undefined) {
+      this.#isChecked = false;
       if (kind === "moved") this.#state = { kind: "here" };
       return;
     }
     if (kind === "moved") this.#state = { kind, to };
-    if (kind !== "here") return;
+    if (kind !== "here" || (this.#options.waitsForCheck && !this.#isChecked)) return;
     this.#state = { kind: "planned" };
     const moving = this.#move().catch((error: unknown) => {
       this.#state = { kind: "here" };

@@ -10,7 +10,8 @@ import {
 } from "@pulsewire/protocol";
 import { type Clock, type Random, randomUuid, type Timer } from "@pulsewire/runtime";
 import { comparePositions, type Entry, type ManagedLedger, type Position } from "../../../managed-ledger/index.ts";
-import type { ReplicationSettings } from "../../settings/replication-settings.ts";
+import type { BrokerSettings } from "../../settings/broker-settings.ts";
+import { profileOf } from "../../settings/profiles.ts";
 import type { Subscription } from "../../subscription/contracts.ts";
 import { isReplicated } from "../../subscription/replicated-state.ts";
 import { PendingSnapshot } from "./pending-snapshot.ts";
@@ -20,7 +21,7 @@ import { SnapshotCache } from "./snapshot-cache.ts";
 export interface ReplicatedSubscriptionsOptions {
   readonly clock: Clock;
   readonly random: Random;
-  readonly settings: ReplicationSettings;
+  readonly settings: BrokerSettings;
   readonly clusterName: string;
   readonly ledger: ManagedLedger;
   /** The counters of the broker. */
@@ -153,12 +154,12 @@ export class ReplicatedSubscriptions {
 
   /** Moves a subscription to the position that it has in another cluster. Creates it if necessary. */
   async #move({ name, positions }: Marker): Promise<void> {
-    const { clusterName, subscriptions, create } = this.#options;
+    const { clusterName, subscriptions, create, settings } = this.#options;
     const position = positions?.get(clusterName);
     if (position === undefined) return;
     const subscription = subscriptions().get(name) ?? (await create(name));
-    // Markers come from producers, who must not move other subscriptions.
-    if (!isReplicated(subscription.cursor)) return;
+    // Applications in two regions can use the same name independently, except in Pulsar.
+    if (!isReplicated(subscription.cursor) && !profileOf(settings).movesUnreplicatedSubscriptions) return;
     if (comparePositions(position, subscription.cursor.markDeleted) > 0) subscription.expireUpTo(position);
   }
 

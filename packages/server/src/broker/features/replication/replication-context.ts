@@ -1,7 +1,7 @@
 import type { Clock, Random } from "@pulsewire/runtime";
 import type { PartitionedTopics } from "../../resources/partitioned-topics.ts";
 import type { Schemas } from "../../resources/schemas.ts";
-import type { ReplicationSettings } from "../../settings/replication-settings.ts";
+import type { BrokerSettings } from "../../settings/broker-settings.ts";
 import type { RemoteCluster } from "./remote-cluster.ts";
 
 /** Counts the snapshots that replicated subscriptions need, for all topics of a broker. */
@@ -19,7 +19,7 @@ export class SnapshotCounters {
 export interface ReplicationContext {
   readonly clock: Clock;
   readonly random: Random;
-  readonly settings: ReplicationSettings;
+  readonly settings: BrokerSettings;
   readonly clusterName: string;
   readonly schemas: Pick<Schemas, "get">;
   readonly partitionedTopics: Pick<PartitionedTopics, "partitions">;

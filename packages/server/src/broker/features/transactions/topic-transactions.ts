@@ -3,7 +3,7 @@ import type { Clock } from "@pulsewire/runtime";
 import type { Entry, Position } from "../../../managed-ledger/position.ts";
 import { BrokerError } from "../../broker-error.ts";
 import type { BrokerSettings } from "../../settings/broker-settings.ts";
-import { batchPartsOf } from "../../settings/profiles.ts";
+import { batchPartsOf, profileOf } from "../../settings/profiles.ts";
 import type { SubscriptionTransactions } from "../../subscription/subscription-transactions.ts";
 import { formatTransactionId, type TransactionAction, type TransactionId } from "../../subscription/transaction-id.ts";
 import { PersistentTopic } from "../../topic/persistent-topic.ts";
@@ -145,6 +145,10 @@ export class TopicTransactions implements TopicFeature, TransactionHooks {
     this.messages.stored(id, position);
   }
 
+  hold(id: TransactionId, position: Position): void {
+    this.messages.hold(id, position);
+  }
+
   /** Restores the open transactions. */
   async open(): Promise<void> {
     const startMs = this.#options.clock.now();
@@ -185,7 +189,18 @@ export class TopicTransactions implements TopicFeature, TransactionHooks {
   async endMessages(id: TransactionId, action: TransactionAction): Promise<void> {
     this.#rememberEnded(formatTransactionId(id), action);
     if (!this.messages.has(id)) await this.#topic.ledger.confirmOwner();
+    else this.#checkCanEnd();
     await this.messages.end(id, action);
+  }
+
+  /** Throws if Pulsar could not write the marker. The cluster's own terminations never block a transaction. */
+  #checkCanEnd(): void {
+    const { ledger, name, policies } = this.#topic;
+    if (ledger.terminatedAt === undefined || name.domain === "segment" || policies.migratedTo !== undefined) return;
+    const { endsTransactionsAfterTermination, release } = profileOf(this.#options.settings);
+    if (endsTransactionsAfterTermination) return;
+    const reason = `The server behaves as Pulsar ${release}, which cannot end a transaction in a terminated topic`;
+    throw new BrokerError(ServerError.TopicTerminatedError, reason);
   }
 
   /**

@@ -103,10 +103,14 @@ export class TransactionBuffer {
 
   /** Called when a message of a transaction has been stored. */
   stored(id: TransactionId, position: Position): void {
-    const key = formatTransactionId(id);
-    if (!this.#add(key, position)) return;
-    this.#limitReads();
-    this.#options.onJoined(id);
+    if (this.hold(id, position)) this.#options.onJoined(id);
+  }
+
+  /** Holds back consumers from a message on, until its transaction ends. Returns whether it is the first message. */
+  hold(id: TransactionId, position: Position): boolean {
+    const isFirst = this.#add(formatTransactionId(id), position);
+    if (isFirst) this.#limitReads();
+    return isFirst;
   }
 
   /**

@@ -2,6 +2,7 @@ import type { Decoded, Int64, MessageMetadata, ServerError, TopicName } from "@p
 import type { Position } from "../../../managed-ledger/position.ts";
 import type { Destination } from "../../addresses/broker-urls.ts";
 import type { PublishLimits } from "../../limits/rate-wait.ts";
+import type { TransactionId } from "../../subscription/transaction-id.ts";
 import { RejectedEntry, sourceClusterOf } from "./remote-producer.ts";
 
 /** One entry that a producer has sent: a message, a batch or a chunk. */
@@ -14,6 +15,8 @@ export interface Publication {
   readonly metadata: Decoded<MessageMetadata>;
   /** The metadata and the payload, as the topic stores and delivers them. */
   readonly entry: Uint8Array;
+  /** A transaction that the entry does not name. Consumers get the entry after any end of it, or after an unload. */
+  readonly heldBy?: TransactionId | undefined;
 }
 
 /** The topic as its producers use it. */

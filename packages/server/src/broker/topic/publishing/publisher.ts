@@ -31,6 +31,8 @@ export interface PublisherContext {
 export interface PublisherEvents {
   /** Called when a message of a transaction has been stored. */
   storedInTransaction(id: TransactionId, position: Position): void;
+  /** Called when a publication with `heldBy` has been stored. */
+  heldByTransaction(id: TransactionId, position: Position): void;
   /** Called when a write fails, unless an earlier failure is still being handled. */
   writeFailed(error: ManagedLedgerError): void;
   /** Called after a failed write, once the results of all pending writes are known. */
@@ -132,6 +134,7 @@ export class Publisher {
     const { producer, metadata, entry } = publication;
     const transaction = transactionIdOf(metadata);
     if (transaction !== undefined) this.#events.storedInTransaction(transaction, position);
+    else if (publication.heldBy !== undefined) this.#events.heldByTransaction(publication.heldBy, position);
     this.#underWay--;
     this.#buffer.remove(entry.length);
     this.#count(publication);
