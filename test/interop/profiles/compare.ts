@@ -1,5 +1,6 @@
 import { COMMAND_NAMES } from "@pulsewire/protocol";
 import { startCluster } from "@pulsewire/server";
+import { startClusters } from "@pulsewire/server/regions";
 import { describe, expect, it } from "vitest";
 import { OPERATIONS } from "../../../packages/server/src/admin/operation-table.ts";
 import { COMMANDS } from "../../../packages/server/src/broker/connection/command-table.ts";
@@ -13,6 +14,7 @@ import { startVersion } from "../versions/start-version.ts";
 import { BATCH_OBSERVATIONS } from "./batch-observations.ts";
 import { factsOf } from "./facts.ts";
 import { OBSERVATIONS, Subject } from "./observations.ts";
+import type { StrictSuite } from "./strict-observations.ts";
 
 /** The settings whose default stays ours with a profile. */
 const OWN_DEFAULTS = new Set([
@@ -75,6 +77,15 @@ export function compareBatches(version: Version, real: () => ServerAddress): voi
   const settings = { transactionCoordinatorEnabled: true, systemTopicEnabled: true };
   const ours = forSuite(() => startCluster({ pulsarVersion: version, settings }));
   compareObservations(BATCH_OBSERVATIONS, ours, real);
+}
+
+/** Declares the tests that compare a profile with the real broker where our server is otherwise more forgiving. */
+export function compareStrictness(version: Version, { settings, observations }: StrictSuite): void {
+  const lines = Object.entries(settings).map(([name, value]) => `${name}=${value}`);
+  const real = forSuite(() => startVersion({ version, settings: lines }));
+  const ours = forSuite(() => startClusters({ regions: ["standalone"], pulsarVersion: version, settings }));
+  // These observations mostly wait.
+  describe.concurrent("the profile", () => compareObservations(observations, () => ours().cluster("standalone"), real));
 }
 
 function compareObservations(observations: typeof OBSERVATIONS, ...servers: (() => ServerAddress)[]): void {

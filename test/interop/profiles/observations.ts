@@ -8,17 +8,19 @@ const { Shared, Failover, Key_Shared } = CommandSubscribeSubType;
 
 /** A server with a topic of its own for one observation. */
 export class Subject implements Disposable {
+  readonly name: string;
   readonly topic: string;
   readonly serviceUrl: string;
-  readonly #adminUrl: string;
+  readonly adminUrl: string;
   readonly #clients: ProtocolClient[] = [];
   #producer: ProtocolClient | undefined;
   #sequenceId = 0;
 
-  constructor({ serviceUrl, adminUrl }: { serviceUrl: string; adminUrl: string }, topic: string) {
+  constructor({ serviceUrl, adminUrl }: { serviceUrl: string; adminUrl: string }, name: string) {
     this.serviceUrl = serviceUrl;
-    this.#adminUrl = adminUrl;
-    this.topic = `persistent://public/default/${topic}`;
+    this.adminUrl = adminUrl;
+    this.name = name;
+    this.topic = `persistent://public/default/${name}`;
   }
 
   async connect() {
@@ -45,7 +47,17 @@ export class Subject implements Disposable {
 
   request(method: string, path: string, body?: unknown): Promise<Response> {
     const headers = { "content-type": "application/json" };
-    return fetch(this.#adminUrl + path, { method, headers, body: body === undefined ? null : JSON.stringify(body) });
+    return fetch(new URL(path, this.adminUrl), {
+      method,
+      headers,
+      body: body === undefined ? null : JSON.stringify(body),
+    });
+  }
+
+  /** Sends a request that must succeed. */
+  async change(method: string, path: string, body?: unknown): Promise<void> {
+    const response = await this.request(method, path, body);
+    if (!response.ok) throw new Error(`${method} ${path} has status ${response.status}: ${await response.text()}`);
   }
 
   async status(method: string, path: string, body?: unknown): Promise<number> {
@@ -61,13 +73,13 @@ export class Subject implements Disposable {
   }
 }
 
-function entryIds(client: ProtocolClient): number[] {
+export function entryIds(client: ProtocolClient): number[] {
   return client.pending.flatMap(({ command }) =>
     command.type === CommandType.MESSAGE ? [Number(command.body.messageId.entryId)] : [],
   );
 }
 
-const arrival = (count: number, ...clients: ProtocolClient[]) =>
+export const arrival = (count: number, ...clients: ProtocolClient[]): Promise<void> =>
   until(`${count} messages`, 30_000, () => clients.flatMap(entryIds).length >= count);
 
 /** Acknowledges the first message of a batch of three, and returns what the next consumer gets. */

@@ -1,9 +1,11 @@
 // Compares each profile of our server with the real broker of its version.
+
 import { describe } from "vitest";
 import { forSuite } from "../../suite.ts";
 import { VERSIONS } from "../real-broker.ts";
 import { startVersion } from "../versions/start-version.ts";
-import { compareBatches, compareProfile, testClientOnProfile } from "./compare.ts";
+import { compareBatches, compareProfile, compareStrictness, testClientOnProfile } from "./compare.ts";
+import { STRICT_SUITES } from "./strict-observations.ts";
 
 describe.each(VERSIONS)("%s", (version) => {
   describe("the profile", () => compareProfile(version));
@@ -12,5 +14,6 @@ describe.each(VERSIONS)("%s", (version) => {
     const real = forSuite(() => startVersion({ version }));
     compareBatches(version, real);
   });
+  describe.each(Object.entries(STRICT_SUITES))("strictness %s", (_, suite) => compareStrictness(version, suite));
   testClientOnProfile(version);
 });
