@@ -19,8 +19,8 @@ export interface TimerOptions {
    */
   ratherEarly?: boolean;
   /**
-   * Whether the timer ends a wait for more messages. A test cluster is not settled before such a timer has expired, however
-   * long it is. Default: false.
+   * Whether the timer ends a wait for more messages or acknowledgements. A test cluster is not settled before such a timer
+   * has expired, however long it is. Default: false.
    */
   collects?: boolean;
 }

@@ -45,6 +45,25 @@ describe("settle", () => {
     await client.close();
   });
 
+  it.each(["real", "virtual"] as const)("waits for each new active Failover consumer in %s time", async (clock) => {
+    await using t = await startTestCluster({ clock });
+    const handled: string[] = [];
+    const start = async (consumerName: string): Promise<Consumer> => {
+      const consumer = await t.client.subscribe({ topic: "in", subscription: "s", type: "Failover", consumerName });
+      void consumer.run((message) => void handled.push(`${consumerName} ${message.text()}`));
+      return consumer;
+    };
+    const first = await start("a");
+    await t.client.send("in", "apples");
+    await t.settle();
+    expect(handled).toEqual(["a apples"]);
+    await start("b");
+    await first.close();
+    await t.client.send("in", "pears");
+    await t.settle();
+    expect(handled).toEqual(["a apples", "b pears"]);
+  });
+
   it("waits for the body of a for await loop over a reader", async () => {
     await using t = await startTestCluster({ network: "memory" });
     const reader = await t.client.createReader({ topic: "in", startMessageId: MessageId.earliest });

@@ -118,7 +118,7 @@ export class SingleActiveDispatcher implements Dispatcher {
     if (delayMs === 0) this.#activate();
     else {
       // Wait, because the last acknowledgements of the previous consumer may still arrive.
-      this.#switching = this.#subscription.context.clock.setTimer(delayMs, () => this.#activate());
+      this.#switching = this.#subscription.context.clock.setTimer(delayMs, () => this.#activate(), { collects: true });
     }
     return true;
   }
