@@ -74,6 +74,8 @@ class NodeTraffic implements Traffic {
 
 function follow(sockets: Set<Socket>, socket: Socket): void {
   sockets.add(socket);
+  // Each cluster of the process adds a listener, which must not count towards Node's warning about leaks.
+  if (socket.getMaxListeners() > 0) socket.setMaxListeners(socket.getMaxListeners() + 1);
   socket.once("close", () => sockets.delete(socket));
 }
 
