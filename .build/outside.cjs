@@ -41,6 +41,14 @@ function load(requiring) {
   }
 }
 
+/** Runs `require` for `ws`. Jest's DOM environments select its module for browsers, which only throws an error. */
+function loadWs(requiring) {
+  const ws = load(requiring);
+  if (isBundled || ws.WebSocket !== undefined) return ws;
+  const fromHere = requireAt(file());
+  return fromHere(fromHere.resolve("ws/package.json").replace(/package\.json$/, "index.js"));
+}
+
 /** Runs `require` for a library that cannot be bundled. A bundle loads it from the `node_modules` above itself. */
 function loadInstalled(name, requiring) {
   if (!isBundled) return requiring();
@@ -94,4 +102,46 @@ function replaceable({ default: _, ...exported }) {
   return Object.defineProperties(exported, { __esModule: { value: true }, default: { value: exported } });
 }
 
-module.exports = { importMeta, load, loadInstalled, loadPeer, nameClasses, replaceable };
+/** What the packages and their libraries use, and the sandboxes of Jest leave out, by the global object that has it. */
+const NEEDED = {
+  globalThis: ["TextDecoder", "TextEncoder", "Request", "Response", "ReadableStream"],
+  Symbol: ["dispose", "asyncDispose"],
+  URL: ["canParse"],
+};
+
+/** Adds what is missing in the sandbox of a test runner. Has no effect in other programs. */
+function completeSandbox() {
+  if (isBundled) return;
+  for (const [owner, names] of Object.entries(NEEDED)) {
+    for (const name of names.filter((needed) => !(needed in globalThis[owner]))) {
+      // Node's modules run outside the sandbox.
+      globalThis[owner][name] = process.getBuiltinModule("node:vm").runInThisContext(owner)[name];
+    }
+  }
+  if ("document" in globalThis && rejectsSignals())
+    globalThis.Request = new Proxy(Request, { construct: withNodeSignal });
+}
+
+/** Returns whether `Request` rejects the global `AbortSignal`, as that of Node 24 rejects that of jsdom. */
+function rejectsSignals() {
+  try {
+    new Request("http://localhost", { signal: new AbortController().signal });
+    return false;
+  } catch (error) {
+    return String(error).includes("AbortSignal");
+  }
+}
+
+/** Constructs a request with a signal of Node that follows the given one. */
+function withNodeSignal(type, [input, init], target) {
+  const given = init?.signal;
+  if (!(given instanceof AbortSignal)) return Reflect.construct(type, [input, init], target);
+  const controller = process.getBuiltinModule("node:util").transferableAbortController();
+  if (given.aborted) controller.abort(given.reason);
+  else given.addEventListener("abort", () => controller.abort(given.reason));
+  // The options can be another request, whose getters a copy would lose.
+  const options = new Proxy({}, { get: (_, name) => (name === "signal" ? controller.signal : init[name]) });
+  return Reflect.construct(type, [input, options], target);
+}
+
+module.exports = { completeSandbox, importMeta, load, loadInstalled, loadPeer, loadWs, nameClasses, replaceable };

@@ -125,6 +125,12 @@ function writeModule(path, text, map) {
 
 const copyOf = (file) => join(dist, "sources", relative(root, file));
 
+/** Returns the first line of a module, which runs before its imports. */
+function bannerOf(text, isEntry) {
+  const completing = isEntry ? '"use strict"; require("./outside.cjs").completeSandbox();' : "";
+  return text.includes("import.meta") ? `${completing}var { importMeta } = require("./outside.cjs");` : completing;
+}
+
 /** Returns the last lines of an entry. Node would take `module.exports = require(…)` for a re-export of `outside.cjs`. */
 function footerOf(entry) {
   const naming = 'require("./outside.cjs").nameClasses(module.exports);';
@@ -162,7 +168,7 @@ async function writeCommonJs({ name, text, map, exports = [] }) {
     target: "node20",
     supported: { "dynamic-import": false },
     define: { "import.meta": "importMeta" },
-    banner: { js: text.includes("import.meta") ? 'var { importMeta } = require("./outside.cjs");' : "" },
+    banner: { js: bannerOf(text, isEntry) },
     footer: { js: isEntry ? footerOf(nameOf(name)) : exports.length > 0 ? plainExports(exports) : "" },
     sourcemap: "external",
     sourcesContent: false,

@@ -122,6 +122,7 @@ export const importedLibraries = {
 export function commonJsLinks({ entry, peers }) {
   const loading = (name) => {
     const requiring = `() => require("${name}")`;
+    if (name === "ws") return `loadWs(${requiring})`;
     if (name === "classic-level") return `loadInstalled("${name}", ${requiring})`;
     if (!peers.some((peer) => `${name}/`.startsWith(`${peer}/`))) return `load(${requiring})`;
     // vitest cannot be loaded with `require`, but a test can reach the copy that runs it.

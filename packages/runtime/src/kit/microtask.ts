@@ -3,9 +3,14 @@ export function isFake(given: object): boolean {
   return "clock" in given || "_isMockFunction" in given;
 }
 
+/** Whether a function comes from `mock.timers` of `node:test`. Those are bound private methods, without another mark. */
+export function isNodeMock(given: { readonly name: string }): boolean {
+  return given.name.startsWith("bound #");
+}
+
 /** Whether a test has replaced the global timers at the moment. */
 export function hasFakeTimers(): boolean {
-  return isFake(globalThis.setTimeout) || isFake(globalThis.setInterval);
+  return [globalThis.setTimeout, globalThis.setInterval].some((timer) => isFake(timer) || isNodeMock(timer));
 }
 
 /**

@@ -1,3 +1,4 @@
+import { brokenResponses } from "../kit/fake-microtasks.ts";
 import {
   type Address,
   type Channel,
@@ -81,6 +82,8 @@ class MemoryNetworkImplementation implements MemoryNetwork {
   }
 
   async fetch(request: Request): Promise<Response> {
+    const broken = await brokenResponses();
+    if (broken !== undefined) throw new NetworkError("Unsupported", broken);
     const endpoint = this.#endpoints.get(hostKey(new URL(request.url)));
     if (endpoint?.kind !== "http") throw new NetworkError("ConnectFailed", `no listener exists at ${request.url}`);
     return endpoint.handlers.fetch(request, "memory");

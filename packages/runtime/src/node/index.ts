@@ -15,6 +15,7 @@ import { listenStream } from "./node-listeners.ts";
 import { nodeRandom } from "./node-random.ts";
 import { openNodeScratchFile } from "./node-scratch-file.ts";
 import { NodeSpareBuffers } from "./node-spare-buffers.ts";
+import { checkSystemTimers } from "./system-timers.ts";
 
 export { checkCertificates, checkIdentity, type NamedPem } from "./check-pem.ts";
 export { createGraduallyFreedDisk } from "./gradual-removal.ts";
@@ -76,6 +77,7 @@ function cpuTimeMs(): number {
 
 /** Creates the runtime for Node.js, Bun and Deno. */
 export function createNodeRuntime(): ServerRuntime {
+  checkSystemTimers();
   const network: Network = { ...outgoing(), listen: listenStream, listenHttp };
   return {
     clock: nodeClock,
@@ -96,6 +98,7 @@ export function createNodeRuntime(): ServerRuntime {
  * Creates the runtime of a client. It cannot accept connections, so that bundlers can omit the code of the listeners.
  */
 export function createNodeClientRuntime(): ClientRuntime {
+  checkSystemTimers();
   const network: Network = { ...outgoing(), listen: noListening, listenHttp: noListening };
   return {
     clock: nodeClock,

@@ -1,5 +1,6 @@
 // Use default imports, so that tests can replace `http.request`.
 import http, { type ClientRequest, type IncomingMessage, type RequestOptions } from "node:http";
+import { brokenResponses } from "../kit/fake-microtasks.ts";
 import { limitedRequest, REQUEST_TIMEOUT_MS } from "../kit/limited-request.ts";
 import { readAll } from "../kit/read-all.ts";
 import { ANSWER_BYTES_MAX, type FetchOptions, NetworkError } from "../network.ts";
@@ -7,7 +8,6 @@ import { dropsTls, isHarmlessHeader, REDIRECTS_MAX, redirectOf } from "../reach/
 import { portOf } from "../reach/service-url.ts";
 import { AddressOrder } from "./address-order.ts";
 import { loadHttps } from "./crypto-libraries.cjs";
-import { brokenResponses } from "./fake-microtasks.ts";
 import { checkForwarded, proxyFor, requestToProxy, routeText, tunnelOptions } from "./forward-proxy.ts";
 import { nodeClock } from "./node-clock.ts";
 import { CONNECT_TIMEOUT_MS, tlsOptions, USER_AGENT, webFailure } from "./node-connect.ts";

@@ -2,8 +2,8 @@ import { type IncomingMessage, type ServerResponse, STATUS_CODES } from "node:ht
 import type { Socket } from "node:net";
 import type { getRequestListener } from "@hono/node-server";
 import type { WebSocketServer } from "ws";
+import { brokenResponses } from "../kit/fake-microtasks.ts";
 import type { HttpHandlers, Listener, ListenOptions } from "../network.ts";
-import { brokenResponses } from "./fake-microtasks.ts";
 import { listenWeb } from "./node-listeners.ts";
 import { peerCertificateOf } from "./peer-certificate.ts";
 import { RequestTurns } from "./request-turns.ts";
@@ -37,7 +37,15 @@ function headersOf(request: IncomingMessage): Headers {
 function withNativeStream(request: Request): Request {
   if (!request.headers.has("transfer-encoding")) return request;
   const { url, method, headers, body, signal } = request;
-  return new Request(url, { method, headers, body, signal, duplex: "half" } as RequestInit);
+  return withHeaders(new Request(url, { method, headers, body, signal, duplex: "half" } as RequestInit), headers);
+}
+
+/**
+ * Gives a request ordinary headers. In happy-dom, the class `Request` cannot copy the lightweight ones of the adapter,
+ * and it drops `Origin`, which handlers must see.
+ */
+function withHeaders(request: Request, headers: Headers): Request {
+  return Object.defineProperty(request, "headers", { value: new Headers([...headers]) });
 }
 
 function reject(socket: Socket, status: number, reason: string = ""): void {
@@ -71,7 +79,8 @@ function answering(options: ListenOptions, handlers: HttpHandlers): ReturnType<t
   return loadHttpAdapter().getRequestListener(
     async (request, { incoming, outgoing }) => {
       const socket = incoming.socket as Socket;
-      const response = await handlers.fetch(withNativeStream(request), addressOf(socket), peerCertificateOf(socket));
+      const ordinary = withNativeStream(withHeaders(request, request.headers));
+      const response = await handlers.fetch(ordinary, addressOf(socket), peerCertificateOf(socket));
       // Otherwise a client that reads nothing would keep the response in memory.
       (outgoing as ServerResponse).setTimeout(options.unreadAnswerMs ?? UNREAD_ANSWER_MS);
       return spellHeaders(response, options, outgoing as ServerResponse);

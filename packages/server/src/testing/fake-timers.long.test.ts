@@ -57,3 +57,9 @@ it("a cluster explains why HTTP does not work while queueMicrotask is fake", asy
   });
   expect(body).toMatch(/remove "queueMicrotask" from the option toFake/);
 });
+
+it("a cluster without ports gives the same explanation", async () => {
+  await using t = await startTestCluster({ network: "memory" });
+  vi.useFakeTimers({ toFake: ["queueMicrotask"] });
+  await expect(t.admin.clusters.list()).rejects.toThrow(/remove "queueMicrotask" from the option toFake/);
+});

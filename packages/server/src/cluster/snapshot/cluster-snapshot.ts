@@ -1,3 +1,4 @@
+import { isBytes } from "@pulsewire/runtime";
 import { decodeSnapshot, encodeSnapshot } from "./snapshot-codec.ts";
 import type { SnapshotContent } from "./snapshot-content.ts";
 import { SnapshotError } from "./snapshot-error.ts";
@@ -36,7 +37,7 @@ export class ClusterSnapshot {
 
   /** Reads a snapshot from the result of `toBytes`. Throws a `SnapshotError` for damaged bytes and other versions. */
   static fromBytes(bytes: Uint8Array): ClusterSnapshot {
-    if (!(bytes instanceof Uint8Array)) throw new TypeError(`a snapshot needs a Uint8Array, not ${typeof bytes}`);
+    if (!isBytes(bytes)) throw new TypeError(`a snapshot needs a Uint8Array, not ${typeof bytes}`);
     return new ClusterSnapshot(decodeSnapshot(bytes, SNAPSHOT_VERSION));
   }
 

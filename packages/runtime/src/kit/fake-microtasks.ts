@@ -1,4 +1,4 @@
-import { isFake } from "../kit/microtask.ts";
+import { isFake } from "./microtask.ts";
 
 /**
  * Returns an explanation if a test framework has replaced a function without which the class `Response` of Node.js never
@@ -14,6 +14,6 @@ export async function brokenResponses(): Promise<string | undefined> {
   await reader.cancel();
   return (
     "HTTP does not work in Node.js while queueMicrotask is fake; " +
-    'remove "queueMicrotask" from the option toFake of vi.useFakeTimers()'
+    'remove "queueMicrotask" from the option toFake of vi.useFakeTimers(), whose default includes it in early releases of vitest 3.0'
   );
 }
