@@ -1,6 +1,6 @@
 // Packs the packages and installs the client and the server in an empty project with scripts disabled. Then checks ES modules, CommonJS,
 // types, the command line, the table of platforms, and pages bundled with esbuild and webpack. Also checks the
-// installation from a git URL and with other package managers, peer dependencies and bundled applications.
+// installation from a git URL and with other package managers, peer dependencies, test runners and bundled applications.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { startCluster } from "@pulsewire/server";
@@ -21,6 +21,7 @@ import { testLazyLoading } from "./lazy-loading.ts";
 import { testNest } from "./nestjs.ts";
 import { testPeers } from "./peers.ts";
 import { testPlatforms } from "./platforms/table.ts";
+import { testRunners } from "./runners/table.ts";
 import { testRuntimes } from "./runtimes.ts";
 import { testSize } from "./size.ts";
 import { testTypes } from "./types.ts";
@@ -61,6 +62,7 @@ describe("installed with scripts disabled", () => {
 
 testTarballs();
 describe("in place of pulsar-client", testDropIn);
+describe("runners", testRunners);
 testPeers();
 testNest();
 // The package manager installs the build tools and builds the packages again.
