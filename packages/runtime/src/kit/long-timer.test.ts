@@ -7,7 +7,7 @@ beforeEach(() => {
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval"] });
   // Load the clocks again, because they keep the functions that exist when they are loaded.
   vi.resetModules();
-  vi.doMock("node:timers", () => globalThis);
+  vi.doMock("node:timers", () => ({ default: globalThis }));
 });
 afterEach(() => {
   vi.doUnmock("node:timers");
