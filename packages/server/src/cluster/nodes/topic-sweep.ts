@@ -65,8 +65,8 @@ export class TopicSweep implements Disposable {
   #pass: AsyncIterator<TopicName> | undefined;
   #nextPassMs = 0;
   #steppedMs: number;
-  /** The brokers that were registered at the last step. Empty during an outage of the metadata store. */
-  #serving: readonly Broker[] = [];
+  /** The ids of the brokers that were registered at the last step. Empty during an outage of the metadata store. */
+  #servingIds: readonly string[] = [];
   /** The time in which clients could load topics. In an outage, they cannot show that they still use one. */
   #servedMs = 0;
   /** The step up to which `#servedMs` has counted. */
@@ -134,16 +134,23 @@ export class TopicSweep implements Disposable {
     const { metadata, brokers } = this.#options;
     // The log reports an outage of the metadata store.
     const registered = await metadata.children(paths.brokers).catch((): string[] => []);
-    const serving = brokers().filter(({ urls }) => registered.includes(urls.brokerId));
-    if (serving.length > 0 && this.#serving.length > 0) this.#servedMs += this.#steppedMs - this.#countedMs;
+    const serving = brokers()
+      .map(({ urls }) => urls.brokerId)
+      .filter((id) => registered.includes(id));
+    if (serving.length > 0 && this.#servingIds.length > 0) this.#servedMs += this.#steppedMs - this.#countedMs;
     this.#countedMs = this.#steppedMs;
-    this.#serving = serving;
+    this.#servingIds = serving;
+  }
+
+  get #serving(): Broker[] {
+    return this.#options.brokers().filter(({ urls }) => this.#servingIds.includes(urls.brokerId));
   }
 
   /** Yields the topics that have just been unloaded, and then continues the pass over all topics. */
   async *#topicsToRead(): AsyncGenerator<TopicName> {
+    const brokers = this.#serving;
     for (const [key, name] of this.#changed) {
-      if (isHeld(name, this.#serving)) continue;
+      if (isHeld(name, brokers)) continue;
       this.#changed.delete(key);
       yield name;
     }
