@@ -1,12 +1,15 @@
 // Applications with the pools of pg and knex crash under explore. An unhandled rejection fails the run of vitest.
+
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { Controller, Inject, Module } from "@nestjs/common";
-import { NestFactory } from "@nestjs/core";
 import { EventPattern } from "@nestjs/microservices";
-import { PulsarModule, ServerPulsar } from "@pulsewire/client/nestjs";
+import { PulsarModule } from "@pulsewire/client/nestjs";
 import { explore } from "@pulsewire/server/testing";
 import knex from "knex";
 import pg from "pg";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { root } from "../bundle.ts";
 import { failureOf } from "../explore/failure.ts";
 import { forSuite } from "../suite.ts";
 import { startPostgres } from "./postgres.ts";
@@ -99,6 +102,11 @@ describe.each(Object.keys(LIBRARIES))("%s", (name) => {
 });
 
 it("crashes a NestJS service with an injected pool, as the guide starts it", async () => {
+  const guide = readFileSync(join(root, "docs/guides/explore.md"), "utf8");
+  const file = join(root, ".cache", "guide-service.ts");
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, `${/### PostgreSQL.*?```ts\n(.*?)```/s.exec(guide)[1]}export { startService };`);
+  const { startService } = await import(file);
   class Billing {
     constructor(pool) {
       this.pool = pool;
@@ -117,15 +125,7 @@ it("crashes a NestJS service with an injected pool, as the guide starts it", asy
   onTestFinished(() => observer.end());
   const test = async (t, { launch }) => {
     await observer.query(EMPTY_TABLE);
-    await launch(async ({ durable, onExit }) => {
-      const pool = new pg.Pool({ connectionString });
-      onExit(() => pool.end());
-      const root = { module: AppModule, providers: [{ provide: "POOL", useValue: durable(pool, "pool") }] };
-      const strategy = new ServerPulsar({ client: { serviceUrl: t.serviceUrl }, subscription: "billing" });
-      const app = await NestFactory.createMicroservice(root, { strategy, logger: false });
-      onExit(() => app.close());
-      await app.listen();
-    });
+    await launch((instance) => startService(instance, AppModule, connectionString));
     await t.client.send("orders", '"a"');
     await t.settle();
     expect((await observer.query("SELECT id FROM rows")).rows).toEqual([{ id: "a" }]);
