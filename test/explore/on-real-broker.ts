@@ -1,4 +1,5 @@
 // Shows each behaviour of `explore` on a real broker. A tap in the client's connection plays the part of the network.
+
 import { type Message, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { MemoryChannel } from "@pulsewire/runtime";
@@ -9,25 +10,29 @@ import { launch } from "../../packages/server/src/testing/explore/application.ts
 import { CleanUps } from "../../packages/server/src/testing/explore/clean-ups.ts";
 import { Decisions, type Point } from "../../packages/server/src/testing/explore/decisions.ts";
 import { ObservedClients } from "../../packages/server/src/testing/explore/observed-clients.ts";
+import { ProcessContexts } from "../../packages/server/src/testing/explore/process-contexts.ts";
 import { Scene } from "../../packages/server/src/testing/explore/scene.ts";
 import { labelOf } from "../../packages/server/src/testing/explore/subject.ts";
 import { Tap } from "../../packages/server/src/testing/explore/wire/tap.ts";
 import type { ServerAddress } from "../interop/process.ts";
 
-/** Lets a behaviour occur at its first chance. */
+/** Lets a behaviour occur at its first chance, after some that it skips. */
 class FirstChance extends Decisions {
-  constructor(readonly behaviour: Behaviour) {
+  constructor(
+    readonly behaviour: Behaviour,
+    public skipped: number,
+  ) {
     super([], []);
   }
 
   override isPlanned(point: Point): boolean {
-    return point.behaviour === this.behaviour && this.occurrences.length === 0;
+    return point.behaviour === this.behaviour && this.occurrences.length === 0 && this.skipped-- <= 0;
   }
 }
 
-function disturbed({ serviceUrl, adminUrl }: ServerAddress, behaviour: Behaviour) {
+function disturbed({ serviceUrl, adminUrl }: ServerAddress, behaviour: Behaviour, skipped = 0) {
   const platform = createNodeRuntime();
-  const decisions = new FirstChance(behaviour);
+  const decisions = new FirstChance(behaviour, skipped);
   /** What is slow or away only continues when the test says so, because a real broker takes its own time. */
   const slow: (() => void)[] = [];
   const clock = {
@@ -63,7 +68,7 @@ function disturbed({ serviceUrl, adminUrl }: ServerAddress, behaviour: Behaviour
       decisions.occurs("batch-split", { topic, label: labelOf(payload) }, () => ""),
   };
   const client = new PulsarClient({ serviceUrl, runtime });
-  const topic = `explored-${behaviour}-${Date.now()}`;
+  const topic = `explored-${behaviour}-${skipped}-${Date.now()}`;
   return {
     client,
     topic,
@@ -77,7 +82,8 @@ function disturbed({ serviceUrl, adminUrl }: ServerAddress, behaviour: Behaviour
         onClosing: () => undefined,
       }),
       cleanUps: new CleanUps(platform.clock, WAIT_MS),
-      sharing: (_runtime, start) => start(),
+      contexts: new ProcessContexts(),
+      real: platform.clock,
       track: () => undefined,
       onFailed: () => undefined,
     },
@@ -169,10 +175,18 @@ export function testBehaviours(server: () => ServerAddress): void {
   });
 
   it.concurrent("timeout: a send rejects although its message is delivered", async () => {
-    await using d = disturbed(server(), "timeout");
+    await using d = disturbed(server(), "timeout", 1);
     const consumer = await d.subscribe();
     await expect(d.send("a", { sendTimeoutMs: 3000 })).rejects.toMatchObject({ code: "Timeout" });
     expect((await consumer.receive(WAIT_MS)).text()).toBe("a");
+  });
+
+  it.concurrent("timeout: a send rejects, and its message is lost", async () => {
+    await using d = disturbed(server(), "timeout");
+    const consumer = await d.subscribe();
+    await expect(d.send("a", { sendTimeoutMs: 3000 })).rejects.toMatchObject({ code: "Timeout" });
+    await d.send("b");
+    expect((await consumer.receive(WAIT_MS)).text()).toBe("b");
   });
 
   it.concurrent("abort: the commit rejects, and the acknowledged message arrives again", async () => {
