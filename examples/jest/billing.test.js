@@ -19,6 +19,8 @@ test("an order becomes an invoice", async () => {
   const invoice = await accountant.receive();
   expect(JSON.parse(invoice.text())).toEqual({ total: 84 });
   expect(invoice.key).toBe("customer-7");
+  // The invoice can arrive before the service has acknowledged the order.
+  await cluster().settle();
   await service.stop();
 });
 
@@ -30,6 +32,7 @@ test("billing continues after the broker was restarted", async () => {
   await faults.broker(0).restart();
   await sent;
   expect(JSON.parse((await accountant.receive()).text())).toEqual({ total: 5 });
+  await cluster().settle();
   await service.stop();
 });
 
