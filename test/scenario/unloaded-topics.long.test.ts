@@ -199,3 +199,15 @@ it("reports a topic ten seconds after its unload, and a terminated one after its
   await t.time.advance(HOUR);
   expect(await metric("pulsar_storage_size")).toEqual([0]);
 });
+
+it("spends no reads on deleted topics", async () => {
+  const { t, metric } = await start();
+  t.clientOptions.runtime.clock.pause(true);
+  const names = Array.from({ length: 450 }, (_, i) => `short-${i}`);
+  await t.cluster.seed(names.map((topic) => ({ topic })));
+  for (const name of names) await t.admin.topics.delete(name);
+  await t.admin.subscriptions.create("last", "s");
+  await t.admin.topics.unload("last");
+  await t.time.advance(10_000);
+  expect(await metric("pulsar_subscription_back_log")).toEqual([10, 0]);
+});

@@ -81,7 +81,11 @@ export class TopicSweep implements Disposable {
     this.#options = options;
     this.#steppedMs = clock.monotonicMs() - PACE_MS.step;
     if (!profileOf(options.settings).sweepsUnloadedTopics) return;
-    this.#watch = metadata.watch(`${MANAGED_LEDGERS_KEY}/`, ({ key }) => this.#forget(key));
+    this.#watch = metadata.watch(`${MANAGED_LEDGERS_KEY}/`, ({ type, key }) => {
+      this.#forget(key);
+      // Short-lived topics would otherwise use up the reads, and the pass would never continue.
+      if (type === "deleted") this.#changed.delete(key);
+    });
     this.#timer = clock.setTimer(PACE_MS.first, () => this.#step(), { recurring: true });
   }
 
