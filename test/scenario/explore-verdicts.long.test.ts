@@ -1,5 +1,8 @@
 // What a search must have tried before it passes.
+
+import { setTimeout as sleep } from "node:timers/promises";
 import { PulsarClient } from "@pulsewire/client";
+import { deferred } from "@pulsewire/runtime";
 import { explore, startTestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { failureOf } from "../explore/failure.ts";
@@ -116,4 +119,30 @@ it("ends a run whose virtual timers spin, and names its traffic", async () => {
   expect((await failureOf(explore(test, { timeoutMs: 500 }))).message).toMatch(
     /did not end within 10000 ms.* \d+ virtual timers expired, and orders had \d+ sends/,
   );
+});
+
+it("does not accuse an application whose retry begins just as the test gives up", async () => {
+  const test = async (t, { launch }) => {
+    const stored = new Set();
+    let hasFailed = false;
+    const { promise: waited, resolve: giveUp } = deferred<void>();
+    await launch(async ({ client, durable }) => {
+      const table = durable({ put: async (key) => void stored.add(key) }, "table");
+      void (await client.subscribe(ORDERS)).run(async (message) => {
+        if (hasFailed) {
+          giveUp();
+          await sleep(20);
+        }
+        hasFailed = true;
+        await table.put(message.text());
+        giveUp();
+      });
+    });
+    await t.client.send("orders", "a");
+    await waited;
+    expect(stored.size).toBe(1);
+    await t.settle();
+  };
+  const { inconclusive } = await explore(test, { ...PATIENT, include: ["failed-call"], runs: 15 });
+  expect(inconclusive).toBeGreaterThan(0);
 });

@@ -126,6 +126,9 @@ export class Judge {
     const wasWorking = work.snapshot();
     const wasInFlight = [...this.#closings, this.#inFlight()];
     const { deliveries } = scene;
+    const behind = this.#unusual();
+    // The backoff can end while the test gives up, or just afterwards.
+    const wasRetrying = (): boolean => watchdog.hasPassedBackoff && (wasWorking() || scene.deliveries > deliveries);
     const isAwaited = this.#awaited === occurrences.length;
     const isCutShort = (): boolean =>
       !isAwaited && (wasInFlight.some((was) => was()) || scene.deliveries > deliveries || this.#hasBacklog());
@@ -141,7 +144,7 @@ export class Judge {
       } else if (
         outcome.verdict === "failed" &&
         isCutShort() &&
-        (this.#parts.delays.hasStalled || (await this.#catchesUp()))
+        (this.#parts.delays.hasStalled || (await this.#catchesUp(wasRetrying() ? behind : this.#unusual())))
       ) {
         outcome = { ...outcome, verdict: "impatient" };
       }
@@ -224,12 +227,11 @@ export class Judge {
     const codes = causesOf(error).map((cause) => (cause as { code?: unknown }).code);
     if (isFailedCall(error) || (behaviours.includes("abort") && codes.includes("InvalidTxnStatus"))) return true;
     if (behaviours.length === 0 || !codes.includes("Timeout")) return false;
-    return this.#parts.clock.isExpecting || this.#catchesUp();
+    return this.#parts.clock.isExpecting || this.#catchesUp(this.#unusual());
   }
 
   /** Returns whether the run is behind only because of a backoff. An application that is stuck does not catch up. */
-  async #catchesUp(): Promise<boolean> {
-    const before = this.#unusual();
+  async #catchesUp(before: readonly Leftover[]): Promise<boolean> {
     const catchUp = (): Promise<void> => this.#parts.work.during("end", () => this.#parts.time.catchUp());
     if (before.length > 0) await Promise.race([catchUp(), this.#parts.stopped]);
     const after = this.#unusual();

@@ -66,6 +66,8 @@ export interface WatchdogParts {
 export class Watchdog implements Disposable {
   /** Describes the work that the run has stopped waiting for. */
   readonly abandoned: string[] = [];
+  /** Whether the test has waited for a backoff without `settle`. */
+  hasPassedBackoff = false;
   readonly #parts: WatchdogParts;
   readonly #startMs: number;
   readonly #ticker: Timer;
@@ -136,6 +138,7 @@ export class Watchdog implements Disposable {
     let hasMoved = true;
     while (hasMoved && this.#isWatching && deliveries() === before && time.clock.monotonicMs() < endMs) {
       hasMoved = await time.passBackoff();
+      this.hasPassedBackoff ||= hasMoved;
     }
     this.#passing = undefined;
   }
