@@ -1,4 +1,5 @@
 // Each pitfall, and the programs that resemble it and are right.
+
 import { generateKeyPairSync } from "node:crypto";
 import {
   type Consumer,
@@ -8,6 +9,7 @@ import {
   type ProducerOptions,
   PulsarClient,
 } from "@pulsewire/client";
+import { Client } from "@pulsewire/client/compat";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { startClusters } from "@pulsewire/server/regions";
 import { startTestCluster, type TestCluster, useTestCluster } from "@pulsewire/server/testing";
@@ -411,6 +413,99 @@ describe("never-acknowledged", () => {
     for (const _ of range(2)) await consumer.receive();
     await consumer.close();
     expect(await codesOf(t)).toEqual(["never-acknowledged"]);
+  });
+
+  const ways = {
+    listener: (t, handle, options) => subscribe(t, { ...options, messageListener: handle }),
+    async loop(t, handle, options) {
+      const consumer = await subscribe(t, options);
+      void (async () => {
+        for await (const message of consumer) await handle(message, consumer);
+      })();
+      return consumer;
+    },
+  };
+  const unlessOdd = async (message, consumer) => {
+    if (message.text() !== "odd") await consumer.acknowledge(message);
+  };
+
+  describe.each(Object.entries(ways))("in a %s", (_, consume) => {
+    it.for([
+      ["odd", "a"],
+      ["a", "odd"],
+    ])("finds the branch that forgets one of %s and %s, until it is acknowledged", async (texts, { pulsar: t }) => {
+      const consumer = await consume(t, unlessOdd);
+      await send(t, texts);
+      const found = [{ code: "never-acknowledged", remedy: expect.stringContaining("every branch") }];
+      expect(await t.pitfalls()).toMatchObject(found);
+      await consumer.close();
+      expect(await t.pitfalls()).toMatchObject(found);
+      await work(t);
+      expect(await t.pitfalls()).toEqual([]);
+    });
+
+    it("spares a branch that relies on the acknowledgement timeout", async ({ pulsar: t }) => {
+      await consume(t, unlessOdd, { ackTimeoutMs: 60_000 });
+      await send(t, ["odd", "a"]);
+      expect(await t.pitfalls()).toEqual([]);
+    });
+
+    it("spares a join that waits for the second message of a pair", async ({ pulsar: t }) => {
+      const open = new Map();
+      await consume(t, async (message, consumer) => {
+        const other = open.get(message.text());
+        if (other === undefined) open.set(message.text(), message);
+        else await consumer.acknowledge([other, message]);
+      });
+      await send(t, ["a", "b", "b"]);
+      expect(await t.pitfalls()).toEqual([]);
+    });
+
+    it("spares a batch that waits for its next flush", async ({ pulsar: t }) => {
+      const batch = [];
+      const consumer = await consume(t, (message) => void batch.push(message));
+      await send(t, ["a"]);
+      await t.settle();
+      await consumer.acknowledge(batch.splice(0));
+      await send(t, ["b", "c"]);
+      expect(await t.pitfalls()).toEqual([]);
+    });
+
+    it("spares a cumulative acknowledgement of every second message", async ({ pulsar: t }) => {
+      await consume(t, (message, consumer) => message.text() === "b" && consumer.acknowledgeCumulative(message));
+      await send(t, ["a", "b", "c"]);
+      expect(await t.pitfalls()).toEqual([]);
+    });
+
+    it("spares a branch that answers negatively, and one that answers late", async ({ pulsar: t }) => {
+      await consume(t, async (message, consumer) => {
+        if (message.text() === "bad") consumer.negativeAcknowledge(message);
+        else if (message.text() === "slow") setTimeout(() => consumer.acknowledge(message), 200);
+        else await consumer.acknowledge(message);
+      });
+      await send(t, ["bad", "slow", "a"]);
+      expect(await t.pitfalls()).toEqual([]);
+    });
+  });
+
+  it("finds a forgetful branch in a listener of the official API", async () => {
+    await using t = await startTestCluster();
+    const client = new Client({ serviceUrl: t.serviceUrl });
+    const listener = (message, consumer) => {
+      if (String(message.getData()) !== "odd") void consumer.acknowledge(message);
+    };
+    await client.subscribe({ topic, subscription: "billing", listener });
+    await send(t, ["a", "odd", "b"]);
+    await t.settle();
+    await client.close();
+    expect(await codesOf(t)).toEqual(["never-acknowledged"]);
+  });
+
+  it("spares a test that holds a message on purpose", async ({ pulsar: t }) => {
+    const consumer = await subscribe(t);
+    await send(t, ["odd", "a"]);
+    for (const _ of range(2)) await unlessOdd(await consumer.receive(), consumer);
+    expect(await t.pitfalls()).toEqual([]);
   });
 
   it("spares one message that two consumers get in turn", async ({ pulsar: t }) => {

@@ -31,6 +31,8 @@ export interface UnsettledMessage {
   readonly batchIndex: number;
   /** Whether an acknowledgement timeout takes it back. */
   readonly timesOut: boolean;
+  /** Whether the application has moved on from it, although it acknowledges other messages as it gets them. */
+  readonly isForgotten?: boolean;
 }
 
 /** The platform functions that a client needs. */

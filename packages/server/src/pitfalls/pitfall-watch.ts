@@ -16,7 +16,7 @@ import { neverAcknowledged } from "./rules/never-acknowledged.ts";
 import { producerPerMessage } from "./rules/producer-per-message.ts";
 import {
   type ConsumerWatch,
-  type CountAbandoned,
+  type ListAbandoned,
   type ProducerWatch,
   REMEMBERED_MAX,
   type Rule,
@@ -72,7 +72,7 @@ export class PitfallWatch implements ClientObserver, Disposable {
   }
 
   /** Returns the findings: one for each code, topic and subscription. */
-  async list(abandoned?: CountAbandoned): Promise<Pitfall[]> {
+  async list(abandoned?: ListAbandoned): Promise<Pitfall[]> {
     await this.#sampler.idle();
     const all = new Map(this.#found);
     for (const rule of this.#rules) for (const pitfall of rule.pending?.(abandoned) ?? []) add(all, pitfall);

@@ -5,7 +5,7 @@ import type { RunningCluster } from "../cluster/running-cluster.ts";
 import type { ClusterTime } from "../control/cluster-time.ts";
 import { messageKey, patiently, type Stillness } from "../control/stillness.ts";
 import { PITFALL_CODES, type Pitfall, type PitfallCode, pitfallText } from "../pitfalls/pitfall.ts";
-import type { CountAbandoned } from "../pitfalls/rules/rule.ts";
+import type { ListAbandoned } from "../pitfalls/rules/rule.ts";
 
 /** Real time after which traffic counts as endless, in ms. */
 const TRAFFIC_MS = 1000;
@@ -36,14 +36,16 @@ export async function pitfallsWhenStill(cluster: RunningCluster, time: ClusterTi
   return pitfallWatch.list(abandonedOf(stillness, isIdle ? stillness.unsettled : []));
 }
 
-/** Counts the messages that an application had when it closed a consumer, and those that it holds in open ones. */
-export function abandonedOf(stillness: Stillness, held: readonly UnsettledMessage[]): CountAbandoned {
+/** Lists the messages that an application had when it closed a consumer, and those that it holds in open ones. */
+export function abandonedOf(stillness: Stillness, held: readonly UnsettledMessage[]): ListAbandoned {
   const messages = [...stillness.abandoned, ...held];
   return ({ topic, subscription }) => {
     const own = messages.filter(
       (one) => one.subscription === subscription && withoutPartition(one.topic) === topic.name,
     );
-    return stillness.observes(subscription) ? new Set(own.map(messageKey)).size : undefined;
+    return stillness.observes(subscription)
+      ? [...new Map(own.map((one) => [messageKey(one), one])).values()]
+      : undefined;
   };
 }
 

@@ -6,6 +6,7 @@ import { ConsumerAcknowledger, type Target } from "./consumer-acknowledger.ts";
 import { Handlers, type HandlersParts } from "./handlers.ts";
 import type { MessageParts } from "./loans.ts";
 import { MessageStates, statesIn } from "./message-states.ts";
+import { UnsettledReport } from "./unsettled-report.ts";
 
 export interface ConsumerCoreParts extends HandlersParts, Omit<MessageParts, "engine"> {
   readonly partitions: Iterable<PartitionConsumer>;
@@ -18,18 +19,25 @@ export class ConsumerCore {
   readonly handlers: Handlers;
   readonly acknowledger: ConsumerAcknowledger;
   readonly #parts: ConsumerCoreParts;
+  readonly #report: UnsettledReport | undefined;
   readonly #endObservation: (() => void) | undefined;
 
   constructor(parts: ConsumerCoreParts) {
-    const { context, options, hooks, ownerOf } = parts;
+    const { context, options, hooks, inbox, ownerOf } = parts;
     this.#parts = parts;
     this.handlers = new Handlers(parts);
     const statesOf = (target: Target, call: string): MessageStates => statesIn(ownerOf(target, call));
-    this.acknowledger = new ConsumerAcknowledger({ options, hooks, pace: context.pace, statesOf });
-    this.#endObservation = context.runtime.observeUnsettled?.(
-      () => this.#states().flatMap((states) => states.listUnsettled()),
-      options.subscription,
-    );
+    const isWaiting = (): boolean => (this.handlers.isReceiving ? inbox.waiting > 0 : this.handlers.running === 0);
+    const report = context.runtime.observeUnsettled && new UnsettledReport(isWaiting);
+    this.#report = report;
+    inbox.report = report;
+    this.acknowledger = new ConsumerAcknowledger({ options, hooks, report, pace: context.pace, statesOf });
+    this.#endObservation =
+      report &&
+      context.runtime.observeUnsettled?.(
+        () => report.marked(this.#states().flatMap((states) => states.listUnsettled())),
+        options.subscription,
+      );
   }
 
   /** The number of messages that the application has received but not settled. */
@@ -57,12 +65,14 @@ export class ConsumerCore {
 
   /** Drops the messages that the application does not have to finish before the consumer closes. */
   drain(): void {
+    this.#report?.onClosing();
     this.handlers.onDraining();
     for (const states of this.#states()) states.drain(states.partition.repeatsBatches);
   }
 
   /** Starts no more messages, and rejects all receives. */
   end(error: PulsarError): void {
+    this.#report?.onClosing();
     this.#parts.inbox.end(error);
     this.handlers.end(error);
     this.#endObservation?.();

@@ -23,6 +23,8 @@ export class Inbox {
   readonly queue: ReceiveQueue;
   /** Set while a message listener or a handler receives all messages. */
   workers: InboxWorkers | undefined;
+  /** Set in a test cluster. */
+  report: { onTaken(message: ReceivedMessage): void } | undefined;
   readonly #hooks: ConsumerHooks;
   readonly #removeGauge: (() => void) | undefined;
   /** Messages that the application has returned. Created when the first message is returned. */
@@ -69,6 +71,7 @@ export class Inbox {
   /** Returns a message as the application receives it. */
   consumed(message: ReceivedMessage): ReceivedMessage {
     message.exposeData();
+    this.report?.onTaken(message);
     return this.#returned?.delete(message) === true ? message : this.#hooks.consumed(message);
   }
 

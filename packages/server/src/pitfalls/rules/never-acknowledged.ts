@@ -1,10 +1,11 @@
+import type { UnsettledMessage } from "@pulsewire/runtime";
 import { PersistentTopic } from "../../broker/topic/persistent-topic.ts";
 import { comparePositions, type Position } from "../../managed-ledger/position.ts";
 import type { Pitfall } from "../pitfall.ts";
 import { digestOf, quoted } from "../seen/names.ts";
 import { RecentMap } from "../seen/recent-map.ts";
 import type { SeenConsumer } from "../seen/seen.ts";
-import { type CountAbandoned, REMEMBERED_MAX, type Rule, type RuleContext } from "./rule.ts";
+import { type ListAbandoned, REMEMBERED_MAX, type Rule, type RuleContext } from "./rule.ts";
 
 /** A consumer that holds a single message can be working on it. */
 const MESSAGES_MIN = 2;
@@ -23,13 +24,23 @@ interface Usage {
   hasClosed: boolean;
 }
 
-/** Finds durable subscriptions that receive messages and acknowledge none. */
+/** Finds durable subscriptions that receive messages and acknowledge none, or forget some. */
 export function neverAcknowledged({ clock, loaded }: RuleContext): Rule {
   const usages = new RecentMap<Usage>(REMEMBERED_MAX);
 
-  function findingOf(usage: Usage, abandoned: CountAbandoned | undefined): Pitfall[] {
+  function isInBacklog(message: UnsettledMessage): boolean {
+    const topic = loaded(message.topic);
+    const subscription = topic instanceof PersistentTopic ? topic.subscriptions.get(message.subscription) : undefined;
+    return subscription?.cursor.isAcknowledged(message) === false;
+  }
+
+  function findingOf(usage: Usage, abandoned: ListAbandoned | undefined): Pitfall[] {
     const { hasAnswered, first, messages, partitions, hasClosed } = usage;
-    if (hasAnswered || first === undefined || messages < MESSAGES_MIN || first.consumer.topic.isForgotten) return [];
+    if (first === undefined || first.consumer.topic.isForgotten) return [];
+    const taken = first.consumer.isOurClient ? abandoned?.(first.consumer) : undefined;
+    const forgotten = taken?.filter((message) => message.isForgotten === true && isInBacklog(message)) ?? [];
+    if (forgotten.length > 0) return [branchPitfallOf(first.consumer, forgotten)];
+    if (hasAnswered || messages < MESSAGES_MIN) return [];
     let hasBacklog = false;
     let hasConsumers = false;
     for (const name of partitions.keys()) {
@@ -40,11 +51,10 @@ export function neverAcknowledged({ clock, loaded }: RuleContext): Rule {
       hasBacklog ||= subscription !== undefined && subscription.cursor.backlogEntries > 0;
       hasConsumers ||= subscription !== undefined && subscription.consumers.length > 0;
     }
-    const taken = first.consumer.isOurClient ? abandoned?.(first.consumer) : undefined;
     const isOverdue =
       taken === undefined
         ? (hasClosed && !hasConsumers) || clock.monotonicMs() - first.atMs >= PATIENCE_MS
-        : taken >= MESSAGES_MIN;
+        : taken.length >= MESSAGES_MIN;
     return hasBacklog && isOverdue ? [pitfallOf(first.consumer, messages)] : [];
   }
 
@@ -95,5 +105,24 @@ function pitfallOf({ topic, subscription, client }: SeenConsumer, messages: numb
       `The subscription ${quoted(subscription)} got ${messages} messages and has acknowledged none. Its backlog will ` +
       "grow until the disk or a quota is full, and each restart will deliver all of it again.",
     remedy: "Acknowledge each message after you have processed it. To only look at messages, use a reader.",
+  };
+}
+
+function branchPitfallOf(
+  { topic, subscription, client }: SeenConsumer,
+  forgotten: readonly UnsettledMessage[],
+): Pitfall {
+  const { ledgerId, entryId } = forgotten[0] as UnsettledMessage;
+  const others = forgotten.length > 1 ? " and others" : "";
+  return {
+    code: "never-acknowledged",
+    topic: topic.name,
+    subscription,
+    client,
+    harm:
+      `The subscription ${quoted(subscription)} acknowledges some messages, but has left ${ledgerId}:${entryId}${others} ` +
+      "unanswered. Pulsar keeps everything that follows such a message, and each restart will deliver it again.",
+    remedy:
+      "Acknowledge the message in every branch, positively or negatively, also in an early return and after an error.",
   };
 }

@@ -1,4 +1,4 @@
-import type { Clock } from "@pulsewire/runtime";
+import type { Clock, UnsettledMessage } from "@pulsewire/runtime";
 import type { Delivery } from "../../broker/subscription/contracts.ts";
 import type { OpenedConsumer } from "../../broker/topic/client-observer.ts";
 import type { AttachedProducer, Publication } from "../../broker/topic/publishing/producer.ts";
@@ -12,11 +12,11 @@ import type { SeenConsumer, SeenMessage, SeenProducer } from "../seen/seen.ts";
 export const REMEMBERED_MAX = 20_000;
 
 /**
- * Returns how many messages an application has taken from a consumer of our client, and left unacknowledged when its work
+ * Returns the messages that an application has taken from a consumer of our client, and left unacknowledged when its work
  * ended. Only a test cluster knows that. A broker cannot tell them from messages that wait in the consumer's queue.
  * Returns undefined for a client that the test cluster cannot observe.
  */
-export type CountAbandoned = (consumer: SeenConsumer) => number | undefined;
+export type ListAbandoned = (consumer: SeenConsumer) => readonly UnsettledMessage[] | undefined;
 
 /** What a rule can use. */
 export interface RuleContext {
@@ -51,5 +51,5 @@ export interface Rule {
   /** Called when what follows can be the work of another program, although it uses the same clients. */
   separatePrograms?(): void;
   /** Returns the findings that hold now, but that clients can still put right. */
-  pending?(abandoned: CountAbandoned | undefined): Pitfall[];
+  pending?(abandoned: ListAbandoned | undefined): Pitfall[];
 }
