@@ -12,6 +12,8 @@ export interface CachedReaderOptions {
   open(ledgerId: number): Promise<LedgerReader>;
   /** Returns the read position of the slowest active cursor. */
   slowestReader(): Position | undefined;
+  /** Returns the position up to which all cursors have acknowledged. */
+  consumed(): Position | undefined;
 }
 
 /** Reads the entries of one managed ledger from the cache or from its ledgers. */
@@ -28,7 +30,7 @@ export class CachedReader {
   constructor(options: CachedReaderOptions) {
     this.#options = options;
     this.#budget = options.budget;
-    this.#cache = new EntryCache(options.budget, () => options.slowestReader());
+    this.#cache = new EntryCache(options.budget, options.slowestReader, options.consumed);
   }
 
   /**

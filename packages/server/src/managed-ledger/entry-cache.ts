@@ -92,12 +92,19 @@ export class EntryCache {
   readonly #budget: EntryCacheBudget;
   readonly #ledgers = new Map<number, Map<number, Chunk>>();
   readonly slowestReader: () => Position | undefined;
+  readonly #consumed: () => Position | undefined;
   #newest: Chunk | undefined;
 
   /**
    * @param slowestReader Returns the read position of the slowest active cursor, or `undefined` if no cursor is active.
+   * @param consumed Returns the position up to which all cursors have acknowledged, or `undefined` without cursors.
    */
-  constructor(budget: EntryCacheBudget, slowestReader: () => Position | undefined = () => undefined) {
+  constructor(
+    budget: EntryCacheBudget,
+    slowestReader: () => Position | undefined = () => undefined,
+    consumed: () => Position | undefined = () => undefined,
+  ) {
+    this.#consumed = consumed;
     this.#budget = budget;
     this.slowestReader = slowestReader;
   }
@@ -113,6 +120,7 @@ export class EntryCache {
     const index = Math.floor(entry.entryId / CHUNK_SIZE);
     let chunk = this.#newest;
     if (chunk === undefined || chunk.index !== index || chunk.ledgerId !== entry.ledgerId) {
+      this.#evictConsumed(entry.ledgerId);
       chunk = this.#chunk(entry.ledgerId, index);
     }
     chunk.entries[entry.entryId % CHUNK_SIZE] = entry;
@@ -148,6 +156,18 @@ export class EntryCache {
     }
     if (this.#newest === chunk) this.#newest = undefined;
     this.#budget.evicted(chunk);
+  }
+
+  /** Releases acknowledged entries early, because the garbage collector frees young objects at almost no cost. */
+  #evictConsumed(ledgerId: number): void {
+    const chunks = this.#ledgers.get(ledgerId);
+    if (chunks === undefined) return;
+    const consumed = this.#consumed();
+    if (consumed === undefined) return;
+    for (const chunk of chunks.values()) {
+      if (!this.isPassed(chunk, consumed)) return;
+      this.evict(chunk);
+    }
   }
 
   #chunk(ledgerId: number, index: number): Chunk {

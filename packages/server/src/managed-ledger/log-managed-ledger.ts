@@ -57,6 +57,7 @@ export class LogManagedLedger extends ReadableLedger implements ManagedLedger {
       budget: options.cacheBudget,
       open: (ledgerId) => this.tiered.open(ledgerId),
       slowestReader: () => this.registry.slowestReader(),
+      consumed: () => this.registry.slowest("all"),
     });
     this.tiered = new TopicTieredLedgers({
       name,

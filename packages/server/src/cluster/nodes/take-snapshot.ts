@@ -1,5 +1,5 @@
 import type { Clock } from "@pulsewire/runtime";
-import { MemoryLedgerStorage } from "../../bookkeeper/index.ts";
+import { MemoryLedgerStorage, type SeenEntries } from "../../bookkeeper/index.ts";
 import type { Broker } from "../../broker/broker.ts";
 import { PersistentTopic } from "../../broker/topic/persistent-topic.ts";
 import type { MetadataService } from "../../metadata/index.ts";
@@ -34,9 +34,10 @@ export async function takeSnapshot(source: SnapshotSource): Promise<ClusterSnaps
   }
   await Promise.all(brokers.map(({ broker }) => storeAcknowledgements(broker)));
   const takenAtMs = clock.now();
+  const seen: SeenEntries = new Map();
   // Do not await anything between these three lines. The images would otherwise belong to different moments.
   const images = bookies.map(
-    async ({ id, bookie }) => [id, await (bookie.storage as MemoryLedgerStorage).image()] as const,
+    async ({ id, bookie }) => [id, await (bookie.storage as MemoryLedgerStorage).image(seen)] as const,
   );
   const image = metadata.image();
   const [stored] = await Promise.all([Promise.all(images), source.offloadedObjects.copyTo(image, takenAtMs)]);

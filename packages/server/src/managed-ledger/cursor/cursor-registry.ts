@@ -115,11 +115,11 @@ export class CursorRegistry {
     if (this.cursors.get(cursor.name) === cursor) this.cursors.delete(cursor.name);
   }
 
-  /** Returns the lowest mark-delete position of all durable cursors. */
-  slowest(): Position | undefined {
+  /** Returns the lowest mark-delete position. */
+  slowest(among: "durable" | "all" = "durable"): Position | undefined {
     let slowest: Position | undefined;
     for (const cursor of this.cursors.values()) {
-      if (!cursor.durable) continue;
+      if (!cursor.durable && among === "durable") continue;
       if (slowest === undefined || comparePositions(cursor.markDeleted, slowest) < 0) slowest = cursor.markDeleted;
     }
     return slowest;

@@ -1,15 +1,13 @@
 import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import { entryOf, payloadMatches, RECORD_HEAD_BYTES, readHead, writeEntry } from "../records/entry-record.ts";
+import { EntryRows, ROW_BYTES } from "./entry-rows.ts";
 import type { OverflowPlace } from "./overflow-files.ts";
 
 /** Maximum number of entries in a block. */
 export const BLOCK_ENTRIES_MAX = 1024;
 /** Size at which a block accepts no more entries. */
 const BLOCK_BYTES_MAX = 4 * 1024 * 1024;
-/**
- * Estimated memory of an entry in addition to its payload: the object, its view of the payload, and its part of the
- * tables.
- */
+/** Estimated memory of an entry in addition to its payload: its row, its part of the tables, and its buffer. */
 const ENTRY_OVERHEAD_BYTES = 256;
 /** Estimated memory of an entry that is stored in a file: its part of the tables. */
 const REFERENCE_BYTES = 24;
@@ -21,7 +19,8 @@ export class EntryBlock {
   readonly #holders = new Uint16Array(BLOCK_ENTRIES_MAX);
   /** The offset of each entry's record in the block's file, followed by the end of the last record. */
   readonly #starts = new Uint32Array(BLOCK_ENTRIES_MAX + 1);
-  #entries: (LedgerEntry | undefined)[] = [];
+  /** Undefined once the block is in a file. */
+  #rows: EntryRows | undefined = new EntryRows(BLOCK_ENTRIES_MAX);
   #count = 0;
   #liveEntries = 0;
   #deadBytes = 0;
@@ -43,7 +42,9 @@ export class EntryBlock {
 
   /** Memory used by the block. */
   get memoryBytes(): number {
-    return this.#memoryBytes;
+    // One live entry keeps all rows of a full block.
+    const keepsRows = this.#rows !== undefined && this.isFull && !this.isDead;
+    return this.#memoryBytes + (keepsRows ? (BLOCK_ENTRIES_MAX - this.#liveEntries) * ROW_BYTES : 0);
   }
 
   /** The block's location in a file, or `undefined` while the block is in memory. */
@@ -54,7 +55,7 @@ export class EntryBlock {
   /** Adds an entry that one bookie stores. Returns the index of the entry. */
   add(entry: LedgerEntry): number {
     const index = this.#count++;
-    this.#entries.push(entry);
+    this.#rows?.set(index, entry);
     this.#holders[index] = 1;
     this.#starts[index + 1] = (this.#starts[index] as number) + RECORD_HEAD_BYTES + entry.payload.length;
     this.#liveEntries++;
@@ -63,7 +64,11 @@ export class EntryBlock {
   }
 
   entryAt(index: number): LedgerEntry | undefined {
-    return this.#entries[index];
+    return this.#rows?.get(index);
+  }
+
+  holds(index: number, entry: LedgerEntry): boolean {
+    return this.#rows?.holds(index, entry) === true;
   }
 
   payloadBytes(index: number): number {
@@ -81,7 +86,7 @@ export class EntryBlock {
     this.#liveEntries--;
     this.#deadBytes += RECORD_HEAD_BYTES + this.payloadBytes(index);
     if (this.#place !== undefined) return;
-    this.#entries[index] = undefined;
+    this.#rows?.delete(index);
     this.#memoryBytes -= this.payloadBytes(index) + ENTRY_OVERHEAD_BYTES;
   }
 
@@ -97,7 +102,8 @@ export class EntryBlock {
   encode(buffer: ArrayBuffer): Uint8Array {
     const bytes = new Uint8Array(buffer, 0, this.encodedBytes);
     const view = new DataView(buffer);
-    for (const [index, entry] of this.#entries.entries()) {
+    for (let index = 0; index < this.#count; index++) {
+      const entry = this.entryAt(index);
       if (entry !== undefined) writeEntry(bytes, view, this.#starts[index] as number, entry);
     }
     return bytes;
@@ -106,7 +112,7 @@ export class EntryBlock {
   /** Removes the entries from memory after the block has been written to a file. */
   moveTo(place: OverflowPlace): void {
     this.#place = place;
-    this.#entries = [];
+    this.#rows = undefined;
     this.#memoryBytes = this.#count * REFERENCE_BYTES;
   }
 

@@ -38,7 +38,7 @@ export class EntryPool {
   readonly #freeIds: number[] = [];
   /** Full blocks that can be moved to a file, oldest first. */
   readonly #full = new Set<EntryBlock>();
-  readonly #recent: Int32Array = new Int32Array(RECENT).fill(-1);
+  readonly #recent: Int32Array = new Int32Array(RECENT);
   #current: EntryBlock;
   /** Reused for each block, which saves garbage collections. Only one block is written at a time. */
   #buffer = new ArrayBuffer(0);
@@ -91,7 +91,7 @@ export class EntryPool {
     const slot = (entry.ledgerId * 31 + entry.entryId) & (RECENT - 1);
     const recent = this.#recent[slot] as number;
     const block = this.#blocks[recent >> INDEX_BITS];
-    if (block?.entryAt(recent & INDEX_MASK) === entry) {
+    if (block?.holds(recent & INDEX_MASK, entry)) {
       block.retain(recent & INDEX_MASK);
       return recent;
     }

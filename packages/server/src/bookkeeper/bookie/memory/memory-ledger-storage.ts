@@ -8,6 +8,8 @@ import { EntryPool, type EntryReference } from "./entry-pool.ts";
 import { EntryTable } from "./entry-table.ts";
 import type { LedgerImage, StorageImage } from "./storage-image.ts";
 
+export type SeenEntries = Map<EntryReference, ReturnType<EntryPool["get"]>>;
+
 interface MemoryLedger {
   /** Entries of the image that the storage was created from. An entry in `entries` replaces the one in `shared`. */
   shared: ReadonlyMap<number, LedgerEntry> | undefined;
@@ -52,14 +54,16 @@ export class MemoryLedgerStorage implements LedgerStorage {
    * Returns the current content. Later changes do not affect it. Entries in temporary files are read afterwards.
    *
    * Rejects with the system error if a temporary file cannot be read, and with `Corrupt` if an entry is damaged.
+   * @param seen The same map for the images that are taken of one pool at once, so that they share their entries.
    */
-  async image(): Promise<StorageImage> {
+  async image(seen: SeenEntries = new Map()): Promise<StorageImage> {
     const ledgers = new Map<number, LedgerImage>();
     const reads: Promise<void>[] = [];
     for (const [ledgerId, { shared, entries: own, ...state }] of this.#ledgers) {
       const entries = new Map(shared);
       for (const [entryId, reference] of own.entries()) {
-        const entry = this.#pool.get(reference);
+        const entry = seen.get(reference) ?? this.#pool.get(reference);
+        seen.set(reference, entry);
         if (isThenable(entry)) reads.push(this.#readInto(entries, entryId, reference, entry));
         else entries.set(entryId, entry);
       }
