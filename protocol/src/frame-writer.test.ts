@@ -17,8 +17,24 @@ test("frames that share a buffer have the same bytes as single frames", () => {
     const message = "é".repeat(requestId % 100 === 50 ? 10_000 : requestId);
     return { type: CommandType.ERROR, body: { requestId, error: ServerError.UnknownError, message } };
   });
-  const frames = commands.map((command, entrySize) => writer.encode(command, entrySize));
-  expect(frames.map(hex)).toEqual(commands.map(encodeFrame).map(hex));
+  const entryOf = (size) => new Uint8Array(size).fill(size);
+  const groups = commands.flatMap((command, size) => {
+    writer.add(command, size);
+    writer.addEntry(entryOf(size));
+    return writer.isFull || size % 10 === 9 ? [writer.flush()] : [];
+  });
+  const expected = commands.flatMap((command, size) => [encodeFrame(command, size), entryOf(size)]);
+  expect(groups.map(hex).join("")).toBe(expected.map(hex).join(""));
+  expect(writer.isEmpty).toBe(true);
+});
+
+test("a command that cannot be encoded leaves no bytes among the others", () => {
+  const writer = new FrameWriter();
+  const success = { type: CommandType.SUCCESS, body: { requestId: 1 } };
+  writer.add(success);
+  expect(() => writer.add({ type: CommandType.ERROR, body: { requestId: 1, error: 0 } })).toThrow();
+  writer.add(success);
+  expect(hex(writer.flush())).toBe(hex(encodeFrame(success)).repeat(2));
 });
 
 test("the heads of messages that share a buffer have the bytes of a command and an entry's head", () => {

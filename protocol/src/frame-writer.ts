@@ -32,13 +32,41 @@ class SharedBuffer {
 
 /** Encodes many frames faster than `encodeFrame`. */
 export class FrameWriter extends SharedBuffer {
-  /** Returns the same bytes as `encodeFrame`. */
-  encode(command: Command, entrySize = 0): Uint8Array {
+  /** Where the bytes begin that `flush` has not returned yet. */
+  #start = 0;
+
+  /** Whether it is time to call `flush`, because the buffer would have to grow. */
+  get isFull(): boolean {
+    return this.writer.pos > BUFFER_BYTES - ROOM_BYTES_MIN;
+  }
+
+  get isEmpty(): boolean {
+    return this.writer.pos === this.#start;
+  }
+
+  /** Adds the same bytes that `encodeFrame` returns. Adds nothing if it throws. */
+  add(command: Command, entrySize = 0): void {
     const start = this.writer.pos;
-    const { buf, pos: end } = encodeCommand(command, this.writer.fixed32(0).fixed32(0));
-    writeUint32(buf, start, end - start - 4 + entrySize);
-    writeUint32(buf, start + 4, end - start - 8);
-    return this.take(start);
+    try {
+      const { buf, pos: end } = encodeCommand(command, this.writer.fixed32(0).fixed32(0));
+      writeUint32(buf, start, end - start - 4 + entrySize);
+      writeUint32(buf, start + 4, end - start - 8);
+    } catch (error) {
+      this.writer.pos = start;
+      throw error;
+    }
+  }
+
+  /** Adds a copy of the entry that belongs to the last command. */
+  addEntry(entry: Uint8Array): void {
+    this.writer.raw(entry);
+  }
+
+  /** Returns the bytes that have been added since the last call. */
+  flush(): Uint8Array {
+    const bytes = this.take(this.#start);
+    this.#start = this.writer.pos;
+    return bytes;
   }
 }
 

@@ -7,7 +7,6 @@ import {
   FRAME_PADDING,
   type FrameDecoder,
   type FrameSink,
-  FrameWriter,
   type Int64,
   ProtocolError,
   ServerError,
@@ -30,6 +29,7 @@ import type { CommandHandler, CommandTable } from "./command-handler.ts";
 import type { ConnectedConsumer } from "./connected-consumer.ts";
 import { ConnectionSession } from "./connection-session.ts";
 import type { ClientInfo, ConnectionState } from "./connection-state.ts";
+import { FrameOutput } from "./frame-output.ts";
 import { KeepAlive } from "./keep-alive.ts";
 import { LargeAnswers } from "./large-answers.ts";
 import { PendingPublishes } from "./pending-publishes.ts";
@@ -94,7 +94,7 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
   readonly #upload: SlowTransfer;
   readonly #commands: CommandTable<BrokerConnection>;
   readonly #decoder: FrameDecoder<Command>;
-  readonly #frames = new FrameWriter();
+  readonly #output: FrameOutput;
   #broker: BrokerContext;
   #state: ConnectionState = { kind: "awaiting-connect" };
   #writable = true;
@@ -118,6 +118,7 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
     this.#broker = broker;
     this.#commands = commands;
     this.#decoder = createFrameDecoder(this, { frameSizeBytesMax: settings.maxMessageSize + FRAME_PADDING });
+    this.#output = new FrameOutput(channel, (head, body) => this.#write(head, body));
     this.session = new ConnectionSession(this, channel);
     this.producers = new SlotTable("Producer", settings.maxProducersAndConsumersPerConnection);
     this.consumers = new SlotTable("Consumer", settings.maxProducersAndConsumersPerConnection);
@@ -206,26 +207,22 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
     broker.connections.add(this);
   }
 
-  send(command: Command): void {
-    const interceptor = this.#broker.interceptor;
-    if (interceptor?.active) {
-      const send = (): void => this.write(this.#frames.encode(command));
-      if (interceptor.outgoing(this, command, send)) return;
-    }
-    this.write(this.#frames.encode(command));
+  /** @param entry Follows a MESSAGE command. */
+  send(command: Command, entry?: Uint8Array): void {
+    if (this.#broker.interceptor?.active && this.#interceptsOutgoing(command, entry)) return;
+    this.#output.send(command, entry);
   }
 
-  /** Sends a MESSAGE command, followed by the entry. */
-  sendEntry(command: Command, entry: Uint8Array): void {
-    const interceptor = this.#broker.interceptor;
-    if (interceptor?.active) {
-      const send = (): void => this.write(this.#frames.encode(command, entry.length), entry);
-      if (interceptor.outgoing(this, command, send)) return;
-    }
-    this.write(this.#frames.encode(command, entry.length), entry);
+  // A closure in `send` or `#receive` would allocate for each command, even without an interceptor.
+  #interceptsOutgoing(command: Command, entry: Uint8Array | undefined): boolean | undefined {
+    return this.#broker.interceptor?.outgoing(this, command, () => this.#output.send(command, entry));
   }
 
-  write(head: Uint8Array, body?: Uint8Array): void {
+  #interceptsIncoming(command: Command, entry: Uint8Array | undefined): boolean | undefined {
+    return this.#broker.interceptor?.incoming(this, command, () => this.#serve(command, entry));
+  }
+
+  #write(head: Uint8Array, body?: Uint8Array): void {
     if (this.#state.kind === "closed" || this.#writeFrame(head, body)) return;
     this.#writable = false;
     const unreadBytes = this.channel.queuedBytes;
@@ -256,6 +253,7 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
   close(): void {
     if (this.#state.kind === "closed") return;
     this.#state = { kind: "closing" };
+    this.#output.flush();
     this.channel.close();
   }
 
@@ -326,11 +324,7 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
       this.fail(`the client sent ${nameOf(command)} before CONNECT`);
       return;
     }
-    const interceptor = this.#broker.interceptor;
-    if (interceptor?.active) {
-      const serve = (): void => this.#serve(command, entry);
-      if (interceptor.incoming(this, command, serve)) return;
-    }
+    if (this.#broker.interceptor?.active && this.#interceptsIncoming(command, entry)) return;
     this.#serve(command, entry);
   }
 

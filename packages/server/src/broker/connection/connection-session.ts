@@ -56,8 +56,7 @@ export interface SessionConnection {
   readonly pendingPublishes: PendingPublishes;
   readonly throttledCommands: ThrottledCommands;
   readonly keepAlive: KeepAlive;
-  send(command: Command): void;
-  sendEntry(command: Command, entry: Uint8Array): void;
+  send(command: Command, entry?: Uint8Array): void;
 }
 
 /** The connection as topics and subscriptions see it: receipts, deliveries and disconnections. */
@@ -153,7 +152,7 @@ export class ConnectionSession implements ProducerSession, ConsumerSession {
           consumerEpoch,
         },
       };
-      this.#connection.sendEntry(command, exposes ? data : withoutBrokerEntryMetadata(data));
+      this.#connection.send(command, exposes ? data : withoutBrokerEntryMetadata(data));
     }
   }
 
