@@ -56,6 +56,8 @@ export function readInt64(r: Reader): number {
   }
   if (pos > r.len) throw overrun();
   r.pos = pos;
+  // After one result of the multiplication, V8 would keep the ids of all positions in boxes on the heap.
+  if (high === 0) return low >>> 0;
   return (high | 0) * TWO_32 + (low >>> 0);
 }
 

@@ -92,6 +92,8 @@ export class AppendLog implements AppendOwner {
   /** The client's `bookieArrivals` when the last switch began. */
   #bookieArrivals = 0;
   #nextTryAtMs = Number.NEGATIVE_INFINITY;
+  /** Whether it is too early to replace the full ledger. Holds until the next result, which saves reading the clock. */
+  #isEarly = false;
   /**
    * Appends that a failed or closed writer did not store. They are written to the next ledger before all other appends.
    */
@@ -273,13 +275,15 @@ export class AppendLog implements AppendOwner {
   }
 
   #whenFull(ledger: OpenLedger): void {
+    if (this.#isEarly) return;
     const nowMs = this.#clock.now();
-    if (nowMs < this.#nextTryAtMs || nowMs - ledger.slot.createdMs < this.settings.minRolloverMs) return;
-    if (this.#state.kind === "open") this.#startSwitch(ledger);
+    this.#isEarly = nowMs < this.#nextTryAtMs || nowMs - ledger.slot.createdMs < this.settings.minRolloverMs;
+    if (!this.#isEarly && this.#state.kind === "open") this.#startSwitch(ledger);
   }
 
   #resultReported(): void {
     this.#pending--;
+    this.#isEarly = false;
     if (this.#pending === 0) this.#drained?.();
   }
 

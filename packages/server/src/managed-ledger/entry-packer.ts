@@ -4,6 +4,7 @@ const BUFFER_BYTES_MAX = 16 * 1024;
 const ENTRIES_MIN = 4;
 /** An entry stays in its buffer if that is at most this many times as large. */
 const KEPT_RATIO_MAX = 1.5;
+const utf8 = new TextEncoder();
 
 /**
  * Copies the entries of one managed ledger out of the buffers in which they have arrived. An entry is a view of a socket
@@ -17,16 +18,32 @@ export class EntryPacker {
   /** Returns the same bytes in a buffer that contains little else than entries of this log. */
   pack(entry: Uint8Array): Uint8Array {
     const { length } = entry;
-    if (entry.buffer.byteLength <= length * KEPT_RATIO_MAX) return entry;
+    const keptBytesMax = length * KEPT_RATIO_MAX;
+    // The offset usually decides, and reading `buffer` is slow.
+    if (entry.byteOffset + length <= keptBytesMax && entry.buffer.byteLength <= keptBytesMax) return entry;
     if (length * ENTRIES_MIN > BUFFER_BYTES_MAX) return new Uint8Array(entry);
+    const copy = this.#reserve(length);
+    copy.set(entry);
+    return copy;
+  }
+
+  /** Returns a text in UTF-8. */
+  packText(text: string): Uint8Array {
+    if (text.length * ENTRIES_MIN <= BUFFER_BYTES_MAX) {
+      const ascii = this.#reserve(text.length);
+      if (utf8.encodeInto(text, ascii).read === text.length) return ascii;
+      this.#usedBytes -= text.length;
+    }
+    return utf8.encode(text);
+  }
+
+  #reserve(length: number): Uint8Array {
     if (this.#usedBytes + length > this.#buffer.byteLength) {
       // Start small, because most topics get few messages.
       this.#buffer = new ArrayBuffer(Math.min(BUFFER_BYTES_MAX, Math.max(length * ENTRIES_MIN, 2 * this.#usedBytes)));
       this.#usedBytes = 0;
     }
-    const copy = new Uint8Array(this.#buffer, this.#usedBytes, length);
-    copy.set(entry);
     this.#usedBytes += length;
-    return copy;
+    return new Uint8Array(this.#buffer, this.#usedBytes - length, length);
   }
 }

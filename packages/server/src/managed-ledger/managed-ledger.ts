@@ -224,8 +224,15 @@ export interface ManagedCursor extends EntrySource {
   /**
    * Acknowledges one entry. If an ack set is given, acknowledges only the messages of the batch whose bits are 0.
    * @param kept How long such an acknowledgement is remembered at least, whatever `batchAcks` says.
+   * @param nowMs The time, if the caller has read it for a group of acknowledgements.
    */
-  acknowledge(position: Position, ackSet?: AckSet, batchSize?: number, kept?: BatchAcks): AcknowledgeOutcome;
+  acknowledge(
+    position: Position,
+    ackSet?: AckSet,
+    batchSize?: number,
+    kept?: BatchAcks,
+    nowMs?: number,
+  ): AcknowledgeOutcome;
   isAcknowledged(position: Position): boolean;
   /** Returns whether all parts of a batch are acknowledged, but not the batch. See `combinesBatchAcks`. */
   hasAllParts(position: Position): boolean;

@@ -1,5 +1,4 @@
 import { type Clock, type Messenger, microtask, type NodeId, type Timer } from "@pulsewire/runtime";
-import type { LedgerEntry } from "../wire/ledger-entry.ts";
 import type { AddResponse, BookieRequest, BookieResponse } from "../wire/messages.ts";
 import type { ResultCode } from "../wire/result-code.ts";
 import type { PendingAdd } from "./pending-add.ts";
@@ -56,7 +55,6 @@ export class BookieLink {
   readonly #flushAdds = (): void => this.#sendAdds();
   #nextRequestId: number;
   #adds: PendingAdd[] = [];
-  #entries: LedgerEntry[] = [];
   #recovery = false;
   #timer: Timer | undefined;
   #lateTimer: Timer | undefined;
@@ -120,9 +118,8 @@ export class BookieLink {
     if (this.#adds.length === 0) {
       this.#recovery = add.owner.recovery;
       microtask(this.#flushAdds);
-    }
-    this.#adds.push(add);
-    this.#entries.push(add.entry);
+      this.#adds = [add];
+    } else this.#adds.push(add);
   }
 
   /** Sends one request. Resolves with the response or the reason the bookie did not respond. Never rejects. */
@@ -229,9 +226,8 @@ export class BookieLink {
   #sendAdds(): void {
     if (this.#adds.length === 0) return;
     const adds = this.#adds;
-    const entries = this.#entries;
+    const entries = adds.map(({ entry }) => entry);
     this.#adds = [];
-    this.#entries = [];
     const request: BookieRequest = { type: "add", requestId: this.#nextRequestId++, entries, recovery: this.#recovery };
     this.#send(request, { kind: "adds", sentAtMs: this.#options.clock.monotonicMs(), adds, late: false });
   }
@@ -251,7 +247,7 @@ export class BookieLink {
   #reportAdds(adds: readonly PendingAdd[], codes: AddResponse["codes"]): void {
     for (let i = 0; i < adds.length; i++) {
       const add = adds[i] as PendingAdd;
-      add.owner.onAddResult(add, this.bookie, typeof codes === "string" ? codes : (codes[i] as ResultCode));
+      add.owner.onAddResult(add, this, typeof codes === "string" ? codes : (codes[i] as ResultCode));
     }
   }
 

@@ -150,12 +150,12 @@ export class LedgerWriter implements AddOwner {
   }
 
   /** Handles a bookie's response to an add. */
-  onAddResult(add: PendingAdd, bookie: NodeId, code: ResultCode): void {
-    const slot = this.#ensemble.indexOf(bookie);
+  onAddResult(add: PendingAdd, link: BookieLink, code: ResultCode): void {
+    const slot = this.#links.indexOf(link);
     // Ignore the response of a bookie that has been replaced.
     if (slot < 0) return;
     if (code !== "Ok") {
-      this.#bookieFailed(bookie, code);
+      this.#bookieFailed(link.bookie, code);
       return;
     }
     const place = this.#placeOf(slot, add.entry.entryId);

@@ -14,7 +14,7 @@ export interface LedgerAppendListener {
 export interface AddOwner {
   /** Whether the adds belong to a ledger recovery. Bookies accept such adds even if the ledger is fenced. */
   readonly recovery: boolean;
-  onAddResult(add: PendingAdd, bookie: NodeId, code: ResultCode): void;
+  onAddResult(add: PendingAdd, link: { readonly bookie: NodeId }, code: ResultCode): void;
   /** Called when a bookie is slow or lost and can be replaced. */
   suspect(bookie: NodeId): void;
 }

@@ -140,7 +140,8 @@ export class DispatchedConsumer implements AttachedConsumer {
   }
 
   acknowledge(acks: readonly AckRequest[]): void {
-    for (const { position, ackSet } of acks) this.#acknowledgeOne(position, ackSet);
+    const nowMs = this.subscription.context.clock.now();
+    for (const ack of acks) this.#acknowledgeOne(ack, nowMs);
     this.#acknowledged();
   }
 
@@ -172,12 +173,12 @@ export class DispatchedConsumer implements AttachedConsumer {
     return this.pendingAcks.has(position) ? this : (this.subscription.ownerOf(position) ?? this);
   }
 
-  #acknowledgeOne(position: Position, ackSet: AckRequest["ackSet"]): void {
+  #acknowledgeOne({ position, ackSet }: AckRequest, nowMs: number): void {
     const owner = this.#holderOf(position);
     const pending = owner.pendingAcks.get(position);
     const { cursor } = this.subscription;
     const kept = ackSet !== undefined && this.#notesPartsOf(position) ? "until closed" : undefined;
-    const outcome = cursor.acknowledge(position, ackSet, pending?.batchSize, kept);
+    const outcome = cursor.acknowledge(position, ackSet, pending?.batchSize, kept, nowMs);
     this.subscription.entries.acknowledged?.(position, ackSet, false);
     this.#dispatcher.resetRedeliveryCount?.(position);
     this.#messagesAcked += outcome.messages;
@@ -291,7 +292,6 @@ export class DispatchedConsumer implements AttachedConsumer {
   stats(): ConsumerStats {
     const { options } = this;
     return {
-      ...this.counters,
       consumerId: options.consumerId,
       consumerName: options.consumerName,
       availablePermits: this.#permits,
@@ -309,6 +309,8 @@ export class DispatchedConsumer implements AttachedConsumer {
       times: this.#times,
       drainingHashes:
         this.#dispatcher.drainingHashes && (() => this.#dispatcher.drainingHashes?.(this) ?? NOT_DRAINING),
+      // At the start of a literal, a spread makes each further field slow.
+      ...this.counters,
     };
   }
 

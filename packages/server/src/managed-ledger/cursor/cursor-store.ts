@@ -2,6 +2,7 @@ import type { Clock } from "@pulsewire/runtime";
 import { BookKeeperError } from "../../bookkeeper/client/bookkeeper-error.ts";
 import type { LedgerWriter } from "../../bookkeeper/client/ledger-writer.ts";
 import { MetadataError, type MetadataStore } from "../../metadata/metadata-store.ts";
+import { EntryPacker } from "../entry-packer.ts";
 import type { LedgerClient } from "../ledger-client.ts";
 import { propertiesOf } from "../ledger-properties.ts";
 import { type ManagedLedgerSettings, quorumSizesOf } from "../ledger-settings.ts";
@@ -50,6 +51,7 @@ export class CursorStore {
   #writer: LedgerWriter | undefined;
   /** The bytes that `#writer` has appended after its first entry. */
   #historyBytes = 0;
+  #packer: EntryPacker | undefined;
   /** The value of the last write to the metadata if the result of that write is unknown. */
   #unconfirmedPut: Uint8Array | undefined;
 
@@ -111,7 +113,8 @@ export class CursorStore {
     const writer = this.#unconfirmedPut === undefined ? this.#writer : undefined;
     if (writer !== undefined && ledger !== "new" && !this.#isFull(writer)) {
       try {
-        this.#historyBytes += await append(writer, record);
+        this.#packer ??= new EntryPacker();
+        this.#historyBytes += await append(writer, this.#packer.packText(JSON.stringify(record)));
         this.ledgerWrites++;
         return;
       } catch (error) {
@@ -205,6 +208,7 @@ export class CursorStore {
     const old = this.#writer;
     this.#writer = writer;
     this.#historyBytes = 0;
+    this.#packer = undefined;
     this.#ledgerId = writer?.ledgerId ?? -1;
     this.#dropLedger(before);
     // Only abandon the writer. Its ledger is deleted, so it does not need to be closed.
@@ -215,7 +219,7 @@ export class CursorStore {
     const { bookkeeper, settings, cursorName, ledgerName } = this.#options;
     const properties = propertiesOf({ ledgerName, cursorName });
     const writer = await bookkeeper.createLedger({ ...quorumSizesOf(settings()), properties });
-    await append(writer, record);
+    await append(writer, encodeJson(record));
     return writer;
   }
 
@@ -260,8 +264,7 @@ function equal(a: Uint8Array, b: Uint8Array): boolean {
 }
 
 /** Returns the size of the entry in bytes. */
-function append(writer: LedgerWriter, record: CursorRecord): Promise<number> {
-  const entry = encodeJson(record);
+function append(writer: LedgerWriter, entry: Uint8Array): Promise<number> {
   return new Promise((resolve, reject) => {
     writer.append(entry, { onAcknowledged: () => resolve(entry.length), onFailed: reject });
   });

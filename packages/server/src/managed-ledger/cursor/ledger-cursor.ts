@@ -187,11 +187,17 @@ export class LedgerCursor implements ManagedCursor {
     this.#afterAcknowledge(before);
   }
 
-  acknowledge(position: Position, ackSet?: AckSet, batchSize?: number, kept?: BatchAcks): AcknowledgeOutcome {
+  acknowledge(
+    position: Position,
+    ackSet?: AckSet,
+    batchSize?: number,
+    kept?: BatchAcks,
+    nowMs?: number,
+  ): AcknowledgeOutcome {
     const before = this.markDeleted;
     const size = batchSize ?? (ackSet && this.#host.cached(position.ledgerId, position.entryId)?.messageCount);
     const outcome = this.#acks.acknowledge(position, ackSet, size, kept);
-    if (outcome.completed || outcome.messages > 0) this.#afterAcknowledge(before);
+    if (outcome.completed || outcome.messages > 0) this.#afterAcknowledge(before, nowMs);
     return outcome;
   }
 
@@ -329,9 +335,9 @@ export class LedgerCursor implements ManagedCursor {
     }
   }
 
-  #afterAcknowledge(before: Position): void {
+  #afterAcknowledge(before: Position, nowMs: number = this.#host.clock.now()): void {
     const mark = this.markDeleted;
-    this.#lastActiveMs = this.#host.clock.now();
+    this.#lastActiveMs = nowMs;
     if (before !== mark) {
       this.markDeletedMs = this.#lastActiveMs;
       this.#skipAcknowledged();
