@@ -106,7 +106,6 @@ function replaceable({ default: _, ...exported }) {
 const NEEDED = {
   globalThis: ["TextDecoder", "TextEncoder", "Request", "Response", "ReadableStream"],
   Symbol: ["dispose", "asyncDispose"],
-  URL: ["canParse"],
 };
 
 /** Adds what is missing in the sandbox of a test runner. Has no effect in other programs. */
@@ -118,6 +117,11 @@ function completeSandbox() {
       globalThis[owner][name] = process.getBuiltinModule("node:vm").runInThisContext(owner)[name];
     }
   }
+  // jsdom 20 has older versions of these classes.
+  URL.canParse ??= process.getBuiltinModule("node:url").URL.canParse;
+  AbortSignal.prototype.throwIfAborted ??= function () {
+    if (this.aborted) throw this.reason;
+  };
   if ("document" in globalThis && rejectsSignals())
     globalThis.Request = new Proxy(Request, { construct: withNodeSignal });
 }

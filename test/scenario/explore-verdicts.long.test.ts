@@ -10,6 +10,12 @@ import { failureOf } from "../explore/failure.ts";
 const ORDERS = { topic: "orders", subscription: "s", type: "Shared" } as const;
 const PATIENT = { timeoutMs: 30_000 } as const;
 
+function spyOnWarnings() {
+  const warn = vi.spyOn(console, "warn");
+  onTestFinished(() => warn.mockRestore());
+  return warn;
+}
+
 async function order(t) {
   await t.client.send("orders", "a");
   await t.settle();
@@ -22,8 +28,7 @@ it("fails if the application runs on another cluster", async () => {
 });
 
 it("warns if the options spare every message", async () => {
-  const warn = vi.spyOn(console, "warn");
-  onTestFinished(() => warn.mockRestore());
+  const warn = spyOnWarnings();
   await explore(order, { ...PATIENT, ignore: ["orders"] });
   expect(warn).toHaveBeenCalledWith(expect.stringContaining("disturbed nothing"));
 });
@@ -145,4 +150,132 @@ it("does not accuse an application whose retry begins just as the test gives up"
   };
   const { inconclusive } = await explore(test, { ...PATIENT, include: ["failed-call"], runs: 15 });
   expect(inconclusive).toBeGreaterThan(0);
+});
+
+it("warns of a misspelt name in ignore", async () => {
+  const warn = spyOnWarnings();
+  await explore(order, { ...PATIENT, ignore: ["ordres"], runs: 3 });
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('"ordres"'));
+});
+
+it("warns of a handler that retries from its own copy for ever", async () => {
+  const warn = spyOnWarnings();
+  const test = async (t) => {
+    let calls = 0;
+    const insert = () => expect(++calls).toBe(1);
+    void (await t.client.subscribe({ ...ORDERS, type: "Key_Shared" })).run(insert, { onError: () => undefined });
+    for (const subscription of ["mail", "audit"])
+      void (await t.client.subscribe({ ...ORDERS, subscription })).run(() => undefined);
+    await order(t);
+  };
+  await explore(test, { ...PATIENT, exclude: ["reconnection", "topic-move", "lost-receipt"], runs: 9 });
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("still retrying"));
+});
+
+it("reports the error of a handler", async () => {
+  const test = forwarding(() => Promise.reject(new Error("no such table")));
+  expect((await failureOf(explore(test, PATIENT))).message).toContain('The last error of "s": no such table');
+});
+
+it("begins no run after its signal", async () => {
+  const stop = new AbortController();
+  const test = vi.fn((t) => order(t).then(() => stop.abort(new Error("timed out"))));
+  await expect(explore(test, { ...PATIENT, signal: stop.signal })).rejects.toThrow("timed out");
+  expect(test).toHaveBeenCalledOnce();
+});
+
+it("blames a loop that a failed call ends", async () => {
+  const test = async (t, { launch }) => {
+    const died = deferred<never>();
+    died.promise.catch(() => undefined);
+    await launch(async ({ client, durable }) => {
+      const consumer = await client.subscribe(ORDERS);
+      (async () => {
+        for await (const message of consumer) {
+          await consumer.acknowledge(message);
+          await durable({ put: async () => undefined }).put();
+        }
+      })().catch(died.reject);
+    });
+    await t.client.send("orders", "a");
+    await Promise.race([died.promise, t.settle()]);
+  };
+  const { behaviours } = await failureOf(explore(test, { ...PATIENT, include: ["failed-call"] }));
+  expect(behaviours).toEqual(["failed-call"]);
+});
+
+it("lets a shutdown hook end, without saving anything", async () => {
+  const save = vi.fn(async () => ({ rows: [] }));
+  const test = async (t, { launch }) => {
+    await launch(async ({ client, durable, onExit }) => {
+      const db = durable({ save, put: async () => undefined });
+      const producer = await client.createProducer({ topic: "out" });
+      onExit(async () => {
+        await sleep(1);
+        const { rows } = await db.save();
+        await db.save(...rows).then(() => producer.send("bye"));
+        await producer.flush();
+      });
+      void (await client.subscribe(ORDERS)).run(() => db.put());
+    });
+    await order(t);
+    expect(await t.messages("out")).toEqual([]);
+  };
+  const { occurred } = await explore(test, { ...PATIENT, include: ["crash"], runs: 15 });
+  expect(occurred.crash).toBeGreaterThan(0);
+  expect(save).not.toHaveBeenCalled();
+});
+
+it.each([
+  ["a result", (db) => db.define()],
+  ["a part", (db) => db.models.Row],
+])("crashes between the calls of a class that is %s of a database", async (_, modelOf) => {
+  const test = async (t, { launch }) => {
+    const rows = [];
+    class Row {
+      id = 0;
+      static async create(name, { include }) {
+        expect(include[0].model).toBe(Row);
+        rows.push(name);
+      }
+    }
+    await launch(async ({ client, durable }) => {
+      const model = modelOf(durable({ define: () => Row, models: { Row } }));
+      void (await client.subscribe(ORDERS)).run(async () => {
+        if (rows.length === 0)
+          for (const name of ["seen", "billed"]) await model.create(name, { include: [{ model }] });
+      });
+    });
+    await order(t);
+    expect(rows).toEqual(["seen", "billed"]);
+  };
+  expect((await failureOf(explore(test, { ...PATIENT, include: ["crash"] }))).behaviours).toEqual(["crash"]);
+});
+
+describe("a move with pulsarVersion", () => {
+  const options = { ...PATIENT, cluster: { pulsarVersion: "4.2" }, runs: 20 } as const;
+  async function consume(t) {
+    void (await t.client.subscribe(ORDERS)).run(() => undefined);
+    await order(t);
+    await t.time.advance(130_000);
+  }
+
+  it("deletes what a late subscription expects", async () => {
+    const test = async (t) => {
+      await consume(t);
+      const handle = vi.fn();
+      void (await t.client.subscribe({ ...ORDERS, subscription: "late", initialPosition: "Earliest" })).run(handle);
+      await t.settle();
+      expect(handle).toHaveBeenCalled();
+    };
+    expect((await failureOf(explore(test, options))).behaviours).toEqual(["topic-move"]);
+  });
+
+  it("keeps what the test reads", async () => {
+    const test = async (t) => {
+      await consume(t);
+      expect(await t.messages("orders")).not.toEqual([]);
+    };
+    expect((await explore(test, options)).occurred["topic-move"]).toBeGreaterThan(0);
+  });
 });

@@ -156,7 +156,9 @@ export class CoreClient implements AsyncDisposable {
       sends: () => [...this.#open].flatMap((open) => (open instanceof TopicProducer ? open.sends : [])),
     });
     let nextId = 0;
+    this.#observer = runtime.observeCalls?.(this);
     this.#context = {
+      observer: this.#observer,
       runtime,
       logger: o.logger,
       onConnectionChange: (change) => {
@@ -187,7 +189,6 @@ export class CoreClient implements AsyncDisposable {
       () => this.#flush(),
       () => this.reconnect(),
     );
-    this.#observer = runtime.observeCalls?.(this);
     runtime.observeClient?.(this);
   }
 

@@ -26,7 +26,7 @@ export { LogLimiter, type LogLine } from "./kit/log-limiter.ts";
 export { HIDDEN, logText } from "./kit/log-text.ts";
 export { ERRORS_ONLY, guardedLogger, type Logger, warnAloud } from "./kit/logger.ts";
 export { looksSecret } from "./kit/looks-secret.ts";
-export { hasFakeTimers, microtask } from "./kit/microtask.ts";
+export { hasFakeTimers, isFake, microtask } from "./kit/microtask.ts";
 export { mockSockets } from "./kit/mocked-sockets.ts";
 export { nearestName } from "./kit/nearest-name.ts";
 export { pause } from "./kit/pause.ts";

@@ -1,4 +1,4 @@
-import type { ClientRuntime, Logger, SpareBuffers } from "@pulsewire/runtime";
+import type { ClientObserver, ClientRuntime, Logger, SpareBuffers } from "@pulsewire/runtime";
 import type { ConnectionChange } from "../connection/connection-change.ts";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
 import type { CurrentService } from "../connection/current-service.ts";
@@ -41,6 +41,8 @@ export interface ClientContext {
   readonly maxPartitions: number;
   /** Optional telemetry. */
   readonly telemetry: Telemetry | undefined;
+  /** Set in a run of `explore`. */
+  readonly observer?: ClientObserver | undefined;
   readonly stalls: Stalls;
   readonly failureLog: FailureLog;
   /** Limits how long the client waits for the application's code, such as a key reader. */

@@ -1,4 +1,4 @@
-import { deferred } from "@pulsewire/runtime";
+import { type ClientObserver, deferred } from "@pulsewire/runtime";
 import { ErrorReport } from "../kit/error-report.ts";
 import type { Message } from "../messages/message.ts";
 import type { ConsumerStatsRecorder } from "./consumer-stats.ts";
@@ -31,17 +31,19 @@ interface Letter {
  */
 export class AttemptObserver {
   readonly #log: FailureLog;
+  readonly #ofClient: ClientObserver | undefined;
   readonly #subscription: string;
   readonly #stats: ConsumerStatsRecorder;
   readonly #telemetry: ConsumerTelemetry | undefined;
 
   constructor(
-    { failureLog }: { readonly failureLog: FailureLog },
+    { failureLog, observer }: { readonly failureLog: FailureLog; readonly observer?: ClientObserver | undefined },
     subscription: string,
     stats: ConsumerStatsRecorder,
     telemetry: ConsumerTelemetry | undefined,
   ) {
     this.#log = failureLog;
+    this.#ofClient = observer;
     this.#subscription = subscription;
     this.#stats = stats;
     this.#telemetry = telemetry;
@@ -105,7 +107,7 @@ export class AttemptObserver {
     const error = new ErrorReport(thrown, message.data);
     this.#telemetry?.failed?.(message, thrown);
     this.#log.remember({ ...subject, attempt }, error);
-    if (isReported) return;
+    if (this.#ofClient?.onThrown(this.#subscription, thrown, attempt) || isReported) return;
     if (isListener) {
       const what = `${message.topic}: the message listener failed for ${message.messageId}`;
       this.#log.write("failure", what, error, { ...subject, attempt });

@@ -8,7 +8,7 @@ import { patiently, Stillness } from "./stillness.ts";
  */
 const COLLECTING_MS = 100;
 
-/** How many times in a row clients can collect something before `settle` resolves. */
+/** How many times in a row clients can collect something before `settle` resolves, unless the backlog shrinks. */
 const COLLECTING_STEPS = 10;
 
 const SETTLE_MS = 10_000;
@@ -32,6 +32,8 @@ export class ClusterTime implements Disposable {
   /** The platform's clock, whose time always passes. */
   readonly baseClock: Clock;
   readonly stillness: Stillness;
+  /** Counts the unacknowledged entries of the cluster. */
+  backlogEntries: () => number = () => 0;
 
   constructor(platform: ServerRuntime, { isVirtual, traffic, startMs = 0 }: ClusterTimeOptions) {
     this.stillness = new Stillness(platform.clock, traffic);
@@ -56,11 +58,15 @@ export class ClusterTime implements Disposable {
       includesHandlers: true,
       includesUnsettled: untilAcknowledged,
     };
+    let leastBacklog = Number.POSITIVE_INFINITY;
     for (let movedMs = 0; movedMs < COLLECTING_MS * COLLECTING_STEPS; ) {
       const pending = await this.stillness.reached(timeoutMs, options);
       if (pending.length > 0) return pending;
       const dueMs = clock.dueWithin(COLLECTING_MS);
       if (dueMs === undefined || !isVirtual) break;
+      const backlog = this.backlogEntries();
+      if (backlog < leastBacklog) movedMs = 0;
+      leastBacklog = Math.min(leastBacklog, backlog);
       await clock.advance(dueMs);
       movedMs += Math.min(COLLECTING_MS, Math.max(1, dueMs));
     }

@@ -248,3 +248,13 @@ describe("settle with handlers that do more than send messages", () => {
     }
   });
 });
+
+it("moves virtual time for as long as the backlog shrinks", async () => {
+  await using t = await startTestCluster({ clock: "virtual", settings: { maxUnackedMessagesPerConsumer: 2 } });
+  let handled = 0;
+  void (await t.client.subscribe({ topic: "a", subscription: "s", type: "Shared" })).run(() => void handled++);
+  const producer = await t.client.createProducer({ topic: "a", batchingEnabled: false });
+  await Promise.all(Array.from({ length: 80 }, () => producer.send("x")));
+  await t.settle();
+  expect(handled).toBe(80);
+});

@@ -74,6 +74,8 @@ interface TestClusterParts {
   sharing: Disposable | undefined;
   /** Keeps the process alive. */
   alive: Timer;
+  /** Called when the test reads stored messages. */
+  onRead: (() => void) | undefined;
 }
 
 /** A cluster for a test, with clients and a clock. Returned by `startTestCluster`. */
@@ -186,6 +188,7 @@ export class TestCluster implements AsyncDisposable {
     options: MessagesOptions<T> = {},
   ): Promise<TopicMessage<T>[]> {
     this.#checkOpen("messages");
+    this.#parts.onRead?.();
     return messagesOf(this.#parts.cluster.admin, topic, options);
   }
 
@@ -323,6 +326,7 @@ export async function openTestCluster(
   time: ClusterTime,
   options: ClusterOptions,
   network: TestClusterOptions["network"],
+  onRead?: () => void,
 ): Promise<TestCluster> {
   try {
     const cluster = await startRunningCluster({
@@ -330,12 +334,13 @@ export async function openTestCluster(
       pitfalls: options.pitfalls ?? true,
       runtime: time.runtime,
     });
+    time.backlogEntries = () => backlogOf(cluster);
     await openControl(cluster, time, platform.network);
     // Keep the process alive while a test waits for the cluster. Without open ports, nothing else does.
     const alive = platform.clock.setTicker(60_000, () => undefined, { keepAlive: true });
     // Clusters without ports can have equal URLs.
     const sharing = network === "ports" ? cluster.shareRuntime(time.runtime) : undefined;
-    return new TestCluster({ cluster, time, sharing, alive });
+    return new TestCluster({ cluster, time, sharing, alive, onRead });
   } catch (error) {
     time[Symbol.dispose]();
     throw error;
@@ -349,4 +354,9 @@ export function urlsOf(cluster: Cluster): (string | undefined)[] {
 function oneOf(option: string, value: unknown, allowed: readonly string[]): void {
   if (typeof value === "string" && allowed.includes(value)) return;
   throw new TypeError(`${option} must be ${allowed.join(" or ")}, not ${JSON.stringify(value)}`);
+}
+
+function backlogOf({ admin }: RunningCluster): number {
+  const subscriptions = [...admin.loadedLedgers()].flatMap((topic) => [...topic.subscriptions.values()]);
+  return subscriptions.reduce((sum, { cursor }) => sum + cursor.backlogEntries, 0);
 }

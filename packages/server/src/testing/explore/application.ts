@@ -9,6 +9,7 @@ import type { Behaviour } from "./behaviours.ts";
 import type { CleanUps } from "./clean-ups.ts";
 import type { Point } from "./decisions.ts";
 import { DurableViews, ENDED, isPromise, type Stepping } from "./durable.ts";
+import { FailedCallError, failedCallOf } from "./failed-call.ts";
 import { Leases } from "./leases.ts";
 import { type ClientOwner, never, type ObservedClients } from "./observed-clients.ts";
 import type { ProcessContexts } from "./process-contexts.ts";
@@ -24,7 +25,7 @@ export interface Instance {
   /**
    * Returns a view of something that outlives the process, such as a database. A crash can happen before and after each
    * call of its methods and those of its parts, and `failed-call` makes these calls fail. The calls of a crashed process
-   * have no effect and never resolve.
+   * have no effect, and resolve only in a function of `onExit`.
    * @param name Stands for the object in reports. Default: `store`.
    */
   durable<T extends object>(target: T, name?: string): T;
@@ -54,23 +55,6 @@ const ROLL_BACK =
   "The process had begun an SQL transaction. A real crash rolls it back, so do the same here with onExit of launch.";
 /** Finds the statements that begin and end an SQL transaction in the text of a step. */
 const SQL_TRANSACTION = /\(["']\s*(?:(begin|start transaction)|commit|end|rollback(?! to))\b[^(]*\)$/i;
-
-/** The error of a call that `failed-call` has made fail. */
-class FailedCallError extends Error {
-  override readonly name = "FailedCallError";
-  readonly code = "ECONNRESET";
-}
-
-/** Returns an error and its causes. */
-export function causesOf(error: unknown): object[] {
-  const causes: object[] = [];
-  for (let at = error; Object(at) === at && causes.length < 10; at = (at as Error).cause) causes.push(at as object);
-  return causes;
-}
-
-export function isFailedCall(error: unknown): boolean {
-  return causesOf(error).some((cause) => cause instanceof FailedCallError);
-}
 
 export interface ApplicationParts {
   readonly scene: Scene;
@@ -108,7 +92,7 @@ export function launch<T>(
       first.resolve(launched as Launched<T>);
     } catch (error) {
       // A process whose start fails exits, and its supervisor starts it again.
-      if (isFailedCall(error)) own.crash();
+      if (failedCallOf(error) !== undefined) own.crash();
       // Synchronous code runs on after a crash, without real results.
       else if (!own.isDead) throw error;
     }
@@ -132,6 +116,7 @@ class ApplicationProcess implements Stepping, ClientOwner {
   readonly runtime: ServerRuntime;
   readonly leases: Leases;
   readonly #scene: Scene;
+  readonly #contexts: ProcessContexts;
   readonly #gate = new NodeGate("application");
   readonly #onCrashed: () => void;
   readonly #cleanUps: CleanUps;
@@ -149,6 +134,7 @@ class ApplicationProcess implements Stepping, ClientOwner {
     this.#onCrashed = onCrashed;
     this.#cleanUps = parts.cleanUps.another();
     this.runtime = this.#runtimeOn(parts);
+    this.#contexts = parts.contexts;
     this.#end.promise.catch(() => undefined);
     const clientOptions = { serviceUrl: parts.serviceUrl, runtime: this.runtime };
     let client: PulsarClient | undefined;
@@ -171,6 +157,10 @@ class ApplicationProcess implements Stepping, ClientOwner {
     return this.#isDead;
   }
 
+  get isInCleanUp(): boolean {
+    return this.#contexts.current === "clean-up";
+  }
+
   get hasCrashed(): boolean {
     return this.#gate.dead;
   }
@@ -186,7 +176,7 @@ class ApplicationProcess implements Stepping, ClientOwner {
   /** Ends the process, and releases what it holds. */
   exit(): Promise<void> {
     this.#die();
-    return this.leases.exit(this.#cleanUps.run());
+    return this.leases.exit(this.#contexts.run("clean-up", () => this.#cleanUps.run()));
   }
 
   crash(): void {
@@ -261,7 +251,7 @@ class ApplicationProcess implements Stepping, ClientOwner {
       decisions.occurrences.push({ point, describe: () => `${text} failed ${how}.` });
       return true;
     };
-    const error = (): Error => new FailedCallError(`${text} failed, because explore has ended its connection`);
+    const error = (): Error => new FailedCallError(text, this.#contexts.current === this.runtime);
     return this.step(text, () => {
       // Only the call itself shows whether it rejects or throws, so each way has a point of its own.
       const rejection = this.#pointOf("failed-call", "before", text);
@@ -282,7 +272,7 @@ class ApplicationProcess implements Stepping, ClientOwner {
   }
 
   step(text: string, call: () => unknown): unknown {
-    if (this.#isDead) return never();
+    if (this.#isDead) return this.isInCleanUp ? Promise.resolve() : never();
     const { decisions } = this.#scene;
     const crashes = (point: Point | undefined, when: string): boolean => {
       if (point === undefined || !decisions.isPlanned(point)) return false;

@@ -58,7 +58,8 @@ export const BEHAVIOURS: Readonly<Record<Behaviour, Traits>> = {
     disconnectsConsumers: true,
     remedy:
       "When a topic moves, unacknowledged messages arrive again, redelivery counts restart, and entry ids start at 0 " +
-      "in a new ledger. Make the handler idempotent, and compare whole message ids.",
+      "in a new ledger. Make the handler idempotent, and compare whole message ids. Without retention, a move also " +
+      "lets Pulsar delete the messages that no subscription needs.",
   },
   timeout: {
     letter: "o",

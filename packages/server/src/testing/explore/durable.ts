@@ -7,6 +7,8 @@ type Method = (...args: unknown[]) => unknown;
 /** The process that uses a view. */
 export interface Stepping {
   readonly isDead: boolean;
+  /** Whether the running code belongs to a function of `onExit`. */
+  readonly isInCleanUp: boolean;
   readonly leases: Leases;
   /** Rejects when the process ends. */
   readonly ended: Promise<never>;
@@ -19,26 +21,36 @@ export const ENDED = "The process has ended";
 /** The methods of database libraries that run a function in a transaction, or while they hold a connection or a lock. */
 const SCOPES = [/transact|exclusive|^(begin|tx|task|execute|savepoint|connect)$/i, /^with[A-Z]/];
 
+/** How deep in an argument views are found. */
+const ARGUMENT_DEPTH = 5;
+
 /** Number of calls after which a crashed process must be in a loop that only a real result would end. */
 const DEAD_CALLS_MAX = 10_000;
 
-/**
- * What the calls of a crashed process return. Awaiting it never ends. Synchronous code cannot be stopped, so it can call,
- * read and iterate this value without an error.
- */
-const NOTHING: unknown = new Proxy(() => undefined, {
-  apply: () => NOTHING,
-  get: (_, key) => {
-    if (key === Symbol.iterator) return () => [].values();
-    return key === Symbol.toPrimitive ? () => "null" : key === "toJSON" ? undefined : NOTHING;
-  },
-});
+/** Returns a value that code can call, read and iterate without an error. */
+function inert(then?: (onResolved?: Method) => unknown): unknown {
+  const value: unknown = new Proxy(() => undefined, {
+    apply: () => value,
+    get: (_, key) => {
+      if (key === "then") return then;
+      if (key === Symbol.iterator) return () => [].values();
+      return key === Symbol.toPrimitive ? () => "null" : key === "toJSON" ? undefined : value;
+    },
+  });
+  return value;
+}
+
+/** What the calls of a crashed process return, because synchronous code cannot be stopped. Awaiting it never ends. */
+const NOTHING: unknown = inert(() => NOTHING);
+/** What they return in its clean-up. A shutdown hook must end, but must not save what a crash would lose. */
+const SKIPPED: unknown = inert((onResolved) => Promise.resolve(inert()).then(onResolved));
 
 /** The views of one process. */
 export class DurableViews {
   readonly #process: Stepping;
   readonly #targets = new WeakMap<object, object>();
   #deadCalls = 0;
+  #skippedCalls = 0;
 
   constructor(process: Stepping) {
     this.#process = process;
@@ -68,12 +80,13 @@ export class DurableViews {
       const isPart = typeof key === "string" && !Array.isArray(target) && hasMethods(value, 2);
       return isPart ? this.of(value as object, `${name}.${key}`) : value;
     }
+    if (isModel(value)) return this.of(value, `${name}.${String(key)}`);
     const call = (value as Method).bind(target);
     if (typeof key === "symbol") return call;
     // Giving a connection back cannot fail, and changes no data.
     if (key === "release" && isConnection(target)) {
       return (...args: unknown[]) => {
-        if (this.#process.isDead) return NOTHING;
+        if (this.#process.isDead) return this.#step(name, call);
         this.#process.leases.released(target);
         return call(...args);
       };
@@ -85,9 +98,7 @@ export class DurableViews {
   }
 
   #call(name: string, call: Method, args: readonly unknown[], owner?: object): unknown {
-    const own = args.map((one) =>
-      this.#hasViews(one) ? one.map((item) => this.#targetOf(item)) : this.#targetOf(one),
-    );
+    const own = args.map((one) => this.#withoutViews(one, ARGUMENT_DEPTH));
     const text = callText(name, own[0]);
     return this.#step(text, () => {
       const viewed = (value: unknown): unknown => (isHandle(value) ? this.of(value, text) : value);
@@ -135,14 +146,25 @@ export class DurableViews {
 
   #step(text: string, call: () => unknown): unknown {
     if (!this.#process.isDead) return this.#process.durableStep(text, call);
+    if (this.#process.isInCleanUp && ++this.#skippedCalls <= DEAD_CALLS_MAX) return SKIPPED;
     // A timer that the process has left behind also calls, but not without a pause.
     if (this.#deadCalls === 0) void Promise.resolve().then(() => (this.#deadCalls = 0));
     if (++this.#deadCalls > DEAD_CALLS_MAX) throw new Error(ENDED);
     return NOTHING;
   }
 
-  #hasViews(value: unknown): value is readonly unknown[] {
-    return Array.isArray(value) && value.some((item) => this.#targets.has(item));
+  /** Returns an argument with targets in place of views, as in `{ include: [{ model }] }`. Copies only what has views. */
+  #withoutViews(value: unknown, depth: number): unknown {
+    if (depth === 0 || typeof value !== "object" || value === null || this.#targets.has(value))
+      return this.#targetOf(value);
+    if (!Array.isArray(value) && !isPlain(value)) return value;
+    const changed = Object.entries(Object.getOwnPropertyDescriptors(value)).flatMap(([key, { value: part }]) => {
+      const own = this.#withoutViews(part, depth - 1);
+      return Object.is(own, part) ? [] : [[key, own]];
+    });
+    return changed.length === 0
+      ? value
+      : Object.assign(Array.isArray(value) ? [] : {}, value, Object.fromEntries(changed));
   }
 
   #targetOf(value: unknown): unknown {
@@ -165,9 +187,17 @@ function hasMethods(value: unknown, depth: number): boolean {
 
 /** Returns whether a result leads to more I/O, as a collection, a connection or a query does. Rows stay as they are. */
 function isHandle(value: unknown): value is object {
-  if (isConnection(value) || isTransaction(value)) return true;
+  if (isConnection(value) || isTransaction(value) || isModel(value)) return true;
   if (typeof value !== "object" || value === null || Array.isArray(value) || ArrayBuffer.isView(value)) return false;
-  if (typeof (value as PromiseLike<unknown>).then === "function") return true;
+  return typeof (value as PromiseLike<unknown>).then === "function" || hasAsyncMethods(value);
+}
+
+/** Returns whether a value is a class that stands for a table, as in Sequelize. */
+function isModel(value: unknown): boolean {
+  return typeof value === "function" && value.prototype !== undefined && hasAsyncMethods(value);
+}
+
+function hasAsyncMethods(value: object): boolean {
   for (let at: object | null = value; at !== null; at = Object.getPrototypeOf(at)) {
     const members = Object.values(Object.getOwnPropertyDescriptors(at));
     if (members.some((member) => member.value?.[Symbol.toStringTag] === "AsyncFunction")) return true;

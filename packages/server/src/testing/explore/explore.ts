@@ -13,6 +13,7 @@ import {
   undisturbedFailure,
   unmetText,
   untriedFailure,
+  warningsOf,
   withText,
 } from "./report.ts";
 import { type ExploredTest, Run } from "./run.ts";
@@ -27,6 +28,7 @@ import { HangError } from "./watchdog.ts";
  * - an `ExploreError` that names the fewest events that make the test fail, and whose `cause` is the test's own error,
  * - an `ExploreError` without events if most runs were inconclusive, if nothing was disturbed, or if an included `crash` or
  *   `failed-call` could never happen,
+ * - the reason of `signal`, once the current run has ended,
  * - a `TypeError` for an invalid option, and for a replay whose events no longer occur.
  *
  * @example
@@ -139,6 +141,7 @@ class Explorer {
   }
 
   #run(plan: readonly string[]): Promise<RunResult> {
+    this.#options.signal?.throwIfAborted();
     return new Run(this.#options, plan, { baseline: this.#baseline, habits: this.#habits }).perform(this.#test);
   }
 
@@ -174,6 +177,8 @@ class Explorer {
       throw inconclusiveFailure(counts, this.#inconclusive as RunResult);
     const pitfalls = this.#baseline?.pitfalls ?? [];
     const summary = { runs: this.#runs, occurred: this.#occurred, inconclusive, pitfalls, ...found };
-    return withText(summary, this.#baseline?.unmatched ?? [], counts);
+    const unmatched = this.#baseline?.unmatched ?? [];
+    for (const warning of warningsOf(unmatched, counts)) console.warn(`pulsewire: ${warning}`);
+    return withText(summary, unmatched, counts);
   }
 }

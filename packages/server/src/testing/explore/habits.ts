@@ -12,6 +12,8 @@ export class Habits {
   workMs = 0;
   /** Whether the application has held a message for longer than `timeoutMs` in a disturbed run, and then gone on. */
   holdsLong = false;
+  /** Whether a move must keep acknowledged messages, because the test calls `t.messages` or has no `pulsarVersion`. */
+  needsRetention = false;
   /** Whether a receiver is a loop, by its topics and subscription, and by its index for names that differ in each run. */
   readonly #isLoop = new Map<string | number, boolean>();
 

@@ -4,14 +4,14 @@ import type { AdminTopic } from "../../admin/admin-context.ts";
 import type { Pitfall } from "../../pitfalls/pitfall.ts";
 import type { PitfallWatch } from "../../pitfalls/pitfall-watch.ts";
 import { abandonedOf, FIRST_ACKNOWLEDGEMENT_MS } from "../pitfall-check.ts";
-import { causesOf, isFailedCall } from "./application.ts";
 import { type ApplicationWork, realPause } from "./application-work.ts";
 import type { Occurrence, Point } from "./decisions.ts";
 import type { Delays } from "./delays.ts";
 import type { ExploredTime } from "./explored-time.ts";
+import { causesOf, failedCallOf } from "./failed-call.ts";
 import type { Habits } from "./habits.ts";
 import { type Leftover, leftoversOf, subscriptionsOf, unusualLeftovers } from "./leftovers.ts";
-import type { ObservedClients } from "./observed-clients.ts";
+import type { ObservedClients, Thrown } from "./observed-clients.ts";
 import type { Scene } from "./scene.ts";
 import { COLLECTING_MS, type SkippingClock } from "./skipping-clock.ts";
 import { quoted, topicText } from "./subject.ts";
@@ -27,6 +27,8 @@ export interface RunResult {
   readonly verdict: "passed" | "failed" | "impatient" | "early" | "late" | "unfinished";
   readonly doubt: string | undefined;
   readonly error: unknown;
+  /** What handlers had thrown when the test ended, by subscription. */
+  readonly thrown: ReadonlyMap<string, Thrown>;
   /** Whether the test ended while the application was still working. */
   readonly wasWorking: boolean;
   /** The work that the test had stopped waiting for, or that had not ended. */
@@ -123,6 +125,7 @@ export class Judge {
     this.#parts.delays.close();
     const { points, occurrences, unmatched } = scene.decisions;
     const unfinished = [...watchdog.abandoned, ...work.describe()];
+    const thrown = new Map(this.#parts.clients.thrown);
     const wasWorking = work.snapshot();
     const wasInFlight = [...this.#closings, this.#inFlight()];
     const { deliveries } = scene;
@@ -132,7 +135,8 @@ export class Judge {
     const isAwaited = this.#awaited === occurrences.length;
     const isCutShort = (): boolean =>
       !isAwaited && (wasInFlight.some((was) => was()) || scene.deliveries > deliveries || this.#hasBacklog());
-    if (await this.#isImpatient(outcome.error)) outcome = { ...outcome, verdict: "impatient" };
+    if (await this.#isImpatient(outcome.error, isAwaited || work.wait === "settle"))
+      outcome = { ...outcome, verdict: "impatient" };
     if (outcome.error instanceof LongHoldError) this.#doubt = outcome.error.message;
     if (this.#doubt !== undefined && (outcome.verdict === "passed" || outcome.error instanceof LongHoldError)) {
       outcome = { ...outcome, verdict: "unfinished" };
@@ -156,6 +160,7 @@ export class Judge {
     const left = leftoversOf(this.#parts.topics()).filter(({ subscription }) => !held.has(subscription as string));
     return {
       ...outcome,
+      thrown,
       doubt: this.#doubt,
       wasWorking: wasWorking(),
       unfinished,
@@ -190,7 +195,10 @@ export class Judge {
   /** Says which subscription has had its ten minutes of backoffs, and is still retrying. */
   #retryingText(): string | undefined {
     for (const { topic, subscription } of this.#unusual()) {
-      if (subscription === undefined || this.#parts.scene.mostDeliveries(topic, subscription) < RETRIES_MIN) continue;
+      if (subscription === undefined) continue;
+      // A client can retry from its own copy, without another delivery.
+      const attempts = this.#parts.clients.thrown.get(subscription)?.attempt ?? 0;
+      if (Math.max(attempts, this.#parts.scene.mostDeliveries(topic, subscription)) < RETRIES_MIN) continue;
       return `${quoted(subscription)} on ${topicText(topic)} was still retrying a message after ten minutes. Acknowledge a message that comes again, also if storing it fails as a duplicate.`;
     }
     return undefined;
@@ -222,10 +230,13 @@ export class Judge {
   }
 
   /** Returns whether the test ended with the error of a call that a disturbance had made fail, or was still delaying. */
-  async #isImpatient(error: unknown): Promise<boolean> {
+  async #isImpatient(error: unknown, hasSettled: boolean): Promise<boolean> {
     const behaviours = this.#parts.scene.decisions.occurrences.map(({ point }) => point.behaviour);
     const codes = causesOf(error).map((cause) => (cause as { code?: unknown }).code);
-    if (isFailedCall(error) || (behaviours.includes("abort") && codes.includes("InvalidTxnStatus"))) return true;
+    const failedCall = failedCallOf(error);
+    // An application that has had its time must cope with the failures of its own calls.
+    if (failedCall !== undefined) return !(failedCall.isOfProcess && hasSettled);
+    if (behaviours.includes("abort") && codes.includes("InvalidTxnStatus")) return true;
     if (behaviours.length === 0 || !codes.includes("Timeout")) return false;
     return this.#parts.clock.isExpecting || this.#catchesUp(this.#unusual());
   }

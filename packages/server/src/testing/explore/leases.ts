@@ -5,10 +5,9 @@ interface Connection {
   release(destroys?: boolean): unknown;
 }
 
-/** A transaction of knex. */
+/** A transaction of knex or Sequelize. */
 interface Transaction {
-  isTransaction: true;
-  isCompleted(): boolean;
+  isCompleted?(): boolean;
   rollback(): PromiseLike<unknown>;
 }
 
@@ -18,7 +17,10 @@ export function isConnection(value: unknown): value is Connection {
 }
 
 export function isTransaction(value: unknown): value is Transaction {
-  return typeof value === "function" && Object(value).isTransaction === true;
+  const { isTransaction: isOfKnex, rollback, afterCommit } = Object(value);
+  return typeof value === "function"
+    ? isOfKnex === true
+    : typeof rollback === "function" && typeof afterCommit === "function";
 }
 
 /**
@@ -65,7 +67,7 @@ export class Leases {
   }
 
   #giveBack(): void {
-    const endings = [...this.#transactions].map((one) => (): unknown => one.isCompleted() || one.rollback());
+    const endings = [...this.#transactions].map((one) => (): unknown => one.isCompleted?.() || one.rollback());
     this.#transactions.clear();
     for (const [connection, { pool, release }] of this.#connections) {
       if (!this.#hasExited && Object(pool).ending !== true) continue;

@@ -1,4 +1,5 @@
 // Stands between the application and its clients, as the taps stand between the clients and the brokers.
+
 import { withoutPartition } from "@pulsewire/protocol";
 import {
   type CallObserver,
@@ -10,6 +11,7 @@ import {
   type ReceiverState,
 } from "@pulsewire/runtime";
 import { callText } from "./durable.ts";
+import { failedCallOf } from "./failed-call.ts";
 
 type Client = Parameters<NonNullable<ClientRuntime["observeClient"]>>[0];
 
@@ -20,6 +22,8 @@ export interface ClientOwner {
   /** Whether the process has crashed, or has ended with the run. */
   readonly isDead: boolean;
   readonly hasCrashed: boolean;
+  /** Whether the running code belongs to a function of `onExit`. */
+  readonly isInCleanUp: boolean;
   /** Makes a call, before and after which the process can crash. */
   step(text: string, call: () => unknown): unknown;
 }
@@ -48,6 +52,12 @@ export interface Receiver {
   queued(): number;
 }
 
+export interface Thrown {
+  readonly error: unknown;
+  /** The highest attempt that has failed. */
+  readonly attempt: number;
+}
+
 export interface ClientEvents {
   /** Called when a receive begins, and when it has returned a message. */
   onReceive(receiver: Receiver): void;
@@ -61,6 +71,8 @@ export interface ClientEvents {
  * exited. Closing them therefore rejects no promise of the application.
  */
 export class ObservedClients {
+  /** The latest error of a handler or listener by subscription, without those of `failed-call`. */
+  readonly thrown: Map<string, Thrown> = new Map();
   readonly #events: ClientEvents;
   readonly #receivers: Receiver[] = [];
   readonly #clients: { readonly client: Client; readonly owner: ClientOwner | undefined }[] = [];
@@ -125,6 +137,14 @@ export class ObservedClients {
       parts: this.#callObserver(owner, []),
       // A client that a test has kept from an earlier run says that it is closed.
       open: (call) => (this.#state === "closed" ? call() : this.#call(owner, call)),
+      onThrown: (subscription, error, attempt) => {
+        if (this.#isOver(owner) || failedCallOf(error) !== undefined) return true;
+        this.thrown.set(subscription, {
+          error,
+          attempt: Math.max(attempt, this.thrown.get(subscription)?.attempt ?? 0),
+        });
+        return false;
+      },
       receiver: (state) => {
         const receiver = receiverOf(state, this.#receivers.length, owner);
         this.#receivers.push(receiver);
@@ -137,7 +157,8 @@ export class ObservedClients {
   /** @param receivers Those that close with the object. */
   #callObserver(owner: ClientOwner | undefined, receivers: readonly Receiver[]): CallObserver {
     return {
-      wait: (call) => this.#call(owner, call),
+      wait: (call) =>
+        owner?.isDead && owner.isInCleanUp ? Promise.resolve(undefined as never) : this.#call(owner, call),
       step: <T>(name: string, subject: unknown, call: () => Promise<T>) => {
         const make = (): Promise<T> => this.#call(owner, call);
         const result = owner === undefined ? make() : (owner.step(callText(name, subject), make) as Promise<T>);

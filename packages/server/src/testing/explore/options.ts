@@ -22,6 +22,8 @@ export interface ExploreOptions {
    * that the application does not acknowledge. Default: 3,000.
    */
   timeoutMs?: number;
+  /** Ends the search after the current run. Pass that of the test, or a search outlives a test that times out. Default: none. */
+  signal?: AbortSignal;
   /** Options of each run's cluster. Its clock is always virtual, and it keeps its data in memory. */
   cluster?: Omit<TestClusterOptions, "clock" | "dataDir" | "controlPort">;
 }
@@ -33,6 +35,7 @@ export interface ResolvedExploreOptions {
   readonly ignore: readonly string[];
   readonly replay: string | undefined;
   readonly timeoutMs: number;
+  readonly signal: AbortSignal | undefined;
   readonly cluster: NonNullable<ExploreOptions["cluster"]>;
 }
 
@@ -44,13 +47,17 @@ const NAMES: readonly (keyof ExploreOptions)[] = [
   "ignore",
   "replay",
   "timeoutMs",
+  "signal",
   "cluster",
 ];
 
 /** Checks the options and adds defaults. Throws a `TypeError` for an invalid one. */
 export function resolveExploreOptions(options: ExploreOptions, replayVariable?: string): ResolvedExploreOptions {
   checkNames("explore", options, NAMES);
-  const { replay = replayVariable || undefined, cluster = {} } = options;
+  const { replay = replayVariable || undefined, cluster = {}, signal } = options;
+  if (signal !== undefined && typeof signal?.aborted !== "boolean") {
+    throw new TypeError(`signal must be an AbortSignal, not ${String(signal)}`);
+  }
   if (replay !== undefined && typeof replay !== "string") {
     throw new TypeError(`replay must be the string from a report, not ${String(replay)}`);
   }
@@ -68,6 +75,7 @@ export function resolveExploreOptions(options: ExploreOptions, replayVariable?: 
     ignore: texts("ignore", options.ignore),
     replay,
     timeoutMs: whole("timeoutMs", options.timeoutMs ?? 3000, 1),
+    signal,
     cluster,
   };
 }

@@ -1,15 +1,24 @@
 import { type Clock, type ServerRuntime, shareRuntime } from "@pulsewire/runtime";
 import { createContextStore } from "../platform.ts";
 
+/** A process by its runtime, or the functions of `onExit`. `undefined` stands for the test and the cluster. */
+type Context = ServerRuntime | "clean-up" | undefined;
+
 /** Knows which launched process is running, so that a client with only the cluster's URL gets the runtime of its process. */
 export class ProcessContexts {
-  readonly #store = createContextStore<ServerRuntime | undefined>();
+  readonly #store = createContextStore<Context>();
   /** Stands in for the context in a start that has lost it, as in the callback of an older pool. */
   readonly #starting = new Set<ServerRuntime>();
   #shared: Disposable | undefined;
 
+  get current(): Context {
+    return this.#store.getStore();
+  }
+
   share(urls: readonly (string | undefined)[], ofTest: ServerRuntime): void {
-    this.#shared = shareRuntime(urls, ofTest, () => this.#store.getStore() ?? [...this.#starting].at(-1));
+    this.#shared = shareRuntime(urls, ofTest, () =>
+      this.current === "clean-up" ? undefined : (this.current ?? [...this.#starting].at(-1)),
+    );
   }
 
   async start<T>(runtime: ServerRuntime, start: () => Promise<T>): Promise<T> {
@@ -21,10 +30,10 @@ export class ProcessContexts {
     }
   }
 
-  /** Runs code, and all that it starts, as a part of a process. `undefined` stands for the test and the cluster. */
-  run<T>(runtime: ServerRuntime | undefined, code: () => T): T {
+  /** Runs code, and all that it starts, in a context. */
+  run<T>(context: Context, code: () => T): T {
     // The first use of the store slows all promises down, until it is disabled.
-    return this.#shared === undefined || this.#store.getStore() === runtime ? code() : this.#store.run(runtime, code);
+    return this.#shared === undefined || this.current === context ? code() : this.#store.run(context, code);
   }
 
   /** Returns a clock whose callbacks are a part of a process. */

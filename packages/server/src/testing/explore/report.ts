@@ -80,9 +80,18 @@ export function inconclusiveRuns({ early, late, impatient, unfinished }: RunCoun
   return [...unfinished.values()].reduce((sum, runs) => sum + runs, early + late + impatient);
 }
 
+/** Returns the lines of a summary that a passing test must not discard with it. */
+export function warningsOf(unmatched: readonly string[], { unfinished }: RunCounts): string[] {
+  return [unmatchedText(unmatched), ...unfinishedLines(unfinished)].filter((line) => line !== false);
+}
+
+function unfinishedLines(unfinished: RunCounts["unfinished"]): string[] {
+  return [...unfinished].map(([reason, runs]) => `In ${runs} runs, ${reason}`);
+}
+
 function inconclusiveLines({ early, late, impatient, unfinished }: RunCounts): (string | false)[] {
   return [
-    ...[...unfinished].map(([reason, runs]) => `In ${runs} runs, ${reason}`),
+    ...unfinishedLines(unfinished),
     early > 0 &&
       `In ${early} runs, the test ended before the application had handled the disturbance. Call await t.settle() before the assertions, also after polling.`,
     late > 0 &&
@@ -200,10 +209,17 @@ export function disturbedFailure({ result, replay, when, repeats, isDeterministi
   return new ExploreError(lines.filter(Boolean).join("\n"), result, replay);
 }
 
-function causeOf({ error }: RunResult): string {
+function causeOf({ error, thrown }: RunResult): string {
+  const ofHandlers = [...thrown]
+    .slice(0, 3)
+    .map(([name, one]) => `The last error of ${quoted(name)}: ${errorText(one.error)}`);
+  return [`The test's error: ${errorText(error)}`, ...ofHandlers].join("\n");
+}
+
+function errorText(error: unknown): string {
   const { message = error } = Object(error) as { message?: unknown };
   const text = String(message).replaceAll(COLOURS, "").replaceAll(/\s+/g, " ").trim();
-  return `The test's error: ${escapeControls(text.length > CAUSE_LENGTH_MAX ? `${text.slice(0, CAUSE_LENGTH_MAX)}…` : text)}`;
+  return escapeControls(text.length > CAUSE_LENGTH_MAX ? `${text.slice(0, CAUSE_LENGTH_MAX)}…` : text);
 }
 
 /** Returns the command that runs the current test alone, as far as its framework reveals it. */

@@ -176,10 +176,13 @@ export class Run {
 
   async #open(): Promise<TestCluster> {
     const { network, cluster } = checkedTestOptions(this.#options.cluster);
-    const moves = this.#plan.some((id) => behaviourOf(id) === "topic-move");
-    const options = moves ? { ...cluster, settings: { ...RETENTION, ...cluster.settings } } : cluster;
-    const t = await openTestCluster(this.#platform, this.#time, options, network);
+    const retains = this.#habits.needsRetention && this.#plan.some((id) => behaviourOf(id) === "topic-move");
+    const options = retains ? { ...cluster, settings: { ...RETENTION, ...cluster.settings } } : cluster;
+    const t = await openTestCluster(this.#platform, this.#time, options, network, () => {
+      this.#habits.needsRetention = true;
+    });
     this.#cluster = t.cluster as RunningCluster;
+    this.#habits.needsRetention ||= this.#cluster.options.settings.pulsarVersion === "none";
     return t;
   }
 

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from "@pulsewire/runtime";
+import { type Clock, isFake, type Timer } from "@pulsewire/runtime";
 import type { AdminTopic } from "../../admin/admin-context.ts";
 import type { ApplicationWork } from "./application-work.ts";
 import type { ExploredTime } from "./explored-time.ts";
@@ -26,7 +26,9 @@ const UNACKNOWLEDGED =
 const LONG_HOLD =
   "the application held a message for longer than timeoutMs. Let it flush its batches sooner in the test, or raise timeoutMs.";
 export const HOOK_ADVICE =
-  "The calls of a process that has ended never resolve, so a function of onExit must not wait for its loops or use durable.";
+  "The calls of a process that has ended never resolve, so a function of onExit must not wait for its loops or their transactions.";
+const FAKE_TICKS =
+  'process.nextTick is fake, which stops drivers such as pg. In Jest, pass { doNotFake: ["nextTick"] } to useFakeTimers.';
 const CRASHED =
   "Calls into a crashed process never resolve. Let the test send with t.client, and wait with t.settle().";
 
@@ -158,7 +160,8 @@ export class Watchdog implements Disposable {
       ...subscriptions,
     ];
     const afterCrash = work.isRestarting ? HOOK_ADVICE : isSettling ? undefined : CRASHED;
-    const advice = this.#holdsMessages ? UNACKNOWLEDGED : hasCrashed() ? afterCrash : undefined;
+    const otherwise = isFake(globalThis.process?.nextTick ?? {}) ? FAKE_TICKS : undefined;
+    const advice = this.#holdsMessages ? UNACKNOWLEDGED : hasCrashed() ? afterCrash : otherwise;
     onFailed(new HangError(`${limit}. ${states.join("; ")}.`, advice));
   }
 }
