@@ -3,7 +3,7 @@ export type { BookieHealth } from "./bookie/bookie-health.ts";
 export type { LedgerStorage, StorageFigures } from "./bookie/ledger-storage.ts";
 export type { LostLedgers } from "./bookie/ledgers/deleted-ledgers.ts";
 export { EntryPool } from "./bookie/memory/entry-pool.ts";
-export { MemoryLedgerStorage } from "./bookie/memory/memory-ledger-storage.ts";
+export { MemoryLedgerStorage, type SeenEntries } from "./bookie/memory/memory-ledger-storage.ts";
 export {
   decodeEntries,
   encodeEntries,

@@ -61,3 +61,29 @@ test("the entry cache limits the number of tiny entries", async () => {
   for (let i = 0; i < 200; i++) await append(ledger, "x");
   expect(factory.cache.stats.evictions).toBeGreaterThan(0);
 });
+
+test("the entry cache releases entries once all cursors have acknowledged them", async () => {
+  const { factory } = (await StorageFixture.start()).node();
+  const ledger = await factory.open("a/t");
+  const append = (count) =>
+    Promise.all(
+      Array.from(
+        { length: count },
+        () =>
+          new Promise((onAppended, onAppendFailed) =>
+            ledger.append(new Uint8Array(200), { onAppended, onAppendFailed }),
+          ),
+      ),
+    );
+  const fast = await ledger.openCursor("fast");
+  const slow = await ledger.openCursor("slow");
+  await append(650);
+  fast.clearBacklog();
+  await append(64);
+  expect(factory.cache.usedBytes).toBe(714 * 200);
+  slow.clearBacklog();
+  await append(64);
+  expect(factory.cache.usedBytes).toBe((778 - 640) * 200);
+  await slow.reset(ledger.firstPosition);
+  expect(await slow.read(100, 1e9)).toHaveLength(100);
+});

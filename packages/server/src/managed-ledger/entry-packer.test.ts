@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { EntryPacker } from "./entry-packer.ts";
 import { StorageFixture } from "./storage-fixture.ts";
 
 it.each([100, 3000, 5000, 30_000, 60_000])(
@@ -19,3 +20,9 @@ it.each([100, 3000, 5000, 30_000, 60_000])(
     expect(keptBytes).toBeLessThan(1.5 * 50 * size);
   },
 );
+
+it("packs texts of any size and alphabet", () => {
+  const packer = new EntryPacker();
+  const texts = ["first", "größe", "next", "ab😀", "", "x".repeat(5000), "last"];
+  expect(texts.map((text) => packer.packText(text)).map((bytes) => new TextDecoder().decode(bytes))).toEqual(texts);
+});

@@ -130,3 +130,24 @@ it("an entry pool without a disk is full above its memory limit, until entries a
   for (const reference of [...references, ...references]) pool.release(reference);
   expect(pool.hasRoom()).toBe(true);
 });
+
+it("shares an entry that was read back, but not a damaged copy of it", () => {
+  const pool = new EntryPool();
+  const entry = { ...entryOf(2 ** 40, 7, "abc"), lengthBytes: 2 ** 41 };
+  const reference = pool.add(entry);
+  const read = pool.get(reference) as LedgerEntry;
+  expect(read).toEqual(entry);
+  expect(pool.add(read)).toBe(reference);
+  const damaged = { ...entry, payload: entry.payload.map((byte) => byte ^ 1) };
+  expect(pool.get(pool.add(damaged))).toEqual(damaged);
+  expect(pool.get(reference)).toEqual(entry);
+});
+
+it("counts the rows that a single entry keeps", () => {
+  const pool = new EntryPool();
+  const [first, ...others] = entries(1025, 10).map((entry) => pool.add(entry));
+  for (const reference of others) pool.release(reference);
+  expect(pool.memoryBytes).toBeGreaterThan(60_000);
+  pool.release(first);
+  expect(pool.memoryBytes).toBe(0);
+});
