@@ -7,6 +7,8 @@ export interface EverydayOptions {
   rows: RegExp | undefined;
   /** A checkout with built packages, whose client and server run too. */
   baseline: string | undefined;
+  /** Whether a row and its baseline take turns. Otherwise, they run at the same time. */
+  inTurns: boolean;
   /** Messages in a round. Default: that of the suite. */
   messages: number | undefined;
   /** Default: that of the suite. */

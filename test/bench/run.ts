@@ -38,6 +38,7 @@ import { replication } from "./suites/replication.ts";
 import { durable, durableLatency, servers } from "./suites/servers.ts";
 import { service } from "./suites/service.ts";
 import { simulation } from "./suites/simulation.ts";
+import { singleMessages } from "./suites/single-messages.ts";
 import { start } from "./suites/start.ts";
 import { storage } from "./suites/storage.ts";
 import { sweep } from "./suites/sweep.ts";
@@ -67,6 +68,7 @@ const suites: readonly Suite[] = [
   everyday,
   everydayReal,
   servers,
+  singleMessages,
   growth,
   piles,
   transactions,
@@ -99,11 +101,12 @@ const USAGE = `npm run bench -- [options]
 
 For ${everyday.name}, ${everydayReal.name} and ${handlerOutages.name}:
   --rows REGEXP      only the rows whose names match
-  --baseline FOLDER  also run our rows with the built packages of that checkout
+  --baseline FOLDER  also run our rows with the built packages of that checkout, at the same time
+  --in-turns         run a row and its baseline one after the other, for rates and pauses
   --messages COUNT   messages in a round
   --rounds COUNT     rounds after the warm-up
 
-${readers.name} takes the last three too, and ${outages.name} takes --baseline.
+${singleMessages.name} takes all but --in-turns, ${readers.name} also leaves out --rows, and ${outages.name} takes --baseline.
 `;
 
 const { values } = readArguments(USAGE, {
@@ -117,6 +120,7 @@ const { values } = readArguments(USAGE, {
     "no-build": { type: "boolean", default: false },
     rows: { type: "string" },
     baseline: { type: "string" },
+    "in-turns": { type: "boolean", default: false },
     messages: { type: "string" },
     rounds: { type: "string" },
   },
@@ -144,6 +148,7 @@ function everydayOptions(): EverydayOptions {
     rows: rows === undefined ? undefined : rowPattern(rows),
     // npm runs a script in the root of the repository.
     baseline: baseline === undefined ? undefined : resolve(process.env.INIT_CWD ?? "", baseline),
+    inTurns: values["in-turns"],
     messages: messages === undefined ? undefined : wholeArgument("--messages", messages, USAGE, 1),
     rounds: rounds === undefined ? undefined : wholeArgument("--rounds", rounds, USAGE, 1),
   };

@@ -64,7 +64,10 @@ export async function pageScripts({ folder }: Installation): Promise<Map<string,
 }
 
 /** Starts the installed server, also with TLS. `ca` is its certificate. */
-export async function startInstalled({ folder }: Installation): Promise<ShippedServer & { ca: string }> {
+export async function startInstalled(
+  { folder }: Installation,
+  flags: readonly string[] = [],
+): Promise<ShippedServer & { ca: string }> {
   const key = join(folder, "key.pem");
   const certificate = join(folder, "cert.pem");
   const request = ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2", "-keyout", key, "-out", certificate];
@@ -72,6 +75,10 @@ export async function startInstalled({ folder }: Installation): Promise<ShippedS
   execFileSync("openssl", [...request, ...names], { stdio: "ignore" });
   const files = ["--set", `tlsCertificateFilePath=${certificate}`, "--set", `tlsKeyFilePath=${key}`];
   const cli = join(folder, "node_modules", "@pulsewire", "server", "dist", "cli.cjs");
-  const server = await startShipped(join(folder, "caches"), ["--tls-port", "0", "--https-port", "0", ...files], cli);
+  const server = await startShipped(
+    join(folder, "caches"),
+    ["--tls-port", "0", "--https-port", "0", ...files, ...flags],
+    cli,
+  );
   return { ...server, ca: readFileSync(certificate, "utf8") };
 }

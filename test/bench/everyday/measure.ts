@@ -23,6 +23,8 @@ export interface Plan {
   readonly rounds: number;
   /** Each row first runs rounds that do not count, until it has run this many and for this long. */
   readonly warmUp: { readonly rounds: number; readonly ms: number };
+  /** Whether a row and its baseline run at the same time, so that both meet the same noise. Default: false. */
+  readonly together?: boolean;
 }
 
 export interface Phase {
@@ -63,7 +65,22 @@ function performInTime(entrant: Entrant, runner: Runner, step: Step): Promise<St
   });
 }
 
-async function runRound(entrant: Entrant, runner: Runner, messages: number): Promise<Sample> {
+/** Returns a function whose calls resolve together, each time that `count` of them wait. */
+function barrierOf(count: number): () => Promise<void> {
+  const waiting: (() => void)[] = [];
+  return () =>
+    new Promise((resolve) => {
+      if (waiting.push(resolve) === count) for (const release of waiting.splice(0)) release();
+    });
+}
+
+interface Running {
+  readonly entrant: Entrant;
+  readonly runner: Runner;
+  readonly samples: Sample[];
+}
+
+async function runRound({ entrant, runner }: Running, messages: number, barrier: () => Promise<void>): Promise<Sample> {
   const { row, server } = entrant;
   const count = countOf(row, messages);
   const topic = `persistent://public/default/everyday-${crypto.randomUUID().slice(0, 8)}`;
@@ -74,6 +91,7 @@ async function runRound(entrant: Entrant, runner: Runner, messages: number): Pro
   const meter = new CpuMeter(await runner.pids());
   let usedMs = await meter.settledMs();
   const phase = async (step: Step): Promise<Phase> => {
+    await barrier();
     const beforeMs = usedMs;
     const { elapsedMs, pausesMs = [] } = await performInTime(entrant, runner, step);
     usedMs = await meter.settledMs();
@@ -87,39 +105,54 @@ async function runRound(entrant: Entrant, runner: Runner, messages: number): Pro
   return { send, receive, serverUs };
 }
 
+/** Runs a round of several entrants, which start each phase at the same time. */
+function runTogether(group: readonly Running[], messages: number, report: (text: string) => void): Promise<Sample[]> {
+  const barrier = barrierOf(group.length);
+  const startMs = performance.now();
+  return Promise.all(
+    group.map(async (running) => {
+      const sample = await runRound(running, messages, barrier);
+      const [send, receive, server] = [sample.send.cpuUs, sample.receive.cpuUs, sample.serverUs].map((us) =>
+        us.toFixed(1),
+      );
+      const seconds = ((performance.now() - startMs) / 1000).toFixed(1);
+      report(`${labelOf(running.entrant)}: send ${send}, receive ${receive}, server ${server} µs, in ${seconds} s`);
+      return sample;
+    }),
+  );
+}
+
 /** Warms up each row, and then runs them all in each round. Every other round has the reverse order. */
 export async function measure(
   entrants: readonly Entrant[],
-  { messages, rounds, warmUp }: Plan,
+  { messages, rounds, warmUp, together }: Plan,
   progress: (text: string) => void,
 ): Promise<Series[]> {
-  const running: { entrant: Entrant; runner: Runner; samples: Sample[] }[] = [];
-  const reported = async (entrant: Entrant, runner: Runner, title: string): Promise<Sample> => {
-    const startMs = performance.now();
-    const sample = await runRound(entrant, runner, messages);
-    const [send, receive, server] = [sample.send.cpuUs, sample.receive.cpuUs, sample.serverUs].map((us) =>
-      us.toFixed(1),
-    );
-    const seconds = ((performance.now() - startMs) / 1000).toFixed(1);
-    progress(`${title}, ${labelOf(entrant)}: send ${send}, receive ${receive}, server ${server} µs, in ${seconds} s`);
-    return sample;
-  };
+  const keyOf = (entrant: Entrant): string => (together ? entrant.name : labelOf(entrant));
+  const groups: Running[][] = [];
   try {
-    for (const entrant of entrants) {
-      const runner = await entrant.start();
-      running.push({ entrant, runner, samples: [] });
+    for (const key of new Set(entrants.map(keyOf))) {
+      const group: Running[] = [];
+      groups.push(group);
+      for (const entrant of entrants) {
+        if (keyOf(entrant) === key) group.push({ entrant, runner: await entrant.start(), samples: [] });
+      }
       const endMs = performance.now() + warmUp.ms;
-      for (let round = 0; round < (entrant.warmUpRounds ?? warmUp.rounds) || performance.now() < endMs; round++) {
-        await reported(entrant, runner, "warm-up");
+      const warmUpRounds = group[0]?.entrant.warmUpRounds ?? warmUp.rounds;
+      for (let round = 0; round < warmUpRounds || performance.now() < endMs; round++) {
+        await runTogether(group, messages, (text) => progress(`warm-up, ${text}`));
       }
     }
     for (let round = 0; round < rounds; round++) {
-      for (const { entrant, runner, samples } of round % 2 === 0 ? running : running.toReversed()) {
-        samples.push(await reported(entrant, runner, `round ${round + 1} of ${rounds}`));
+      for (const group of round % 2 === 0 ? groups : groups.toReversed()) {
+        const found = await runTogether(group, messages, (text) =>
+          progress(`round ${round + 1} of ${rounds}, ${text}`),
+        );
+        for (const [i, { samples }] of group.entries()) samples.push(found[i] as Sample);
       }
     }
   } finally {
-    await Promise.all(running.map(({ runner }) => runner[Symbol.asyncDispose]()));
+    await Promise.all(groups.flat().map(({ runner }) => runner[Symbol.asyncDispose]()));
   }
-  return running.map(({ entrant: { name, side }, samples }) => ({ name, side, samples }));
+  return groups.flat().map(({ entrant: { name, side }, samples }) => ({ name, side, samples }));
 }

@@ -23,12 +23,15 @@ function chosen<T extends RowName>(names: readonly T[], { everyday: { rows } }: 
 async function findingsOf(entrants: readonly Entrant[], full: Plan, context: Context): Promise<Findings> {
   const usual = context.quick ? QUICK_PLAN : full;
   const { messages = usual.messages, rounds = usual.rounds } = context.everyday;
-  const series = await measure(entrants, { ...usual, messages, rounds }, context.progress);
+  // The CPU time of a shared server cannot be divided between two rows.
+  const together = !context.everyday.inTurns && new Set(entrants.map(({ server }) => server)).size > 1;
+  const series = await measure(entrants, { ...usual, messages, rounds, together }, context.progress);
   const sizes = [...new Set(entrants.map(({ row }) => countOf(row, messages)))].sort((a, b) => b - a);
   const notes = [
     `Medians and ranges of ${rounds} alternating rounds of ${sizes.join(" or ")} messages. Ratios are taken within each round.`,
     `A pause is the time between two ticks of a timer of ${TICK_MS} ms, so an idle event loop shows about ${TICK_MS} ms.`,
   ];
+  if (together) notes.push("Each row ran at the same time as its baseline. For rates and pauses, use --in-turns.");
   return { figures: figuresOf(series), notes };
 }
 
