@@ -40,6 +40,7 @@ import { service } from "./suites/service.ts";
 import { simulation } from "./suites/simulation.ts";
 import { singleMessages } from "./suites/single-messages.ts";
 import { start } from "./suites/start.ts";
+import { steady } from "./suites/steady.ts";
 import { storage } from "./suites/storage.ts";
 import { sweep } from "./suites/sweep.ts";
 import { terminal } from "./suites/terminal.ts";
@@ -65,6 +66,7 @@ const suites: readonly Suite[] = [
   handlerOutages,
   clients,
   addon,
+  steady,
   everyday,
   everydayReal,
   servers,
@@ -106,7 +108,7 @@ For ${everyday.name}, ${everydayReal.name} and ${handlerOutages.name}:
   --messages COUNT   messages in a round
   --rounds COUNT     rounds after the warm-up
 
-${singleMessages.name} takes all but --in-turns, ${readers.name} also leaves out --rows, and ${outages.name} takes --baseline.
+${steady.name} and ${singleMessages.name} take all but --in-turns, ${readers.name} also leaves out --rows, and ${outages.name} takes --baseline.
 `;
 
 const { values } = readArguments(USAGE, {

@@ -1,4 +1,4 @@
-import { type Figure, median } from "../figures.ts";
+import { type Figure, median, percentile } from "../figures.ts";
 import { summaryOf } from "../rounds.ts";
 import { labelOf, type Series, type Side } from "./measure.ts";
 import { MEASURES, type Measure, PAUSE_MS_MAX, RATIOS, type Ratio } from "./ratios.ts";
@@ -73,11 +73,10 @@ function pauses(series: Series, phase: "send" | "receive"): Figure[] {
   const sorted = series.samples.flatMap((sample) => sample[phase].pausesMs).sort((a, b) => a - b);
   if (sorted.length === 0) return [];
   const common = { section: "Pauses of the event loop", what: labelOf(series), unit: "ms", more: false };
-  const percentile = sorted[Math.ceil(0.99 * sorted.length) - 1] as number;
   // While it sends, the program's own loops decide how long the event loop waits.
   const hasLimit = series.side === "now" && phase === "receive";
   return [
-    { ...common, who: `${phase}, 99 %`, value: percentile, ...(hasLimit && { target: PAUSE_MS_MAX }) },
+    { ...common, who: `${phase}, 99 %`, value: percentile(sorted, 99), ...(hasLimit && { target: PAUSE_MS_MAX }) },
     { ...common, who: `${phase}, longest`, value: sorted.at(-1) as number },
   ];
 }
