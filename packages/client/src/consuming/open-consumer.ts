@@ -11,6 +11,7 @@ import {
   TimeoutError,
   toPulsarError,
 } from "../errors/errors.ts";
+import { FlushTimer } from "../kit/flush-timer.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { isScalable } from "../messages/parse-topic.ts";
 import { negotiatorOf } from "../schema/negotiator.ts";
@@ -95,6 +96,7 @@ class OpeningSource implements PartitionSource {
   #failure: { readonly error: PulsarError; readonly sinceMs: number } | undefined;
   readonly readers: Map<number, PartitionConsumer> = new Map();
   readonly #openedAtMs: number;
+  readonly #ackTimer: FlushTimer | undefined;
   #closed = false;
 
   constructor(
@@ -111,6 +113,9 @@ class OpeningSource implements PartitionSource {
     this.#openedAtMs = context.runtime.clock.now();
     this.#backoff = new RetryTimer(context);
     this.#taken = new Backoff(context.runtime.random, TAKEN_RETRY);
+    const { acknowledgmentGroupTimeMs: groupMs, ackReceiptEnabled: ratherEarly } = options;
+    const start = (flush: () => void): Timer => context.runtime.clock.setTimer(groupMs, flush, { ratherEarly });
+    this.#ackTimer = groupMs > 0 ? new FlushTimer(start) : undefined;
   }
 
   async openFirst(sink: SubscriptionSink): Promise<PartitionConsumer[]> {
@@ -321,6 +326,7 @@ class OpeningSource implements PartitionSource {
       partition: index,
       consumerName,
       receiverQueueSize,
+      ackTimer: this.#ackTimer,
       start,
       unfinishedChunks,
       schemaAhead,

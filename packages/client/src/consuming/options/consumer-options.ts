@@ -102,8 +102,8 @@ export interface ConsumerOptions<T = Uint8Array, Topic = string> extends Consume
   /** Maximum number of messages to fetch ahead over all partitions together. Default 50,000. */
   maxTotalReceiverQueueSizeAcrossPartitions?: number;
   /**
-   * Time in ms to collect acknowledgements before they are sent together. 0 sends each acknowledgement immediately.
-   * Default 100.
+   * Time in ms to collect acknowledgements before those of all partitions are sent together. 0 sends each
+   * acknowledgement immediately. Default 100.
    */
   acknowledgmentGroupTimeMs?: number;
   /**

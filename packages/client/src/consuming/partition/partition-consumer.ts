@@ -15,6 +15,7 @@ import {
   type PulsarError,
   toPulsarError,
 } from "../../errors/errors.ts";
+import type { FlushTimer } from "../../kit/flush-timer.ts";
 import type { ChunkPlace, MessageId } from "../../messages/message-id.ts";
 import { AttemptObserver } from "../../observability/attempt-observer.ts";
 import { negotiatorOf, type Reading } from "../../schema/negotiator.ts";
@@ -48,6 +49,8 @@ export interface PartitionConsumerOptions {
   readonly partition: number;
   readonly consumerName: string;
   readonly receiverQueueSize: number;
+  /** Shared by all partitions of a consumer that collects acknowledgements. */
+  readonly ackTimer: FlushTimer | undefined;
   /** The start position of a non-durable subscription. */
   readonly start: StartPosition | undefined;
   readonly unfinishedChunks: FindUnfinishedChunks;
@@ -464,7 +467,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       clock: context.runtime.clock,
       consumerId,
       topic,
-      groupTimeMs: options.acknowledgmentGroupTimeMs,
+      timer: this.#own.ackTimer,
       groupSize: options.maxAcknowledgmentGroupSize,
       batchIndexAckEnabled: options.batchIndexAckEnabled,
       receiptEnabled: options.ackReceiptEnabled,

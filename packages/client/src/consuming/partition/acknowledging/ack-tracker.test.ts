@@ -1,8 +1,9 @@
-import type { Command, CommandAck } from "@pulsewire/protocol";
+import { type Command, type CommandAck, CommandType } from "@pulsewire/protocol";
 import { ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import type { Connection } from "../../../connection/connection.ts";
 import { acks, start, take } from "../../../testing/consumer-fixture.ts";
+import { startFixture } from "../../../testing/fixture.ts";
 import { AckTracker } from "./ack-tracker.ts";
 
 describe("acknowledgements in incomplete batches", () => {
@@ -55,6 +56,40 @@ describe("acknowledgements in incomplete batches", () => {
   });
 });
 
+describe("acknowledgements of several topics", () => {
+  /** Acknowledges one message every 30 ms, on the topics with these indexes. */
+  async function acknowledgeOn(indexes: readonly number[]) {
+    const fixture = await startFixture();
+    const { broker, client, clock } = fixture;
+    const consumer = await client.subscribe({ topics: ["a", "b"], subscription: "s", maxAcknowledgmentGroupSize: 2 });
+    const ids = broker.of(CommandType.SUBSCRIBE).map(({ consumerId }) => consumerId);
+    for (const [entryId, index] of indexes.entries()) {
+      broker.deliver({ consumerId: ids[index] as number, entryId, texts: ["x"] });
+      await consumer.acknowledge(await consumer.receive());
+      await clock.advance(30);
+    }
+    return fixture;
+  }
+
+  it("leave together when the first one is due", async () => {
+    const fixture = await acknowledgeOn([0, 1]);
+    await fixture.clock.advance(39);
+    expect(acks(fixture)).toEqual([]);
+    await fixture.clock.advance(1);
+    expect(acks(fixture)).toEqual([
+      ["individual", "0"],
+      ["individual", "1"],
+    ]);
+  });
+
+  it("leave in time after another topic has sent a full group", async () => {
+    const fixture = await acknowledgeOn([0, 1, 0]);
+    expect(acks(fixture)).toEqual([["individual", "0", "2"]]);
+    await fixture.clock.advance(10);
+    expect(acks(fixture).at(-1)).toEqual(["individual", "1"]);
+  });
+});
+
 const place = (entryId: number, batchIndex: number) => ({ ledgerId: 1, entryId, batchIndex, batchSize: 2 });
 
 /** Acknowledges the first message of 10,100 batches. `sent` has the ids of later commands. */
@@ -65,7 +100,7 @@ function withOpenBatches() {
     clock: new ManualClock(),
     consumerId: 1,
     topic: "t",
-    groupTimeMs: 0,
+    timer: undefined,
     groupSize: 1000,
     batchIndexAckEnabled: true,
     receiptEnabled: false,

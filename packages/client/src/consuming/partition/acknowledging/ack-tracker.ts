@@ -1,7 +1,8 @@
 import { type Bits64, type CommandAck, CommandAckAckType, CommandType, type MessageIdData } from "@pulsewire/protocol";
-import { type Clock, type Deferred, deferred, type Timer } from "@pulsewire/runtime";
+import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
 import { ConnectionError, connectionLost, consumerClosed, PulsarError } from "../../../errors/errors.ts";
+import type { FlushTimer } from "../../../kit/flush-timer.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { AckSet } from "../entries/ack-set.ts";
 import { type AckPlace, compareEntries, entryKey } from "../entries/places.ts";
@@ -11,8 +12,8 @@ export interface AckTrackerOptions {
   readonly clock: Clock;
   readonly consumerId: number;
   readonly topic: string;
-  /** Time in ms to collect acknowledgements. 0 sends each acknowledgement immediately. */
-  readonly groupTimeMs: number;
+  /** Ends the collection of acknowledgements. Without it, each one is sent immediately. */
+  readonly timer: FlushTimer | undefined;
   /** Number of collected acknowledgements that triggers sending them early. */
   readonly groupSize: number;
   /** Whether partly acknowledged batches are reported to the broker. */
@@ -54,7 +55,6 @@ export class AckTracker {
   #partial: AckSet[] = [];
   #cumulative: MessageIdData | undefined;
   #group: Deferred<void> | undefined;
-  #timer: Timer | undefined;
   /** Why the consumer has ended, once it has. */
   #closed: PulsarError | undefined;
   /** Whether acknowledgements that are lost with their connection are sent again. */
@@ -176,8 +176,7 @@ export class AckTracker {
 
   /** Sends all collected acknowledgements, if connected. */
   flush(): void {
-    this.#timer?.cancel();
-    this.#timer = undefined;
+    this.#options.timer?.delete(this);
     const connection = this.#options.connection();
     if (connection === undefined) {
       if (this.pending) this.#options.onUnsent?.();
@@ -348,10 +347,10 @@ export class AckTracker {
   }
 
   #collected(): Promise<void> {
-    const { groupTimeMs, groupSize, clock, receiptEnabled } = this.#options;
+    const { timer, groupSize, receiptEnabled } = this.#options;
     const promise = receiptEnabled ? this.#openGroup().promise : UNCONFIRMED;
-    if (groupTimeMs === 0 || this.#individual.length + this.#partial.length >= groupSize) this.flush();
-    else this.#timer ??= clock.setTimer(groupTimeMs, () => this.flush(), { ratherEarly: receiptEnabled });
+    if (timer === undefined || this.#individual.length + this.#partial.length >= groupSize) this.flush();
+    else timer.add(this);
     return promise;
   }
 
