@@ -104,8 +104,8 @@ export interface ProducerOptions<T = Uint8Array, Topic = string> extends Produce
   /** Maximum size of a batch in bytes. Default 131,072 (128 KiB). */
   batchingMaxBytes?: number;
   /**
-   * Maximum time in ms that a batch waits for more messages. Default: 1 while earlier messages of the producer await
-   * their receipts, and otherwise only until the end of the current turn of the event loop.
+   * Maximum time in ms that a batch waits for more messages. Default: 1 while the producer gets at least two messages
+   * per ms and earlier ones await their receipts. Otherwise, only until the end of the current turn of the event loop.
    */
   batchingMaxPublishDelayMs?: number;
   /**

@@ -31,6 +31,29 @@ describe("without batchingMaxPublishDelayMs", () => {
     expect(broker.sent.map((s) => s.texts.length)).toEqual([1, ...Array(10).fill(8)]);
   });
 
+  it("messages that are far apart do not wait, although earlier ones are in flight", async () => {
+    const { broker, producer, clock } = await start();
+    broker.autoReceipts = false;
+    for (const text of numbers(3)) {
+      void producer.send(text);
+      await clock.settle();
+      expect(broker.sent.at(-1)?.texts).toEqual([text]);
+      await clock.advance(1);
+    }
+  });
+
+  it("a burst after a quiet time forms batches from its second tick on", async () => {
+    const { broker, producer, clock } = await start();
+    broker.autoReceipts = false;
+    void producer.send("early");
+    await clock.advance(100);
+    for (const text of numbers(9)) {
+      void producer.send(text);
+      await clock.advance(0.25);
+    }
+    expect(broker.sent.map((s) => s.texts.length)).toEqual([1, 1, 4, 4]);
+  });
+
   it("a rejected message does not count as in flight", async () => {
     const { broker, producer, clock } = await start({ sendTimeoutMs: 100 });
     broker.autoReceipts = false;

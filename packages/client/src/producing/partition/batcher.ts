@@ -112,7 +112,7 @@ export class Batcher {
 
   /** Removes the open batches without sending them. */
   withdraw(): PendingSend[] {
-    this.#parts.timer.delete(this);
+    this.#parts.timer.delete(this, this.#batches.count);
     return this.#batches.take();
   }
 
