@@ -1,5 +1,6 @@
-import dns, { type LookupAddress } from "node:dns";
+import type { LookupAddress } from "node:dns";
 import type { LookupFunction, Socket } from "node:net";
+import { loadDns } from "./node-libraries.cjs";
 
 /** Node's own limit for each address but the last, in ms. */
 const ATTEMPT_MS_MIN = 250;
@@ -26,7 +27,7 @@ export class AddressOrder {
     const attemptMs = Math.min(2 ** 31 - 1, Math.max(ATTEMPT_MS_MIN, Math.ceil(timeoutMs * ATTEMPT_SHARE)));
     if (this.#suspects.size === 0) return { autoSelectFamilyAttemptTimeout: attemptMs };
     const lookup: LookupFunction = (host, options, callback) =>
-      dns.lookup(host, options, (error, found, family) =>
+      loadDns().lookup(host, options, (error, found, family) =>
         callback(error, Array.isArray(found) ? this.#sorted(found, port) : found, family),
       );
     return { autoSelectFamilyAttemptTimeout: attemptMs, lookup };

@@ -1,5 +1,5 @@
 import type { KeyObject, X509Certificate } from "node:crypto";
-import { loadCrypto } from "./crypto-libraries.cjs";
+import { loadCrypto } from "./node-libraries.cjs";
 
 /** The text of a PEM file, and how error messages call it. */
 export interface NamedPem {

@@ -1,10 +1,10 @@
-import http, { type ClientRequest, type RequestOptions } from "node:http";
+import type { ClientRequest, RequestOptions } from "node:http";
 import { BlockList, isIP, type Socket } from "node:net";
 import { unescape as percentDecoded } from "node:querystring";
 import { type FetchOptions, NetworkError } from "../network.ts";
 import { isOutage, rejectionOf } from "../reach/rejection.ts";
 import { portOf } from "../reach/service-url.ts";
-import { loadHttps, loadTls } from "./crypto-libraries.cjs";
+import { loadHttp, loadHttps, loadTls } from "./node-libraries.cjs";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -59,7 +59,7 @@ export function requestToProxy(proxy: URL, options: RequestOptions): ClientReque
   const host = unbracketed(proxy.hostname);
   // Node would take the name for TLS from the header `Host`, which names the target.
   const own = { agent: false, headers, servername: isIP(host) === 0 ? host : "" };
-  return (isSecure(proxy) ? loadHttps() : http).request(proxy.origin, { ...options, ...own } as RequestOptions);
+  return (isSecure(proxy) ? loadHttps() : loadHttp()).request(proxy.origin, { ...options, ...own } as RequestOptions);
 }
 
 /** A proxy has not opened a tunnel, so the target has received nothing. `WebService` recognises the code. */

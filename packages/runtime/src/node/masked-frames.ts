@@ -1,4 +1,4 @@
-import { randomFillSync } from "node:crypto";
+import { loadCrypto } from "./node-libraries.cjs";
 import { NodeSpareBuffers } from "./node-spare-buffers.ts";
 
 const FINAL_BINARY = 0x82;
@@ -48,7 +48,7 @@ export class MaskedFrames {
 
   #nextKey(): bigint {
     if (this.#used === this.#keys.length) {
-      const halves = randomFillSync(new Int32Array(this.#keys.buffer));
+      const halves = loadCrypto().randomFillSync(new Int32Array(this.#keys.buffer));
       for (let i = 0; i < halves.length; i += 2) halves[i + 1] = halves[i] as number;
       this.#used = 0;
     }

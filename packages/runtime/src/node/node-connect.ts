@@ -7,8 +7,8 @@ import { type Address, type Channel, type ClientTlsOptions, type ConnectOptions,
 import { portOf } from "../reach/service-url.ts";
 import type { AddressOrder } from "./address-order.ts";
 import { checkCertificates, checkIdentity } from "./check-pem.ts";
-import { loadTls } from "./crypto-libraries.cjs";
 import { proxyAdvice, proxyFor, routeText, TunnelError, tunnelOptions } from "./forward-proxy.ts";
+import { loadTls } from "./node-libraries.cjs";
 import { SocketChannel } from "./socket-channel.ts";
 import { SocketReader } from "./socket-reader.ts";
 import { system } from "./system-timers.ts";

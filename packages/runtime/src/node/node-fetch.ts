@@ -1,5 +1,4 @@
-// Use default imports, so that tests can replace `http.request`.
-import http, { type ClientRequest, type IncomingMessage, type RequestOptions } from "node:http";
+import type { ClientRequest, IncomingMessage, RequestOptions } from "node:http";
 import { brokenResponses } from "../kit/fake-microtasks.ts";
 import { limitedRequest, REQUEST_TIMEOUT_MS } from "../kit/limited-request.ts";
 import { readAll } from "../kit/read-all.ts";
@@ -7,10 +6,10 @@ import { ANSWER_BYTES_MAX, type FetchOptions, NetworkError } from "../network.ts
 import { dropsTls, isHarmlessHeader, REDIRECTS_MAX, redirectOf } from "../reach/redirects.ts";
 import { portOf } from "../reach/service-url.ts";
 import { AddressOrder } from "./address-order.ts";
-import { loadHttps } from "./crypto-libraries.cjs";
 import { checkForwarded, proxyFor, requestToProxy, routeText, tunnelOptions } from "./forward-proxy.ts";
 import { nodeClock } from "./node-clock.ts";
 import { CONNECT_TIMEOUT_MS, tlsOptions, USER_AGENT, webFailure } from "./node-connect.ts";
+import { loadHttp, loadHttps } from "./node-libraries.cjs";
 
 /** Brokers return the properties of a stored message as a header, which can be as large as the message. */
 const HEADER_BYTES_MAX = 16 * 1024 * 1024;
@@ -113,7 +112,7 @@ function start(url: URL, options: RequestOptions, tls: object, signal: AbortSign
   if (url.protocol === "https:") {
     return loadHttps().request(url, { ...options, ...tls, ...(proxy && tunnelOptions(proxy, url, tls, signal)) });
   }
-  if (proxy === undefined) return http.request(url, options);
+  if (proxy === undefined) return loadHttp().request(url, options);
   return requestToProxy(proxy, { ...options, path: url.href, headers: { ...options.headers, host: url.host } });
 }
 

@@ -11,7 +11,7 @@ import type { TLSSocket, TlsOptions } from "node:tls";
 import { pemText } from "../kit/pem-text.ts";
 import { type Channel, type Listener, type ListenOptions, NetworkError, type ServerTlsOptions } from "../network.ts";
 import { checkCertificates, checkIdentity } from "./check-pem.ts";
-import { loadHttps, loadTls } from "./crypto-libraries.cjs";
+import { loadHttps, loadTls } from "./node-libraries.cjs";
 import { SocketChannel } from "./socket-channel.ts";
 
 /** Converts TLS settings to the options of Node.js. Throws a `TypeError` for an unusable certificate or key. */

@@ -2,7 +2,7 @@ import { type FileHandle, open, unlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { ScratchFile } from "../scratch-file.ts";
-import { loadCrypto } from "./crypto-libraries.cjs";
+import { loadCrypto } from "./node-libraries.cjs";
 import { readRange } from "./read-range.ts";
 
 class NodeScratchFile implements ScratchFile {

@@ -1,4 +1,4 @@
-import { loadCrypto } from "./crypto-libraries.cjs";
+import { loadCrypto } from "./node-libraries.cjs";
 import { system } from "./system-timers.ts";
 
 /** Small, because the server handles no request while it hashes a slice. */

@@ -1,7 +1,7 @@
-import zlib from "node:zlib";
 import { wrongSize } from "../compression/errors.ts";
 import { zstdEncoder } from "../compression/zstd-encoder.ts";
 import { checkZstdFrame, zstdDecompress } from "../compression/zstd-frame.ts";
+import { loadZlib } from "./node-libraries.cjs";
 import { type OutputOptions, outputOptions } from "./zlib-output.ts";
 import { loadZstdLibrary, type ZstdLibrary } from "./zstd-library.ts";
 
@@ -43,8 +43,17 @@ function withLibrary(): Zstd {
   };
 }
 
-export function createZstd(platform: ZlibWithZstd = zlib as ZlibWithZstd): Zstd {
-  const { zstdCompressSync, zstdDecompressSync } = platform;
+/** @param platform Default: Node's zlib, which loads with the first message. */
+export function createZstd(platform?: ZlibWithZstd): Zstd {
+  let zstd: Zstd | undefined;
+  const chosen = (): Zstd => (zstd ??= zstdOf(platform ?? (loadZlib() as ZlibWithZstd)));
+  return {
+    compress: (bytes) => chosen().compress(bytes),
+    decompress: (bytes, uncompressedSize) => chosen().decompress(bytes, uncompressedSize),
+  };
+}
+
+function zstdOf({ zstdCompressSync, zstdDecompressSync }: ZlibWithZstd): Zstd {
   if (zstdCompressSync === undefined || zstdDecompressSync === undefined) return withLibrary();
   return {
     compress: (bytes) => zstdCompressSync(bytes),

@@ -1,5 +1,5 @@
 import { connect as connectTcp, isIP, type Socket } from "node:net";
-import { loadTls } from "./crypto-libraries.cjs";
+import { loadTls } from "./node-libraries.cjs";
 
 /** Room for the head of a response, and for the first bytes of the body that arrive with it. */
 const HEAD_BYTES = 16 * 1024;

@@ -1,5 +1,5 @@
-import http, { type Agent, type ClientRequest } from "node:http";
-import { loadHttps } from "./crypto-libraries.cjs";
+import type { Agent, ClientRequest } from "node:http";
+import { loadHttp, loadHttps } from "./node-libraries.cjs";
 
 /** The method through which Node hands a request to its agent. */
 type Dispatching = Agent & { addRequest(request: ClientRequest, options: unknown): void };
@@ -9,7 +9,7 @@ type Dispatching = Agent & { addRequest(request: ClientRequest, options: unknown
  * @param agent The agent that sends the requests. Default: Node's global one for the protocol.
  */
 export function watchingAgent(protocol: string, agent: object | undefined, onCut: () => void): object {
-  const sender = (agent ?? (protocol === "https:" ? loadHttps() : http).globalAgent) as Dispatching;
+  const sender = (agent ?? (protocol === "https:" ? loadHttps() : loadHttp()).globalAgent) as Dispatching;
   const addRequest: Dispatching["addRequest"] = (request, options) => {
     request.once("response", (response) => response.once("error", onCut));
     sender.addRequest(request, options);

@@ -1,10 +1,10 @@
-import { constants } from "node:zlib";
-
 export interface OutputOptions {
   readonly maxOutputLength: number;
   readonly chunkSize: number;
 }
 
+/** The default of zlib. */
+const CHUNK_BYTES_MIN = 16 * 1024;
 /** A message can announce any size, so zlib allocates at most this much before it has the data. */
 const CHUNK_BYTES_MAX = 1024 * 1024;
 
@@ -13,6 +13,6 @@ const CHUNK_BYTES_MAX = 1024 * 1024;
  * chunk has a spare byte, because zlib allocates the next one when it is full.
  */
 export function outputOptions(size: number): OutputOptions {
-  const chunkSize = Math.min(Math.max(size + 1, constants.Z_DEFAULT_CHUNK), CHUNK_BYTES_MAX);
+  const chunkSize = Math.min(Math.max(size + 1, CHUNK_BYTES_MIN), CHUNK_BYTES_MAX);
   return { maxOutputLength: Math.max(1, size), chunkSize };
 }
