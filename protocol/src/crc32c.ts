@@ -25,9 +25,10 @@ const LITTLE_ENDIAN: boolean = new Uint8Array(Uint32Array.of(1).buffer)[0] === 1
 const WORDS_FROM_BYTES = 256;
 /** For shorter messages, copying them to the memory of WebAssembly costs more than it saves. */
 const VECTORS_FROM_BYTES = 32;
-/** A program with only shorter messages loads WebAssembly after `LOADING_AFTER_CALLS` of them. */
+/** A shorter message gains little from WebAssembly, so it counts as one byte towards `LOADING_AFTER_BYTES`. */
 const LOADING_FROM_BYTES = 256;
-const LOADING_AFTER_CALLS = 50_000;
+/** A program loads WebAssembly once its messages add up to this size. */
+const LOADING_AFTER_BYTES = 16 * 1024;
 /** Copying this many bytes before a message costs less than creating a view without them. */
 const SKIPPED_BYTES_MAX = 1024;
 
@@ -93,7 +94,7 @@ export const VECTORS_BYTES_MAX: number = 5 * 65536;
 
 /** Set once the code for vectors is loaded, if the platform supports them. All calls share its memory. */
 let vectors: UpdateState | undefined;
-let shortCalls = 0;
+let bytesUntilLoading: number = LOADING_AFTER_BYTES;
 let loading: Promise<void> | undefined;
 
 /**
@@ -131,6 +132,7 @@ function updateVectors(update: UpdateState, crc: number, bytes: Uint8Array, star
 export function crc32c(bytes: Uint8Array, start = 0, end: number = bytes.length, crc = 0): number {
   if (end - start < VECTORS_FROM_BYTES) return updateTable(crc, bytes, start, end);
   if (vectors !== undefined) return updateVectors(vectors, crc, bytes, start, end);
-  if (end - start >= LOADING_FROM_BYTES || ++shortCalls === LOADING_AFTER_CALLS) void loadVectors();
+  bytesUntilLoading -= end - start >= LOADING_FROM_BYTES ? end - start : 1;
+  if (bytesUntilLoading <= 0) void loadVectors();
   return updateTable(crc, bytes, start, end);
 }
