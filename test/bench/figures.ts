@@ -40,7 +40,7 @@ export function median(values: readonly number[]): number {
 }
 
 export function percentile(values: readonly number[], percent: number): number {
-  return values.toSorted((a, b) => a - b)[Math.ceil((percent * values.length) / 100) - 1] as number;
+  return values.toSorted((a, b) => a - b)[Math.ceil((percent * values.length) / 100) - 1] ?? Number.NaN;
 }
 
 function rounded(value: number): string {

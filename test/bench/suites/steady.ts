@@ -132,9 +132,7 @@ async function measureRate(
   });
   const each = (read: (period: Period) => number): Rounds =>
     new Map([...periods].map(([who, all]) => [who, all.map(read)]));
-  for (const [who, rates] of each(({ latenciesMs, elapsedMs }) => (1000 * latenciesMs.length) / elapsedMs)) {
-    if (median(rates) < 0.95 * perSecond) throw new Error(`the consumer of ${who} has fallen behind`);
-  }
+  const handled = each(({ latenciesMs, elapsedMs }) => (1000 * latenciesMs.length) / elapsedMs);
   const cpu = each(({ cpuMs, elapsedMs }) => (100 * cpuMs) / elapsedMs);
   const latency = each(({ latenciesMs }) => median(latenciesMs));
   const highLatency = each(({ latenciesMs }) => percentile(latenciesMs, 99));
@@ -144,6 +142,12 @@ async function measureRate(
     ...ratios(`${row}, CPU`, cpu, LIMIT, LIMITS.cpu),
     ...ratios(`${row}, CPU`, cpu, OFFICIAL),
     ...ratios(`${row}, median latency`, latency, OFFICIAL, perSecond === 1000 ? LIMITS.latency : {}),
+    // The other figures of a consumer that has fallen behind mean nothing.
+    ...medians(`${row}, handled`, "msg/s", handled).map((figure) => ({
+      ...figure,
+      more: true,
+      required: 0.95 * perSecond,
+    })),
     ...medians(`${row}, CPU`, "% of a core", cpu),
     ...medians(`${row}, median latency`, "ms", latency),
     ...medians(`${row}, p99 latency`, "ms", highLatency),
