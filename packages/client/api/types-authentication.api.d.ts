@@ -143,6 +143,7 @@ interface UnsettledMessage {
     readonly entryId: number;
     readonly batchIndex: number;
     readonly timesOut: boolean;
+    readonly isForgotten?: boolean | undefined;
 }
 interface ClientRuntime {
     readonly clock: Clock;

@@ -23,6 +23,7 @@ interface ExploreOptions {
     ignore?: readonly string[] | undefined;
     replay?: string | undefined;
     timeoutMs?: number | undefined;
+    signal?: AbortSignal | undefined;
     cluster?: Omit<TestClusterOptions, "clock" | "dataDir" | "controlPort"> | undefined;
 }
 interface ExploreSummary {
