@@ -126,7 +126,7 @@ it("ends a run whose virtual timers spin, and names its traffic", async () => {
   );
 });
 
-it("does not accuse an application whose retry begins just as the test gives up", async () => {
+it.each(["its backoff", "its retry"])("does not accuse an application if the test gives up during %s", async (when) => {
   const test = async (t, { launch }) => {
     const stored = new Set();
     let hasFailed = false;
@@ -136,8 +136,8 @@ it("does not accuse an application whose retry begins just as the test gives up"
       void (await client.subscribe(ORDERS)).run(async (message) => {
         if (hasFailed) {
           giveUp();
-          await sleep(20);
-        }
+          if (when === "its retry") await sleep(20);
+        } else if (when === "its backoff") t.runtime.clock.setTimer(30_000, giveUp);
         hasFailed = true;
         await table.put(message.text());
         giveUp();

@@ -22,6 +22,8 @@ export interface ClientObserver extends CallObserver {
   open<T>(call: Call<T>): Promise<T>;
   /** Returns the observer of a consumer or reader that the application is about to get. */
   receiver(state: ReceiverState): ReceiverObserver;
+  /** Called when the application gets a message, also for a retry without a new delivery. */
+  onAttempt(): void;
   /** Called when a handler or listener has thrown. Returns whether the observer itself has caused the error. */
   onThrown(subscription: string, error: unknown, attempt: number): boolean;
 }

@@ -52,6 +52,7 @@ export class AttemptObserver {
   /** Called when the application gets a message. */
   started(message: Message<unknown>): void {
     this.#telemetry?.taken(message);
+    this.#ofClient?.onAttempt();
   }
 
   /**

@@ -118,20 +118,19 @@ export class Judge {
 
   /** Ends the disturbances, and lets the application finish. */
   async resultOf(ofTest: Outcome, watchdog: Watchdog): Promise<RunResult> {
-    const { scene, work } = this.#parts;
+    const { scene, work, clients } = this.#parts;
     let outcome = ofTest;
     this.#parts.habits.holdsLong ||= watchdog.hasHeldLong && outcome.verdict === "passed" && work.messages.length === 0;
     scene.decisions.close();
     this.#parts.delays.close();
     const { points, occurrences, unmatched } = scene.decisions;
     const unfinished = [...watchdog.abandoned, ...work.describe()];
-    const thrown = new Map(this.#parts.clients.thrown);
+    const thrown = new Map(clients.thrown);
     const wasWorking = work.snapshot();
     const wasInFlight = [...this.#closings, this.#inFlight()];
     const { deliveries } = scene;
+    const { attempts } = clients;
     const behind = this.#unusual();
-    // The backoff can end while the test gives up, or just afterwards.
-    const wasRetrying = (): boolean => watchdog.hasPassedBackoff && (wasWorking() || scene.deliveries > deliveries);
     const isAwaited = this.#awaited === occurrences.length;
     const isCutShort = (): boolean =>
       !isAwaited && (wasInFlight.some((was) => was()) || scene.deliveries > deliveries || this.#hasBacklog());
@@ -145,12 +144,16 @@ export class Judge {
       await this.#letFinish(!isAwaited);
       if (outcome.verdict === "passed" && this.#parts.isDisturbed && isCutShort()) {
         outcome = { ...outcome, verdict: this.#hasSettledWork ? "late" : "early" };
-      } else if (
-        outcome.verdict === "failed" &&
-        isCutShort() &&
-        (this.#parts.delays.hasStalled || (await this.#catchesUp(wasRetrying() ? behind : this.#unusual())))
-      ) {
-        outcome = { ...outcome, verdict: "impatient" };
+      } else if (outcome.verdict === "failed" && !isAwaited) {
+        // A backoff can end while the test gives up, or just afterwards.
+        const wasRetrying = watchdog.hasPassedBackoff && (wasWorking() || clients.attempts > attempts);
+        const wasDelayed = wasRetrying || isCutShort();
+        if (
+          wasDelayed &&
+          (this.#parts.delays.hasStalled || (await this.#catchesUp(wasRetrying ? behind : this.#unusual())))
+        ) {
+          outcome = { ...outcome, verdict: "impatient" };
+        }
       }
     }
     // Messages that the application still has are not among those that a run usually leaves.

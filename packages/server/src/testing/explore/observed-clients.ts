@@ -73,6 +73,8 @@ export interface ClientEvents {
 export class ObservedClients {
   /** The latest error of a handler or listener by subscription, without those of `failed-call`. */
   readonly thrown: Map<string, Thrown> = new Map();
+  /** How often the application has got a message. */
+  attempts = 0;
   readonly #events: ClientEvents;
   readonly #receivers: Receiver[] = [];
   readonly #clients: { readonly client: Client; readonly owner: ClientOwner | undefined }[] = [];
@@ -137,6 +139,7 @@ export class ObservedClients {
       parts: this.#callObserver(owner, []),
       // A client that a test has kept from an earlier run says that it is closed.
       open: (call) => (this.#state === "closed" ? call() : this.#call(owner, call)),
+      onAttempt: () => void this.attempts++,
       onThrown: (subscription, error, attempt) => {
         if (this.#isOver(owner) || failedCallOf(error) !== undefined) return true;
         this.thrown.set(subscription, {
