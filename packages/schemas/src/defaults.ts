@@ -1,4 +1,4 @@
-import type { AvroField, AvroType } from "./avro-type.ts";
+import type { AvroField, AvroType, AvroUnion } from "./avro-type.ts";
 import { isJsonArray, isJsonObject, type Json, jsonText } from "./json/json.ts";
 import { shortened, type WorkLimit } from "./limits.ts";
 
@@ -13,6 +13,7 @@ export function whyInvalidDefault(
   field: AvroField,
   unfinished: ReadonlySet<AvroType>,
   work: WorkLimit,
+  defaultsToFirstBranch = false,
 ): string | undefined {
   const isValid = (type: AvroType, value: Json | undefined): boolean =>
     work.nested(() => {
@@ -25,7 +26,7 @@ export function whyInvalidDefault(
         case "map":
           return isJsonObject(value) && Object.values(value).every((item) => isValid(type.values, item));
         case "union":
-          return type.branches.some((branch) => isValid(branch, value));
+          return defaultBranches(type, defaultsToFirstBranch).some((branch) => isValid(branch, value));
         case "record":
           if (!isJsonObject(value) || unfinished.has(type)) return false;
           return type.fields.every((inner) => isValid(inner.type, fieldValue(inner, value)));
@@ -34,11 +35,16 @@ export function whyInvalidDefault(
       }
     });
   if (field.default === undefined || isValid(field.type, field.default)) return undefined;
-  return `Invalid default for field ${shortened(field.name)}: ${shortened(jsonText(field.default))} does not fit its type`;
+  const expected = defaultsToFirstBranch && field.type.kind === "union" ? "the first branch of its union" : "its type";
+  return `Invalid default for field ${shortened(field.name)}: ${shortened(jsonText(field.default))} does not fit ${expected}`;
 }
 
 /** Returns whether a reader in Java can make a value of a field's default. An endless one needs itself as a part. */
-export function usability(root: AvroField, work: WorkLimit): "usable" | "unusable" | "endless" {
+export function usability(
+  root: AvroField,
+  work: WorkLimit,
+  defaultsToFirstBranch: boolean,
+): "usable" | "unusable" | "endless" {
   /** The fields whose defaults are being made. */
   const started = new Set<AvroField>();
   let isEndless = false;
@@ -70,7 +76,9 @@ export function usability(root: AvroField, work: WorkLimit): "usable" | "unusabl
         case "union": {
           // Java takes the first record, enum, array or map without looking at the value.
           work.count(type.branches.length);
-          const branch = type.branches.find((b) => /^(record|enum|array|map)$/.test(b.kind) || hasKind(b, value));
+          const branch = defaultBranches(type, defaultsToFirstBranch).find(
+            (b) => /^(record|enum|array|map)$/.test(b.kind) || hasKind(b, value),
+          );
           return branch !== undefined && isUsable(branch, value);
         }
         default:
@@ -86,6 +94,10 @@ export function usability(root: AvroField, work: WorkLimit): "usable" | "unusabl
 /** Returns the value of a field in the default of its record. */
 export function fieldValue(field: AvroField, record: Json): Json | undefined {
   return isJsonObject(record) && field.name in record ? record[field.name] : field.default;
+}
+
+function defaultBranches({ branches }: AvroUnion, defaultsToFirstBranch: boolean): readonly AvroType[] {
+  return defaultsToFirstBranch ? branches.slice(0, 1) : branches;
 }
 
 function itemsOf(value: Json): readonly Json[] {

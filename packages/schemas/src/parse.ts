@@ -11,7 +11,15 @@ import { whyInvalidDefault } from "./defaults.ts";
 import { isJsonArray, isJsonObject, type Json, type JsonObject, jsonText, parseJson, sameJson } from "./json/json.ts";
 import { LimitError, NAME_LENGTH_MAX, shortened, WorkLimit } from "./limits.ts";
 
-export interface ParseOptions {
+/** The rules in which Avro's Java library before 1.12 differs. Pulsar has such a library up to 4.0. */
+export interface AvroRules {
+  /** Whether the default of a union must fit its first branch instead of any. Default: false. */
+  readonly defaultsToFirstBranch?: boolean;
+  /** Whether a namespace can contain any character. Default: false. */
+  readonly allowsAnyNamespace?: boolean;
+}
+
+export interface ParseOptions extends AvroRules {
   /** Rejects a default that does not fit its field. Default: false, as for the first schema of a topic in Pulsar. */
   readonly checkDefaults?: boolean;
   /** Accepts any name, repeated types and `{"type": {…}}`, for definitions that are stored already. Default: false. */
@@ -155,7 +163,9 @@ class Parser {
   }
 
   #checkDefault(field: AvroField): void {
-    const why = this.#options.checkDefaults ? whyInvalidDefault(field, this.#unfinished, this.#work) : undefined;
+    const { checkDefaults, defaultsToFirstBranch = false } = this.#options;
+    if (!checkDefaults) return;
+    const why = whyInvalidDefault(field, this.#unfinished, this.#work, defaultsToFirstBranch);
     if (why !== undefined) throw new TypeError(why);
   }
 
@@ -195,7 +205,9 @@ class Parser {
     if (name === undefined) return { name: "", namespace: enclosing, fullName: "", aliases: [], doc: undefined };
     const names = this.#qualified(name, optionalText(json, "namespace") ?? enclosing);
     if (isPrimitive(names.fullName)) throw new TypeError(`a type must not have the name ${quoted(names.fullName)}`);
-    if (names.namespace !== enclosing) for (const part of names.fullName.split(".")) this.#checked(part);
+    if (names.namespace !== enclosing && !this.#options.allowsAnyNamespace) {
+      for (const part of names.fullName.split(".")) this.#checked(part);
+    }
     const aliases = (this.#unlessFlawed(() => aliasesOf(json)) ?? []).map(
       (alias) => this.#qualified(alias, names.namespace).fullName,
     );

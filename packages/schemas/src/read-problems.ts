@@ -4,6 +4,7 @@ import { usability } from "./defaults.ts";
 import { jsonText } from "./json/json.ts";
 import { LimitError, shortened, WorkLimit } from "./limits.ts";
 import { isPromotion } from "./matching.ts";
+import type { AvroRules } from "./parse.ts";
 import { sameLayout } from "./same-type.ts";
 
 /** A reason why a reader cannot read the data of a writer. */
@@ -36,11 +37,16 @@ interface Part {
  * several fields is reported for the first one. Pulsar follows Avro's Java library, which differs from the specification:
  * the names of records do not matter, and a symbol that the reader's enum lacks only fails when a message contains it.
  */
-export function readProblems(reader: AvroType, writer: AvroType, work: WorkLimit = new WorkLimit()): ReadProblem[] {
+export function readProblems(
+  reader: AvroType,
+  writer: AvroType,
+  work: WorkLimit = new WorkLimit(),
+  rules: AvroRules = {},
+): ReadProblem[] {
   const problems: ReadProblem[] = [];
   try {
     const renamed = applyAliases(reader, writer, work, (code, path, message) => problems.push({ code, path, message }));
-    collect(new Planner(work, problems).plan(reader, renamed, ""), work, problems);
+    collect(new Planner(work, problems, rules).plan(reader, renamed, ""), work, problems);
   } catch (error) {
     if (!(error instanceof LimitError)) throw error;
     problems.push({ code: "limit", path: "", message: error.message });
@@ -71,12 +77,14 @@ function collect(root: Plan, work: WorkLimit, problems: ReadProblem[]): void {
 
 class Planner {
   readonly #work: WorkLimit;
+  readonly #defaultsToFirstBranch: boolean;
   /** Receives the problems that count even in a branch of a union that is tried and not chosen. */
   readonly #problems: ReadProblem[];
   readonly #records = new Map<AvroRecord, Map<AvroRecord, Plan>>();
   readonly #unchanged = new Map<AvroType, Plan>();
 
-  constructor(work: WorkLimit, problems: ReadProblem[]) {
+  constructor(work: WorkLimit, problems: ReadProblem[], { defaultsToFirstBranch = false }: AvroRules) {
+    this.#defaultsToFirstBranch = defaultsToFirstBranch;
     this.#work = work;
     this.#problems = problems;
   }
@@ -132,7 +140,7 @@ class Planner {
         continue;
       }
       // Java does not get to the defaults after a missing field.
-      const state = plan.errors.length === 0 ? usability(field, this.#work) : "usable";
+      const state = plan.errors.length === 0 ? usability(field, this.#work, this.#defaultsToFirstBranch) : "usable";
       if (state === "usable") plan.parts.push({ step: { field: name }, plan: this.#asItIs(type) });
       else {
         const message = `${absent}, and its default ${shortened(jsonText(value))} is ${state}`;

@@ -29,7 +29,7 @@ import { TopicProperties } from "./topic-properties.ts";
 
 export type ResourceSettings = Pick<
   BrokerSettings,
-  "maxNumPartitionsPerPartitionedTopic" | "schemaJsonAllowLegacyJacksonFormat"
+  "maxNumPartitionsPerPartitionedTopic" | "pulsarVersion" | "schemaJsonAllowLegacyJacksonFormat"
 >;
 
 /** Tenants, namespaces, topics and schemas in the metadata store. */

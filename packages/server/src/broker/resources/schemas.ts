@@ -1,7 +1,7 @@
 import { SchemaType, type TopicName } from "@pulsewire/protocol";
 import { type Clock, fromAnyBase64, toBase64 } from "@pulsewire/runtime";
 import type { MetadataStore } from "../../metadata/metadata-store.ts";
-import { admitReader, admitSchema } from "../schemas/schema-admission.ts";
+import { admitReader, admitSchema, sameVersion } from "../schemas/schema-admission.ts";
 import { storedDefinition } from "../schemas/schema-definition.ts";
 import { BYTES_TYPE, type SchemaInfo, type SchemaVersion } from "../schemas/schema-info.ts";
 import type { SchemaSettings } from "../schemas/schema-validity.ts";
@@ -50,6 +50,11 @@ export class Schemas {
     const versions = live((await this.#json.get(pathOf(topic))) ?? []);
     const found = version === undefined ? versions.at(-1) : versions.find((v) => v.version === version);
     return found && decodeStored(found);
+  }
+
+  /** Returns the number of the version that is the same as a schema, or undefined if there is none. */
+  async versionOf(topic: TopicName, schema: SchemaInfo): Promise<number | undefined> {
+    return sameVersion(await this.versions(topic), schema, this.#settings);
   }
 
   /** Adds a schema if the topic does not have it yet. Returns the schema's version. */

@@ -1,5 +1,5 @@
 import { ServerError } from "@pulsewire/protocol";
-import { type AvroType, LimitError, sameType, shortened, WorkLimit } from "@pulsewire/schemas";
+import { type AvroRules, type AvroType, LimitError, sameType, shortened, WorkLimit } from "@pulsewire/schemas";
 import { BrokerError } from "../broker-error.ts";
 import type { SchemaCompatibilityStrategy } from "../settings/policy-settings.ts";
 import {
@@ -12,7 +12,7 @@ import {
 } from "./schema-compatibility.ts";
 import { avroDefinition, hasAvroDefinition } from "./schema-definition.ts";
 import { isIdentical, type SchemaInfo } from "./schema-info.ts";
-import { type SchemaSettings, whyInvalid } from "./schema-validity.ts";
+import { avroRulesOf, type SchemaSettings, whyInvalid } from "./schema-validity.ts";
 
 /** Maximum number of reasons in the text of an error. */
 const REASONS_SHOWN_MAX = 5;
@@ -42,7 +42,7 @@ export function admitSchema(
   if (unchecked !== undefined) return unchecked;
   const invalid = whyInvalid(schema, settings);
   if (invalid !== undefined) throw new SchemaRefusal("invalid", invalid);
-  const same = sameVersion(versions, schema);
+  const same = sameVersion(versions, schema, settings);
   if (same === undefined) refuse(incompatibilities(versions, schema, strategy, settings), strategy);
   return same;
 }
@@ -63,18 +63,27 @@ export function admitReader(
  * `SchemaRefusal` for an invalid default in the schema or in a version before that one. Pulsar checks defaults only here,
  * so it accepts them in the first schema of a topic, but only once.
  */
-export function sameVersion(versions: readonly EarlierVersion[], schema: SchemaInfo): number | undefined {
+export function sameVersion(
+  versions: readonly EarlierVersion[],
+  schema: SchemaInfo,
+  settings: SchemaSettings = {},
+): number | undefined {
   const known = uncheckedVersion(versions, schema);
   if (known !== undefined || versions.length === 0) return known;
   if (!hasAvroDefinition(schema.type)) return versions.find((version) => isIdentical(version, schema))?.version;
-  const definition = checkedDefinition(schema, "The schema");
+  const rules = avroRulesOf(settings);
+  const definition = checkedDefinition(schema, "The schema", rules);
   // The versions before an identical one were compared with it when it was added.
   const identical = versions.find((version) => isIdentical(version, schema));
   if (identical !== undefined) return identical.version;
   const work = new WorkLimit();
   return versions.find((version) => {
     if (version.unchecked || !hasAvroDefinition(version.type)) return false;
-    const earlier = checkedDefinition(version, `Version ${version.version} of the topic's schema`);
+    // The version can have been stored with another `pulsarVersion`.
+    const earlier = checkedDefinition(version, `Version ${version.version} of the topic's schema`, {
+      ...rules,
+      allowsAnyNamespace: true,
+    });
     return version.type === schema.type && isSame(earlier, definition, work);
   })?.version;
 }
@@ -93,8 +102,8 @@ function uncheckedVersion(versions: readonly EarlierVersion[], schema: SchemaInf
   })?.version;
 }
 
-function checkedDefinition(schema: SchemaInfo, subject: string): AvroType {
-  const definition = avroDefinition(schema, { checkDefaults: true });
+function checkedDefinition(schema: SchemaInfo, subject: string, rules: AvroRules): AvroType {
+  const definition = avroDefinition(schema, { ...rules, checkDefaults: true });
   if (!(definition instanceof Error)) return definition;
   throw new SchemaRefusal("failure", `${subject} cannot be compared with other versions: ${definition.message}`);
 }

@@ -1,10 +1,10 @@
 import { SchemaType } from "@pulsewire/protocol";
-import { type ReadProblem, readProblems, sameJson, WorkLimit } from "@pulsewire/schemas";
+import { type AvroRules, type ReadProblem, readProblems, sameJson, WorkLimit } from "@pulsewire/schemas";
 import type { SchemaCompatibilityStrategy } from "../settings/policy-settings.ts";
 import { protobufRootMessage } from "./protobuf/root-message.ts";
 import { avroDefinition, keyValueParts, legacyJsonDefinition } from "./schema-definition.ts";
 import { isIdentical, type SchemaInfo, type SchemaVersion, schemaTypeName } from "./schema-info.ts";
-import { invalidData, PAIR_DEPTH_MAX, type SchemaSettings } from "./schema-validity.ts";
+import { avroRulesOf, invalidData, PAIR_DEPTH_MAX, type SchemaSettings } from "./schema-validity.ts";
 
 export type EarlierVersion = SchemaInfo & Pick<SchemaVersion, "version" | "unchecked">;
 
@@ -41,10 +41,10 @@ export function incompatibilities(
   settings: SchemaSettings = {},
 ): Incompatibility[] {
   if (strategy === "ALWAYS_COMPATIBLE") return [];
-  if (strategy.endsWith("_TRANSITIVE")) return new Comparison(strategy, false).withEach(versions, schema);
+  if (strategy.endsWith("_TRANSITIVE")) return new Comparison(strategy, false, settings).withEach(versions, schema);
   const latest = versions.slice(-1).filter((version) => !isIdentical(version, schema));
   const mayBeLegacy = schema.type === SchemaType.Json && settings.schemaJsonAllowLegacyJacksonFormat === true;
-  return new Comparison(strategy, mayBeLegacy).withEach(latest, schema);
+  return new Comparison(strategy, mayBeLegacy, settings).withEach(latest, schema);
 }
 
 /**
@@ -57,7 +57,7 @@ export function consumerIncompatibilities(
   strategy: SchemaCompatibilityStrategy,
   settings: SchemaSettings,
 ): Incompatibility[] {
-  if (strategy === "ALWAYS_INCOMPATIBLE") return new Comparison(strategy, false).withEach(versions, schema);
+  if (strategy === "ALWAYS_INCOMPATIBLE") return new Comparison(strategy, false, settings).withEach(versions, schema);
   return incompatibilities(versions, schema, consumerStrategy(strategy), settings);
 }
 
@@ -68,9 +68,11 @@ export function consumerStrategy(strategy: SchemaCompatibilityStrategy): SchemaC
 class Comparison {
   readonly #strategy: SchemaCompatibilityStrategy;
   readonly #allowsLegacyJson: boolean;
+  readonly #rules: AvroRules;
   readonly #work = new WorkLimit();
 
-  constructor(strategy: SchemaCompatibilityStrategy, allowsLegacyJson: boolean) {
+  constructor(strategy: SchemaCompatibilityStrategy, allowsLegacyJson: boolean, settings: SchemaSettings) {
+    this.#rules = avroRulesOf(settings);
     this.#strategy = strategy;
     this.#allowsLegacyJson = allowsLegacyJson;
   }
@@ -105,7 +107,7 @@ class Comparison {
   }
 
   #avroComparer(schema: SchemaInfo): (earlier: SchemaInfo) => Reason[] {
-    const after = avroDefinition(schema);
+    const after = avroDefinition(schema, this.#rules);
     return (earlier) => {
       const before = avroDefinition(earlier, { lenient: true });
       if (this.#allowsLegacyJson && (before instanceof Error || after instanceof Error)) {
@@ -122,8 +124,8 @@ class Comparison {
         if (legacyJsonDefinition(earlier) === undefined) return [];
         return whole("Incompatible schema: existing schema is not in valid Avro format for SchemaType.JSON");
       }
-      const forward = this.#strategy.startsWith("BACKWARD") ? [] : readProblems(before, after, this.#work);
-      const backward = this.#strategy.startsWith("FORWARD") ? [] : readProblems(after, before, this.#work);
+      const forward = this.#strategy.startsWith("BACKWARD") ? [] : readProblems(before, after, this.#work, this.#rules);
+      const backward = this.#strategy.startsWith("FORWARD") ? [] : readProblems(after, before, this.#work, this.#rules);
       return [
         ...forward.map((problem): Reason => ({ direction: "forward", ...problem })),
         ...backward.map((problem): Reason => ({ direction: "backward", ...problem })),

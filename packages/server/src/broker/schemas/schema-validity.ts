@@ -1,5 +1,6 @@
 import { SchemaType } from "@pulsewire/protocol";
-import { shortened } from "@pulsewire/schemas";
+import { type AvroRules, shortened } from "@pulsewire/schemas";
+import { type PulsarVersion, profileOf } from "../settings/profiles.ts";
 import { protobufRootMessage } from "./protobuf/root-message.ts";
 import { avroDefinition, definitionText, keyValueParts, legacyJsonDefinition } from "./schema-definition.ts";
 import { BYTES_TYPE, type SchemaInfo, schemaTypeName } from "./schema-info.ts";
@@ -7,6 +8,11 @@ import { BYTES_TYPE, type SchemaInfo, schemaTypeName } from "./schema-info.ts";
 /** The settings of a broker that change its decisions about schemas. */
 export interface SchemaSettings {
   readonly schemaJsonAllowLegacyJacksonFormat?: boolean;
+  readonly pulsarVersion?: PulsarVersion;
+}
+
+export function avroRulesOf({ pulsarVersion = "none" }: SchemaSettings): AvroRules {
+  return profileOf({ pulsarVersion }).avroRules;
 }
 
 /** Maximum number of KEY_VALUE schemas that contain each other. */
@@ -45,7 +51,7 @@ export function whyInvalid(schema: SchemaInfo, settings: SchemaSettings = {}, de
 }
 
 function whyInvalidAvro(schema: SchemaInfo, settings: SchemaSettings): string | undefined {
-  const definition = avroDefinition(schema);
+  const definition = avroDefinition(schema, avroRulesOf(settings));
   if (!(definition instanceof Error)) {
     const isUnion = schema.type === SchemaType.Avro && definition.kind === "union";
     return isUnion ? "Avro schema typed [UNION] is not supported" : undefined;

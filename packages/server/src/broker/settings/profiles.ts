@@ -1,6 +1,7 @@
 // Everything that distinguishes the versions of Pulsar. The rest of the server reads these values and never compares
 // versions. `npm run test:profiles` checks them against the real broker of each version.
 import { CommandType, type FeatureFlags, PROTOCOL_VERSION } from "@pulsewire/protocol";
+import type { AvroRules } from "@pulsewire/schemas";
 import { PULSAR_VERSION } from "../../version.ts";
 
 /** The versions of Pulsar that the server can behave as, and `none` for its own behaviour. */
@@ -73,6 +74,8 @@ export interface Profile {
   readonly redirectsToOwner: boolean;
   /** Whether the JSON WebSocket API rejects the parameters that the Java client rejects. */
   readonly checksWebSocketQuery: boolean;
+  /** How the version's Avro library differs from the latest one. */
+  readonly avroRules: AvroRules;
 }
 
 const NAMESPACE = "/admin/v2/namespaces/:tenant/:namespace";
@@ -119,6 +122,7 @@ const OWN: Profile = {
   redirectsToOwner: false,
   checksWebSocketQuery: false,
   ringPoints: "name, number of the name and point",
+  avroRules: {},
 };
 
 /** What all versions have in common. */
@@ -204,6 +208,7 @@ const V4_0: Profile = {
     ...ofTopics("/getMessageIdByIndex", "/subscriptionExpirationTime"),
   ],
   trimsTokens: true,
+  avroRules: { defaultsToFirstBranch: true, allowsAnyNamespace: true },
 };
 
 /** What 3.0 and 3.2 have in common. The last releases of 3.0 have some things that 3.2 lacks. */

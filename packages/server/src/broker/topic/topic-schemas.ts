@@ -1,7 +1,7 @@
 import { type Schema, SchemaType, type TopicName } from "@pulsewire/protocol";
 import type { EffectivePolicies } from "../policies/effective-policies.ts";
 import type { Schemas } from "../resources/schemas.ts";
-import { SchemaRefusal, sameVersion } from "../schemas/schema-admission.ts";
+import { SchemaRefusal } from "../schemas/schema-admission.ts";
 import { encodeSchemaVersion, type SchemaInfo, schemaInfoOf, schemaTypeName } from "../schemas/schema-info.ts";
 import type { ConsumerOptions } from "../subscription/contracts.ts";
 
@@ -45,7 +45,7 @@ async function register(
   policies: EffectivePolicies,
 ): Promise<number> {
   if (policies.autoUpdateSchema) return schemas.add(topic, info, policies.schemaCompatibility);
-  const version = sameVersion(await schemas.versions(topic), info);
+  const version = await schemas.versionOf(topic, info);
   if (version === undefined) throw incompatible("Schema not found and schema auto updating is disabled.");
   return version;
 }
