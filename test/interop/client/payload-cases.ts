@@ -167,22 +167,19 @@ export const PAYLOADS: readonly Case[] = [
   },
   {
     name: "chunks: with deduplication",
-    async run({ client, topic, namespace, limits, isApache }) {
+    async run({ client, topic, namespace, limits }) {
       const t = topic("chunkdedup", await namespace("dedup"));
       const consumer = await client.subscribe({ topic: t, subscription: "s" });
       const options = { topic: t, producerName: "d", chunkingEnabled: true, chunkMaxMessageSize: 10 * KIB };
       const producer = await client.createProducer(options);
-      // The profile of Pulsar 2.10 does not imitate this loss.
-      if (limits.isPulsar2 && isApache) {
+      if (limits.isPulsar2) {
         await rejects(producer.send(noise(35 * KIB, 1)), ["Unsupported"], "four chunks");
         await rejects(producer.send(noise(15 * KIB, 1)), ["Unsupported"], "two chunks");
         await producer.send("small");
         return equal(texts(await take(consumer, 1)), ["small"], "stored messages");
       }
       await producer.send({ data: `a-${noise(35 * KIB, 1)}`, sequenceId: 5 });
-      const duplicate = producer.send({ data: `b-${noise(35 * KIB, 2)}`, sequenceId: 5 });
-      // With the protocol of Pulsar 2.10, the client cannot tell a duplicate from a lost chunk.
-      await (limits.isPulsar2 ? rejects(duplicate, ["Unsupported"], "a duplicate") : duplicate);
+      await producer.send({ data: `b-${noise(35 * KIB, 2)}`, sequenceId: 5 });
       await producer.send({ data: `c-${noise(35 * KIB, 3)}`, sequenceId: 6 });
       equal(
         texts(await take(consumer, 2)).map((text) => text.slice(0, 2)),

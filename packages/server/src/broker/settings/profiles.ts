@@ -76,6 +76,10 @@ export interface Profile {
   readonly checksWebSocketQuery: boolean;
   /** How the version's Avro library differs from the latest one. */
   readonly avroRules: AvroRules;
+  /** Whether a Shared subscription sends all chunks of a message to the same consumer. */
+  readonly keepsChunksTogether: boolean;
+  /** Whether deduplication takes all chunks of a message but the first for duplicates. */
+  readonly deduplicatesEachChunk: boolean;
 }
 
 const NAMESPACE = "/admin/v2/namespaces/:tenant/:namespace";
@@ -123,6 +127,8 @@ const OWN: Profile = {
   checksWebSocketQuery: false,
   ringPoints: "name, number of the name and point",
   avroRules: {},
+  keepsChunksTogether: true,
+  deduplicatesEachChunk: false,
 };
 
 /** What all versions have in common. */
@@ -294,6 +300,8 @@ const V2_10: Profile = {
   failsOverInJoiningOrder: true,
   countsLeaving: true,
   ringPoints: "name and point",
+  keepsChunksTogether: false,
+  deduplicatesEachChunk: true,
 };
 
 const PROFILES: Readonly<Record<PulsarVersion, Profile>> = {

@@ -272,6 +272,8 @@ export interface SubscriptionContext {
   failoverRule?: FailoverRule;
   /** Whether the messages of a consumer that leaves count as redelivered. Default: false. */
   countsLeaving?: boolean;
+  /** Whether a Shared subscription sends all chunks of a message to the same consumer. Default: true. */
+  keepsChunksTogether?: boolean;
   /** Default: `combined`. */
   batchParts?: BatchParts;
   /** Set if Key_Shared subscriptions have their classic form. */

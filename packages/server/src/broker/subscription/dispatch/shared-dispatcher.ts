@@ -15,7 +15,7 @@ const ROUND_ROBIN_ENTRIES = 20;
 /**
  * Dispatches the entries of a Shared subscription. Consumers with permits receive entries in turn, starting with the
  * best priority. All chunks of a message go to the same consumer. If that consumer disconnects, another one receives
- * all chunks again.
+ * all chunks again. The profile of Pulsar 2.10 treats chunks like other entries.
  */
 export class SharedDispatcher extends QueueDispatcher {
   readonly type: SubscriptionType = CommandSubscribeSubType.Shared;
@@ -43,7 +43,7 @@ export class SharedDispatcher extends QueueDispatcher {
    * happen to have the same hash, they also go to the same consumer.
    */
   protected hashOf(entry: Entry): number {
-    if (entry.isPlain) return NO_HASH;
+    if (entry.isPlain || this.subscription.context.keepsChunksTogether === false) return NO_HASH;
     const { uuid, numChunksFromMsg = 0 } = entry.metadata;
     return uuid === undefined || numChunksFromMsg < 2 ? NO_HASH : murmur3Hash(uuid);
   }

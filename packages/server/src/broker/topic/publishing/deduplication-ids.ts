@@ -22,16 +22,15 @@ export function sourceOrderOf(metadata: Decoded<MessageMetadata>): bigint | unde
  * Returns the id that deduplication remembers for an entry: its last sequence id, or the order of a replicated message.
  * Returns undefined for entries that are not deduplicated: chunks before the last one, markers, and messages that old
  * versions of Pulsar replicate without their position.
+ * @param checksEachChunk Also returns the id for chunks before the last one.
  */
-export function deduplicationIdOf({
-  producer,
-  sequenceId,
-  highestSequenceId,
-  metadata,
-}: Publication): Int64 | undefined {
+export function deduplicationIdOf(
+  { producer, sequenceId, highestSequenceId, metadata }: Publication,
+  checksEachChunk: boolean,
+): Int64 | undefined {
   if (producer.remoteCluster !== undefined)
     return metadata.markerType === undefined ? sourceOrderOf(metadata) : undefined;
-  return isLastChunk(metadata) ? larger(highestSequenceId, sequenceId) : undefined;
+  return checksEachChunk || isLastChunk(metadata) ? larger(highestSequenceId, sequenceId) : undefined;
 }
 
 /** Returns the properties that store the last sequence ids. A replicator has two: its last ledger and entry. */

@@ -29,6 +29,8 @@ export interface DeduplicationOptions {
   entriesInterval: number;
   /** Connected producers and replicators are remembered beyond this number. */
   producersMax: number;
+  /** Whether each chunk counts as a message, so that only the first one is stored. */
+  checksEachChunk: boolean;
   isConnected(producerName: string): boolean;
 }
 
@@ -63,6 +65,10 @@ export class Deduplication {
     const deduplication = new Deduplication(options, cursor);
     await deduplication.#recover();
     return deduplication;
+  }
+
+  get checksEachChunk(): boolean {
+    return this.#options.checksEachChunk;
   }
 
   /** Returns the last sequence id of a producer, or -1 for an unknown producer. */
@@ -191,7 +197,7 @@ export class Deduplication {
       !replicatedFrom &&
       metadata.markerType === undefined &&
       metadata.uuid !== BORROWED_NAME &&
-      isLastChunk(metadata)
+      (this.checksEachChunk || isLastChunk(metadata))
     ) {
       this.#remember(metadata.producerName, highestOf(metadata));
     }

@@ -5,6 +5,7 @@ import type { AppendListener } from "../../../managed-ledger/managed-ledger.ts";
 import { isPlain } from "../../../managed-ledger/position.ts";
 import type { PublishBuffer } from "../../limits/publish-buffer.ts";
 import type { BrokerSettings } from "../../settings/broker-settings.ts";
+import { profileOf } from "../../settings/profiles.ts";
 import { type TransactionId, transactionIdOf } from "../../subscription/transaction-id.ts";
 import { DEDUPLICATION_CURSOR, Deduplication } from "./deduplication.ts";
 import { deduplicationIdOf } from "./deduplication-ids.ts";
@@ -16,7 +17,7 @@ const NOT_STORED: Position = { ledgerId: -1, entryId: -1 };
 
 type DeduplicationSettings = Pick<
   BrokerSettings,
-  "brokerDeduplicationEntriesInterval" | "brokerDeduplicationMaxNumberOfProducers"
+  "brokerDeduplicationEntriesInterval" | "brokerDeduplicationMaxNumberOfProducers" | "pulsarVersion"
 >;
 
 /** What a publisher needs from its broker. */
@@ -87,6 +88,7 @@ export class Publisher {
         clusterName: this.#clusterName,
         entriesInterval: settings.brokerDeduplicationEntriesInterval,
         producersMax: settings.brokerDeduplicationMaxNumberOfProducers,
+        checksEachChunk: profileOf(settings).deduplicatesEachChunk,
         isConnected,
       });
     } else if ((!enabled || this.#deduplication === undefined) && this.#ledger.cursors.has(DEDUPLICATION_CURSOR)) {
@@ -116,7 +118,7 @@ export class Publisher {
   /** Returns whether an entry has to be stored. Acknowledges a duplicate, and rejects an entry that may be one. */
   #isNew(publication: Publication, deduplication: Deduplication): boolean {
     const { producer, sequenceId } = publication;
-    const id = deduplicationIdOf(publication);
+    const id = deduplicationIdOf(publication, deduplication.checksEachChunk);
     if (id === undefined) return true;
     const verdict = deduplication.check(producer.name, producer.remoteCluster === undefined ? sequenceId : id, id);
     if (verdict === "duplicate") {
@@ -142,7 +144,7 @@ export class Publisher {
     this.entries.add(entry.length, this.#clock.monotonicMs() - receivedMs);
     const deduplication = this.#deduplication;
     if (deduplication !== undefined) {
-      const id = deduplicationIdOf(publication);
+      const id = deduplicationIdOf(publication, deduplication.checksEachChunk);
       if (id === undefined) deduplication.chunkPersisted();
       else deduplication.persisted(producer.name, id);
       // Ignore a failure, because the next snapshot replaces this one.

@@ -103,6 +103,10 @@ export class TopicSubscriptionContext implements SubscriptionContext {
     return batchPartsOf(this.#settings);
   }
 
+  get keepsChunksTogether(): boolean {
+    return profileOf(this.#settings).keepsChunksTogether;
+  }
+
   get countsLeaving(): boolean {
     return profileOf(this.#settings).countsLeaving;
   }
