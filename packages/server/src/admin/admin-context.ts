@@ -5,7 +5,7 @@ import type { BrokerUrls } from "../broker/addresses/broker-urls.ts";
 import type { TransactionCoordinator } from "../broker/features/transactions/coordinator.ts";
 import type { EffectivePolicies } from "../broker/policies/effective-policies.ts";
 import type { DynamicSettings } from "../broker/resources/dynamic-settings.ts";
-import type { Resources } from "../broker/resources/resources.ts";
+import type { DeletionOptions, Resources } from "../broker/resources/resources.ts";
 import type { BrokerScalableTopics } from "../broker/scalable/broker-scalable-topics.ts";
 import type { BrokerSettings } from "../broker/settings/broker-settings.ts";
 import type { SplitAlgorithmName } from "../broker/settings/load-settings.ts";
@@ -120,7 +120,7 @@ export interface AdminContext {
   /** Increases the number of partitions of a topic in the clusters that it is replicated to. */
   addRemotePartitions(name: TopicName, partitions: number): Promise<void>;
   /** Disconnects all clients and deletes a topic. Rejects if clients are connected, unless `force` is set. */
-  deleteTopic(name: TopicName, force: boolean): Promise<void>;
+  deleteTopic(name: TopicName, force: boolean, options?: DeletionOptions): Promise<void>;
   /** Disconnects all clients and closes a topic. It loads again on next use. */
   unloadTopic(name: TopicName): Promise<void>;
   /** @param to The id of the next owner. Default: the next lookup selects one. */

@@ -15,7 +15,7 @@ import { ownerOf } from "../broker/ownership/owner-of.ts";
 import { hex32 } from "../broker/policies/policies.ts";
 import { CHANGE_EVENTS } from "../broker/policies/system-topics.ts";
 import type { DynamicSettings } from "../broker/resources/dynamic-settings.ts";
-import type { Resources } from "../broker/resources/resources.ts";
+import type { DeletionOptions, Resources } from "../broker/resources/resources.ts";
 import type { BrokerSettings } from "../broker/settings/broker-settings.ts";
 import { autoCreatedPartitions } from "../broker/topic/auto-creation.ts";
 import { PersistentTopic } from "../broker/topic/persistent-topic.ts";
@@ -197,8 +197,8 @@ export class ClusterAdmin implements AdminContext {
     await (await this.ownerOf(name)).replication.addRemotePartitions(name, partitions);
   }
 
-  async deleteTopic(name: TopicName, force: boolean): Promise<void> {
-    await (await this.ownerOf(name)).topics.delete(name, force);
+  async deleteTopic(name: TopicName, force: boolean, options?: DeletionOptions): Promise<void> {
+    await (await this.ownerOf(name)).topics.delete(name, force, options);
   }
 
   async unloadTopic(name: TopicName): Promise<void> {

@@ -1,26 +1,43 @@
 import { TopicName } from "@pulsewire/protocol";
 import { TopicReplication } from "../../broker/features/replication/topic-replication.ts";
+import type { DeletionOptions } from "../../broker/resources/resources.ts";
+import { profileOf } from "../../broker/settings/profiles.ts";
 import type { Topic } from "../../broker/topic/topic.ts";
 import { inTurns } from "../../broker/turns/time-slices.ts";
+import type { AdminCall } from "../admin-call.ts";
 import type { AdminContext, AdminTopic } from "../admin-context.ts";
 import { AdminError } from "../admin-error.ts";
 import { anyTopic } from "../targets/existing-topic.ts";
 
-/** Deletes a topic, its schema, its policies and its permissions. */
-export async function deleteTopic(context: AdminContext, name: TopicName, force: boolean): Promise<void> {
-  if (await context.resources.finishDeletion(name)) return;
-  await deleteLoaded(context, await anyTopic(context, name), force);
+export function deletionOptionsOf(call: AdminCall): DeletionOptions {
+  return { keepsSchema: profileOf(call.context.settings).keepsSchemaOfDeletedTopic && !call.flag("deleteSchema") };
 }
 
-async function deleteLoaded(context: AdminContext, topic: Topic | AdminTopic, force: boolean): Promise<void> {
+/** Deletes a topic, its schema, its policies and its permissions. */
+export async function deleteTopic(
+  context: AdminContext,
+  name: TopicName,
+  force: boolean,
+  options?: DeletionOptions,
+): Promise<void> {
+  if (await context.resources.finishDeletion(name)) return;
+  await deleteLoaded(context, await anyTopic(context, name), force, options);
+}
+
+async function deleteLoaded(
+  context: AdminContext,
+  topic: Topic | AdminTopic,
+  force: boolean,
+  options?: DeletionOptions,
+): Promise<void> {
   const { name } = topic;
   if (!force) {
     if ("features" in topic) refuseWhileReplicated(topic);
     await refuseWhileShadowed(context, name);
     refuseWhileInUse(topic);
   }
-  if (!name.persistent) await context.resources.forgetTopic(name);
-  await context.deleteTopic(name, force);
+  if (!name.persistent) await context.resources.forgetTopic(name, options);
+  await context.deleteTopic(name, force, options);
 }
 
 async function refuseWhileShadowed({ resources }: AdminContext, name: TopicName): Promise<void> {
@@ -43,7 +60,12 @@ function refuseWhileInUse(topic: Topic): void {
 }
 
 /** Deletes a partitioned topic with all its partitions. */
-export async function deletePartitionedTopic(context: AdminContext, name: TopicName, force: boolean): Promise<void> {
+export async function deletePartitionedTopic(
+  context: AdminContext,
+  name: TopicName,
+  force: boolean,
+  options?: DeletionOptions,
+): Promise<void> {
   const { partitionedTopics, topics } = context.resources;
   if (name.partitionIndex >= 0) throw new AdminError(412, "Partitioned Topic Name should not contain '-partition-'");
   if (!(await partitionedTopics.exists(name))) {
@@ -60,7 +82,7 @@ export async function deletePartitionedTopic(context: AdminContext, name: TopicN
     if (force) await partitionedTopics.markDeleted(name, false);
     throw error;
   }
-  await context.resources.deletePartitionedTopic(name);
+  await context.resources.deletePartitionedTopic(name, options);
 }
 
 async function deletePartitions(context: AdminContext, name: TopicName, force: boolean): Promise<void> {

@@ -6,7 +6,7 @@ import { AdminError } from "../admin-error.ts";
 import { textMap } from "../policies/values.ts";
 import { requireNamespace } from "../targets/existing-namespace.ts";
 import { eachPartition, partitionsOf, singleTopic, topicExists } from "../targets/existing-topic.ts";
-import { deleteTopic } from "./delete-topic.ts";
+import { deleteTopic, deletionOptionsOf } from "./delete-topic.ts";
 import { messageIdJson } from "./message-id.ts";
 import { checkShadowSource } from "./shadow-topics.ts";
 
@@ -36,7 +36,7 @@ export async function removeTopic(call: AdminCall): Promise<void> {
     const hint = "instead of calling delete topic, please call delete-partitioned-topic.";
     throw new AdminError(409, `${topic} is a partitioned topic, ${hint}`);
   }
-  await deleteTopic(context, topic, call.flag("force"));
+  await deleteTopic(context, topic, call.flag("force"), deletionOptionsOf(call));
 }
 
 export async function unloadTopic({ context, topic }: AdminCall): Promise<void> {

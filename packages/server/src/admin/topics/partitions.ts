@@ -8,7 +8,7 @@ import { emptyBody, integerBody, isRecord } from "../request-body.ts";
 import { requireNamespace } from "../targets/existing-namespace.ts";
 import { topicExists } from "../targets/existing-topic.ts";
 import { addPartitions, createAll, requireRoom } from "./add-partitions.ts";
-import { deletePartitionedTopic } from "./delete-topic.ts";
+import { deletePartitionedTopic, deletionOptionsOf } from "./delete-topic.ts";
 import { checkShadowPartitions, checkShadowSource, growShadowTopics } from "./shadow-topics.ts";
 
 export async function createPartitions(call: AdminCall): Promise<void> {
@@ -63,7 +63,7 @@ export async function partitionedMetadata({ context, topic }: AdminCall, partiti
 }
 
 export async function deletePartitions(call: AdminCall): Promise<void> {
-  await deletePartitionedTopic(call.context, call.topic, call.flag("force"));
+  await deletePartitionedTopic(call.context, call.topic, call.flag("force"), deletionOptionsOf(call));
 }
 
 /** Creates the partitions that are missing, for example after an interrupted creation. */

@@ -32,6 +32,11 @@ export type ResourceSettings = Pick<
   "maxNumPartitionsPerPartitionedTopic" | "pulsarVersion" | "schemaJsonAllowLegacyJacksonFormat"
 >;
 
+export interface DeletionOptions {
+  /** Whether the schema stays, so that it applies to the next topic with this name. Default: false. */
+  readonly keepsSchema?: boolean;
+}
+
 /** Tenants, namespaces, topics and schemas in the metadata store. */
 export class Resources {
   readonly tenants: Tenants;
@@ -61,7 +66,7 @@ export class Resources {
   /** The topics that a seed has created and not yet filled, by their full names. */
   readonly unfinishedSeeds: NamedRecords<true>;
   /** The topics whose deletion has begun and not ended, by their full names. */
-  readonly #unfinishedDeletions: NamedRecords<true>;
+  readonly #unfinishedDeletions: NamedRecords<true | "keeps schema">;
   readonly #json: JsonResource<unknown>;
 
   /** @param topicPoliciesChanged Called after the policies of a topic have changed. Default: none. */
@@ -100,8 +105,8 @@ export class Resources {
    * Records that the ledger of a topic is about to be deleted. Its policies and schemas must outlive the ledger, because
    * the messages need them if the deletion fails.
    */
-  beginDeletion(topic: TopicName): Promise<void> {
-    return this.#unfinishedDeletions.put(topic.toString(), true);
+  beginDeletion(topic: TopicName, { keepsSchema }: DeletionOptions = {}): Promise<void> {
+    return this.#unfinishedDeletions.put(topic.toString(), keepsSchema ? "keeps schema" : true);
   }
 
   /**
@@ -110,9 +115,10 @@ export class Resources {
    */
   async finishDeletion(topic: TopicName): Promise<boolean> {
     const name = topic.toString();
-    if (!(await this.#unfinishedDeletions.get(name)) || (await this.topics.exists(topic))) return false;
+    const deletion = await this.#unfinishedDeletions.get(name);
+    if (deletion === undefined || (await this.topics.exists(topic))) return false;
     try {
-      await this.forgetTopic(topic);
+      await this.forgetTopic(topic, { keepsSchema: deletion === "keeps schema" });
       await this.#unfinishedDeletions.delete(name);
     } catch (error) {
       // Another request is finishing the same deletion.
@@ -122,18 +128,18 @@ export class Resources {
   }
 
   /** Deletes a topic whose partitions are gone. Its record goes last, so that a failed deletion can be repeated. */
-  async deletePartitionedTopic(topic: TopicName): Promise<void> {
-    await this.forgetTopic(topic);
+  async deletePartitionedTopic(topic: TopicName, options?: DeletionOptions): Promise<void> {
+    await this.forgetTopic(topic, options);
     await this.partitionedTopics.delete(topic);
   }
 
   /** Deletes everything that is stored about a deleted topic, so that a new topic with this name does not get it. */
-  async forgetTopic(topic: TopicName): Promise<void> {
+  async forgetTopic(topic: TopicName, { keepsSchema }: DeletionOptions = {}): Promise<void> {
     await this.topicEpochs.delete(topic);
     await this.topicProperties.delete(topic);
     await this.namespaces.removeTopicPermissions(topic);
     if (topic.partitionIndex >= 0 || topic.domain === "segment") return;
-    if (topic.persistent || !(await this.#hasPersistentTwin(topic))) await this.schemas.purge(topic);
+    if (!keepsSchema && (topic.persistent || !(await this.#hasPersistentTwin(topic)))) await this.schemas.purge(topic);
     await this.topicPolicies.delete(topic);
   }
 

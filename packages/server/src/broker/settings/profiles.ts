@@ -80,6 +80,8 @@ export interface Profile {
   readonly keepsChunksTogether: boolean;
   /** Whether deduplication takes all chunks of a message but the first for duplicates. */
   readonly deduplicatesEachChunk: boolean;
+  /** Whether the REST API deletes the schema with its topic only if the request has `deleteSchema=true`. */
+  readonly keepsSchemaOfDeletedTopic: boolean;
 }
 
 const NAMESPACE = "/admin/v2/namespaces/:tenant/:namespace";
@@ -129,6 +131,7 @@ const OWN: Profile = {
   avroRules: {},
   keepsChunksTogether: true,
   deduplicatesEachChunk: false,
+  keepsSchemaOfDeletedTopic: false,
 };
 
 /** What all versions have in common. */
@@ -302,6 +305,7 @@ const V2_10: Profile = {
   ringPoints: "name and point",
   keepsChunksTogether: false,
   deduplicatesEachChunk: true,
+  keepsSchemaOfDeletedTopic: true,
 };
 
 const PROFILES: Readonly<Record<PulsarVersion, Profile>> = {

@@ -11,6 +11,7 @@ import { BrokerError } from "../broker-error.ts";
 import type { Inactivity } from "../limits/inactivity.ts";
 import { TopicRules } from "../limits/topic-rules.ts";
 import type { EffectivePolicies } from "../policies/effective-policies.ts";
+import type { DeletionOptions } from "../resources/resources.ts";
 import { profileOf } from "../settings/profiles.ts";
 import type { BrokerConsumer, Subscription, SubscriptionStats } from "../subscription/contracts.ts";
 import { addUnlessHeld } from "../subscription/held-error.ts";
@@ -440,12 +441,12 @@ export class PersistentTopic implements Topic, FeatureHost {
     return closed;
   }
 
-  async delete(force: boolean): Promise<void> {
+  async delete(force: boolean, options?: DeletionOptions): Promise<void> {
     const attached = this.#producers.byName.size + this.#subscriptions.consumerCount;
     if (!force && this.#policies.shadowTopics.length > 0) throw notAllowed(`Topic ${this.name} has shadow topics`);
     if (!force && attached > 0) throw notAllowed(`Topic has ${attached} connected producers/consumers`);
     for (const watch of this.#watches) watch[Symbol.dispose]();
-    const closed = this.#delete().finally(() => {
+    const closed = this.#delete(options).finally(() => {
       this.#state = { kind: "closed" };
     });
     this.#state = { kind: "closing", closed };
@@ -477,14 +478,14 @@ export class PersistentTopic implements Topic, FeatureHost {
     }
   }
 
-  async #delete(): Promise<void> {
+  async #delete(options?: DeletionOptions): Promise<void> {
     const { resources } = this.#context;
     this.disconnectProducers(new BrokerError(ServerError.ServiceNotReady, "Topic is being deleted"));
     try {
       await this.features.stop();
       this.#subscriptions.disconnectAll();
       await this.#subscriptions.closeAll();
-      await resources.beginDeletion(this.name);
+      await resources.beginDeletion(this.name, options);
       await this.features.delete();
       await this.ledger.delete();
     } catch (error) {

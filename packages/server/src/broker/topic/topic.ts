@@ -2,6 +2,7 @@ import type { CommandSubscribe, Int64, MessageIdData, Schema, TopicName } from "
 import type { Position } from "../../managed-ledger/index.ts";
 import type { BrokerUrls } from "../addresses/broker-urls.ts";
 import type { Inactivity } from "../limits/inactivity.ts";
+import type { DeletionOptions } from "../resources/resources.ts";
 import type { BrokerConsumer, ConsumerOptions, ConsumerSession, SubscriptionStats } from "../subscription/contracts.ts";
 import type { AttachedProducer, ProducerSession, ProducerTopic } from "./publishing/producer.ts";
 import type { MessagePosition } from "./topic-feature.ts";
@@ -95,7 +96,7 @@ export interface Topic extends ProducerTopic {
    * Disconnects all clients and deletes the topic. Rejects with `NotAllowedError` if clients are connected, unless
    * `force` is set.
    */
-  delete(force: boolean): Promise<void>;
+  delete(force: boolean, options?: DeletionOptions): Promise<void>;
 }
 
 /** Converts a SUBSCRIBE command to the options of a consumer. */

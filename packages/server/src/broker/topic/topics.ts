@@ -3,6 +3,7 @@ import type { ManagedLedgerFactory } from "../../managed-ledger/managed-ledger.t
 import { BrokerError } from "../broker-error.ts";
 import type { EffectivePolicies } from "../policies/effective-policies.ts";
 import { managedLedgerName } from "../resources/names.ts";
+import type { DeletionOptions } from "../resources/resources.ts";
 import { TurnGate } from "../turns/turn-gate.ts";
 import type { ClientObserver } from "./client-observer.ts";
 import { ForeignNamespaceError, isForeign } from "./foreign-namespace.ts";
@@ -181,10 +182,10 @@ export class Topics {
    * Deletes a topic. Rejects with `TopicNotFound` if it does not exist. If the storage fails, the topic is unloaded, and
    * the deletion can be repeated.
    */
-  async delete(name: TopicName, force: boolean): Promise<void> {
+  async delete(name: TopicName, force: boolean, options?: DeletionOptions): Promise<void> {
     const topic = await this.load(name, "never");
     try {
-      await topic.delete(force);
+      await topic.delete(force, options);
     } catch (error) {
       if (topic.isClosing) this.#forget(topic);
       throw error;
