@@ -7,6 +7,7 @@ import {
   parseEntry,
 } from "@pulsewire/protocol";
 import { type CompressionName, toBase64 } from "@pulsewire/runtime";
+import { profileOf } from "../../broker/settings/profiles.ts";
 import type { VisibleLog } from "../../broker/topic/topic-feature.ts";
 import { comparePositions, type Entry } from "../../managed-ledger/index.ts";
 import type { AdminCall } from "../admin-call.ts";
@@ -20,6 +21,9 @@ function compressionName(type: number | undefined): CompressionName {
 
 /** Maximum size of an uncompressed payload, in bytes, unless `maxMessageSize` is larger. */
 const UNCOMPRESSED_BYTES_MAX = 16 * 1024 * 1024;
+
+/** Approximate size of the status line and the headers that Pulsar's web server adds, in bytes. */
+const JETTY_HEADER_BYTES = 150;
 
 /** The headers that contain the metadata of a message. Those with `Base64` in their name contain bytes. */
 const HEADERS: Readonly<Record<string, keyof MessageMetadata>> = {
@@ -64,13 +68,14 @@ export async function messageResponse(call: AdminCall, visible: VisibleLog, entr
   const headers = new Headers({
     "content-type": inBody ? "application/vnd.pulsewire.message" : "application/octet-stream",
     "X-Pulsar-Message-ID": `${entry.ledgerId}:${entry.entryId}`,
-    ...(inBody ? {} : { "X-Pulsar-PROPERTY": asciiJson(properties) }),
     "X-Pulsar-Is-Encrypted": String(isEncrypted),
   });
+  const textHeaders = inBody ? new Headers() : headers;
+  textHeaders.set("X-Pulsar-PROPERTY", asciiJson(properties));
   for (const [name, field] of Object.entries(HEADERS)) {
     const value = metadata[field];
-    if (value !== undefined && !(inBody && UNBOUNDED.has(field)))
-      headers.set(`X-Pulsar-${name}`, headerValue(name, value));
+    if (value !== undefined)
+      (UNBOUNDED.has(field) ? textHeaders : headers).set(`X-Pulsar-${name}`, headerValue(name, value));
   }
   const { brokerTimestamp, index } = brokerEntryMetadata ?? {};
   if (brokerTimestamp !== undefined) headers.set("X-Pulsar-Broker-Entry-METADATA-timestamp", timeText(brokerTimestamp));
@@ -95,6 +100,7 @@ export async function messageResponse(call: AdminCall, visible: VisibleLog, entr
     headers.set("X-Pulsar-PROPERTY-TOTAL-CHUNKS", String(numChunksFromMsg));
     headers.set("X-Pulsar-PROPERTY-CHUNK-ID", String(chunkId));
   }
+  checkHeaderSize(call.context, inBody ? [...headers, ...textHeaders] : [...headers]);
   // Only a decrypted payload with all its chunks can be decompressed, so return any other unchanged.
   const data =
     isEncrypted || (numChunksFromMsg ?? 1) > 1 ? payload : await uncompressed(call.context, metadata, payload);
@@ -102,6 +108,16 @@ export async function messageResponse(call: AdminCall, visible: VisibleLog, entr
     JSON.stringify({ key: metadata.partitionKey, producerName: metadata.producerName, properties });
   const body = inBody ? joinLengthPrefixed([new TextEncoder().encode(texts()), data]) : data;
   return new Response(body as Uint8Array<ArrayBuffer>, { headers });
+}
+
+/** Throws an error with status 500 if the chosen version of Pulsar could not send these headers. */
+function checkHeaderSize({ settings }: AdminContext, headers: readonly (readonly [string, string])[]): void {
+  const { limitsProperties, release } = profileOf(settings);
+  if (!limitsProperties) return;
+  const bytes = headers.reduce((sum, [name, value]) => sum + `${name}: ${value}\r\n`.length, JETTY_HEADER_BYTES);
+  if (bytes <= settings.httpMaxResponseHeaderSize) return;
+  const limit = `Pulsar ${release} returns the key and properties of a message in at most ${settings.httpMaxResponseHeaderSize} bytes`;
+  throw new AdminError(500, `Response header too large: ${limit}. Use a reader for this message`);
 }
 
 function headerValue(name: string, value: unknown): string {

@@ -38,6 +38,13 @@ export interface LimitSettings {
   maxSameAddressProducersPerTopic: number;
   /** Maximum number of consumers that clients with the same address can have on a topic. Default: 0, no limit. */
   maxSameAddressConsumersPerTopic: number;
+  /** With `pulsarVersion`, the maximum number of characters in the properties of a consumer. Default: 1024. */
+  maxConsumerMetadataSize: number;
+  /**
+   * With `pulsarVersion`, the maximum size of the headers in which the REST API returns the key and properties of a
+   * message, in bytes. Default: 8192.
+   */
+  httpMaxResponseHeaderSize: number;
   /** Maximum number of tenants. Default: 0, no limit. */
   maxTenants: number;
   /** Maximum number of namespaces per tenant. As in Pulsar, one more is accepted. Default: 0, no limit. */
@@ -69,6 +76,8 @@ export const LIMIT_SETTINGS: SettingTable<LimitSettings> = {
   dispatchThrottlingOnNonBacklogConsumerEnabled: [flag, true],
   maxSameAddressProducersPerTopic: [count, 0],
   maxSameAddressConsumersPerTopic: [count, 0],
+  maxConsumerMetadataSize: [count, 1024],
+  httpMaxResponseHeaderSize: [count, 8192],
   maxTenants: [count, 0],
   maxNamespacesPerTenant: [count, 0],
   subscriptionTypesEnabled: [{ kind: "list", of: SUBSCRIPTION_TYPES }, SUBSCRIPTION_TYPES],

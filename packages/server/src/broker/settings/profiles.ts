@@ -82,6 +82,8 @@ export interface Profile {
   readonly deduplicatesEachChunk: boolean;
   /** Whether the REST API deletes the schema with its topic only if the request has `deleteSchema=true`. */
   readonly keepsSchemaOfDeletedTopic: boolean;
+  /** Whether `maxConsumerMetadataSize` and `httpMaxResponseHeaderSize` apply. */
+  readonly limitsProperties: boolean;
 }
 
 const NAMESPACE = "/admin/v2/namespaces/:tenant/:namespace";
@@ -132,6 +134,7 @@ const OWN: Profile = {
   keepsChunksTogether: true,
   deduplicatesEachChunk: false,
   keepsSchemaOfDeletedTopic: false,
+  limitsProperties: false,
 };
 
 /** What all versions have in common. */
@@ -162,6 +165,7 @@ const PULSAR: Profile = {
   movesUnreplicatedSubscriptions: true,
   redirectsToOwner: true,
   checksWebSocketQuery: true,
+  limitsProperties: true,
 };
 
 const V5_0: Profile = {

@@ -13,6 +13,8 @@ import {
 import { topicResource } from "../../auth/authorizer.ts";
 import { BrokerError } from "../../broker-error.ts";
 import { whyForbiddenSubscription } from "../../resources/subscription-name.ts";
+import type { BrokerSettings } from "../../settings/broker-settings.ts";
+import { profileOf } from "../../settings/profiles.ts";
 import { PersistentTopic } from "../../topic/persistent-topic.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
 import type { ConnectedConsumer } from "../connected-consumer.ts";
@@ -55,6 +57,15 @@ function checkCompacted(topic: TopicName, type: CommandSubscribeSubType): void {
   throw new BrokerError(ServerError.NotAllowedError, reason);
 }
 
+/** Pulsar counts characters, although its error names bytes. It has no such limit for producers. */
+function checkProperties({ metadata = [] }: CommandSubscribe, settings: BrokerSettings): void {
+  if (!profileOf(settings).limitsProperties) return;
+  const { maxConsumerMetadataSize } = settings;
+  const size = metadata.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
+  if (size <= maxConsumerMetadataSize) return;
+  throw new BrokerError(ServerError.MetadataError, `metadata has a max size of ${maxConsumerMetadataSize} bytes`);
+}
+
 async function attach(connection: BrokerConnection, command: CommandSubscribe): Promise<ConnectedConsumer> {
   const name = topicArgument(command.topic);
   const subscription = subscriptionArgument(command.subscription);
@@ -62,6 +73,7 @@ async function attach(connection: BrokerConnection, command: CommandSubscribe): 
   if (command.readCompacted === true) checkCompacted(name, command.subType);
   const pending = connection.authorized("CONSUME", { ...topicResource(name), subscription });
   if (pending !== undefined) await pending;
+  checkProperties(command, connection.broker.settings);
   const topic = await connection.broker.topics.load(name, (command.forceTopicCreation ?? true) ? "by-policy" : "never");
   const forbidden = whyForbiddenSubscription(subscription, connection.broker.settings);
   if (forbidden !== undefined && !topic.stats().subscriptions.has(subscription)) {
