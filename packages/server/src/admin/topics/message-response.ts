@@ -112,11 +112,12 @@ export async function messageResponse(call: AdminCall, visible: VisibleLog, entr
 
 /** Throws an error with status 500 if the chosen version of Pulsar could not send these headers. */
 function checkHeaderSize({ settings }: AdminContext, headers: readonly (readonly [string, string])[]): void {
-  const { limitsProperties, release } = profileOf(settings);
+  const { limitsProperties, responseHeaderBytesMin, release } = profileOf(settings);
   if (!limitsProperties) return;
   const bytes = headers.reduce((sum, [name, value]) => sum + `${name}: ${value}\r\n`.length, JETTY_HEADER_BYTES);
-  if (bytes <= settings.httpMaxResponseHeaderSize) return;
-  const limit = `Pulsar ${release} returns the key and properties of a message in at most ${settings.httpMaxResponseHeaderSize} bytes`;
+  const bytesMax = Math.max(settings.httpMaxResponseHeaderSize, responseHeaderBytesMin);
+  if (bytes <= bytesMax) return;
+  const limit = `Pulsar ${release} returns the key and properties of a message in at most ${bytesMax} bytes`;
   throw new AdminError(500, `Response header too large: ${limit}. Use a reader for this message`);
 }
 

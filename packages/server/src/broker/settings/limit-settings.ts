@@ -42,7 +42,7 @@ export interface LimitSettings {
   maxConsumerMetadataSize: number;
   /**
    * With `pulsarVersion`, the maximum size of the headers in which the REST API returns the key and properties of a
-   * message, in bytes. Default: 8192.
+   * message, in bytes. Versions from 4.2 on allow at least 16,384. Default: 8192.
    */
   httpMaxResponseHeaderSize: number;
   /** Maximum number of tenants. Default: 0, no limit. */

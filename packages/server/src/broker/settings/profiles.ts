@@ -84,6 +84,8 @@ export interface Profile {
   readonly keepsSchemaOfDeletedTopic: boolean;
   /** Whether `maxConsumerMetadataSize` and `httpMaxResponseHeaderSize` apply. */
   readonly limitsProperties: boolean;
+  /** The size to which the headers of a response can grow even if `httpMaxResponseHeaderSize` is lower. */
+  readonly responseHeaderBytesMin: number;
 }
 
 const NAMESPACE = "/admin/v2/namespaces/:tenant/:namespace";
@@ -135,6 +137,7 @@ const OWN: Profile = {
   deduplicatesEachChunk: false,
   keepsSchemaOfDeletedTopic: false,
   limitsProperties: false,
+  responseHeaderBytesMin: 0,
 };
 
 /** What all versions have in common. */
@@ -166,6 +169,7 @@ const PULSAR: Profile = {
   redirectsToOwner: true,
   checksWebSocketQuery: true,
   limitsProperties: true,
+  responseHeaderBytesMin: 16_384,
 };
 
 const V5_0: Profile = {
@@ -222,6 +226,7 @@ const V4_0: Profile = {
   ],
   trimsTokens: true,
   avroRules: { defaultsToFirstBranch: true, allowsAnyNamespace: true },
+  responseHeaderBytesMin: 0,
 };
 
 /** What 3.0 and 3.2 have in common. The last releases of 3.0 have some things that 3.2 lacks. */
