@@ -123,10 +123,12 @@ export function drawClientPlan(random: Random): ClientPlan {
   if (roles.some(({ role }) => role === "leader")) faults.push("topicUnloaded");
   const partitions = pick(random, [0, 0, 1, 2, 3]) || Number(faults.includes("topicGrown"));
   const fences = roles.some((one) => one.role === "leader" && one.accessMode === "ExclusiveWithFencing");
+  // Pulsar 2.10 spreads the chunks of a message over the consumers of a Shared subscription.
+  const sharesChunks = packing === "chunks" && roles.some((one) => one.role === "consumer" && one.type === "Shared");
+  const oldest = fences || sharesChunks ? "3.0" : "2.10";
   const needsCredentials = faults.includes("keysRotated") || faults.includes("issuerDown");
   return {
-    pulsarVersion:
-      random.float() < 0.35 ? pick(random, [fences ? "3.0" : "2.10", "3.0", "4.0", "4.2"] as const) : "none",
+    pulsarVersion: random.float() < 0.35 ? pick(random, [oldest, "3.0", "4.0", "4.2"] as const) : "none",
     clusters: faults.includes("clusterSwitched") ? ["east", "west"] : ["east"],
     brokers: faults.includes("topicMoved") ? 2 : 1,
     failover: faults.includes("clusterSwitched") && random.float() < 0.25 ? "automatic" : "manual",

@@ -324,7 +324,12 @@ function withTrouble(base: WorkerPlan, random: Random): WorkerPlan {
 function drawVersion(random: Random, { type, packing }: Choices): WorkerPlan["pulsarVersion"] {
   if (random.float() >= VERSION_SHARE) return undefined;
   // Before 4.0, a Key_Shared consumer that joins can wait forever for the later chunks of a message.
-  return pick(random, type === "Key_Shared" && packing === "chunks" ? VERSIONS.filter((one) => one >= "4") : VERSIONS);
+  const version = pick(
+    random,
+    type === "Key_Shared" && packing === "chunks" ? VERSIONS.filter((one) => one >= "4") : VERSIONS,
+  );
+  // Pulsar 2.10 supports chunks neither with deduplication nor on Shared subscriptions.
+  return version === "2.10" && packing === "chunks" ? "3.0" : version;
 }
 
 /** Returns a plan whose application is written the short way, which leaves acknowledgements and transactions to the client. */
