@@ -86,6 +86,8 @@ export interface Profile {
   readonly limitsProperties: boolean;
   /** The size to which the headers of a response can grow even if `httpMaxResponseHeaderSize` is lower. */
   readonly responseHeaderBytesMin: number;
+  /** Whether an automatically created topic whose name ends with `-DLQ` or `-RETRY` can be partitioned. */
+  readonly partitionsLetterTopics: boolean;
 }
 
 const NAMESPACE = "/admin/v2/namespaces/:tenant/:namespace";
@@ -138,6 +140,7 @@ const OWN: Profile = {
   keepsSchemaOfDeletedTopic: false,
   limitsProperties: false,
   responseHeaderBytesMin: 0,
+  partitionsLetterTopics: true,
 };
 
 /** What all versions have in common. */
@@ -170,6 +173,7 @@ const PULSAR: Profile = {
   checksWebSocketQuery: true,
   limitsProperties: true,
   responseHeaderBytesMin: 16_384,
+  partitionsLetterTopics: false,
 };
 
 const V5_0: Profile = {
@@ -252,6 +256,7 @@ const V3_2: Profile = {
   features: { supportsTopicWatchers: true },
   missingRoutes: [...V3.missingRoutes, `${NAMESPACE}/allowedClusters`],
   ringPoints: "name, separator and point",
+  partitionsLetterTopics: true,
 };
 
 const V3_0: Profile = {
@@ -315,6 +320,7 @@ const V2_10: Profile = {
   keepsChunksTogether: false,
   deduplicatesEachChunk: true,
   keepsSchemaOfDeletedTopic: true,
+  partitionsLetterTopics: true,
 };
 
 const PROFILES: Readonly<Record<PulsarVersion, Profile>> = {

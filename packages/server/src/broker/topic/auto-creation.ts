@@ -1,11 +1,12 @@
 import { ServerError, type TopicName } from "@pulsewire/protocol";
 import { BrokerError } from "../broker-error.ts";
 import { ResourceError } from "../resources/resource-error.ts";
+import { profileOf } from "../settings/profiles.ts";
 import type { TopicContext } from "./topic-context.ts";
 import { requireRoomForTopics } from "./topic-count.ts";
 import type { Topics } from "./topics.ts";
 
-export interface AutoCreationContext extends Pick<TopicContext, "resources" | "policiesOf"> {
+export interface AutoCreationContext extends Pick<TopicContext, "resources" | "policiesOf" | "settings"> {
   readonly topics: Topics;
 }
 
@@ -27,6 +28,7 @@ export async function autoCreatedPartitions(context: AutoCreationContext, topic:
   const { autoTopicCreation, maxTopicsPerNamespace } = await context.policiesOf(topic);
   const { allowAutoTopicCreation, topicType, defaultNumPartitions } = autoTopicCreation;
   if (!allowAutoTopicCreation || topicType === "non-partitioned") return 0;
+  if (/-(DLQ|RETRY)$/.test(topic.localName) && !profileOf(context.settings).partitionsLetterTopics) return 0;
   // A regular topic must not be created beside a scalable one.
   if ((await scalableTopics.get(topic)) !== undefined) return 0;
   await requireRoomForTopics(context.resources, topic.namespace, defaultNumPartitions, maxTopicsPerNamespace);
