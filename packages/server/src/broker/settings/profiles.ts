@@ -88,6 +88,8 @@ export interface Profile {
   readonly responseHeaderBytesMin: number;
   /** Whether an automatically created topic whose name ends with `-DLQ` or `-RETRY` can be partitioned. */
   readonly partitionsLetterTopics: boolean;
+  /** Whether a client can create a topic such as `t-partition-3` although `t` is not a partitioned topic. */
+  readonly createsLonePartitions: boolean;
 }
 
 const NAMESPACE = "/admin/v2/namespaces/:tenant/:namespace";
@@ -141,6 +143,7 @@ const OWN: Profile = {
   limitsProperties: false,
   responseHeaderBytesMin: 0,
   partitionsLetterTopics: true,
+  createsLonePartitions: false,
 };
 
 /** What all versions have in common. */
@@ -231,6 +234,7 @@ const V4_0: Profile = {
   trimsTokens: true,
   avroRules: { defaultsToFirstBranch: true, allowsAnyNamespace: true },
   responseHeaderBytesMin: 0,
+  createsLonePartitions: true,
 };
 
 /** What 3.0 and 3.2 have in common. The last releases of 3.0 have some things that 3.2 lacks. */

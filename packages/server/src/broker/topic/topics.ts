@@ -4,6 +4,7 @@ import { BrokerError } from "../broker-error.ts";
 import type { EffectivePolicies } from "../policies/effective-policies.ts";
 import { managedLedgerName } from "../resources/names.ts";
 import type { DeletionOptions } from "../resources/resources.ts";
+import { profileOf } from "../settings/profiles.ts";
 import { TurnGate } from "../turns/turn-gate.ts";
 import type { ClientObserver } from "./client-observer.ts";
 import { ForeignNamespaceError, isForeign } from "./foreign-namespace.ts";
@@ -307,7 +308,7 @@ export class Topics {
   }
 
   async #checkMayCreate(name: TopicName, creation: TopicCreation, policies: EffectivePolicies): Promise<void> {
-    const { resources } = this.#options.context;
+    const { resources, settings } = this.#options.context;
     const { partitionedTopics, scalableTopics } = resources;
     if (name.domain === "segment") {
       if (creation === "always" || (await scalableTopics.hasActive(name))) return;
@@ -329,7 +330,9 @@ export class Topics {
     if (name.partitionIndex >= 0) {
       if (name.partitionIndex < partitions) return;
       if (partitions > 0) throw notFound(`Topic not found ${name}`);
-      throw notAllowed(`Partition metadata not found for the partitioned topic: ${name}`);
+      if (creation !== "by-policy" || !profileOf(settings).createsLonePartitions) {
+        throw notAllowed(`Partition metadata not found for the partitioned topic: ${name}`);
+      }
     }
     if (partitions > 0) throw notAllowed(`Found partitioned metadata for non-partitioned topic: ${name}`);
     const { allowAutoTopicCreation } = policies.autoTopicCreation;
