@@ -5,6 +5,7 @@ import { urlsFor } from "../addresses/listener-urls.ts";
 import { BrokerError } from "../broker-error.ts";
 import { ownerOf, type Peer } from "../ownership/owner-of.ts";
 import { type ScalableTopic, scalableNotFound } from "../resources/scalable-topics.ts";
+import { profileOf } from "../settings/profiles.ts";
 import { type AutoCreationContext, autoCreatedPartitions } from "../topic/auto-creation.ts";
 import { layoutDag } from "./layout-dag.ts";
 import { RegularLayout, ScalableLayout, type WatchedLayout } from "./watched-layout.ts";
@@ -78,7 +79,7 @@ export class TopicLayouts {
     if (stored !== undefined) return this.#shared(request, new ScalableLayout(await this.#dag(request, stored)));
     if (isScalable) throw scalableNotFound(topic);
     const partitions = await (mayCreate ? autoCreatedPartitions(broker, topic) : partitionedTopics.partitions(topic));
-    return new RegularLayout(topic, partitions, broker.clock.now());
+    return new RegularLayout(topic, partitions, broker.clock.now(), profileOf(broker.settings).announcesPartitions);
   }
 
   /** Resolves when the clients of this broker that watch a topic know its current layout. */

@@ -15,11 +15,13 @@ export class RegularLayout implements WatchedLayout {
   readonly #topic: TopicName;
   readonly #partitions: number;
   readonly #nowMs: number;
+  readonly #announcesPartitions: boolean;
 
-  constructor(topic: TopicName, partitions: number, nowMs: number) {
+  constructor(topic: TopicName, partitions: number, nowMs: number, announcesPartitions = true) {
     this.#topic = topic;
     this.#partitions = partitions;
     this.#nowMs = nowMs;
+    this.#announcesPartitions = announcesPartitions;
   }
 
   get bytes(): number {
@@ -28,7 +30,7 @@ export class RegularLayout implements WatchedLayout {
 
   /** The client keeps the partitions of a deleted topic, and can create it again. It also keeps the segments. */
   follows(earlier: WatchedLayout): boolean {
-    return earlier instanceof RegularLayout && this.#partitions > earlier.#partitions;
+    return this.#announcesPartitions && earlier instanceof RegularLayout && this.#partitions > earlier.#partitions;
   }
 
   dag(): ScalableTopicDAG {

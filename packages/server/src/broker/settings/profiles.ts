@@ -90,6 +90,8 @@ export interface Profile {
   readonly partitionsLetterTopics: boolean;
   /** Whether a client can create a topic such as `t-partition-3` although `t` is not a partitioned topic. */
   readonly createsLonePartitions: boolean;
+  /** Whether a client of Pulsar 5 that watches a regular topic is notified of new partitions. */
+  readonly announcesPartitions: boolean;
 }
 
 const NAMESPACE = "/admin/v2/namespaces/:tenant/:namespace";
@@ -144,6 +146,7 @@ const OWN: Profile = {
   responseHeaderBytesMin: 0,
   partitionsLetterTopics: true,
   createsLonePartitions: false,
+  announcesPartitions: true,
 };
 
 /** What all versions have in common. */
@@ -177,6 +180,7 @@ const PULSAR: Profile = {
   limitsProperties: true,
   responseHeaderBytesMin: 16_384,
   partitionsLetterTopics: false,
+  announcesPartitions: false,
 };
 
 const V5_0: Profile = {
