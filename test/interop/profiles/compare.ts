@@ -11,6 +11,7 @@ import { testClient } from "../client/cases.ts";
 import { type ServerAddress, startOurServer } from "../process.ts";
 import type { Version } from "../real-broker.ts";
 import { startVersion } from "../versions/start-version.ts";
+import { APPLICATION_OBSERVATIONS } from "./application-observations.ts";
 import { BATCH_OBSERVATIONS } from "./batch-observations.ts";
 import { factsOf } from "./facts.ts";
 import { OBSERVATIONS, Subject } from "./observations.ts";
@@ -69,7 +70,7 @@ export function compareProfile(version: Version): void {
     expect.soft(wrong).toEqual([]);
   });
 
-  compareObservations(OBSERVATIONS, ours, real);
+  compareObservations({ ...OBSERVATIONS, ...APPLICATION_OBSERVATIONS }, ours, real);
 }
 
 /** Declares the tests that compare a profile with the real broker of its version, both with transactions. */

@@ -10,7 +10,7 @@ import { arrival, entryIds, type OBSERVATIONS, type Subject } from "./observatio
 /** The time after which an observation concludes that something does not happen, in ms. */
 const QUIET_MS = 5000;
 
-function happens(condition: () => boolean | Promise<boolean>, withinMs = QUIET_MS): Promise<boolean> {
+export function happens(condition: () => boolean | Promise<boolean>, withinMs = QUIET_MS): Promise<boolean> {
   return until("the event", withinMs, condition).then(
     () => true,
     () => false,
@@ -18,7 +18,11 @@ function happens(condition: () => boolean | Promise<boolean>, withinMs = QUIET_M
 }
 
 /** Creates a tenant and a namespace that only this observation uses. `other` is a second cluster of the tenant. */
-async function ownNamespace(subject: Subject, other?: { serviceUrl: string; adminUrl: string }) {
+export async function ownNamespace(
+  subject: Subject,
+  other?: { serviceUrl: string; adminUrl: string },
+  policies: object = {},
+) {
   const { name } = subject;
   if (other !== undefined) {
     const urls = { serviceUrl: other.adminUrl, brokerServiceUrl: other.serviceUrl };
@@ -27,7 +31,7 @@ async function ownNamespace(subject: Subject, other?: { serviceUrl: string; admi
   const path = `/admin/v2/namespaces/${name}/ns`;
   const allowedClusters = other === undefined ? ["standalone"] : ["standalone", name];
   await subject.change("PUT", `/admin/v2/tenants/${name}`, { allowedClusters });
-  await subject.change("PUT", path, { replication_clusters: ["standalone"] });
+  await subject.change("PUT", path, { replication_clusters: ["standalone"], ...policies });
   const topics = async (list = ""): Promise<string[]> => {
     const names: string[] = await (await subject.request("GET", `/admin/v2/persistent/${name}/ns${list}`)).json();
     return names.filter((topic) => !topic.includes("__")).sort();
