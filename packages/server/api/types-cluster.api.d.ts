@@ -505,6 +505,8 @@ interface LimitSettings {
     dispatchThrottlingOnNonBacklogConsumerEnabled: boolean;
     maxSameAddressProducersPerTopic: number;
     maxSameAddressConsumersPerTopic: number;
+    maxConsumerMetadataSize: number;
+    httpMaxResponseHeaderSize: number;
     maxTenants: number;
     maxNamespacesPerTenant: number;
     subscriptionTypesEnabled: readonly SubscriptionTypeName[];
