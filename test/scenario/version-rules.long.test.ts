@@ -53,6 +53,14 @@ describe.each(["none", "2.10", "4.0", "5.0"] as const)("with pulsarVersion %s", 
     expect(await succeeds(t.client.createProducer({ topic: "u-partition-3" }))).toBe(isOld);
   });
 
+  it.runIf(isOld)("keeps a lone partition when a topic with fewer partitions is deleted", async () => {
+    await using t = await start();
+    await (await t.client.createProducer({ topic: "t-partition-3" })).close();
+    await t.admin.topics.createPartitioned(TOPIC, 2);
+    await t.admin.request("DELETE", `${TOPIC_PATH}/partitions`);
+    expect(await succeeds(t.admin.topics.stats("t-partition-3"))).toBe(true);
+  });
+
   it("spreads chunks over Shared consumers only as 2.10", async () => {
     await using t = await start();
     expect(await chunkReceivers(t)).toEqual(isPulsar2 ? [1, 2] : [1, 1]);

@@ -91,7 +91,11 @@ async function deletePartitions(context: AdminContext, name: TopicName, force: b
   const stored = name.persistent
     ? (await context.resources.topics.list(name.namespace)).map((topic) => TopicName.parse(topic))
     : context.nonPersistentTopics(name.namespace).map((topic) => topic.name);
-  const partitions = stored.filter((t) => t.partitionIndex >= 0 && t.partitionedTopicName === name.toString());
+  // A topic with a higher index was created on its own, which older versions of Pulsar allow.
+  const count = await context.resources.partitionedTopics.storedPartitions(name);
+  const partitions = stored.filter(
+    (t) => t.partitionIndex >= 0 && t.partitionIndex < count && t.partitionedTopicName === name.toString(),
+  );
   await inTurns(context.clock, partitions, async (partition) => {
     const topic = name.persistent ? await context.topic(partition, false) : context.nonPersistentTopic(partition);
     if (topic !== undefined) await deleteLoaded(context, topic, force);

@@ -45,6 +45,11 @@ export class PartitionedTopics {
     throw new ResourceError("Invalid", `${topic} has ${partitions} partitions, and the maximum is ${max}. ${advice}`);
   }
 
+  /** Returns the number of partitions even if it exceeds `max`. */
+  async storedPartitions(topic: TopicName): Promise<number> {
+    return (await this.#json.get(paths.partitionedTopic(topic)))?.partitions ?? 0;
+  }
+
   exists(topic: TopicName): Promise<boolean> {
     return this.#json.exists(paths.partitionedTopic(topic));
   }
