@@ -7,7 +7,7 @@ const MARK = "pulsewire1";
 export const OFFERED_TOPICS_MAX = 16;
 /** Maximum length of a name in an offer. */
 export const OFFERED_NAME_LENGTH_MAX = 255;
-const OFFER_BYTES_MAX = 64 * 1024;
+const OFFER_BYTES_MAX = 65_536;
 const IDS_PER_TOPIC = 100;
 const LOOKUPS_MAX = 32;
 /** A client that has made an offer with topics numbers its own requests from here. */

@@ -9,14 +9,15 @@ const SHORT_READ = 48;
 const SHORT_WRITE = 63;
 /** Length up to which a loop copies bytes faster than a view of them is made. */
 const SHORT_COPY = 64;
-const KEPT_BYTES_MAX = 64 * 1024;
+const KEPT_BYTES_MAX = 65_536;
 
-const strictUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
-const utf8 = new TextEncoder();
+const strictUtf8 = /* @__PURE__ */ new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
+const utf8 = /* @__PURE__ */ new TextEncoder();
 
 /** Eight bytes through which numbers change their type. They hold nothing between calls. */
-const word = new DataView(new ArrayBuffer(8));
-const wordBytes = new Uint8Array(word.buffer);
+const wordBuffer = /* @__PURE__ */ new ArrayBuffer(8);
+const word = /* @__PURE__ */ new DataView(wordBuffer);
+const wordBytes = /* @__PURE__ */ new Uint8Array(wordBuffer);
 
 /** Reads one payload. All methods throw a `FoundMisfit` for invalid bytes. */
 export class Input {

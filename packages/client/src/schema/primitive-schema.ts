@@ -2,7 +2,7 @@ import { describe } from "../options/check-options.ts";
 import type { Schema } from "./schema.ts";
 import type { SchemaTypeName } from "./schema-info.ts";
 
-const NOTHING = new Uint8Array(0);
+const NOTHING = /* @__PURE__ */ new Uint8Array(0);
 
 interface ByteForm<T> {
   encode(value: T): Uint8Array;

@@ -4,8 +4,8 @@ import { describe } from "../options/check-options.ts";
 import { fixedSize, primitive, rangedNumber } from "./primitive-schema.ts";
 import type { Schema } from "./schema.ts";
 
-const utf8 = new TextEncoder();
-const strictUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
+const utf8 = /* @__PURE__ */ new TextEncoder();
+const strictUtf8 = /* @__PURE__ */ new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /** Sends bytes unchanged and registers no schema. This is the default of producers and consumers. */
 export function bytesSchema(): Schema<Uint8Array> {
