@@ -18,7 +18,22 @@ const JSON_PROGRAM = `require("@pulsewire/server").startCluster().then((cluster)
   });
 });`;
 
+const IMPORT_PROGRAM = `const { prototype } = require("node:module");
+const original = prototype.require;
+const names = [];
+prototype.require = function (name) {
+  names.push(name);
+  return original.call(this, name);
+};
+new (require("@pulsewire/client").PulsarClient)({ serviceUrl: "pulsar://127.0.0.1:1" });
+console.log(JSON.stringify(names));`;
+
 export function testLazyLoading(): void {
+  it("a new client loads none of Node's larger modules", async () => {
+    const names: string[] = JSON.parse(await outputOf(process.execPath, ["-e", IMPORT_PROGRAM], project));
+    expect(names.filter((name) => /^node:(net|crypto|dns|https?|tls|zlib)$/.test(name))).toEqual(["node:net"]);
+  });
+
   it("the JSON WebSocket API does not need the client's package", async () => {
     expect(JSON.parse(await outputOf(process.execPath, ["-e", JSON_PROGRAM], project))).toEqual(["ok", []]);
   });
