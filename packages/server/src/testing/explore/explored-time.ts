@@ -63,7 +63,7 @@ export class ExploredTime extends ClusterTime {
         let pending = await work.finished(timeoutMs);
         if (pending.length === 0) pending = await super.settle(timeoutMs);
         if (pending.length > 0) return pending;
-      } while (clock.isExpecting || work.isBusy || (await this.passBackoff(endMs)) || work.resumptions > resumptions);
+      } while (clock.isExpecting || work.isBusy || (await this.#awaitBackoff(endMs)) || work.resumptions > resumptions);
       onCaughtUp("settle");
       return [];
     });
@@ -96,7 +96,7 @@ export class ExploredTime extends ClusterTime {
   async catchUp(): Promise<void> {
     const endMs = this.clock.monotonicMs() + BACKOFFS_MS;
     do await this.#recovered();
-    while (await this.passBackoff(endMs));
+    while (await this.#awaitBackoff(endMs));
   }
 
   /**
@@ -109,6 +109,13 @@ export class ExploredTime extends ClusterTime {
     if (dueMs === undefined) return false;
     await this.#move(Math.max(1, dueMs));
     return true;
+  }
+
+  /** Passes a backoff that has an end. On a busy machine, that can take longer than `timeoutMs` without any traffic. */
+  async #awaitBackoff(endMs: number): Promise<boolean> {
+    const hasMoved = await this.passBackoff(endMs);
+    if (hasMoved) this.#options.clock.noteProgress();
+    return hasMoved;
   }
 
   async #move(ms: number): Promise<void> {
