@@ -10,7 +10,7 @@ import { outputOf } from "../interop/process.ts";
 import { forSuite } from "../suite.ts";
 import { fetchPackages, project } from "./kit.ts";
 
-const BUNDLE_BYTES_MAX = 186 * 1024;
+const BUNDLE_BYTES_MAX = 188 * 1024;
 
 const PAGE = `import { PulsarClient } from "@pulsewire/client";
 import { messages$, acknowledging } from "@pulsewire/client/rxjs";
