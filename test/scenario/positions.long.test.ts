@@ -311,3 +311,25 @@ it("keeps a gap in its position until it has reported it", async () => {
   await reader.hasMessageAvailable();
   expect(await read(t.client, { startPosition: reader.position })).toEqual(["removed", "b"]);
 });
+
+it("tells clusters apart by the last chunk of a position whose first chunk is gone", async () => {
+  const settings = { managedLedgerMaxEntriesPerLedger: 2, managedLedgerMinLedgerRolloverTimeMinutes: 0 };
+  await using east = await startTestCluster({ settings });
+  await using west = await startTestCluster({ settings });
+  for (const t of [east, west]) await t.admin.subscriptions.create(topic, "s");
+  const chunks = { chunkingEnabled: true, batchingEnabled: false, chunkMaxMessageSize: 1000 };
+  const producer = await east.client.createProducer({ topic, ...chunks });
+  for (const text of ["a", "b".repeat(1500), "c"]) await producer.send(text);
+  await send(west.client, "wxyz");
+  const reader = await east.client.createReader({ topic, startMessageId: earliest });
+  await reader.readNext();
+  await reader.readNext();
+  const startPosition = reader.position;
+  await reader.close();
+  for (const t of [east, west]) {
+    await t.admin.subscriptions.skip(topic, "s", 3);
+    await expect.poll(async () => (await t.admin.topics.internalStats(topic)).numberOfEntries).toBe(2);
+  }
+  expect(await read(west.client, { startPosition })).toEqual(["replaced", "y", "z"]);
+  expect(await read(east.client, { startPosition })).toEqual(["removed", "c"]);
+});

@@ -5,6 +5,7 @@ import { ConnectionError, connectionLost } from "../../../errors/errors.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { type Gap, gapOf } from "../../options/gap.ts";
 import type { ReceivedEntry } from "../entries/entry-reader.ts";
+import { compareEntries } from "../entries/places.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 import { JumpWatch, type JumpWatchParts } from "./jump-watch.ts";
 import {
@@ -214,7 +215,7 @@ export class GapWatch {
     // A consumer can share its subscription, so its acknowledgements have to wait for the result.
     if (options.isReader) begin();
     const received = options.isReader ? await this.#receiveWitness(witness, first) : undefined;
-    const finding = received ?? (await unlessRefused(this.#scope, findWitness(this.#scope, connection, witness)));
+    const finding = received ?? (await unlessRefused(this.#scope, this.#find(connection, start, witness)));
     wire.throwIfClosedMeanwhile(connection);
     if (jumps?.isEnded) throw connectionLost(`${topic}: the consumer has moved`);
     if (finding?.kind === "replaced") {
@@ -231,6 +232,17 @@ export class GapWatch {
       if (!wasEmpty && !isAfterEntry(start, finding.end)) this.#report("removed");
     }
     if (!options.isReader) begin();
+  }
+
+  /** Also checks the last chunk if the first one is gone, because the reader skips all entries up to it. */
+  async #find(connection: Connection, start: StartPosition, witness: Witness): Promise<Finding> {
+    const finding = await findWitness(this.#scope, connection, witness);
+    if (finding.kind !== "gone" || start.kind !== "id") return finding;
+    const { ledgerId, entryId, chunks: [first] = [] } = start.id;
+    const isOfChunk = first !== undefined && witness.fingerprint !== undefined && compareEntries(first, witness) === 0;
+    if (!isOfChunk || ledgerId < finding.head.ledgerId) return finding;
+    const ofLast = await findWitness(this.#scope, connection, { ...witness, ledgerId, entryId });
+    return ofLast.kind === "replaced" ? ofLast : finding;
   }
 
   /** Checks the witness with the reader's own subscription. Resolves with `undefined` if that is not enough. */
