@@ -15,6 +15,8 @@ export async function openControl(
   network: Network,
   resources: readonly Disposable[] = [],
 ): Promise<void> {
+  // `settle` needs this with and without a port.
+  time.backlogEntries = () => backlogOf(cluster);
   // Load the module on demand, because most clusters are not controlled over HTTP.
   const open = async (): Promise<ControlServer> => {
     const { ControlServer } = await import("./control-server.ts");
@@ -31,6 +33,11 @@ export async function openControl(
     await cluster.close();
     throw error;
   }
+}
+
+function backlogOf({ admin }: RunningCluster): number {
+  const subscriptions = [...admin.loadedLedgers()].flatMap((topic) => [...topic.subscriptions.values()]);
+  return subscriptions.reduce((sum, { cursor }) => sum + cursor.backlogEntries, 0);
 }
 
 /** Opens the control server when the web console needs it, so that the cluster starts as quickly as without it. */

@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { type Consumer, type Message, MessageId, PulsarClient, SchemaError, stringSchema } from "@pulsewire/client";
 import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
+import { startCluster } from "../start/start-cluster.ts";
 import { platformRuntime } from "./platform.ts";
 import { startTestCluster } from "./start-test-cluster.ts";
 import type { TestCluster } from "./test-cluster.ts";
@@ -256,5 +257,18 @@ it("moves virtual time for as long as the backlog shrinks", async () => {
   const producer = await t.client.createProducer({ topic: "a", batchingEnabled: false });
   await Promise.all(Array.from({ length: 80 }, () => producer.send("x")));
   await t.settle();
+  expect(handled).toBe(80);
+});
+
+it("moves virtual time for as long as the backlog shrinks, also through the control port", async () => {
+  const settings = { maxUnackedMessagesPerConsumer: 2 };
+  await using cluster = await startCluster({ controlPort: 0, settings });
+  await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+  let handled = 0;
+  void (await client.subscribe({ topic: "a", subscription: "s", type: "Shared" })).run(() => void handled++);
+  const producer = await client.createProducer({ topic: "a", batchingEnabled: false });
+  await Promise.all(Array.from({ length: 80 }, () => producer.send("x")));
+  const request = new Request(`${cluster.controlUrl}/settle`, { method: "POST" });
+  expect((await platformRuntime().network.fetch(request)).status).toBe(204);
   expect(handled).toBe(80);
 });

@@ -334,7 +334,6 @@ export async function openTestCluster(
       pitfalls: options.pitfalls ?? true,
       runtime: time.runtime,
     });
-    time.backlogEntries = () => backlogOf(cluster);
     await openControl(cluster, time, platform.network);
     // Keep the process alive while a test waits for the cluster. Without open ports, nothing else does.
     const alive = platform.clock.setTicker(60_000, () => undefined, { keepAlive: true });
@@ -354,9 +353,4 @@ export function urlsOf(cluster: Cluster): (string | undefined)[] {
 function oneOf(option: string, value: unknown, allowed: readonly string[]): void {
   if (typeof value === "string" && allowed.includes(value)) return;
   throw new TypeError(`${option} must be ${allowed.join(" or ")}, not ${JSON.stringify(value)}`);
-}
-
-function backlogOf({ admin }: RunningCluster): number {
-  const subscriptions = [...admin.loadedLedgers()].flatMap((topic) => [...topic.subscriptions.values()]);
-  return subscriptions.reduce((sum, { cursor }) => sum + cursor.backlogEntries, 0);
 }

@@ -2,8 +2,8 @@ import type { UnsettledMessage } from "@pulsewire/runtime";
 import { type AckPlace, compareEntries } from "../partition/entries/places.ts";
 
 /**
- * Tells a test cluster which unsettled messages the application has forgotten. That shows only if it has acknowledged each
- * other message before it turned to the next. One that has collected messages before may be doing so again.
+ * Tells a test cluster which unsettled messages the application has forgotten. That is known only if the application
+ * acknowledges messages as it gets them. An application that has collected messages before may be doing so again.
  */
 export class UnsettledReport {
   /** Returns whether the application waits for its next message. */

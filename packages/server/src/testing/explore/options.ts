@@ -22,7 +22,7 @@ export interface ExploreOptions {
    * that the application does not acknowledge. Default: 3,000.
    */
   timeoutMs?: number;
-  /** Ends the search after the current run. Pass that of the test, or a search outlives a test that times out. Default: none. */
+  /** Ends the search after the current run. Without it, a search continues after its test has timed out. Default: none. */
   signal?: AbortSignal;
   /** Options of each run's cluster. Its clock is always virtual, and it keeps its data in memory. */
   cluster?: Omit<TestClusterOptions, "clock" | "dataDir" | "controlPort">;
