@@ -11,6 +11,7 @@ export {
   restoredLedgers,
   type StorageImage,
 } from "./bookie/memory/storage-image.ts";
+export { replaceFile } from "./bookie/replace-file.ts";
 export { StorageError, type StorageErrorCode } from "./bookie/storage-error.ts";
 export {
   BOOKIE_SETTINGS,
@@ -41,7 +42,6 @@ export { AutoRecovery } from "./recovery/auto-recovery.ts";
 export { Decommissioner } from "./recovery/decommission.ts";
 export { bookiesOf } from "./recovery/ledger-bookies.ts";
 export { ledgersLostBy, markLost } from "./recovery/lost-ledgers.ts";
-
 export {
   AUTO_RECOVERY_SETTINGS,
   type AutoRecoverySettings,

@@ -1,5 +1,6 @@
 import { crc32c } from "@pulsewire/protocol";
 import type { Clock, Disk, DiskFile, Timer } from "@pulsewire/runtime";
+import { replaceFile } from "../../bookkeeper/index.ts";
 
 /** A position in an append-only store. Positions are ordered by the first number, then by the second. */
 export type Place = readonly [number, number];
@@ -60,16 +61,7 @@ export class EndMark {
     const { disk, path } = this.#options;
     await this.#file?.close();
     this.#file = undefined;
-    const next = await disk.open(`${path}.new`);
-    try {
-      await next.truncate(0);
-      await next.append(encode(place));
-      await next.sync();
-    } finally {
-      await next.close();
-    }
-    await disk.rename(`${path}.new`, path);
-    await disk.syncFolder(path.slice(0, Math.max(0, path.lastIndexOf("/"))));
+    await replaceFile(disk, path, [encode(place)]);
     this.#file = await disk.open(path);
   }
 

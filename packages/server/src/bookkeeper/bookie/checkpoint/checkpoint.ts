@@ -3,6 +3,7 @@ import type { Disk } from "@pulsewire/runtime";
 import type { EntryLogSnapshot } from "../entry-log/entry-log.ts";
 import type { JournalMark } from "../journal/journal-file.ts";
 import type { LedgerSnapshot } from "../ledgers/ledger-table.ts";
+import { replaceFile } from "../replace-file.ts";
 import { StorageError } from "../storage-error.ts";
 
 /**
@@ -37,7 +38,6 @@ export const FIRST_CHECKPOINT: Checkpoint = {
 };
 
 export const CHECKPOINT_PATH = "checkpoint";
-const NEW_CHECKPOINT_PATH = "checkpoint.new";
 const FORMAT = "pulsewire-checkpoint";
 const TITLE = `${FORMAT} 1`;
 
@@ -51,17 +51,7 @@ export async function writeCheckpoint(disk: Disk, checkpoint: Checkpoint): Promi
   const stored: StoredCheckpoint = doubtsFrom === undefined ? { ...rest, damaged } : { ...rest, damaged, doubtsFrom };
   const body = new TextEncoder().encode(JSON.stringify(stored));
   const title = new TextEncoder().encode(`${TITLE} ${crcOf(body)}\n`);
-  const file = await disk.open(NEW_CHECKPOINT_PATH);
-  try {
-    await file.truncate(0);
-    await file.append(title);
-    await file.append(body);
-    await file.sync();
-  } finally {
-    await file.close();
-  }
-  await disk.rename(NEW_CHECKPOINT_PATH, CHECKPOINT_PATH);
-  await disk.syncFolder("");
+  await replaceFile(disk, CHECKPOINT_PATH, [title, body]);
 }
 
 /**

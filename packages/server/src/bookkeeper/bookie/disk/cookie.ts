@@ -1,4 +1,5 @@
 import type { Disk } from "@pulsewire/runtime";
+import { replaceFile } from "../replace-file.ts";
 import { StorageError } from "../storage-error.ts";
 
 /** The properties that identify the owner of a folder. */
@@ -48,16 +49,7 @@ export async function readCookie(disk: Disk, path: string, what: string): Promis
 
 /** Replaces a cookie atomically. Resolves when the new cookie is durable. */
 export async function writeCookie(disk: Disk, path: string, cookie: Cookie): Promise<void> {
-  const file = await disk.open(`${path}.new`);
-  try {
-    await file.truncate(0);
-    await file.append(new TextEncoder().encode(JSON.stringify(cookie)));
-    await file.sync();
-  } finally {
-    await file.close();
-  }
-  await disk.rename(`${path}.new`, path);
-  await disk.syncFolder(path.slice(0, Math.max(0, path.lastIndexOf("/"))));
+  await replaceFile(disk, path, [new TextEncoder().encode(JSON.stringify(cookie))]);
 }
 
 function checkCookie(stored: Cookie, cookie: Cookie, what: string): void {
