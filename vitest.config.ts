@@ -51,10 +51,9 @@ function ownTests(mode: string): TestUserConfig {
   const all = [
     "protocol/**/*.test.ts",
     "packages/*/src/**/*.test.ts",
-    "test/*.test.ts",
     "test/releases/*.test.ts",
     "test/contract/*.test.ts",
-    "test/{cli,scenario,simulation,hostile,protobuf}/**/*.test.ts",
+    "test/{cli,harness,manual,scenario,simulation,hostile,protobuf}/**/*.test.ts",
   ];
   const long = ["{protocol,packages,test}/**/*.long.test.ts", "test/{simulation,hostile}/**/*.test.ts"];
   return {

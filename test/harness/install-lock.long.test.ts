@@ -1,0 +1,62 @@
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, join } from "node:path";
+import { promisify } from "node:util";
+import { afterEach, beforeEach, expect, it } from "vitest";
+
+let clone: string;
+let env: NodeJS.ProcessEnv;
+
+/** Stands in for `npm ci`. With `HOLD`, it runs until the file `release` exists. */
+const NPM = `#!/bin/sh
+echo ci >> calls
+echo running
+while [ -n "$HOLD" ] && [ ! -e release ]; do sleep 0.02; done
+mkdir -p node_modules && touch node_modules/.package-lock.json
+`;
+
+beforeEach(() => {
+  clone = mkdtempSync(join(tmpdir(), "pulsewire clone-"));
+  cpSync(join(import.meta.dirname, "..", "..", ".ci"), join(clone, ".ci"), { recursive: true });
+  writeFileSync(join(clone, "package-lock.json"), "{}");
+  mkdirSync(join(clone, "bin"));
+  writeFileSync(join(clone, "bin", "npm"), NPM, { mode: 0o755 });
+  env = { ...process.env, PATH: join(clone, "bin") + delimiter + process.env.PATH };
+});
+afterEach(() => rmSync(clone, { recursive: true, force: true }));
+
+/** Starts an installation, and resolves once it has printed `text`. */
+async function installUntil(text: string) {
+  const child = spawn(process.execPath, [".ci/install.mjs"], {
+    cwd: clone,
+    env: { ...env, HOLD: "1" },
+    detached: true,
+  });
+  const ended = once(child, "exit");
+  await new Promise<void>((resolve) => child.stderr.on("data", (chunk) => String(chunk).includes(text) && resolve()));
+  return { pid: child.pid as number, ended };
+}
+
+const calls = (): string => readFileSync(join(clone, "calls"), "utf8");
+
+it("a second start waits for the installation of the first, and does not repeat it", async () => {
+  const first = await installUntil("running");
+  const second = await installUntil("Waiting");
+  writeFileSync(join(clone, "release"), "");
+  expect([await first.ended, await second.ended]).toEqual([
+    [0, null],
+    [0, null],
+  ]);
+  expect(calls()).toBe("ci\n");
+});
+
+it("a start after a killed installation installs again without waiting", async () => {
+  const first = await installUntil("running");
+  process.kill(-first.pid, "SIGKILL");
+  await first.ended;
+  const { stderr } = await promisify(execFile)(process.execPath, [".ci/install.mjs"], { cwd: clone, env });
+  expect(stderr).not.toContain("Waiting");
+  expect(calls()).toBe("ci\nci\n");
+});
