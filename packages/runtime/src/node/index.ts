@@ -37,7 +37,6 @@ export {
 export { heapLeftBytes } from "./node-heap.ts";
 export { sha256 } from "./node-sha256.ts";
 export { observeTraffic } from "./node-traffic.ts";
-export { RangeDownloader } from "./range-downloader.ts";
 
 const createSpareBuffers = (memoryLimitBytes = 0): NodeSpareBuffers => new NodeSpareBuffers(memoryLimitBytes);
 const readTextFile = async (path: string): Promise<string> => decodeText(await readFile(path));

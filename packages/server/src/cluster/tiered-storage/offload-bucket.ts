@@ -1,11 +1,4 @@
-import {
-  createNodeRuntime,
-  environmentVariable,
-  RangeDownloader,
-  readBytesUpTo,
-  sha256,
-  watchingAgent,
-} from "@pulsewire/runtime/node";
+import { createNodeRuntime, environmentVariable, readBytesUpTo, sha256, watchingAgent } from "@pulsewire/runtime/node";
 import { bucketTargetOf } from "../../offload/check-target.ts";
 import type { ObjectStore } from "../../offload/object-store.ts";
 import { type BucketTarget, type OffloadTarget, serviceOf } from "../../offload/offload-target.ts";
@@ -27,5 +20,5 @@ function bucketOf(target: BucketTarget): Promise<Bucket> {
   const service = serviceOf(target.driver);
   if (service === "google") return GcsBucket.open(target, { readFile: readBytesUpTo, watchingAgent });
   if (service === "azure") return AzureBucket.open(target, environmentVariable);
-  return S3Bucket.open(target, { downloader: new RangeDownloader(), sha256 });
+  return S3Bucket.open(target, sha256);
 }

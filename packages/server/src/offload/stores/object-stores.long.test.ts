@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { createMemoryDisk, type Disk, deferred, ManualClock } from "@pulsewire/runtime";
-import { createNodeRuntime, RangeDownloader, sha256 } from "@pulsewire/runtime/node";
+import { createNodeRuntime, sha256 } from "@pulsewire/runtime/node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { ObjectStore } from "../object-store.ts";
 import { BucketStore } from "./bucket-store.ts";
@@ -21,7 +21,7 @@ afterEach(() => server[Symbol.asyncDispose]());
 const credentials = { accessKeyId: "id", secretAccessKey: "secret" };
 const openS3 = async (bucket = "cold"): Promise<ObjectStore> => {
   const target = { driver: "S3", bucket, endpoint: server.url, credentials };
-  const s3 = await S3Bucket.open(target, { downloader: new RangeDownloader(), sha256 });
+  const s3 = await S3Bucket.open(target, sha256);
   return new BucketStore(s3, createNodeRuntime());
 };
 
@@ -164,18 +164,12 @@ describe("the S3 store", () => {
     expect(await store.metadataOf("a")).toEqual(METADATA);
   });
 
-  it("reads objects with the SDK after three responses in a row that the downloader does not support", async () => {
+  it.each([false, true])("reads a range with one request (in chunks: %s)", async (isChunked) => {
     const store = await openS3();
     await store.put("a", pieces(3), {});
-    server.reads = 0;
-    expect(await store.read("a", 0, 3)).toHaveLength(3);
+    server.isChunked = isChunked;
+    expect([...(await store.read("a", 0, 3))]).toEqual([1, 1, 1]);
     expect(server.reads).toBe(1);
-    // The SDK repeats a request whose response is not supported.
-    for (const isChunked of [true, false, true, true, true, true]) {
-      server.isChunked = isChunked;
-      expect(await store.read("a", 0, 3)).toHaveLength(3);
-    }
-    expect(server.reads).toBe(1 + 2 + 1 + 2 + 2 + 2 + 1);
     store.close();
   });
 

@@ -13,7 +13,6 @@ import {
 } from "./bucket.ts";
 import { SILENCE_MAX_MS } from "./bucket-store.ts";
 import { loadSdk } from "./load-sdk.ts";
-import { type Downloader, downloadWith } from "./s3-download.ts";
 
 /** The part of a request of the SDK that this file uses. */
 interface UnsignedRequest {
@@ -38,16 +37,6 @@ function hashInBackground(client: S3Client, sha256: Sha256): void {
 
 type Sdk = typeof import("@aws-sdk/client-s3");
 
-/** Functions of the platform that block the server's thread less than those of the SDK. */
-export interface S3Platform {
-  /** Reads objects. Is closed with the bucket. */
-  readonly downloader: Downloader;
-  readonly sha256: Sha256;
-}
-
-/** Number of unsupported responses in a row after which the bucket no longer uses its downloader. */
-const UNSUPPORTED_MAX = 3;
-
 /** A bucket of S3, or of a compatible storage. */
 export class S3Bucket implements Bucket {
   readonly uri: string;
@@ -56,11 +45,8 @@ export class S3Bucket implements Bucket {
   readonly #sdk: Sdk;
   readonly #client: S3Client;
   readonly #bucket: string;
-  #downloader: Downloader | undefined;
-  /** The number of responses since the last one that the downloader supported. */
-  #unsupported = 0;
 
-  private constructor(sdk: Sdk, { bucket, region, endpoint, credentials }: BucketTarget, platform: S3Platform) {
+  private constructor(sdk: Sdk, { bucket, region, endpoint, credentials }: BucketTarget, sha256: Sha256) {
     const { accessKeyId, secretAccessKey } = credentials ?? {};
     // Not all compatible storages support the checksums that the SDK adds by default, a host name for each bucket, or a
     // request that waits for their consent.
@@ -74,7 +60,6 @@ export class S3Bucket implements Bucket {
     this.uri = endpoint === undefined ? `s3://${bucket}` : `${endpoint.replace(/\/$/, "")}/${bucket}`;
     this.#sdk = sdk;
     this.#bucket = bucket;
-    this.#downloader = platform.downloader;
     this.#client = new sdk.S3Client({
       maxAttempts: 1,
       requestHandler: { connectionTimeout: 5000, socketTimeout: SILENCE_MAX_MS },
@@ -84,12 +69,12 @@ export class S3Bucket implements Bucket {
         ? {}
         : { credentials: { accessKeyId, secretAccessKey } }),
     });
-    hashInBackground(this.#client, platform.sha256);
+    hashInBackground(this.#client, sha256);
   }
 
   /** Rejects with `InvalidConfiguration` if the AWS SDK is not installed. */
-  static async open(target: BucketTarget, platform: S3Platform): Promise<S3Bucket> {
-    return new S3Bucket(await loadSdk<Sdk>(target.driver, "@aws-sdk/client-s3"), target, platform);
+  static async open(target: BucketTarget, sha256: Sha256): Promise<S3Bucket> {
+    return new S3Bucket(await loadSdk<Sdk>(target.driver, "@aws-sdk/client-s3"), target, sha256);
   }
 
   async put(name: string, Body: Uint8Array, metadata: ObjectMetadata, attempt: Attempt): Promise<void> {
@@ -121,16 +106,7 @@ export class S3Bucket implements Bucket {
   async read(name: string, offset: number, length: number, attempt: Attempt): Promise<Uint8Array> {
     const Range = `bytes=${offset}-${offset + length - 1}`;
     const command = new this.#sdk.GetObjectCommand({ ...this.#object(name), Range });
-    const part = this.#downloader && downloadWith(this.#downloader, command, length);
-    // The downloader reports no progress, and notices silence itself.
-    if (part !== undefined) attempt.expect(length);
     const { Body } = await this.#client.send(command, abortable(attempt));
-    if (part?.bytes !== undefined) {
-      this.#unsupported = 0;
-      return part.bytes;
-    }
-    // After several such responses in a row, only the SDK supports those of this storage. One can be a temporary error.
-    if (++this.#unsupported === UNSUPPORTED_MAX) this.#closeDownloader();
     return bytesOf(Body, length, attempt);
   }
 
@@ -182,13 +158,7 @@ export class S3Bucket implements Bucket {
   }
 
   close(): void {
-    this.#closeDownloader();
     this.#client.destroy();
-  }
-
-  #closeDownloader(): void {
-    this.#downloader?.close();
-    this.#downloader = undefined;
   }
 
   #object(name: string): { Bucket: string; Key: string } {
