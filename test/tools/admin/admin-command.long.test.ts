@@ -2,9 +2,9 @@
 import type { ServerRuntime } from "@pulsewire/runtime";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { startCluster } from "@pulsewire/server";
-import { runAdmin } from "@pulsewire/tools/admin/run-admin";
-import { TABLE } from "@pulsewire/tools/admin/table";
 import { expect, it } from "vitest";
+import { runAdmin } from "../../../packages/tools/src/admin/run-admin.ts";
+import { TABLE } from "../../../packages/tools/src/admin/table.ts";
 import { type Exchange, type Outcome, type Run, readRuns } from "../../admin-command/recorded.ts";
 
 const RUNS = readRuns();

@@ -3,11 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
-import { runAdmin } from "@pulsewire/tools/admin/run-admin";
-import { TABLE } from "@pulsewire/tools/admin/table";
 import { afterAll, expect, it, vi } from "vitest";
 import { createCertificate, runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
 import { startRunningCluster } from "../../../packages/server/src/cluster/running-cluster.ts";
+import { runAdmin } from "../../../packages/tools/src/admin/run-admin.ts";
+import { TABLE } from "../../../packages/tools/src/admin/table.ts";
 
 const NODE = createNodeRuntime();
 const PLUGINS = "org.apache.pulsar.client.impl.auth";

@@ -18,12 +18,12 @@ import {
 } from "@pulsewire/client";
 import { avroFormat, avroSchema } from "@pulsewire/client/avro";
 import { protobufNativeSchema } from "@pulsewire/client/protobuf";
-import { topicNamed } from "@pulsewire/tools/target/find-topic";
 import { fromJsonLines, importLines } from "@pulsewire/workbench/messages/import-lines";
 import protobuf from "protobufjs";
 import { expect, it } from "vitest";
 import { z } from "zod";
 import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
+import { topicNamed } from "../../../packages/tools/src/target/find-topic.ts";
 import { useScratch } from "../schema/schema-fixture.ts";
 import { Terminal } from "./messages-fixture.ts";
 

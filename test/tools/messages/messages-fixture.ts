@@ -9,10 +9,10 @@ import {
 } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
-import { runSend, type SendOptions } from "@pulsewire/tools/messages/run-send";
-import { runTail, type TailOptions } from "@pulsewire/tools/messages/run-tail";
 import { afterAll, beforeAll, beforeEach, vi } from "vitest";
 import { type RunningCluster, startRunningCluster } from "../../../packages/server/src/cluster/running-cluster.ts";
+import { runSend, type SendOptions } from "../../../packages/tools/src/messages/run-send.ts";
+import { runTail, type TailOptions } from "../../../packages/tools/src/messages/run-tail.ts";
 
 /** Runs `send` and `tail` in the test's process, with a cluster for the tests of one file. */
 export class Terminal {

@@ -1,8 +1,8 @@
 import { PassThrough, Readable } from "node:stream";
 import { avroSchema } from "@pulsewire/client/avro";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
-import { runSend } from "@pulsewire/tools/messages/run-send";
 import { expect, it, vi } from "vitest";
+import { runSend } from "../../../packages/tools/src/messages/run-send.ts";
 import { Terminal } from "./messages-fixture.ts";
 
 const terminal = new Terminal();

@@ -2,10 +2,10 @@ import { Writable } from "node:stream";
 import { PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
-import { runTail } from "@pulsewire/tools/messages/run-tail";
 import { expect, it, vi } from "vitest";
 import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
 import { type RunningCluster, startRunningCluster } from "../../../packages/server/src/cluster/running-cluster.ts";
+import { runTail } from "../../../packages/tools/src/messages/run-tail.ts";
 import { Terminal } from "./messages-fixture.ts";
 
 const terminal = new Terminal();

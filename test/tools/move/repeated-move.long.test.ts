@@ -1,12 +1,12 @@
 import { createNodeRuntime } from "@pulsewire/runtime/node";
-import { Changes } from "@pulsewire/tools/move/changes";
-import { readStates, readTopics } from "@pulsewire/tools/move/inventory";
-import { Report } from "@pulsewire/tools/move/report";
-import { connectSides, type Sides } from "@pulsewire/tools/move/sides";
-import { completeSubscriptions } from "@pulsewire/tools/move/subscriptions";
-import { finish, switchClients } from "@pulsewire/tools/move/switch-clients";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
+import { Changes } from "../../../packages/tools/src/move/changes.ts";
+import { readStates, readTopics } from "../../../packages/tools/src/move/inventory.ts";
+import { Report } from "../../../packages/tools/src/move/report.ts";
+import { connectSides, type Sides } from "../../../packages/tools/src/move/sides.ts";
+import { completeSubscriptions } from "../../../packages/tools/src/move/subscriptions.ts";
+import { finish, switchClients } from "../../../packages/tools/src/move/switch-clients.ts";
 import { killAll, spawnCli } from "../../cli/spawn-cli.ts";
 import { runsAll } from "../../suite.ts";
 import { addressesOf, range, type Side, send, startSide, take } from "./move-fixture.ts";

@@ -3,11 +3,11 @@ import { join } from "node:path";
 import { inspect } from "node:util";
 import { PulsarClient, type Schema } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
-import { PRIMITIVES } from "@pulsewire/tools/schema/types/codec";
 import ts from "typescript";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
 import { type Cluster, startCluster } from "../../../packages/server/src/index.ts";
+import { PRIMITIVES } from "../../../packages/tools/src/schema/types/codec.ts";
 import { record, useScratch } from "./schema-fixture.ts";
 
 const files = useScratch();

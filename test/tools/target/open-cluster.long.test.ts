@@ -1,10 +1,10 @@
 import { NetworkError } from "@pulsewire/runtime";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
-import { findTopic } from "@pulsewire/tools/target/find-topic";
-import { type OpenCluster, openCluster } from "@pulsewire/tools/target/open-cluster";
 import type { TargetOptions } from "@pulsewire/tools/target/target-options";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type RunningCluster, startRunningCluster } from "../../../packages/server/src/cluster/running-cluster.ts";
+import { findTopic } from "../../../packages/tools/src/target/find-topic.ts";
+import { type OpenCluster, openCluster } from "../../../packages/tools/src/target/open-cluster.ts";
 
 const NODE = createNodeRuntime();
 let server: RunningCluster;
