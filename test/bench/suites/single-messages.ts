@@ -12,7 +12,7 @@ import { summaryOf } from "../rounds.ts";
 const ROWS = { "1 topic": 1, "10,000 topics": 10_000 };
 
 async function measure(stages: readonly Stage[], { quick, everyday, progress }: Context): Promise<Findings> {
-  const { rows, messages = quick ? 50_000 : 100_000, rounds = quick ? 3 : 7 } = everyday;
+  const { rows, inTurns, messages = quick ? 50_000 : 100_000, rounds = quick ? 3 : 7 } = everyday;
   // Every server gets its load from the client of this checkout.
   const program = join((stages[0] as Stage).installation.folder, "growth.mjs");
   await bundle({ entry: "test/bench/programs/growth.ts", outfile: program });
@@ -26,7 +26,9 @@ async function measure(stages: readonly Stage[], { quick, everyday, progress }: 
   for (const [what, topics] of Object.entries(ROWS)) {
     if (rows?.test(what) === false) continue;
     progress(what);
-    const costs = await Promise.all(stages.map((stage) => costsOf(stage, topics)));
+    const costs: number[][] = [];
+    if (inTurns) for (const stage of stages) costs.push(await costsOf(stage, topics));
+    else costs.push(...(await Promise.all(stages.map((stage) => costsOf(stage, topics)))));
     for (const [i, stage] of stages.entries()) {
       figures.push({ what, who: columnOf(stage), unit: "µs/msg", more: false, ...summaryOf(costs[i] ?? []) });
     }
@@ -37,7 +39,7 @@ async function measure(stages: readonly Stage[], { quick, everyday, progress }: 
   }
   const notes = [
     "The server's CPU time to store, deliver and acknowledge a message of 100 bytes. The topics get one message each in turn.",
-    `Medians and ranges of ${rounds} rounds of ${messages} messages. A baseline runs at the same time.`,
+    `Medians and ranges of ${rounds} rounds of ${messages} messages. A baseline runs ${inTurns ? "afterwards" : "at the same time"}.`,
   ];
   return { figures, notes };
 }
