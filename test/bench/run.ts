@@ -108,7 +108,7 @@ For ${everyday.name}, ${everydayReal.name} and ${handlerOutages.name}:
   --messages COUNT   messages in a round
   --rounds COUNT     rounds after the warm-up
 
-${steady.name} and ${singleMessages.name} take all but --in-turns, ${readers.name} also leaves out --rows, and ${outages.name} takes --baseline.
+${singleMessages.name} takes them all, ${steady.name} all but --in-turns, ${readers.name} also leaves out --rows, and ${outages.name} takes --baseline.
 `;
 
 const { values } = readArguments(USAGE, {
