@@ -69,6 +69,7 @@ class ArrivalWatch {
     } else if (type === CommandType.REDELIVER_UNACKNOWLEDGED_MESSAGES) {
       const entries = body.messageIds?.map(entryName).join(" ") || "everything";
       this.#world.simulation.trace.note(this.#worker.name, `requests ${entries}`);
+      if (entries === "everything") this.#consumers.get(body.consumerId)?.attachment?.rewindsMs.push(this.#world.nowMs);
     }
   }
 
@@ -79,7 +80,7 @@ class ArrivalWatch {
     else if (type === CommandType.MESSAGE) {
       const consumer = this.#consumers.get(body.consumerId);
       if (consumer === undefined) return;
-      consumer.attachment ??= { lostMs: NEVER };
+      consumer.attachment ??= { lostMs: NEVER, rewindsMs: [] };
       const entry = entryName(body.messageId);
       const copies = this.#worker.copies.get(entry) ?? [];
       const { redeliveryCount = 0 } = body;

@@ -8,6 +8,8 @@ export const NEVER: number = Number.POSITIVE_INFINITY;
 export interface Attachment {
   /** When the worker learned that it had lost the connection or the active role. */
   lostMs: number;
+  /** When the worker gave back all its messages. */
+  readonly rewindsMs: number[];
 }
 
 /** One arrival of an entry at a worker. */

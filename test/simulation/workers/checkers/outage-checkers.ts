@@ -114,7 +114,12 @@ function mayLookLikePoison(history: WorkerHistory, job: Job, atMs: number): bool
     call.endMs >= successMs && call.endMs <= startMs && call.jobs.length === 1 ? call.jobs : [],
   );
   const untried = isUnsuspected(job) ? waitingJobs(history, worker, startMs - 100, startMs - 1) : [];
-  return new Set([...failed, ...untried].filter(isUnsuspected)).size <= FEW;
+  // After a rewind, a small receiver queue has room only for the messages that have failed.
+  const isAtWorker = ({ entry }: Job): boolean => {
+    const copy = worker.copies.get(entry)?.findLast(({ arrivedMs }) => arrivedMs <= atMs);
+    return !copy?.attachment.rewindsMs.some((ms) => ms > copy.arrivedMs && ms <= startMs);
+  };
+  return new Set([...failed, ...untried.filter(isAtWorker)].filter(isUnsuspected)).size <= FEW;
 }
 
 /** `health()` names the cause if a worker has work but makes no progress, or if the trouble holds one of its jobs. */
