@@ -58,6 +58,22 @@ describe("the check of the dead-letter topic", () => {
   });
 });
 
+it("ends the stall of a missing topic once it exists, although no letter follows", async () => {
+  const { t, client, place } = await startService({}, { settings: { allowAutoTopicCreation: false } });
+  await t.admin.topics.create("orders");
+  const consumer = await client.subscribe(BILLING);
+  await place("a");
+  void consumer.run(() => Promise.reject(new FinalError("never")));
+  await t.time.advance(5000);
+  await t.admin.request("POST", "/admin/v2/persistent/public/default/orders/subscription/billing/skip_all");
+  await t.time.advance(30_000);
+  expect(client.health().stalls).toMatchObject([{ kind: "deadLetterTopic" }]);
+  await t.admin.topics.create(DEAD);
+  await t.time.advance(25_000);
+  expect(client.health().stalls).toBeUndefined();
+  expect((await t.admin.topics.stats(DEAD)).msgInCounter).toBe(0);
+});
+
 it("holds a key until its letter is stored, also after the topic has moved", async () => {
   const { t, client, place } = await startService({}, { settings: { allowAutoTopicCreation: false } });
   await t.admin.topics.create("orders");

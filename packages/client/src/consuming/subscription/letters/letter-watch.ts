@@ -4,10 +4,10 @@ import { isMissingTopic, textOf, toPulsarError } from "../../../errors/errors.ts
 import type { StallReport } from "../../../observability/stalls.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
 import { negativeAckDelayMs } from "../../options/redelivery-backoff.ts";
-import { checkLetterTopic } from "./letter-check.ts";
+import { checkLetterTopic, type Obstacle } from "./letter-check.ts";
 
-/** Time in ms until the first check, which lets the first messages go ahead, and until the next one after an obstacle. */
-const CHECK_MS = { first: 1000, again: 60_000 };
+/** Time in ms until the first check, which lets the first messages go ahead, and until the next one after an obstacle or a missing topic. */
+const CHECK_MS = { first: 1000, again: 60_000, missing: 20_000 };
 /** Time in ms without a further failure after which no letter seems to wait any more, besides the retry delay. */
 const QUIET_MS = 120_000;
 
@@ -19,6 +19,7 @@ export class LetterWatch {
   readonly #isRetry: boolean;
   /** Set until the checks have ended. A real letter says more than they do. */
   #timer: Timer | undefined;
+  #isClosed = false;
 
   constructor(context: ClientContext, options: ResolvedConsumerOptions, topic: string) {
     this.#context = context;
@@ -28,7 +29,7 @@ export class LetterWatch {
   }
 
   start(delayMs: number = CHECK_MS.first): void {
-    this.#timer = this.#context.runtime.clock.setTimer(delayMs, () => void this.#check(), { recurring: true });
+    this.#checkIn(delayMs, () => this.#check());
   }
 
   /** Settles like the sending of a letter. */
@@ -46,11 +47,13 @@ export class LetterWatch {
         : "";
       const lasts = (): boolean => runtime.clock.monotonicMs() < untilMs;
       if (failure.code !== "AlreadyClosed") this.#report({ reason: `failed messages wait${advice}`, error, lasts });
+      if (isMissingTopic(failure)) this.#awaitTopic(lasts);
       throw error;
     }
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#stopChecks();
     this.#context.stalls.forget(this);
   }
@@ -60,14 +63,39 @@ export class LetterWatch {
     this.#timer = undefined;
   }
 
+  #checkIn(delayMs: number, check: () => Promise<void>): void {
+    this.#stopChecks();
+    if (this.#isClosed) return;
+    this.#timer = this.#context.runtime.clock.setTimer(delayMs, () => void check(), { recurring: true });
+  }
+
+  /** Ends the stall once a missing topic exists. Another consumer can get the message, so that no letter follows here. */
+  #awaitTopic(lasts: () => boolean): void {
+    this.#checkIn(CHECK_MS.missing, async () => {
+      const timer = this.#timer;
+      const result = await this.#ask();
+      if (this.#timer !== timer) return;
+      if (result === "usable") this.#context.stalls.resolve(this);
+      else if (lasts()) this.#awaitTopic(lasts);
+    });
+  }
+
+  /** Resolves with `undefined` if the cluster gives no answer. */
+  #ask(): Promise<Obstacle | "missing" | "usable" | undefined> {
+    const { retryPolicy, deadLetterPolicy } = this.#options;
+    const keeper = this.#isRetry ? undefined : (retryPolicy ?? deadLetterPolicy)?.initialSubscriptionName;
+    return checkLetterTopic(this.#context, this.#topic, keeper).catch((error: unknown) => {
+      this.#context.logger.debug(`${this.#topic}: cannot check whether it takes letters: ${textOf(error)}`);
+      return undefined;
+    });
+  }
+
   async #check(): Promise<void> {
     const { logger, stalls } = this.#context;
-    const { retryPolicy, deadLetterPolicy, subscription } = this.#options;
-    const keeper = this.#isRetry ? undefined : (retryPolicy ?? deadLetterPolicy)?.initialSubscriptionName;
-    const result = await checkLetterTopic(this.#context, this.#topic, keeper).catch((error: unknown) => {
-      logger.debug(`${this.#topic}: cannot check whether it takes letters: ${textOf(error)}`);
-    });
-    if (this.#timer === undefined) return;
+    const { subscription } = this.#options;
+    const timer = this.#timer;
+    const result = await this.#ask();
+    if (this.#timer !== timer) return;
     if (typeof result === "string") stalls.resolve(this);
     else this.start(CHECK_MS.again);
     if (typeof result === "object") this.#report(result);
