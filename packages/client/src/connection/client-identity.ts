@@ -1,5 +1,7 @@
+import { version } from "../../package.json";
+
 /** The client version that is sent to brokers. */
-export const CLIENT_VERSION = "Pulsewire-0.1.0";
+export const CLIENT_VERSION: string = `Pulsewire-${version}`;
 
 /** Returns credentials as bytes. */
 export function credentialBytes(data: Uint8Array | string): Uint8Array {
