@@ -82,7 +82,7 @@ function project(name: string, files: string, test: TestUserConfig = {}): TestPr
   return { extends: true, test: { name, include: [`test/${files}.test.ts`], ...test } };
 }
 
-/** The suites that take minutes, or need a browser, other clients or a real broker. CONTRIBUTING.md describes them. */
+/** The suites that take minutes, or need a browser, other clients or a real broker. `npm run suites` describes them. */
 const SUITES: TestUserConfig = {
   projects: [
     project("addon", "addon/*"),
@@ -124,6 +124,11 @@ const config: ViteUserConfigFnObject = defineConfig(({ mode }) => ({
   ssr: { resolve: { conditions } },
   test: {
     ...(namesProject ? SUITES : ownTests(mode)),
+    coverage: {
+      include: ["protocol/src/**/*.ts", "packages/*/src/**/*.{ts,tsx}"],
+      exclude: ["**/*fixture.ts", "**/*.d.ts", "**/*.test.ts"],
+      reporter: ["text-summary", "html"],
+    },
     experimental: { fsModuleCache: true, fsModuleCachePath: moduleCache() },
   },
 }));
