@@ -11,7 +11,7 @@ it("lists each script that runs a large suite", () => {
 });
 
 it.each(LARGE_SUITES)("runs $script where the list says", ({ script, isNightly = false }) => {
-  const runs = (path) => read(path).split(/\s+/).includes(script);
+  const runs = (path) => read(path).split(/[\s;]+/).includes(script);
   expect(runs(".ci/run")).toBe(!isNightly);
   if (isNightly) expect(runs(".github/workflows/nightly.yml")).toBe(true);
 });
