@@ -117,9 +117,7 @@ export interface PulsarClient extends AsyncDisposable {
   /**
    * Retries now whatever waits to reconnect, and replaces each connection that does not answer a ping within 2 s. Call it
    * when you know that the network is back. Has no effect on working connections, or on a closed client.
-   *
-   * @example
-   * addEventListener("online", () => client.reconnect());
+   * In a page, the client calls it by itself for events such as `online`.
    */
   reconnect(): void;
 
