@@ -15,7 +15,10 @@ const STEP_MS = 120_000;
 const BUSY_FACTOR = 20;
 /** The most real time that counts between two looks, in ms. A machine that stalls for longer stalls the test too. */
 const STALL_MS = 4 * WATCH_MS;
-/** How many times `timeoutMs` a disturbed run may hold a message. A disturbance can leave a batch to its timer. */
+/**
+ * How many times `timeoutMs` a disturbed run may hold a message. A disturbance can keep the application's batch from
+ * filling up, so that only its timer flushes it.
+ */
 const HOLD_FACTOR = 3;
 /** The least real time to wait for a message once the application is known to hold some for long, in ms. */
 const HOLD_MS_MIN = 250;
