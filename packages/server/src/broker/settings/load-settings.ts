@@ -25,9 +25,8 @@ export interface LoadSettings {
   /** Moves and splits bundles by their load. Default: true if the cluster has several brokers. */
   loadBalancerEnabled: boolean;
   /**
-   * The load manager. With the modular one, clients of a moved bundle look up its new owner. With the extensible one,
-   * they learn the new owner when they are disconnected. The simple one stands for the modular one. Default: the
-   * modular one.
+   * The load manager. Only the extensible one tells clients the new owner of a moved bundle. The simple one is an alias
+   * of the modular one. Default: `ModularLoadManagerImpl`.
    */
   loadManagerClassName: typeof MODULAR | typeof EXTENSIBLE | typeof SIMPLE | typeof NONE;
   /** Moves bundles away from overloaded brokers. Default: true. */
