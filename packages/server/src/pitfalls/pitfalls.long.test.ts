@@ -1,6 +1,7 @@
 // Each pitfall, and the programs that resemble it and are right.
 
 import { generateKeyPairSync } from "node:crypto";
+import { setTimeout } from "node:timers";
 import {
   type Consumer,
   type ConsumerOptions,

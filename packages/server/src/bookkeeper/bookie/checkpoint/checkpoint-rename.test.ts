@@ -3,11 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createNodeDisk } from "@pulsewire/runtime/node";
 import { expect, it, onTestFinished } from "vitest";
-import {
-  FIRST_CHECKPOINT,
-  readCheckpoint,
-  writeCheckpoint,
-} from "../../../packages/server/src/bookkeeper/bookie/checkpoint/checkpoint.ts";
+import { FIRST_CHECKPOINT, readCheckpoint, writeCheckpoint } from "./checkpoint.ts";
 
 it("does not overwrite a checkpoint that a crash has left under both names", async () => {
   const folder = await mkdtemp(join(tmpdir(), "pulsewire-"));
