@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { LARGE_SUITES } from "../suites/table.ts";
 
@@ -11,7 +11,15 @@ it("lists each script that runs a large suite", () => {
 });
 
 it.each(LARGE_SUITES)("runs $script where the list says", ({ script, isNightly = false }) => {
-  const runs = (path) => read(path).split(/[\s;]+/).includes(script);
+  const runs = (path) =>
+    read(path)
+      .split(/[\s;]+/)
+      .includes(script);
   expect(runs(".ci/run")).toBe(!isNightly);
   if (isNightly) expect(runs(".github/workflows/nightly.yml")).toBe(true);
+});
+
+it("leaves only existing files to the nightly run", () => {
+  const files = read(".ci/nightly-only.txt").match(/^[^#\n].*/gm);
+  expect(files.filter((path) => !existsSync(new URL(`../../${path}`, import.meta.url)))).toEqual([]);
 });

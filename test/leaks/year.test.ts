@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { median } from "../bench/figures.ts";
 import { bundle, root } from "../bundle.ts";
 import { outputOf } from "../interop/process.ts";
-import { runsAll, wholeNumberIn } from "../suite.ts";
+import { firstOf, runsAll, wholeNumberIn } from "../suite.ts";
 
 const days = runsAll ? 365 : 21;
 const seed = wholeNumberIn("TEST_SEED", 1);
@@ -31,7 +31,7 @@ const GROWTH_MAX = {
 /** Compiled code would otherwise make the heap grow for months. */
 const FLAGS = ["--expose-gc", "--no-opt", "--no-sparkplug", "--no-flush-bytecode", "--no-lazy-feedback-allocation"];
 
-it.for(["running", "restarted", "reset"])(
+it.for(firstOf(["running", "restarted", "reset"], 1))(
   `a server that is %s every day does not grow in ${days} days, seed ${seed}`,
   { timeout: 3_600_000 },
   async (life, { signal, onTestFinished, annotate }) => {
