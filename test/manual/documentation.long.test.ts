@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { type Cluster, type PitfallCode, startCluster } from "@pulsewire/server";
+import { startTestCluster } from "@pulsewire/server/testing";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { collectPitfalls } from "./watched-clusters.ts";
 
@@ -73,13 +74,32 @@ describe("documentation examples", () => {
     expect(pitfalls.filter(({ code }) => !SHOWN_PITFALLS[page]?.includes(code))).toEqual([]);
   });
 
-  it.each(["README.md", "packages/client/README.md"])("%s runs without a pitfall", async (page) => {
+  it.each([
+    ["README.md", 2],
+    ["packages/client/README.md", 1],
+  ])("%s starts with a program that runs without a pitfall", async (page, count) => {
     const blocks = blocksOf(page);
-    expect(blocks).toHaveLength(1);
+    expect(blocks).toHaveLength(count);
     const pitfalls = collectPitfalls();
     await using cluster = await startCluster({ pitfalls: true });
-    await runBlocks(page.replaceAll("/", "-"), blocks, cluster);
+    expect(await runBlocks(page.replaceAll("/", "-"), blocks.slice(0, 1), cluster)).toEqual(["42 apples"]);
     expect(pitfalls).toEqual([]);
+  });
+
+  it("README.md shows a new message in a page", async () => {
+    await using t = await startTestCluster();
+    const [, page = ""] = blocksOf("README.md");
+    const blocks = [
+      "const document = { body: {} };",
+      "const shown = new Promise((resolve) => { document.body.append = resolve; });",
+      page.replace("localhost:8080", new URL(t.adminUrl).host),
+      "console.log(await shown); await client.close();",
+    ];
+    const printed = runBlocks("README.md-page", blocks, t.cluster);
+    await expect.poll(() => t.admin.subscriptions.list("orders"), { timeout: 20_000 }).toHaveLength(1);
+    await t.settle();
+    await t.client.send("orders", "hello");
+    expect(await printed).toEqual(["hello"]);
   });
 
   it("of the reading paths run in order on one cluster", async () => {

@@ -27,8 +27,8 @@ const read = (topic: string, flags = ""): string => `pulsewire tail ${topic} --f
 
 export const SESSIONS: Readonly<Record<string, Session>> = {
   "README.md": {
-    steps: [0, 1, ORDER, "pulsewire schema upload orders order.avsc", 2, "cat src/orders.ts"],
-    prints: ["hello", "export const ordersSchema"],
+    steps: [0, ORDER, "pulsewire schema upload payments order.avsc", 1, "cat src/payments.ts"],
+    prints: ["hello", "export const paymentsSchema"],
   },
   "docs/guides/capacity.md": { steps: [0], prints: ["Loss of a bookie (bookie-loss)"] },
   "docs/guides/cluster-migration.md": {
