@@ -1,7 +1,8 @@
-import { FinalError, tokenAuthentication } from "@pulsewire/client";
+import { defineTopic, FinalError, PulsarClient, type ServiceUrlControl, tokenAuthentication } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
+import { avroSchema } from "@pulsewire/client/avro";
 import { SignJWT } from "jose";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { DEAD, orders, startService } from "../service-fixture.ts";
 
 const BILLING = {
@@ -90,4 +91,35 @@ it("holds a key until its letter is stored, also after the topic has moved", asy
   await t.admin.topics.create(DEAD);
   await t.time.advance(16_000);
   expect(stored).toEqual([1]);
+});
+
+it.each(["its topic was created again", "a failover"])("gives a letter its own schema after %s", async (change) => {
+  const typed = (topic: string, names: string) => {
+    const fields = [...names].map((name) => ({ name, type: "int" }));
+    return defineTopic(topic, { schema: avroSchema({ type: "record", name: "R", fields }) });
+  };
+  const { t } = await startService({}, { clock: "real" });
+  const next = change === "a failover" ? (await startService({}, { clock: "real" })).t : t;
+  const value = { a: 1, b: 2 };
+  const letterOf = async (cluster: typeof t, names: string) => {
+    await using own = cluster.createClient();
+    const letters = await own.subscribe({ topic: typed(DEAD, "ab"), subscription: names, initialPosition: "Latest" });
+    await own.send(typed("orders", names), value);
+    return (await letters.receive()).value;
+  };
+  let control: ServiceUrlControl;
+  const serviceUrlProvider = {
+    initial: { serviceUrl: t.serviceUrl },
+    start: (given) => (control = given),
+    close: () => undefined,
+  };
+  const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
+  await using client = new PulsarClient({ serviceUrlProvider, logger });
+  const consumer = await client.subscribe({ ...BILLING, topic: defineTopic("orders") });
+  void consumer.run(() => Promise.reject(new FinalError("invalid")));
+  expect(await letterOf(t, "ab")).toEqual(value);
+  await t.settle();
+  if (next === t) await t.admin.topics.delete("orders", { force: true });
+  else control.switchTo({ serviceUrl: next.serviceUrl });
+  expect(await letterOf(next, "ba")).toEqual(value);
 });

@@ -54,7 +54,7 @@ export class LetterProducers {
       // With `schemaValidationEnforced`, a topic that has a schema accepts only producers with a schema.
       if (toPulsarError(error).code !== "IncompatibleSchema") throw error;
     }
-    await this.#schemas.store(stored, origin, send);
+    await this.#schemas.store(stored, message.entry, origin, send);
   }
 
   async #sealed(message: ReceivedMessage, letter: ProducerMessage): Promise<ProducerMessage> {

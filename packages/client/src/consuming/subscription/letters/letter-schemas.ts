@@ -5,6 +5,7 @@ import { toPulsarError } from "../../../errors/errors.ts";
 import type { ProducerMessage } from "../../../messages/producer-message.ts";
 import type { Schema } from "../../../schema/schema.ts";
 import type { SchemaInfo } from "../../../schema/schema-info.ts";
+import type { EntryContext, MessageOwner } from "../../partition/entries/received-message.ts";
 import type { SchemaOrigin } from "../../partition/entries/schema-origin.ts";
 
 /** A schema for bytes that are already encoded. */
@@ -19,8 +20,8 @@ export class LetterSchemas {
   /** The consumer's schema, which it also assumes for messages without one. */
   readonly #own: LetterSchema | undefined;
   readonly #none = letterSchema({ name: "", type: "BYTES", schema: new Uint8Array(0), properties: {} });
-  /** The schemas by origin. They are reused, because a producer recognizes a registered schema by object identity. */
-  readonly #known = new Map<string, LetterSchema>();
+  /** The schemas of each partition. They are reused, because a producer recognizes a registered schema by its identity. */
+  readonly #known = new WeakMap<MessageOwner, { generation: number; byOrigin: Map<string, LetterSchema> }>();
 
   constructor(context: ClientContext, own: SchemaInfo | undefined) {
     this.#context = context;
@@ -31,10 +32,15 @@ export class LetterSchemas {
    * Stores a letter with its schema. If its topic rejects the schema, the letter names the original one in a property
    * instead. Otherwise the message would be redelivered forever.
    */
-  async store({ data, ...rest }: ProducerMessage, origin: SchemaOrigin | undefined, send: SendLetter): Promise<void> {
+  async store(
+    { data, ...rest }: ProducerMessage,
+    entry: EntryContext,
+    origin: SchemaOrigin | undefined,
+    send: SendLetter,
+  ): Promise<void> {
     // Pass the data as `value`. A message without a value then stays one, because `value` can be `null`.
     const letter = { ...rest, value: data as Uint8Array };
-    const schema = origin === undefined ? this.#own : await this.#load(origin);
+    const schema = origin === undefined ? this.#own : await this.#load(entry, origin);
     try {
       if (schema !== undefined) return await send({ ...letter, schema }, schema);
     } catch (error) {
@@ -45,16 +51,26 @@ export class LetterSchemas {
     await send({ ...letter, ...named, schema: this.#none }, this.#none);
   }
 
+  /** Starts anew after a reconnection, because another cluster or a new topic can use a version for another schema. */
+  #knownFor({ owner, generation }: EntryContext): Map<string, LetterSchema> {
+    const known = this.#known.get(owner);
+    if (known !== undefined && known.generation >= generation) return known.byOrigin;
+    const byOrigin = new Map<string, LetterSchema>();
+    this.#known.set(owner, { generation, byOrigin });
+    return byOrigin;
+  }
+
   /** Resolves with `undefined` if the registry no longer has the schema, or does not show it to this client. */
-  async #load({ topic, version, text }: SchemaOrigin): Promise<LetterSchema | undefined> {
-    if (this.#known.has(text)) return this.#known.get(text);
+  async #load(entry: EntryContext, { topic, version, text }: SchemaOrigin): Promise<LetterSchema | undefined> {
+    const known = this.#knownFor(entry);
+    if (known.has(text)) return known.get(text);
     const info = await fetchSchema(this.#context, topic, version).catch((error: unknown) => {
       if (toPulsarError(error).retryable) throw error;
       this.#context.logger.warn(`cannot load the schema ${text} for a letter: ${String(error)}`);
     });
     // A concurrent call may have added the schema in the meantime.
-    if (info !== undefined && !this.#known.has(text)) this.#known.set(text, letterSchema(info));
-    return this.#known.get(text);
+    if (info !== undefined && !known.has(text)) known.set(text, letterSchema(info));
+    return known.get(text);
   }
 }
 
