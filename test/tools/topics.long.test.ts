@@ -152,3 +152,10 @@ it("recognizes a tenant and the word list", async () => {
     expect.stringMatching(/but a tenant\. .*`pulsewire topics public\/default`$/),
   ]);
 });
+
+it("explains all subscriptions of a topic", async () => {
+  await createOrders();
+  await admin.subscriptions.create("orders", "audit", "earliest");
+  const [, text] = await topics("orders");
+  for (const name of ["audit", "billing"]) expect(text).toContain(`No consumer is connected to ${name}`);
+});

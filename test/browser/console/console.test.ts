@@ -42,7 +42,8 @@ describe("the console", () => {
   const open = async (): Promise<ConsolePage> => new ConsolePage(await openPage(browser()), cluster());
 
   it("lists and searches topics, and shows hostile names as text", async () => checkTopics(await open()));
-  it("shows, filters and sends messages", async () => checkMessages(await open(), client()));
+  it("shows, filters and sends messages", async () =>
+    checkMessages(await open(), client(), new PulsarAdmin({ serviceUrl: cluster().adminUrl })));
   it.runIf(runsAll)("reads and sends Protobuf, and shows its schema", async () =>
     checkProtobuf(await open(), client()),
   );
@@ -151,7 +152,7 @@ async function addDeadLetter(client: PulsarClient): Promise<void> {
   await consumer.close();
 }
 
-async function checkMessages(view: ConsolePage, client: PulsarClient): Promise<void> {
+async function checkMessages(view: ConsolePage, client: PulsarClient, admin: PulsarAdmin): Promise<void> {
   const { page } = view;
   const binary = await client.createProducer({ topic: "orders" });
   await binary.send({ data: Uint8Array.of(0xff, 0, 1), key: "bytes" });
@@ -182,6 +183,8 @@ async function checkMessages(view: ConsolePage, client: PulsarClient): Promise<v
   await page.getByRole("link", { name: /^message \d+:/ }).click();
   await view.shows("from the console", "sends a message and leads to it");
   await view.shows("orders readers: ", "shows what happened to a message");
+  const { subscriptions } = await admin.topics.stats("orders");
+  expect(subscriptions["orders readers"]?.msgBacklog, "consumes nothing").toBe(5);
 }
 
 /** Selects a message by what its row contains. */

@@ -147,17 +147,23 @@ describe("a compacted topic whose log is deleted", () => {
     expect(await readAll(t)).toHaveLength(5);
   });
 
-  it("keeps uncompacted messages when all subscriptions expire", async () => {
-    await using t = await start();
-    await send(t, ["a"]);
-    await compact(t);
-    await send(t, ["b"]);
-    await t.time.advance(5000);
-    await t.admin.request("POST", "/admin/v2/persistent/public/default/t/all_subscription/expireMessages/1");
-    await trim(t);
-    await compact(t);
-    expect(await readAll(t)).toEqual(["a=x", "b=x"]);
-  });
+  it.each(["a request", "a time to live"])(
+    "keeps uncompacted messages when %s expires all subscriptions",
+    async (cause) => {
+      await using t = await start();
+      await send(t, ["a"]);
+      await compact(t);
+      await send(t, ["b"]);
+      await t.time.advance(5000);
+      if (cause === "a time to live") {
+        await t.admin.topics.setPolicy("t", "messageTTL", 1);
+        await t.time.advance(10 * 60_000);
+      } else await t.admin.request("POST", "/admin/v2/persistent/public/default/t/all_subscription/expireMessages/1");
+      await trim(t);
+      await compact(t);
+      expect(await readAll(t)).toEqual(["a=x", "b=x"]);
+    },
+  );
 
   it.each([true, false])("gives a slow reader all keys (compacted before it starts: %s)", async (isCompacted) => {
     const settings = { managedLedgerMaxEntriesPerLedger: 10, managedLedgerMinLedgerRolloverTimeMinutes: 0 };
@@ -204,4 +210,21 @@ describe("a compacted topic whose log is deleted", () => {
     expect(await take(1)).toEqual(["k8"]);
     expect(await take(9, MessageId.earliest)).toEqual(keys(0, 9));
   });
+});
+
+it("compacts all partitions, and still gives all messages to a consumer without readCompacted", async () => {
+  await using t = await startTestCluster({ network: "memory", clock: "virtual" });
+  await t.admin.topics.createPartitioned("t", 2);
+  await t.admin.subscriptions.create("t", "s");
+  for (const key of "01") {
+    for (const text of ["old", "new"]) await t.client.send(`t-partition-${key}`, text, { key });
+  }
+  await t.admin.topics.compact("t");
+  for (const topic of ["t-partition-0", "t-partition-1"]) {
+    await expect.poll(async () => (await t.admin.topics.compactionStatus(topic)).status).toBe("SUCCESS");
+  }
+  expect((await readAll(t)).sort()).toEqual(["0=new", "1=new"]);
+  const consumer = await t.client.subscribe({ topic: "t", subscription: "s" });
+  await t.settle();
+  expect((await consumer.batchReceive()).map(textOf).sort()).toEqual(["0=new", "0=old", "1=new", "1=old"]);
 });

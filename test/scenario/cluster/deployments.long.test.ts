@@ -119,6 +119,12 @@ describe("a forward proxy", () => {
     expect(asked[0]).toContain(scheme === "http" ? `GET http://${host}/admin` : `CONNECT ${host}`);
   });
 
+  it.each(["pulsar", "pulsar+ssl"] as const)("is not used for %s://", async (scheme) => {
+    const asked = await startProxy();
+    await partitionsVia({ serviceUrl: `${scheme}://localhost:${portFor(scheme)}`, tls: { ca: pair.cert } });
+    expect(asked).toEqual([]);
+  });
+
   it("leaves the check of the cluster's certificate to the client", async () => {
     await startProxy();
     const admin = new PulsarAdmin({ serviceUrl: `https://127.0.0.1:${portFor("https")}`, tls: { ca: pair.cert } });

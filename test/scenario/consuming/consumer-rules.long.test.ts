@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import { MessageId } from "@pulsewire/client";
+import { MessageId, PulsarError } from "@pulsewire/client";
 import { acknowledging, messages$ } from "@pulsewire/client/rxjs";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it } from "vitest";
@@ -148,4 +148,25 @@ it.each([
   await t.time.advance(61_000);
   expect(consumer.queuedMessages).toBe(1);
   expect((await consumer.receive()).text()).toBe("0");
+});
+
+it("rejects an invalid argument, and a call after the close, with a PulsarError", async () => {
+  await using t = await startTestCluster({ network: "memory" });
+  const client = t.createClient();
+  const consumer = await client.subscribe({ topic: "t", subscription: "s" });
+  const methods = [
+    [client, "createProducer send subscribe createReader createTableView getPartitionsForTopic newTransaction"],
+    [await client.createProducer({ topic: "t" }), "send"],
+    [consumer, "receive batchReceive run runBatches acknowledge acknowledgeCumulative reconsumeLater seek"],
+    [await client.createReader({ topic: "t", startMessageId: MessageId.earliest }), "readNext seek"],
+  ] as const;
+  const expectErrors = async (argument: unknown): Promise<void> => {
+    for (const [object, names] of methods) {
+      for (const name of names.split(" "))
+        await expect(object[name](argument), name).rejects.toBeInstanceOf(PulsarError);
+    }
+  };
+  await expectErrors({ misspelt: true });
+  await client.close();
+  await expectErrors(undefined);
 });

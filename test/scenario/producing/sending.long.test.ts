@@ -233,3 +233,15 @@ it("keeps the order of an ordering key between two definitions", async () => {
   );
   for (const text of "01") expect((await consumer.receive()).text()).toBe(text);
 });
+
+it.each(["LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const)(
+  "a consumer needs no option for chunks with %s",
+  async (compressionType) => {
+    const { t, client } = await start();
+    const consumer = await t.client.subscribe({ topic: "t", subscription: "s" });
+    const text = range(3000).join();
+    await client.send(defineTopic("t", { compressionType, chunkingEnabled: true, chunkMaxMessageSize: 2000 }), text);
+    expect((await consumer.receive()).text()).toBe(text);
+    expect((await t.admin.topics.internalStats("t")).numberOfEntries).toBeGreaterThan(1);
+  },
+);

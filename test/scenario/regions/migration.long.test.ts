@@ -105,6 +105,20 @@ describe("after the migration of a cluster", () => {
     expect(await reader.hasMessageAvailable()).toBe(false);
   });
 
+  it("a reader first reads the messages that are left", async () => {
+    await using blue = await startTestCluster();
+    await using green = await startTestCluster();
+    const reader = await blue.client.createReader({
+      topic: "orders",
+      startMessageId: MessageId.earliest,
+      receiverQueueSize: 1,
+    });
+    for (const text of "123") await blue.client.send("orders", text);
+    await migrate(blue, green);
+    await blue.client.send("orders", "4");
+    for (const text of "1234") expect((await reader.readNext()).text()).toBe(text);
+  });
+
   it("a consumer misses no message that was sent before it moves", async () => {
     await using blue = await startTestCluster();
     await using green = await startTestCluster();

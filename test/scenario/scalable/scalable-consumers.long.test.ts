@@ -1,7 +1,7 @@
 import { type Consumer, MessageId } from "@pulsewire/client";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { expect, test } from "vitest";
-import { everyMessage, Received, sendDuringChanges, TOPIC } from "./scalable-load.ts";
+import { everyMessage, REST, Received, sendDuringChanges, TOPIC } from "./scalable-load.ts";
 
 /** Receives and acknowledges messages until the consumer is closed. */
 async function consume(consumer: Consumer, received: Received): Promise<void> {
@@ -101,4 +101,18 @@ test("a reader reads each key in order, also from segments that were replaced", 
   await using second = await t.client.createReader({ topic: TOPIC, startMessageId: MessageId.earliest });
   while (await second.hasMessageAvailable()) later.add(await second.readNext());
   expect(later.byKey).toEqual(everyMessage(count));
+});
+
+test("one unacknowledged message in a sealed segment blocks all keys of its successors", async () => {
+  await using t = await startTestCluster({ network: "memory", clock: "virtual" });
+  const consumer = await t.client.subscribe({ topic: TOPIC, subscription: "s" });
+  await t.client.send(TOPIC, "held", { key: "a" });
+  const held = await consumer.receive();
+  await t.admin.request("POST", `${REST}/split/0`);
+  const sending = [..."abcdefgh"].map((key) => t.client.send(TOPIC, key, { key }));
+  await Promise.all([...sending, t.time.advance(10_000)]);
+  expect(consumer.queuedMessages).toBe(0);
+  await consumer.acknowledge(held);
+  await t.time.advance(10_000);
+  expect(consumer.queuedMessages).toBe(8);
 });

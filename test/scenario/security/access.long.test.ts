@@ -1,8 +1,11 @@
-import { PulsarClient, tokenAuthentication } from "@pulsewire/client";
+import { MessageId, PulsarClient, tokenAuthentication } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
+import { table$, watch$ } from "@pulsewire/client/rxjs";
 import { SignJWT } from "jose";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { lastValueFrom, tap } from "rxjs";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { type RunningCluster, startRunningCluster } from "../../../packages/server/src/cluster/running-cluster.ts";
+import { killAll, spawnCli } from "../../cli/spawn-cli.ts";
 
 const SECRET = new Uint8Array(32).fill(7);
 const SETTINGS = {
@@ -128,6 +131,43 @@ describe("with tokens and permissions", () => {
     expect(await request("admin", "DELETE", permission)).toBe(204);
     await expect.poll(() => producer.send("revoked").catch((error) => error.code)).toBe("AuthorizationError");
   });
+
+  it.each([
+    ["watch$", (client: PulsarClient) => watch$(client, { topic: "scores", startMessageId: MessageId.earliest })],
+    ["table$", (client: PulsarClient) => table$(client, { topic: "scores" })],
+  ])("%s fails for an invalid token, and for a permission that is missing or revoked", async (_, open) => {
+    const connect = (credentials: string) =>
+      new PulsarClient({ serviceUrl: cluster.webSocketUrl, authentication: tokenAuthentication(credentials) });
+    await using writer = connect(await token("writer"));
+    await using forger = connect("invalid");
+    await using visitor = connect(await token("visitor"));
+    await writer.send("scores", "1:0", { key: "final" });
+    await expect(lastValueFrom(open(forger))).rejects.toMatchObject({ code: "AuthenticationError" });
+    await expect(lastValueFrom(open(visitor))).rejects.toMatchObject({ code: "AuthorizationError" });
+
+    const permission = "namespaces/public/default/permissions/visitor";
+    await request("admin", "POST", permission, ["consume"]);
+    let revoking: Promise<number> | undefined;
+    const revoke = () => {
+      revoking ??= request("admin", "DELETE", permission);
+    };
+    await expect(lastValueFrom(open(visitor).pipe(tap(revoke)))).rejects.toMatchObject({ code: "AuthorizationError" });
+    expect(await revoking).toBe(204);
+  });
+
+  it("a gateway passes on the credentials of its clients, and never uses a token of its own", async () => {
+    onTestFinished(killAll);
+    vi.stubEnv("PULSEWIRE_TOKEN", await token("admin"));
+    const target = ["--url", cluster.serviceUrl, "--admin-url", cluster.adminUrl];
+    const gateway = spawnCli("gateway", ...target, "--port", "0", "--http-port", "0");
+    vi.unstubAllEnvs();
+    let serviceUrl: string | undefined;
+    while (serviceUrl === undefined) serviceUrl = ((await gateway.line()) as string).match(/ws:\S+/)?.[0];
+    expect(await attempts(serviceUrl, await token("reader"))).toEqual(["AuthorizationError", "ok"]);
+    await using anonymous = new PulsarClient({ serviceUrl });
+    await expect(anonymous.send("t", "m")).rejects.toMatchObject({ code: "AuthenticationError" });
+    expect((await fetch(`http://${new URL(serviceUrl).host}/admin/v2/tenants`)).status).toBe(401);
+  }, 180_000);
 
   it("requests cannot reach a namespace through the name of a tenant", async () => {
     const info = { adminRoles: ["tenant-admin"], allowedClusters: ["standalone"] };

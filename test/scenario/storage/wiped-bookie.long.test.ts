@@ -1,5 +1,6 @@
 import { MessageId, PulsarClient } from "@pulsewire/client";
 import { startCluster } from "@pulsewire/server";
+import { startTestCluster } from "@pulsewire/server/testing";
 import { expect, test } from "vitest";
 
 test("a bookie that has lost all data gets its entries back", async () => {
@@ -35,4 +36,19 @@ test("a bookie that has lost all data gets its entries back", async () => {
   const got: string[] = [];
   while (await reader.hasMessageAvailable()) got.push((await reader.readNext(10_000)).text());
   expect([...new Set(got)]).toEqual(sent);
+});
+
+test("checkAllLedgers finds a damaged copy in the middle of each closed ledger, on each bookie", async () => {
+  await using t = await startTestCluster({ network: "memory", clock: "virtual" });
+  await t.admin.subscriptions.create("t", "keeper");
+  for (const bookie of [0, 1, 2]) {
+    const producer = await t.client.createProducer({ topic: "t" });
+    const ids = [];
+    for (const text of "abcde") ids.push(await producer.send(text));
+    await producer.close();
+    await t.admin.topics.unload("t");
+    expect(await t.cluster.faults.bookie(bookie).corrupt(Number(ids[2].ledgerId), 2)).toBe(true);
+  }
+  await t.cluster.recovery.checkAllLedgers();
+  expect(await t.admin.request("GET", "/metrics/")).toMatch(/^auditor_NUM_UNDER_REPLICATED_LEDGERS\S* 3\b/m);
 });

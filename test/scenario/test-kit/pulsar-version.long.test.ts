@@ -252,3 +252,17 @@ it("geo-replication works between clusters of an old version", async () => {
   await (await east.createProducer({ topic: "t" })).send("a");
   expect((await consumer.receive()).text()).toBe("a");
 });
+
+it.each(["2.10", "3.0", "3.2", "4.0", "4.2", "5.0"] as const)(
+  "%s has no transactions, delivers early and deletes unused topics",
+  async (pulsarVersion) => {
+    await using t = await start({ pulsarVersion });
+    const consumer = await t.client.subscribe({ topic: "t", subscription: "s", type: "Shared" });
+    await t.client.send("t", "early", { deliverAfterMs: 900 });
+    expect(await texts(t, consumer)).toEqual(["early"]);
+    await (await t.client.createProducer({ topic: "unused" })).close();
+    await expect(t.client.newTransaction()).rejects.toThrow("transactionCoordinatorEnabled");
+    await t.time.advance(180_000);
+    expect(await t.admin.topics.list("public/default")).toEqual(["persistent://public/default/t"]);
+  },
+);

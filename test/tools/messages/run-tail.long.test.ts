@@ -141,3 +141,11 @@ it("warns once about a field of the filter that no message has, also while it fo
   await following;
   expect(warnings()).toEqual([warning, warning]);
 });
+
+it("consumes nothing, and leaves no subscription behind", async () => {
+  const topic = await terminal.topic();
+  await fill(topic, [1, 1]);
+  expect(await terminal.tail(topic, { last: "2" })).toEqual(["0", "1"]);
+  const { subscriptions } = await terminal.admin.topics.stats(topic);
+  expect(subscriptions).toEqual({ keep: expect.objectContaining({ msgBacklog: 2 }) });
+});

@@ -39,3 +39,17 @@ describe.each([
     expect(await after(3000, sending)).toBe("resolved");
   });
 });
+
+it("does not count the time of a frozen process against a send", async () => {
+  const { client, clock, fail, heal, after } = await startOutageFixture();
+  const producer = await client.createProducer({ topic: "t", sendTimeoutMs: 10_000 });
+  fail("refused");
+  const sending = producer.send("m");
+  await clock.settle();
+  // A minute passes in which no timer runs.
+  const monotonicMs = clock.monotonicMs.bind(clock);
+  clock.monotonicMs = () => monotonicMs() + 60_000;
+  expect(await after(5000, sending)).toBe("pending");
+  heal();
+  expect(await after(3000, sending)).toBe("resolved");
+});

@@ -378,3 +378,28 @@ it("a backup is not restored to a folder that contains files", async () => {
     message: `Foreign: ${join(backup, "x")} is inside the backup. Choose another folder`,
   });
 });
+
+it("a backup contains empty and unloaded topics, the positions of subscriptions, and policies", async () => {
+  {
+    await using cluster = await open(dataDir);
+    await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+    const { topics, namespaces } = new PulsarAdmin({ serviceUrl: cluster.adminUrl });
+    await topics.createPartitioned("empty", 2);
+    await topics.unload("empty");
+    const consumer = await client.subscribe({ topic: "t", subscription: "s", ackReceiptEnabled: true });
+    for (const text of ["done", "open"]) await client.send("t", text);
+    await consumer.acknowledge(await consumer.receive());
+    await namespaces.setPolicy("public/default", "messageTTL", 3600);
+    await topics.setPolicy("t", "maxProducers", 7);
+    await cluster.backUp(backup);
+  }
+  await restoreBackup({ from: backup, to: restored, clock, random });
+  await using cluster = await open(restored);
+  await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+  const { topics, namespaces } = new PulsarAdmin({ serviceUrl: cluster.adminUrl });
+  expect(await topics.partitions("empty")).toBe(2);
+  expect(await namespaces.getPolicy("public/default", "messageTTL")).toBe(3600);
+  expect(await topics.getPolicy("t", "maxProducers")).toBe(7);
+  const consumer = await client.subscribe({ topic: "t", subscription: "s" });
+  expect((await consumer.receive()).text()).toBe("open");
+});
