@@ -173,6 +173,27 @@ describe("the S3 store", () => {
     store.close();
   });
 
+  it("has 60 reads under way at once", async () => {
+    const store = await openS3();
+    const waiting = [];
+    server.onRead = (response) => {
+      if (waiting.push(response) === 60) for (const one of waiting) one.writeHead(206).end("x");
+    };
+    const parts = await Promise.all(Array.from({ length: 60 }, (_, offset) => store.read("a", offset, 1)));
+    expect(Buffer.concat(parts).toString()).toBe("x".repeat(60));
+  });
+
+  it("repeats a read whose body is cut, or is a foreign page", async () => {
+    const store = await openS3();
+    const answers = [
+      (response) => response.writeHead(206, { "content-length": 8 }).write("cut", () => response.destroy()),
+      (response) => response.end("<html>"),
+      (response) => response.writeHead(206).end("complete"),
+    ];
+    server.onRead = (response) => answers.shift()(response);
+    expect(Buffer.from(await store.read("a", 1000, 8)).toString()).toBe("complete");
+  });
+
   it("signs the hash of each part", async () => {
     const store = await openS3();
     await store.put("a", pieces(8 * MIB, 2), {});

@@ -60,9 +60,11 @@ export class S3Bucket implements Bucket {
     this.uri = endpoint === undefined ? `s3://${bucket}` : `${endpoint.replace(/\/$/, "")}/${bucket}`;
     this.#sdk = sdk;
     this.#bucket = bucket;
+    // The time limit for connecting would also run while a request waits for one of the SDK's 50 sockets.
+    const agent = { maxSockets: Number.POSITIVE_INFINITY };
     this.#client = new sdk.S3Client({
       maxAttempts: 1,
-      requestHandler: { connectionTimeout: 5000, socketTimeout: SILENCE_MAX_MS },
+      requestHandler: { connectionTimeout: 5000, socketTimeout: SILENCE_MAX_MS, httpAgent: agent, httpsAgent: agent },
       ...(region === undefined ? {} : { region }),
       ...(endpoint === undefined ? {} : { ...compatible, region: region ?? "us-east-1" }),
       ...(accessKeyId === undefined || secretAccessKey === undefined
@@ -106,8 +108,11 @@ export class S3Bucket implements Bucket {
   async read(name: string, offset: number, length: number, attempt: Attempt): Promise<Uint8Array> {
     const Range = `bytes=${offset}-${offset + length - 1}`;
     const command = new this.#sdk.GetObjectCommand({ ...this.#object(name), Range });
-    const { Body } = await this.#client.send(command, abortable(attempt));
-    return bytesOf(Body, length, attempt);
+    const { Body, $metadata } = await this.#client.send(command, abortable(attempt));
+    const bytes = await bytesOf(Body, length, attempt);
+    // Only the answer to a range from 0 can be the whole object.
+    if (offset > 0 && $metadata.httpStatusCode !== 206) throw new Error(FOREIGN_RESPONSE);
+    return bytes;
   }
 
   async delete(name: string, attempt: Attempt): Promise<void> {

@@ -21,6 +21,8 @@ export class S3Server implements AsyncDisposable {
   isMinimal = false;
   /** Number of requests for the bytes of an object. */
   reads = 0;
+  /** If set, answers the requests for the bytes of an object. */
+  onRead: ((response: ServerResponse) => void) | undefined;
   /** Sizes of the received bodies. */
   readonly bodies: number[] = [];
   /** Their signed hashes. */
@@ -76,6 +78,10 @@ export class S3Server implements AsyncDisposable {
   }
 
   #get(request: IncomingMessage, response: ServerResponse, key: string): ServerResponse {
+    if (this.onRead !== undefined) {
+      this.onRead(response);
+      return response;
+    }
     const object = this.objects.get(key);
     if (object === undefined) return error(response, 404, request.method === "HEAD" ? "" : "NoSuchKey");
     const [, first = "0", last = ""] = /bytes=(\d+)-(\d+)/.exec(request.headers.range ?? "") ?? [];
