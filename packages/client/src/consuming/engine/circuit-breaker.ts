@@ -46,6 +46,8 @@ export class CircuitBreaker {
   #failed = new RecentMap<{ readonly first: number; readonly latest: number }>(REMEMBERED_MAX);
   /** The keys of the messages that have failed since the latest success, without those that are to blame. */
   readonly #failing = new Map<string, string>();
+  /** The serial numbers of the latest calls in which a message has failed for the first time. */
+  readonly #firstFailures: number[] = [];
   #succeeded = 0;
   /** The serial number at the latest failure in an outage, until one of its messages succeeds. Otherwise 0. */
   #outageAt = 0;
@@ -80,6 +82,7 @@ export class CircuitBreaker {
     const latest = Math.min(workload.started, serial + 2 * this.#concurrency);
     const first = known?.first ?? latest;
     this.#failed.set(id, { first, latest });
+    if (known === undefined && this.#firstFailures.push(serial) > REPEATING_MESSAGES) this.#firstFailures.shift();
     const isRelapse = first <= this.#outageAt && isConnectionFailure(error);
     if ((this.#succeeded <= first || isRelapse) && failing.size < OUTAGE_MESSAGES)
       failing.set(id, orderKeyOf(message) ?? id);
@@ -87,6 +90,9 @@ export class CircuitBreaker {
     if (known === undefined && attempt === 1) return undefined;
     const isAmongSuccesses = this.#succeeded > (known?.latest ?? latest);
     if (failing.size >= REPEATING_MESSAGES || (!isAmongSuccesses && this.#isEnough(error, workload))) return "outage";
+    // A call from before an outage can succeed in it and empty `failing`, so the order of the starts counts too.
+    const inRow = this.#firstFailures.filter((started) => started > this.#succeeded).length;
+    if (this.#succeeded <= first && inRow === REPEATING_MESSAGES) return "outage";
     const { deadLetterPolicy, retryPolicy } = message.entry.owner.options;
     const isLast = attempt > ((deadLetterPolicy ?? retryPolicy)?.maxRedeliverCount ?? attempt);
     const isDoubtful = !isAmongSuccesses || failing.size >= REPEATING_KEYS;
