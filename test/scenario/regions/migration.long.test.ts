@@ -1,4 +1,5 @@
-import { type Consumer, MessageId } from "@pulsewire/client";
+import { type Consumer, defineTopic, FinalError, MessageId } from "@pulsewire/client";
+import { avroSchema } from "@pulsewire/client/avro";
 import { startTestCluster, type TestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it } from "vitest";
 
@@ -52,6 +53,31 @@ describe("after the migration of a cluster", () => {
     await producer.send("in green");
     expect(await next(consumer)).toBe("in green");
     expect((await green.messages("orders")).map((m) => m.text())).toEqual(["in green"]);
+  });
+
+  it("consumers, readers and dead letters use the schema versions of the other cluster", async () => {
+    await using blue = await startTestCluster();
+    await using green = await startTestCluster();
+    const topicOf = (topic, order) => {
+      const fields = [...order].map((name) => ({ name, type: "int" }));
+      return defineTopic(topic, { schema: avroSchema({ type: "record", name: "R", fields }) });
+    };
+    const topic = topicOf("t", "ab");
+    const value = { a: 1, b: 2 };
+    const deadLetterPolicy = { maxRedeliverCount: 1 };
+    const consumer = await blue.client.subscribe({ topic, subscription: "s", type: "Shared", deadLetterPolicy });
+    const letters = await green.client.subscribe({ topic: topicOf("t-s-DLQ", "ab"), subscription: "test" });
+    await green.client.send(topicOf("t", "ba"), value);
+    await migrate(blue, green);
+    const seen = [];
+    void consumer.run((message) => {
+      seen.push(message.value);
+      throw new FinalError("never");
+    });
+    seen.push((await letters.receive()).value);
+    const reader = await blue.client.createReader({ topic, startMessageId: MessageId.earliest });
+    seen.push((await reader.readNext()).value);
+    expect(seen).toEqual([value, value, value]);
   });
 
   it("a producer that is sending loses no message and repeats none", async () => {

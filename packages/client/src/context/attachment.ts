@@ -200,6 +200,10 @@ export class Attachment {
     this.#migrated.reject(error);
   }
 
+  get migratedToUrl(): string | undefined {
+    return this.#startUrl;
+  }
+
   #onMigrated(url: string): void {
     this.#startUrl = url;
     this.#migrating = true;

@@ -42,6 +42,7 @@ export function fetchSchema(
   context: ClientContext,
   topic: string,
   version?: Uint8Array,
+  migratedToUrl?: string,
 ): Promise<SchemaInfo | undefined> {
-  return retrying(context, () => context.lookup.getSchema(topic, version));
+  return retrying(context, () => context.lookup.getSchema(topic, version, undefined, migratedToUrl));
 }

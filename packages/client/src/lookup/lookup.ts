@@ -23,9 +23,14 @@ export interface Lookup {
   partitionCount(topic: string, autoCreate: boolean): Promise<number>;
   /**
    * Resolves with the given version of a topic's schema, or with the latest version. Resolves with `undefined` if the
-   * schema does not exist.
+   * schema does not exist. `startUrl` works as in `findBroker`.
    */
-  getSchema(topic: string, version: Uint8Array | undefined, onVersion?: OnVersion): Promise<SchemaInfo | undefined>;
+  getSchema(
+    topic: string,
+    version: Uint8Array | undefined,
+    onVersion?: OnVersion,
+    startUrl?: string,
+  ): Promise<SchemaInfo | undefined>;
   /** Resolves with a connection to any broker of the service URL. Rejects with `Unsupported` for an HTTP URL. */
   serviceConnection(): Promise<Connection>;
   /** Resolves with the topics of a namespace. A partitioned topic is listed by its partitions. */

@@ -43,8 +43,7 @@ export class ServiceLookup implements Lookup {
   }
 
   findBroker(topic: string, startUrl?: string): Promise<Target> {
-    const lookup = startUrl === undefined ? this.#now : this.#lookupAt(parseServiceUrl(startUrl));
-    return this.#measured("topic", lookup.findBroker(topic));
+    return this.#measured("topic", this.#from(startUrl).findBroker(topic));
   }
 
   assignedBroker(url: string): Promise<Target> {
@@ -57,8 +56,13 @@ export class ServiceLookup implements Lookup {
     return count;
   }
 
-  getSchema(topic: string, version: Uint8Array | undefined, onVersion?: OnVersion): Promise<SchemaInfo | undefined> {
-    return this.#measured("schema", this.#now.getSchema(topic, version, onVersion));
+  getSchema(
+    topic: string,
+    version: Uint8Array | undefined,
+    onVersion?: OnVersion,
+    startUrl?: string,
+  ): Promise<SchemaInfo | undefined> {
+    return this.#measured("schema", this.#from(startUrl).getSchema(topic, version, onVersion));
   }
 
   serviceConnection(): Promise<Connection> {
@@ -88,6 +92,10 @@ export class ServiceLookup implements Lookup {
       () => report(false),
     );
     return answer;
+  }
+
+  #from(startUrl: string | undefined): Lookup {
+    return startUrl === undefined ? this.#now : this.#lookupAt(parseServiceUrl(startUrl));
   }
 
   get #now(): Lookup {

@@ -213,6 +213,10 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     return !this.options.batchIndexAckEnabled || (connection !== undefined && !storesBatchIndexes(connection));
   }
 
+  get migratedToUrl(): string | undefined {
+    return this.#attachment.migratedToUrl;
+  }
+
   get connected(): boolean {
     return this.#attachment.connection !== undefined;
   }

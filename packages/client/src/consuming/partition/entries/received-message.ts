@@ -56,6 +56,8 @@ export interface MessageOwner {
   readonly generation: number;
   /** Incremented by a migration, a failover or a new topic of the same name, where earlier ids have no meaning. */
   readonly life: number;
+  /** The cluster that has the topic and its schema versions after a migration. */
+  readonly migratedToUrl?: string | undefined;
   /** The name of the partitioned or scalable topic, or of the topic itself. */
   readonly base: string;
   /** Resolves with the key that a message was encrypted with. Rejects with code `CryptoError`. */

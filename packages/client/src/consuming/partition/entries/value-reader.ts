@@ -208,14 +208,16 @@ function mayBeNewer(error: unknown): true | undefined {
 export function valueReaderOf(
   context: ClientContext,
   schema: Schema<never, unknown> | undefined,
-  partition: { readonly topic: string; readonly life: number },
+  partition: { readonly topic: string; readonly life: number; readonly migratedToUrl?: string | undefined },
   latest: LatestSchema | undefined,
 ): ValueReader | undefined {
   if (schema === undefined) return undefined;
   const { topic, life } = partition;
   const fetch: FetchSchema = async (origin) => {
     const isLatest = origin.topic === topic && latest?.version?.join() === origin.version.join();
-    const info = isLatest ? latest?.registered : await fetchSchema(context, origin.topic, origin.version);
+    const info = isLatest
+      ? latest?.registered
+      : await fetchSchema(context, origin.topic, origin.version, partition.migratedToUrl);
     if (partition.life !== life) throw switchedError();
     return info;
   };

@@ -64,7 +64,7 @@ export class LetterSchemas {
   async #load(entry: EntryContext, { topic, version, text }: SchemaOrigin): Promise<LetterSchema | undefined> {
     const known = this.#knownFor(entry);
     if (known.has(text)) return known.get(text);
-    const info = await fetchSchema(this.#context, topic, version).catch((error: unknown) => {
+    const info = await fetchSchema(this.#context, topic, version, entry.owner.migratedToUrl).catch((error: unknown) => {
       if (toPulsarError(error).retryable) throw error;
       this.#context.logger.warn(`cannot load the schema ${text} for a letter: ${String(error)}`);
     });
