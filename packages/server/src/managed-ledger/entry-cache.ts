@@ -166,6 +166,7 @@ export class EntryCache {
     if (consumed === undefined) return;
     for (const chunk of chunks.values()) {
       if (!this.isPassed(chunk, consumed)) return;
+      this.#budget.stats.evictedBytes += chunk.bytes;
       this.evict(chunk);
     }
   }

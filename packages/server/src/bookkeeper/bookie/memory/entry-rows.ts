@@ -56,7 +56,7 @@ export class EntryRows {
   get(row: number): LedgerEntry | undefined {
     const buffer = this.#buffers[row];
     if (buffer === undefined) return undefined;
-    // V8 keeps a number from a Float64Array in a box until it is rounded.
+    // `Math.trunc` lets V8 store a small integer instead of a heap number.
     const read = (column: number): number => Math.trunc(this.#numbers[row * COLUMNS + column] as number);
     return {
       ledgerId: read(LEDGER_ID),

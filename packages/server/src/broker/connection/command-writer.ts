@@ -4,8 +4,11 @@ import { type Channel, microtask } from "@pulsewire/runtime";
 /** Copying an entry up to this size costs less than passing it on as a piece of its own. */
 const COPIED_BYTES_MAX = 224;
 
-/** Encodes the commands of a connection. A socket gets the frames of one task as a group, and other channels each frame. */
-export class FrameOutput {
+/**
+ * Encodes the commands of a connection. A socket gets the frames of one task as one piece, which saves a view and a copy for
+ * each frame. Other channels get each frame alone.
+ */
+export class CommandWriter {
   readonly #frames = new FrameWriter();
   readonly #isSocket: boolean;
   readonly #write: (head: Uint8Array, body?: Uint8Array) => void;
