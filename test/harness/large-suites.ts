@@ -55,7 +55,7 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
   },
   {
     script: "test:explore",
-    checks: "explore clears no wrong application, and accuses no right one.",
+    checks: "explore fails for faulty applications, and passes for correct ones.",
     minutes: 20,
     isNightly: true,
     one: '--only "saga RxJS"',

@@ -1,7 +1,7 @@
 // Lists the large suites, or runs one of them.
 import { spawnSync } from "node:child_process";
 import { chosenArgument } from "../run-arguments.ts";
-import { LARGE_SUITES, type LargeSuite } from "./table.ts";
+import { LARGE_SUITES, type LargeSuite } from "./large-suites.ts";
 
 const USAGE = `npm run suites                         lists the suites
 npm run suites -- NAME [ARGUMENT...]   runs one
