@@ -138,4 +138,18 @@ describe.each(["run", "runBatches"])("a coordinator uses no attempt of %s", (way
     await t.time.advance(150_000);
     expect([byKey(stored, 2), dead, [...attempts], stalls()]).toEqual([byKey(range(12), 2), [], [1], []]);
   });
+
+  it("but does not excuse a FinalError by being slow", async () => {
+    const { t, send, subscribe, dead } = await startJobs();
+    let calls = 0;
+    const handler = () => {
+      calls++;
+      throw new FinalError("never");
+    };
+    void (await subscribe())[way](handler, { transaction: { timeoutMs: 5000 } });
+    await t.settle();
+    t.cluster.faults.commands.delay("NEW_TXN", 3000);
+    await Promise.all([send(1, 1), t.time.advance(30_000)]);
+    expect([calls, dead.length]).toEqual([1, 1]);
+  });
 });

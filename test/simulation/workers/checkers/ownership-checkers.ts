@@ -133,7 +133,9 @@ export function* removedFreesItsKey(history: WorkerHistory): Iterable<Violation>
     const busyMs = attempts
       .filter(({ worker, startMs, endMs }) => worker === next.worker && endMs > sinceMs && startMs < next.startMs)
       .reduce((sum, { startMs, endMs }) => sum + endMs - startMs + 2 * plan.networkDelayMsMax, 0);
-    if (next.startMs <= sinceMs + delayMsMax(plan) + NOTICE_MS + busyMs) continue;
+    // A call that meets an outage also shows that the key is free.
+    const calledMs = next.job.calls.find(({ startMs }) => startMs >= sinceMs)?.startMs ?? next.startMs;
+    if (calledMs <= sinceMs + delayMsMax(plan) + NOTICE_MS + busyMs) continue;
     const text = `although the removed job ${failed.job.id} has not held its key since ${sinceMs.toFixed(0)} ms`;
     yield { ...violationBy(next, text), jobs: [failed.job, next.job] };
   }

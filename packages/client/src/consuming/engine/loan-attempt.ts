@@ -96,7 +96,7 @@ export class LoanAttempt implements Attempt {
       findInCauses(error, (cause) => (cause as PulsarError).code === "TransactionConflict" || undefined);
     const isTroubled =
       this.awaitsTransaction || isOwnConflict || (managed ?? pending?.transaction)?.isTroubled(this.limitMs);
-    return troubleOf(error) ?? (isTroubled ? {} : undefined);
+    return troubleOf(error) ?? (isTroubled && !isFinalFor(this.message, error) ? {} : undefined);
   }
 
   get reservation(): Reservation | undefined {
