@@ -40,7 +40,7 @@ function moduleCache(): string {
 const rejectEmptyRun: Reporter = {
   onTestRunEnd(modules) {
     const tests = modules.flatMap(({ children }) => [...children.allTests()]);
-    if (tests.some((test) => test.result().state !== "skipped")) return;
+    if (modules.length === 0 || tests.some((test) => test.result().state !== "skipped")) return;
     console.error("No test has run. To select a case outside the sample, set TEST_ALL=1.");
     process.exitCode = 1;
   },

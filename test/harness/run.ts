@@ -8,7 +8,7 @@ npm run suites -- NAME [ARGUMENT...]   runs one
 
 Most suites run a sample, and all their cases with TEST_ALL=1. See test/README.md.`;
 
-const nameOf = ({ script }: LargeSuite): string => script.replace(/^test:/, "");
+const nameOf = ({ script }: Pick<LargeSuite, "script">): string => script.replace(/^test:/, "");
 
 function descriptionOf(suite: LargeSuite): string {
   const { checks, minutes, needs = "only Node", isNightly, one } = suite;
@@ -17,10 +17,13 @@ function descriptionOf(suite: LargeSuite): string {
 }
 
 const [name, ...rest] = process.argv.slice(2);
-if (name === undefined || name === "--help") console.log([...LARGE_SUITES.map(descriptionOf), USAGE].join("\n\n"));
+if (name === undefined || name === "--help" || name === "-h")
+  console.log([...LARGE_SUITES.map(descriptionOf), USAGE].join("\n\n"));
 else {
   const names = LARGE_SUITES.map(nameOf);
-  const { script } = LARGE_SUITES[names.indexOf(chosenArgument("NAME", name, names, USAGE))] as LargeSuite;
+  const { script } = LARGE_SUITES[
+    names.indexOf(chosenArgument("NAME", nameOf({ script: name }), names, USAGE))
+  ] as LargeSuite;
   // Node starts npm without a shell, which would split the arguments on Windows.
   const npm = [process.env.npm_execpath as string, "run", script, "--", ...rest];
   process.exitCode = spawnSync(process.execPath, npm, { stdio: "inherit" }).status ?? 1;
