@@ -17,7 +17,13 @@ function createdAgain(before: number, after: number): Scenario<Sender> {
     async play(scene, open) {
       const send = await open(scene.client, defineTopic(scene.topic, { schema }));
       await send(messages);
-      await scene.admin.topics[before > 0 ? "deletePartitioned" : "delete"](scene.topic, { force: true });
+      // Pulsar 2.10 can answer a forced deletion with "Concurrent modification".
+      await scene.until(() =>
+        scene.admin.topics[before > 0 ? "deletePartitioned" : "delete"](scene.topic, { force: true }).then(
+          () => true,
+          (error) => (error.status === 409 ? false : Promise.reject(error)),
+        ),
+      );
       await scene.create("", after);
       const ids = await send(messages);
       expect(new Set(ids.map(({ partition }) => partition)).size).toBe(Math.max(1, after));
