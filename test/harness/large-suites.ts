@@ -86,7 +86,7 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
   {
     script: "test:profiles",
     checks: "pulsarVersion behaves as each of these versions.",
-    minutes: 10,
+    minutes: 20,
     needs: "Java 17 and 21, Maven",
     isNightly: true,
     one: '-t "2.10.2 the profile"',
@@ -94,7 +94,7 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
   {
     script: "test:cluster",
     checks: "Services survive killed brokers, deployments and outages in a real cluster.",
-    minutes: 20,
+    minutes: 30,
     needs: "Java 17, Maven, PostgreSQL",
     isNightly: true,
     one: "-t modular",
