@@ -9,7 +9,7 @@ const SHORT_READ = 48;
 const SHORT_WRITE = 63;
 /** Length up to which a loop copies bytes faster than a view of them is made. */
 const SHORT_COPY = 64;
-/** A literal, because bundlers keep an unused product. */
+/** Bundlers drop an unused literal, but would keep `64 * 1024`. */
 const KEPT_BYTES_MAX = 65_536;
 
 const strictUtf8 = /* @__PURE__ */ new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });

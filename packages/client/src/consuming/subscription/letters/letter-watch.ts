@@ -6,7 +6,7 @@ import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts"
 import { negativeAckDelayMs } from "../../options/redelivery-backoff.ts";
 import { checkLetterTopic, type Obstacle } from "./letter-check.ts";
 
-/** Time in ms until the first check, which lets the first messages go ahead, and until the next one after an obstacle or a missing topic. */
+/** Time in ms until a check: at the start, so that messages go first; after an obstacle; and while the topic is missing. */
 const CHECK_MS = { first: 1000, again: 60_000, missing: 20_000 };
 /** Time in ms without a further failure after which no letter seems to wait any more, besides the retry delay. */
 const QUIET_MS = 120_000;
