@@ -35,8 +35,8 @@ export class JournalEnds {
         end = reached;
         mark.move(placeOf(end));
       },
-      checkpointed: (checkpointed) => {
-        end = checkpointed;
+      reset: (remaining) => {
+        end = remaining;
         mark.move(placeOf(end));
       },
     };

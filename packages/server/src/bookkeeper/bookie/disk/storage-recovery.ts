@@ -113,14 +113,17 @@ async function recover(
     last: checkpoint,
     cacheBytesMax,
     space: options.space,
-    onCheckpoint: (mark) => end?.checkpointed(mark),
+    onCheckpoint: (mark) => end?.reached(mark),
   });
   const target = new Replay(table, checkpointer, replayed, onDamage);
   const fileId = await replayJournal(disk, checkpoint.mark, target);
   // Reset the stored end of the journal if the disk was empty. The first checkpoint already lists the lost ledgers.
-  if (isEmpty) end?.checkpointed(checkpoint.mark);
+  if (isEmpty) end?.reset(checkpoint.mark);
   else if (end?.last !== undefined && isBefore(replayed.position, end.last)) {
     onDamage(endDamage(replayed.position, end.last));
+    // New records will hide the truncation from the next start.
+    await checkpointer.storeLimbo();
+    end.reset(replayed.position);
   }
   if (table.limboByDefault && options.lostLedgers !== undefined) table.limitLimbo(await options.lostLedgers());
   const health = new StorageHealth(onHealthChange);

@@ -4,11 +4,8 @@ import type { JournalMark } from "./journal-file.ts";
 export interface JournalEnd {
   /** The last known end position. If the journal ends earlier, it was truncated or restored from an old backup. */
   readonly last: JournalMark | undefined;
-  /** Called when the journal is durable up to `end`. */
+  /** Called when the journal is durable up to `end`. Never moves the stored end back. */
   reached(end: JournalMark): void;
-  /**
-   * Called after a checkpoint. The stored end can then move back to `mark`, because the checkpoint has recorded all
-   * losses.
-   */
-  checkpointed(mark: JournalMark): void;
+  /** Moves the stored end back. The checkpoint must already record that the later entries are lost. */
+  reset(end: JournalMark): void;
 }

@@ -1,0 +1,77 @@
+import { createMemoryDisk, ManualClock } from "@pulsewire/runtime";
+import { describe, expect, it, vi } from "vitest";
+import { DiskLedgerStorage } from "../../bookkeeper/bookie/disk/disk-ledger-storage.ts";
+import { add, entriesOf, openMemoryIndex } from "../../bookkeeper/bookie/disk/storage-fixture.ts";
+import { journalPath } from "../../bookkeeper/bookie/journal/journal-file.ts";
+import { JournalEnds } from "./journal-ends.ts";
+
+function createBookie() {
+  const disk = createMemoryDisk();
+  const ends = new JournalEnds(createMemoryDisk(), new ManualClock());
+  const damage: string[] = [];
+  return {
+    disk,
+    damage,
+    /** Opens the storage without closing the previous one, as after a crash. */
+    start: async (settings = {}) =>
+      DiskLedgerStorage.open({
+        disk,
+        settings,
+        clock: new ManualClock(),
+        index: await openMemoryIndex(),
+        end: await ends.of(0),
+        onDamage: ({ detail }) => damage.push(detail),
+      }),
+    cutLastRecord: async () => {
+      const file = await disk.open(journalPath(1));
+      await file.truncate((await file.read(0, file.sizeBytes)).findLastIndex((byte) => byte !== 0));
+    },
+  };
+}
+
+describe("a truncated journal", () => {
+  it("is reported if the lost entries were confirmed during a checkpoint", async () => {
+    const { disk, damage, start, cutLastRecord } = createBookie();
+    const storage = await start();
+    await add(storage, entriesOf(1, 0, 0));
+    vi.spyOn(disk, "rename").mockImplementationOnce(async (from, to) => {
+      expect(await add(storage, entriesOf(1, 1, 1))).toBe("Ok");
+      await disk.rename(from, to);
+    });
+    await storage.checkpoint();
+    await cutLastRecord();
+
+    expect((await start()).isInLimbo(1)).toBe(true);
+    expect(damage).toEqual([expect.stringContaining("the journal is truncated")]);
+  });
+
+  it("keeps its ledgers in limbo if the bookie stores more entries and crashes", async () => {
+    const { start, cutLastRecord } = createBookie();
+    await add(await start(), entriesOf(1, 0, 1));
+    await cutLastRecord();
+    expect(await add(await start(), entriesOf(2, 0, 0))).toBe("Ok");
+
+    expect((await start()).isInLimbo(1)).toBe(true);
+  });
+
+  it("keeps its ledgers in limbo if a start fails after a checkpoint of the replay", async () => {
+    const { disk, start, cutLastRecord } = createBookie();
+    await add(await start(), entriesOf(1, 0, 9, "x".repeat(200_000)));
+    await cutLastRecord();
+    const rename = disk.rename.bind(disk);
+    vi.spyOn(disk, "rename").mockImplementationOnce(rename).mockRejectedValueOnce(new Error("no power"));
+    await expect(start({ dbStorage_writeCacheMaxSizeMb: 1 })).rejects.toThrow("no power");
+
+    expect((await start()).isInLimbo(1)).toBe(true);
+  });
+
+  it("is reported only once", async () => {
+    const { damage, start, cutLastRecord } = createBookie();
+    await add(await start(), entriesOf(1, 0, 1));
+    await cutLastRecord();
+    await (await start()).close();
+    await start();
+
+    expect(damage).toHaveLength(1);
+  });
+});
