@@ -138,6 +138,7 @@ async function openStorage(
       disk,
       clock,
       index,
+      owner: `${options.cookie.instance} ${options.cookie.bookie}`,
       settings,
       lostLedgers,
       end,

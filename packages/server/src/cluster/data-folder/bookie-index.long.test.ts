@@ -4,7 +4,14 @@ import { join } from "node:path";
 import { createMemoryDisk, ManualClock } from "@pulsewire/runtime";
 import { expect, it, onTestFinished } from "vitest";
 import { DiskLedgerStorage } from "../../bookkeeper/bookie/disk/disk-ledger-storage.ts";
-import { add, entriesOf, textsFrom, textsOf } from "../../bookkeeper/bookie/disk/storage-fixture.ts";
+import {
+  add,
+  copyOfIndex,
+  entriesOf,
+  openMemoryIndex,
+  textsFrom,
+  textsOf,
+} from "../../bookkeeper/bookie/disk/storage-fixture.ts";
 import { INDEX_FOLDER, indexBytesOf } from "./bookie-index.ts";
 import { openLevel } from "./level-database.ts";
 
@@ -37,3 +44,30 @@ it.each(["in the same process", "after a restart"])(
     await storage.close();
   },
 );
+
+async function createBookie(owner, lastEntryId) {
+  const disk = createMemoryDisk();
+  const damaged: string[] = [];
+  const open = (options) =>
+    DiskLedgerStorage.open({ disk, clock: new ManualClock(), onDamage: ({ file }) => damaged.push(file), ...options });
+  const index = await openMemoryIndex();
+  const storage = await open({ index, owner });
+  await add(storage, entriesOf(1, 0, lastEntryId));
+  await storage.checkpoint();
+  return { open, damaged, index: await copyOfIndex(index) };
+}
+
+it("rebuilds the index of another bookie that has written as many checkpoints", async () => {
+  const own = await createBookie("a", 9);
+  const other = await createBookie("b", 4);
+  const storage = await own.open({ index: other.index, owner: "a" });
+  expect(await textsOf(storage, 1, 0, 9)).toEqual(textsFrom(1, 0, 9));
+  expect(own.damaged).toEqual(["index"]);
+});
+
+it.each(["a", undefined])("keeps its own index, which names the owner %s", async (owner) => {
+  const { open, index, damaged } = await createBookie(owner, 9);
+  index.on("clear", () => damaged.push("cleared"));
+  expect(await textsOf(await open({ index, owner: "a" }), 1, 0, 9)).toEqual(textsFrom(1, 0, 9));
+  expect(damaged).toEqual([]);
+});

@@ -19,7 +19,7 @@ export async function claimFolder(disk: Disk, name: string, cookie: Cookie, what
   if (foreign.length > 0) {
     throw new StorageError(
       "Foreign",
-      `${what} contains other files (${foreign.slice(0, 3).join(", ")}) but no ${name}. Use an empty folder, or restore ${name}`,
+      `${what} contains other files (${foreign.slice(0, 3).join(", ")}) but no ${name}. Use an empty folder, or restore ${name} from a backup`,
     );
   }
   await writeCookie(disk, name, cookie);

@@ -19,6 +19,8 @@ export interface DiskLedgerStorageOptions {
   clock: Clock;
   /** The open index. The storage owns the index and closes it. A missing index is rebuilt from the entry logs. */
   index: IndexLevel;
+  /** Identifies the bookie and its cluster. The index of another owner is rebuilt. Default: no such check. */
+  owner?: string;
   /** Settings that differ from the defaults. */
   settings?: Partial<BookieSettings>;
   /**

@@ -33,7 +33,7 @@ const INDEX_DAMAGE: Damage = {
 /** Restores the state of a storage: reads the checkpoint, rebuilds the index if necessary, and replays the journal. */
 export async function recoverStorage(given: DiskLedgerStorageOptions, settings: BookieSettings): Promise<StorageParts> {
   const options = { ...given, ...calledOnce(given.lostLedgers) };
-  const index = new LocationIndex(options.index);
+  const index = new LocationIndex(options.index, options.owner);
   let logs: EntryLogs | undefined;
   try {
     const isEmpty = (await checkpointOrDamage(options.disk)) === undefined;

@@ -14,7 +14,10 @@ export interface IndexRecords extends AsyncIterable<[key: Uint8Array, value: Uin
   close(): Promise<void>;
 }
 
+/** Its value is the sequence, followed by a checksum of the owner. Backups and earlier releases omit the owner. */
 const SEQUENCE_KEY: Uint8Array = Uint8Array.of(0);
+const SEQUENCE_BYTES = 8;
+const OWNED_SEQUENCE_BYTES = 12;
 const RUN_PREFIX = 1;
 const KEY_BYTES = 33;
 const NUMBER_MAX = Number.MAX_SAFE_INTEGER;
@@ -101,11 +104,13 @@ export async function* decodedRuns(records: IndexRecords): AsyncGenerator<Run> {
  */
 export class LocationIndex {
   readonly #level: IndexLevel;
+  readonly #owner: number | undefined;
   #failed = false;
   #runs = 0;
   #changes = 0;
 
-  constructor(level: IndexLevel) {
+  constructor(level: IndexLevel, owner?: string) {
+    this.#owner = owner === undefined ? undefined : crc32c(new TextEncoder().encode(owner));
     this.#level = level;
   }
 
@@ -122,7 +127,7 @@ export class LocationIndex {
   /** Returns the sequence of the last checkpoint that the index contains, or -1 for an empty index. */
   async sequence(): Promise<number> {
     const value = await this.#level.get(SEQUENCE_KEY);
-    if (value === undefined || value.length !== 8) return -1;
+    if (value?.length !== SEQUENCE_BYTES && value?.length !== OWNED_SEQUENCE_BYTES) return -1;
     return getNumber(new DataView(value.buffer, value.byteOffset, value.byteLength), 0);
   }
 
@@ -156,8 +161,9 @@ export class LocationIndex {
     }
   }
 
-  /** Returns whether all records can be read and have a correct checksum. */
+  /** Returns whether the index belongs to this bookie, and all records have a correct checksum. */
   async isSound(): Promise<boolean> {
+    if (await this.#isForeign()) return false;
     try {
       this.#runs = 0;
       for await (const [key, value] of this.#level.iterator({ gt: SEQUENCE_KEY })) {
@@ -180,8 +186,10 @@ export class LocationIndex {
       const key = keyOf(run.ledgerId, run.firstEntryId, run.logId, run.offset);
       batch.put(key, encodedRun(key, run));
     }
-    const value = new Uint8Array(8);
-    putNumber(new DataView(value.buffer), 0, sequence);
+    const value = new Uint8Array(this.#owner === undefined ? SEQUENCE_BYTES : OWNED_SEQUENCE_BYTES);
+    const view = new DataView(value.buffer);
+    putNumber(view, 0, sequence);
+    if (this.#owner !== undefined) view.setUint32(SEQUENCE_BYTES, this.#owner);
     batch.put(SEQUENCE_KEY, value);
     await this.#change(() => batch.write(SYNC));
     this.#runs += added.length - removed.length;
@@ -218,6 +226,13 @@ export class LocationIndex {
 
   close(): Promise<void> {
     return this.#level.close();
+  }
+
+  /** The sequence cannot show this, because the bookies of a cluster write their checkpoints at the same times. */
+  async #isForeign(): Promise<boolean> {
+    const value = await this.#level.get(SEQUENCE_KEY);
+    if (this.#owner === undefined || value?.length !== OWNED_SEQUENCE_BYTES) return false;
+    return new DataView(value.buffer, value.byteOffset).getUint32(SEQUENCE_BYTES) !== this.#owner;
   }
 
   #delete(keys: readonly Uint8Array[]): Promise<void> {
