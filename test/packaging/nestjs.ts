@@ -113,6 +113,13 @@ const CONFIG = {
 
 /** `examples/nestjs` uses Nest 11 for every change. */
 export function testNest(): void {
+  it.runIf(runsAll)("peer: the client works in a project with Nest 9", async () => {
+    const folder = newProject();
+    await install([...tarballs(), "@nestjs/common@9", "@nestjs/core@9", "reflect-metadata@0.1", "rxjs"], folder);
+    const program = 'typeof require("@pulsewire/client").PulsarClient';
+    expect(await outputOf(process.execPath, ["-p", program], folder)).toBe("function\n");
+  });
+
   it.runIf(runsAll).each(["10", "11", "12"])("peer: Nest %s, in CommonJS and in an ES module", async (major) => {
     const folder = newProject({ "tsconfig.json": JSON.stringify(CONFIG) });
     const nest = ["common", "core", "microservices", "platform-express"].map((name) => `@nestjs/${name}@${major}`);

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, createConnection, createServer, type Socket } from "node:net";
-import { jsonSchema, PulsarClient, type ServiceUrlControl } from "@pulsewire/client";
+import { defineTopic, jsonSchema, PulsarClient, type ServiceUrlControl } from "@pulsewire/client";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { REST, TOPIC } from "../scalable/scalable-load.ts";
@@ -140,4 +140,16 @@ it("gives a scalable topic to one waiting producer after another, also across a 
   await sendAll(leader);
   await leader.close();
   expect(await sendAll((await Promise.all(opening)).find((producer) => producer !== leader))).toHaveLength(8);
+});
+
+it("client.send waits as a standby for longer than its send timeout", async () => {
+  await using t = await startTestCluster({ clock: "virtual" });
+  const leader = await t.client.createProducer({ topic, accessMode: "Exclusive" });
+  const standby = defineTopic(topic, { accessMode: "WaitForExclusive" });
+  const sent = Promise.allSettled(["a", "b"].map((text) => t.client.send(standby, text)));
+  await t.time.advance(120_000);
+  await leader.close();
+  await t.time.advance(1000);
+  expect(await sent).toMatchObject([{ status: "fulfilled" }, { status: "fulfilled" }]);
+  expect((await t.messages(topic)).map((message) => message.text())).toEqual(["a", "b"]);
 });

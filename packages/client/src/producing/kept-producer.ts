@@ -2,6 +2,7 @@ import type { ClientContext } from "../context/client-context.ts";
 import { AlreadyClosedError } from "../errors/errors.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { ProducerMessage } from "../messages/producer-message.ts";
+import type { ProducerAccessModeName } from "./options/producer-options.ts";
 import { SendLine, type SendLineOptions } from "./send-line.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 
@@ -13,6 +14,8 @@ export class KeptProducer {
   readonly #open: () => Promise<TopicProducer>;
   /** Whether the producer has the topic for itself. After another one has fenced it, it must not take the topic back. */
   readonly #isExclusive: boolean;
+  /** Whether the producer can wait for another one to leave. The send timeout then starts once it is open. */
+  readonly #isStandby: boolean;
   #producer: TopicProducer | undefined;
   #opening: Promise<void> | undefined;
   /** The messages that wait for the producer. */
@@ -26,11 +29,12 @@ export class KeptProducer {
     context: ClientContext,
     options: SendLineOptions,
     open: () => Promise<TopicProducer>,
-    isExclusive = false,
+    accessMode: ProducerAccessModeName = "Shared",
   ) {
     this.#open = open;
-    this.#isExclusive = isExclusive;
-    this.#line = new SendLine(context, options, "their producer");
+    this.#isExclusive = accessMode !== "Shared";
+    this.#isStandby = accessMode === "WaitForExclusive";
+    this.#line = new SendLine(context, this.#isStandby ? { ...options, sendTimeoutMs: 0 } : options, "their producer");
   }
 
   /** The open producer, if a message can go to it at once. */
@@ -62,7 +66,7 @@ export class KeptProducer {
   use(waitedMs: number, send: (producer: TopicProducer, waitedMs: number) => Promise<MessageId>): Promise<MessageId> {
     if (this.#usable === undefined) this.#opening ??= this.#replace();
     return this.#line.enter(this.#opening, waitedMs, (totalMs) => {
-      if (this.#producer !== undefined) return send(this.#producer, totalMs);
+      if (this.#producer !== undefined) return send(this.#producer, this.#isStandby ? waitedMs : totalMs);
       throw new AlreadyClosedError("the producer was closed before it could send the message");
     });
   }
