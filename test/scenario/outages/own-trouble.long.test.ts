@@ -139,6 +139,21 @@ describe.each(["run", "runBatches"])("a coordinator uses no attempt of %s", (way
     expect([byKey(stored, 2), dead, [...attempts], stalls()]).toEqual([byKey(range(12), 2), [], [1], []]);
   });
 
+  it("but does not excuse a handler's own error by being slow", async () => {
+    const { t, send, subscribe, dead } = await startJobs();
+    const attempts = [];
+    const handler = (given, { attempt, attemptOf }) => {
+      attempts.push(attempt ?? attemptOf(given[0]));
+      throw new Error("own");
+    };
+    const consumer = await subscribe({ deadLetterPolicy: { maxRedeliverCount: 1 } });
+    void consumer[way](handler, { transaction: { timeoutMs: 5000 } });
+    await t.settle();
+    t.cluster.faults.commands.delay("NEW_TXN", 3000, { count: 1000 });
+    await Promise.all([send(1, 1), t.time.advance(120_000)]);
+    expect([attempts, dead.length]).toEqual([[1, 2], 1]);
+  });
+
   it("but does not excuse a FinalError by being slow", async () => {
     const { t, send, subscribe, dead } = await startJobs();
     let calls = 0;

@@ -1,4 +1,4 @@
-import { type PulsarError, TimeoutError } from "../../errors/errors.ts";
+import { PulsarError, TimeoutError } from "../../errors/errors.ts";
 import { findInCauses, type Trouble, troubleOf } from "../../errors/trouble.ts";
 import type { AttemptObserver } from "../../observability/attempt-observer.ts";
 import { resolveReconsume } from "../options/reconsume-options.ts";
@@ -30,6 +30,11 @@ interface Thrown {
   readonly error: unknown;
   readonly isExpired: boolean;
   readonly trouble: Trouble | undefined;
+}
+
+/** Brokers reject the requests of an expired transaction with various codes. */
+function mayBeLate(error: unknown): true | undefined {
+  return (error instanceof PulsarError && error.code !== "TransactionConflict") || undefined;
 }
 
 /** Turns the verbs of an attempt into changes of its loan. */
@@ -94,8 +99,11 @@ export class LoanAttempt implements Attempt {
     const isOwnConflict =
       failure?.verdict?.excuse === "outage" &&
       findInCauses(error, (cause) => (cause as PulsarError).code === "TransactionConflict" || undefined);
-    const isTroubled =
-      this.awaitsTransaction || isOwnConflict || (managed ?? pending?.transaction)?.isTroubled(this.limitMs);
+    const transaction = managed ?? pending?.transaction;
+    // A slow cluster explains only a failure that a lack of time can cause.
+    const mayLackTime = error === undefined || transaction?.state === "TIMED_OUT" || findInCauses(error, mayBeLate);
+    const limitMs = mayLackTime ? this.limitMs : Number.POSITIVE_INFINITY;
+    const isTroubled = this.awaitsTransaction || isOwnConflict || transaction?.isTroubled(limitMs);
     return troubleOf(error) ?? (isTroubled && !isFinalFor(this.message, error) ? {} : undefined);
   }
 
