@@ -1,7 +1,8 @@
-import { type Consumer, defineTopic, FinalError, MessageId } from "@pulsewire/client";
+import { type Consumer, defineTopic, FinalError, jsonSchema, MessageId } from "@pulsewire/client";
 import { avroSchema } from "@pulsewire/client/avro";
 import { startTestCluster, type TestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it } from "vitest";
+import { z } from "zod";
 
 const CLUSTER = "/admin/v2/clusters/standalone/migrate";
 const NAMESPACE = "/admin/v2/namespaces/public/default/migration";
@@ -78,6 +79,22 @@ describe("after the migration of a cluster", () => {
     const reader = await blue.client.createReader({ topic, startMessageId: MessageId.earliest });
     seen.push((await reader.readNext()).value);
     expect(seen).toEqual([value, value, value]);
+  });
+
+  it.each(["before", "after"])("a validator adapts to the other cluster's schema if it starts %s", async (when) => {
+    await using blue = await startTestCluster();
+    await using green = await startTestCluster();
+    const schema = jsonSchema(z.object({ id: z.string() }));
+    const definition = { type: "record", name: "Other", fields: [{ name: "id", type: ["null", "string"] }] };
+    await green.client.createProducer({ topic: "t", schema: jsonSchema({ definition }) });
+    await (await blue.client.createProducer({ topic: "t", schema })).close();
+    if (when === "after") await migrate(blue, green);
+    const consumer = await blue.client.subscribe({ topic: "t", schema, subscription: "s" });
+    const producer = await blue.client.createProducer({ topic: "t", schema });
+    if (when === "before") await migrate(blue, green);
+    await producer.send({ value: { id: "a" } });
+    expect((await consumer.receive({ timeoutMs: 20_000 })).value).toEqual({ id: "a" });
+    expect(await green.messages("t")).toHaveLength(1);
   });
 
   it("a producer that is sending loses no message and repeats none", async () => {

@@ -18,6 +18,8 @@ export interface Detachment {
 
 /** Receives the commands for a producer. */
 export interface ProducerHandler {
+  /** The cluster that has the topic and its schemas after a migration. */
+  readonly migratedToUrl?: string | undefined;
   /** The number of messages that wait for a receipt. */
   readonly pendingMessages?: number;
   /** Called if the broker makes the producer wait for exclusive access. */

@@ -8,13 +8,20 @@ import { earlierSchemas, type LatestSchema, latestSchema, unlessRetryable } from
 
 type Offered = Schema<never, unknown> | undefined;
 
+interface Writing {
+  readonly topic: string;
+  readonly schema: Offered;
+  readonly accepted?: SchemaInfo | undefined;
+  readonly migratedToUrl: string | undefined;
+}
+
 /**
  * Offers the definition of a producer's schema, or the one that was `accepted` before. If the broker refuses it, offers
  * the schema's fallback. Rejects with a `PulsarError`.
  */
 export async function offerToWrite<T>(
   context: ClientContext,
-  { topic, schema, accepted }: { topic: string; schema: Offered; accepted?: SchemaInfo | undefined },
+  { topic, schema, accepted, migratedToUrl }: Writing,
   offer: (info: SchemaInfo | undefined) => Promise<T>,
 ): Promise<T> {
   const negotiator = negotiatorOf(schema);
@@ -22,7 +29,7 @@ export async function offerToWrite<T>(
     return await offer(accepted ?? schema?.info);
   } catch (error) {
     if (negotiator === undefined || toPulsarError(error).code !== "IncompatibleSchema") throw error;
-    const latest = await latestSchema(context, topic).catch(unlessRetryable);
+    const latest = await latestSchema(context, topic, migratedToUrl).catch(unlessRetryable);
     if (latest?.registered === undefined) throw error;
     const { registered } = latest;
     const earlier = holds(() => negotiator.fallbackFor(registered)) ? [] : await earlierSchemas(context, topic, latest);

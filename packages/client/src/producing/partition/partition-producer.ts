@@ -213,6 +213,10 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     return this.#wire.source.producerName;
   }
 
+  get migratedToUrl(): string | undefined {
+    return this.#attachment.migratedToUrl;
+  }
+
   get connected(): boolean {
     return this.#attachment.connection !== undefined;
   }
@@ -227,7 +231,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     return retrying(this.#context, async () => {
       await this.#attachment.whenAttached();
       const { topic } = this;
-      await offerToWrite(this.#context, { topic, schema }, (info) => this.#wire.register(topic, schema, info));
+      const writing = { topic, schema, migratedToUrl: this.migratedToUrl };
+      await offerToWrite(this.#context, writing, (info) => this.#wire.register(topic, schema, info));
     });
   }
 

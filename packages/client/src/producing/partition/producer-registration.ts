@@ -110,7 +110,8 @@ export class ProducerRegistration {
     }
     connection.attachProducer(this.producerId, handler);
     try {
-      const offered = { topic: this.#topic, schema: this.#options.schema, accepted: this.#definition };
+      const { migratedToUrl } = handler;
+      const offered = { topic: this.#topic, schema: this.#options.schema, accepted: this.#definition, migratedToUrl };
       const answer = await offerToWrite(this.#context, offered, (info) => this.#ask(connection, handler, info));
       if (answer.type !== CommandType.PRODUCER_SUCCESS) {
         throw new PulsarError(
