@@ -77,6 +77,25 @@ it("reports a part on request, although the broker cannot be asked", async () =>
   expect([await work(client, 2), await backlog()]).toEqual(["12", 0]);
 });
 
+it.each([
+  [true, 1],
+  [false, 0],
+])("on 2.10, with batchIndexAckEnabled %s, two parts leave a backlog of %d", async (batchIndexAckEnabled, left) => {
+  const cluster = { pulsarVersion: "2.10", settings: { ...settings, systemTopicEnabled: true } };
+  const { t, client, place, backlog } = await startService({}, cluster);
+  await place("aa");
+  const options = { ...SHARED, batchIndexAckEnabled };
+  // Without any consumer, the broker would start again from the oldest message.
+  await client.subscribe({ ...options, receiverQueueSize: 0 });
+  for (const index of [0, 1]) {
+    await using consumer = await client.subscribe(options);
+    await consumer.acknowledge([await consumer.receive(), await consumer.receive()][index]);
+  }
+  void (await client.subscribe(options)).run(() => undefined);
+  await t.time.advance(5000);
+  expect(await backlog()).toBe(left);
+});
+
 it("names the broker's setting if another client has committed the first part", async () => {
   const { t, client, place, logs } = await startService({}, { pulsarVersion: "4.0", settings });
   await place("aaa");

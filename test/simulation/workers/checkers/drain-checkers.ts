@@ -64,9 +64,16 @@ function mayReturn(history: WorkerHistory, done: Attempt, next: Attempt): boolea
   const { arrivedMs } = next.copy;
   if (mayRewind && crossesAcknowledgement && happened(history, "handover", firstArrivalMs(done.job), arrivedMs))
     return true;
+  if (history.plan.type === "Failover" && done.entry !== next.entry && wasRefusedTwiceAtOnce(done)) return true;
   if (!sharesBatches(history)) return false;
   // Another worker has failed its copy of the batch, and sent the job to the retry topic.
   if (done.entry !== next.entry) return true;
   // An abort gives the batch to another worker, although the first one still has its other messages.
   return done.worker !== next.worker && (crossesAcknowledgement || history.plan.kinds.some(usesTransaction));
+}
+
+/** Returns whether the old and the new owner have failed a job at the same time. Each then stores a retry letter. */
+function wasRefusedTwiceAtOnce({ job }: Attempt): boolean {
+  const refused = job.calls.filter(({ fate }) => fate === "refused");
+  return pairs(refused).some(([first, second]) => first.worker !== second.worker && second.startMs < first.endMs);
 }

@@ -1,8 +1,8 @@
 import { mayBeRemoved, openJobs, poisonJobs } from "../job-states.ts";
 import { type Attempt, NEVER, type WorkerHistory } from "../worker-history.ts";
 import { delayMsMin, hasHandler, isShared, partitionsOf } from "../worker-plan.ts";
-import { groups, type Violation } from "./evidence.ts";
-import { hasClassicKeyShared } from "./version-limits.ts";
+import { groups, hasFailed, type Violation } from "./evidence.ts";
+import { hasClassicKeyShared, keepsSplitBatches } from "./version-limits.ts";
 
 /** Number of entries of each partition that can be on the wire beyond the memory limit. */
 const ENTRIES_ON_WIRE = 4;
@@ -27,12 +27,24 @@ export function* resultsAreExact(history: WorkerHistory): Iterable<Violation> {
 }
 
 /** The backlog and the receiver queues end empty. */
-export function* nothingIsLeft({ left }: WorkerHistory): Iterable<Violation> {
-  if (left === undefined || left.backlog + left.queuedMessages === 0) return;
+export function* nothingIsLeft(history: WorkerHistory): Iterable<Violation> {
+  const { left } = history;
+  if (left === undefined) return;
+  const split = keepsSplitBatches(history) ? splitEntries(history) : 0;
+  if (left.backlog <= split && left.queuedMessages === 0) return;
   yield {
     text: `${left.backlog} entries stay in the backlog, and ${left.queuedMessages} messages in receiver queues`,
     jobs: [],
   };
+}
+
+/** Counts the entries that several workers have started, and of which no worker has finished all jobs. */
+function splitEntries({ attempts }: WorkerHistory): number {
+  const jobsOf = (some: readonly Attempt[]): number => new Set(some.map(({ job }) => job)).size;
+  return groups(attempts, ({ entry }) => entry).filter((ofEntry) => {
+    const parts = groups(ofEntry, ({ worker }) => worker);
+    return parts.length > 1 && parts.every((part) => jobsOf(part.filter((one) => !hasFailed(one))) < jobsOf(ofEntry));
+  }).length;
 }
 
 /** A poison message holds back only its key. If that key fills the memory, `health()` and the log name it. */

@@ -28,6 +28,11 @@ export function repeatsBatches(plan: WorkerPlan): boolean {
   return lacksBatchIndexes(plan) && !leavesOut && (plan.packing === "batches" || plan.retryEnable);
 }
 
+/** Returns whether a batch can stay in the backlog after several workers have each acknowledged a part. */
+export function keepsSplitBatches(history: WorkerHistory): boolean {
+  return countsLeaving(history) && repeatsBatches(history.plan);
+}
+
 /** Returns whether a batch with several keys can return after later messages of one of them are acknowledged. */
 export function repeatsMixedBatches({ pulsarVersion, packing, defined, type }: WorkerPlan): boolean {
   return pulsarVersion !== undefined && packing === "batches" && !defined && type !== "Key_Shared";
