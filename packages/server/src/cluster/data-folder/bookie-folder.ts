@@ -2,7 +2,7 @@ import type { Clock, Disk } from "@pulsewire/runtime";
 import { createGraduallyFreedDisk, createNodeDisk } from "@pulsewire/runtime/node";
 import type { Bookie } from "../../bookkeeper/bookie/bookie.ts";
 import { CHECKPOINT_PATH } from "../../bookkeeper/bookie/checkpoint/checkpoint.ts";
-import { claimFolder } from "../../bookkeeper/bookie/disk/cookie.ts";
+import { claimFolder, ownerOf } from "../../bookkeeper/bookie/disk/cookie.ts";
 import { DiskLedgerStorage } from "../../bookkeeper/bookie/disk/disk-ledger-storage.ts";
 import type { DiskGauges } from "../../bookkeeper/bookie/disk/disk-storage-options.ts";
 import { DiskUsageMonitor } from "../../bookkeeper/bookie/disk/disk-usage-monitor.ts";
@@ -138,7 +138,7 @@ async function openStorage(
       disk,
       clock,
       index,
-      owner: `${options.cookie.instance} ${options.cookie.bookie}`,
+      owner: ownerOf(options.cookie),
       settings,
       lostLedgers,
       end,

@@ -65,7 +65,10 @@ it("rebuilds the index of another bookie that has written as many checkpoints", 
   expect(own.damaged).toEqual(["index"]);
 });
 
-it.each(["a", undefined])("keeps its own index, which names the owner %s", async (owner) => {
+it.each([
+  ["its own index", "a"],
+  ["an index without an owner", undefined],
+])("keeps %s", async (_, owner) => {
   const { open, index, damaged } = await createBookie(owner, 9);
   index.on("clear", () => damaged.push("cleared"));
   expect(await textsOf(await open({ index, owner: "a" }), 1, 0, 9)).toEqual(textsFrom(1, 0, 9));

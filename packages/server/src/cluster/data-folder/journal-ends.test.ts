@@ -2,8 +2,11 @@ import { createMemoryDisk, ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { DiskLedgerStorage } from "../../bookkeeper/bookie/disk/disk-ledger-storage.ts";
 import { add, entriesOf, openMemoryIndex } from "../../bookkeeper/bookie/disk/storage-fixture.ts";
+import { NoSpaceError } from "../../bookkeeper/bookie/disk-space.ts";
 import { journalPath } from "../../bookkeeper/bookie/journal/journal-file.ts";
 import { JournalEnds } from "./journal-ends.ts";
+
+const settings = { dbStorage_writeCacheMaxSizeMb: 1 };
 
 function createBookie() {
   const disk = createMemoryDisk();
@@ -13,10 +16,10 @@ function createBookie() {
     disk,
     damage,
     /** Opens the storage without closing the previous one, as after a crash. */
-    start: async (settings = {}) =>
+    start: async (options = {}) =>
       DiskLedgerStorage.open({
         disk,
-        settings,
+        ...options,
         clock: new ManualClock(),
         index: await openMemoryIndex(),
         end: await ends.of(0),
@@ -60,7 +63,19 @@ describe("a truncated journal", () => {
     await cutLastRecord();
     const rename = disk.rename.bind(disk);
     vi.spyOn(disk, "rename").mockImplementationOnce(rename).mockRejectedValueOnce(new Error("no power"));
-    await expect(start({ dbStorage_writeCacheMaxSizeMb: 1 })).rejects.toThrow("no power");
+    await expect(start({ settings })).rejects.toThrow("no power");
+
+    expect((await start()).isInLimbo(1)).toBe(true);
+  });
+
+  it("keeps its ledgers in limbo if a full disk has postponed a checkpoint of the replay", async () => {
+    const { start, cutLastRecord } = createBookie();
+    await add(await start(), entriesOf(1, 0, 9, "x".repeat(200_000)));
+    await cutLastRecord();
+    const space = { fileBytesMax: 1e9, claim: vi.fn(), onChanged: vi.fn() };
+    const storage = await start({ settings, space });
+    space.claim.mockResolvedValueOnce({ [Symbol.dispose]: vi.fn() });
+    await expect(storage.checkpoint()).rejects.toThrow(NoSpaceError);
 
     expect((await start()).isInLimbo(1)).toBe(true);
   });

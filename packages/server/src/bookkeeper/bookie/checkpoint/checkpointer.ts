@@ -8,7 +8,7 @@ import type { EntryLogs } from "../entry-log/entry-logs.ts";
 import type { IndexRecords, LocationIndex } from "../entry-log/location-index.ts";
 import type { Run } from "../entry-log/run.ts";
 import type { JournalMark } from "../journal/journal-file.ts";
-import { type LedgerSnapshot, LedgerTable } from "../ledgers/ledger-table.ts";
+import type { LedgerSnapshot, LedgerTable } from "../ledgers/ledger-table.ts";
 import type { BookieSettings } from "../storage-settings.ts";
 import { type Checkpoint, writeCheckpoint } from "./checkpoint.ts";
 
@@ -103,20 +103,13 @@ export class Checkpointer {
   }
 
   /**
-   * Adds the ledgers in limbo to the last checkpoint. Unlike a new checkpoint, this needs no space
-   * for the cached entries. No checkpoint may be running.
+   * Adds the ledgers in limbo to the last checkpoint, and to the states that wait to replace it. Unlike a new checkpoint,
+   * this needs no space for the cached entries. No checkpoint may be running.
    */
   storeLimbo(): Promise<void> {
     const { disk, table } = this.#options;
-    const stored = new LedgerTable();
-    stored.restore(this.#last.ledgers);
-    for (const ledgerId of table.limboIds()) stored.entriesLost(ledgerId);
-    this.#last = {
-      ...this.#last,
-      ledgers: stored.snapshot(),
-      limboByDefault: table.limboByDefault,
-      limboEndsFrom: table.limboEndsFrom,
-    };
+    for (const frozen of this.#frozen) Object.assign(frozen, table.withLimbo(frozen.ledgers));
+    this.#last = { ...this.#last, ...table.withLimbo(this.#last.ledgers), limboEndsFrom: table.limboEndsFrom };
     return writeCheckpoint(disk, this.#last);
   }
 

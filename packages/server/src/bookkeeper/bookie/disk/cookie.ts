@@ -5,6 +5,11 @@ import { StorageError } from "../storage-error.ts";
 /** The properties that identify the owner of a folder. */
 export type Cookie = Readonly<Record<string, string | number>>;
 
+/** Returns the owner that a cookie names as one text. */
+export function ownerOf(cookie: Cookie): string {
+  return Object.values(cookie).sort().join(" ");
+}
+
 /**
  * Claims a folder for its owner. Writes the cookie to a file if the folder is empty. Otherwise compares the existing
  * cookie.

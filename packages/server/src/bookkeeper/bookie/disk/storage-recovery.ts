@@ -26,7 +26,7 @@ const INDEX_DAMAGE: Damage = {
   fromOffset: 0,
   toOffset: 0,
   ledgerId: undefined,
-  detail: "the index is damaged and is being rebuilt from the entry logs",
+  detail: "the index is damaged or belongs to another bookie, and is being rebuilt from the entry logs",
   whole: true,
 };
 
@@ -121,7 +121,7 @@ async function recover(
   if (isEmpty) end?.reset(checkpoint.mark);
   else if (end?.last !== undefined && isBefore(replayed.position, end.last)) {
     onDamage(endDamage(replayed.position, end.last));
-    // New records will hide the truncation from the next start.
+    // Store the limbo now. Once the journal grows, the next start cannot detect the truncation.
     await checkpointer.storeLimbo();
     end.reset(replayed.position);
   }

@@ -14,7 +14,10 @@ export interface IndexRecords extends AsyncIterable<[key: Uint8Array, value: Uin
   close(): Promise<void>;
 }
 
-/** Its value is the sequence, followed by a checksum of the owner. Backups and earlier releases omit the owner. */
+/**
+ * Its value is the sequence, followed by a checksum of the owner. Earlier releases omit the owner. So do backups, because a
+ * restored cluster gets a new id.
+ */
 const SEQUENCE_KEY: Uint8Array = Uint8Array.of(0);
 const SEQUENCE_BYTES = 8;
 const OWNED_SEQUENCE_BYTES = 12;
@@ -228,7 +231,7 @@ export class LocationIndex {
     return this.#level.close();
   }
 
-  /** The sequence cannot show this, because the bookies of a cluster write their checkpoints at the same times. */
+  /** Returns whether another bookie wrote the index. Bookies often have the same sequence. */
   async #isForeign(): Promise<boolean> {
     const value = await this.#level.get(SEQUENCE_KEY);
     if (this.#owner === undefined || value?.length !== OWNED_SEQUENCE_BYTES) return false;

@@ -181,6 +181,14 @@ export class LedgerTable {
     return [...forgottenUpTo(this.#deleted.forgottenUpTo), ...deleted, ...ledgers];
   }
 
+  /** Returns an earlier snapshot with the current limbo added. */
+  withLimbo(snapshot: readonly LedgerSnapshot[]): { ledgers: LedgerSnapshot[]; limboByDefault: boolean } {
+    const earlier = new LedgerTable();
+    earlier.restore(snapshot);
+    for (const ledgerId of this.limboIds()) earlier.entriesLost(ledgerId);
+    return { ledgers: earlier.snapshot(), limboByDefault: this.limboByDefault };
+  }
+
   restore(snapshot: readonly LedgerSnapshot[]): void {
     for (const [ledgerId, flags, lac, bytes] of snapshot) {
       if ((flags & (DELETED | FORGOTTEN)) !== 0) {
