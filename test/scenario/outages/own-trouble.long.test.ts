@@ -1,5 +1,13 @@
 import { generateKeyPairSync } from "node:crypto";
-import { defineTopic, FinalError, fixedKeys, MessageId, stringSchema, UnavailableError } from "@pulsewire/client";
+import {
+  defineTopic,
+  FinalError,
+  fixedKeys,
+  MessageId,
+  PulsarError,
+  stringSchema,
+  UnavailableError,
+} from "@pulsewire/client";
 import { avroSchema } from "@pulsewire/client/avro";
 import { describe, expect, it } from "vitest";
 import { range } from "../service-fixture.ts";
@@ -139,12 +147,13 @@ describe.each(["run", "runBatches"])("a coordinator uses no attempt of %s", (way
     expect([byKey(stored, 2), dead, [...attempts], stalls()]).toEqual([byKey(range(12), 2), [], [1], []]);
   });
 
-  it("but does not excuse a handler's own error by being slow", async () => {
+  const errors = [new Error("own"), new PulsarError("SchemaEncoding", "own")];
+  it.each(errors)("but does not excuse a handler's own $name by being slow", async (error) => {
     const { t, send, subscribe, dead } = await startJobs();
     const attempts = [];
     const handler = (given, { attempt, attemptOf }) => {
       attempts.push(attempt ?? attemptOf(given[0]));
-      throw new Error("own");
+      throw error;
     };
     const consumer = await subscribe({ deadLetterPolicy: { maxRedeliverCount: 1 } });
     void consumer[way](handler, { transaction: { timeoutMs: 5000 } });

@@ -148,6 +148,7 @@ it("client.send waits as a standby for longer than its send timeout", async () =
   const standby = defineTopic(topic, { accessMode: "WaitForExclusive" });
   const sent = Promise.allSettled(["a", "b"].map((text) => t.client.send(standby, text)));
   await t.time.advance(120_000);
+  expect(JSON.stringify(t.client.health().stalls)).toContain("waits for exclusive access");
   await leader.close();
   await t.time.advance(1000);
   expect(await sent).toMatchObject([{ status: "fulfilled" }, { status: "fulfilled" }]);

@@ -81,7 +81,7 @@ describe("after the migration of a cluster", () => {
     expect(seen).toEqual([value, value, value]);
   });
 
-  it.each(["before", "after"])("a validator adapts to the other cluster's schema if it starts %s", async (when) => {
+  it.each(["before", "after"])("a producer that opened %s it adapts to the new schema", async (when) => {
     await using blue = await startTestCluster();
     await using green = await startTestCluster();
     const schema = jsonSchema(z.object({ id: z.string() }));

@@ -29,6 +29,7 @@ export class CoordinatedTransaction implements Transaction {
   observer: CallObserver | undefined;
   readonly #coordinators: TransactionCoordinators;
   readonly #clock: Clock;
+  readonly #requestedMs: number;
   readonly #timeoutMs: number;
   readonly #timer: Timer;
   readonly #joined = new Map<string, Promise<void>>();
@@ -56,6 +57,7 @@ export class CoordinatedTransaction implements Transaction {
     { timeoutMs, requestedMs }: { timeoutMs: number; requestedMs: number },
   ) {
     this.#waitedMs = clock.monotonicMs() - requestedMs;
+    this.#requestedMs = requestedMs;
     this.id = id;
     this.#coordinators = coordinators;
     this.#clock = clock;
@@ -72,10 +74,23 @@ export class CoordinatedTransaction implements Transaction {
     return this.#coordinators.areLeft;
   }
 
-  /** Returns whether the cluster has failed a request of this transaction, is late with one, or has used half a time limit. */
-  isTroubled(limitMs: number = this.#timeoutMs): boolean {
-    const waitingMs = this.#requests > 0 ? this.#clock.monotonicMs() - this.#waitsSinceMs : 0;
-    return this.#hasTrouble || waitingMs >= LATE_MS || this.#waitedMs + waitingMs >= limitMs / 2;
+  /** Whether the cluster has failed a request of this transaction, or is late with one. */
+  get isTroubled(): boolean {
+    return this.#hasTrouble || this.#waitingMs >= LATE_MS;
+  }
+
+  /** Whether the coordinator's timer may have ended. It starts before the client's own. */
+  get mayHaveExpired(): boolean {
+    return this.#clock.monotonicMs() - this.#requestedMs >= this.#timeoutMs;
+  }
+
+  /** Returns whether the cluster's answers have used half a time limit. */
+  hasWaitedHalfOf(limitMs: number = this.#timeoutMs): boolean {
+    return this.#waitedMs + this.#waitingMs >= limitMs / 2;
+  }
+
+  get #waitingMs(): number {
+    return this.#requests > 0 ? this.#clock.monotonicMs() - this.#waitsSinceMs : 0;
   }
 
   async commit(): Promise<void> {
@@ -205,7 +220,7 @@ export class CoordinatedTransaction implements Transaction {
     return done;
   }
 
-  /** Records the duration and the result of a request, for `isTroubled`. */
+  /** Records the duration and the result of a request. */
   #awaited<T>(request: Promise<T>): Promise<T> {
     if (this.#requests++ === 0) this.#waitsSinceMs = this.#clock.monotonicMs();
     const ended = (): void => {

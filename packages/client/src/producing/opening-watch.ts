@@ -13,10 +13,12 @@ const COUNTS_MS = { unready: 30_000, listed: 60_000 };
 export class OpeningWatch {
   readonly #context: ClientContext;
   readonly #topic: string;
+  readonly #isStandby: boolean;
   #failure: { readonly error: PulsarError; readonly atMs: number } | undefined;
   #isOpening = false;
 
-  constructor(context: ClientContext, topic: string) {
+  constructor(context: ClientContext, topic: string, isStandby: boolean) {
+    this.#isStandby = isStandby;
     this.#context = context;
     this.#topic = topic;
   }
@@ -49,7 +51,7 @@ export class OpeningWatch {
     this.#context.stalls.report(this, {
       kind: "producer",
       topic: this.#topic,
-      reason: "client.send cannot open a producer",
+      reason: `client.send ${this.#isStandby && !error ? "waits for exclusive access" : "cannot open a producer"}`,
       error,
       ageMs,
       lasts: () => this.#isOpening || this.#failedWithin(COUNTS_MS.listed),

@@ -236,7 +236,7 @@ export class Sender {
   #add(name: string, definition: Definition): Shared {
     const { clock, codec } = this.#context.runtime;
     const options = resolveProducerOptions(producerOptionsOf({ topic: definition }), codec.compressions);
-    const watch = new OpeningWatch(this.#context, name);
+    const watch = new OpeningWatch(this.#context, name, options.accessMode === "WaitForExclusive");
     const open = (): Promise<TopicProducer> =>
       watch.observe(
         this.#open(Object.assign(options, { schema: shared.definition.schema, key: shared.definition.key })),

@@ -29,8 +29,8 @@ export function repeatsBatches(plan: WorkerPlan): boolean {
 }
 
 /** Returns whether a batch can stay in the backlog after several workers have each acknowledged a part. */
-export function keepsSplitBatches(history: WorkerHistory): boolean {
-  return countsLeaving(history) && repeatsBatches(history.plan);
+export function keepsSplitBatches({ plan }: WorkerHistory): boolean {
+  return plan.pulsarVersion === "2.10" && isShared(plan) && repeatsBatches(plan);
 }
 
 /** Returns whether a batch with several keys can return after later messages of one of them are acknowledged. */

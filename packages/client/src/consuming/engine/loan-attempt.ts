@@ -1,4 +1,4 @@
-import { PulsarError, TimeoutError } from "../../errors/errors.ts";
+import { type PulsarError, TimeoutError } from "../../errors/errors.ts";
 import { findInCauses, type Trouble, troubleOf } from "../../errors/trouble.ts";
 import type { AttemptObserver } from "../../observability/attempt-observer.ts";
 import { resolveReconsume } from "../options/reconsume-options.ts";
@@ -30,11 +30,6 @@ interface Thrown {
   readonly error: unknown;
   readonly isExpired: boolean;
   readonly trouble: Trouble | undefined;
-}
-
-/** Brokers reject the requests of an expired transaction with various codes. */
-function mayBeLate(error: unknown): true | undefined {
-  return (error instanceof PulsarError && error.code !== "TransactionConflict") || undefined;
 }
 
 /** Turns the verbs of an attempt into changes of its loan. */
@@ -100,10 +95,10 @@ export class LoanAttempt implements Attempt {
       failure?.verdict?.excuse === "outage" &&
       findInCauses(error, (cause) => (cause as PulsarError).code === "TransactionConflict" || undefined);
     const transaction = managed ?? pending?.transaction;
-    // A slow cluster explains only a failure that a lack of time can cause.
-    const mayLackTime = error === undefined || transaction?.state === "TIMED_OUT" || findInCauses(error, mayBeLate);
-    const limitMs = mayLackTime ? this.limitMs : Number.POSITIVE_INFINITY;
-    const isTroubled = this.awaitsTransaction || isOwnConflict || transaction?.isTroubled(limitMs);
+    // Blame a slow cluster only if the time has run out. `timeoutError` asks before an error exists.
+    const isOutOfTime = error === undefined || error instanceof TimeoutError || transaction?.mayHaveExpired;
+    const isDelayed = isOutOfTime && transaction?.hasWaitedHalfOf(this.limitMs);
+    const isTroubled = this.awaitsTransaction || isOwnConflict || transaction?.isTroubled || isDelayed;
     return troubleOf(error) ?? (isTroubled && !isFinalFor(this.message, error) ? {} : undefined);
   }
 
