@@ -2,8 +2,10 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, tru
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { MessageId, PulsarClient } from "@pulsewire/client";
+import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { type Cluster, StorageError, startCluster } from "@pulsewire/server";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { restoreBackup } from "../../packages/server/src/cluster/data-folder/backup/restore-backup.ts";
 import { EndMark } from "../../packages/server/src/cluster/data-folder/end-mark.ts";
 import { isFull } from "./full-size.ts";
 
@@ -71,6 +73,7 @@ const FILES = [
   "metadata/*.log",
   "metadata/MANIFEST-*",
   "metadata/*.ldb",
+  "bookie-0.end",
   "bookies/0.end",
   "bookies/0/VERSION",
   "bookies/0/checkpoint",
@@ -161,4 +164,26 @@ describe("no damage to a data directory loses a message without an error", () =>
     if (TOLD.test(`${pattern} ${damage}`)) expect(told.join("\n")).toMatch(/bookies\/0|bookie 127.0.0.1:3181/);
     expect(await received(running)).toEqual(ALL);
   });
+});
+
+it("each bookie reports its loss if all of them are restored from an older copy", async () => {
+  const dataDir = join(root, "partly");
+  cpSync(today, dataDir, { recursive: true });
+  replace(join(dataDir, "bookies"), join(older, "bookies"));
+  const told: string[] = [];
+  await using _cluster = await startCluster({ dataDir, onError: (error) => told.push(String(error)) });
+  expect(told.filter((text) => text.includes("the journal is truncated"))).toHaveLength(3);
+});
+
+it("a restored bookie recognizes the index of another one", async () => {
+  const backup = join(root, "backup");
+  const dataDir = join(root, "restored");
+  await using original = await startCluster({ dataDir: join(root, "original") });
+  await publish(original, ["a"], "old");
+  await original.backUp(backup);
+  await restoreBackup({ ...createNodeRuntime(), from: backup, to: dataDir });
+  replace(join(dataDir, "bookies/0/index"), join(dataDir, "bookies/1/index"));
+  const told: string[] = [];
+  await using _cluster = await startCluster({ dataDir, onError: (error) => told.push(String(error)) });
+  expect(told).toEqual([expect.stringMatching(/bookies.0.index.*another bookie/)]);
 });

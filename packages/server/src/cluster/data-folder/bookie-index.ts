@@ -1,7 +1,7 @@
 import type { Disk } from "@pulsewire/runtime";
 import { createReadOnlyDisk } from "@pulsewire/runtime/node";
 import { CHECKPOINT_PATH } from "../../bookkeeper/bookie/checkpoint/checkpoint.ts";
-import type { IndexLevel } from "../../bookkeeper/bookie/entry-log/location-index.ts";
+import { type IndexLevel, LocationIndex } from "../../bookkeeper/bookie/entry-log/location-index.ts";
 import { fileBytesOf } from "../../bookkeeper/bookie/file-size.ts";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import { MetadataError } from "../../metadata/index.ts";
@@ -63,6 +63,17 @@ async function openReadableLevel(location: string): Promise<IndexLevel> {
   } catch (error) {
     await level.close();
     throw error;
+  }
+}
+
+/** Stores the owner in the index of a restored bookie. */
+export async function claimIndex(folder: string, owner: string): Promise<void> {
+  const index = new LocationIndex(await openLevel<Uint8Array>(`${folder}/${INDEX_FOLDER}`, "view"), owner);
+  try {
+    const sequence = await index.sequence();
+    if (sequence >= 0) await index.write([], [], sequence);
+  } finally {
+    await index.close();
   }
 }
 

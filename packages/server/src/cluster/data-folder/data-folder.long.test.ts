@@ -47,7 +47,17 @@ describe("a data directory", () => {
     expect(await cluster.admin.resources.tenants.list()).toEqual(["mine", "public", "pulsar"]);
     const topic = await cluster.admin.topic(TopicName.parse("t"), false);
     expect(topic?.stats().storageSize).toBeGreaterThan(0);
-    expect(readdirSync(dataDir)).toEqual(["FORMAT", "MEMBERS", "bookies", "metadata", "metadata.end", "reserve"]);
+    expect(readdirSync(dataDir)).toEqual([
+      "FORMAT",
+      "MEMBERS",
+      "bookie-0.end",
+      "bookie-1.end",
+      "bookie-2.end",
+      "bookies",
+      "metadata",
+      "metadata.end",
+      "reserve",
+    ]);
     expect(readdirSync(join(dataDir, "bookies"))).toEqual(["0", "0.end", "1", "1.end", "2", "2.end"]);
   });
 

@@ -80,6 +80,15 @@ describe("a truncated journal", () => {
     expect((await start()).isInLimbo(1)).toBe(true);
   });
 
+  it("is not reported if only the checkpoint is missing", async () => {
+    const { disk, damage, start } = createBookie();
+    await (await start()).close();
+    await disk.remove("checkpoint");
+    await start();
+
+    expect(damage).toEqual([expect.stringContaining("the file is missing")]);
+  });
+
   it("is reported only once", async () => {
     const { damage, start, cutLastRecord } = createBookie();
     await add(await start(), entriesOf(1, 0, 1));

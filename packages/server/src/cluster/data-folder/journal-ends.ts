@@ -8,12 +8,12 @@ const placeOf = ({ fileId, offset }: JournalMark): Place => [fileId, offset];
 /**
  * Stores the end of each bookie's journal in a file outside the bookie's folder. The file shows whether the journal was
  * truncated, or the folder restored from an old backup. Otherwise the bookie would report that lost entries had never
- * been stored.
+ * been stored. A second file beside the metadata shows whether all of `bookies` was restored.
  */
 export class JournalEnds {
   readonly #disk: Disk;
   readonly #clock: Clock;
-  readonly #marks = new Map<number, EndMark>();
+  readonly #marks = new Map<string, EndMark>();
 
   constructor(disk: Disk, clock: Clock) {
     this.#disk = disk;
@@ -22,23 +22,27 @@ export class JournalEnds {
 
   /** Returns the stored end of a bookie's journal. Called when the bookie's storage is opened. */
   async of(bookie: number): Promise<JournalEnd> {
-    const path = `bookies/${bookie}.end`;
-    await this.#marks.get(bookie)?.close();
-    const last = await EndMark.read(this.#disk, path);
-    const mark = new EndMark({ disk: this.#disk, path, clock: this.#clock });
-    this.#marks.set(bookie, mark);
-    let end: JournalMark | undefined = last && { fileId: last[0], offset: last[1] };
+    const marks: EndMark[] = [];
+    let end: JournalMark | undefined;
+    for (const path of [`bookies/${bookie}.end`, `bookie-${bookie}.end`]) {
+      await this.#marks.get(path)?.close();
+      const place = await EndMark.read(this.#disk, path);
+      const stored = place && { fileId: place[0], offset: place[1] };
+      if (stored !== undefined && (end === undefined || isBefore(end, stored))) end = stored;
+      const mark = new EndMark({ disk: this.#disk, path, clock: this.#clock });
+      this.#marks.set(path, mark);
+      marks.push(mark);
+    }
+    const move = (next: JournalMark): void => {
+      end = next;
+      for (const mark of marks) mark.move(placeOf(next));
+    };
     return {
       last: end,
       reached: (reached) => {
-        if (end !== undefined && isBefore(reached, end)) return;
-        end = reached;
-        mark.move(placeOf(end));
+        if (end === undefined || !isBefore(reached, end)) move(reached);
       },
-      reset: (remaining) => {
-        end = remaining;
-        mark.move(placeOf(end));
-      },
+      reset: move,
     };
   }
 

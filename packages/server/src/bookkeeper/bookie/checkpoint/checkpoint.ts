@@ -65,8 +65,8 @@ export async function readCheckpoint(disk: Disk): Promise<Checkpoint | undefined
     const bytes = await file.read(0, file.sizeBytes);
     const end = bytes.indexOf(10);
     const title = new TextDecoder().decode(bytes.subarray(0, Math.max(0, end)));
-    const [format, version] = title.split(" ");
-    if (format === FORMAT && version !== "1") {
+    const [format, version = ""] = title.split(" ");
+    if (format === FORMAT && version !== "1" && /^\d+$/.test(version)) {
       throw new StorageError(
         "Foreign",
         `${CHECKPOINT_PATH} has format version ${version}, but this server supports only version 1`,

@@ -4,7 +4,7 @@ import { listEntryLogs } from "../entry-log/entry-log.ts";
 import { scanEntryLog } from "../entry-log/open-entry-log.ts";
 import { listJournalFiles } from "../journal/journal-file.ts";
 import type { LostLedgers } from "../ledgers/deleted-ledgers.ts";
-import { forgottenUpTo, type LedgerSnapshot, limboLedger, lostLedger } from "../ledgers/ledger-table.ts";
+import { forgottenUpTo, type LedgerSnapshot, LedgerTable, limboLedger, lostLedger } from "../ledgers/ledger-table.ts";
 import type { Damage } from "../storage-error.ts";
 import { CHECKPOINT_PATH, type Checkpoint } from "./checkpoint.ts";
 
@@ -46,6 +46,41 @@ export async function rebuiltCheckpoint(disk: Disk, known: number, before: LostL
     ],
     limboByDefault: true,
   };
+}
+
+/**
+ * Returns whether a later checkpoint has deleted files that this one needs. Opening it would discard all later entries.
+ * @param known The sequence of the last checkpoint that the index contains.
+ */
+export async function isOutdated(disk: Disk, { sequence, mark, logs }: Checkpoint, known: number): Promise<boolean> {
+  if (known <= sequence) return false;
+  const [firstJournal = 0] = await listJournalFiles(disk);
+  const logIds = new Set(await listEntryLogs(disk));
+  return firstJournal > mark.fileId || logs.some(({ logId }) => !logIds.has(logId));
+}
+
+/**
+ * Adds the unlisted logs that have entries of ledgers in limbo, because an operator may have put a missing file back.
+ * Returns `undefined` if there are none.
+ * @param known The sequence of the last checkpoint that the index contains.
+ */
+export async function withReturnedLogs(
+  disk: Disk,
+  checkpoint: Checkpoint,
+  known: number,
+): Promise<Checkpoint | undefined> {
+  const table = new LedgerTable();
+  table.restore(checkpoint.ledgers);
+  const limboIds = [...table.limboIds()];
+  if (limboIds.length === 0) return undefined;
+  const listed = new Set(checkpoint.logs.map(({ logId }) => logId));
+  const returned: EntryLogSnapshot[] = [];
+  for (const logId of await listEntryLogs(disk)) {
+    const scanned = listed.has(logId) ? undefined : await scanEntryLog(disk, logId);
+    if (scanned !== undefined && limboIds.some((id) => scanned.ledgers.has(id))) returned.push(scanned.snapshot);
+  }
+  if (returned.length === 0) return undefined;
+  return { ...checkpoint, sequence: known + BEYOND_THE_INDEX, logs: [...returned, ...checkpoint.logs] };
 }
 
 export function checkpointDamage(reason: string): Damage {

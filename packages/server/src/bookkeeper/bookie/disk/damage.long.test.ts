@@ -235,3 +235,38 @@ describe("an entry log", () => {
     expect(await fixture.disk.list("entry-logs")).toEqual(["0000000002.log"]);
   });
 });
+
+describe("a file that is put back", () => {
+  it("loses no later entries if it is an old checkpoint", async () => {
+    const fixture = await StorageFixture.open();
+    await add(fixture.storage, entriesOf(1, 0, 2));
+    await fixture.restart();
+    const old = await fixture.bytesOf("checkpoint");
+    await add(fixture.storage, entriesOf(1, 3, 5));
+    await (await fixture.restart()).checkpoint();
+    await fixture.rewrite("checkpoint", () => old);
+    expect(await textsOf(await fixture.crash(), 1, 0, 5)).toEqual(textsFrom(1, 0, 5));
+    expect(fixture.damage).toEqual(["checkpoint 0-0 any"]);
+  });
+
+  it("is used again if it is an entry log that was missing", async () => {
+    const path = "entry-logs/0000000001.log";
+    const fixture = await StorageFixture.open();
+    await add(fixture.storage, entriesOf(1, 0, 2));
+    await fixture.storage.checkpoint();
+    await fixture.disk.rename(path, "aside");
+    await add(await fixture.crash(), entriesOf(2, 0, 2));
+    await fixture.storage.checkpoint();
+    await fixture.disk.rename("aside", path);
+    await fixture.crash();
+    const storage = await fixture.restart();
+    for (const ledgerId of [1, 2]) expect(await textsOf(storage, ledgerId, 0, 2)).toEqual(textsFrom(ledgerId, 0, 2));
+  });
+});
+
+it("rebuilds a checkpoint whose version is not a number", async () => {
+  const fixture = await threeGroups();
+  await fixture.flipByte("checkpoint", "pulsewire-checkpoint 1".length);
+  await fixture.crash();
+  expect(fixture.damage).toEqual(["checkpoint 0-0 any"]);
+});

@@ -1,14 +1,20 @@
 import type { Disk } from "@pulsewire/runtime";
 import { type Checkpoint, FIRST_CHECKPOINT, readCheckpoint, writeCheckpoint } from "../checkpoint/checkpoint.ts";
 import { type CheckpointedJournal, Checkpointer } from "../checkpoint/checkpointer.ts";
-import { checkpointDamage, rebuiltCheckpoint } from "../checkpoint/rebuilt-checkpoint.ts";
+import { checkpointDamage, isOutdated, rebuiltCheckpoint, withReturnedLogs } from "../checkpoint/rebuilt-checkpoint.ts";
 import { NoSpaceError } from "../disk-space.ts";
 import { listEntryLogs } from "../entry-log/entry-log.ts";
 import { EntryLogs } from "../entry-log/entry-logs.ts";
 import { LocationIndex } from "../entry-log/location-index.ts";
 import type { OnLost } from "../entry-log/open-entry-log.ts";
 import { Journal } from "../journal/journal.ts";
-import { isBefore, JOURNAL_FOLDER, type JournalMark, listJournalFiles } from "../journal/journal-file.ts";
+import {
+  isBefore,
+  JOURNAL_FOLDER,
+  JOURNAL_HEADER_BYTES,
+  type JournalMark,
+  listJournalFiles,
+} from "../journal/journal-file.ts";
 import { type ReplayTarget, replayJournal } from "../journal/journal-replay.ts";
 import { type LostLedgers, NO_LOST_LEDGERS } from "../ledgers/deleted-ledgers.ts";
 import { forgottenUpTo, LedgerTable, lostLedger } from "../ledgers/ledger-table.ts";
@@ -119,7 +125,7 @@ async function recover(
   const fileId = await replayJournal(disk, checkpoint.mark, target);
   // Reset the stored end of the journal if the disk was empty. The first checkpoint already lists the lost ledgers.
   if (isEmpty) end?.reset(checkpoint.mark);
-  else if (end?.last !== undefined && isBefore(replayed.position, end.last)) {
+  else if (end?.last !== undefined && lacksRecords(replayed.position, end.last)) {
     onDamage(endDamage(replayed.position, end.last));
     // Store the limbo now. Once the journal grows, the next start cannot detect the truncation.
     await checkpointer.storeLimbo();
@@ -157,6 +163,11 @@ async function recover(
   };
 }
 
+/** Returns whether the journal ends too early. A replay that finds no record can stay before the header. */
+function lacksRecords({ fileId, offset }: JournalMark, last: JournalMark): boolean {
+  return isBefore({ fileId, offset: Math.max(offset, JOURNAL_HEADER_BYTES) }, last);
+}
+
 function endDamage(found: JournalMark, last: JournalMark): Damage {
   const ends = `it ends at file ${found.fileId}, byte ${found.offset}`;
   const detail = `the journal is truncated: ${ends}, instead of file ${last.fileId}, byte ${last.offset}; earlier records are intact`;
@@ -165,18 +176,24 @@ function endDamage(found: JournalMark, last: JournalMark): Damage {
 
 async function firstOrLastCheckpoint(options: DiskLedgerStorageOptions, index: LocationIndex): Promise<Checkpoint> {
   const { disk, lostLedgers } = options;
-  const read = await checkpointOrDamage(disk);
+  const known = await index.sequence();
+  let read = await checkpointOrDamage(disk);
+  if (read !== undefined && "sequence" in read && (await isOutdated(disk, read, known))) {
+    read = checkpointDamage("the file is older than the other files");
+  }
   if (read !== undefined && "sequence" in read) {
     // Sync the folder before other files are written, because the rename of the checkpoint may not be durable yet.
     await disk.syncFolder("");
-    return read;
+    const extended = await withReturnedLogs(disk, read, known);
+    if (extended !== undefined) await writeCheckpoint(disk, extended);
+    return extended ?? read;
   }
   const before = (await lostLedgers?.()) ?? NO_LOST_LEDGERS;
   const next: Checkpoint =
     read === undefined
       ? { ...FIRST_CHECKPOINT, ledgers: [...forgottenUpTo(before.lastId), ...before.ids.map(lostLedger)] }
       : {
-          ...(await rebuiltCheckpoint(disk, await index.sequence(), before)),
+          ...(await rebuiltCheckpoint(disk, known, before)),
           limboEndsFrom: await nextJournalFile(disk),
         };
   if (read !== undefined) options.onDamage?.(read);

@@ -80,6 +80,8 @@ export async function scanEntryLog(disk: Disk, logId: number): Promise<ScannedLo
       },
     );
     if (log.ledgers.size === 0) return undefined;
+    // A checkpoint may list only durable bytes, and a crash can have left others.
+    await file.sync();
     return { snapshot: { logId, lengthBytes, ledgers: [...log.ledgers] }, ledgers: scanned };
   } finally {
     await file.close();

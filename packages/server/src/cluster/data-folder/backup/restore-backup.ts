@@ -2,10 +2,11 @@ import type { Clock, Disk, Random } from "@pulsewire/runtime";
 import { createNodeDisk, createReadOnlyDisk, hasSpecialFile, isInside, removeAll } from "@pulsewire/runtime/node";
 import { readCheckpoint } from "../../../bookkeeper/bookie/checkpoint/checkpoint.ts";
 import { copyBytes } from "../../../bookkeeper/bookie/copy-bytes.ts";
-import { readCookie, writeCookie } from "../../../bookkeeper/bookie/disk/cookie.ts";
+import { ownerOf, readCookie, writeCookie } from "../../../bookkeeper/bookie/disk/cookie.ts";
 import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
 import { LEDGER_ID_KEY } from "../../../bookkeeper/client/ledger-metadata-store.ts";
 import { openDiskMetadata } from "../../../metadata/disk-metadata-store.ts";
+import { claimIndex } from "../bookie-index.ts";
 import { checkDataFormat, FORMAT_FILE, incompleteRestore, RESTORE_FILE } from "../data-format.ts";
 import { openLevel } from "../level-database.ts";
 import { createInstanceId, INSTANCE_KEY } from "../metadata-end.ts";
@@ -114,7 +115,9 @@ async function beginInstance(
   }
   for (const place of places) {
     const file = `bookies/${place}/VERSION`;
-    await writeCookie(disk, file, { ...(await readCookie(disk, file, path)), instance });
+    const cookie = { ...(await readCookie(disk, file, path)), instance };
+    await writeCookie(disk, file, cookie);
+    await claimIndex(`${path}/bookies/${place}`, ownerOf(cookie));
   }
 }
 
