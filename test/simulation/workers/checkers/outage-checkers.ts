@@ -239,7 +239,9 @@ export function* probesAreRare(history: WorkerHistory): Iterable<Violation> {
   for (const worker of history.workers) {
     // A worker that has lost all of its messages begins a new pause with the next one.
     const stalls = worker.samples.flatMap(({ atMs, stalls }) => (atMs < untilMs ? stalls : []));
-    const pausedMs = stalls.findLast(({ kind }) => kind === "outage")?.sinceMs ?? NEVER;
+    const sinceMs = stalls.findLast(({ kind }) => kind === "outage")?.sinceMs ?? NEVER;
+    // A lost connection can begin the pause long before the handler's first error, which gets a few quick probes.
+    const pausedMs = Math.max(sinceMs, refusalsOf(worker).find(({ endMs }) => endMs >= sinceMs - 1)?.startMs ?? 0);
     const probes = refusalsOf(worker).filter(({ startMs }) => startMs > pausedMs + RESUME_MS);
     const early = pairs(probes).find(([one, next]) => next.startMs < one.startMs + waitMs - 2)?.[1];
     const spanMs = untilMs - pausedMs - RESUME_MS;
