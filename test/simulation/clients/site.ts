@@ -67,7 +67,7 @@ export class Site implements BrokerContext {
       runtime: simulation.runtimeFor(nodeOf(name, "operator")),
       authentication: tokenAuthentication(OPERATOR_TOKEN),
     };
-    this.admin = new PulsarAdmin({ serviceUrl: cluster.adminUrl, ...access });
+    this.admin = new PulsarAdmin({ serviceUrl: cluster.adminUrl, authenticateRedirects: true, ...access });
     this.source = new FeedSource(world, name, { serviceUrl: cluster.serviceUrl, ...access });
   }
 

@@ -181,8 +181,13 @@ export function* stallsAreTrue(history: WorkerHistory): Iterable<Violation> {
       const { atMs } = sample;
       const [earliestMs, latestMs] = beginningOf(history, worker, during[0] as HealthSample);
       const sinceMs = sinceOf(sample);
+      // A pause ends if the operator removes its messages, and the next message begins another one.
+      const previous = worker.calls.findLast(({ endMs }) => endMs < sinceMs - PROBE_MS);
+      const mayHaveEnded = previous?.fate === "refused" && previous.jobs.every((job) => mayBeRemoved(history, job));
       const isUndisturbed =
-        worker.restartsMs.length === 0 && isQuiet(history, Math.min(latestMs, worker.troubledMs + 200), atMs);
+        !mayHaveEnded &&
+        worker.restartsMs.length === 0 &&
+        isQuiet(history, Math.min(latestMs, worker.troubledMs + 200), atMs);
       if (sinceMs <= atMs + 2 && (!isUndisturbed || (sinceMs >= earliestMs - 2 && sinceMs <= latestMs + 2))) continue;
       const text = `${worker.name} has the stall ${kind} since ${sinceMs} ms instead of ${earliestMs.toFixed(0)} to ${latestMs.toFixed(0)} ms`;
       yield { text, jobs: [], atMs };
