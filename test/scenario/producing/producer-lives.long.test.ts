@@ -142,7 +142,7 @@ it("gives a scalable topic to one waiting producer after another, also across a 
   expect(await sendAll((await Promise.all(opening)).find((producer) => producer !== leader))).toHaveLength(8);
 });
 
-it("client.send waits as a standby for longer than its send timeout", async () => {
+it("client.send waits as a standby for longer than the default send timeout", async () => {
   await using t = await startTestCluster({ clock: "virtual" });
   const leader = await t.client.createProducer({ topic, accessMode: "Exclusive" });
   const standby = defineTopic(topic, { accessMode: "WaitForExclusive" });

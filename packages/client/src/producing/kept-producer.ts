@@ -2,7 +2,6 @@ import type { ClientContext } from "../context/client-context.ts";
 import { AlreadyClosedError } from "../errors/errors.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { ProducerMessage } from "../messages/producer-message.ts";
-import type { ProducerAccessModeName } from "./options/producer-options.ts";
 import { SendLine, type SendLineOptions } from "./send-line.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 
@@ -14,7 +13,7 @@ export class KeptProducer {
   readonly #open: () => Promise<TopicProducer>;
   /** Whether the producer has the topic for itself. After another one has fenced it, it must not take the topic back. */
   readonly #isExclusive: boolean;
-  /** Whether the producer can wait for another one to leave. The send timeout then starts once it is open. */
+  /** Whether messages wait without a limit for the producer. Their send timeout then starts once it is open. */
   readonly #isStandby: boolean;
   #producer: TopicProducer | undefined;
   #opening: Promise<void> | undefined;
@@ -29,11 +28,11 @@ export class KeptProducer {
     context: ClientContext,
     options: SendLineOptions,
     open: () => Promise<TopicProducer>,
-    accessMode: ProducerAccessModeName = "Shared",
+    { isExclusive = false, isStandby = false }: { isExclusive?: boolean; isStandby?: boolean } = {},
   ) {
     this.#open = open;
-    this.#isExclusive = accessMode !== "Shared";
-    this.#isStandby = accessMode === "WaitForExclusive";
+    this.#isExclusive = isExclusive;
+    this.#isStandby = isStandby;
     this.#line = new SendLine(context, this.#isStandby ? { ...options, sendTimeoutMs: 0 } : options, "their producer");
   }
 

@@ -241,7 +241,10 @@ export class Sender {
       watch.observe(
         this.#open(Object.assign(options, { schema: shared.definition.schema, key: shared.definition.key })),
       );
-    const producer = new KeptProducer(this.#context, options, open, options.accessMode);
+    const producer = new KeptProducer(this.#context, options, open, {
+      isExclusive: options.accessMode !== "Shared",
+      isStandby: options.accessMode === "WaitForExclusive" && definition.options.sendTimeoutMs === undefined,
+    });
     const topic: Topic = this.#topics.get(name) ?? { producers: new Set(), keys: new KeyTurns(), sentAlone: undefined };
     const [first, second] = topic.producers;
     if (first && !second) topic.sentAlone = Promise.allSettled([first.producer.ready?.flush()]);

@@ -96,7 +96,10 @@ export class LoanAttempt implements Attempt {
       findInCauses(error, (cause) => (cause as PulsarError).code === "TransactionConflict" || undefined);
     const transaction = managed ?? pending?.transaction;
     // Blame a slow cluster only if the time has run out. `timeoutError` asks before an error exists.
-    const isOutOfTime = error === undefined || error instanceof TimeoutError || transaction?.mayHaveExpired;
+    const isOutOfTime =
+      error === undefined ||
+      findInCauses(error, (cause) => cause instanceof TimeoutError || undefined) ||
+      transaction?.mayHaveExpired;
     const isDelayed = isOutOfTime && transaction?.hasWaitedHalfOf(this.limitMs);
     const isTroubled = this.awaitsTransaction || isOwnConflict || transaction?.isTroubled || isDelayed;
     return troubleOf(error) ?? (isTroubled && !isFinalFor(this.message, error) ? {} : undefined);
