@@ -10,7 +10,8 @@ import { outputOf } from "../interop/process.ts";
 import { forSuite } from "../suite.ts";
 import { fetchPackages, project } from "./kit.ts";
 
-const BUNDLE_BYTES_MAX = 188 * 1024;
+/** 3 % above the size of 0.2.0. This limit may only go down. */
+const BUNDLE_BYTES_MAX = 192 * 1024;
 
 const PAGE = `import { PulsarClient } from "@pulsewire/client";
 import { messages$, acknowledging } from "@pulsewire/client/rxjs";

@@ -8,9 +8,12 @@ import { tarballOf } from "../../tarballs.ts";
 
 const PUBLISHED = ["client", "server", "pulsar-client"];
 
-/** Returns the commit of a release. The name of each record but the first one ends with it. Throws if the clone lacks it. */
+/** The releases that have neither a tag nor a commit in their name. */
+const COMMITS: Readonly<Record<string, string>> = { "0.1.0": "2d437a6", "0.2.0": "e992d1e0" };
+
+/** Returns the commit of a release. Throws if the clone lacks it. */
 export function commitOf(release: string): string {
-  const commit = release === "0.1.0" ? "2d437a6" : (release.split("+")[1] ?? `@pulsewire/client@${release}`);
+  const commit = COMMITS[release] ?? release.split("+")[1] ?? `@pulsewire/client@${release}`;
   if (spawnSync("git", ["cat-file", "-e", `${commit}^{tree}`], { cwd: root }).status === 0) return commit;
   throw new Error(
     `The programs of release ${release} are in commit ${commit}, which this checkout lacks. ` +
