@@ -1,0 +1,53 @@
+import type { Order } from "./orders.ts";
+import type { PartPlan } from "./plan.ts";
+
+/** An order that the broker has confirmed to its producer. */
+export interface Stored extends Order {
+  readonly partition: number;
+  readonly atMs: number;
+  /** Whether it was stored before the program's start. */
+  readonly isOld: boolean;
+}
+
+/** What one part of a program has seen. */
+export interface Seen {
+  readonly plan: PartPlan;
+  /** Each call of its handler or listener. */
+  readonly orders: { readonly id: number; readonly atMs: number }[];
+  /** A release without `isCertain` presents each gap as a fact. */
+  readonly gaps: { readonly partition: number; readonly isCertain: boolean }[];
+}
+
+/** What the broker was asked by the program, and what it has dispatched to it. */
+export interface Traffic {
+  connections: number;
+  failedDials: number;
+  /** The name of each command that the program has sent. */
+  readonly commands: string[];
+  readonly subscriptions: { readonly name: string; readonly isDurable: boolean }[];
+  readonly entries: { readonly subscription: string; readonly bytes: number }[];
+}
+
+/** The facts of one program on one day. */
+export class Observations {
+  readonly stored: Stored[] = [];
+  readonly parts: Seen[] = [];
+  /** The id of the order under each key of the table view, in the evening. */
+  readonly table: Map<string, number> = new Map();
+  /** The keys whose deletion the table view has announced. No producer deletes a key. */
+  readonly deletedKeys: string[] = [];
+  /** The sender's calls. One without `untilMs` has failed or still waits. */
+  readonly sends: { readonly id: number; readonly fromMs: number; untilMs?: number }[] = [];
+  /** The ids in these topics, in the evening. */
+  invoices: number[] = [];
+  deadLetters: number[] = [];
+  /** The errors that calls of the client have thrown. */
+  readonly errors: string[] = [];
+  /** The warnings and errors in the log. */
+  readonly warnings: string[] = [];
+  /** The time for which `health().ready` was false. */
+  unreadyMs = 0;
+  /** The time for which the program could not connect to a broker. */
+  unreachableMs = 0;
+  readonly traffic: Traffic = { connections: 0, failedDials: 0, commands: [], subscriptions: [], entries: [] };
+}

@@ -1,0 +1,109 @@
+import { createSeededRandom, type Random } from "@pulsewire/runtime";
+import { pick } from "../simulation/pick.ts";
+import { EVENT_NAMES, type EventName } from "./days.ts";
+
+/** A member of a subscription to the orders. */
+export interface WorkerPlan {
+  readonly role: "worker";
+  readonly way: "run" | "runBatches" | "receive" | "listener" | "rxjs" | "compat";
+  readonly type: "Exclusive" | "Shared" | "Failover" | "Key_Shared";
+  readonly start: "Latest" | "Earliest";
+  readonly consumers: number;
+  /** Whether it always fails for some orders, which then become dead letters. */
+  readonly hasDeadLetters: boolean;
+}
+
+export interface ReaderPlan {
+  readonly role: "reader";
+  readonly way: "iterator" | "listener" | "rxjs" | "compat";
+  readonly start: "Latest" | "Earliest";
+}
+
+/** A producer of invoices, which have their own namespace. */
+export interface SenderPlan {
+  readonly role: "sender";
+  readonly way: "client.send" | "producer" | "rxjs" | "compat";
+}
+
+export type PartPlan = WorkerPlan | ReaderPlan | SenderPlan | { readonly role: "table"; readonly way: "listen" };
+
+/** One process, whose parts share a client. Each part has another role. */
+export interface Program {
+  readonly topicsAs: "names" | "definitions";
+  readonly parts: readonly PartPlan[];
+}
+
+export interface Day {
+  readonly brokers: number;
+  /** 0 for topics without partitions. */
+  readonly partitions: number;
+  /** The retention of the orders. By default, Pulsar keeps only what a subscription needs. */
+  readonly retention: "default" | "endless";
+  /** The number of orders from before the program's start. */
+  readonly history: number;
+  /** The number of keys. With few keys, some partitions stay empty. */
+  readonly keys: number;
+  /** Whether messages flow during the events, or only between them. */
+  readonly isBusy: boolean;
+  /** The duration of each cut of the link and each restart of a broker. */
+  readonly outageMs: number;
+  readonly events: readonly EventName[];
+}
+
+export interface Plan {
+  readonly day: Day;
+  readonly program: Program;
+}
+
+/** Returns the day and the program of a seed. Consecutive seeds start their days with each event in turn. */
+export function drawPlan(seed: number): Plan {
+  const random = createSeededRandom(seed).fork("ordinary plan");
+  const first = EVENT_NAMES[seed % EVENT_NAMES.length] as EventName;
+  return { day: drawDay(random, first), program: drawProgram(random) };
+}
+
+function drawDay(random: Random, first: EventName): Day {
+  // An idle hour takes the longest to simulate.
+  const brief = EVENT_NAMES.filter((name) => name !== "idleHour");
+  return {
+    brokers: pick(random, [1, 2]),
+    partitions: pick(random, [0, 0, 2, 5]),
+    retention: pick(random, ["default", "endless"]),
+    history: pick(random, [0, 30, 200]),
+    keys: pick(random, [2, 20, 20]),
+    isBusy: pick(random, [true, false]),
+    outageMs: pick(random, [0, 500, 4_000, 12_000]),
+    events: [first, ...Array.from({ length: random.integer(3) }, () => pick(random, brief))],
+  };
+}
+
+function drawProgram(random: Random): Program {
+  const start = () => pick(random, ["Latest", "Earliest"] as const);
+  const type = pick(random, ["Exclusive", "Shared", "Failover", "Key_Shared"] as const);
+  const all: PartPlan[] = [
+    {
+      role: "worker",
+      way: pick(random, ["run", "run", "runBatches", "receive", "listener", "rxjs", "compat"]),
+      type,
+      start: start(),
+      consumers: type === "Exclusive" ? 1 : pick(random, [1, 2]),
+      hasDeadLetters: type.endsWith("Shared") && pick(random, [true, false]),
+    },
+    { role: "reader", way: pick(random, ["iterator", "listener", "rxjs", "compat"]), start: start() },
+    { role: "table", way: "listen" },
+    { role: "sender", way: pick(random, ["client.send", "producer", "rxjs", "compat"]) },
+  ];
+  const roles: string[] = pick(random, [
+    ["worker"],
+    ["worker"],
+    ["worker", "sender"],
+    ["worker", "sender"],
+    ["worker", "reader"],
+    ["worker", "table"],
+    ["reader"],
+    ["table"],
+    ["sender"],
+    ["worker", "reader", "table", "sender"],
+  ]);
+  return { topicsAs: pick(random, ["names", "definitions"]), parts: all.filter(({ role }) => roles.includes(role)) };
+}

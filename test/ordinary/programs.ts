@@ -1,0 +1,127 @@
+// The parts of a program, as a user would write them with an API that all compared releases have.
+import type { Gap, Message } from "@pulsewire/client";
+import type { Message as CompatMessage } from "@pulsewire/client/compat";
+import { lastValueFrom, of } from "rxjs";
+import type { Application } from "./application.ts";
+import type { Seen } from "./observations.ts";
+import { DEAD_LETTERS, INVOICES, isPoison, ORDERS, type Order, orderIn, valueOf } from "./orders.ts";
+import type { ReaderPlan, SenderPlan, WorkerPlan } from "./plan.ts";
+
+/** The name of the workers' subscription. */
+const SUBSCRIPTION = "shipping";
+
+/** Opens a part, which then works until the day ends. */
+export async function startPart(application: Application, seen: Seen): Promise<void> {
+  const { plan } = seen;
+  if (plan.role === "reader") await startReader(application, plan, seen);
+  else if (plan.role === "table") await startTable(application, seen);
+  else if (plan.role === "sender") application.send = await startSender(application, plan);
+  else for (let left = plan.consumers; left > 0; left--) await startWorker(application, plan, seen);
+}
+
+async function startWorker(application: Application, plan: WorkerPlan, seen: Seen): Promise<void> {
+  const { client, compat, built, onError } = application;
+  const deadLetterPolicy = plan.hasDeadLetters ? { maxRedeliverCount: 1, deadLetterTopic: DEAD_LETTERS } : undefined;
+  const succeeds = (value: unknown): boolean => {
+    const order = orderIn(value);
+    application.onOrder(seen, order);
+    return !(plan.hasDeadLetters && isPoison(order.id));
+  };
+  const handle = ({ value }: Message<unknown>): undefined => {
+    if (!succeeds(value)) throw new Error("the order has no address");
+  };
+  if (plan.way === "compat") {
+    await compat.subscribe({
+      topic: ORDERS,
+      subscription: SUBSCRIPTION,
+      subscriptionType: plan.type === "Key_Shared" ? "KeyShared" : plan.type,
+      subscriptionInitialPosition: plan.start,
+      deadLetterPolicy,
+      listener(message, consumer) {
+        if (succeeds(message.getData())) consumer.acknowledge(message).catch(onError);
+        else consumer.negativeAcknowledge(message);
+      },
+    });
+    return;
+  }
+  const settle = (message: Message<unknown>, own = consumer): void => {
+    if (succeeds(message.value)) own.acknowledge(message).catch(onError);
+    else own.negativeAcknowledge(message);
+  };
+  const consumer = await client.subscribe<unknown>({
+    topic: application.topic(ORDERS),
+    subscription: SUBSCRIPTION,
+    type: plan.type,
+    initialPosition: plan.start,
+    deadLetterPolicy,
+    ...(plan.way === "listener" && { messageListener: settle }),
+    ...gapOption(application, seen),
+  });
+  if (plan.way === "run") consumer.run(handle).catch(onError);
+  if (plan.way === "receive") forEach(consumer, settle).catch(onError);
+  if (plan.way === "rxjs") {
+    built.rxjs.messages$(consumer).pipe(built.rxjs.acknowledging(handle)).subscribe({ error: onError });
+  }
+  if (plan.way === "runBatches") {
+    const running = consumer.runBatches((messages, { fail }) => {
+      for (const message of messages) if (!succeeds(message.value)) fail(message);
+    });
+    running.catch(onError);
+  }
+}
+
+async function startReader(application: Application, plan: ReaderPlan, seen: Seen): Promise<void> {
+  const { client, compat, built, onError } = application;
+  const start = plan.start === "Latest" ? "latest" : "earliest";
+  if (plan.way === "compat") {
+    const listener = (message: CompatMessage): void => application.onOrder(seen, orderIn(message.getData()));
+    await compat.createReader({ topic: ORDERS, startMessageId: built.compat.MessageId[start](), listener });
+    return;
+  }
+  const handle = ({ value }: Message<unknown>): undefined => void application.onOrder(seen, orderIn(value));
+  const reader = await client.createReader<unknown>({
+    topic: application.topic(ORDERS),
+    startMessageId: built.main.MessageId[start],
+    ...(plan.way === "listener" && { readerListener: handle }),
+    ...gapOption(application, seen),
+  });
+  if (plan.way === "iterator") forEach(reader, handle).catch(onError);
+  if (plan.way === "rxjs") {
+    built.rxjs.messages$(reader).pipe(built.rxjs.acknowledging(handle)).subscribe({ error: onError });
+  }
+}
+
+async function startTable(application: Application, seen: Seen): Promise<void> {
+  const view = await application.client.createTableView<unknown>({ topic: application.topic(ORDERS) });
+  view.forEachAndListen((key, value) => {
+    if (value === undefined) application.observed.deletedKeys.push(key);
+    else application.onOrder(seen, orderIn(value));
+  });
+  application.table = view;
+}
+
+async function startSender(application: Application, plan: SenderPlan): Promise<(invoice: Order) => Promise<unknown>> {
+  const { client, compat, built, program } = application;
+  if (plan.way === "compat") {
+    const producer = await compat.createProducer({ topic: INVOICES });
+    return (invoice) => producer.send({ data: Buffer.from(JSON.stringify(invoice)), partitionKey: invoice.key });
+  }
+  const topic = application.topic(INVOICES);
+  if (plan.way === "client.send") {
+    return (invoice) => client.send<unknown>(topic, valueOf(invoice, program), { key: invoice.key });
+  }
+  const producer = await client.createProducer<unknown>({ topic });
+  return (invoice) => {
+    const message = { value: valueOf(invoice, program), key: invoice.key };
+    return plan.way === "rxjs" ? lastValueFrom(of(message).pipe(built.rxjs.sendTo(producer))) : producer.send(message);
+  };
+}
+
+/** A release without gap reports would reject the option. */
+function gapOption(application: Application, seen: Seen): { onGap?: (gap: Gap) => void } {
+  return application.built.reportsGaps ? { onGap: (gap) => application.onGap(seen, gap) } : {};
+}
+
+async function forEach<T>(source: AsyncIterable<T>, handle: (item: T) => void): Promise<void> {
+  for await (const item of source) handle(item);
+}
