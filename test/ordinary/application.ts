@@ -30,12 +30,17 @@ export class Application {
     this.built = built;
     this.program = plan.program;
     this.observed = observed;
-    const runtime = watchedRuntime(simulation.runtimeFor(APPLICATION), built, observed.traffic, world.note);
+    const runtime = watchedRuntime(
+      simulation.runtimeFor(APPLICATION),
+      built,
+      observed.traffic,
+      world.isTraced ? world.note : undefined,
+    );
     const warn = (text: string): void => {
       observed.warnings.push(text);
       world.note(`warns: ${text}`);
     };
-    const logger = { debug() {}, info: world.note, warn, error: warn };
+    const logger = { debug: () => undefined, info: world.note, warn, error: warn };
     this.client = new built.main.PulsarClient({ serviceUrl, runtime, logger });
     const Compat = built.compat.Client as new (config: object, runtime: ClientRuntime) => Client;
     const log = (...[, , , text]: [level: number, file: string, line: number, text: string]): void => warn(text);

@@ -20,12 +20,13 @@ export interface Verdict {
 export function compare(runs: Runs): Verdict {
   const before: Measures = { ...measuresOf(runs.baseline), ...longestDelay(runs.baseline, runs.candidate) };
   const after: Measures = { ...measuresOf(runs.candidate), ...longestDelay(runs.candidate, runs.baseline) };
+  const differences = ACCEPTED_DIFFERENCES.filter(({ against }) => against.includes(runs.release));
   const regressions: Regression[] = [];
   const accepted = new Set<string>();
   for (const [measure, candidate] of Object.entries(after)) {
     const baseline = before[measure] ?? 0;
     let allowed = 0;
-    for (const { name, allows } of ACCEPTED_DIFFERENCES) {
+    for (const { name, allows } of differences) {
       if (candidate <= baseline + allowed) break;
       const more = allows(runs)[measure] ?? 0;
       if (more > 0) accepted.add(name);

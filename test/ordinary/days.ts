@@ -24,6 +24,8 @@ export type EventName =
 interface DayEvent {
   /** The settings that the brokers need all day. */
   readonly settings?: ClusterSettings;
+  /** How often it takes the topics away from the program. */
+  readonly interruptions: number;
   happen(world: World): Promise<void>;
 }
 
@@ -33,18 +35,21 @@ const CHECK_MS = 65_000;
 
 export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
   unload: {
+    interruptions: 1,
     async happen({ admin }) {
       await admin.topics.unload(ORDERS);
       await admin.topics.unload(INVOICES);
     },
   },
   rebalance: {
+    interruptions: 1,
     async happen({ admin }) {
       await admin.namespaces.unload(SHOP);
       await admin.namespaces.unload(BILLING);
     },
   },
   brokerRestart: {
+    interruptions: 1,
     happen: (world) =>
       world.whileUnreachable(async () => {
         const { cluster, plan } = world;
@@ -54,9 +59,14 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
         await untilDone(world, () => broker.restart());
       }),
   },
-  rollover: { settings: SMALL_LEDGERS, happen: fillAndTrim },
-  trimWhileAway: { settings: SMALL_LEDGERS, happen: (world) => world.cutLink(() => fillAndTrim(world)) },
+  rollover: { interruptions: 0, settings: SMALL_LEDGERS, happen: fillAndTrim },
+  trimWhileAway: {
+    interruptions: 1,
+    settings: SMALL_LEDGERS,
+    happen: (world) => world.cutLink(() => fillAndTrim(world)),
+  },
   messageExpiry: {
+    interruptions: 1,
     settings: { messageExpiryCheckIntervalInMinutes: 1 },
     async happen(world) {
       const { namespaces } = world.admin;
@@ -69,6 +79,7 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   subscriptionExpiry: {
+    interruptions: 1,
     settings: { subscriptionExpiryCheckIntervalInMinutes: 1 },
     async happen(world) {
       const { namespaces } = world.admin;
@@ -78,6 +89,7 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   dispatchRate: {
+    interruptions: 1,
     async happen(world) {
       const { namespaces, topics } = world.admin;
       const rate = { dispatchThrottlingRateInMsg: 10, dispatchThrottlingRateInByte: -1, ratePeriodInSecond: 1 };
@@ -90,6 +102,7 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   publishRate: {
+    interruptions: 0,
     async happen(world) {
       const { namespaces } = world.admin;
       const rate = { publishThrottlingRateInMsg: 2, publishThrottlingRateInByte: -1 };
@@ -103,6 +116,7 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   subscribeRate: {
+    interruptions: 3,
     async happen(world) {
       const { namespaces } = world.admin;
       const rate = { subscribeThrottlingRatePerConsumer: 2, ratePeriodInSecond: 30 };
@@ -116,6 +130,7 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   lookupsRefused: {
+    interruptions: 1,
     async happen(world) {
       const limit = (count: number) =>
         world.admin.brokers.updateDynamicConfiguration("maxConcurrentLookupRequest", String(count));
@@ -127,6 +142,7 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   quotaHoldsProducers: {
+    interruptions: 1,
     async happen(world) {
       const { namespaces } = world.admin;
       const policy = world.plan.day.isBusy ? "producer_request_hold" : "producer_exception";
@@ -138,6 +154,7 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   quotaEvicts: {
+    interruptions: 1,
     settings: SMALL_LEDGERS,
     async happen(world) {
       const { namespaces } = world.admin;
@@ -149,8 +166,8 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
       });
     },
   },
-  cut: { happen: (world) => world.cutLink(() => world.sleep(world.plan.day.outageMs)) },
-  idleHour: { happen: (world) => world.sleep(3_600_000) },
+  cut: { interruptions: 1, happen: (world) => world.cutLink(() => world.sleep(world.plan.day.outageMs)) },
+  idleHour: { interruptions: 0, happen: (world) => world.sleep(3_600_000) },
 };
 
 export const EVENT_NAMES: readonly EventName[] = Object.keys(EVENTS) as EventName[];

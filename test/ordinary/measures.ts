@@ -1,15 +1,13 @@
 // Turns the observations of a run into numbers. For each of them, less is better.
-import type { Observations, Seen, Stored } from "./observations.ts";
+import type { Dispatched, Observations, Seen, Stored } from "./observations.ts";
 import { isPoison } from "./orders.ts";
 
 export type Measures = Readonly<Record<string, number>>;
 
-/** The commands that have their own measures, or that the flow of messages causes. */
-const EXPECTED = ["CONNECT", "LOOKUP", "SUBSCRIBE", "PRODUCER", "SEND", "ACK", "FLOW", "PING", "PONG"];
-
 export function measuresOf(observed: Observations): Measures {
   const { traffic } = observed;
-  const asked = (name: string): number => count(traffic.commands, (command) => command === name);
+  const asked: Record<string, number> = {};
+  for (const { command } of traffic.requests) asked[`${command} requests`] = (asked[`${command} requests`] ?? 0) + 1;
   const ofParts = observed.parts.flatMap((seen) =>
     Object.entries(partMeasures(seen, observed)).map(([name, value]) => [`${seen.plan.role}: ${name}`, value]),
   );
@@ -20,12 +18,32 @@ export function measuresOf(observed: Observations): Measures {
     "unready ms": observed.unreadyMs,
     connections: traffic.connections,
     "failed dials": traffic.failedDials,
-    lookups: asked("LOOKUP"),
-    subscriptions: asked("SUBSCRIBE"),
-    producers: asked("PRODUCER"),
-    "other requests": count(traffic.commands, (command) => !EXPECTED.includes(command)),
-    "dispatched bytes": traffic.entries.reduce((sum, { bytes }) => sum + bytes, 0),
+    ...asked,
+    "needless dispatched bytes": bytesOf(needlessEntries(observed)),
   };
+}
+
+/** Returns the dispatched entries beyond one copy for each part that wants them. */
+export function needlessEntries({ parts, stored, traffic }: Observations): Dispatched[] {
+  const receivers = parts.map(({ plan }) => plan).filter(({ role }) => role !== "sender");
+  const fromStart = count(receivers, (plan) => !("start" in plan && plan.start === "Latest"));
+  const placeOf = ({ ledgerId, entryId }: Stored | Dispatched): string => `${ledgerId}:${entryId}`;
+  const wanted = new Map(stored.map((order) => [placeOf(order), order.isOld ? fromStart : receivers.length]));
+  return traffic.entries.filter((entry) => {
+    if (isCheck(entry)) return true;
+    const copies = wanted.get(placeOf(entry)) ?? 0;
+    wanted.set(placeOf(entry), copies - 1);
+    return copies <= 0;
+  });
+}
+
+/** Returns whether a request or an entry belongs to a temporary subscription with which the client checks a position. */
+export function isCheck({ subscription }: { subscription: string }): boolean {
+  return subscription.includes("-check-");
+}
+
+export function bytesOf(entries: readonly Dispatched[]): number {
+  return entries.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
 function partMeasures(seen: Seen, observed: Observations): Measures {

@@ -4,6 +4,8 @@ import type { PartPlan } from "./plan.ts";
 /** An order that the broker has confirmed to its producer. */
 export interface Stored extends Order {
   readonly partition: number;
+  readonly ledgerId: number;
+  readonly entryId: number;
   readonly atMs: number;
   /** Whether it was stored before the program's start. */
   readonly isOld: boolean;
@@ -18,14 +20,29 @@ export interface Seen {
   readonly gaps: { readonly partition: number; readonly isCertain: boolean }[];
 }
 
-/** What the broker was asked by the program, and what it has dispatched to it. */
+/** A command of the program that the broker answers. */
+export interface Request {
+  /** The name of the command in the protocol. */
+  readonly command: string;
+  /** Empty unless the request is that of a consumer or reader. */
+  readonly subscription: string;
+  isRefused: boolean;
+}
+
+/** An entry that a broker has sent to the program. */
+export interface Dispatched {
+  readonly subscription: string;
+  readonly ledgerId: number;
+  readonly entryId: number;
+  readonly bytes: number;
+}
+
+/** What the program has asked the brokers, and what they have dispatched to it. */
 export interface Traffic {
   connections: number;
   failedDials: number;
-  /** The name of each command that the program has sent. */
-  readonly commands: string[];
-  readonly subscriptions: { readonly name: string; readonly isDurable: boolean }[];
-  readonly entries: { readonly subscription: string; readonly bytes: number }[];
+  readonly requests: Request[];
+  readonly entries: Dispatched[];
 }
 
 /** The facts of one program on one day. */
@@ -49,5 +66,5 @@ export class Observations {
   unreadyMs = 0;
   /** The time for which the program could not connect to a broker. */
   unreachableMs = 0;
-  readonly traffic: Traffic = { connections: 0, failedDials: 0, commands: [], subscriptions: [], entries: [] };
+  readonly traffic: Traffic = { connections: 0, failedDials: 0, requests: [], entries: [] };
 }

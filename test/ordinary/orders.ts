@@ -30,7 +30,7 @@ export function topicOf(main: BuiltClient["main"], name: string, program: Progra
 }
 
 /** Returns the value to send to `topicOf`. */
-export function valueOf(order: Order, program: Program): unknown {
+export function valueToSend(order: Order, program: Program): unknown {
   return program.topicsAs === "names" ? Buffer.from(JSON.stringify(order)) : order;
 }
 

@@ -10,10 +10,12 @@ import { World } from "./world.ts";
 
 /** The pause after an event. It outlasts the longest backoff, so that both versions meet the next event connected. */
 const RECOVERY_MS = 70_000;
+/** The time in which the last failed orders become dead letters. */
+const EVENING_MS = 15_000;
 /** The pauses between the trades from the start of an event on a busy day. */
 const TRADE_PAUSES_MS = [0, 300, 1_400, 5_000, 10_000];
 /** The interval at which a readiness probe asks the client. */
-export const PROBE_MS = 500;
+const PROBE_MS = 500;
 const DAY_MS_MAX = 24 * 3_600_000;
 /** Each delay is fixed, so that only the clients differ between two runs. */
 const FAULTS = { network: { delayMsMin: 1, delayMsMax: 1 }, remote: { delayMsMin: 0.5, delayMsMax: 0.5 } };
@@ -42,8 +44,7 @@ async function wholeDay(world: World, built: BuiltClient): Promise<void> {
     await world.sleep(RECOVERY_MS);
     await calm(world);
   }
-  // The last failed orders need two redeliveries to become dead letters.
-  await world.sleep(2 * RECOVERY_MS);
+  await world.sleep(EVENING_MS);
   for (const [key, value] of application.table) observed.table.set(key, orderIn(value).id);
   if (application.send !== undefined) observed.invoices = await world.idsIn(INVOICES);
   observed.deadLetters = await world.idsIn(DEAD_LETTERS);

@@ -4,11 +4,13 @@ import type { Message as CompatMessage } from "@pulsewire/client/compat";
 import { lastValueFrom, of } from "rxjs";
 import type { Application } from "./application.ts";
 import type { Seen } from "./observations.ts";
-import { DEAD_LETTERS, INVOICES, isPoison, ORDERS, type Order, orderIn, valueOf } from "./orders.ts";
+import { DEAD_LETTERS, INVOICES, isPoison, ORDERS, type Order, orderIn, valueToSend } from "./orders.ts";
 import type { ReaderPlan, SenderPlan, WorkerPlan } from "./plan.ts";
 
 /** The name of the workers' subscription. */
 const SUBSCRIPTION = "shipping";
+/** With the default of a minute, a failing key would hide every other delay. */
+const RETRY_MS = 2_000;
 
 /** Opens a part, which then works until the day ends. */
 export async function startPart(application: Application, seen: Seen): Promise<void> {
@@ -37,6 +39,7 @@ async function startWorker(application: Application, plan: WorkerPlan, seen: See
       subscriptionType: plan.type === "Key_Shared" ? "KeyShared" : plan.type,
       subscriptionInitialPosition: plan.start,
       deadLetterPolicy,
+      ...(plan.hasDeadLetters && { nAckRedeliverTimeoutMs: RETRY_MS }),
       listener(message, consumer) {
         if (succeeds(message.getData())) consumer.acknowledge(message).catch(onError);
         else consumer.negativeAcknowledge(message);
@@ -54,6 +57,7 @@ async function startWorker(application: Application, plan: WorkerPlan, seen: See
     type: plan.type,
     initialPosition: plan.start,
     deadLetterPolicy,
+    ...(plan.hasDeadLetters && { negativeAckRedeliveryDelayMs: RETRY_MS }),
     ...(plan.way === "listener" && { messageListener: settle }),
     ...gapOption(application, seen),
   });
@@ -108,11 +112,11 @@ async function startSender(application: Application, plan: SenderPlan): Promise<
   }
   const topic = application.topic(INVOICES);
   if (plan.way === "client.send") {
-    return (invoice) => client.send<unknown>(topic, valueOf(invoice, program), { key: invoice.key });
+    return (invoice) => client.send<unknown>(topic, valueToSend(invoice, program), { key: invoice.key });
   }
   const producer = await client.createProducer<unknown>({ topic });
   return (invoice) => {
-    const message = { value: valueOf(invoice, program), key: invoice.key };
+    const message = { value: valueToSend(invoice, program), key: invoice.key };
     return plan.way === "rxjs" ? lastValueFrom(of(message).pipe(built.rxjs.sendTo(producer))) : producer.send(message);
   };
 }

@@ -53,7 +53,7 @@ async function failuresOf(plan: Plan): Promise<string[]> {
   const failures: string[] = [];
   const candidate = await observe(plan, judged);
   for (const release of releases) {
-    const { regressions, accepted } = compare({ plan, candidate, baseline: await observe(plan, release) });
+    const { regressions, accepted } = compare({ plan, release, candidate, baseline: await observe(plan, release) });
     for (const name of accepted) uses.push(`${release} ${name}`);
     for (const { measure, baseline, candidate, allowed } of regressions) {
       const allowance = allowed > 0 ? `, and ${allowed} more are accepted` : "";

@@ -1,16 +1,23 @@
 import { CommandType, createFrameDecoder } from "@pulsewire/protocol";
 import { type Channel, type ClientRuntime, NetworkError, type Random } from "@pulsewire/runtime";
 import type { BuiltClient } from "./built-client.ts";
-import type { Traffic } from "./observations.ts";
+import type { Request, Traffic } from "./observations.ts";
 
 const COMMAND_NAMES = new Map<number, string>(Object.entries(CommandType).map(([name, type]) => [type, name]));
+
+/** The fields that several commands have. */
+interface Fields {
+  requestId?: number;
+  consumerId?: number;
+  error?: number;
+}
 
 /** Returns the runtime for a program. It records the program's traffic. */
 export function watchedRuntime(
   runtime: ClientRuntime,
   built: BuiltClient,
   traffic: Traffic,
-  note: (line: string) => void,
+  note: ((line: string) => void) | undefined,
 ): ClientRuntime {
   const connect = runtime.network.connect.bind(runtime.network);
   runtime.network.connect = async (address, options) => {
@@ -37,26 +44,33 @@ function withoutJitter(random: Random): Random {
   };
 }
 
-function watch(channel: Channel, traffic: Traffic, note: (line: string) => void): void {
-  const subscriptions = new Map<number, string>();
+function watch(channel: Channel, traffic: Traffic, note: ((line: string) => void) | undefined): void {
+  const subscriptions = new Map<number | undefined, string>();
+  const requests = new Map<number | undefined, Request>();
   const sent = createFrameDecoder({
-    onFrame(command) {
-      const name = COMMAND_NAMES.get(command.type) ?? String(command.type);
-      traffic.commands.push(name);
-      if (name !== "PING" && name !== "PONG") note(`asks ${name} ${JSON.stringify(command.body)}`);
-      if (command.type !== CommandType.SUBSCRIBE) return;
-      const { consumerId, subscription, durable } = command.body;
-      subscriptions.set(consumerId, subscription);
-      traffic.subscriptions.push({ name: subscription, isDurable: durable !== false });
+    onFrame(frame) {
+      if (frame.type === CommandType.PING || frame.type === CommandType.PONG) return;
+      const command = COMMAND_NAMES.get(frame.type) ?? String(frame.type);
+      note?.(`asks ${command} ${JSON.stringify(frame.body)}`);
+      if (frame.type === CommandType.SUBSCRIBE) subscriptions.set(frame.body.consumerId, frame.body.subscription);
+      const { requestId, consumerId } = frame.body as Fields;
+      if (requestId === undefined || frame.type === CommandType.ACK) return;
+      const request = { command, subscription: subscriptions.get(consumerId) ?? "", isRefused: false };
+      requests.set(requestId, request);
+      traffic.requests.push(request);
     },
   });
   const received = createFrameDecoder({
-    onFrame(command, entry) {
-      const name = COMMAND_NAMES.get(command.type);
-      if (name !== "PING" && name !== "PONG") note(`gets ${name} ${JSON.stringify(command.body)}`);
-      if (command.type !== CommandType.MESSAGE) return;
-      const subscription = subscriptions.get(command.body.consumerId) ?? "";
-      traffic.entries.push({ subscription, bytes: entry?.length ?? 0 });
+    onFrame(frame, entry) {
+      if (frame.type === CommandType.PING || frame.type === CommandType.PONG) return;
+      note?.(`gets ${COMMAND_NAMES.get(frame.type)} ${JSON.stringify(frame.body)}`);
+      const { requestId, consumerId, error } = frame.body as Fields;
+      const request = requests.get(requestId);
+      if (request !== undefined && error !== undefined) request.isRefused = true;
+      if (frame.type !== CommandType.MESSAGE) return;
+      const subscription = subscriptions.get(consumerId) ?? "";
+      const { ledgerId, entryId } = frame.body.messageId;
+      traffic.entries.push({ subscription, ledgerId, entryId, bytes: entry?.length ?? 0 });
     },
   });
   const write = channel.write.bind(channel);

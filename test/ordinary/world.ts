@@ -5,7 +5,7 @@ import type { RunningCluster } from "../../packages/server/src/cluster/running-c
 import { sleep } from "../simulation/producing.ts";
 import type { SimulatedCluster } from "../simulation/simulated-cluster.ts";
 import { Observations } from "./observations.ts";
-import { BILLING, DEAD_LETTERS, INVOICES, ORDERS, orderIn, SHOP, SUPPORT, topicOf, valueOf } from "./orders.ts";
+import { BILLING, DEAD_LETTERS, INVOICES, ORDERS, orderIn, SHOP, SUPPORT, topicOf, valueToSend } from "./orders.ts";
 import type { Plan } from "./plan.ts";
 
 /** The node of the program. */
@@ -22,6 +22,7 @@ export class World {
   readonly observed: Observations = new Observations();
   /** Adds a line to the story of the day. */
   readonly note: (line: string) => void;
+  readonly isTraced: boolean;
   /** Makes the program send invoices. `undefined` until the program has started. */
   sendInvoices: ((count: number) => void) | undefined;
   readonly #client: today.PulsarClient;
@@ -35,6 +36,7 @@ export class World {
     this.cluster = cluster;
     this.admin = new PulsarAdmin({ serviceUrl: cluster.adminUrl, runtime: simulation.runtimeFor("operator") });
     this.note = (line) => onLine?.(`${(simulation.elapsedMs / 1000).toFixed(3).padStart(9)} ${line}`);
+    this.isTraced = onLine !== undefined;
     this.#client = simulated.client("shop");
   }
 
@@ -62,13 +64,10 @@ export class World {
     const sending = Array.from({ length: count }, async () => {
       const id = this.#orders++;
       const order = { id, key: `customer-${id % this.plan.day.keys}` };
-      const { partition } = await this.#shop.send({ value: valueOf(order, this.plan.program), key: order.key });
-      this.observed.stored.push({
-        ...order,
-        partition: Math.max(0, partition),
-        atMs: this.simulation.elapsedMs,
-        isOld,
-      });
+      const message = { value: valueToSend(order, this.plan.program), key: order.key };
+      const { partition, ledgerId, entryId } = await this.#shop.send(message);
+      const atMs = this.simulation.elapsedMs;
+      this.observed.stored.push({ ...order, partition: Math.max(0, partition), ledgerId, entryId, atMs, isOld });
     });
     await Promise.all(sending);
   }
