@@ -85,8 +85,9 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
   }
 
   /** @internal Reads the topic again, because a missing message may have changed or removed any key. */
-  onGap({ message }: Gap): void {
+  onGap({ message, reason }: Gap): void {
     if (!this.#isStored) return;
+    if (reason === "removed") return this.#logger.warn(`${message}; the table view keeps its keys`);
     this.#logger.warn(`${message}; the table view reads the topic again`);
     const isLoading = this.#load !== undefined;
     this.#load = new Map();
