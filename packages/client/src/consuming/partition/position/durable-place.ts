@@ -1,11 +1,10 @@
-import { EARLIEST } from "@pulsewire/protocol";
 import type { Connection } from "../../../connection/connection.ts";
 import { retrying } from "../../../context/retry.ts";
 import { connectionLost, InvalidConfigurationError, toPulsarError } from "../../../errors/errors.ts";
 import type { InitialPosition } from "../../options/consumer-options.ts";
 import type { AckTracker } from "../acknowledging/ack-tracker.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
-import { findWitness, isRefusal, look } from "./position-check.ts";
+import { findWitness, isRefusal } from "./position-check.ts";
 import type { ReadingPlace } from "./reading-place.ts";
 import { AT_EARLIEST, type StartPosition, type Witness } from "./start-position.ts";
 
@@ -21,35 +20,20 @@ export class DurablePlace {
   readonly #parts: DurablePlaceParts;
   /** The latest attachment. */
   #previous: { readonly connection: Connection; readonly life: number; readonly atMs: number } | undefined;
-  /** Whether the broker has closed the consumer of its own accord. */
-  #isClosed = false;
 
   constructor(scope: PartitionScope, parts: DurablePlaceParts) {
     this.#scope = scope;
     this.#parts = parts;
   }
 
-  onDetached(isOrderly: boolean): void {
-    this.#isClosed = isOrderly;
-  }
-
-  /**
-   * Resolves with where the subscription starts if it is missing. On a new topic, producers may have arrived first. But
-   * deleting only the subscription closes the consumer in the same way, and must not repeat the topic's history.
-   */
+  /** Resolves with where the subscription starts if it is missing. */
   async initialPosition(connection: Connection): Promise<InitialPosition> {
     const { options, consumer } = this.#scope;
     const previous = this.#previous;
     if (previous === undefined || options.initialPosition === "Earliest") return options.initialPosition;
-    if (!this.#isClosed || previous.life !== consumer.life || !previous.connection.open) return "Earliest";
-    const first = await look(this.#scope, connection, EARLIEST, "last").then(
-      (sight) => sight.first,
-      () => undefined,
-    );
-    if (first === undefined) return "Earliest";
-    const { witness } = this.#parts.place.current;
-    const isOld = witness ? first.ledgerId <= witness.ledgerId : (first.metadata?.publishTime ?? 0) < previous.atMs;
-    return isOld ? "Latest" : "Earliest";
+    if (previous.life !== consumer.life) return "Earliest";
+    if (previous.connection.open) return "Latest";
+    return (await this.#isForeign(connection, this.#parts.place.current.witness)) ? "Earliest" : "Latest";
   }
 
   /**
@@ -70,7 +54,6 @@ export class DurablePlace {
       throw connectionLost(`${topic}: the topic may have been replaced`);
     }
     this.#previous = { connection, life: consumer.life, atMs: context.runtime.clock.now() };
-    this.#isClosed = false;
     begin();
   }
 
