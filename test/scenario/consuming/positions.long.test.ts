@@ -333,3 +333,25 @@ it("tells clusters apart by the last chunk of a position whose first chunk is go
   expect(await read(west.client, { startPosition })).toEqual(["replaced", "y", "z"]);
   expect(await read(east.client, { startPosition })).toEqual(["removed", "c"]);
 });
+
+it.each([
+  [0, true],
+  [-1, false],
+])("tells a throttled reader whether a rollover has overtaken it, with a retention of %i", async (kept, isLost) => {
+  const settings = {
+    managedLedgerMaxEntriesPerLedger: 50,
+    managedLedgerMinLedgerRolloverTimeMinutes: 0,
+    defaultRetentionTimeInMinutes: kept,
+    defaultRetentionSizeInMB: kept,
+  };
+  await using t = await startTestCluster({ clock: "virtual", settings });
+  const rate = { dispatchThrottlingRateInMsg: 4, dispatchThrottlingRateInByte: -1, ratePeriodInSecond: 1 };
+  await t.admin.namespaces.setPolicy("public/default", "dispatchRate", rate);
+  const seen = [];
+  const gaps = [];
+  const readerListener = (message) => seen.push(message.text());
+  await t.client.createReader({ topic, startMessageId: earliest, onGap: (gap) => gaps.push(gap), readerListener });
+  for (let n = 0; n < 105; n++) await t.client.send(topic, String(n));
+  await t.time.advance(40_000);
+  expect([seen.at(-1), seen.length < 105, gaps.length > 0]).toEqual(["104", isLost, isLost]);
+});

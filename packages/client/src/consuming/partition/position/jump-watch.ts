@@ -10,9 +10,6 @@ import type { Permits } from "../wire/permits.ts";
 import { look, unlessRefused } from "./position-check.ts";
 import type { StartPosition } from "./start-position.ts";
 
-/** Age in ms from which an arriving entry shows that the subscription is behind. */
-const BEHIND_MS = 5000;
-
 export interface JumpWatchParts {
   readonly wire: ConsumerWire;
   readonly permits: Permits;
@@ -71,7 +68,7 @@ export class JumpWatch {
     const isInTransaction = metadata.txnidLeastBits !== undefined;
     const isNext =
       ledgerId === latest.ledgerId && (entryId === latest.entryId + 1 || isInTransaction || this.#isInTransaction);
-    if (!isNext && latest.ledgerId >= 0) this.#onJump({ ...latest }, { ledgerId, entryId }, metadata.publishTime);
+    if (!isNext && latest.ledgerId >= 0) this.#onJump({ ...latest }, { ledgerId, entryId });
     latest.ledgerId = ledgerId;
     latest.entryId = entryId;
     this.#isInTransaction = isInTransaction;
@@ -89,7 +86,7 @@ export class JumpWatch {
     const latest = this.#latest;
     const to = { ledgerId, entryId: entryId + 1 };
     if (latest.ledgerId >= 0 && compareEntries({ ledgerId, entryId }, latest) > 0) {
-      this.#onJump({ ...latest }, to, Number.POSITIVE_INFINITY);
+      this.#onJump({ ...latest }, to);
       Object.assign(latest, { ledgerId, entryId });
     }
     await this.checkBefore(to);
@@ -104,14 +101,12 @@ export class JumpWatch {
     return check;
   }
 
-  #onJump(from: ChunkPlace, to: ChunkPlace, publishTime: number): void {
-    const { context, options } = this.#scope;
+  #onJump(from: ChunkPlace, to: ChunkPlace): void {
+    const { options } = this.#scope;
     if (options.readCompacted && compareEntries(from, this.compactedUpTo ?? from) <= 0) return;
     const { mayHaveRunOut } = this.#parts.permits;
     const looksBetween = mayHaveRunOut && options.type === "Exclusive" && options.keySharedPolicy === undefined;
     if (from.ledgerId === to.ledgerId && !looksBetween) return;
-    // A Failover subscription also waits while the broker chooses its consumer.
-    if (!mayHaveRunOut && options.type !== "Failover" && context.runtime.clock.now() - publishTime <= BEHIND_MS) return;
     const jump = { from, to, looksBetween };
     const [running, next] = this.#checks;
     if (next !== undefined) return void next.jumps.push(jump);
