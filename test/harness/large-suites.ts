@@ -163,6 +163,13 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     one: "-t 380a327",
   },
   {
+    script: "test:ordinary",
+    checks: "On an ordinary day, a program is no worse off than with a released client. See test/ordinary/README.md.",
+    minutes: 1,
+    needs: "the git history",
+    one: "--seeds 1 --release 0.2.0",
+  },
+  {
     script: "test:image",
     checks: "Public set-ups of Pulsar's image work with the files of ours.",
     minutes: 1,

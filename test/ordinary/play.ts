@@ -10,8 +10,8 @@ import { World } from "./world.ts";
 
 /** The pause after an event. It outlasts the longest backoff, so that both versions meet the next event connected. */
 const RECOVERY_MS = 70_000;
-/** The time in which the last failed orders become dead letters. */
-const EVENING_MS = 15_000;
+/** The pause before an event, in which failed orders become dead letters. */
+const CALM_MS = 20_000;
 /** The pauses between the trades from the start of an event on a busy day. */
 const TRADE_PAUSES_MS = [0, 300, 1_400, 5_000, 10_000];
 /** The interval at which a readiness probe asks the client. */
@@ -44,7 +44,6 @@ async function wholeDay(world: World, built: BuiltClient): Promise<void> {
     await world.sleep(RECOVERY_MS);
     await calm(world);
   }
-  await world.sleep(EVENING_MS);
   for (const [key, value] of application.table) observed.table.set(key, orderIn(value).id);
   if (application.send !== undefined) observed.invoices = await world.idsIn(INVOICES);
   observed.deadLetters = await world.idsIn(DEAD_LETTERS);
@@ -82,7 +81,7 @@ function sendInvoice({ observed, simulation, plan }: World, { send, onError }: A
 
 async function calm(world: World): Promise<void> {
   world.trade();
-  await world.sleep(3_000);
+  await world.sleep(CALM_MS);
 }
 
 async function tradeDuring(world: World, event: EventName): Promise<void> {

@@ -54,7 +54,8 @@ function watch(channel: Channel, traffic: Traffic, note: ((line: string) => void
       note?.(`asks ${command} ${JSON.stringify(frame.body)}`);
       if (frame.type === CommandType.SUBSCRIBE) subscriptions.set(frame.body.consumerId, frame.body.subscription);
       const { requestId, consumerId } = frame.body as Fields;
-      if (requestId === undefined || frame.type === CommandType.ACK) return;
+      // Each close follows an opening that is already counted.
+      if (requestId === undefined || command === "ACK" || command.startsWith("CLOSE_")) return;
       const request = { command, subscription: subscriptions.get(consumerId) ?? "", isRefused: false };
       requests.set(requestId, request);
       traffic.requests.push(request);
