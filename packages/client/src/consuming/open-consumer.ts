@@ -231,7 +231,7 @@ class OpeningSource implements PartitionSource {
     const indexes = new Set(found.map(({ index }) => index));
     for (const index of stored?.keys() ?? []) {
       if (!indexes.has(index))
-        sink.onGap(gapOf(index < 0 ? topic : TopicName.parse(topic).partition(index), "replaced"));
+        sink.onGap(gapOf(index < 0 ? topic : TopicName.parse(topic).partition(index), "replaced", true));
     }
   }
 

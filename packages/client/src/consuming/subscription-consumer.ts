@@ -608,6 +608,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
         if (this.#partitions.onEnd(partition)) this.#hooks.endOfTopic(partition.topic);
       },
       onGap: (gap) => this.onGap(gap),
+      onDoubt: (warning) => this.#hooks.doubt(warning),
       onCodeMissing: (error) => {
         for (const link of [...this.#links]) link.onError(error);
       },

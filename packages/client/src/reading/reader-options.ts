@@ -52,7 +52,7 @@ export interface ReaderSettings<T = Uint8Array, Topic = string> extends Consumer
   startPosition?: string | null | undefined;
   /**
    * Called when the reader may have missed messages, before the first message after the gap. The reader continues with the
-   * messages that exist. Default: log an error.
+   * messages that exist. Default: log an error, or a warning unless the gap `isCertain`.
    */
   onGap?: (gap: Gap) => unknown;
   /**

@@ -7,12 +7,8 @@ import { type PulsarClientOptions, resolveClientOptions } from "../client-option
 import type { Connection } from "../connection/connection.ts";
 import { ConnectionPool } from "../connection/connection-pool.ts";
 import { CurrentService } from "../connection/current-service.ts";
-import {
-  ConnectedEntryConsumer,
-  type EntryConsumer,
-  type EntryConsumerOptions,
-  type EntryPosition,
-} from "../consuming/partition/wire/entry-consumer.ts";
+import type { EntryConsumer, EntryConsumerOptions, EntryPosition } from "../consuming/partition/wire/entry-consumer.ts";
+import { ALL_TYPES, RawSubscription, startAfter } from "../consuming/partition/wire/raw-subscription.ts";
 import { toPulsarError } from "../errors/errors.ts";
 import { Waits } from "../kit/waits.ts";
 import type { Lookup } from "../lookup/lookup.ts";
@@ -131,7 +127,17 @@ export class RemoteCluster {
   /** Opens a consumer on a topic or partition. Tries once, and rejects with a `PulsarError`. */
   async openConsumer(options: EntryConsumerOptions): Promise<EntryConsumer> {
     const connection = await this.#connect(options.topic);
-    return ConnectedEntryConsumer.open(connection, this.#nextConsumerId++, options);
+    return RawSubscription.open(connection, this.#nextConsumerId++, {
+      topic: options.topic,
+      subscription: options.subscription,
+      durable: options.durable,
+      types: [options.durable ? "Shared" : "Exclusive"],
+      start: startAfter(options.after),
+      createsTopic: true,
+      onEntry: (position, entry) => options.onEntry(position, entry),
+      onEndOfTopic: () => options.onEndOfTopic?.(),
+      onClosed: (error) => options.onClosed(error),
+    });
   }
 
   /**
@@ -139,24 +145,17 @@ export class RemoteCluster {
    * number. Tries once, and throws a `PulsarError`.
    */
   async *scan<T>(options: EntryScanOptions<T>): AsyncGenerator<T[]> {
-    const scan = new EntryScan(await this.#connect(options.topic), this.#nextConsumerId++, options);
-    try {
-      await scan.subscribe(false);
-      yield* scan.groups(this.#clock);
-    } finally {
-      await scan.close();
-    }
+    yield* new EntryScan(options).groups(await this.#connect(options.topic), this.#nextConsumerId++, this.#clock);
   }
 
   /** Acknowledges groups of entries on a subscription without consumers. Tries once, and rejects with a `PulsarError`. */
   async acknowledge(topic: string, subscription: string, groups: Iterable<readonly EntryPosition[]>): Promise<void> {
-    const options = { topic, subscription, digest: () => undefined };
-    const scan = new EntryScan(await this.#connect(topic), this.#nextConsumerId++, options);
+    const options = { topic, subscription, durable: true, types: ALL_TYPES };
+    const raw = await RawSubscription.open(await this.#connect(topic), this.#nextConsumerId++, options);
     try {
-      await scan.subscribe(true);
-      for (const group of groups) await scan.acknowledge(group);
+      for (const group of groups) await raw.acknowledge(group);
     } finally {
-      await scan.close();
+      await raw.close();
     }
   }
 

@@ -106,7 +106,8 @@ export class ReaderSegments implements TopicSource {
   #checkExist(ids: readonly number[]): void {
     const { topic, onGap } = this.#options;
     const existing = new Set(this.#segments.map(({ id }) => id));
-    if (ids.some((id) => !existing.has(id))) onGap(gapOf(String(topic), "removed", "a segment has been deleted"));
+    if (ids.some((id) => !existing.has(id)))
+      onGap(gapOf(String(topic), "removed", false, "a segment has been deleted"));
   }
 
   /** Sets the start position of each segment. Later segments are read from their first message. */

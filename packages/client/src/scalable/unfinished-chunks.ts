@@ -1,8 +1,9 @@
 import { type Decoded, isBatchSize, type MessageMetadata, parseMetadata } from "@pulsewire/protocol";
 import { type Deferred, deferred } from "@pulsewire/runtime";
 import { chunkRole, isChunk } from "../consuming/partition/chunks/chunk-role.ts";
-import { ConnectedEntryConsumer, type EntryConsumer } from "../consuming/partition/wire/entry-consumer.ts";
+import type { EntryConsumer } from "../consuming/partition/wire/entry-consumer.ts";
 import type { SegmentEnd } from "../consuming/partition/wire/partition-scope.ts";
+import { ORDERED_TYPES, RawSubscription, startAfter } from "../consuming/partition/wire/raw-subscription.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { type PulsarError, TimeoutError } from "../errors/errors.ts";
 import type { ChunkPlace } from "../messages/message-id.ts";
@@ -26,11 +27,11 @@ export async function unfinishedChunks(
   const { segments } = await readLayout(context, parseTopic(wholeTopic(base)));
   if (segments.some((segment) => segment.topic === topic && segment.active)) return undefined;
   const reading = new ChunkReading();
-  const consumer = await ConnectedEntryConsumer.open(connection, context.nextId(), {
+  const consumer = await RawSubscription.open(connection, context.nextId(), {
     topic,
     subscription: `unfinished-chunks-${context.runtime.random.bytes(5).join("")}`,
-    durable: false,
-    after,
+    types: ORDERED_TYPES,
+    start: startAfter(after),
     onEntry: (place, entry) => reading.onEntry(place, entry),
     onEndOfTopic: () => reading.onEnd(),
     onClosed: (error) => reading.onClosed(error),

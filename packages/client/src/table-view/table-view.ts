@@ -1,7 +1,7 @@
 import { partitionIndexOf } from "@pulsewire/protocol";
 import type { Logger } from "@pulsewire/runtime";
 import { type Clock, isBytes, keepUnwrapped } from "@pulsewire/runtime";
-import type { Gap } from "../consuming/options/gap.ts";
+import type { ViewGap } from "../consuming/options/gap.ts";
 import type { StreamLink } from "../consuming/options/stream-link.ts";
 import { RecentMap } from "../consuming/partition/acknowledging/recent-map.ts";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
@@ -84,10 +84,13 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
     if (this.#isStored) await this.#catchUp();
   }
 
-  /** @internal Reads the topic again, because a missing message may have changed or removed any key. */
-  onGap({ message, reason }: Gap): void {
+  /** @internal Reads the topic again if it has been replaced, or if its compacted part has what the view has missed. */
+  onGap({ message, reason, isCertain, outdatesKeys = reason === "replaced" && isCertain }: ViewGap): void {
     if (!this.#isStored) return;
-    if (reason === "removed") return this.#logger.warn(`${message}; the table view keeps its keys`);
+    if (!outdatesKeys) {
+      this.#logger.warn(`${message}; the table view keeps its keys`);
+      return;
+    }
     this.#logger.warn(`${message}; the table view reads the topic again`);
     const isLoading = this.#load !== undefined;
     this.#load = new Map();

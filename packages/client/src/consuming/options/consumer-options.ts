@@ -205,7 +205,7 @@ export interface ConsumerOptions<T = Uint8Array, Topic = string> extends Consume
   interceptors?: readonly ConsumerInterceptor[];
   /** Called when the consumer has reached the end of a terminated topic. */
   onReachedEndOfTopic?: (topic: string) => void;
-  /** Called when a non-durable subscription may have missed messages. Default: log an error. */
+  /** Called when a non-durable subscription may have missed messages. Default: log an error, or a warning in doubt. */
   onGap?: (gap: Gap) => unknown;
   /** Interval in ms between checks for new partitions. 0 disables them. Default 60,000. */
   autoUpdatePartitionsIntervalMs?: number;

@@ -7,8 +7,18 @@ export interface Gap {
    * - `replaced`: the position belongs to another cluster, or to an earlier topic of the same name. Messages can also repeat.
    */
   readonly reason: "removed" | "replaced";
+  /**
+   * True if the client has evidence of missed entries or of another topic. False if it cannot rule them out, which is
+   * usual on a topic without a retention. The client always sets it.
+   */
+  readonly isCertain?: boolean;
   /** A sentence for logs. */
   readonly message: string;
+}
+
+/** A gap of a table view. With `outdatesKeys`, the topic's content is the truth, also about the keys that it lacks. */
+export interface ViewGap extends Gap {
+  readonly outdatesKeys?: boolean;
 }
 
 const EXPLANATIONS: Readonly<Record<Gap["reason"], string>> = {
@@ -16,6 +26,12 @@ const EXPLANATIONS: Readonly<Record<Gap["reason"], string>> = {
   replaced: "the position belongs to another cluster, or to an earlier topic of this name",
 };
 
-export function gapOf(topic: string, reason: Gap["reason"], explanation: string = EXPLANATIONS[reason]): Gap {
-  return { topic, reason, message: `${topic}: messages may be missing, because ${explanation}` };
+export function gapOf(
+  topic: string,
+  reason: Gap["reason"],
+  isCertain: boolean,
+  explanation: string = EXPLANATIONS[reason],
+): Gap {
+  const doubt = isCertain ? "" : " (this can be a false alarm)";
+  return { topic, reason, isCertain, message: `${topic}: messages may be missing, because ${explanation}${doubt}` };
 }

@@ -30,8 +30,8 @@ import { Redelivery } from "./acknowledging/redelivery.ts";
 import { SplitBatches } from "./acknowledging/split-batches.ts";
 import type { MessageSink, ReceivedMessage } from "./entries/received-message.ts";
 import { MessageIntake } from "./intake/message-intake.ts";
-import { DurablePlace } from "./position/durable-place.ts";
-import { GapWatch } from "./position/gap-watch.ts";
+import { DurableGuard } from "./position/durable-guard.ts";
+import { ReaderGuard } from "./position/reader-guard.ts";
 import { ReadingPlace } from "./position/reading-place.ts";
 import { Seeker } from "./position/seeker.ts";
 import { AT_EARLIEST, isAtMessage, type StartPosition } from "./position/start-position.ts";
@@ -89,8 +89,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   readonly #openChunks = new OpenChunks();
   readonly #seeker: Seeker;
   // One of these checks that each attachment continues the previous one. Non-persistent topics have neither.
-  readonly #gaps: GapWatch | undefined;
-  readonly #durable: DurablePlace | undefined;
+  readonly #gaps: ReaderGuard | undefined;
+  readonly #durable: DurableGuard | undefined;
   readonly #intake: MessageIntake;
   #state: State = { kind: "live" };
   /** Whether the broker sends messages to this consumer. Only one consumer of a Failover subscription is active. */
@@ -160,12 +160,13 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.acknowledger = new PartitionAcknowledger(scope, { wire, acks, delivered, openChunks, splitBatches });
     const restart = (start: StartPosition): void => this.#restart(start);
     const gaps =
-      redelivery.isPossible && !options.durable ? new GapWatch(scope, { wire, place, permits, restart }) : undefined;
+      redelivery.isPossible && !options.durable ? new ReaderGuard(scope, { wire, place, permits, restart }) : undefined;
     this.#gaps = gaps;
     this.#durable =
-      redelivery.isPossible && options.durable ? new DurablePlace(scope, { place, acks, restart }) : undefined;
+      redelivery.isPossible && options.durable ? new DurableGuard(scope, { place, acks, wire, restart }) : undefined;
     const intake = new MessageIntake(scope, {
       gaps,
+      guard: gaps ?? this.#durable,
       wire,
       acks,
       permits,
@@ -416,6 +417,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   }
 
   onMoved(attached: boolean): void {
+    this.#durable?.onMoved();
     this.acks.onMoved();
     this.delivered.chunks.takeUndelivered();
     this.#openChunks.clear();
@@ -493,7 +495,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
         const hasPosition = this.#hasPosition;
         this.isMigrated = false;
         this.#restart(hasPosition ? AT_EARLIEST : this.#place.current);
-        if (hasPosition && this.#gaps !== undefined) sink.onGap(gapOf(topic, "replaced"));
+        if (hasPosition && this.#gaps !== undefined) sink.onGap(gapOf(topic, "replaced", true));
       },
       onFailed: (error) => {
         this.#endWith(error);

@@ -7,7 +7,7 @@ import type { StickyPolicy } from "../options/key-shared-policy.ts";
 import type { AckTracker } from "./acknowledging/ack-tracker.ts";
 import { compareEntries, wholeEntry } from "./entries/places.ts";
 import type { MessageIntake } from "./intake/message-intake.ts";
-import type { GapWatch } from "./position/gap-watch.ts";
+import type { ReaderGuard } from "./position/reader-guard.ts";
 import type { ReadingPlace } from "./position/reading-place.ts";
 import type { Seeker } from "./position/seeker.ts";
 import type { ConsumerWire, LastMessage } from "./wire/consumer-wire.ts";
@@ -32,7 +32,7 @@ export interface TopicEndParts {
   readonly seeker: Seeker;
   readonly intake: MessageIntake;
   readonly permits: Permits;
-  readonly gaps: GapWatch | undefined;
+  readonly gaps: ReaderGuard | undefined;
   /** Returns false once the consumer is closing or has ended. */
   isLive(): boolean;
 }

@@ -28,6 +28,7 @@ export class ConsumerHooks {
   readonly #interceptors: InterceptorChain<ConsumerInterceptor> | undefined;
   #watchesKeys: boolean;
   #batches = 0;
+  #hasDoubted = false;
 
   constructor(consumer: Consumer<unknown>, options: ResolvedConsumerOptions, { logger, runtime }: ClientContext) {
     this.#inContext = runtime.captureContext?.() ?? ((run) => run());
@@ -105,8 +106,15 @@ export class ConsumerHooks {
 
   gap(gap: Gap): void {
     const { onGap } = this.#options;
-    if (onGap === undefined) this.#logger.error(gap.message);
-    else this.#call(() => onGap(gap));
+    if (onGap !== undefined) this.#call(() => onGap(gap));
+    else if (gap.isCertain) this.#logger.error(gap.message);
+    else warnAloud(this.#logger, gap.message);
+  }
+
+  /** Logs only the first warning, because the limit or permission behind it applies to each partition and reconnection. */
+  doubt(warning: string): void {
+    if (!this.#hasDoubted) this.#logger.warn(warning);
+    this.#hasDoubted = true;
   }
 
   endOfTopic(topic: string): void {

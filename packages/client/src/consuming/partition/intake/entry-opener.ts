@@ -19,7 +19,7 @@ import {
   type ReceivedEntry,
   uncompress,
 } from "../entries/entry-reader.ts";
-import type { GapWatch } from "../position/gap-watch.ts";
+import type { ReaderGuard } from "../position/reader-guard.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 import { EntryWait } from "./entry-wait.ts";
 import type { MessageDelivery } from "./message-delivery.ts";
@@ -30,7 +30,7 @@ export interface EntryOpenerParts extends ChunkAssemblerParts {
   readonly gate: UncompressGate;
   readonly origin: EntryOrigin;
   /** Set for a non-durable subscription. */
-  readonly gaps: GapWatch | undefined;
+  readonly gaps: ReaderGuard | undefined;
   /** The next stage. */
   readonly delivery: MessageDelivery;
 }

@@ -18,7 +18,10 @@ import { UncompressGate } from "./uncompress-gate.ts";
 
 export type MessageIntakeParts = BrokenEntriesParts &
   MessageDeliveryParts &
-  Pick<EntryOpenerParts, "splitBatches" | "gaps">;
+  Pick<EntryOpenerParts, "splitBatches" | "gaps"> & {
+    /** Follows the position, unless the topic is not persistent. */
+    readonly guard: { onEntry(entry: ReceivedEntry): void } | undefined;
+  };
 
 /**
  * Turns the entries that the broker pushes for one partition into messages for the application, in order:
@@ -72,7 +75,7 @@ export class MessageIntake {
       return;
     }
     if (!stale && !this.#isInPlace(entry)) return;
-    if (!stale) this.#parts.gaps?.onEntry(entry);
+    if (!stale) this.#parts.guard?.onEntry(entry);
     const messages = permitsOf(entry);
     permits.onReceived(messages);
     permits.onSize(messageBytesOf(entry));

@@ -1,185 +1,238 @@
-// Pulsar's protocol has no identity for a topic, and brokers silently replace a position that they do not have. These
-// functions find out with temporary subscriptions what has become of a position.
+// Pulsar's protocol has no identity for a topic, and brokers silently replace a position that they do not have.
+// `checkPosition` finds out what has become of a position. It only collects evidence: `reactions.ts` says what follows.
 
-import {
-  CommandSubscribeInitialPosition,
-  CommandSubscribeSubType,
-  type Decoded,
-  EARLIEST,
-  LATEST,
-  type MessageMetadata,
-} from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
+import { EARLIEST, LATEST } from "@pulsewire/protocol";
 import type { Connection } from "../../../connection/connection.ts";
-import type { ConsumerHandler } from "../../../connection/handlers.ts";
-import { consumerClosed, TimeoutError, toPulsarError } from "../../../errors/errors.ts";
+import { isMissingTopic, toPulsarError } from "../../../errors/errors.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
-import { gapOf } from "../../options/gap.ts";
 import { fingerprintOf } from "../entries/fingerprint.ts";
 import { compareEntries } from "../entries/places.ts";
-import { ConsumerWire, type LastMessage } from "../wire/consumer-wire.ts";
-import { readable, temporarySubscription } from "../wire/entry-scan.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
-import type { Witness } from "./start-position.ts";
+import { HiddenEntryError, type LookOptions, look, type SeenEntry, type Sight } from "./look.ts";
+import { isAfterEntry, isEarliest, type StartPosition, type Witness } from "./start-position.ts";
 
-/** Time in ms without an entry after which the client asks whether the broker has skipped the rest. */
-const QUIET_MS = 1000;
-/** Maximum time in ms for which the consumer of a durable subscription waits for an entry. */
-const DURABLE_MS_MAX = 3000;
+/** What has become of a position. `witness` is the entry by which to check it the next time. */
+export type Answer =
+  /** The topic has everything after the position. */
+  | { readonly kind: "same"; readonly witness?: Witness }
+  /**
+   * The subscription continues later, because the topic starts later or the broker has skipped entries. A topic that was
+   * deleted and created again looks the same. `remains` says how the missed messages can still be read.
+   */
+  | {
+      readonly kind: "removed";
+      readonly isCertain: boolean;
+      readonly witness?: Witness;
+      readonly remains?: "skipped" | "compacted" | undefined;
+    }
+  /** The position is not of this topic. If only a clock says so, `sinceMs` is the time of the position. */
+  | { readonly kind: "replaced"; readonly sinceMs?: number | undefined }
+  | { readonly kind: "unknown"; readonly why: string };
 
-/** An entry that has arrived. A damaged one has no metadata. */
-export interface SeenEntry extends ChunkPlace {
-  readonly metadata: Decoded<MessageMetadata> | undefined;
+/** Asks about the position at which a consumer returns. */
+export interface ReturnQuestion {
+  readonly start: StartPosition;
+  readonly witness: Witness;
+  /** What a reader's own subscription has shown. That is usually enough. */
+  readonly own?: Sight | undefined;
+  /** Whether the consumer was waiting for an entry until an unload, a moment ago. */
+  readonly hasWatched?: boolean;
 }
 
-/** Where a new subscription is, and the first entry that it has received. */
-export interface Sight extends LastMessage {
-  readonly first: SeenEntry | undefined;
+/** Two entries of one attachment that are not next to each other. */
+export interface Jump {
+  readonly from: ChunkPlace;
+  readonly to: ChunkPlace;
+  /** Whether to also look for entries in between that still exist. */
+  readonly looksBetween: boolean;
 }
 
-/** What has become of a witness. */
-export type Finding =
-  | { readonly kind: "same"; readonly witness: Witness }
-  /** `isByTime` is set if that is only likely, so that reading continues at the witness's time. */
-  | { readonly kind: "replaced"; readonly isByTime?: boolean }
-  /** The topic starts after it, with the ledger of `head`. `end` is the last entry that the broker has written. */
-  | { readonly kind: "gone"; readonly head: Witness; readonly end: ChunkPlace };
+/** Asks whether the broker has moved an attached subscription. */
+export interface JumpQuestion {
+  readonly jumps: readonly [Jump, ...Jump[]];
+  /** Where the subscription is. The entries after the jumps are waiting, so only the broker can have acknowledged more. */
+  readonly markDelete: ChunkPlace | undefined;
+  /** The last message of the topic when the attachment began. */
+  readonly known: ChunkPlace | undefined;
+}
 
-/** Resolves with what has become of a witness. Rejects with a `PulsarError`. */
-export async function findWitness(scope: PartitionScope, connection: Connection, witness: Witness): Promise<Finding> {
-  const { ledgerId, entryId, fingerprint } = witness;
-  const same: Finding = { kind: "same", witness };
-  const there = entryId < 0 ? undefined : await look(scope, connection, { ledgerId, entryId }, "last");
-  const compared = compareWith(witness, there?.first);
-  if (compared !== undefined) return compared;
-  const { markDelete: head, last } = await look(scope, connection, EARLIEST);
-  if (head === undefined || (entryId < 0 && head.ledgerId === ledgerId && last.entryId >= 0)) return same;
-  const { markDelete: end = head, last: lastAtEnd } = await look(scope, connection, LATEST);
-  if (ledgerId < head.ledgerId) return { kind: "gone", head: { ledgerId: head.ledgerId, entryId: -1 }, end };
-  // The topic has written the witness's id and has no message left, whichever ledger the broker names as its first.
-  const isInLastLedger = ledgerId === end.ledgerId && entryId <= end.entryId;
-  if (fingerprint !== undefined && isInLastLedger && lastAtEnd.entryId < 0) {
-    return { kind: "gone", head: { ledgerId, entryId: -1 }, end };
+const SAME: Answer = { kind: "same" };
+const REPLACED: Answer = { kind: "replaced" };
+
+/** Resolves with what has become of a position. Rejects with a `PulsarError` if the consumer has to try again. */
+export async function checkPosition(
+  scope: PartitionScope,
+  connection: Connection,
+  question: ReturnQuestion | JumpQuestion,
+): Promise<Answer> {
+  const check = new Check(scope, connection);
+  try {
+    return await ("jumps" in question ? check.ofJumps(question) : check.ofReturn(question));
+  } catch (thrown) {
+    const error = toPulsarError(thrown);
+    // A durable consumer asks before it subscribes. Other consumers have lost their subscription with the topic.
+    if (isMissingTopic(error) && scope.options.durable) return REPLACED;
+    const isRefusal = error.serverError !== undefined && error.code !== "ServiceNotReady" && !isMissingTopic(error);
+    if (isRefusal || error instanceof HiddenEntryError) return { kind: "unknown", why: error.message };
+    throw error;
   }
-  // Brokers remove entries only from the head, so a topic with earlier entries must have the witness too.
-  if (there === undefined) return ledgerId === head.ledgerId ? same : { kind: "replaced" };
-  if (compareEntries(end, witness) < 0) return { kind: "replaced" };
-  if (fingerprint === undefined) {
-    // An entry that the client has never read can be hidden, such as a marker.
-    if ((there.first?.ledgerId ?? ledgerId) === ledgerId) return same;
-    if (witness.lastAtMs !== undefined) return { kind: "replaced", isByTime: true };
-    return there.markDelete?.ledgerId === ledgerId ? same : { kind: "replaced" };
-  }
-  // Some versions name the last compacted message as the last one, although later entries exist.
-  const first = there.first ?? (await look(scope, connection, { ledgerId, entryId }, "briefly")).first;
-  return compareWith(witness, first) ?? { kind: "replaced" };
-}
-
-/** Compares a witness with an entry. Returns `undefined` if the entry has another id. */
-export function compareWith(witness: Witness, entry: SeenEntry | undefined): Finding | undefined {
-  if (entry === undefined || compareEntries(entry, witness) !== 0) return undefined;
-  if (entry.metadata === undefined) return { kind: "same", witness };
-  const found = witnessOf(entry);
-  const { fingerprint = found.fingerprint, lastAtMs = Number.POSITIVE_INFINITY } = witness;
-  const isSame = fingerprint === found.fingerprint && entry.metadata.publishTime <= lastAtMs;
-  return isSame ? { kind: "same", witness: found } : { kind: "replaced", isByTime: witness.fingerprint === undefined };
 }
 
 export function witnessOf({ ledgerId, entryId, metadata }: SeenEntry): Witness {
   return { ledgerId, entryId, fingerprint: metadata && fingerprintOf(metadata) };
 }
 
-/**
- * Opens a temporary subscription at an id. With `awaits`, reads its first entry: `last` waits while the topic has a
- * later message, and `briefly` waits for a moment even without one. Rejects with a `PulsarError`.
- */
-export async function look(
-  scope: PartitionScope,
-  connection: Connection,
-  startMessageId: ChunkPlace,
-  awaits?: "last" | "briefly",
-): Promise<Sight> {
-  const { context, topic } = scope;
-  const arrived = deferred<SeenEntry>();
-  const detached = deferred<never>();
-  const handler: ConsumerHandler = {
-    onMessage: ({ messageId: { ledgerId, entryId } }, bytes) =>
-      arrived.resolve({ ledgerId, entryId, metadata: readable(bytes)?.metadata }),
-    onActiveChange: () => undefined,
-    onEndOfTopic: () => undefined,
-    onDetached: ({ error }) => detached.reject(error),
-  };
-  const own = { topic, subscription: temporarySubscription(scope, "check"), consumerId: context.nextId() };
-  const wire = new ConsumerWire({ ...own, partition: -1 });
-  const read = async (): Promise<Sight> => {
-    await wire.subscribe(connection, handler, (requestId) => ({
-      ...own,
-      requestId,
-      startMessageId,
-      subType: CommandSubscribeSubType.Exclusive,
-      durable: false,
-      initialPosition: CommandSubscribeInitialPosition[startMessageId === EARLIEST ? "Earliest" : "Latest"],
-      forceTopicCreation: false,
-    }));
-    wire.use(connection);
-    const asking = wire.lastMessageId();
-    if (awaits === undefined) return { ...(await asking), first: undefined };
-    wire.flow(1);
-    const initial = await asking;
-    if (awaits === "briefly") return { ...initial, first: await briefly(scope, arrived.promise) };
-    return { ...initial, first: await firstEntry(scope, wire, initial, arrived.promise) };
-  };
-  try {
-    return await Promise.race([read(), detached.promise]);
-  } finally {
-    wire.detach();
-    if (connection.hasConsumer(own.consumerId)) await wire.close(connection);
+class Check {
+  readonly #scope: PartitionScope;
+  readonly #look: (start: ChunkPlace, options?: LookOptions) => Promise<Sight>;
+
+  constructor(scope: PartitionScope, connection: Connection) {
+    this.#scope = scope;
+    this.#look = (start, options) => look(scope, connection, start, options);
+  }
+
+  /** Also checks the last chunk if the first one is gone, because the reader skips all entries up to it. */
+  async ofReturn(question: ReturnQuestion): Promise<Answer> {
+    const { start, witness } = question;
+    const answer = await (witness.entryId < 0 ? this.#ofEmpty(question) : this.#ofEntry(question));
+    if (answer.kind !== "removed" || start.kind !== "id") return answer;
+    const { ledgerId, entryId, chunks: [first] = [] } = start.id;
+    const isOfChunk = first !== undefined && witness.fingerprint !== undefined && compareEntries(first, witness) === 0;
+    if (!isOfChunk || ledgerId < (answer.witness?.ledgerId ?? 0)) return answer;
+    const ofLast = await this.#ofEntry({ start, witness: { ...witness, ledgerId, entryId } });
+    return ofLast.kind === "replaced" ? ofLast : answer;
+  }
+
+  async ofJumps({ jumps, markDelete, known }: JumpQuestion): Promise<Answer> {
+    const [{ from, to }] = jumps;
+    if (markDelete === undefined || compareEntries(markDelete, from) <= 0) return SAME;
+    for (const { from, to, looksBetween } of jumps) {
+      if (!looksBetween || compareEntries(markDelete, from) <= 0) continue;
+      const { first } = await this.#look({ ledgerId: from.ledgerId, entryId: from.entryId + 1 }, { awaits: "last" });
+      if (first !== undefined && compareEntries(first, to) < 0)
+        return { kind: "removed", isCertain: true, remains: "skipped" };
+    }
+    const { markDelete: head = from, last } = await this.#look(EARLIEST);
+    if (from.ledgerId >= head.ledgerId && last.entryId >= 0) return SAME;
+    const end = hasEntries(head, last) ? undefined : await this.#end();
+    if (end !== undefined && compareEntries(end, from) === 0) return SAME;
+    const isMissed = (entry: ChunkPlace | undefined): boolean => isAfter(entry, from) && isAfter(to, entry);
+    return this.#removed(head, isMissed(known) || isMissed(end));
+  }
+
+  /** Checks the position of a topic that was empty. An unload deletes the empty ledger that stands for it. */
+  async #ofEmpty({ witness, own, hasWatched }: ReturnQuestion): Promise<Answer> {
+    if (own !== undefined && own.markDelete === undefined) return SAME;
+    const { ledgerId } = witness;
+    const { markDelete: end, last } = await this.#look(LATEST, { readCompacted: this.#scope.options.readCompacted });
+    if (end === undefined || (end.ledgerId === ledgerId && hasEntries(end, last))) return SAME;
+    // Nothing shows that the topic has had a message since.
+    if (end.entryId < 0 && last.entryId < 0 && end.ledgerId >= ledgerId) return { kind: "same", witness: headOf(end) };
+    const { markDelete: head = end } = await this.#look(EARLIEST);
+    if (ledgerId >= head.ledgerId) return ledgerId === head.ledgerId ? SAME : REPLACED;
+    const isEndGone = end.ledgerId < head.ledgerId;
+    if (hasWatched && !isEndGone) return { kind: "same", witness: headOf(head) };
+    return this.#removed(head, isEndGone && isAfter(end, witness));
+  }
+
+  async #ofEntry(question: ReturnQuestion): Promise<Answer> {
+    const { witness, own } = question;
+    const { ledgerId, entryId, fingerprint, lastAtMs } = witness;
+    if (own !== undefined) {
+      const received = own.markDelete === undefined ? SAME : compareWith(witness, own.first);
+      if (received !== undefined) return received;
+      // The witness has probably been trimmed, which the ids show without an entry.
+      const isLikelyGone = own.last.entryId < 0 || (own.first?.ledgerId ?? ledgerId) > ledgerId;
+      const { markDelete: head, last } = isLikelyGone ? await this.#look(EARLIEST) : { ...own, markDelete: undefined };
+      if (head !== undefined && ledgerId < head.ledgerId) return this.#gone(question, head, last);
+    }
+    // Read the witness before the head. Otherwise, trimming in between would look like another topic.
+    const there = await this.#look({ ledgerId, entryId }, { awaits: "last" });
+    const compared = compareWith(witness, there.first);
+    if (compared !== undefined) return compared;
+    const { markDelete: head, last } = await this.#look(EARLIEST);
+    if (head === undefined) return SAME;
+    if (ledgerId < head.ledgerId) return this.#gone(question, head, last);
+    const { markDelete: end = head, last: lastAtEnd } = await this.#look(LATEST);
+    // The topic has written the witness's id and has no message left, whichever ledger the broker names as its first.
+    const isInLastLedger = ledgerId === end.ledgerId && entryId <= end.entryId;
+    if (fingerprint !== undefined && isInLastLedger && lastAtEnd.entryId < 0)
+      return this.#gone(question, witness, lastAtEnd, end);
+    if (compareEntries(end, witness) < 0) return REPLACED;
+    // Brokers remove entries only from the head, so a topic with earlier entries must have the witness too.
+    if (fingerprint === undefined) {
+      // An entry that the client has never read can be hidden, such as a marker.
+      if ((there.first?.ledgerId ?? ledgerId) === ledgerId) return SAME;
+      if (lastAtMs !== undefined) return { kind: "replaced", sinceMs: lastAtMs };
+      return there.markDelete?.ledgerId === ledgerId ? SAME : REPLACED;
+    }
+    // Some versions name the last compacted message as the last one, although later entries exist.
+    const first = there.first ?? (await this.#look({ ledgerId, entryId }, { awaits: "briefly" })).first;
+    if (first === undefined) throw new HiddenEntryError("the broker does not send the entry at the position");
+    return compareWith(witness, first) ?? REPLACED;
+  }
+
+  /** Answers for a witness that the topic no longer has. `known` is the last entry that the broker has written. */
+  async #gone(
+    { start, witness }: ReturnQuestion,
+    head: ChunkPlace,
+    last: ChunkPlace,
+    known?: ChunkPlace,
+  ): Promise<Answer> {
+    const asksEnd = !this.#scope.options.durable && !hasEntries(head, last);
+    const end = asksEnd ? (known ?? (await this.#end())) : undefined;
+    if (end !== undefined && isAfterEntry(start, end)) return { kind: "same", witness: headOf(head) };
+    const isEndMissed = start.kind === "id" && isAfter(end, start.id) && isAfter(end, witness);
+    return this.#removed(head, isEndMissed || isUnread(start, witness));
+  }
+
+  async #removed(head: ChunkPlace, isCertain: boolean): Promise<Answer> {
+    const { keepsKeys, readCompacted } = this.#scope.options;
+    const compacted =
+      keepsKeys && readCompacted ? await this.#look(EARLIEST, { readCompacted, awaits: "last" }) : undefined;
+    const oldest = compacted && (compacted.first ?? compacted.last);
+    // Only a compaction keeps a message of a ledger that has been deleted.
+    const isCompacted = oldest !== undefined && oldest.entryId >= 0 && oldest.ledgerId < head.ledgerId;
+    return { kind: "removed", isCertain, witness: headOf(head), remains: isCompacted ? "compacted" : undefined };
+  }
+
+  /** Resolves with the last entry that the broker has written. It remembers that of a deleted ledger until an unload. */
+  async #end(): Promise<ChunkPlace | undefined> {
+    return (await this.#look(LATEST)).markDelete;
   }
 }
 
-/**
- * Waits for the first entry of a subscription while it has one, which can take long under a rate limit. A durable consumer
- * rejects with code `Timeout` instead, because its acknowledgements are waiting.
- */
-export async function firstEntry(
-  scope: PartitionScope,
-  wire: ConsumerWire,
-  initial: LastMessage,
-  arrived: Promise<SeenEntry>,
-): Promise<SeenEntry | undefined> {
-  const { topic, options, consumer } = scope;
-  for (let now = initial, waitedMs = 0; isBehind(now); waitedMs += QUIET_MS) {
-    if (options.durable && waitedMs >= DURABLE_MS_MAX) throw new TimeoutError(`${topic}: the broker sent no entry`);
-    const first = await briefly(scope, arrived);
-    if (first !== undefined) return first;
-    if (!consumer.isLive) throw consumerClosed(topic);
-    now = await wire.lastMessageId();
-  }
-  return undefined;
+/** Compares a witness with an entry. Returns `undefined` if the entry has another id. */
+function compareWith(witness: Witness, entry: SeenEntry | undefined): Answer | undefined {
+  if (entry === undefined || compareEntries(entry, witness) !== 0) return undefined;
+  if (entry.metadata === undefined) return SAME;
+  const found = witnessOf(entry);
+  const { fingerprint = found.fingerprint, lastAtMs = Number.POSITIVE_INFINITY } = witness;
+  if (fingerprint !== found.fingerprint) return REPLACED;
+  // A producer's clock can be ahead.
+  return entry.metadata.publishTime <= lastAtMs
+    ? { kind: "same", witness: found }
+    : { kind: "replaced", sinceMs: lastAtMs };
 }
 
-function isBehind({ last, markDelete }: LastMessage): boolean {
-  return last.entryId >= 0 && markDelete !== undefined && compareEntries(markDelete, last) < 0;
+function headOf({ ledgerId }: ChunkPlace): Witness {
+  return { ledgerId, entryId: -1 };
 }
 
-/** Resolves with a result, or with `undefined` if it does not come soon. */
-export function briefly<T>({ context, topic }: PartitionScope, result: Promise<T>): Promise<T | undefined> {
-  const late = (): TimeoutError => new TimeoutError(`${topic}: no entry arrived`);
-  return context.waits.bounded(result, QUIET_MS, late).catch(() => undefined);
+/** Returns whether the ledgers from `head` on have a message. Some versions name a compacted one as `last`. */
+function hasEntries(head: ChunkPlace, last: ChunkPlace): boolean {
+  return last.entryId >= 0 && last.ledgerId >= head.ledgerId;
 }
 
-/** Returns whether the limits or permissions of a topic forbid a temporary subscription. */
-export function isRefusal(error: unknown): boolean {
-  return ["AuthorizationError", "ConsumerBusy", "IncompatibleSchema", "NotAllowedError"].includes(
-    toPulsarError(error).code,
-  );
+/** Returns whether an entry exists and follows a place. */
+function isAfter(entry: ChunkPlace | undefined, place: ChunkPlace | undefined): boolean {
+  return entry !== undefined && place !== undefined && entry.entryId >= 0 && compareEntries(entry, place) > 0;
 }
 
-/** Resolves with the result of a check. If the broker forbids the check, reports a possible gap instead. */
-export function unlessRefused<T>({ topic, sink }: PartitionScope, check: Promise<T>): Promise<T | undefined> {
-  return check.catch((error) => {
-    if (!isRefusal(error)) throw error;
-    sink.onGap(gapOf(topic, "removed", `the position cannot be checked: ${toPulsarError(error).message}`));
-    return undefined;
-  });
+/** Returns whether the witness has a message after the position. */
+function isUnread(start: StartPosition, witness: Witness): boolean {
+  if (start.kind !== "id") return false;
+  const { id, inclusive } = start;
+  if (isEarliest(id)) return witness.lastAtMs === undefined;
+  return compareEntries(id, witness) === 0 && (inclusive || (id.batchIndex >= 0 && id.batchIndex + 1 < id.batchSize));
 }

@@ -4,8 +4,8 @@ import type { Connection } from "../../../connection/connection.ts";
 import { type PulsarError, TimeoutError } from "../../../errors/errors.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { compareEntries } from "../entries/places.ts";
-import { ConnectedEntryConsumer } from "./entry-consumer.ts";
 import type { PartitionScope } from "./partition-scope.ts";
+import { ORDERED_TYPES, RawSubscription, startAfter, temporaryName } from "./raw-subscription.ts";
 
 /** Number of messages that the broker can send ahead. */
 const PERMITS = 100;
@@ -30,7 +30,7 @@ export interface Scan {
  * whether `visit` has ended the scan. Rejects with a `PulsarError`.
  */
 export async function scanEntries(scope: PartitionScope, connection: Connection, scan: Scan): Promise<boolean> {
-  const { context, topic } = scope;
+  const { context, options, topic } = scope;
   const { clock } = context.runtime;
   const done = deferred<boolean | PulsarError>();
   let isOver = false;
@@ -40,11 +40,12 @@ export async function scanEntries(scope: PartitionScope, connection: Connection,
   };
   let latest: ChunkPlace | undefined;
   let latestMs = clock.monotonicMs();
-  const consumer = await ConnectedEntryConsumer.open(connection, context.nextId(), {
+  const consumer = await RawSubscription.open(connection, context.nextId(), {
     ...scan,
     topic,
-    subscription: temporarySubscription(scope, "scan"),
-    durable: false,
+    subscription: temporaryName(context, options.subscription, "scan"),
+    types: ORDERED_TYPES,
+    start: startAfter(scan.after),
     onClosed: end,
     onEntry(place, bytes) {
       if (isOver) return;
@@ -59,8 +60,13 @@ export async function scanEntries(scope: PartitionScope, connection: Connection,
   });
   const check = async (): Promise<void> => {
     const quietMs = clock.monotonicMs() - latestMs;
-    if (quietMs >= context.operationTimeoutMs) end(new TimeoutError(`${topic}: the broker sent no more entries`));
-    else if (quietMs >= QUIET_MS && (await consumer.hasPassed(latest, scan.until))) end(false);
+    if (quietMs >= context.operationTimeoutMs)
+      return end(new TimeoutError(`${topic}: the broker sent no more entries`));
+    if (quietMs < QUIET_MS) return;
+    // The broker acknowledges the entries that it hides, so the subscription passes them once all others are released.
+    if (latest !== undefined) consumer.release([latest]);
+    const { markDelete } = await consumer.lastMessageId();
+    if (markDelete !== undefined && compareEntries(markDelete, scan.until) >= 0) end(false);
   };
   const ticker = clock.setTicker(QUIET_MS, () => void check().catch(end), { keepAlive: true });
   consumer.request(PERMITS);
@@ -69,11 +75,6 @@ export async function scanEntries(scope: PartitionScope, connection: Connection,
   await consumer.close();
   if (typeof result !== "boolean") throw result;
   return result;
-}
-
-/** Returns a new name that starts with the consumer's own, because a broker can require the role as its prefix. */
-export function temporarySubscription({ context, options }: PartitionScope, purpose: string): string {
-  return `${options.subscription}-${purpose}-${context.runtime.random.bytes(5).join("")}`;
 }
 
 /** Parses an entry. Returns `undefined` if it is damaged. */

@@ -6,7 +6,7 @@ import type { AttemptObserver } from "../../../observability/attempt-observer.ts
 import type { ConsumerStatsRecorder } from "../../../observability/consumer-stats.ts";
 import type { ConsumerTelemetry } from "../../../observability/telemetry.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
-import type { Gap } from "../../options/gap.ts";
+import type { ViewGap } from "../../options/gap.ts";
 import type { MessageOwner } from "../entries/received-message.ts";
 
 /** The objects shared by all parts of one partition's consumer. */
@@ -96,7 +96,9 @@ export interface ConsumerSink {
   /** Called when the partition's consumer becomes active or inactive on a Failover subscription. */
   onActiveChange(partition: ConsumedPartition, active: boolean): void;
   onEndOfTopic(partition: ConsumedPartition): void;
-  onGap(gap: Gap): void;
+  onGap(gap: ViewGap): void;
+  /** Called when a durable subscription continues although its position could not be checked. */
+  onDoubt(warning: string): void;
   /** Called when the broker has rejected the partition's consumer with an error that a retry cannot resolve. */
   onFailed(partition: ConsumedPartition, error: PulsarError): void;
   /** Called after repeated failures to load the code that the next entry needs. */

@@ -1,11 +1,12 @@
 // Finds out whether a client can store letters in a topic, without creating the topic, a schema or a durable subscription.
 
-import { CommandSubscribeSubType, CommandType, type TopicName, withoutPartition } from "@pulsewire/protocol";
+import { CommandType, type TopicName, withoutPartition } from "@pulsewire/protocol";
 import { canAskWithoutCreating } from "../../../connection/broker-abilities.ts";
 import type { Connection } from "../../../connection/connection.ts";
 import type { ClientContext } from "../../../context/client-context.ts";
 import { isMissingTopic, type PulsarError, type PulsarErrorCode, toPulsarError } from "../../../errors/errors.ts";
 import { parseTopic } from "../../../messages/parse-topic.ts";
+import { RawSubscription, temporaryName } from "../../partition/wire/raw-subscription.ts";
 
 /** The refusals of a producer that a letter would also get. Others can be about the lack of a schema or of encryption. */
 const REFUSALS: Partial<Record<PulsarErrorCode, string>> = {
@@ -96,27 +97,14 @@ async function consumerRefusal(
   topic: string,
   name: string,
 ): Promise<PulsarError | undefined> {
-  const consumerId = context.nextId();
-  const what = `a consumer of ${topic}`;
   // Under its own name, this subscription would stand in for the durable one, and keep no letter.
-  const subscription = `${name}-check-${context.runtime.random.bytes(4).join("")}`;
-  const body = {
-    topic,
-    subscription,
-    subType: CommandSubscribeSubType.Exclusive,
-    consumerId,
-    durable: false,
-    forceTopicCreation: false,
-  };
+  const subscription = temporaryName(context, name, "check");
   try {
-    await connection.request(what, (requestId) => ({ type: CommandType.SUBSCRIBE, body: { ...body, requestId } }));
+    const raw = await RawSubscription.open(connection, context.nextId(), { topic, subscription, types: ["Exclusive"] });
+    await raw.close();
+    return undefined;
   } catch (thrown) {
     const error = toPulsarError(thrown);
-    if (error.code !== "Timeout") return error.code === "AuthorizationError" ? error : undefined;
+    return error.code === "AuthorizationError" ? error : undefined;
   }
-  await connection.request(what, (requestId) => ({
-    type: CommandType.CLOSE_CONSUMER,
-    body: { consumerId, requestId },
-  }));
-  return undefined;
 }

@@ -306,7 +306,8 @@ export class ConsumerPartitions implements MessageSource {
     const own = this.#byTopic.get(topic);
     const dropping = this.drop(partition);
     if (own === partition && !own.options.durable && !isSegment(topic)) {
-      this.#options.sink.onGap(gapOf(topic, "removed", "the topic has been deleted"));
+      const gap = gapOf(topic, "removed", true, "the topic has been deleted");
+      this.#options.sink.onGap(own.options.keepsKeys ? { ...gap, outdatesKeys: true } : gap);
     }
     return dropping;
   }

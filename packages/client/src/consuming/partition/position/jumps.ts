@@ -1,35 +1,23 @@
-import { EARLIEST } from "@pulsewire/protocol";
-import type { Connection } from "../../../connection/connection.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
-import { gapOf } from "../../options/gap.ts";
+import type { Gap } from "../../options/gap.ts";
 import type { ReceivedEntry } from "../entries/entry-reader.ts";
 import { compareEntries } from "../entries/places.ts";
-import type { ConsumerWire } from "../wire/consumer-wire.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 import type { Permits } from "../wire/permits.ts";
-import { look, unlessRefused } from "./position-check.ts";
+import type { Jump } from "./position-check.ts";
 import type { StartPosition } from "./start-position.ts";
 
-export interface JumpWatchParts {
-  readonly wire: ConsumerWire;
-  readonly permits: Permits;
-}
-
-interface Jump {
-  readonly from: ChunkPlace;
-  readonly to: ChunkPlace;
-  /** Whether to also look for entries in between that still exist. */
-  readonly looksBetween: boolean;
-}
+/** Checks some jumps, and resolves with the gap to report before the first one, if any. Never rejects. */
+export type CheckJumps = (jumps: readonly [Jump, ...Jump[]]) => Promise<Gap | undefined>;
 
 /**
- * Retention and expiry silently move a non-durable subscription that is behind. This class finds that out where the ids
- * of one attachment jump. New ledgers and hidden markers also cause jumps, so it checks only the suspicious ones.
+ * Retention and expiry silently move a non-durable subscription that is behind. This class finds the places where the
+ * ids of one attachment jump, and holds the entries after them back until they have been checked.
  */
-export class JumpWatch {
+export class Jumps {
   readonly #scope: PartitionScope;
-  readonly #parts: JumpWatchParts;
-  readonly #connection: Connection;
+  readonly #permits: Permits;
+  readonly #checkJumps: CheckJumps;
   /** The furthest entry. The ledger id is -1 while it is unknown. */
   readonly #latest = { ledgerId: -1, entryId: -1 };
   /** Whether hidden markers of a transaction are likely to follow that entry. */
@@ -38,14 +26,14 @@ export class JumpWatch {
   readonly #checks: { readonly jumps: [Jump, ...Jump[]]; readonly done: Promise<void> }[] = [];
   /** The last entry that can be compacted. `undefined` if any entry can. */
   compactedUpTo: ChunkPlace | undefined;
-  /** The first entries after gaps that the application has yet to reach. */
-  #unreported: ChunkPlace[] = [];
+  /** The gaps that the application has yet to reach, each with the first entry after it. */
+  #unreported: { readonly to: ChunkPlace; readonly gap: Gap }[] = [];
   isEnded = false;
 
-  constructor(scope: PartitionScope, parts: JumpWatchParts, connection: Connection) {
+  constructor(scope: PartitionScope, permits: Permits, checkJumps: CheckJumps) {
     this.#scope = scope;
-    this.#parts = parts;
-    this.#connection = connection;
+    this.#permits = permits;
+    this.#checkJumps = checkJumps;
   }
 
   /** Records where the subscription starts, unless an entry has shown that. */
@@ -76,9 +64,12 @@ export class JumpWatch {
 
   /** Reports the gaps before a message that the application is about to receive. */
   onReached(place: ChunkPlace): void {
-    if (this.#unreported.length === 0 || compareEntries(place, this.#unreported[0] as ChunkPlace) < 0) return;
-    this.#unreported = this.#unreported.filter((to) => compareEntries(place, to) < 0);
-    this.#scope.sink.onGap(gapOf(this.#scope.topic, "removed", "the broker has moved the subscription ahead"));
+    if (this.#unreported.length === 0) return;
+    const reached = this.#unreported.filter(({ to }) => compareEntries(to, place) <= 0);
+    const [first] = reached;
+    if (first === undefined) return;
+    this.#unreported = this.#unreported.slice(reached.length);
+    this.#scope.sink.onGap((reached.find(({ gap }) => gap.isCertain) ?? first).gap);
   }
 
   /** Checks a subscription that is at the end of its topic, where no entry shows a jump. Never rejects. */
@@ -104,7 +95,8 @@ export class JumpWatch {
   #onJump(from: ChunkPlace, to: ChunkPlace): void {
     const { options } = this.#scope;
     if (options.readCompacted && compareEntries(from, this.compactedUpTo ?? from) <= 0) return;
-    const { mayHaveRunOut } = this.#parts.permits;
+    // Hidden markers also cause jumps within a ledger, so only those of a reader that is behind are worth a check.
+    const { mayHaveRunOut } = this.#permits;
     const looksBetween = mayHaveRunOut && options.type === "Exclusive" && options.keySharedPolicy === undefined;
     if (from.ledgerId === to.ledgerId && !looksBetween) return;
     const jump = { from, to, looksBetween };
@@ -115,35 +107,13 @@ export class JumpWatch {
   }
 
   async #check(jumps: readonly [Jump, ...Jump[]], earlier: Promise<void> | undefined): Promise<void> {
-    const { options, consumer } = this.#scope;
-    try {
-      await earlier;
-      const isSkipped = !this.isEnded && (await unlessRefused(this.#scope, this.#isSkipped(jumps)));
-      if (!isSkipped || this.isEnded) return;
-      this.#unreported.push(jumps[0].to);
-      // A table view starts again, so it does not need the messages before the gap.
-      if (options.keepsKeys) this.onReached(jumps[0].to);
-    } catch (error) {
-      if (this.isEnded) return;
-      this.isEnded = true;
-      consumer.dropReceived();
-      void consumer.reattach(`cannot check the position: ${String(error)}`);
-    } finally {
-      this.#checks.shift();
-    }
-  }
-
-  async #isSkipped(jumps: readonly [Jump, ...Jump[]]): Promise<boolean> {
-    const [{ from }] = jumps;
-    // The entries after the jump are waiting, so only the broker can have acknowledged more.
-    const { markDelete = from } = await this.#parts.wire.lastMessageId();
-    if (compareEntries(markDelete, from) <= 0) return false;
-    for (const { from, to, looksBetween } of jumps) {
-      if (!looksBetween || compareEntries(markDelete, from) <= 0) continue;
-      const { first } = await look(this.#scope, this.#connection, { ...from, entryId: from.entryId + 1 }, "last");
-      if (first !== undefined && compareEntries(first, to) < 0) return true;
-    }
-    const { markDelete: head = from, last } = await look(this.#scope, this.#connection, EARLIEST);
-    return from.ledgerId < head.ledgerId || last.entryId < 0;
+    await earlier;
+    const gap = this.isEnded ? undefined : await this.#checkJumps(jumps);
+    this.#checks.shift();
+    if (gap === undefined || this.isEnded) return;
+    const { to } = jumps[0];
+    this.#unreported.push({ to, gap });
+    // A table view may have to start again, which need not wait for the next message.
+    if (this.#scope.options.keepsKeys) this.onReached(to);
   }
 }

@@ -5,50 +5,48 @@ import { ConnectionError, connectionLost } from "../../../errors/errors.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { type Gap, gapOf } from "../../options/gap.ts";
 import type { ReceivedEntry } from "../entries/entry-reader.ts";
-import { compareEntries } from "../entries/places.ts";
+import type { ConsumerWire } from "../wire/consumer-wire.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
-import { JumpWatch, type JumpWatchParts } from "./jump-watch.ts";
-import {
-  briefly,
-  compareWith,
-  type Finding,
-  findWitness,
-  firstEntry,
-  type SeenEntry,
-  unlessRefused,
-  witnessOf,
-} from "./position-check.ts";
+import type { Permits } from "../wire/permits.ts";
+import { Jumps } from "./jumps.ts";
+import { briefly, firstEntry, type SeenEntry, type Sight } from "./look.ts";
+import { type Answer, checkPosition, type Jump, witnessOf } from "./position-check.ts";
+import { gapFor, reactionTo } from "./reactions.ts";
 import type { ReadingPlace } from "./reading-place.ts";
-import { AT_EARLIEST, isAfterEntry, isAtEnd, isAtMessage, type StartPosition, type Witness } from "./start-position.ts";
+import { AT_EARLIEST, isAtEnd, isAtMessage, type StartPosition, type Witness } from "./start-position.ts";
 
 /** Time in ms without an entry after which the client reads its witness. Most readers get an entry or close earlier. */
 const READ_WITNESS_MS = 500;
-/** Maximum time in ms of an unload during which a topic that was empty cannot have got messages and lost them again. */
-const UNLOAD_MS_MAX = 1000;
+/** Maximum time in ms of an unload during which an empty topic is not suspected of gaining and losing messages. */
+const UNLOAD_MS_MAX = 5000;
 
-export interface GapWatchParts extends JumpWatchParts {
+export interface ReaderGuardParts {
+  readonly wire: ConsumerWire;
+  readonly permits: Permits;
   readonly place: ReadingPlace;
   restart(start: StartPosition): void;
 }
 
 /**
- * Makes sure that a non-durable subscription continues where it was, and reports a gap otherwise:
+ * Decides when a non-durable subscription checks its position:
  *
  * 1. The first attachment asks where the subscription is. That makes the position concrete, and gives it a witness.
  * 2. Each later attachment checks the witness. A reader receives it as its first entry, so this costs no round trip.
- * 3. `JumpWatch` checks the entries of each attachment.
+ * 3. Each attachment checks the places where the ids of its entries jump.
  */
-export class GapWatch {
+export class ReaderGuard {
   readonly #scope: PartitionScope;
-  readonly #parts: GapWatchParts;
+  readonly #parts: ReaderGuardParts;
   /** Set while entries have to wait for a check. Never rejects. */
   #checking: Promise<void> | undefined;
   /** Set until the first entry of an attachment has arrived. */
   #first: Deferred<SeenEntry> | undefined;
   /** Watches the entries of the latest attachment. */
-  jumps: JumpWatch | undefined;
+  jumps: Jumps | undefined;
   /** The latest attempt to subscribe. */
   #previous: { readonly connection: Connection; readonly life: number } | undefined;
+  /** The last message of the topic when the latest attachment began. */
+  #known: ChunkPlace | undefined;
   #renamings = 0;
   /** Whether a consumer has to delete its subscription once, by closing it. */
   #renews = false;
@@ -58,7 +56,7 @@ export class GapWatch {
   /** The reading of the witness. Never rejects. */
   #reading: Promise<void> | undefined;
 
-  constructor(scope: PartitionScope, parts: GapWatchParts) {
+  constructor(scope: PartitionScope, parts: ReaderGuardParts) {
     this.#scope = scope;
     this.#parts = parts;
   }
@@ -89,7 +87,10 @@ export class GapWatch {
     const start = place.current;
     const first = deferred<SeenEntry>();
     this.#first = first;
-    const jumps = new JumpWatch(this.#scope, this.#parts, connection);
+    const jumps: Jumps = new Jumps(this.#scope, this.#parts.permits, (found) =>
+      this.#checkJumps(connection, jumps, found),
+    );
+    this.#known = undefined;
     // A table view that continues reads no compacted entries.
     if (this.#scope.options.keepsKeys && isAtMessage(start)) jumps.compactedUpTo = EARLIEST;
     this.jumps = jumps;
@@ -111,7 +112,7 @@ export class GapWatch {
   }
 
   /** Gets the fingerprint of a witness that has none: from the first entry, or else by reading it. */
-  #onChecked(connection: Connection, jumps: JumpWatch, first: Promise<SeenEntry>): void {
+  #onChecked(connection: Connection, jumps: Jumps, first: Promise<SeenEntry>): void {
     const { place } = this.#parts;
     const located = place.current;
     const { witness } = located;
@@ -195,10 +196,12 @@ export class GapWatch {
       context.logger.warn(`${topic}: the broker does not say where the subscription is: ${String(error)}`);
     });
     wire.throwIfClosedMeanwhile(connection);
+    this.#known = answer?.last;
     if (this.#scope.options.keepsKeys && this.jumps !== undefined) this.jumps.compactedUpTo = answer?.last;
     const head =
       answer?.markDelete?.entryId === -1 && !this.#scope.options.readCompacted ? answer.markDelete : undefined;
-    if (head && start.kind === "id" && isAtMessage(start) && start.id.ledgerId < head.ledgerId) this.#report("removed");
+    if (head && start.kind === "id" && isAtMessage(start) && start.id.ledgerId < head.ledgerId)
+      this.#scope.sink.onGap(gapOf(topic, "removed", start.inclusive && start.id.entryId >= 0));
     if (answer?.markDelete !== undefined) place.onLocated(answer.markDelete, answer.last, clock.now());
     else if (isAtEnd(start)) place.restart({ kind: "time", timestampMs }, false);
   }
@@ -208,70 +211,76 @@ export class GapWatch {
     { start, witness, first }: { start: StartPosition; witness: Witness; first: Promise<SeenEntry> },
     begin: () => void,
   ): Promise<void> {
-    const { options, topic } = this.#scope;
+    const { context, options, topic, sink } = this.#scope;
     const { wire, place } = this.#parts;
     const { jumps } = this;
-    const isUnload = this.#scope.context.runtime.clock.now() - this.#unloadedAtMs <= UNLOAD_MS_MAX;
+    const hasWatched = context.runtime.clock.now() - this.#unloadedAtMs <= UNLOAD_MS_MAX;
     // A consumer can share its subscription, so its acknowledgements have to wait for the result.
     if (options.isReader) begin();
-    const received = options.isReader ? await this.#receiveWitness(witness, first) : undefined;
-    const finding = received ?? (await unlessRefused(this.#scope, this.#find(connection, start, witness)));
+    const own = options.isReader ? await this.#receiveWitness(witness, first) : undefined;
+    const answer = await checkPosition(this.#scope, connection, { start, witness, own, hasWatched });
     wire.throwIfClosedMeanwhile(connection);
     if (jumps?.isEnded) throw connectionLost(`${topic}: the consumer has moved`);
-    if (finding?.kind === "replaced") {
-      // A producer's clock can be ahead. That must not repeat the whole topic.
-      const { lastAtMs: timestampMs } = witness;
-      this.#parts.restart(timestampMs === undefined || !finding.isByTime ? AT_EARLIEST : { kind: "time", timestampMs });
-      this.#report("replaced");
-      throw connectionLost(`${topic}: the topic has been replaced`);
-    }
-    if (finding !== undefined) place.onWitness(finding.kind === "same" ? finding.witness : finding.head);
-    if (finding?.kind === "gone") {
-      // An unload deletes an empty ledger.
-      const wasEmpty = witness.entryId < 0 && isUnload && finding.end.ledgerId >= finding.head.ledgerId;
-      if (!wasEmpty && !isAfterEntry(start, finding.end)) this.#report("removed");
-    }
+    if ("witness" in answer) place.onWitness(answer.witness);
+    const gap = this.#react(answer);
+    if (gap !== undefined) sink.onGap(gap);
+    if (answer.kind === "replaced") throw connectionLost(`${topic}: the topic has been replaced`);
     if (!options.isReader) begin();
   }
 
-  /** Also checks the last chunk if the first one is gone, because the reader skips all entries up to it. */
-  async #find(connection: Connection, start: StartPosition, witness: Witness): Promise<Finding> {
-    const finding = await findWitness(this.#scope, connection, witness);
-    if (finding.kind !== "gone" || start.kind !== "id") return finding;
-    const { ledgerId, entryId, chunks: [first] = [] } = start.id;
-    const isOfChunk = first !== undefined && witness.fingerprint !== undefined && compareEntries(first, witness) === 0;
-    if (!isOfChunk || ledgerId < finding.head.ledgerId) return finding;
-    const ofLast = await findWitness(this.#scope, connection, { ...witness, ledgerId, entryId });
-    return ofLast.kind === "replaced" ? ofLast : finding;
-  }
-
-  /** Checks the witness with the reader's own subscription. Resolves with `undefined` if that is not enough. */
-  async #receiveWitness(witness: Witness, first: Promise<SeenEntry>): Promise<Finding | undefined> {
+  /** Resolves with what the reader's own subscription shows. Its first entry is usually the witness. */
+  async #receiveWitness(witness: Witness, arrived: Promise<SeenEntry>): Promise<Sight> {
     const { wire, permits } = this.#parts;
     const canReceive = !permits.exhausted && this.#scope.options.keySharedPolicy === undefined;
     const answer = await wire.lastMessageId();
-    if (answer.markDelete === undefined) return { kind: "same", witness };
-    if (!canReceive || witness.entryId < 0) return undefined;
-    return compareWith(
-      witness,
-      await (this.#first === undefined ? first : firstEntry(this.#scope, wire, answer, first)),
-    );
+    this.#known = answer.last;
+    if (answer.markDelete === undefined || !canReceive || witness.entryId < 0) return answer;
+    const first = await (this.#first === undefined ? arrived : firstEntry(this.#scope, wire, answer, arrived));
+    return { ...answer, first };
+  }
+
+  async #checkJumps(connection: Connection, of: Jumps, jumps: readonly [Jump, ...Jump[]]): Promise<Gap | undefined> {
+    try {
+      const { markDelete } = await this.#parts.wire.lastMessageId();
+      const answer = await checkPosition(this.#scope, connection, { jumps, markDelete, known: this.#known });
+      return of.isEnded ? undefined : this.#react(answer);
+    } catch (error) {
+      if (!of.isEnded) this.#returnToPosition(`cannot check the position: ${String(error)}`);
+      return undefined;
+    }
+  }
+
+  /** Acts on an answer, and returns the gap to report, if any. */
+  #react(answer: Answer): Gap | undefined {
+    const { options, topic } = this.#scope;
+    const reaction = reactionTo(answer, options);
+    if (reaction === "continue" || answer.kind === "same") return undefined;
+    if (reaction === "recover" && answer.kind === "removed" && answer.remains === "skipped") {
+      this.#returnToPosition("reading the messages that the broker has skipped");
+      return undefined;
+    }
+    if (reaction === "restart") {
+      const timestampMs = answer.kind === "replaced" ? answer.sinceMs : undefined;
+      this.#parts.restart(timestampMs === undefined ? AT_EARLIEST : { kind: "time", timestampMs });
+    }
+    return gapFor(topic, answer);
+  }
+
+  #returnToPosition(reason: string): void {
+    const { consumer } = this.#scope;
+    this.#end();
+    consumer.dropReceived();
+    void consumer.reattach(reason);
   }
 
   async #readWitness(connection: Connection, start: StartPosition, { ledgerId, entryId }: Witness): Promise<void> {
     const { context, topic } = this.#scope;
     const { place } = this.#parts;
     try {
-      const finding = await findWitness(this.#scope, connection, { ledgerId, entryId });
-      if (place.current !== start) return;
-      if (finding.kind === "same" && finding.witness.fingerprint !== undefined) place.onWitness(finding.witness);
-      else if (finding.kind === "gone" && isAfterEntry(start, finding.end)) place.onWitness(finding.head);
+      const answer = await checkPosition(this.#scope, connection, { start, witness: { ledgerId, entryId } });
+      if (place.current === start && answer.kind === "same" && answer.witness) place.onWitness(answer.witness);
     } catch (error) {
       context.logger.debug(`${topic}: cannot read the entry at the reader's position: ${String(error)}`);
     }
-  }
-
-  #report(reason: Gap["reason"]): void {
-    this.#scope.sink.onGap(gapOf(this.#scope.topic, reason));
   }
 }
