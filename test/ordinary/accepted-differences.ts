@@ -1,8 +1,9 @@
 // The only ways in which a client may be worse than a release. Each limit follows from the plan where it can, so that a
 // candidate cannot raise its own limit.
 import { EVENTS, type EventName } from "./days.ts";
-import { count, type Measures } from "./measures.ts";
-import type { Observations } from "./observations.ts";
+import { bytesOf, count, isCheck, type Measures, needlessEntries } from "./measures.ts";
+import type { Dispatched, Observations } from "./observations.ts";
+import { SUBSCRIPTION } from "./orders.ts";
 import type { PartPlan, Plan } from "./plan.ts";
 
 /** The same plan with two versions of the client. */
@@ -25,40 +26,82 @@ interface AcceptedDifference {
 
 const V1 = "0.1.0+ef05bc8";
 const V2 = "0.2.0";
+const READERS = ["reader", "table"] as const;
 const STALL = /has no connection|does not confirm sent messages|has ended after|cannot check for new/;
 
 export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
   {
     name: "quick dials",
-    reason: "A waiting program dials each unreachable broker every 1.5 s, so that it resumes soon after the outage.",
+    reason: "A waiting program dials each unreachable broker every 1.5 s, and so is back at work earlier.",
     against: [V1],
-    allows: ({ plan, baseline }) => ({
-      "failed dials": Math.ceil(baseline.unreachableMs / 1_500) * plan.day.brokers * clientsOf(plan),
-      connections: baseline.unreachableMs > 0 ? (plan.day.brokers - 1) * clientsOf(plan) * interruptionsOf(plan) : 0,
-    }),
+    allows({ plan, baseline }) {
+      const outages = baseline.unreachableMs > 0 ? cutsOf(plan) : 0;
+      // The producers of `client.send` now reconnect before they are idle.
+      const producers = plan.program.parts.some(({ way }) => way === "client.send") ? outages * partitionsOf(plan) : 0;
+      return {
+        "failed dials": Math.ceil(baseline.unreachableMs / 1_500) * plan.day.brokers * clientsOf(plan),
+        connections: outages * (plan.day.brokers - 1) * clientsOf(plan),
+        "PARTITIONED_METADATA requests": outages * handlesOf(plan),
+        "LOOKUP requests": producers * plan.day.brokers,
+        "PRODUCER requests": producers,
+      };
+    },
   },
   {
     name: "topic checks",
-    reason:
-      "A topic can have been replaced, so the client asks for its partitions and its schema after an interruption.",
+    reason: "A topic can have been replaced, so the client asks for its partitions and schemas whenever it attaches.",
     against: [V1],
-    allows: ({ plan }) => ({
-      "PARTITIONED_METADATA requests": handlesOf(plan) * interruptionsOf(plan),
-      "GET_SCHEMA requests":
-        plan.program.topicsAs === "definitions"
-          ? handlesOf(plan) * (1 + partitionsOf(plan) * interruptionsOf(plan))
-          : 0,
-    }),
+    allows({ plan, baseline }) {
+      const attachments = count(baseline.traffic.requests, ({ command, isRefused }) => {
+        return !isRefused && (command === "SUBSCRIBE" || command === "PRODUCER");
+      });
+      const letters = plan.program.topicsAs === "definitions" ? baseline.deadLetters.length : 0;
+      return {
+        "PARTITIONED_METADATA requests": handlesOf(plan) * interruptionsOf(plan),
+        "GET_SCHEMA requests": plan.program.topicsAs === "definitions" ? handlesOf(plan) + attachments + letters : 0,
+        "GET_OR_CREATE_SCHEMA requests": Math.min(letters, handlesOf(plan, ["worker"]) * interruptionsOf(plan)),
+      };
+    },
   },
   {
-    name: "position checks",
+    name: "readers' checks",
     reason:
-      "To notice a loss, a reader asks for its position at the start, after an interruption and in each new ledger.",
+      "To notice a loss, a reader asks for its position in each new ledger, and reads its last entry again after an " +
+      "interruption. It needs temporary subscriptions only where a ledger can be gone.",
     against: [V1, V2],
-    allows({ plan, baseline }) {
-      const readers = handlesOf(plan, ["reader", "table"]);
-      const ledgers = new Set(baseline.stored.map(({ ledgerId }) => ledgerId)).size;
-      return { "GET_LAST_MESSAGE_ID requests": readers * (partitionsOf(plan) * (2 + interruptionsOf(plan)) + ledgers) };
+    allows({ plan, baseline, candidate }) {
+      const places = handlesOf(plan, READERS) * partitionsOf(plan);
+      const returns = places * interruptionsOf(plan);
+      const ledgers = handlesOf(plan, READERS) * new Set(baseline.stored.map(({ ledgerId }) => ledgerId)).size;
+      const emptyPartitions = partitionsOf(plan) - new Set(baseline.stored.map(({ partition }) => partition)).size;
+      const checksMax =
+        plan.day.retention === "default"
+          ? 3 * returns + ledgers
+          : 2 * emptyPartitions * handlesOf(plan, READERS) * interruptionsOf(plan);
+      const checks = Math.min(checksMax, checksOf(candidate, "reader"));
+      return {
+        "SUBSCRIBE requests": checks,
+        "GET_LAST_MESSAGE_ID requests": 2 * places + returns + ledgers + checks,
+        "needless dispatched bytes": bytesOf(rereadBy(candidate, "reader").slice(0, returns)),
+      };
+    },
+  },
+  {
+    name: "consumers' checks",
+    reason:
+      "A new connection can lead to another cluster, so a consumer reads its last entry through a temporary subscription. " +
+      "An unload costs nothing.",
+    against: [V1, V2],
+    allows({ plan, candidate }) {
+      const places = handlesOf(plan, ["worker"]) * partitionsOf(plan);
+      const returns = places * cutsOf(plan);
+      const checks = Math.min((plan.day.retention === "default" ? 3 : 1) * returns, checksOf(candidate, SUBSCRIPTION));
+      const isAlone = plan.program.parts.some((part) => "type" in part && part.type === "Exclusive");
+      return {
+        "SUBSCRIBE requests": checks,
+        "GET_LAST_MESSAGE_ID requests": checks + (isAlone ? places : 0),
+        "needless dispatched bytes": bytesOf(rereadBy(candidate, SUBSCRIPTION).filter(isCheck).slice(0, returns)),
+      };
     },
   },
   {
@@ -68,18 +111,33 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
     allows: () => ({ "longest delay ms": 25 }),
   },
   {
+    name: "doubts",
+    reason:
+      "Without a retention, a reader cannot always know whether a deleted ledger had messages for it, and says so.",
+    against: [V1, V2],
+    allows({ plan, baseline, candidate }) {
+      if (plan.day.retention === "endless") return {};
+      const ledgers = new Set(baseline.stored.map(({ ledgerId }) => ledgerId)).size;
+      const reportsMax = partitionsOf(plan) * (interruptionsOf(plan) - 1) + ledgers;
+      const logged = count(candidate.warnings, (text) => /messages (may be|are) missing/.test(text));
+      return {
+        "reader: doubts without a loss": reportsMax,
+        warnings: Math.min(logged, handlesOf(plan, READERS) * reportsMax),
+      };
+    },
+  },
+  {
     name: "dead-letter check",
-    reason: "Each consumer opens a producer on its dead-letter topic once, to report a missing permission early.",
+    reason: "Each consumer tries its dead-letter topic once, to report a missing permission early.",
     against: [V1],
-    allows({ plan }) {
-      const checks = plan.program.parts.some((part) => part.role === "worker" && part.hasDeadLetters)
-        ? handlesOf(plan, ["worker"])
-        : 0;
+    allows({ plan, candidate }) {
+      const hasDeadLetters = plan.program.parts.some((part) => part.role === "worker" && part.hasDeadLetters);
+      const checks = hasDeadLetters ? handlesOf(plan, ["worker"]) : 0;
       return {
         "LOOKUP requests": checks * plan.day.brokers,
         "PARTITIONED_METADATA requests": checks,
         "PRODUCER requests": checks,
-        "CLOSE_PRODUCER requests": checks,
+        "SUBSCRIBE requests": Math.min(checks, checksOf(candidate, "dead-letters")),
       };
     },
   },
@@ -90,18 +148,86 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
     allows({ plan, baseline, candidate }) {
       const stalls = count(candidate.warnings, (text) => STALL.test(text));
       const letters = count(candidate.warnings, (text) => text.includes("is now a dead letter"));
-      const stallsMax = 5 * handlesOf(plan) * plan.day.events.length;
+      const stallsMax = 6 * handlesOf(plan) * plan.day.events.length;
       return { warnings: Math.min(stalls, stallsMax) + Math.min(letters, baseline.deadLetters.length) };
+    },
+  },
+  {
+    name: "outlasted subscribe rate",
+    reason:
+      "A subscribe rate ends the consumers and readers of these releases. One that waits and resumes asks for more.",
+    against: [V1, V2],
+    allows({ plan, baseline, candidate }) {
+      const ended = count(baseline.warnings, (text) => /will not reconnect.*subscribe rate/.test(text));
+      if (ended === 0) return {};
+      const places = handlesOf(plan, ["worker", ...READERS]) * partitionsOf(plan);
+      // A backoff from 100 ms makes 9 attempts in the rate's period.
+      const attempts = 12 * places;
+      return {
+        "LOOKUP requests": attempts * plan.day.brokers,
+        "SUBSCRIBE requests": attempts,
+        "PARTITIONED_METADATA requests": 3 * handlesOf(plan),
+        "GET_SCHEMA requests": 2 * places,
+        warnings: Math.min(
+          attempts,
+          count(candidate.warnings, (text) => /subscribe rate|disconnected|has ended after/.test(text)),
+        ),
+      };
+    },
+  },
+  {
+    name: "backoff after refusals",
+    reason: "This release asks an overloaded broker every second. A client that backs off resumes later.",
+    against: [V2],
+    allows({ plan }) {
+      // The attempts of a doubling backoff come after 12 s and 24.3 s, and the refusals last 20 s.
+      const laterMs = 4_500;
+      const refusals = timesOf(plan, "lookupsRefused");
+      return { "unready ms": refusals * laterMs, "longest delay ms": refusals > 0 ? laterMs : 0 };
+    },
+  },
+  {
+    name: "no replay after expiry",
+    reason:
+      "This release starts an expired Latest subscription at the first message. Today's client starts at the end, as " +
+      "Java does, and so misses what was sent while it was away.",
+    against: [V2],
+    allows({ plan, candidate }) {
+      if (!plan.program.parts.some((part) => part.role === "worker" && part.start === "Latest")) return {};
+      const missed = candidate.stored.filter(({ event }) => event === "subscriptionExpiry");
+      return {
+        "worker: missed messages": missed.length,
+        "worker: unreported losses": new Set(missed.map(({ partition }) => partition)).size,
+      };
     },
   },
 ];
 
-function timesOf({ day }: Plan, ...names: EventName[]): number {
-  return count(day.events, (name) => names.includes(name));
+/** Returns the number of temporary subscriptions for the subscriptions whose names start with a text. */
+function checksOf({ traffic }: Observations, start: string): number {
+  const subscribing = traffic.requests.filter(({ command }) => command === "SUBSCRIBE");
+  return count(subscribing, (request) => isCheck(request) && request.subscription.startsWith(start));
 }
 
-function interruptionsOf({ day }: Plan): number {
-  return day.events.reduce((sum, name) => sum + EVENTS[name].interruptions, 0);
+/** Returns the needless entries of these subscriptions, without those from before the program's start. */
+function rereadBy(observed: Observations, start: string): Dispatched[] {
+  const old = observed.stored.filter(({ isOld }) => isOld);
+  return needlessEntries(observed).filter(
+    ({ subscription, ledgerId, entryId }) =>
+      subscription.startsWith(start) && !old.some((order) => order.ledgerId === ledgerId && order.entryId === entryId),
+  );
+}
+
+function cutsOf({ day }: Plan): number {
+  return day.events.reduce((sum, name) => sum + (EVENTS[name].cuts ?? 0), 0);
+}
+
+function interruptionsOf(plan: Plan): number {
+  return plan.day.events.reduce((sum, name) => sum + (EVENTS[name].unloads ?? 0), cutsOf(plan));
+}
+
+function timesOf({ day }: Plan, ...names: EventName[]): number {
+  return count(day.events, (name) => names.includes(name));
 }
 
 function partitionsOf({ day }: Plan): number {

@@ -24,8 +24,10 @@ export type EventName =
 interface DayEvent {
   /** The settings that the brokers need all day. */
   readonly settings?: ClusterSettings;
-  /** How often it takes the topics away from the program. */
-  readonly interruptions: number;
+  /** How often it ends the program's connections. */
+  readonly cuts?: number;
+  /** How often a broker closes the program's producers or consumers, and keeps the connection. */
+  readonly unloads?: number;
   happen(world: World): Promise<void>;
 }
 
@@ -35,21 +37,21 @@ const CHECK_MS = 65_000;
 
 export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
   unload: {
-    interruptions: 1,
+    unloads: 1,
     async happen({ admin }) {
       await admin.topics.unload(ORDERS);
       await admin.topics.unload(INVOICES);
     },
   },
   rebalance: {
-    interruptions: 1,
+    unloads: 1,
     async happen({ admin }) {
       await admin.namespaces.unload(SHOP);
       await admin.namespaces.unload(BILLING);
     },
   },
   brokerRestart: {
-    interruptions: 1,
+    cuts: 1,
     happen: (world) =>
       world.whileUnreachable(async () => {
         const { cluster, plan } = world;
@@ -59,14 +61,14 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
         await untilDone(world, () => broker.restart());
       }),
   },
-  rollover: { interruptions: 0, settings: SMALL_LEDGERS, happen: fillAndTrim },
+  rollover: { settings: SMALL_LEDGERS, happen: fillAndTrim },
   trimWhileAway: {
-    interruptions: 1,
+    cuts: 1,
     settings: SMALL_LEDGERS,
     happen: (world) => world.cutLink(() => fillAndTrim(world)),
   },
   messageExpiry: {
-    interruptions: 1,
+    cuts: 1,
     settings: { messageExpiryCheckIntervalInMinutes: 1 },
     async happen(world) {
       const { namespaces } = world.admin;
@@ -79,7 +81,7 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   subscriptionExpiry: {
-    interruptions: 1,
+    cuts: 1,
     settings: { subscriptionExpiryCheckIntervalInMinutes: 1 },
     async happen(world) {
       const { namespaces } = world.admin;
@@ -89,7 +91,7 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   dispatchRate: {
-    interruptions: 1,
+    unloads: 1,
     async happen(world) {
       const { namespaces, topics } = world.admin;
       const rate = { dispatchThrottlingRateInMsg: 10, dispatchThrottlingRateInByte: -1, ratePeriodInSecond: 1 };
@@ -102,7 +104,6 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   publishRate: {
-    interruptions: 0,
     async happen(world) {
       const { namespaces } = world.admin;
       const rate = { publishThrottlingRateInMsg: 2, publishThrottlingRateInByte: -1 };
@@ -116,7 +117,7 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   subscribeRate: {
-    interruptions: 3,
+    cuts: 3,
     async happen(world) {
       const { namespaces } = world.admin;
       const rate = { subscribeThrottlingRatePerConsumer: 2, ratePeriodInSecond: 30 };
@@ -130,7 +131,7 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   lookupsRefused: {
-    interruptions: 1,
+    cuts: 1,
     async happen(world) {
       const limit = (count: number) =>
         world.admin.brokers.updateDynamicConfiguration("maxConcurrentLookupRequest", String(count));
@@ -142,7 +143,7 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   quotaHoldsProducers: {
-    interruptions: 1,
+    unloads: 1,
     async happen(world) {
       const { namespaces } = world.admin;
       const policy = world.plan.day.isBusy ? "producer_request_hold" : "producer_exception";
@@ -154,7 +155,7 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   quotaEvicts: {
-    interruptions: 1,
+    cuts: 1,
     settings: SMALL_LEDGERS,
     async happen(world) {
       const { namespaces } = world.admin;
@@ -166,8 +167,8 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
       });
     },
   },
-  cut: { interruptions: 1, happen: (world) => world.cutLink(() => world.sleep(world.plan.day.outageMs)) },
-  idleHour: { interruptions: 0, happen: (world) => world.sleep(3_600_000) },
+  cut: { cuts: 1, happen: (world) => world.cutLink(() => world.sleep(world.plan.day.outageMs)) },
+  idleHour: { happen: (world) => world.sleep(3_600_000) },
 };
 
 export const EVENT_NAMES: readonly EventName[] = Object.keys(EVENTS) as EventName[];

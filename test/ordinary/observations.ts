@@ -1,3 +1,4 @@
+import type { EventName } from "./days.ts";
 import type { Order } from "./orders.ts";
 import type { PartPlan } from "./plan.ts";
 
@@ -9,6 +10,8 @@ export interface Stored extends Order {
   readonly atMs: number;
   /** Whether it was stored before the program's start. */
   readonly isOld: boolean;
+  /** The event during which it was sent. */
+  readonly event: EventName | undefined;
 }
 
 /** What one part of a program has seen. */

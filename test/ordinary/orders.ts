@@ -10,6 +10,8 @@ export const SUPPORT = "public/support";
 export const ORDERS: string = `persistent://${SHOP}/orders`;
 export const INVOICES: string = `persistent://${BILLING}/invoices`;
 export const DEAD_LETTERS: string = `persistent://${SUPPORT}/dead-letters`;
+/** The name of the workers' subscription. */
+export const SUBSCRIPTION = "shipping";
 
 /** The value of every message. The ids of a topic count from 0. */
 export interface Order {

@@ -55,7 +55,7 @@ export interface Plan {
   readonly program: Program;
 }
 
-/** Returns the day and the program of a seed. Consecutive seeds start their days with each event in turn. */
+/** Returns the day and the program of a seed. Consecutive seeds have each event in turn, and up to two others. */
 export function drawPlan(seed: number): Plan {
   const random = createSeededRandom(seed).fork("ordinary plan");
   const first = EVENT_NAMES[seed % EVENT_NAMES.length] as EventName;
@@ -73,8 +73,14 @@ function drawDay(random: Random, first: EventName): Day {
     keys: pick(random, [2, 20, 20]),
     isBusy: pick(random, [true, false]),
     outageMs: pick(random, [0, 500, 4_000, 12_000]),
-    events: [first, ...Array.from({ length: random.integer(3) }, () => pick(random, brief))],
+    events: ordered([first, ...Array.from({ length: random.integer(3) }, () => pick(random, brief))]),
   };
+}
+
+/** A subscribe rate ends the consumers of older releases, which leaves nothing to compare later. So it ends the day. */
+function ordered(events: readonly EventName[]): EventName[] {
+  const others = events.filter((name) => name !== "subscribeRate");
+  return others.length < events.length ? [...others, "subscribeRate"] : others;
 }
 
 function drawProgram(random: Random): Program {

@@ -39,7 +39,9 @@ async function wholeDay(world: World, built: BuiltClient): Promise<void> {
   await calm(world);
   for (const name of world.plan.day.events) {
     world.note(`--- ${name} begins`);
+    world.event = name;
     await Promise.all([EVENTS[name].happen(world), tradeDuring(world, name)]);
+    world.event = undefined;
     world.note(`--- ${name} has ended`);
     await world.sleep(RECOVERY_MS);
     await calm(world);

@@ -4,11 +4,9 @@ import type { Message as CompatMessage } from "@pulsewire/client/compat";
 import { lastValueFrom, of } from "rxjs";
 import type { Application } from "./application.ts";
 import type { Seen } from "./observations.ts";
-import { DEAD_LETTERS, INVOICES, isPoison, ORDERS, type Order, orderIn, valueToSend } from "./orders.ts";
+import { DEAD_LETTERS, INVOICES, isPoison, ORDERS, type Order, orderIn, SUBSCRIPTION, valueToSend } from "./orders.ts";
 import type { ReaderPlan, SenderPlan, WorkerPlan } from "./plan.ts";
 
-/** The name of the workers' subscription. */
-const SUBSCRIPTION = "shipping";
 /** With the default of a minute, a failing key would hide every other delay. */
 const RETRY_MS = 2_000;
 

@@ -4,6 +4,7 @@ import type { Simulation } from "@pulsewire/simulator";
 import type { RunningCluster } from "../../packages/server/src/cluster/running-cluster.ts";
 import { sleep } from "../simulation/producing.ts";
 import type { SimulatedCluster } from "../simulation/simulated-cluster.ts";
+import type { EventName } from "./days.ts";
 import { Observations } from "./observations.ts";
 import { BILLING, DEAD_LETTERS, INVOICES, ORDERS, orderIn, SHOP, SUPPORT, topicOf, valueToSend } from "./orders.ts";
 import type { Plan } from "./plan.ts";
@@ -25,6 +26,8 @@ export class World {
   readonly isTraced: boolean;
   /** Makes the program send invoices. `undefined` until the program has started. */
   sendInvoices: ((count: number) => void) | undefined;
+  /** The event that is happening. */
+  event: EventName | undefined;
   readonly #client: today.PulsarClient;
   #shop!: today.Producer<unknown>;
   #orders = 0;
@@ -60,6 +63,7 @@ export class World {
   }
 
   async sendOrders(count: number): Promise<void> {
+    const { event } = this;
     const isOld = this.sendInvoices === undefined;
     const sending = Array.from({ length: count }, async () => {
       const id = this.#orders++;
@@ -67,7 +71,7 @@ export class World {
       const message = { value: valueToSend(order, this.plan.program), key: order.key };
       const { partition, ledgerId, entryId } = await this.#shop.send(message);
       const atMs = this.simulation.elapsedMs;
-      this.observed.stored.push({ ...order, partition: Math.max(0, partition), ledgerId, entryId, atMs, isOld });
+      this.observed.stored.push({ ...order, partition: Math.max(0, partition), ledgerId, entryId, atMs, isOld, event });
     });
     await Promise.all(sending);
   }
