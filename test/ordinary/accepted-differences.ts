@@ -1,10 +1,11 @@
 // The only ways in which a client may be worse than a release. Each limit follows from the plan where it can, so that a
 // candidate cannot raise its own limit.
 import { EVENTS, type EventName } from "./days.ts";
-import { bytesOf, count, isCheck, type Measures, needlessEntries } from "./measures.ts";
-import type { Dispatched, Observations } from "./observations.ts";
-import { SUBSCRIPTION } from "./orders.ts";
+import { bytesOf, count, isCheck, type Measures, missedBy, needlessEntries } from "./measures.ts";
+import type { Dispatched, Observations, Stored } from "./observations.ts";
+import { isPoison, SUBSCRIPTION } from "./orders.ts";
 import type { PartPlan, Plan } from "./plan.ts";
+import { PROBE_MS } from "./play.ts";
 
 /** The same plan with two versions of the client. */
 export interface Runs {
@@ -39,8 +40,8 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
       // The producers of `client.send` now reconnect before they are idle.
       const producers = plan.program.parts.some(({ way }) => way === "client.send") ? outages * partitionsOf(plan) : 0;
       return {
-        "failed dials": Math.ceil(baseline.unreachableMs / 1_500) * plan.day.brokers * clientsOf(plan),
-        connections: outages * (plan.day.brokers - 1) * clientsOf(plan),
+        "failed dials": Math.ceil(baseline.unreachableMs / 1_500) * plan.day.brokers,
+        connections: outages * (plan.day.brokers - 1),
         "PARTITIONED_METADATA requests": outages * handlesOf(plan),
         "LOOKUP requests": producers * plan.day.brokers,
         "PRODUCER requests": producers,
@@ -87,6 +88,26 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
     },
   },
   {
+    name: "start at the end",
+    reason:
+      "A reader that starts at the end and gets nothing reads the newest entry once, to recognise its position later.",
+    against: [V1],
+    allows({ plan, candidate }) {
+      if (!plan.program.parts.some((part) => part.role === "reader" && part.start === "Latest")) return {};
+      const history = candidate.stored.filter(({ isOld }) => isOld).toSorted((a, b) => a.id - b.id);
+      const newest = [...new Map(history.map((order) => [order.partition, order])).values()];
+      const checks = candidate.traffic.entries.filter(
+        (entry) => isCheck(entry) && entry.subscription.startsWith("reader"),
+      );
+      const read = newest.flatMap((order) => checks.find((entry) => isSameEntry(entry, order)) ?? []);
+      return {
+        "SUBSCRIBE requests": read.length,
+        "GET_LAST_MESSAGE_ID requests": read.length,
+        "needless dispatched bytes": bytesOf(read),
+      };
+    },
+  },
+  {
     name: "consumers' checks",
     reason:
       "A new connection can lead to another cluster, so a consumer reads its last entry through a temporary subscription. " +
@@ -106,24 +127,34 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
   },
   {
     name: "round trips",
-    reason: "A message can wait for the answers to these checks.",
+    reason: "A message can wait for the answers to these checks, and a readiness probe can arrive meanwhile.",
     against: [V1, V2],
-    allows: () => ({ "longest delay ms": 25 }),
+    allows: ({ plan }) => ({ "longest delay ms": 25, "unready ms": PROBE_MS * interruptionsOf(plan) }),
   },
   {
     name: "doubts",
     reason:
-      "Without a retention, a reader cannot always know whether a deleted ledger had messages for it, and says so.",
+      "Without a retention, a reader that was away cannot always know whether a deleted ledger had messages for it. " +
+      "It says so, and checks the number of partitions.",
     against: [V1, V2],
-    allows({ plan, baseline, candidate }) {
-      if (plan.day.retention === "endless") return {};
-      const ledgers = new Set(baseline.stored.map(({ ledgerId }) => ledgerId)).size;
-      const reportsMax = partitionsOf(plan) * (interruptionsOf(plan) - 1) + ledgers;
-      const logged = count(candidate.warnings, (text) => /messages (may be|are) missing/.test(text));
+    allows({ plan, candidate }) {
+      const reports = plan.day.retention === "default" ? partitionsOf(plan) * interruptionsOf(plan) : 0;
+      const warnings = logged(candidate, /messages (may be|are) missing/);
       return {
-        "reader: doubts without a loss": reportsMax,
-        warnings: Math.min(logged, handlesOf(plan, READERS) * reportsMax),
+        "reader: doubts without a loss": reports,
+        "PARTITIONED_METADATA requests": handlesOf(plan, READERS) * reports,
+        warnings: Math.min(warnings, handlesOf(plan, READERS) * reports),
       };
+    },
+  },
+  {
+    name: "logged losses",
+    reason: "A consumer warns if its subscription has passed messages that it never got.",
+    against: [V1, V2],
+    allows({ candidate }) {
+      const missed = candidate.parts.flatMap((seen) => (seen.plan.role === "worker" ? missedBy(seen, candidate) : []));
+      const losses = new Set(missed.map(({ event, partition }) => `${event} ${partition}`)).size;
+      return { warnings: Math.min(losses, logged(candidate, /has passed entries/)) };
     },
   },
   {
@@ -143,13 +174,20 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
   },
   {
     name: "logged stalls",
-    reason: "The log reports each dead letter, and the start, the duration and the end of a long wait.",
+    reason:
+      "The log reports each failed attempt, each dead letter, and the start, the duration and the end of a long wait.",
     against: [V1],
     allows({ plan, baseline, candidate }) {
-      const stalls = count(candidate.warnings, (text) => STALL.test(text));
-      const letters = count(candidate.warnings, (text) => text.includes("is now a dead letter"));
+      const stalls = logged(candidate, STALL);
+      const letters = logged(candidate, /is now a dead letter/);
       const stallsMax = 6 * handlesOf(plan) * plan.day.events.length;
-      return { warnings: Math.min(stalls, stallsMax) + Math.min(letters, baseline.deadLetters.length) };
+      const failures = logged(candidate, /the handler failed/) - logged(baseline, /the handler failed/);
+      const failuresMax = count(
+        baseline.parts.flatMap(({ orders }) => orders),
+        ({ id }) => isPoison(id),
+      );
+      const ofHandlers = Math.min(letters, baseline.deadLetters.length) + Math.max(0, Math.min(failures, failuresMax));
+      return { warnings: Math.min(stalls, stallsMax) + ofHandlers };
     },
   },
   {
@@ -158,7 +196,7 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
       "A subscribe rate ends the consumers and readers of these releases. One that waits and resumes asks for more.",
     against: [V1, V2],
     allows({ plan, baseline, candidate }) {
-      const ended = count(baseline.warnings, (text) => /will not reconnect.*subscribe rate/.test(text));
+      const ended = logged(baseline, /will not reconnect.*subscribe rate/);
       if (ended === 0) return {};
       const places = handlesOf(plan, ["worker", ...READERS]) * partitionsOf(plan);
       // A backoff from 100 ms makes 9 attempts in the rate's period.
@@ -168,11 +206,38 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
         "SUBSCRIBE requests": attempts,
         "PARTITIONED_METADATA requests": 3 * handlesOf(plan),
         "GET_SCHEMA requests": 2 * places,
-        warnings: Math.min(
-          attempts,
-          count(candidate.warnings, (text) => /subscribe rate|disconnected|has ended after/.test(text)),
-        ),
+        warnings: Math.min(attempts, logged(candidate, /subscribe rate|disconnected|has ended after/)),
       };
+    },
+  },
+  {
+    name: "first refusal",
+    reason:
+      "A refusal starts a backoff of its own, which adds one attempt after 100 ms. A refused lookup goes to the next host.",
+    against: [V1, V2],
+    allows({ plan }) {
+      const lookups = timesOf(plan, "lookupsRefused");
+      const producers = timesOf(plan, "quotaHoldsProducers") * handlesOf(plan, ["sender"]) * partitionsOf(plan);
+      return {
+        "LOOKUP requests": lookups * handlesOf(plan) * partitionsOf(plan) + producers * plan.day.brokers,
+        "PRODUCER requests": producers,
+        connections: lookups * (plan.day.brokers - 1),
+        "longest delay ms": lookups > 0 ? 100 : 0,
+      };
+    },
+  },
+  {
+    name: "waiting sends",
+    reason:
+      "While a send waits, its producer asks every second whether a quota still holds, and the client compares a silent " +
+      "connection with a new one every 10 s.",
+    against: [V1],
+    allows({ plan }) {
+      const senders = handlesOf(plan, ["sender"]);
+      // The sends wait for 10 s under the quota, and for 45 s under the publish rate.
+      const attempts = 11 * senders * partitionsOf(plan) * timesOf(plan, "quotaHoldsProducers");
+      const connections = 5 * senders * plan.day.brokers * timesOf(plan, "publishRate");
+      return { "LOOKUP requests": attempts * plan.day.brokers, "PRODUCER requests": attempts, connections };
     },
   },
   {
@@ -203,6 +268,10 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
   },
 ];
 
+function logged({ warnings }: Observations, pattern: RegExp): number {
+  return count(warnings, (text) => pattern.test(text));
+}
+
 /** Returns the number of temporary subscriptions for the subscriptions whose names start with a text. */
 function checksOf({ traffic }: Observations, start: string): number {
   const subscribing = traffic.requests.filter(({ command }) => command === "SUBSCRIBE");
@@ -212,10 +281,12 @@ function checksOf({ traffic }: Observations, start: string): number {
 /** Returns the needless entries of these subscriptions, without those from before the program's start. */
 function rereadBy(observed: Observations, start: string): Dispatched[] {
   const old = observed.stored.filter(({ isOld }) => isOld);
-  return needlessEntries(observed).filter(
-    ({ subscription, ledgerId, entryId }) =>
-      subscription.startsWith(start) && !old.some((order) => order.ledgerId === ledgerId && order.entryId === entryId),
-  );
+  const entries = needlessEntries(observed).filter(({ subscription }) => subscription.startsWith(start));
+  return entries.filter((entry) => !old.some((order) => isSameEntry(entry, order)));
+}
+
+function isSameEntry(entry: Dispatched, order: Stored): boolean {
+  return entry.ledgerId === order.ledgerId && entry.entryId === order.entryId;
 }
 
 function cutsOf({ day }: Plan): number {
@@ -238,9 +309,4 @@ function partitionsOf({ day }: Plan): number {
 function handlesOf({ program }: Plan, roles?: readonly PartPlan["role"][]): number {
   const parts = program.parts.filter(({ role }) => roles?.includes(role) ?? true);
   return parts.reduce((sum, part) => sum + (part.role === "worker" ? part.consumers : 1), 0);
-}
-
-/** The API of `pulsar-client` has its own client. */
-function clientsOf({ program }: Plan): number {
-  return new Set(program.parts.map(({ way }) => way === "compat")).size;
 }

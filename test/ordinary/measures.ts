@@ -77,7 +77,7 @@ function receivingMeasures(seen: Seen, observed: Observations): Measures {
 }
 
 /** Returns the orders that a part should have seen, and has not. */
-function missedBy({ plan, orders }: Seen, { stored }: Observations): Stored[] {
+export function missedBy({ plan, orders }: Seen, { stored }: Observations): Stored[] {
   const ids = new Set(orders.map(({ id }) => id));
   const wantsHistory = "start" in plan && plan.start === "Earliest";
   return stored.filter(({ id, isOld }) => (wantsHistory || !isOld) && !ids.has(id));

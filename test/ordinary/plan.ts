@@ -84,21 +84,6 @@ function ordered(events: readonly EventName[]): EventName[] {
 }
 
 function drawProgram(random: Random): Program {
-  const start = () => pick(random, ["Latest", "Earliest"] as const);
-  const type = pick(random, ["Exclusive", "Shared", "Failover", "Key_Shared"] as const);
-  const all: PartPlan[] = [
-    {
-      role: "worker",
-      way: pick(random, ["run", "run", "runBatches", "receive", "listener", "rxjs", "compat"]),
-      type,
-      start: start(),
-      consumers: type === "Exclusive" ? 1 : pick(random, [1, 2]),
-      hasDeadLetters: type.endsWith("Shared") && pick(random, [true, false]),
-    },
-    { role: "reader", way: pick(random, ["iterator", "listener", "rxjs", "compat"]), start: start() },
-    { role: "table", way: "listen" },
-    { role: "sender", way: pick(random, ["client.send", "producer", "rxjs", "compat"]) },
-  ];
   const roles: string[] = pick(random, [
     ["worker"],
     ["worker"],
@@ -106,10 +91,29 @@ function drawProgram(random: Random): Program {
     ["worker", "sender"],
     ["worker", "reader"],
     ["worker", "table"],
+    ["worker", "table"],
     ["reader"],
     ["table"],
     ["sender"],
     ["worker", "reader", "table", "sender"],
   ]);
+  // A program has one client, and the API of `pulsar-client` has no table views.
+  const isCompat = random.integer(5) === 0 && !roles.includes("table");
+  const way = <T extends string>(ways: readonly T[]): T | "compat" => (isCompat ? "compat" : pick(random, ways));
+  const start = () => pick(random, ["Latest", "Earliest"] as const);
+  const type = pick(random, ["Exclusive", "Shared", "Failover", "Key_Shared"] as const);
+  const all: PartPlan[] = [
+    {
+      role: "worker",
+      way: way(["run", "run", "runBatches", "receive", "listener", "rxjs"]),
+      type,
+      start: start(),
+      consumers: type === "Exclusive" ? 1 : pick(random, [1, 2]),
+      hasDeadLetters: type.endsWith("Shared") && pick(random, [true, false]),
+    },
+    { role: "reader", way: way(["iterator", "listener", "rxjs"]), start: start() },
+    { role: "table", way: "listen" },
+    { role: "sender", way: way(["client.send", "producer", "rxjs"]) },
+  ];
   return { topicsAs: pick(random, ["names", "definitions"]), parts: all.filter(({ role }) => roles.includes(role)) };
 }

@@ -15,7 +15,7 @@ const CALM_MS = 20_000;
 /** The pauses between the trades from the start of an event on a busy day. */
 const TRADE_PAUSES_MS = [0, 300, 1_400, 5_000, 10_000];
 /** The interval at which a readiness probe asks the client. */
-const PROBE_MS = 500;
+export const PROBE_MS = 500;
 const DAY_MS_MAX = 24 * 3_600_000;
 /** Each delay is fixed, so that only the clients differ between two runs. */
 const FAULTS = { network: { delayMsMin: 1, delayMsMax: 1 }, remote: { delayMsMin: 0.5, delayMsMax: 0.5 } };

@@ -16,10 +16,16 @@ export async function startPart(application: Application, seen: Seen): Promise<v
   if (plan.role === "reader") await startReader(application, plan, seen);
   else if (plan.role === "table") await startTable(application, seen);
   else if (plan.role === "sender") application.send = await startSender(application, plan);
-  else for (let left = plan.consumers; left > 0; left--) await startWorker(application, plan, seen);
+  else for (let i = 0; i < plan.consumers; i++) await startWorker(application, plan, seen, `worker-${i}`);
 }
 
-async function startWorker(application: Application, plan: WorkerPlan, seen: Seen): Promise<void> {
+/** @param consumerName Decides which keys and partitions the consumer gets, so both versions need the same one. */
+async function startWorker(
+  application: Application,
+  plan: WorkerPlan,
+  seen: Seen,
+  consumerName: string,
+): Promise<void> {
   const { client, compat, built, onError } = application;
   const deadLetterPolicy = plan.hasDeadLetters ? { maxRedeliverCount: 1, deadLetterTopic: DEAD_LETTERS } : undefined;
   const succeeds = (value: unknown): boolean => {
@@ -34,6 +40,7 @@ async function startWorker(application: Application, plan: WorkerPlan, seen: See
     await compat.subscribe({
       topic: ORDERS,
       subscription: SUBSCRIPTION,
+      consumerName,
       subscriptionType: plan.type === "Key_Shared" ? "KeyShared" : plan.type,
       subscriptionInitialPosition: plan.start,
       deadLetterPolicy,
@@ -52,6 +59,7 @@ async function startWorker(application: Application, plan: WorkerPlan, seen: See
   const consumer = await client.subscribe<unknown>({
     topic: application.topic(ORDERS),
     subscription: SUBSCRIPTION,
+    consumerName,
     type: plan.type,
     initialPosition: plan.start,
     deadLetterPolicy,
