@@ -105,6 +105,17 @@ export const POSITIONS: readonly Scenario<SetUp>[] = withoutBacklog<SetUp>([
     },
   },
   {
+    name: "reports nothing for empty partitions that have been unloaded",
+    partitions: 3,
+    async play(scene) {
+      const { client, topic, admin } = scene;
+      const reader = await client.createReader({ topic, startMessageId: latest });
+      await reader.close();
+      await admin.topics.unload(topic);
+      expect(await resume(scene, reader.position)).toEqual([""]);
+    },
+  },
+  {
     name: "is concrete before the first message, for every kind of start and after a seek",
     async play(scene) {
       const { client, topic } = scene;
@@ -145,9 +156,14 @@ export const POSITIONS: readonly Scenario<SetUp>[] = withoutBacklog<SetUp>([
       await reader.close();
       await trim(scene);
       expect(await resume(scene, ofEmpty)).toEqual(["z", "removed"]);
-      await using again = await client.createReader({ topic, startPosition: reader.position });
+      const gaps: Gap[] = [];
+      await using again = await client.createReader({
+        topic,
+        startPosition: reader.position,
+        onGap: (gap) => gaps.push(gap),
+      });
       await again.hasMessageAvailable();
-      expect(scene.errors).toEqual([expect.stringContaining("messages may be missing")]);
+      expect(gaps).toMatchObject([{ reason: "removed", isCertain: false }]);
       expect(await resume(scene, again.position)).toEqual(["z"]);
     },
   },
@@ -190,7 +206,7 @@ export const POSITIONS: readonly Scenario<SetUp>[] = withoutBacklog<SetUp>([
     },
   },
   {
-    name: "of a deleted topic does not skip, misread or keep anything on a new one",
+    name: "of a deleted topic does not skip or misread anything on a new one, and deletes nothing",
     async play(scene) {
       const { admin } = scene;
       const topic = `${scene.topic}-again`;
@@ -212,7 +228,7 @@ export const POSITIONS: readonly Scenario<SetUp>[] = withoutBacklog<SetUp>([
         onGap: (gap) => gaps.push(gap),
       });
       const view = await client.createTableView({ topic: current });
-      const consumer = await client.subscribe({ topic, subscription: "from-latest" });
+      const consumer = await client.subscribe({ topic, subscription: "own", initialPosition: "Earliest" });
       await reader.readNext();
       await admin.schemas.delete(topic, { force: true });
       await admin.topics.delete(topic, { force: true });
@@ -220,7 +236,9 @@ export const POSITIONS: readonly Scenario<SetUp>[] = withoutBacklog<SetUp>([
       await send(current, "new", value);
       client.reconnect();
       await view.refresh();
-      expect([(await reader.readNext()).value, gaps.length, [...view]]).toEqual([value, 1, [["new", value]]]);
+      expect([(await reader.readNext()).value, gaps.length, view.get("new")]).toEqual([value, 1, value]);
+      // The new topic looks like one that has been trimmed.
+      expect([...view.keys()]).toEqual(["old", "new"]);
       expect((await consumer.receive()).key).toBe("new");
     },
   },

@@ -65,3 +65,86 @@ it.each(TYPES.flatMap((type) => ["", "a"].map((handled) => [type, handled])))(
     expect(await s.resume(consumer)).toBe(".");
   },
 );
+
+it.each(TYPES)("starts a %s subscription at the first message of a server that has lost its data", async (type) => {
+  await using s = await start();
+  const consumer = await s.subscribe({ type });
+  await s.send("a");
+  await take(consumer);
+  await s.cut(consumer);
+  await s.t.cluster.restore();
+  await s.send("xy");
+  expect(await s.resume(consumer)).toBe("xy.");
+});
+
+it("gives an Exclusive consumer of an empty topic everything that was sent while it had no subscription", async () => {
+  await using s = await start();
+  const consumer = await s.subscribe({});
+  await consumer.getLastMessageIds();
+  await s.cut(consumer);
+  await s.t.cluster.restore();
+  await s.send("x");
+  expect(await s.resume(consumer)).toBe("x.");
+});
+
+it.each([
+  ["Exclusive", "x."],
+  ["Shared", "."],
+])("lets a %s consumer read %j of a topic that has only messages after its position", async (type, expected) => {
+  await using s = await start();
+  const consumer = await s.subscribe({ type });
+  await s.send("a");
+  await take(consumer);
+  await s.cut(consumer);
+  await s.t.admin.topics.delete(topic, { force: true });
+  await s.send("x");
+  expect(await s.resume(consumer)).toBe(expected);
+});
+
+it("warns when a subscription that was created again has skipped messages", async () => {
+  await using s = await start();
+  const consumer = await s.subscribe({});
+  await s.send("a");
+  await take(consumer);
+  await s.t.admin.topics.unload(topic);
+  await s.send("b");
+  expect([await s.resume(consumer), s.warnings(/passed entries/)]).toEqual(["b.", []]);
+  await s.t.admin.topics.delete(topic, { force: true });
+  await s.send("x");
+  expect([await s.resume(consumer), s.warnings(/passed entries/).length]).toEqual([".", 1]);
+});
+
+it.each(TYPES)("asks for no old entry when the topic of a %s subscription is unloaded", async (type) => {
+  await using s = await start();
+  await s.send("old");
+  const consumer = await s.subscribe({ type });
+  await s.send("a");
+  await take(consumer);
+  await s.t.admin.topics.unload(topic);
+  expect(await s.resume(consumer)).toBe(".");
+  expect((await s.t.admin.topics.stats(topic)).msgOutCounter).toBe(1);
+});
+
+it("warns once, and repeats nothing, if the broker refuses its checks", async () => {
+  await using s = await start({ maxSubscriptionsPerTopic: 1 });
+  await s.send("old");
+  const consumer = await s.subscribe({});
+  await s.send("a");
+  const message = await consumer.receive();
+  await s.cut(consumer);
+  await consumer.acknowledge(message);
+  expect(await s.resume(consumer)).toBe(".");
+  await s.cut(consumer);
+  expect([await s.resume(consumer), s.warnings(/cannot check/).length]).toEqual([".", 1]);
+});
+
+it("checks its position on a topic that allows only its own type of subscription", async () => {
+  await using s = await start({ subscriptionTypesEnabled: "Shared" });
+  const consumer = await s.subscribe({ type: "Shared" });
+  await s.send("a");
+  await take(consumer);
+  await s.cut(consumer);
+  await s.t.cluster.restore();
+  await s.send("xy");
+  expect([await s.resume(consumer), s.warnings(/cannot check/)]).toEqual(["xy.", []]);
+});

@@ -355,3 +355,56 @@ it.each([
   await t.time.advance(40_000);
   expect([seen.at(-1), seen.length < 105, gaps.length > 0]).toEqual(["104", isLost, isLost]);
 });
+
+it("reports no gap for the stored position of empty partitions that have been unloaded", async () => {
+  await using t = await startTestCluster();
+  await t.admin.topics.createPartitioned(topic, 3);
+  const reader = await t.client.createReader({ topic, startMessageId: earliest });
+  await reader.close();
+  await t.admin.topics.unload(topic);
+  expect(await read(t.client, { startPosition: reader.position })).toEqual([]);
+});
+
+it.each([
+  ["a", "", [true]],
+  ["a", "z", [false]],
+  ["ab", "", []],
+  ["ab", "z", [false]],
+  ["", "z", [true]],
+])("knows whether a trim has hurt a reader that has read %j, with %j sent later", async (taken, later, certain) => {
+  await using t = await startTestCluster();
+  await send(t.client, "ab");
+  const reader = await t.client.createReader({ topic, startMessageId: earliest });
+  for (const _ of taken) await reader.readNext();
+  await reader.close();
+  await t.admin.topics.unload(topic);
+  await send(t.client, later);
+  await t.admin.topics.truncate(topic);
+  const gaps = [];
+  await read(t.client, { startPosition: reader.position, onGap: ({ isCertain }) => gaps.push(isCertain) });
+  expect(gaps).toEqual(certain);
+});
+
+it("continues at a position of either cluster after a migration", async () => {
+  const settings = { defaultRetentionTimeInMinutes: -1, defaultRetentionSizeInMB: -1 };
+  await using blue = await startTestCluster({ clusterName: "blue", settings });
+  await using green = await startTestCluster({ clusterName: "green", settings });
+  const positionAfter = async ({ client }, texts) => {
+    await send(client, texts);
+    await using reader = await client.createReader({ topic, startMessageId: earliest });
+    const { messageId } = await reader.readNext();
+    return { startPosition: reader.position, messageId };
+  };
+  const onBlue = await positionAfter(blue, "ab");
+  const onGreen = await positionAfter(green, "xy");
+  await blue.admin.topics.delete(topic, { force: true });
+  const body = { serviceUrl: green.adminUrl, brokerServiceUrl: green.serviceUrl };
+  await blue.admin.request("POST", "/admin/v2/clusters/blue/migrate?migrated=true", { body });
+  await expect.poll(() => read(blue.client, { startMessageId: earliest })).toEqual(["x", "y"]);
+  const cases = [
+    [{ startPosition: onGreen.startPosition }, ["y"]],
+    [{ startMessageId: MessageId.fromBytes(onGreen.messageId.toBytes()) }, ["y"]],
+    [{ startPosition: onBlue.startPosition }, ["replaced", "x", "y"]],
+  ];
+  for (const [start, expected] of cases) expect(await read(blue.createClient(), start)).toEqual(expected);
+});

@@ -11,6 +11,8 @@ export interface Life extends Span {
   readonly cluster: string;
   readonly partition: string;
   readonly ledgers: Ledger[];
+  /** When each durable subscription was created. */
+  readonly subscribedMs: Map<string, number>;
   messages: Stored[];
 }
 
@@ -65,6 +67,8 @@ export type Observation =
   /** `hasMessageAvailable` has returned false. */
   | { kind: "end"; call: Call }
   | { kind: "table"; values: ReadonlyMap<string, string>; call: Span }
+  /** A table view that was opened at `sinceMs` has removed a key, whose value was `label`. */
+  | { kind: "removal"; key: string; label: string; sinceMs: number }
   /** A reader, consumer or table view that was opened at `sinceMs` has ended with an error. */
   | { kind: "failure"; error: string; sinceMs: number };
 

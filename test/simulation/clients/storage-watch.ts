@@ -7,6 +7,7 @@ import { type Ledger, type Life, placeOf, type Stored } from "./client-history.t
 import { type ClientWorld, EPOCH_MS } from "./client-world.ts";
 
 const LEDGER_LIST = /^\/managed-ledgers\/public\/default\/persistent\/([a-z][^/]*)$/;
+const CURSOR = /^\/managed-ledgers\/public\/default\/persistent\/([a-z][^/]*)\/([^/]+)$/;
 
 interface Written {
   readonly data: Uint8Array;
@@ -75,6 +76,9 @@ export class StorageWatch {
   }
 
   #onPut(key: string, value: Uint8Array): void {
+    const [, subscribed = "", subscription = ""] = CURSOR.exec(key) ?? [];
+    const times = this.#current.get(subscribed)?.subscribedMs;
+    if (times?.has(subscription) === false) times.set(subscription, this.#world.nowMs);
     const partition = LEDGER_LIST.exec(key)?.[1];
     if (partition === undefined) return;
     const life = this.#current.get(partition) ?? this.#begin(partition);
@@ -97,7 +101,15 @@ export class StorageWatch {
 
   #begin(partition: string): Life {
     const { nowMs, history } = this.#world;
-    const life = { cluster: this.#cluster, partition, fromMs: nowMs, untilMs: NEVER, ledgers: [], messages: [] };
+    const span = { fromMs: nowMs, untilMs: NEVER };
+    const life: Life = {
+      ...span,
+      cluster: this.#cluster,
+      partition,
+      ledgers: [],
+      subscribedMs: new Map(),
+      messages: [],
+    };
     history.lives.push(life);
     this.#current.set(partition, life);
     return life;

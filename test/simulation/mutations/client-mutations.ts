@@ -33,9 +33,9 @@ export const CLIENT_MUTATIONS: readonly Mutation[] = [
     "a reader skips messages after a failover or a restart without data",
     [CONSUMER, "onSwitched: () => {", "onSwitched: () => { if (!options.durable) return;"],
     [
-      `${POSITION}/gap-watch.ts`,
-      'if (finding?.kind === "replaced") {',
-      'if (finding?.kind === "replaced") return options.isReader ? undefined : begin(); if (false) {',
+      `${POSITION}/reader-guard.ts`,
+      'if ("witness" in answer)',
+      'if (answer.kind === "replaced") return options.isReader ? undefined : begin(); if ("witness" in answer)',
     ],
   ),
   defect("hide removed messages", "a reader continues after trimmed messages without a report", [
@@ -44,12 +44,12 @@ export const CLIENT_MUTATIONS: readonly Mutation[] = [
     'onGap(gap: Gap): void { if (gap.reason === "removed" && !gap.message.includes("deleted")) return;',
   ]),
   defect("report every reconnection", "a reader reports a gap although its position exists", [
-    `${POSITION}/gap-watch.ts`,
-    'if (finding?.kind === "replaced") {',
-    'this.#report("removed"); if (finding?.kind === "replaced") {',
+    `${POSITION}/reader-guard.ts`,
+    'if ("witness" in answer)',
+    'sink.onGap(gapOf(topic, "removed", false)); if ("witness" in answer)',
   ]),
   defect("reuse a reader's subscription", "a reader continues at the cursor of its dead connection", [
-    `${POSITION}/gap-watch.ts`,
+    `${POSITION}/reader-guard.ts`,
     "this.#renamings++;",
     ";",
   ]),
@@ -62,10 +62,10 @@ export const CLIENT_MUTATIONS: readonly Mutation[] = [
     "acknowledge on another cluster",
     "a late acknowledgement deletes a different message with the same id",
     [CONSUMER, "onSwitched: () => {", "onSwitched: () => { if (options.durable) return;"],
-    [`${POSITION}/durable-place.ts`, "if (isInDoubt &&", "if (false &&"],
+    [`${POSITION}/durable-guard.ts`, "|| witness === undefined) return undefined;", "|| true) return undefined;"],
   ),
   defect("subscribe at the end of another life", "a subscription that the other cluster lacks starts at `Latest`", [
-    `${POSITION}/durable-place.ts`,
+    `${POSITION}/durable-guard.ts`,
     'previous === undefined || options.initialPosition === "Earliest"',
     "true",
   ]),
@@ -83,6 +83,11 @@ export const CLIENT_MUTATIONS: readonly Mutation[] = [
     TABLE,
     "view?.onGap(gap)",
     "undefined",
+  ]),
+  defect("drop a table's keys in doubt", "a table view loses the keys whose messages have been trimmed", [
+    TABLE,
+    "if (!outdatesKeys) {",
+    "if (false) {",
   ]),
   defect("refresh only known partitions", "`refresh` resolves without the keys of new partitions", [
     TABLE,

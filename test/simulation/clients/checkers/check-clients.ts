@@ -22,6 +22,7 @@ import {
   reportsHaveACause,
   subscriptionsMissNothing,
   tablesEqualTheirTopic,
+  tablesKeepTheirKeys,
   valuesAreIntact,
 } from "./receiving-checkers.ts";
 import { timelineOf } from "./timeline.ts";
@@ -35,6 +36,7 @@ const AT_ANY_TIME: Readonly<Record<string, Checker>> = {
   wrongStartsAreRejected,
   valuesAreIntact,
   refreshIsComplete,
+  tablesKeepTheirKeys,
   consumersSurvive,
   receiptsAreTrue,
   callsAreQuick,

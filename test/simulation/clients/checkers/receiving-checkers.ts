@@ -1,5 +1,5 @@
 import { NEVER } from "../../workers/worker-history.ts";
-import type { ApplicationRecord, ClientHistory, Span, Stored } from "../client-history.ts";
+import type { ApplicationRecord, ClientHistory, Life, Span, Stored } from "../client-history.ts";
 import {
   type Checker,
   copiesOf,
@@ -49,13 +49,29 @@ export const subscriptionsMissNothing: Checker = function* (history, application
   const starts = plan.start === "latest" ? calls.filter(({ what }) => what === "open") : [];
   for (const life of livesIn(history, application, END)) {
     const own = starts.filter((call) => livesIn(history, application, call).includes(life));
-    const startMs = (own.find(({ outcome }) => outcome === "ok") ?? own.at(-1))?.untilMs ?? 0;
+    const openedMs = (own.find(({ outcome }) => outcome === "ok") ?? own.at(-1))?.untilMs ?? 0;
+    const subscribedMs = life.subscribedMs.get(plan.name) ?? 0;
+    const appliesLatest = plan.start === "latest" && looksTrimmed(history, application, life, subscribedMs);
+    const startMs = Math.max(openedMs, appliesLatest ? subscribedMs : 0);
     const missed = life.messages.find(
       ({ label, begunMs, ledger }) => begunMs > startMs && ledger.removedMs === NEVER && !received.has(label),
     );
     if (missed !== undefined) yield { text: `never gets ${nameOf(missed)}`, atMs: NEVER, partition: life.partition };
   }
 };
+
+/**
+ * Returns whether a life has followed another one while an application stayed on its cluster. Pulsar's protocol does not
+ * tell that from a deleted subscription, or from a topic that has been trimmed.
+ */
+function looksTrimmed({ lives }: ClientHistory, { stays }: ApplicationRecord, life: Life, untilMs: number): boolean {
+  const { cluster, partition, fromMs } = life;
+  const previous = lives.findLast(
+    (one) => one.cluster === cluster && one.partition === partition && one.untilMs <= fromMs,
+  );
+  if (previous === undefined) return false;
+  return stays.some((stay) => stay.cluster === cluster && stay.fromMs <= previous.untilMs && untilMs <= stay.untilMs);
+}
 
 export const consumersSurvive: Checker = function* (history, application) {
   const { plan, observations } = application;
@@ -78,6 +94,27 @@ export const refreshIsComplete: Checker = function* (history, application) {
 
 export const tablesEqualTheirTopic: Checker = (history, application) =>
   application.table === undefined ? [] : wrongKeys(history, application, application.table, END);
+
+/** Finds keys that a view has removed without a tombstone, a compaction or another life of its topic. */
+export const tablesKeepTheirKeys: Checker = function* (history, application) {
+  for (const seen of application.observations) {
+    if (seen.kind !== "removal") continue;
+    const { key, label, sinceMs, atMs } = seen;
+    const span = { fromMs: sinceMs, untilMs: atMs };
+    const versions = livesIn(history, application, span).flatMap(({ messages }) =>
+      messages.filter((one) => one.key === key),
+    );
+    const had = versions.find((one) => one.label === label);
+    const isRemoved = versions.some(
+      (one) => one.isTombstone && one.storedMs <= atMs && (one.life !== had?.life || one.index > had.index),
+    );
+    const isCompacted = incidentsIn(history, application, { fromMs: 0, untilMs: atMs }).some(
+      ({ effect }) => effect === "compaction",
+    );
+    if (!isRemoved && !isCompacted && isSteady(history, application, span))
+      yield { text: `removes ${key} = ${label} without evidence`, atMs, partition: "" };
+  }
+};
 
 /** Yields the keys whose value is older than a call, or of another life. Partitions that share a key have no order. */
 function* wrongKeys(
@@ -102,12 +139,30 @@ function* wrongKeys(
     const value = values.get(key);
     if ((value === undefined && !isDue) || allowed.some((one) => value === (one.isTombstone ? undefined : one.label)))
       continue;
+    if (!isDue && isOfEarlierLife(history, application, value, call)) continue;
     if (allowed.some((one) => mayBeHidden(history, application, one, value))) continue;
     const expected = allowed
       .map(({ label, isTombstone }) => (isTombstone ? `the tombstone ${label}` : label))
       .join(" or ");
     yield { text: `has ${key} = ${value} instead of ${expected || "nothing"}`, atMs: call.untilMs, partition: "" };
   }
+}
+
+/** Returns whether a value is from a deleted topic that the view cannot tell from a trimmed one. */
+function isOfEarlierLife(
+  history: ClientHistory,
+  { stays }: ApplicationRecord,
+  value: string | undefined,
+  call: Span,
+): boolean {
+  const stay = stays.findLast((one) => overlap(one, call));
+  return history.lives.some(
+    ({ cluster, untilMs, messages }) =>
+      cluster === stay?.cluster &&
+      stay.fromMs <= untilMs &&
+      untilMs <= call.untilMs &&
+      messages.some(({ label }) => label === value),
+  );
 }
 
 /** Returns whether a compaction can have removed a tombstone while a view was loading, after it had read the value. */

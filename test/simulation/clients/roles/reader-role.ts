@@ -6,7 +6,7 @@ import { MAIN, OTHER, type ReaderPlan } from "../client-plan.ts";
 import { EPOCH_MS } from "../client-world.ts";
 import { deliveryOf, schemaOf } from "../feed-values.ts";
 
-/** Matches the error that a reader without `onGap` logs. */
+/** Matches the line that a reader without `onGap` logs. */
 const LOGGED_GAP = /(feed-a(?:-partition-\d+)?): messages may be missing/;
 const SEEKS_MAX = 3;
 
@@ -50,7 +50,7 @@ export class ReaderRole implements Role {
 
   onLog(level: string, text: string): void {
     const partition = LOGGED_GAP.exec(text)?.[1];
-    if (level === "error" && partition !== undefined)
+    if (level !== "debug" && partition !== undefined)
       this.#application.observe({ kind: "gap", partition, reason: "logged" });
   }
 

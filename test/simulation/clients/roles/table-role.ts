@@ -18,14 +18,20 @@ export function tableRole(application: Application, receiverQueueSize: number): 
   const look = (call: Span): void => application.observe({ kind: "table", values: values(), call });
   return {
     async run() {
+      const sinceMs = world.nowMs;
       await using view = await application.call("open", "a table view", async (call) => {
         current = await application.client.createTableView<unknown>(options);
         look(call);
         return current;
       });
-      view.forEachAndListen((key, value) =>
-        application.note(value === undefined ? `loses ${key}` : `has ${key} = ${labelIn(value)}`),
-      );
+      const labels = new Map<string, string>();
+      view.forEachAndListen((key, value) => {
+        const label = labels.get(key);
+        application.note(value === undefined ? `loses ${key}` : `has ${key} = ${labelIn(value)}`);
+        if (value !== undefined) return void labels.set(key, labelIn(value));
+        if (label !== undefined) application.observe({ kind: "removal", key, label, sinceMs });
+        labels.delete(key);
+      });
       while (world.phase === "faults") {
         await application.pause(2_000);
         await application.call("refresh", "", (call) => view.refresh().then(() => look(call)));

@@ -429,8 +429,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   onMigrated(): void {
     this.isMigrated = true;
     this.acks.onMoved();
-    // Producers may have moved first.
-    this.#restart(this.#hasPosition ? AT_EARLIEST : this.#place.current);
+    // Producers may have moved first. A start that has never been used can be of either cluster, which its check shows.
+    this.#restart(this.#attachment.everAttached ? AT_EARLIEST : this.#place.current);
   }
 
   /** Drops everything that refers to the ids of another topic. The next attachment begins at `start`. */
@@ -443,10 +443,11 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.#place.restart(start, this.isMigrated);
   }
 
-  /** Whether the consumer is at a place of its cluster, rather than about to find one. */
+  /** Whether the consumer is at a place of its cluster. An unused start with a fingerprint can be checked on any cluster. */
   get #hasPosition(): boolean {
     const { current } = this.#place;
-    return this.#attachment.everAttached || current.witness !== undefined || isAtMessage(current);
+    if (this.#attachment.everAttached) return true;
+    return current.witness?.fingerprint === undefined && (current.witness !== undefined || isAtMessage(current));
   }
 
   async whenAttached(): Promise<void> {
