@@ -4,6 +4,7 @@ import { expect, it } from "vitest";
 import { FaultProxy } from "../../faults/fault-proxy.ts";
 
 const topic = "t";
+const ignore = () => undefined;
 const NEVER = { startingBackoffIntervalMs: 3_600_000, maxBackoffIntervalMs: 3_600_000 };
 const TYPES = ["Exclusive", "Failover", "Shared", "Key_Shared"];
 
@@ -14,7 +15,7 @@ async function start(settings = {}) {
   });
   const link = await FaultProxy.open(t.serviceUrl);
   const warnings = [];
-  const logger = { debug() {}, info() {}, warn: (text) => warnings.push(text), error() {} };
+  const logger = { debug: ignore, info: ignore, warn: (text) => warnings.push(text), error: ignore };
   const client = new PulsarClient({ serviceUrl: link.url, logger, ...NEVER });
   const send = async (texts) => {
     for (const text of texts) await t.client.send(topic, text, { key: "k" });

@@ -3,13 +3,14 @@ import { startTestCluster } from "@pulsewire/server/testing";
 import { expect, it } from "vitest";
 
 const topic = "t";
+const ignore = () => undefined;
 const table = defineTopic(topic, { schema: stringSchema() });
 const FOREVER = { defaultRetentionTimeInMinutes: -1, defaultRetentionSizeInMB: -1 };
 
 async function openView(t) {
   const warnings = [];
   const note = (text) => warnings.push(text);
-  const client = t.createClient({ logger: { debug() {}, info() {}, warn: note, error: note } });
+  const client = t.createClient({ logger: { debug: ignore, info: ignore, warn: note, error: note } });
   const view = await client.createTableView({ topic: table });
   const changes = [];
   view.listen((key, value) => changes.push(`${key}=${value}`));
