@@ -60,7 +60,7 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
       return {
         "PARTITIONED_METADATA requests": handlesOf(plan) * interruptionsOf(plan),
         "GET_SCHEMA requests": plan.program.topicsAs === "definitions" ? handlesOf(plan) + attachments + letters : 0,
-        "GET_OR_CREATE_SCHEMA requests": Math.min(letters, handlesOf(plan, ["worker"]) * interruptionsOf(plan)),
+        "GET_OR_CREATE_SCHEMA requests": interruptionsOf(plan) > 0 ? letters : 0,
       };
     },
   },
@@ -94,15 +94,17 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
     against: [V1],
     allows({ plan, candidate }) {
       if (!plan.program.parts.some((part) => part.role === "reader" && part.start === "Latest")) return {};
-      const history = candidate.stored.filter(({ isOld }) => isOld).toSorted((a, b) => a.id - b.id);
+      const history = candidate.stored.filter(({ isOld }) => isOld);
+      history.sort((a, b) => a.ledgerId - b.ledgerId || a.entryId - b.entryId);
       const newest = [...new Map(history.map((order) => [order.partition, order])).values()];
       const checks = candidate.traffic.entries.filter(
         (entry) => isCheck(entry) && entry.subscription.startsWith("reader"),
       );
       const read = newest.flatMap((order) => checks.find((entry) => isSameEntry(entry, order)) ?? []);
+      const subscriptions = Math.min(newest.length, checksOf(candidate, "reader"));
       return {
-        "SUBSCRIBE requests": read.length,
-        "GET_LAST_MESSAGE_ID requests": read.length,
+        "SUBSCRIBE requests": subscriptions,
+        "GET_LAST_MESSAGE_ID requests": subscriptions,
         "needless dispatched bytes": bytesOf(read),
       };
     },
@@ -121,6 +123,8 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
       return {
         "SUBSCRIBE requests": checks,
         "GET_LAST_MESSAGE_ID requests": checks + (isAlone ? places : 0),
+        // The checks change the order in which two consumers return, and so which of them needs a partition's schema.
+        "GET_SCHEMA requests": handlesOf(plan, ["worker"]) > 1 ? partitionsOf(plan) * cutsOf(plan) : 0,
         "needless dispatched bytes": bytesOf(rereadBy(candidate, SUBSCRIPTION).filter(isCheck).slice(0, returns)),
       };
     },
@@ -215,11 +219,13 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
     reason:
       "A refusal starts a backoff of its own, which adds one attempt after 100 ms. A refused lookup goes to the next host.",
     against: [V1, V2],
-    allows({ plan }) {
+    allows({ plan, baseline }) {
+      const letterProducers = Math.min(baseline.deadLetters.length, handlesOf(plan, ["worker"]));
       const lookups = timesOf(plan, "lookupsRefused");
       const producers = timesOf(plan, "quotaHoldsProducers") * handlesOf(plan, ["sender"]) * partitionsOf(plan);
       return {
-        "LOOKUP requests": lookups * handlesOf(plan) * partitionsOf(plan) + producers * plan.day.brokers,
+        "LOOKUP requests":
+          lookups * (handlesOf(plan) * partitionsOf(plan) + letterProducers) + producers * plan.day.brokers,
         "PRODUCER requests": producers,
         connections: lookups * (plan.day.brokers - 1),
         "longest delay ms": lookups > 0 ? 100 : 0,
@@ -259,7 +265,10 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
     against: [V2],
     allows({ plan, candidate }) {
       if (!plan.program.parts.some((part) => part.role === "worker" && part.start === "Latest")) return {};
-      const missed = candidate.stored.filter(({ event }) => event === "subscriptionExpiry");
+      if (timesOf(plan, "subscriptionExpiry") === 0) return {};
+      // The replay also brought back the messages that had expired or were evicted before.
+      const away: (EventName | undefined)[] = ["subscriptionExpiry", "messageExpiry", "quotaEvicts"];
+      const missed = candidate.stored.filter(({ event }) => away.includes(event));
       return {
         "worker: missed messages": missed.length,
         "worker: unreported losses": new Set(missed.map(({ partition }) => partition)).size,

@@ -27,7 +27,7 @@ async function startWorker(
   consumerName: string,
 ): Promise<void> {
   const { client, compat, built, onError } = application;
-  const deadLetterPolicy = plan.hasDeadLetters ? { maxRedeliverCount: 1, deadLetterTopic: DEAD_LETTERS } : undefined;
+  const deadLetterPolicy = { maxRedeliverCount: 1, deadLetterTopic: DEAD_LETTERS };
   const succeeds = (value: unknown): boolean => {
     const order = orderIn(value);
     application.onOrder(seen, order);
@@ -43,8 +43,7 @@ async function startWorker(
       consumerName,
       subscriptionType: plan.type === "Key_Shared" ? "KeyShared" : plan.type,
       subscriptionInitialPosition: plan.start,
-      deadLetterPolicy,
-      ...(plan.hasDeadLetters && { nAckRedeliverTimeoutMs: RETRY_MS }),
+      ...(plan.hasDeadLetters && { deadLetterPolicy, nAckRedeliverTimeoutMs: RETRY_MS }),
       listener(message, consumer) {
         if (succeeds(message.getData())) consumer.acknowledge(message).catch(onError);
         else consumer.negativeAcknowledge(message);
@@ -62,8 +61,7 @@ async function startWorker(
     consumerName,
     type: plan.type,
     initialPosition: plan.start,
-    deadLetterPolicy,
-    ...(plan.hasDeadLetters && { negativeAckRedeliveryDelayMs: RETRY_MS }),
+    ...(plan.hasDeadLetters && { deadLetterPolicy, negativeAckRedeliveryDelayMs: RETRY_MS }),
     ...(plan.way === "listener" && { messageListener: settle }),
     ...gapOption(application, seen),
   });
