@@ -105,7 +105,7 @@ export class ReadingModel {
     if (existing !== undefined) this.#report("skip", partition, `skips ${nameOf(existing)}, and gets ${seen.label}`);
     else if (place.reports.length === 0 && (place.last !== undefined || this.#existedAt(partition, this.#startedMs))) {
       const lost = skipped.find((one) => this.#needsReport(place, one)) ?? this.#leftBehind(place, life);
-      if (lost !== undefined)
+      if (lost !== undefined && !this.#hasLeftNoTrace(place, lost, message))
         this.#report("silent gap", partition, `gets ${nameOf(message)} without a report of the gap at ${nameOf(lost)}`);
       else if (index < first)
         this.#report("repeat", partition, `gets ${nameOf(message)}, which is before its position`);
@@ -207,6 +207,17 @@ export class ReadingModel {
       plan.readCompacted &&
       ledger.overtaken.some((name) => name.startsWith(plan.name))
     );
+  }
+
+  /**
+   * Returns whether a partition was empty at a position, has lost its messages, and has been loaded again without any.
+   * A broker then answers as it does for an empty partition that has only been unloaded.
+   */
+  #hasLeftNoTrace(place: Place, lost: Stored, next: Stored): boolean {
+    const { life, ledger } = next;
+    const wasEmpty = place.last === undefined && lost.index === 0 && lost.storedMs > place.call.fromMs;
+    const isReloaded = life !== lost.life || life.ledgers.indexOf(ledger) > life.ledgers.indexOf(lost.ledger) + 1;
+    return wasEmpty && isReloaded && next.storedMs > Math.max(this.#openedMs, lost.ledger.removedMs);
   }
 
   /** Returns the last message that the reader got in another life, or the first one that it missed there. */
