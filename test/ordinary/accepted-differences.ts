@@ -1,10 +1,10 @@
 // The only ways in which a client may be worse than a release. Each limit follows from the plan where it can, so that a
 // candidate cannot raise its own limit.
-import { EVENTS, type EventName } from "./days.ts";
+import { EVENTS } from "./days.ts";
 import { bytesOf, count, isCheck, type Measures, missedBy, needlessEntries } from "./measures.ts";
 import type { Dispatched, Observations, Stored } from "./observations.ts";
 import { isPoison, SUBSCRIPTION } from "./orders.ts";
-import type { PartPlan, Plan } from "./plan.ts";
+import type { EventName, PartPlan, Plan } from "./plan.ts";
 import { PROBE_MS } from "./play.ts";
 
 /** The same plan with two versions of the client. */

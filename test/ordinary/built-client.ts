@@ -13,7 +13,7 @@ export const TODAY = "today";
 
 const CACHE = join(root, "node_modules/.cache/built-clients");
 /** Everything that the build of the client reads. */
-const SOURCES = [".build", "protocol", "packages", "package.json", "tsconfig.json"];
+const SOURCES = [".build", "protocol", "packages", "package.json", "tsconfig*.json", "LICENSE", "NOTICE"];
 
 /** The entries of one version of the client, as its own build writes them for its tarball. */
 export interface BuiltClient {

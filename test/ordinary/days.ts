@@ -2,24 +2,8 @@
 import type { ClusterSettings } from "@pulsewire/server";
 import { untilDone } from "../simulation/fault-context.ts";
 import { BILLING, INVOICES, ORDERS, SHOP } from "./orders.ts";
+import type { EventName } from "./plan.ts";
 import { APPLICATION, type World } from "./world.ts";
-
-export type EventName =
-  | "unload"
-  | "rebalance"
-  | "brokerRestart"
-  | "rollover"
-  | "trimWhileAway"
-  | "messageExpiry"
-  | "subscriptionExpiry"
-  | "dispatchRate"
-  | "publishRate"
-  | "subscribeRate"
-  | "lookupsRefused"
-  | "quotaHoldsProducers"
-  | "quotaEvicts"
-  | "cut"
-  | "idleHour";
 
 interface DayEvent {
   /** The settings that the brokers need all day. */
@@ -170,8 +154,6 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
   cut: { cuts: 1, happen: (world) => world.cutLink(() => world.sleep(world.plan.day.outageMs)) },
   idleHour: { happen: (world) => world.sleep(3_600_000) },
 };
-
-export const EVENT_NAMES: readonly EventName[] = Object.keys(EVENTS) as EventName[];
 
 /** Sends orders one by one, so that they fill several ledgers. */
 async function fill(world: World): Promise<void> {

@@ -1,6 +1,5 @@
-import type { EventName } from "./days.ts";
 import type { Order } from "./orders.ts";
-import type { PartPlan } from "./plan.ts";
+import type { EventName, PartPlan } from "./plan.ts";
 
 /** An order that the broker has confirmed to its producer. */
 export interface Stored extends Order {

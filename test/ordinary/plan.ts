@@ -1,6 +1,26 @@
 import { createSeededRandom, type Random } from "@pulsewire/runtime";
 import { pick } from "../simulation/pick.ts";
-import { EVENT_NAMES, type EventName } from "./days.ts";
+
+const EVENT_NAMES = [
+  "unload",
+  "rebalance",
+  "brokerRestart",
+  "rollover",
+  "trimWhileAway",
+  "messageExpiry",
+  "subscriptionExpiry",
+  "dispatchRate",
+  "publishRate",
+  "subscribeRate",
+  "lookupsRefused",
+  "quotaHoldsProducers",
+  "quotaEvicts",
+  "cut",
+  "idleHour",
+] as const;
+
+/** `days.ts` says what happens in each event. */
+export type EventName = (typeof EVENT_NAMES)[number];
 
 /** A member of a subscription to the orders. */
 export interface WorkerPlan {

@@ -1,10 +1,10 @@
 import { startSimulatedCluster } from "../simulation/simulated-cluster.ts";
 import { Application } from "./application.ts";
 import type { BuiltClient } from "./built-client.ts";
-import { EVENTS, type EventName } from "./days.ts";
+import { EVENTS } from "./days.ts";
 import type { Observations } from "./observations.ts";
 import { DEAD_LETTERS, INVOICES, orderIn } from "./orders.ts";
-import type { Plan } from "./plan.ts";
+import type { EventName, Plan } from "./plan.ts";
 import { startPart } from "./programs.ts";
 import { World } from "./world.ts";
 

@@ -4,10 +4,9 @@ import type { Simulation } from "@pulsewire/simulator";
 import type { RunningCluster } from "../../packages/server/src/cluster/running-cluster.ts";
 import { sleep } from "../simulation/producing.ts";
 import type { SimulatedCluster } from "../simulation/simulated-cluster.ts";
-import type { EventName } from "./days.ts";
 import { Observations } from "./observations.ts";
 import { BILLING, DEAD_LETTERS, INVOICES, ORDERS, orderIn, SHOP, SUPPORT, topicOf, valueToSend } from "./orders.ts";
-import type { Plan } from "./plan.ts";
+import type { EventName, Plan } from "./plan.ts";
 
 /** The node of the program. */
 export const APPLICATION = "application";
