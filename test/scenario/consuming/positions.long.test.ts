@@ -408,3 +408,21 @@ it("continues at a position of either cluster after a migration", async () => {
   ];
   for (const [start, expected] of cases) expect(await read(blue.createClient(), start)).toEqual(expected);
 });
+
+it.each([
+  [1, []],
+  [2, [false, false]],
+])("has few doubts when a topic with %i producers and no retention starts new ledgers", async (count, doubts) => {
+  const settings = { managedLedgerMaxEntriesPerLedger: 2, managedLedgerMinLedgerRolloverTimeMinutes: 0 };
+  await using t = await startTestCluster({ clock: "virtual", settings });
+  const seen = [];
+  const gaps = [];
+  const onGap = ({ isCertain }) => gaps.push(isCertain);
+  await t.client.createReader({ topic, startMessageId: earliest, onGap, readerListener: (m) => seen.push(m.text()) });
+  const producers = await Promise.all(Array.from({ length: count }, () => t.client.createProducer({ topic })));
+  for (const [n, text] of [..."abcde"].entries()) {
+    await producers[n % count].send(text);
+    await t.time.advance(2000);
+  }
+  expect([seen.join(""), gaps]).toEqual(["abcde", doubts]);
+});

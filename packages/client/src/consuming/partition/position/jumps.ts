@@ -1,3 +1,4 @@
+import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import type { Gap } from "../../options/gap.ts";
 import type { ReceivedEntry } from "../entries/entry-reader.ts";
@@ -22,6 +23,10 @@ export class Jumps {
   readonly #latest = { ledgerId: -1, entryId: -1 };
   /** Whether hidden markers of a transaction are likely to follow that entry. */
   #isInTransaction = false;
+  /** The name of the producer of all entries so far, or false if there were several. */
+  #soleProducer: string | false | undefined;
+  /** The sequence id that follows the furthest entry. */
+  #nextSequenceId = -1;
   /** The checks that have not ended, oldest first. Only the first one has begun. They never reject. */
   readonly #checks: { readonly jumps: [Jump, ...Jump[]]; readonly done: Promise<void> }[] = [];
   /** The last entry that can be compacted. `undefined` if any entry can. */
@@ -54,8 +59,12 @@ export class Jumps {
     const latest = this.#latest;
     if (ledgerId < latest.ledgerId || (ledgerId === latest.ledgerId && entryId <= latest.entryId)) return;
     const isInTransaction = metadata.txnidLeastBits !== undefined;
+    const isInSequence = this.#followSequence(metadata);
+    // Without a retention, each rollover deletes a ledger, and only the sequence ids show that it had no further entry.
     const isNext =
-      ledgerId === latest.ledgerId && (entryId === latest.entryId + 1 || isInTransaction || this.#isInTransaction);
+      ledgerId === latest.ledgerId
+        ? entryId === latest.entryId + 1 || isInTransaction || this.#isInTransaction
+        : entryId === 0 && isInSequence && !this.#permits.mayHaveRunOut;
     if (!isNext && latest.ledgerId >= 0) this.#onJump({ ...latest }, { ledgerId, entryId });
     latest.ledgerId = ledgerId;
     latest.entryId = entryId;
@@ -90,6 +99,15 @@ export class Jumps {
     let check: Promise<void> | undefined;
     for (const { jumps, done } of this.#checks) if (compareEntries(jumps[0].to, place) <= 0) check = done;
     return check;
+  }
+
+  /** Records the sequence ids of an entry. Returns whether they continue those of the only producer so far. */
+  #followSequence({ producerName, sequenceId, numMessagesInBatch = 1 }: Decoded<MessageMetadata>): boolean {
+    this.#soleProducer ??= producerName;
+    if (this.#soleProducer !== producerName) this.#soleProducer = false;
+    const isInSequence = this.#soleProducer !== false && sequenceId === this.#nextSequenceId;
+    this.#nextSequenceId = Number(sequenceId) + numMessagesInBatch;
+    return isInSequence;
   }
 
   #onJump(from: ChunkPlace, to: ChunkPlace): void {
