@@ -1,6 +1,7 @@
 import { withoutPartition } from "@pulsewire/protocol";
 import type { Clock, LogLimiter, LogLine, Timer } from "@pulsewire/runtime";
 import { logText } from "@pulsewire/runtime";
+import { PulsarError } from "../errors/errors.ts";
 import { ErrorReport } from "../kit/error-report.ts";
 import { keyText } from "../kit/redaction.ts";
 import type { Stall, StallKind } from "./stall.ts";
@@ -19,6 +20,7 @@ interface KindRules {
   /** The level of its lines, and what the last one calls it. Missing if the kind is not logged. */
   readonly log?: readonly [level: LogLine["level"], name: string];
   readonly stopsAll?: true;
+  readonly isOfBroker?: true;
 }
 
 const KINDS: Readonly<Record<StallKind, KindRules>> = {
@@ -29,10 +31,10 @@ const KINDS: Readonly<Record<StallKind, KindRules>> = {
   deadLetterTopic: { log: ["error", "the wait for the dead-letter topic"] },
   retryTopic: { log: ["error", "the wait for the retry topic"] },
   slowHandler: { log: ["aloud", "the wait for slow calls"] },
-  disconnected: { log: ["aloud", "the disconnection"] },
-  subscribe: { log: ["aloud", "the wait for new topics and partitions"] },
-  producer: { log: ["aloud", "the wait for a producer"] },
-  send: { log: ["aloud", "the wait for receipts"] },
+  disconnected: { log: ["aloud", "the disconnection"], isOfBroker: true },
+  subscribe: { log: ["aloud", "the wait for new topics and partitions"], isOfBroker: true },
+  producer: { log: ["aloud", "the wait for a producer"], isOfBroker: true },
+  send: { log: ["aloud", "the wait for receipts"], isOfBroker: true },
   full: { log: ["aloud", "the wait for failed messages"] },
   inFlight: { log: ["aloud", "the wait for deliveries in flight"] },
   // The log already has the failures.
@@ -108,7 +110,9 @@ export class Stalls {
     this.#open.set(owner, open);
     group.members.set(owner, open);
     if (known !== undefined && known.errorType === open.errorType && known.stall.key === stall.key) return;
-    this.#write("began", stall, error === undefined ? reason : `${reason}: ${error.headline}`, error);
+    // The stack of such an error shows only the client's own code.
+    if (thrown instanceof PulsarError && KINDS[stall.kind].isOfBroker) this.#write("began", stall, stall.reason);
+    else this.#write("began", stall, error === undefined ? reason : `${reason}: ${error.headline}`, error);
   }
 
   /** Ends the stall of `owner`, if it has one, because work goes on. */
