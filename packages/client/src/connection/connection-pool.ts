@@ -26,6 +26,14 @@ export interface PoolOptions extends OpenOptions, DialerOptions {
   readonly service: Pick<CurrentService, "authentication" | "tls">;
 }
 
+/** A connection to a host of a service URL. */
+export interface ServiceConnection {
+  readonly connection: Connection;
+  readonly target: Target;
+  /** Tries the other hosts first from now on. Returns whether there are any. */
+  leave(): boolean;
+}
+
 /**
  * The connections of one client, shared by its producers and consumers. A connection that ended is replaced on the next
  * request. `slot` selects one of the `connectionsPerBroker` connections to a broker.
@@ -103,16 +111,16 @@ export class ConnectionPool {
   /**
    * Connects to a host of a service URL. Starts with the host that was last reachable. Rejects if no host is reachable.
    */
-  service(url: ServiceUrl): Promise<{ connection: Connection; target: Target }> {
+  service(url: ServiceUrl): Promise<ServiceConnection> {
     const hosts = this.#rotations.get(url) ?? new HostRotation(url.hosts);
     this.#rotations.set(url, hosts);
     const { clock, service } = this.#options;
     const { tls } = service;
-    const connect = async (host: ServiceHost): Promise<{ connection: Connection; target: Target }> => {
+    const connect = async (host: ServiceHost): Promise<ServiceConnection> => {
       // The credentials of another cluster must not reach these hosts.
       if (this.#lastEnd !== lastEnd) throw this.#lastEnd;
       const target: Target = { address: addressOf(url, host, tls) };
-      return { connection: await this.get(target, 0), target };
+      return { connection: await this.get(target, 0), target, leave: () => hosts.leave(host) };
     };
     const lastEnd = this.#lastEnd;
     const first = hosts.first(connect, () => true);

@@ -1,9 +1,17 @@
-import { type ClientTlsOptions, type Clock, type Network, rejectionOf, type ServiceUrl } from "@pulsewire/runtime";
+import {
+  type ClientTlsOptions,
+  type Clock,
+  isFromPulsar,
+  isOutage,
+  type Network,
+  rejectionOf,
+  type ServiceUrl,
+} from "@pulsewire/runtime";
 import { WebService, type WebServiceOptions } from "@pulsewire/runtime/web-service";
 import type { BoundAuthentication } from "../auth/authentication.ts";
 import { DIAL_MS_MAX } from "../connection/dialer.ts";
 import { hedged } from "../connection/hedged.ts";
-import { PulsarError, type PulsarErrorCode, toPulsarError } from "../errors/errors.ts";
+import { ConnectionError, PulsarError, type PulsarErrorCode, toPulsarError } from "../errors/errors.ts";
 
 export interface HttpRequestsOptions {
   readonly network: Pick<Network, "fetch">;
@@ -59,7 +67,7 @@ export class HttpRequests {
   }
 
   async #get(path: string, what: string): Promise<Record<string, unknown>> {
-    const request = { method: "GET", path, headers: { accept: "application/json" } };
+    const request = { method: "GET", path, headers: { accept: "application/json" }, leavesFailingHost: true };
     let toAll: Promise<Response> | undefined;
     const hedge = { delayMs: () => DIAL_MS_MAX, again: () => (toAll ??= this.#service.sendToAll(request)) };
     const response = await hedged(this.#clock, this.#service.send(request), hedge).catch((error: unknown) =>
@@ -96,8 +104,10 @@ const CODES: Readonly<Record<number, PulsarErrorCode>> = {
 /** Converts an HTTP status to the corresponding error of the binary protocol. */
 async function refusal(response: Response, what: string): Promise<PulsarError> {
   const { status } = response;
+  // A reverse proxy has found no broker, so none has refused the request.
+  const Failure = isOutage(status) && !(await isFromPulsar(response)) ? ConnectionError : PulsarError;
   const { reason, accessCode } = await rejectionOf(response);
   const code = accessCode ?? CODES[status] ?? "ServiceNotReady";
   const retryable = code === "ServiceNotReady" || code === "TooManyRequests";
-  return new PulsarError(code, `${what}: status ${status}, ${reason}`, { retryable });
+  return new Failure(code, `${what}: status ${status}, ${reason}`, { retryable });
 }

@@ -9,11 +9,12 @@ import {
   TopicName,
   withoutPartition,
 } from "@pulsewire/protocol";
-import type { ClientTlsOptions } from "@pulsewire/runtime";
+import type { ClientTlsOptions, Clock } from "@pulsewire/runtime";
 import { canAskWithoutCreating } from "../connection/broker-abilities.ts";
 import type { Connection } from "../connection/connection.ts";
-import type { ConnectionPool } from "../connection/connection-pool.ts";
+import type { ConnectionPool, ServiceConnection } from "../connection/connection-pool.ts";
 import { requestName } from "../connection/early-answers.ts";
+import { hedged } from "../connection/hedged.ts";
 import type { Target } from "../connection/open-connection.ts";
 import {
   addressOf,
@@ -27,7 +28,11 @@ import { PulsarError, toPulsarError } from "../errors/errors.ts";
 import { type SchemaInfo, schemaInfoOf } from "../schema/schema-info.ts";
 import { type Lookup, type OnVersion, tooMany } from "./lookup.ts";
 
+/** Time in ms after which an unanswered request also goes to the next host of the service URL. */
+const HOST_PATIENCE_MS = 3000;
+
 export interface LookupOptions {
+  readonly clock: Clock;
   readonly serviceUrl: ServiceUrl;
   readonly maxLookupRedirects: number;
   readonly listenerName: string | undefined;
@@ -46,9 +51,12 @@ export class LookupService implements Lookup {
     this.#options = options;
   }
 
-  async findBroker(topic: string): Promise<Target> {
+  findBroker(topic: string): Promise<Target> {
+    return this.#atAnyHost((host) => this.#findBroker(host, topic));
+  }
+
+  async #findBroker({ connection, target }: ServiceConnection, topic: string): Promise<Target> {
     const service = this.#options.serviceUrl;
-    let { connection, target } = await this.#pool.service(service);
     let authoritative = false;
     for (let hops = 0; hops <= this.#options.maxLookupRedirects; hops++) {
       const answer = await this.#ask(connection, topic, authoritative);
@@ -74,8 +82,12 @@ export class LookupService implements Lookup {
     return this.#targetOf(serviceUrl, target, url, true);
   }
 
-  async partitionCount(topic: string, autoCreate: boolean): Promise<number> {
-    const { connection } = await this.#connect(topic, autoCreate ? "topics" : undefined);
+  partitionCount(topic: string, autoCreate: boolean): Promise<number> {
+    const connecting = this.#connect(topic, autoCreate ? "topics" : undefined);
+    return this.#atAnyHost((host) => this.#partitionCount(host, topic, autoCreate), connecting);
+  }
+
+  async #partitionCount({ connection }: ServiceConnection, topic: string, autoCreate: boolean): Promise<number> {
     if (!autoCreate && !canAskWithoutCreating(connection)) await this.#checkListed(TopicName.parse(topic));
     const what = requestName(CommandType.PARTITIONED_METADATA, topic);
     const early = autoCreate ? connection.early?.take(what) : undefined;
@@ -87,12 +99,17 @@ export class LookupService implements Lookup {
     return answer.type === CommandType.PARTITIONED_METADATA_RESPONSE ? (answer.body.partitions ?? 0) : 0;
   }
 
-  async getSchema(
+  getSchema(topic: string, version: Uint8Array | undefined, onVersion?: OnVersion): Promise<SchemaInfo | undefined> {
+    const connecting = this.#connect(topic, version === undefined ? "schemas" : undefined);
+    return this.#atAnyHost((host) => this.#getSchema(host, topic, version, onVersion), connecting);
+  }
+
+  async #getSchema(
+    { connection }: ServiceConnection,
     topic: string,
     version: Uint8Array | undefined,
     onVersion?: OnVersion,
   ): Promise<SchemaInfo | undefined> {
-    const { connection } = await this.#connect(topic, version === undefined ? "schemas" : undefined);
     const what = requestName(CommandType.GET_SCHEMA, topic);
     const early = version === undefined ? connection.early?.take(what) : undefined;
     try {
@@ -117,11 +134,12 @@ export class LookupService implements Lookup {
   async topicsOfNamespace(
     query: Omit<CommandGetTopicsOfNamespace, "requestId">,
   ): Promise<CommandGetTopicsOfNamespaceResponse> {
-    const connection = await this.serviceConnection();
-    const answer = await connection.request(`the topics of ${query.namespace}`, (requestId) => ({
-      type: CommandType.GET_TOPICS_OF_NAMESPACE,
-      body: { ...query, requestId },
-    }));
+    const answer = await this.#atAnyHost(({ connection }) =>
+      connection.request(`the topics of ${query.namespace}`, (requestId) => ({
+        type: CommandType.GET_TOPICS_OF_NAMESPACE,
+        body: { ...query, requestId },
+      })),
+    );
     if (answer.type === CommandType.GET_TOPICS_OF_NAMESPACE_RESPONSE) return answer.body;
     throw new PulsarError(
       "ProtocolViolation",
@@ -129,8 +147,35 @@ export class LookupService implements Lookup {
     );
   }
 
+  /** Sends a request to a host of the service URL. Leaves a host that fails it or is slow, even if it answers pings. */
+  #atAnyHost<T>(
+    ask: (host: ServiceConnection) => Promise<T>,
+    connecting: Promise<ServiceConnection> = this.#pool.service(this.#options.serviceUrl),
+  ): Promise<T> {
+    const { serviceUrl, clock } = this.#options;
+    let others = serviceUrl.hosts.length - 1;
+    if (others === 0) return connecting.then(ask);
+    let latest: ServiceConnection | undefined;
+    const attempt = async (host: ServiceConnection): Promise<T> => {
+      latest = host;
+      try {
+        return await ask(host);
+      } catch (error) {
+        const { retryable, code } = toPulsarError(error);
+        if (retryable || code === "UnknownError") host.leave();
+        throw error;
+      }
+    };
+    const again = (): Promise<T> | undefined => {
+      if (others === 0 || !latest?.leave()) return undefined;
+      others--;
+      return this.#pool.service(serviceUrl).then(attempt);
+    };
+    return hedged(clock, connecting.then(attempt), { delayMs: () => HOST_PATIENCE_MS, again });
+  }
+
   /** Connects to the service URL. A new WebSocket names the topic in the given list of its offer. */
-  #connect(topic: string, list: keyof ExtensionOffer | undefined): Promise<{ connection: Connection }> {
+  #connect(topic: string, list: keyof ExtensionOffer | undefined): Promise<ServiceConnection> {
     const { serviceUrl, listenerName } = this.#options;
     const connecting = this.#pool.service(serviceUrl);
     // Early lookups name no listener.

@@ -52,7 +52,7 @@ export class HostRotation {
       } catch (error) {
         const failure = (error ?? {}) as Failure;
         if (failure.serverError !== undefined) this.#keepPort(host);
-        if (failure.code !== "Aborted") this.#moveToEnd(host);
+        if (failure.code !== "Aborted") this.leave(host);
         if (!mayRepeat(error)) throw error;
         failures.push(failure);
       }
@@ -94,6 +94,12 @@ export class HostRotation {
     );
   }
 
+  /** Moves a host to the end. Returns whether another one comes first. */
+  leave(host: ServiceHost): boolean {
+    if (this.#hosts.includes(host)) this.#hosts = [...this.#hosts.filter((one) => one !== host), host];
+    return this.#hosts[0] !== host;
+  }
+
   #otherPortOf({ host, guess }: ServiceHost): ServiceHost | undefined {
     if (guess === undefined) return undefined;
     return this.#hosts.find((other) => other.host === host && other.guess !== undefined && other.guess !== guess);
@@ -103,10 +109,6 @@ export class HostRotation {
   #keepPort(host: ServiceHost): void {
     const other = this.#hosts.includes(host) ? this.#otherPortOf(host) : undefined;
     if (other !== undefined) this.#hosts = this.#hosts.filter((one) => one !== other);
-  }
-
-  #moveToEnd(host: ServiceHost): void {
-    if (this.#hosts.includes(host)) this.#hosts = [...this.#hosts.filter((one) => one !== host), host];
   }
 }
 

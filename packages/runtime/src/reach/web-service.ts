@@ -29,6 +29,8 @@ export interface WebRequest {
   readonly timeoutMs?: number | undefined;
   /** Whether a second run would do harm. Default: true for POST. */
   readonly runsOnce?: boolean;
+  /** Whether the next request goes to another host if this one reports its own failure or overload. Default: false. */
+  readonly leavesFailingHost?: boolean;
   /** Called before a redirect leaves the hosts of the service URL. Rejects to prevent that. */
   checkHost?(url: URL): Promise<void>;
 }
@@ -58,7 +60,11 @@ export class WebService {
     if (this.#options.serviceUrl.path !== "" && /^[^?]*([/\\]|%2f)(\.|%2e){2}([/\\?]|%2f|$)/i.test(path)) {
       throw new ReachError("InvalidConfiguration", `${path} leaves the path of the service URL`);
     }
-    const attempt = (host: ServiceHost): Promise<Response> => this.#follow(host, request);
+    const attempt = async (host: ServiceHost): Promise<Response> => {
+      const response = await this.#follow(host, request);
+      if (request.leavesFailingHost && (response.status >= 500 || response.status === 429)) this.#hosts.leave(host);
+      return response;
+    };
     if (method === "GET") return this.#hosts.get(attempt);
     // Find the port with a request that is safe to repeat, so that a change is sent only once.
     if (this.#hosts.isGuessing)

@@ -1,0 +1,45 @@
+import { CommandType, ServerError } from "@pulsewire/protocol";
+import { expect, it } from "vitest";
+import { CoreClient } from "../client.ts";
+import { FakeBroker } from "../testing/fake-broker.ts";
+import { memoryRuntime, outcome } from "../testing/fixture.ts";
+
+it.each([
+  ["ignores", undefined],
+  ["is overloaded by", ServerError.TooManyRequests],
+  ["is not ready for", ServerError.ServiceNotReady],
+])("leaves a host that answers pings but %s lookups", async (_, error) => {
+  for (const type of [CommandType.PARTITIONED_METADATA, CommandType.LOOKUP]) {
+    const { clock, network, runtime } = memoryRuntime();
+    const sick = await FakeBroker.start(network, "sick");
+    const healthy = await FakeBroker.start(network, "healthy");
+    sick.on(type, ({ requestId }, connection) => {
+      if (error !== undefined) connection.send({ type: CommandType.ERROR, body: { requestId, error, message: "no" } });
+      return true;
+    });
+    const client = new CoreClient({ serviceUrl: healthy.url.replace("pulsar://", `${sick.url},`) }, runtime);
+    const first = outcome(client.send("first", "m"));
+    await clock.advance(3100);
+    expect(await first).toBe("resolved");
+    await client.createProducer({ topic: "second" });
+    expect(sick.of(type)).toHaveLength(1);
+  }
+});
+
+it.each([429, 500, 503])("leaves a web service that answers lookups with status %i", async (status) => {
+  const { clock, network, runtime } = memoryRuntime();
+  const asked: string[] = [];
+  const fetch = async ({ url }: Request): Promise<Response> => {
+    asked.push(new URL(url).hostname);
+    return url.includes("sick") ? Response.json({ reason: "no" }, { status }) : Response.json({ partitions: 0 });
+  };
+  const client = new CoreClient(
+    { serviceUrl: "http://sick:1,healthy:1" },
+    { ...runtime, network: { ...network, fetch } },
+  );
+  const first = client.getPartitionsForTopic("t");
+  await clock.advance(200);
+  await first;
+  await client.getPartitionsForTopic("t");
+  expect(asked).toEqual(["sick", "healthy", "healthy"]);
+});
