@@ -52,8 +52,8 @@ export interface PulsarClientOptions {
   /** First delay in ms before the client reconnects or repeats a request. Each further delay is twice as long. Default 100. */
   startingBackoffIntervalMs?: number;
   /**
-   * Longest delay in ms before the client reconnects. While a call waits, the client tries at least every 1.6 s. Each delay
-   * is up to 10% shorter at random. Default 60,000.
+   * Longest delay in ms before the client reconnects. While a call waits, the client dials an unreachable cluster at least
+   * every 1.6 s. Each delay is up to 10% shorter at random. Default 60,000.
    */
   maxBackoffIntervalMs?: number;
   /** Number of connections to each broker. Producers and consumers are spread over them. Default 1. */

@@ -169,6 +169,7 @@ export class CoreClient implements AsyncDisposable {
       pool,
       service,
       lookup: new ServiceLookup(pool, runtime, service, { ...o, clock, firstContact }),
+      siblings: new Map(),
       memoryLimit,
       spareBuffers: runtime.createSpareBuffers?.(o.memoryLimitBytes),
       receiveMemory: new MemoryLimit(o.memoryLimitBytes),

@@ -1,5 +1,7 @@
-import { type Consumer, defineTopic, FinalError, jsonSchema, MessageId } from "@pulsewire/client";
+import { type Consumer, defineTopic, FinalError, jsonSchema, MessageId, PulsarClient } from "@pulsewire/client";
+import { PulsarAdmin } from "@pulsewire/client/admin";
 import { avroSchema } from "@pulsewire/client/avro";
+import { startCluster } from "@pulsewire/server";
 import { startTestCluster, type TestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
@@ -237,6 +239,34 @@ describe("after the migration of a cluster", () => {
     }
     await blue.admin.topics.unload("old");
     await expect(blue.admin.topics.stats("old")).rejects.toMatchObject({ reason: expect.stringContaining("migrated") });
+  });
+
+  it("a typed service opens new topics and stores dead letters without the old cluster", async () => {
+    await using blue = await startCluster({ clusterName: "blue" });
+    await using green = await startCluster({ clusterName: "green" });
+    await using app = new PulsarClient({ serviceUrl: blue.serviceUrl });
+    const schema = jsonSchema(z.object({ id: z.string() }));
+    const topic = defineTopic("invoices", { schema });
+    await new PulsarAdmin({ serviceUrl: green.adminUrl }).topics.createPartitioned("invoices", 2);
+    const body = { serviceUrl: green.adminUrl, brokerServiceUrl: green.serviceUrl };
+    const admin = new PulsarAdmin({ serviceUrl: blue.adminUrl });
+    await admin.request("POST", "/admin/v2/clusters/blue/migrate?migrated=true", { body });
+    await app.send("orders", "moved");
+    await blue.close();
+
+    const deadLetterPolicy = { maxRedeliverCount: 1 };
+    const worker = await app.subscribe({ topic, subscription: "s", type: "Shared", deadLetterPolicy });
+    const letters = await app.subscribe({ topic: "invoices-s-DLQ", schema, subscription: "check" });
+    const matching = await app.subscribe({
+      topicsPattern: "persistent://public/default/invoices",
+      schema,
+      subscription: "all",
+    });
+    const reader = await app.createReader({ topic, startMessageId: MessageId.earliest });
+    void worker.run(() => Promise.reject(new FinalError("never")));
+    await app.send(topic, { id: "a" });
+    const messages = await Promise.all([letters.receive(), matching.receive(), reader.readNext()]);
+    expect(messages.map(({ value }) => value)).toEqual([{ id: "a" }, { id: "a" }, { id: "a" }]);
   });
 
   it("clients of a non-persistent topic continue on the other cluster", async () => {

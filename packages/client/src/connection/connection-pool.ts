@@ -163,11 +163,11 @@ export class ConnectionPool {
     return dialer;
   }
 
-  /** Returns the time in ms until a dial that has failed with this error can be repeated, or 0 for other errors. */
-  waitMsAfter(error: PulsarError): number {
+  /** Returns the time in ms until a dial that has failed with this error can be repeated, or `undefined` for other errors. */
+  waitMsAfter(error: PulsarError): number | undefined {
     const reason = error.cause ?? error;
     for (const { failure, waitMs } of this.#dialers.values()) if ((failure?.cause ?? failure) === reason) return waitMs;
-    return 0;
+    return undefined;
   }
 
   /** Calls a listener when an address answers again, and for `reconnect`. Returns a function that removes it. */
@@ -190,7 +190,7 @@ export class ConnectionPool {
 
   /** Tests the connections that owe a response, because a call has timed out before it had a connection of its own. */
   testAwaited(): void {
-    for (const connection of this.#open.keys()) if (connection.owesResponse) connection.test();
+    for (const connection of this.#open.keys()) if (connection.owesResponse) connection.onTimeout();
   }
 
   /** Ends all connections, including those being opened. Later requests open new ones. */

@@ -16,6 +16,7 @@ import {
   hasExtensionMark,
   type Int64,
   MAX_MESSAGE_SIZE_DEFAULT,
+  withoutPartition,
 } from "@pulsewire/protocol";
 import type { Logger } from "@pulsewire/runtime";
 import { type Channel, type Clock, FrameJoiner, type FrameOutput, SlowTransfer } from "@pulsewire/runtime";
@@ -31,6 +32,8 @@ import { responseOf } from "./responses.ts";
 
 /** Number of unsent bytes above which the broker is considered not to be reading. */
 const QUEUED_BYTES_MAX = 1024 * 1024;
+/** Minimum time in ms that a broker gets to answer a ping if it can be throttling one of several topics. */
+const THROTTLED_MS = 60_000;
 
 export interface ConnectionOptions {
   readonly clock: Clock;
@@ -78,6 +81,7 @@ export class Connection implements FrameSink {
   #nextRequestId = 0;
   #hasServed = false;
   #mayBeThrottled = false;
+  #owesPong = false;
   #writtenBytes = 0;
 
   /** Calls either `onConnected` or `onFailed` of `handshake`, once. The caller has to call `connect`. */
@@ -92,11 +96,14 @@ export class Connection implements FrameSink {
     this.#output = channel;
     this.#options = options;
     this.#decoder = createBrokerFrameDecoder(this);
-    this.#requests = new RequestRegistry(options.clock, () => this.test());
+    this.#requests = new RequestRegistry(options.clock, () => this.onTimeout());
     this.#keepAlive = new KeepAlive(options.clock, options.keepAliveIntervalMs, {
       isAwaiting: () => this.#requests.isAwaiting || this.#isPublishing,
       silent: () => options.onSilent?.(this),
-      ping: () => this.send({ type: CommandType.PING, body: {} }),
+      ping: () => {
+        this.#owesPong = true;
+        this.send({ type: CommandType.PING, body: {} });
+      },
       dead: () => this.fail(connectionLost(`${remote} did not respond to a ping`)),
     });
     this.#download = new SlowTransfer(options.clock, () => this.open && this.#pong());
@@ -180,6 +187,17 @@ export class Connection implements FrameSink {
     return this.#mayBeThrottled;
   }
 
+  /** Whether the broker has yet to read a ping, and so perhaps the frames before it. Other data can still arrive. */
+  get owesPong(): boolean {
+    return this.#owesPong;
+  }
+
+  /** Whether the end of the connection would affect more than the producers of one topic. */
+  get #isShared(): boolean {
+    const topics = new Set([...this.#producers.values()].map(({ topic = "" }) => withoutPartition(topic)));
+    return topics.size > 1 || this.#consumers.size > 0;
+  }
+
   get #isPublishing(): boolean {
     for (const { pendingMessages = 0 } of this.#producers.values()) if (pendingMessages > 0) return true;
     return false;
@@ -190,9 +208,18 @@ export class Connection implements FrameSink {
     this.#keepAlive.doubt();
   }
 
-  /** Pings the broker, and ends the connection unless data arrives within `limitMs`. Call it after a timeout. */
+  /** Pings the broker, and ends the connection unless data arrives within `limitMs`. */
   test(limitMs?: number): void {
     this.#keepAlive.test(limitMs);
+  }
+
+  /**
+   * Tests the connection after a call has timed out. A broker that throttles a producer reads no ping either, so a
+   * connection that other topics use gets as much time as with the regular pings.
+   */
+  onTimeout(): void {
+    const patienceMs = Math.max(THROTTLED_MS, 2 * this.#options.keepAliveIntervalMs);
+    this.test(this.#mayBeThrottled && this.#isShared ? patienceMs : undefined);
   }
 
   /** Calls a listener once the connection has ended. */
@@ -302,6 +329,8 @@ export class Connection implements FrameSink {
         if (entry !== undefined) this.#consumers.get(command.body.consumerId)?.onMessage(command.body, entry);
         return;
       case CommandType.SEND_RECEIPT:
+        // The broker can have stopped reading after this message, even if it has answered a ping since its send.
+        this.#mayBeThrottled = true;
         this.#producers.get(command.body.producerId)?.onSendReceipt(command.body);
         return;
       case CommandType.PING:
@@ -309,6 +338,7 @@ export class Connection implements FrameSink {
         this.#pong();
         return;
       case CommandType.PONG:
+        this.#owesPong = false;
         this.#mayBeThrottled &&= this.#isPublishing;
         if (hasExtensionMark(entry)) this.#onExtended();
         return;

@@ -18,6 +18,7 @@ export interface Detachment {
 
 /** Receives the commands for a producer. */
 export interface ProducerHandler {
+  readonly topic?: string;
   /** The cluster that has the topic and its schemas after a migration. */
   readonly migratedToUrl?: string | undefined;
   /** The number of messages that wait for a receipt. */

@@ -328,6 +328,7 @@ class OpeningSource implements PartitionSource {
       receiverQueueSize,
       ackTimer: this.#ackTimer,
       start,
+      isView: options.isReader && this.#open.link !== undefined,
       unfinishedChunks,
       schemaAhead,
     };

@@ -13,7 +13,8 @@ import {
   toPulsarError,
 } from "../errors/errors.ts";
 import type { ClientContext } from "./client-context.ts";
-import { RetryTimer } from "./retry-timer.ts";
+import { LAST_ATTEMPT_MS, RetryTimer } from "./retry-timer.ts";
+import { Siblings } from "./siblings.ts";
 
 /** Time in ms after which an attachment counts as stable and resets the number of redirects. */
 const STABLE_MS = 1000;
@@ -21,6 +22,8 @@ const STABLE_MS = 1000;
 const AT_ONCE_MAX = 3;
 /** Time in ms after which the topic of a silent broker is looked up again. */
 const LOOKUP_AGAIN_MS = 2000;
+/** Time in ms after which a refusal that time can lift is reported to the calls that would otherwise wait silently. */
+const LASTING_MS = 5000;
 /** Errors of a cluster that lacks the namespace of a topic, the topic, or the partitioned topic of a partition. */
 const MISSING: ReadonlySet<PulsarErrorCode> = new Set<PulsarErrorCode>(["NotAllowedError", "TopicNotFound"]);
 
@@ -36,12 +39,19 @@ export interface AttachTarget {
   attach(connection: Connection): Promise<void>;
   /** Returns whether a call of the application waits for the target, which keeps the delays short. */
   isAwaited(): boolean;
-  /** Returns whether an error ends the target. `everAttached` is false for the first attempt. */
-  isFinal(error: PulsarError, everAttached: boolean): boolean;
+  /** Returns the time in ms until the first of those calls times out, if they have a time limit. */
+  remainingMs?(): number | undefined;
+  /**
+   * Returns whether an error ends the target. `everAttached` is false for the first attempt. `isLasting` tells whether
+   * the attempts have failed with this code for some seconds.
+   */
+  isFinal(error: PulsarError, everAttached: boolean, isLasting: boolean): boolean;
   /** Called once if the target was attached before and cannot be attached again. */
   onFailed(error: PulsarError): void;
   /** Called when the client has switched to another cluster, before the target attaches there. */
   onSwitched?(): void;
+  /** Called before the target attaches to the new cluster of its namespace, if no broker has sent it there. */
+  onMigrated?(): void;
 }
 
 type State =
@@ -62,7 +72,9 @@ export class Attachment {
   readonly #slot: number;
   readonly #reporter: ConnectionReporter;
   readonly #first: Deferred<void> = deferred();
-  readonly #waiters = new Set<Deferred<void>>();
+  /** The calls of `whenAttached`, the oldest first. */
+  readonly #waiters = new Map<Deferred<void>, TimeLimit>();
+  #siblings: Siblings | undefined;
   #state: State = { kind: "attaching" };
   #everAttached = false;
   /** Set if the target is detached between the broker's response and the end of the attempt. */
@@ -70,6 +82,8 @@ export class Attachment {
   /** Rejects if the broker answers the current attempt with the address of another cluster. */
   #migrated: Deferred<void> = deferred();
   #connectionError: PulsarError | undefined;
+  /** When the attempts began to fail with the code of `#connectionError`. */
+  #failingSinceMs = 0;
   /** Limits the attempts until the broker has accepted the target. */
   #firstLimit: TimeLimit | undefined;
   #attachedAtMs = 0;
@@ -86,7 +100,7 @@ export class Attachment {
   constructor(context: ClientContext, target: AttachTarget) {
     this.#context = context;
     this.#target = target;
-    this.#backoff = new RetryTimer(context);
+    this.#backoff = new RetryTimer(context, target.subscription === undefined);
     this.#slot = context.pool.newSlot();
     const { logger, onConnectionChange, runtime } = context;
     const { topic, subscription } = target;
@@ -125,13 +139,17 @@ export class Attachment {
   start(): Promise<void> {
     // Return the existing result if the attachment ended before it was started.
     if (this.ended) return this.#first.promise;
+    const { topic, subscription } = this.#target;
+    const siblings = Siblings.join(this.#context.siblings, { topic, subscription });
+    this.#siblings = siblings;
     const stops = [
+      () => siblings.leave(this.#retry),
       this.#context.service.onChange((isSwitch) => this.#onServiceChanged(isSwitch)),
       // Stop retrying once the client is closed.
       this.#context.waits.onEnd(() => this.end()),
     ];
     this.#stopListening = () => {
-      for (const stop of stops) stop();
+      for (const stop of stops.splice(0)) stop();
     };
     this.#firstLimit = new TimeLimit(this.#context.runtime.clock, this.#context.operationTimeoutMs).start();
     void this.#attempt();
@@ -152,8 +170,8 @@ export class Attachment {
       const detail = `${this.#target.topic}: not connected within ${operationTimeoutMs} ms`;
       waiter.reject(timedOut(detail, this.#connectionError));
     }).start();
-    this.#waiters.add(waiter);
-    this.retrySoon();
+    this.#waiters.set(waiter, timer);
+    this.retrySoon(operationTimeoutMs);
     return waiter.promise.finally(() => timer.cancel());
   }
 
@@ -161,6 +179,7 @@ export class Attachment {
   detached(detachment: Detachment, atOnce = false): void {
     if (this.#state.kind === "attaching") this.#detachedEarly(detachment);
     if (this.#state.kind !== "attached") return;
+    this.#siblings?.onDetached(this.#retry);
     this.#connectionError = detachment.error;
     this.#assignedBrokerUrl = detachment.assignedBrokerUrl;
     if (detachment.migratedToUrl !== undefined) this.#onMigrated(detachment.migratedToUrl);
@@ -175,9 +194,9 @@ export class Attachment {
     this.#wait(directly ? 0 : this.#backoff.nextMs(this.#isAwaited));
   }
 
-  /** Shortens the current delay, because a call has begun to wait for the target. */
-  retrySoon(): void {
-    this.#backoff.hurry();
+  /** Shortens the current delay, because a call has begun to wait for the target. `limitMs` is its time limit. */
+  retrySoon(limitMs?: number): void {
+    this.#backoff.hurry(limitMs);
   }
 
   /** Lifts the time limit of the first attempt, because the broker has attached or queued the target. */
@@ -186,10 +205,18 @@ export class Attachment {
     this.#firstLimit = undefined;
     this.#connectionError = undefined;
     this.#backoff.reset();
+    this.#siblings?.onAttached(this.#retry);
   }
 
   get #isAwaited(): boolean {
     return !this.#everAttached || this.#waiters.size > 0 || this.#target.isAwaited();
+  }
+
+  /** The time in ms until the first waiting call times out. */
+  get #remainingMs(): number {
+    const limits = [this.#firstLimit, this.#waiters.values().next().value];
+    const all = [this.#target.remainingMs?.(), ...limits.map((limit) => limit?.remainingMs)];
+    return Math.min(...all.map((ms) => ms ?? Number.POSITIVE_INFINITY));
   }
 
   /** Handles a detachment before the end of the attempt. The broker does not answer if the topic was migrated. */
@@ -207,6 +234,7 @@ export class Attachment {
   #onMigrated(url: string): void {
     this.#startUrl = url;
     this.#migrating = true;
+    this.#context.lookup.setCluster(this.#target.topic, url);
   }
 
   /** Ends the attachment. The result of a pending attempt is ignored. */
@@ -237,18 +265,33 @@ export class Attachment {
     this.#firstLimit?.cancel();
     this.#state = { kind: "ended" };
     this.#first.reject(error);
-    for (const waiter of this.#waiters) waiter.reject(error);
+    for (const waiter of this.#waiters.keys()) waiter.reject(error);
     this.#waiters.clear();
   }
 
   #wait(ms: number): void {
-    const next = (): void => {
-      this.#state = { kind: "attaching" };
-      void this.#attempt();
+    const next = (delayMs: number): void => {
+      const isLast = this.#remainingMs <= 2 * LAST_ATTEMPT_MS;
+      const nowMs = this.#context.runtime.clock.monotonicMs();
+      const asking = isLast ? this.#retry : this.#siblings?.nextToAsk(this.#retry, delayMs, nowMs);
+      if (asking !== this.#retry) this.#wait(this.#delayAfter(this.#connectionError));
+      asking?.();
     };
     // Keep the process alive while waiting, because the application may be awaiting a send or a message.
     const timer = this.#backoff.setTimer(ms, next, { keepAlive: true });
     this.#state = { kind: "waiting", timer };
+  }
+
+  readonly #retry = (): void => {
+    if (this.#state.kind !== "waiting") return;
+    this.#state.timer.cancel();
+    this.#siblings?.refused.delete(this.#retry);
+    this.#state = { kind: "attaching" };
+    void this.#attempt();
+  };
+
+  #delayAfter(error: PulsarError | undefined): number {
+    return this.#backoff.nextMs(this.#isAwaited, error, this.#remainingMs);
   }
 
   async #attempt(): Promise<void> {
@@ -267,10 +310,13 @@ export class Attachment {
       this.#attachedAtMs = this.#context.runtime.clock.monotonicMs();
       this.#everAttached = true;
       this.#migrating = false;
+      // A cluster that accepts a producer has kept its topic.
+      if (this.#startUrl === undefined && this.#target.subscription === undefined)
+        this.#context.lookup.setCluster(this.#target.topic, undefined);
       this.onAccepted();
       this.#reporter.connected();
       this.#first.resolve();
-      for (const waiter of this.#waiters) waiter.resolve();
+      for (const waiter of this.#waiters.keys()) waiter.resolve();
       this.#waiters.clear();
     } catch (error) {
       if (!this.ended) this.#onFailed(toPulsarError(error));
@@ -290,10 +336,21 @@ export class Attachment {
       this.#throwIfMoved(generation);
       return pool.get(found, this.#slot);
     };
-    const find = (): Promise<Target> => lookup.findBroker(this.#target.topic, this.#startUrl);
+    const { topic, subscription } = this.#target;
+    // A consumer that was attached stays until a broker moves it, because its backlog is on the old cluster.
+    const mayMove = this.#startUrl === undefined && (subscription === undefined || !this.#everAttached);
+    const asking = mayMove ? lookup.successorOf(topic) : undefined;
+    const successor = asking && (await asking);
+    if (successor !== undefined && !this.ended) {
+      this.#throwIfMoved(generation);
+      this.#assignedBrokerUrl = undefined;
+      this.#onMigrated(successor);
+      this.#target.onMigrated?.();
+    }
+    const find = (): Promise<Target> => lookup.findBroker(topic, this.#startUrl);
     const assigned = this.#assignedBrokerUrl;
     this.#assignedBrokerUrl = undefined;
-    const target = assigned === undefined ? await find() : await lookup.assignedBroker(assigned);
+    const target = assigned === undefined ? await find() : await lookup.assignedBroker(assigned, this.#startUrl);
     return hedged(runtime.clock, connect(target), {
       delayMs: () => LOOKUP_AGAIN_MS,
       again: () => (this.#isAwaited && !this.ended ? find().then(connect) : undefined),
@@ -301,12 +358,16 @@ export class Attachment {
   }
 
   #onFailed(error: PulsarError): void {
+    const nowMs = this.#context.runtime.clock.monotonicMs();
+    if (error.code !== this.#connectionError?.code) this.#failingSinceMs = nowMs;
     this.#connectionError = error;
-    const waitMs = this.#backoff.nextMs(this.#isAwaited, error);
+    this.#siblings?.onDetached(this.#retry);
+    const waitMs = this.#delayAfter(error);
     const late = this.#firstLimit !== undefined && waitMs >= this.#firstLimit.remainingMs;
     // Keep trying while the other cluster lacks the topic, because the migration may still be in progress.
     const missing = this.#migrating && this.#everAttached && MISSING.has(error.code);
-    if (late || (!missing && this.#target.isFinal(error, this.#everAttached))) {
+    const isLasting = nowMs - this.#failingSinceMs >= LASTING_MS;
+    if (late || (!missing && this.#target.isFinal(error, this.#everAttached, isLasting))) {
       this.#endWith(error);
       if (!this.#everAttached) return;
       if (this.#isSegment && REPLACED.has(error.code)) this.#reporter.replaced(error);
@@ -314,6 +375,8 @@ export class Attachment {
       this.#target.onFailed(error);
       return;
     }
+    // Other refusals, such as a quota, can differ between partitions.
+    if (this.#backoff.isRefused && error.retryable) this.#siblings?.refused.add(this.#retry);
     this.#reporter.retrying(error, waitMs);
     this.#wait(waitMs);
   }

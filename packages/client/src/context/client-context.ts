@@ -3,12 +3,13 @@ import type { ConnectionChange } from "../connection/connection-change.ts";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
 import type { CurrentService } from "../connection/current-service.ts";
 import type { Waits } from "../kit/waits.ts";
-import type { Lookup } from "../lookup/lookup.ts";
+import type { ServiceLookup } from "../lookup/service-lookup.ts";
 import type { FailureLog } from "../observability/failure-log.ts";
 import type { Stalls } from "../observability/stalls.ts";
 import type { Telemetry } from "../observability/telemetry.ts";
 import type { FailurePace } from "./failure-pace.ts";
 import type { MemoryLimit } from "./memory-limit.ts";
+import type { Siblings } from "./siblings.ts";
 import type { Turn } from "./turn.ts";
 
 /** The finished messages of a batch. */
@@ -24,7 +25,8 @@ export interface ClientContext {
   /** Called when a producer or consumer connects or disconnects. */
   readonly onConnectionChange: ((change: ConnectionChange) => void) | undefined;
   readonly pool: ConnectionPool;
-  readonly lookup: Lookup;
+  readonly lookup: ServiceLookup;
+  readonly siblings: Map<string, Siblings>;
   /** The current cluster. */
   readonly service: CurrentService;
   /** Counts the payloads of messages that are not stored yet. */

@@ -1,23 +1,35 @@
 import { Backoff, type Timer, type TimerOptions } from "@pulsewire/runtime";
-import type { PulsarError } from "../errors/errors.ts";
+import { ConnectionError, type PulsarError } from "../errors/errors.ts";
 import type { ClientContext } from "./client-context.ts";
 
 /** The longest delay in ms while a call of the application waits. */
 const AWAITED_MS_MAX = 1000;
+/** Time in ms before the end of a call's time limit at which a refused request is tried for the last time. */
+export const LAST_ATTEMPT_MS = 500;
 
 /**
- * The delays between the attempts of one operation. They grow as the client's options say, but stay short while a call
- * waits. A delay ends when an address answers again, or with `client.reconnect()`.
+ * The delays between the attempts of one operation. They grow as the client's options say. A delay ends when an address
+ * answers again, or with `client.reconnect()`.
+ *
+ * Without a connection, they stay short while a call waits, because the `Dialer` protects the cluster. Each refusal costs
+ * a broker work, so only a send keeps those delays short, and not even a send if the broker is overloaded.
  */
 export class RetryTimer {
   readonly #context: Pick<ClientContext, "runtime" | "pool">;
   readonly #backoff: Backoff;
+  /** Separate, so that the first refusal of a broker that is starting does not inherit the delay of its outage. */
+  readonly #refusals: Backoff;
+  readonly #isForSends: boolean;
+  /** The error before the current delay, if it is a refusal. */
+  #refusal: PulsarError | undefined;
   #attempts = 0;
   /** Limits the current delay, counted from its start. */
   #shorten: ((delayMs: number) => void) | undefined;
 
-  constructor(context: Pick<ClientContext, "runtime" | "pool">) {
+  constructor(context: Pick<ClientContext, "runtime" | "pool">, isForSends = false) {
     this.#context = context;
+    this.#isForSends = isForSends;
+    this.#refusals = new Backoff(context.runtime.random, context.pool.backoff);
     this.#backoff = new Backoff(context.runtime.random, context.pool.backoff);
   }
 
@@ -26,20 +38,39 @@ export class RetryTimer {
     return (this.#attempts & (this.#attempts - 1)) === 0 ? "warn" : "debug";
   }
 
-  /** Returns the next delay. After the error of a dial, it lasts at least until the next dial of that address. */
-  nextMs(isAwaited: boolean, error?: PulsarError): number {
+  /** Whether a broker has answered the last attempt with an error. */
+  get isRefused(): boolean {
+    return this.#refusal !== undefined;
+  }
+
+  /**
+   * Returns the next delay. After the error of a dial, it lasts at least until the next dial of that address.
+   * @param remainingMs The time until a waiting call times out.
+   */
+  nextMs(isAwaited: boolean, error?: PulsarError, remainingMs?: number): number {
     this.#attempts++;
-    const delayMs = this.#backoff.nextMs(isAwaited ? AWAITED_MS_MAX : undefined);
-    return error === undefined ? delayMs : Math.max(delayMs, this.#context.pool.waitMsAfter(error));
+    const dialMs = error && this.#context.pool.waitMsAfter(error);
+    if (dialMs !== undefined) this.#refusals.reset();
+    this.#refusal = error && dialMs === undefined && isRefusal(error) ? error : undefined;
+    const backoff = this.isRefused ? this.#refusals : this.#backoff;
+    return Math.max(backoff.nextMs(isAwaited ? this.#awaitedMsMax(remainingMs) : undefined), dialMs ?? 0);
+  }
+
+  #awaitedMsMax(remainingMs = 0): number {
+    const refusal = this.#refusal;
+    if (refusal === undefined || (this.#isForSends && refusal.code !== "TooManyRequests")) return AWAITED_MS_MAX;
+    return remainingMs > 2 * LAST_ATTEMPT_MS ? remainingMs - LAST_ATTEMPT_MS : Number.POSITIVE_INFINITY;
   }
 
   reset(): void {
     this.#attempts = 0;
+    this.#refusal = undefined;
     this.#backoff.reset();
+    this.#refusals.reset();
   }
 
-  /** Calls `retry` after `delayMs` at the latest. */
-  setTimer(delayMs: number, retry: () => void, options?: TimerOptions): Timer {
+  /** Calls `retry` after `delayMs` at the latest, with the delay as it was shortened. */
+  setTimer(delayMs: number, retry: (delayMs: number) => void, options?: TimerOptions): Timer {
     const { clock } = this.#context.runtime;
     const sinceMs = clock.monotonicMs();
     const cancel = (): void => {
@@ -49,7 +80,7 @@ export class RetryTimer {
     };
     const run = (): void => {
       cancel();
-      retry();
+      retry(plannedMs);
     };
     let plannedMs = delayMs;
     let timer = clock.setTimer(delayMs, run, options);
@@ -64,8 +95,12 @@ export class RetryTimer {
     return { cancel };
   }
 
-  /** Shortens the current delay, because a call has begun to wait. */
-  hurry(): void {
-    this.#shorten?.(AWAITED_MS_MAX);
+  /** Shortens the current delay, because a call has begun to wait. `limitMs` is its time limit, if it has one. */
+  hurry(limitMs?: number): void {
+    this.#shorten?.(this.#awaitedMsMax(limitMs));
   }
+}
+
+function isRefusal(error: PulsarError): boolean {
+  return !(error instanceof ConnectionError) && error.code !== "Timeout" && error.code !== "AuthenticationError";
 }

@@ -10,14 +10,15 @@ const CREDENTIALS_RETRY_MS = 3500;
 
 /**
  * Retries an operation with increasing delays while it fails with a retryable error. Stops after `operationTimeoutMs`
- * or when the client is closed.
+ * or when the client is closed. `isForSends` tells whether messages can be waiting for it.
  */
 export async function retrying<T>(
   context: Pick<ClientContext, "runtime" | "operationTimeoutMs" | "waits" | "pool">,
   operation: () => Promise<T>,
+  isForSends = false,
 ): Promise<T> {
   const { runtime, operationTimeoutMs, waits } = context;
-  const timer = new RetryTimer(context);
+  const timer = new RetryTimer(context, isForSends);
   const limit = new TimeLimit(runtime.clock, operationTimeoutMs).start();
   try {
     for (;;) {
@@ -25,7 +26,7 @@ export async function retrying<T>(
         return await operation();
       } catch (error) {
         const failure: PulsarError = toPulsarError(error);
-        const waitMs = timer.nextMs(true, failure);
+        const waitMs = timer.nextMs(true, failure, limit.remainingMs);
         const unusedMs =
           failure instanceof CredentialsError ? Math.max(0, operationTimeoutMs - CREDENTIALS_RETRY_MS) : 0;
         if (!failure.retryable || waitMs >= limit.remainingMs - unusedMs) throw failure;
@@ -44,5 +45,7 @@ export function fetchSchema(
   version?: Uint8Array,
   migratedToUrl?: string,
 ): Promise<SchemaInfo | undefined> {
-  return retrying(context, () => context.lookup.getSchema(topic, version, undefined, migratedToUrl));
+  // Producers ask for the latest version before they open.
+  const isForSends = version === undefined;
+  return retrying(context, () => context.lookup.getSchema(topic, version, undefined, migratedToUrl), isForSends);
 }

@@ -9,11 +9,8 @@ export type OnVersion = (version: Uint8Array) => void;
 
 /** Sends requests that any broker of a cluster can answer. */
 export interface Lookup {
-  /**
-   * Resolves with the address of a topic's broker, following redirects. `startUrl` replaces the service URL, for a
-   * topic that was migrated to another cluster.
-   */
-  findBroker(topic: string, startUrl?: string): Promise<Target>;
+  /** Resolves with the address of a topic's broker, following redirects. */
+  findBroker(topic: string): Promise<Target>;
   /** Resolves with the address of a broker whose URL another broker has sent. Needs no lookup. */
   assignedBroker(url: string): Promise<Target>;
   /**
@@ -23,14 +20,9 @@ export interface Lookup {
   partitionCount(topic: string, autoCreate: boolean): Promise<number>;
   /**
    * Resolves with the given version of a topic's schema, or with the latest version. Resolves with `undefined` if the
-   * schema does not exist. `startUrl` works as in `findBroker`.
+   * schema does not exist.
    */
-  getSchema(
-    topic: string,
-    version: Uint8Array | undefined,
-    onVersion?: OnVersion,
-    startUrl?: string,
-  ): Promise<SchemaInfo | undefined>;
+  getSchema(topic: string, version: Uint8Array | undefined, onVersion?: OnVersion): Promise<SchemaInfo | undefined>;
   /** Resolves with a connection to any broker of the service URL. Rejects with `Unsupported` for an HTTP URL. */
   serviceConnection(): Promise<Connection>;
   /** Resolves with the topics of a namespace. A partitioned topic is listed by its partitions. */

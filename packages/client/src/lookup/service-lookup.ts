@@ -1,16 +1,22 @@
-import type { CommandGetTopicsOfNamespace, CommandGetTopicsOfNamespaceResponse } from "@pulsewire/protocol";
+import {
+  type CommandGetTopicsOfNamespace,
+  type CommandGetTopicsOfNamespaceResponse,
+  TopicName,
+} from "@pulsewire/protocol";
 import type { ClientRuntime, Clock } from "@pulsewire/runtime";
 import type { Connection } from "../connection/connection.ts";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
 import type { CurrentService } from "../connection/current-service.ts";
 import type { Target } from "../connection/open-connection.ts";
 import { isHttp, parseServiceUrl, type ServiceUrl } from "../connection/service-url.ts";
+import { loaded } from "../kit/loaded.ts";
 import type { LookupType, Telemetry } from "../observability/telemetry.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 import type { FirstContact } from "./first-contact.ts";
 import { HttpLookup } from "./http-lookup.ts";
 import type { Lookup, OnVersion } from "./lookup.ts";
 import { LookupService } from "./lookup-service.ts";
+import type { Migrations } from "./migrations.ts";
 import { PacedFetch } from "./paced-fetch.ts";
 import { checkPartitions } from "./partition-limit.ts";
 
@@ -27,31 +33,62 @@ export interface ServiceLookupOptions {
   readonly firstContact?: FirstContact;
 }
 
-/** Sends requests to the client's current cluster, over the binary protocol or over HTTP, depending on its URL. */
+/**
+ * Sends requests to the client's current cluster, over the binary protocol or over HTTP, depending on its URL.
+ *
+ * `startUrl` replaces the service URL for a migrated topic. Brokers and numbered schemas belong to one cluster, so their
+ * callers choose it. The other requests go to the new cluster of a namespace once the old one is gone.
+ */
 export class ServiceLookup implements Lookup {
+  readonly #runtime: LookupRuntime;
   readonly #pool: ConnectionPool;
   readonly #http: PacedFetch;
   readonly #service: CurrentService;
   readonly #options: ServiceLookupOptions;
-  #made: { readonly url: ServiceUrl; readonly lookup: Lookup } | undefined;
+  /** The lookups by their `startUrl`. */
+  readonly #made = new Map<string | undefined, Lookup>();
+  /** Resolves with `undefined` if the code cannot be loaded. */
+  #migrations: Promise<Migrations | undefined> | undefined;
 
   constructor(pool: ConnectionPool, runtime: LookupRuntime, service: CurrentService, options: ServiceLookupOptions) {
     this.#pool = pool;
     this.#http = new PacedFetch(runtime.network, options.clock, pool);
     this.#service = service;
     this.#options = options;
+    this.#runtime = runtime;
+    service.onChange(() => {
+      this.#made.clear();
+      this.#migrations = undefined;
+    });
+  }
+
+  /** Records the cluster that a broker has named for a topic, or `undefined` if the client's own has kept it. */
+  setCluster(topic: string, url: string | undefined): void {
+    if (url !== undefined) {
+      this.#migrations ??= loaded(this.#runtime, import("./migrations.ts")).then(
+        (code) => new code.Migrations(this.#options.clock, (name) => this.#from().findBroker(name)),
+        () => undefined,
+      );
+    }
+    void this.#migrations?.then((migrations) => migrations?.set(TopicName.parse(topic), url));
+  }
+
+  /** Resolves with the new cluster of a topic if the old one is gone. Returns `undefined` before any migration. */
+  successorOf(topic: string): Promise<string | undefined> | undefined {
+    return this.#migrations?.then((migrations) => migrations?.successorOf(TopicName.parse(topic)));
   }
 
   findBroker(topic: string, startUrl?: string): Promise<Target> {
     return this.#measured("topic", this.#from(startUrl).findBroker(topic));
   }
 
-  assignedBroker(url: string): Promise<Target> {
-    return this.#now.assignedBroker(url);
+  assignedBroker(url: string, startUrl?: string): Promise<Target> {
+    return this.#from(startUrl).assignedBroker(url);
   }
 
   async partitionCount(topic: string, autoCreate: boolean): Promise<number> {
-    const count = await this.#measured("metadata", this.#now.partitionCount(topic, autoCreate));
+    const asking = this.#about(topic, (lookup) => lookup.partitionCount(topic, autoCreate));
+    const count = await this.#measured("metadata", asking);
     checkPartitions(topic, count, this.#options.maxPartitions);
     return count;
   }
@@ -62,11 +99,12 @@ export class ServiceLookup implements Lookup {
     onVersion?: OnVersion,
     startUrl?: string,
   ): Promise<SchemaInfo | undefined> {
-    return this.#measured("schema", this.#from(startUrl).getSchema(topic, version, onVersion));
+    const ask = (lookup: Lookup): Promise<SchemaInfo | undefined> => lookup.getSchema(topic, version, onVersion);
+    return this.#measured("schema", (version ?? startUrl) ? ask(this.#from(startUrl)) : this.#about(topic, ask));
   }
 
-  serviceConnection(): Promise<Connection> {
-    const connecting = this.#now.serviceConnection();
+  serviceConnection(namespace?: string): Promise<Connection> {
+    const connecting = this.#about(namespace && anyTopicOf(namespace), (lookup) => lookup.serviceConnection());
     this.#options.firstContact?.observe(connecting);
     return connecting;
   }
@@ -74,7 +112,13 @@ export class ServiceLookup implements Lookup {
   topicsOfNamespace(
     query: Omit<CommandGetTopicsOfNamespace, "requestId">,
   ): Promise<CommandGetTopicsOfNamespaceResponse> {
-    return this.#measured("list-topics", this.#now.topicsOfNamespace(query));
+    const asking = this.#about(anyTopicOf(query.namespace), (lookup) => lookup.topicsOfNamespace(query));
+    return this.#measured("list-topics", asking);
+  }
+
+  #about<R>(topic: string | undefined, ask: (lookup: Lookup) => Promise<R>): Promise<R> {
+    const successor = topic === undefined ? undefined : this.successorOf(topic);
+    return successor?.then((url) => ask(this.#from(url))) ?? ask(this.#from());
   }
 
   /** Reports the outcome of a lookup, and its duration to the telemetry, if any. */
@@ -94,14 +138,12 @@ export class ServiceLookup implements Lookup {
     return answer;
   }
 
-  #from(startUrl: string | undefined): Lookup {
-    return startUrl === undefined ? this.#now : this.#lookupAt(parseServiceUrl(startUrl));
-  }
-
-  get #now(): Lookup {
-    const { serviceUrl } = this.#service;
-    if (this.#made?.url !== serviceUrl) this.#made = { url: serviceUrl, lookup: this.#lookupAt(serviceUrl) };
-    return this.#made.lookup;
+  #from(startUrl?: string): Lookup {
+    const lookup =
+      this.#made.get(startUrl) ??
+      this.#lookupAt(startUrl === undefined ? this.#service.serviceUrl : parseServiceUrl(startUrl));
+    this.#made.set(startUrl, lookup);
+    return lookup;
   }
 
   #lookupAt(serviceUrl: ServiceUrl): Lookup {
@@ -110,4 +152,8 @@ export class ServiceLookup implements Lookup {
     if (!isHttp(serviceUrl)) return new LookupService(this.#pool, options);
     return new HttpLookup({ ...options, network: this.#http, authentication });
   }
+}
+
+function anyTopicOf(namespace: string): string {
+  return `persistent://${namespace}/any`;
 }

@@ -332,7 +332,7 @@ function shareOf(options: ResolvedProducerOptions, partitions: number): Resolved
 }
 
 export function countPartitions(context: ClientContext, { topic }: ResolvedProducerOptions): Promise<number> {
-  return retrying(context, () => context.lookup.partitionCount(topic.toString(), true));
+  return retrying(context, () => context.lookup.partitionCount(topic.toString(), true), true);
 }
 
 function indexesOf(count: number): number[] {

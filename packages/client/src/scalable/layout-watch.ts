@@ -58,7 +58,7 @@ export class LayoutWatch implements WatchHandler {
     const { runtime, nextId, operationTimeoutMs } = options.context;
     this.#options = options;
     this.#sessionId = nextId();
-    this.#backoff = new RetryTimer(options.context);
+    this.#backoff = new RetryTimer(options.context, true);
     this.#firstLimit = new TimeLimit(runtime.clock, operationTimeoutMs);
   }
 
@@ -156,7 +156,7 @@ export class LayoutWatch implements WatchHandler {
       }
       const { operationTimeoutMs: timeoutMs, runtime } = context;
       const late = (): void => {
-        connection.test();
+        connection.onTimeout();
         this.#withdraw(connection);
         this.#onFailed(new TimeoutError(`the layout of ${topic}: no response within ${timeoutMs} ms`));
       };
@@ -181,12 +181,14 @@ export class LayoutWatch implements WatchHandler {
       return;
     }
     context.logger[this.#backoff.logLevel](`${topic}: cannot read the layout, retrying: ${error.message}`);
-    this.#wait();
+    this.#wait(error);
   }
 
-  #wait(): void {
+  #wait(error?: PulsarError): void {
     // Keep the process alive, because messages may be waiting for the next layout.
-    const timer = this.#backoff.setTimer(this.#backoff.nextMs(true), () => void this.#ask(), { keepAlive: true });
+    const timer = this.#backoff.setTimer(this.#backoff.nextMs(true, error), () => void this.#ask(), {
+      keepAlive: true,
+    });
     this.#state = { kind: "waiting", timer };
   }
 

@@ -11,7 +11,7 @@ import { isTls } from "../connection/service-url.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { retrying } from "../context/retry.ts";
 import { RetryTimer } from "../context/retry-timer.ts";
-import { AlreadyClosedError, connectionLost, toPulsarError } from "../errors/errors.ts";
+import { AlreadyClosedError, connectionLost, type PulsarError, toPulsarError } from "../errors/errors.ts";
 import { checkPartitions } from "../lookup/partition-limit.ts";
 import { checkDistinct, isRecreated, type TopicLayout } from "./layout.ts";
 import { LayoutWatch, readLayout } from "./layout-watch.ts";
@@ -178,12 +178,12 @@ export class StreamRegistration implements WatchHandler {
     this.#options.onAssigned(assignment);
   }
 
-  #wait(): void {
+  #wait(error?: PulsarError): void {
     const again = (): void => {
       this.#state = { kind: "registering" };
       this.#register().catch((error) => this.#onFailed(error));
     };
-    const timer = this.#backoff.setTimer(this.#backoff.nextMs(true), again);
+    const timer = this.#backoff.setTimer(this.#backoff.nextMs(true, error), again);
     this.#state = { kind: "waiting", timer };
   }
 
@@ -198,7 +198,7 @@ export class StreamRegistration implements WatchHandler {
       return;
     }
     context.logger[this.#backoff.logLevel](`${topic}: cannot reach the controller, retrying: ${error.message}`);
-    this.#wait();
+    this.#wait(error);
   }
 
   get #closed(): boolean {

@@ -12,6 +12,7 @@ import {
   ConnectionError,
   connectionLost,
   consumerClosed,
+  isMissingTopic,
   type PulsarError,
   toPulsarError,
 } from "../../errors/errors.ts";
@@ -55,6 +56,8 @@ export interface PartitionConsumerOptions {
   readonly start: StartPosition | undefined;
   readonly unfinishedChunks: FindUnfinishedChunks;
   readonly schemaAhead: SchemaAhead | undefined;
+  /** Whether it reads for `watch$` or `table$`. */
+  readonly isView: boolean;
 }
 
 /** The consumer of a subscription, as the consumers of its partitions see it. */
@@ -103,6 +106,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
   /** Set until the consumer is attached after a restart, which can take several attempts on a healthy cluster. */
   #isRestarting = false;
   #reading: Reading | undefined;
+  /** The cluster whose schema `#reading` is about, if the topic has migrated. */
+  #readingUrl: string | undefined;
 
   constructor(
     context: ClientContext,
@@ -488,7 +493,8 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
       subscription: options.subscription,
       attach: (connection) => this.#attach(connection),
       isAwaited: () => this.#isRestarting || sink.waiting() > 0 || this.acks.pending,
-      isFinal: (error, everAttached) => this.#isFinal(error, everAttached),
+      isFinal: (error, everAttached, isLasting) => this.#isFinal(error, everAttached, isLasting),
+      onMigrated: () => this.onMigrated(),
       onSwitched: () => {
         const hasPosition = this.#hasPosition;
         this.isMigrated = false;
@@ -506,9 +512,12 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     const { context, options, topic, consumerId } = this.#scope;
     let latest: LatestSchema | undefined;
     // A consumer that could read the topic once is not checked again, so that a new version cannot end it.
-    if (negotiatorOf(options.schema) && this.#reading === undefined) {
-      latest = (await this.#own.schemaAhead?.()) ?? (await latestSchema(context, topic).catch(unlessRetryable));
+    const url = this.migratedToUrl;
+    if (negotiatorOf(options.schema) && (this.#reading === undefined || this.#readingUrl !== url)) {
+      const ahead = url === undefined ? await this.#own.schemaAhead?.() : undefined;
+      latest = ahead ?? (await latestSchema(context, topic, url).catch(unlessRetryable));
       this.#reading = await offerToRead(context, topic, options.schema, latest);
+      this.#readingUrl = url;
     }
     const { offer } = this.#reading ?? { offer: options.schema?.info };
     const continuity = this.#gaps ?? this.#durable;
@@ -564,11 +573,12 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     }
   }
 
-  #isFinal(error: PulsarError, everAttached: boolean): boolean {
-    // The broker counts the subscription of a reader's lost connection until it notices the loss.
-    if (this.isLive && everAttached && this.options.isReader && /number of subscriptions/.test(error.message))
-      return false;
-    if (this.#state.kind !== "live" || FINAL_FOR_CONSUMER.has(error.code)) return true;
+  #isFinal(error: PulsarError, everAttached: boolean, isLasting: boolean): boolean {
+    if (!this.isLive || FINAL_FOR_CONSUMER.has(error.code) || isMissingTopic(error)) return true;
+    // The consumer's own lost connection holds its hash ranges until the broker notices the loss.
+    if (error.code === "ConsumerAssignError" && this.options.keySharedPolicy?.mode !== "Sticky") return true;
+    // The page of a view has to tell its user, and has no log that anyone reads.
+    if (this.#own.isView && isLasting && error.code === "AuthorizationError") return true;
     return !everAttached && !error.retryable;
   }
 

@@ -14,6 +14,7 @@ import {
   AlreadyClosedError,
   ConnectionError,
   connectionLost,
+  isMissingTopic,
   type PulsarError,
   ServerResponseError,
   switchedError,
@@ -310,7 +311,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     if (payload.length > this.#wire.maxMessageSize && compressionType === "NONE" && !chunkingEnabled) {
       return this.#context.pace.reject(this.#encoder.tooBig(payload.length));
     }
-    this.#attachment.retrySoon();
+    this.#attachment.retrySoon(this.#options.sendTimeoutMs);
     return this.#admission.admit(message, payload, waitedMs);
   }
 
@@ -403,16 +404,19 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     // The connection ignores later receipts, even if it stays open.
     this.#queue.lostAnswers();
     this.#queue.disconnect();
-    if (detachment.migratedToUrl !== undefined) {
-      this.#migrated = true;
-      this.#changeCluster(migratedError(this.topic));
-    } else if (this.#wire.connection?.open && detachment.assignedBrokerUrl === undefined && !this.#migrated) {
+    if (detachment.migratedToUrl !== undefined) this.#onMigrated();
+    else if (this.#wire.connection?.open && detachment.assignedBrokerUrl === undefined && !this.#migrated) {
       this.#onTopicLeft?.();
     }
     if (this.#state.kind === "closing") {
       const detail = `the connection ended while the producer of ${this.topic} was closing`;
       this.#endWith(new AlreadyClosedError(detail));
     } else this.#attachment.detached(detachment);
+  }
+
+  #onMigrated(): void {
+    this.#migrated = true;
+    this.#changeCluster(migratedError(this.topic));
   }
 
   /** Forgets what only the previous cluster knows. Another transaction can have the same id in the next one. */
@@ -469,7 +473,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     this.#limit.cancel();
     const { connection } = this.#wire;
     if (connection !== undefined) countUntilSent(this.#context, connection, this.#queue.writtenBytes);
-    if (error.code === "Timeout") this.#attachment.connection?.test();
+    if (error.code === "Timeout") this.#attachment.connection?.onTimeout();
     if (error.code === "Timeout" && !this.connected) this.#context.pool.testAwaited();
     const rejectWaiting = this.#admission.withdraw(error);
     for (const send of this.#batcher.withdraw()) this.#queue.push(send);
@@ -484,7 +488,9 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
       topic: this.topic,
       attach: (connection) => this.#attach(connection),
       isAwaited: () => this.pendingMessages > 0 || Number.isFinite(this.#admission.oldestMs),
-      isFinal: (error, everAttached) => this.#isFinal(error, everAttached),
+      remainingMs: () => (this.#limit.isRunning ? this.#limit.remainingMs : undefined),
+      isFinal: (error, everAttached, isLasting) => this.#isFinal(error, everAttached, isLasting),
+      onMigrated: () => this.#onMigrated(),
       onSwitched: () => {
         this.#migrated = false;
         this.#changeCluster(switchedError());
@@ -532,13 +538,13 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     return true;
   }
 
-  #isFinal(error: PulsarError, everAttached: boolean): boolean {
-    if (this.#state.kind === "ended" || FINAL_FOR_PRODUCER.has(error.code)) return true;
-    if (everAttached) {
-      if (error.code === "ProducerBlockedQuotaExceededException") this.rejectPending(error);
-      return false;
-    }
-    return !error.retryable;
+  #isFinal(error: PulsarError, everAttached: boolean, isLasting: boolean): boolean {
+    const { code } = error;
+    if (this.#state.kind === "ended" || FINAL_FOR_PRODUCER.has(code) || isMissingTopic(error)) return true;
+    if (!everAttached) return !error.retryable;
+    const isForbidden = isLasting && (code === "AuthorizationError" || code === "NotAllowedError");
+    if (isForbidden || code === "ProducerBlockedQuotaExceededException") this.rejectPending(error);
+    return false;
   }
 
   #endWith(error: PulsarError): void {

@@ -17,14 +17,11 @@ import { type SchemaInfo, schemaMessage } from "../../schema/schema-info.ts";
 import type { ResolvedProducerOptions } from "../options/producer-options.ts";
 import { watchQueue } from "./queue-watch.ts";
 
-/** Errors that a retry cannot resolve. */
+/** Errors that end a producer even if it has been attached, besides those of a missing topic. */
 export const FINAL_FOR_PRODUCER: ReadonlySet<PulsarErrorCode> = new Set<PulsarErrorCode>([
-  "AuthorizationError",
   "IncompatibleSchema",
   "InvalidTopicName",
-  "NotAllowedError",
   "ProducerFenced",
-  "TopicNotFound",
   "TopicTerminatedError",
   "Unsupported",
   "UnsupportedVersionError",

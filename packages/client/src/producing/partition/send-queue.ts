@@ -332,7 +332,9 @@ export class SendQueue {
       this.#written === 0 &&
       head !== undefined &&
       head.order !== "rising" &&
-      this.#lateAnswers.missing;
+      this.#lateAnswers.missing &&
+      // The answers are not lost if the broker has yet to read the messages.
+      !this.#options.wire.connection?.owesPong;
     const detail = `the broker did not confirm messages to ${topic} within ${sendTimeoutMs} ms`;
     const reason = this.#owner.connectionError;
     // The timeout can expire before the next attempt of a blocked producer has ended.

@@ -61,15 +61,11 @@ export function subscribeCommand(o: ResolvedConsumerOptions, a: SubscribeArgumen
   };
 }
 
-/** Errors that a retry cannot resolve. */
+/** Errors that end even an attached consumer, as a missing topic does. Time can lift a rate, a limit or a permission. */
 export const FINAL_FOR_CONSUMER: ReadonlySet<PulsarErrorCode> = new Set<PulsarErrorCode>([
-  "AuthorizationError",
-  "ConsumerAssignError",
   "IncompatibleSchema",
   "InvalidTopicName",
-  "NotAllowedError",
   "SubscriptionNotFound",
-  "TopicNotFound",
   "Unsupported",
   "UnsupportedVersionError",
 ]);

@@ -32,7 +32,8 @@ export async function checkLetterTopic(
   subscription: string | undefined,
 ): Promise<Obstacle | "missing" | "usable"> {
   const { lookup, pool } = context;
-  const connect = async (name: string): Promise<Connection> => pool.get(await lookup.findBroker(name), pool.newSlot());
+  const connect = async (name: string): Promise<Connection> =>
+    pool.get(await lookup.findBroker(name, await lookup.successorOf(name)), pool.newSlot());
   try {
     const name = parseTopic(given);
     const topic = name.toString();

@@ -4,7 +4,7 @@ import type { Connection } from "../../../connection/connection.ts";
 import type { WatchHandler, WatchUpdate } from "../../../connection/handlers.ts";
 import type { ClientContext } from "../../../context/client-context.ts";
 import { RetryTimer } from "../../../context/retry-timer.ts";
-import { toPulsarError } from "../../../errors/errors.ts";
+import { type PulsarError, toPulsarError } from "../../../errors/errors.ts";
 import type { TopicsPattern } from "../../options/topics-pattern.ts";
 
 export interface TopicListWatcherOptions {
@@ -74,7 +74,7 @@ export class TopicListWatcher implements WatchHandler {
     const opening: State & { kind: "opening" } = { kind: "opening", missed: [] };
     this.#state = opening;
     try {
-      const connection = await context.lookup.serviceConnection();
+      const connection = await context.lookup.serviceConnection(pattern.namespace);
       if (this.#ended) return;
       if (connection.handshake?.featureFlags?.supportsTopicWatchers !== true) {
         this.#state = { kind: "unsupported" };
@@ -115,12 +115,12 @@ export class TopicListWatcher implements WatchHandler {
     const failure = toPulsarError(error);
     const { context, pattern } = this.#options;
     context.logger[this.#backoff.logLevel](`cannot watch the topics of ${pattern.namespace}: ${failure.message}`);
-    if (failure.retryable || failure.code === "AuthenticationError") this.#wait();
+    if (failure.retryable || failure.code === "AuthenticationError") this.#wait(failure);
     else this.#state = { kind: "unsupported" };
   }
 
-  #wait(): void {
-    const timer = this.#backoff.setTimer(this.#backoff.nextMs(true), () => void this.#open());
+  #wait(error?: PulsarError): void {
+    const timer = this.#backoff.setTimer(this.#backoff.nextMs(true, error), () => void this.#open());
     this.#state = { kind: "waiting", timer };
   }
 
