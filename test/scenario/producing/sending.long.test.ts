@@ -19,7 +19,7 @@ import { ClientPulsar, PulsarRecord } from "@pulsewire/client/nestjs";
 import { sendTo } from "@pulsewire/client/rxjs";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { lastValueFrom, Subject } from "rxjs";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { z } from "zod";
 import { Order, orders, range, startService } from "../service-fixture.ts";
 
@@ -45,6 +45,16 @@ const KINDS: Record<string, Kind> = {
     () => keyValueSchema(stringSchema(), jsonSchema({ definition })),
     () => ({ key: "k", value: { allStates: [0] } }),
     (pair: { value: { allStates: number[] } }) => pair.value.allStates,
+  ],
+};
+
+const States = z.object({ allStates: z.array(z.number()), data: z.instanceof(Uint8Array).optional() });
+/** A schema, and a value that points to an object which is not sent. */
+const ROWS: Record<string, [schema: () => Schema<unknown>, rowOf: (parent: object) => unknown]> = {
+  "a validator": [() => jsonSchema(States), (parent) => ({ allStates: [0], parent })],
+  "the validator of a pair": [
+    () => keyValueSchema(stringSchema(), jsonSchema(z.array(States.nullable()))),
+    (parent) => ({ key: "k", value: [{ allStates: [0], parent }] }),
   ],
 };
 
@@ -120,6 +130,16 @@ describe.each(Object.entries(WAYS))("%s", (_, open) => {
     expect(stored.map(({ key, properties, value }) => [key, properties.n, listOf(value as never)[0]])).toEqual(
       range(6).map((n) => ["a", `${n}`, n]),
     );
+  });
+
+  it.each(Object.entries(ROWS))("does not follow the relations that %s leaves out", async (_, [schema, rowOf]) => {
+    const { client } = await start();
+    const { send, end } = await open(client, schema);
+    const read = vi.fn();
+    const parent = Object.defineProperty({}, "lines", { enumerable: true, get: read });
+    const sends = range(3).map(() => send({ value: rowOf(parent) }));
+    await Promise.all([...sends, end()]);
+    expect(read).not.toHaveBeenCalled();
   });
 });
 
@@ -245,3 +265,39 @@ it.each(["LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const)(
     expect((await t.admin.topics.internalStats("t")).numberOfEntries).toBeGreaterThan(1);
   },
 );
+
+it("writes a waiting value in the forms of a Java topic, with the key from its call", async () => {
+  const { t, client } = await start();
+  const fields = [
+    { name: "at", type: { type: "long", logicalType: "timestamp-millis" } },
+    { name: "size", type: "string" },
+  ];
+  const java = jsonSchema({ definition: { type: "record", name: "Row", fields }, dialect: "java" });
+  await t.client.createProducer({ topic: "t", schema: java });
+  const Row = z.object({ at: z.date(), size: z.string().transform((text) => text.length) });
+  const row = { at: new Date(1500), size: "abc", parent: { id: "p" } };
+  const topic = defineTopic("t", { schema: jsonSchema(Row), key: (value) => (value as typeof row).parent.id });
+  const first = client.send(topic, row);
+  const atTheCall = structuredClone(row);
+  row.at.setTime(0);
+  row.parent.id = "changed";
+  await first;
+  await client.send(topic, atTheCall);
+  const [waited, direct] = (await t.messages("t")).map((message) => [message.key, message.text()]);
+  expect(waited).toEqual(direct);
+  expect(direct?.[1]).not.toContain("1970");
+});
+
+it("NestJS takes the JSON of a row at the call, without the relations that toJSON leaves out", async () => {
+  const { t, client } = await start();
+  const proxy = new ClientPulsar({ client });
+  const read = vi.fn();
+  const state = { n: 1 };
+  const parent = Object.defineProperty({}, "lines", { enumerable: true, get: read });
+  const sent = lastValueFrom(proxy.emit("t", { parent, toJSON: () => state }));
+  state.n++;
+  await sent;
+  await proxy.close();
+  expect((await t.messages("t")).map((message) => message.text())).toEqual(['{"n":1}']);
+  expect(read).not.toHaveBeenCalled();
+});

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { snapshotOf } from "./snapshot.ts";
+import { JSON_DATA, snapshotOf } from "./snapshot.ts";
 
 class Order {
   at = new Date(1);
@@ -49,4 +49,27 @@ it("keeps the private fields of a changed object readable", () => {
   const snapshot = snapshotOf(value);
   value.count++;
   expect([snapshot().count, snapshot().id, snapshot().label()]).toEqual([1, "a", "#a"]);
+});
+
+it("restores the parts in a shape, also behind getters, and leaves the others alone", () => {
+  const row = new (class {
+    state = { tags: ["a"] };
+    parent = { name: "old" };
+    get tags() {
+      return this.state.tags;
+    }
+  })();
+  const tags = { kind: "union", members: [{ kind: "null" }, { kind: "array", items: { kind: "string" } }] } as const;
+  const fields = [{ name: "tags", shape: tags, presence: "required" }] as const;
+  const snapshot = snapshotOf(row, { kind: "object", fields, items: undefined });
+  row.tags.push("b");
+  row.parent.name = "new";
+  expect([snapshot().tags, snapshot().parent.name]).toEqual([["a"], "new"]);
+});
+
+it("keeps the JSON of an object with toJSON", () => {
+  const state = { tags: ["a"] };
+  const snapshot = snapshotOf([{ toJSON: () => state }, new Date(0), new URL("https://example.com/")], JSON_DATA);
+  state.tags.push("b");
+  expect(JSON.stringify(snapshot())).toBe('[{"tags":["a"]},"1970-01-01T00:00:00.000Z","https://example.com/"]');
 });

@@ -1,4 +1,5 @@
 import { isBytes } from "@pulsewire/runtime";
+import type { Shape } from "@pulsewire/schemas";
 
 /** Returns a value as it was: the value itself if it is unchanged, and otherwise a copy. Use the result at once. */
 export type Snapshot<T> = () => T;
@@ -71,40 +72,84 @@ export function copyOfBytes(bytes: Uint8Array): Uint8Array {
   return bytes.length === 0 ? bytes : Uint8Array.prototype.slice.call(bytes);
 }
 
+const ALL: Shape = { kind: "any" };
+/** All that `JSON.stringify` reads. */
+export const JSON_DATA: Shape = { kind: "any" };
+
 /**
  * Remembers a value that cannot be encoded yet. Unlike `structuredClone`, it keeps classes and their private fields.
- * It cannot see a change of a private field.
+ * It does not enter the objects outside `shape`, such as the relations of a database row.
  */
-export function snapshotOf<T>(value: T): Snapshot<T> {
+export function snapshotOf<T>(value: T, shape: Shape = ALL): Snapshot<T> {
   const states: States = new Map();
-  remember(value, states);
+  remember(value, shape, states);
   return () => recall(value, states, new Map()) as T;
 }
 
-/** The parts of each object in a value. */
-type States = Map<unknown, unknown[] | Uint8Array>;
+/** The parts of each object in a value, and the shapes under which it was found. */
+type States = Map<unknown, { readonly parts: unknown[] | Uint8Array; readonly shapes: Shape[] }>;
 
 function kindOf(value: object): Kind<object> {
   return KINDS[Object.prototype.toString.call(value)] ?? (ArrayBuffer.isView(value) ? BINARY : RECORD);
 }
 
-function remember(value: unknown, states: States): void {
-  if (typeof value !== "object" || value === null || states.has(value)) return;
-  const parts = isBytes(value) ? copyOfBytes(value) : kindOf(value).partsOf(value);
-  states.set(value, parts);
-  if (Array.isArray(parts)) for (const part of parts) remember(part, states);
+function remember(value: unknown, shape: Shape, states: States): void {
+  if (typeof value !== "object" || value === null) return;
+  const kind = kindOf(value);
+  const state = states.get(value) ?? { parts: isBytes(value) ? copyOfBytes(value) : kind.partsOf(value), shapes: [] };
+  const { parts, shapes } = state;
+  states.set(value, state);
+  if (!Array.isArray(parts) || shapes.includes(shape)) return;
+  shapes.push(shape);
+  if (shape.kind === "union") {
+    for (const member of shape.members) remember(value, member, states);
+  } else if (shape === JSON_DATA && kind === RECORD && hasToJson(value)) {
+    parts.push("toJSON", snapshotOf(value.toJSON()));
+  } else if (kind === BINARY || readsAll(shape)) {
+    for (const part of parts) remember(part, shape === JSON_DATA ? shape : ALL, states);
+  } else if (kind !== RECORD) {
+    for (const inner of itemsOf(shape)) for (const part of parts) remember(part, inner, states);
+  } else if (shape.kind === "object") {
+    const fields = new Map(shape.fields?.map(({ name, shape }) => [name, shape]));
+    // The getters of a class read state that the shape does not show.
+    for (const name of fields.keys()) if (isInherited(value, name)) parts.push(name, Reflect.get(value, name));
+    for (const [name, part] of pairs(parts)) {
+      const inner = fields.get(name as string) ?? shape.items;
+      if (inner !== undefined) remember(part, inner, states);
+    }
+  }
+}
+
+function readsAll(shape: Shape): boolean {
+  return shape.kind === "any" || shape.kind === "hidden" || ("coerces" in shape && shape.coerces === true);
+}
+
+function hasToJson(value: object): value is { toJSON(): unknown } {
+  return "toJSON" in value && typeof value.toJSON === "function";
+}
+
+function itemsOf(shape: Shape): Shape[] {
+  if (shape.kind === "map") return [shape.keys, shape.items];
+  if (shape.kind !== "array" && shape.kind !== "set")
+    return shape.kind === "object" && shape.items ? [shape.items] : [];
+  return [...(shape.first ?? []), ...(shape.items ? [shape.items] : []), ...(shape.last ?? [])];
+}
+
+function isInherited(value: object, name: string): boolean {
+  return name in value && !Object.hasOwn(value, name) && !(name in Object.prototype);
 }
 
 function recall(value: unknown, states: States, recalled: Map<unknown, unknown>): unknown {
-  if (typeof value !== "object" || value === null) return value;
+  const state = states.get(value)?.parts;
+  if (state === undefined) return value;
   if (recalled.has(value)) return recalled.get(value);
-  const state = states.get(value) ?? [];
   if (!Array.isArray(state)) return isSame(state, value as Uint8Array) ? value : state;
   // A reference back to this object ends here.
   recalled.set(value, value);
-  const kind = kindOf(value);
+  const original = value as object;
+  const kind = kindOf(original);
   const parts = state.map((part) => recall(part, states, recalled));
-  if (!isSame(parts, kind.partsOf(value))) recalled.set(value, kind.build(parts, value));
+  if (!isSame(parts, kind.partsOf(original))) recalled.set(value, kind.build(parts, original));
   return recalled.get(value);
 }
 

@@ -1,4 +1,5 @@
 import { isBytes, toBase64 } from "@pulsewire/runtime";
+import type { Shape } from "@pulsewire/schemas";
 import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
 import { copyOfBytes, type Snapshot, snapshotOf } from "../kit/snapshot.ts";
 import { suggestion } from "../options/check-options.ts";
@@ -124,11 +125,11 @@ export function keepData(message: ProducerMessage<unknown>): void {
 }
 
 /** Remembers a message that has to wait before its value can be encoded. */
-export function snapshotOfMessage<T>(message: ProducerMessage<T>): Snapshot<ProducerMessage<T>> {
+export function snapshotOfMessage<T>(message: ProducerMessage<T>, shape?: Shape): Snapshot<ProducerMessage<T>> {
   const copy = copyOfMessage(message);
   keepData(copy);
   if (copy?.value === undefined) return () => copy;
-  const value = snapshotOf(copy.value);
+  const value = snapshotOf(copy.value, shape);
   return () => Object.assign(copy, { value: value() });
 }
 

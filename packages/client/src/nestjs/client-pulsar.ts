@@ -10,7 +10,7 @@ import { deferred, isBytes, randomUuid, TimeLimit } from "@pulsewire/runtime";
 import { lastValueFrom, type Observable } from "rxjs";
 import { AlreadyClosedError, ConnectionError, InvalidConfigurationError, TimeoutError } from "../errors/errors.ts";
 import type { PulsarClient, PulsarError } from "../index.ts";
-import { type Snapshot, snapshotOf } from "../kit/snapshot.ts";
+import { JSON_DATA, type Snapshot, snapshotOf } from "../kit/snapshot.ts";
 import type { Message } from "../messages/message.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { parseTopic } from "../messages/parse-topic.ts";
@@ -18,6 +18,7 @@ import { copyOfMessage } from "../messages/producer-message.ts";
 import { checkOptions, describe, optionalText, wholeNumber } from "../options/check-options.ts";
 import { isDefinition } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
+import { inputOf } from "../schema/encoder-input.ts";
 import { Connection, type PulsarEvents, type PulsarStatus, type PulsarTransportOptions } from "./connection.ts";
 import { Topics } from "./patterns.ts";
 import { PulsarRecord } from "./pulsar-record.ts";
@@ -140,7 +141,7 @@ export class ClientPulsar extends ClientProxy {
 
   /** Sends an event, also if nothing subscribes to the result. Logs a failure. */
   override emit<TResult = MessageId, TInput = unknown>(pattern: unknown, data: TInput): Observable<TResult> {
-    const result = super.emit.call(this.#remembering(data), pattern, data) as Observable<TResult>;
+    const result = super.emit.call(this.#remembering(pattern, data), pattern, data) as Observable<TResult>;
     const ended: Promise<unknown> = lastValueFrom(result)
       .then(() => void this.#closeLimit?.start())
       .catch((error: unknown) => this.#connection.report("cannot send an event", error))
@@ -152,15 +153,15 @@ export class ClientPulsar extends ClientProxy {
   /** Sends a request for each subscriber of the result, and emits its replies. */
   // biome-ignore lint/suspicious/noExplicitAny: Nest declares these defaults.
   override send<TResult = any, TInput = any>(pattern: unknown, data: TInput): Observable<TResult> {
-    return super.send.call(this.#remembering(data), pattern, data) as Observable<TResult>;
+    return super.send.call(this.#remembering(pattern, data), pattern, data) as Observable<TResult>;
   }
 
   /**
    * Returns a view of this object for one call of Nest's `emit` or `send`. They pass the packet on only after `connect`,
    * and the view then restores the data of the call.
    */
-  #remembering(given: unknown): this {
-    const data = snapshotOfData(given);
+  #remembering(pattern: unknown, given: unknown): this {
+    const data = this.#snapshotOf({ pattern, data: given });
     const restored = (packet: ReadPacket): ReadPacket => Object.assign(packet, { data: data() });
     const get = (_: this, name: string | symbol): unknown => {
       const member: unknown = Reflect.get(this, name);
@@ -170,6 +171,16 @@ export class ClientPulsar extends ClientProxy {
       return (packet: ReadPacket, ...rest: unknown[]) => member.call(this, restored(packet), ...rest);
     };
     return new Proxy(this, { get });
+  }
+
+  #snapshotOf({ pattern, data }: ReadPacket): Snapshot<unknown> {
+    const read = isDefinition(pattern) ? inputOf(pattern.schema)?.shape() : JSON_DATA;
+    // A serializer can read any part.
+    const shape = this.#options.serializer === undefined ? read : undefined;
+    if (!(data instanceof PulsarRecord)) return snapshotOf(data, shape);
+    const value = snapshotOf(data.data, shape);
+    const options = copyOfMessage(data.options);
+    return () => new PulsarRecord(value(), options);
   }
 
   /** Connects without delaying a call, whose time limit has started. The call reports a failure of its own. */
@@ -191,7 +202,7 @@ export class ClientPulsar extends ClientProxy {
   /** Sends an event. */
   protected override async dispatchEvent<T>(packet: ReadPacket): Promise<T> {
     if (this.#turns.size === 0) return (await this.#send(packet)) as T;
-    const data = snapshotOfData(packet.data);
+    const data = this.#snapshotOf(packet);
     return (await this.#inTurn(packet, undefined, () => this.#send({ ...packet, data: data() }))) as T;
   }
 
@@ -207,7 +218,7 @@ export class ClientPulsar extends ClientProxy {
       callback({ err: new TimeoutError(`the request to ${name} was not answered within ${timeoutMs} ms`) });
     }).start();
     this.#pending.set(correlationId, { callback, replies: new Map() });
-    const data = snapshotOfData(packet.data);
+    const data = this.#snapshotOf(packet);
     this.#replies ??= this.#receiveReplies();
     const ready = deferred<unknown>();
     // If the reader cannot open, the request fails and ends its turn.
@@ -358,13 +369,6 @@ export class ClientPulsar extends ClientProxy {
 
 function recordOf({ data }: ReadPacket): PulsarRecord {
   return data instanceof PulsarRecord ? data : new PulsarRecord(data);
-}
-
-function snapshotOfData(data: unknown): Snapshot<unknown> {
-  if (!(data instanceof PulsarRecord)) return snapshotOf(data);
-  const value = snapshotOf(data.data);
-  const options = copyOfMessage(data.options);
-  return () => new PulsarRecord(value(), options);
 }
 
 function closedError(): AlreadyClosedError {

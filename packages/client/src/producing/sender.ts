@@ -5,14 +5,7 @@ import { forCaller } from "../errors/caller-errors.ts";
 import { AlreadyClosedError, InvalidConfigurationError, PulsarError, SchemaError } from "../errors/errors.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { parseTopic } from "../messages/parse-topic.ts";
-import {
-  checkMessage,
-  keepData,
-  type ProducerMessage,
-  payloadOf,
-  type SendOptions,
-  snapshotOfMessage,
-} from "../messages/producer-message.ts";
+import { checkMessage, type ProducerMessage, payloadOf, type SendOptions } from "../messages/producer-message.ts";
 import { describe } from "../options/check-options.ts";
 import { negotiatorOf } from "../schema/negotiator.ts";
 import { KeptProducer } from "./kept-producer.ts";
@@ -159,21 +152,21 @@ export class Sender {
     const key = canWrite ? message.key : writer.keyOf(given);
     // A validator's value is checked now, but a topic of Java or Python can need it in other forms.
     const mayAdapt = canWrite && ready === undefined && negotiatorOf(definition.schema) !== undefined;
-    const taken = snapshotOfMessage(mayAdapt ? given : message);
     // Most JSON topics need no dialect. Their values can be encoded now, which also captures private fields.
     const guesses =
       !canWrite && definition.options.interceptors === undefined && definition.schema?.info?.type === "JSON";
-    const early = mayAdapt ? message : guesses ? writer.tryToWrite(given) : undefined;
-    if (early !== undefined) keepData(early);
+    const early = mayAdapt ? (message as ProducerMessage) : guesses ? writer.tryToWrite(given) : undefined;
+    const taken = early === undefined ? writer.remember(message) : writer.hold(given, early);
     const sendWith = (producer: TopicProducer, waitedMs: number): Promise<MessageId> => {
       const bound = writerOf(route, producer);
-      return producer.sendWith(bound, early !== undefined && bound.encodesLike(writer) ? early : taken(), waitedMs);
+      return producer.sendWith(bound, taken(bound), waitedMs);
     };
     const bytes = (message.data ?? (isBytes(message.value) ? message.value : "")).length;
     this.#checkRoom(shared);
     if (shared.producer.isUnused) shared.definition = definition;
+    const keys = [key, message.orderingKey] as const;
     const send = (): Promise<MessageId> =>
-      shared.topic.keys.take([key, message.orderingKey], shared, (turn) => this.#wait(shared, turn, bytes, sendWith));
+      shared.topic.keys.take(keys, shared, (turn) => this.#wait(shared, turn, bytes, sendWith));
     const sent = checkTransaction(message.transaction)?.produceLater(send) ?? send();
     return sent.catch((error: unknown) => this.#context.pace.reject(forCaller(error)));
   }

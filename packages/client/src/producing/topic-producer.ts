@@ -6,6 +6,7 @@ import { checkTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
 import { AlreadyClosedError, type PulsarError, TimeoutError, toPulsarError } from "../errors/errors.ts";
 import { chainOf, type InterceptorChain } from "../kit/interceptor-chain.ts";
+import type { Snapshot } from "../kit/snapshot.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { keepData, type ProducerMessage } from "../messages/producer-message.ts";
 import type { ProducerStats, ProducerStatsRecorder } from "../observability/producer-stats.ts";
@@ -137,6 +138,12 @@ export class TopicProducer implements Producer<unknown> {
   /** Sends a message that has used a part of its send timeout. */
   sendLate(message: ProducerMessage<unknown> | Uint8Array | string, waitedMs: number): Promise<MessageId> {
     return this.sendWith(this.#values, message, waitedMs);
+  }
+
+  /** Takes a message that waits for `send`. Encodes it now, unless an interceptor needs its value or it is invalid. */
+  hold(message: ProducerMessage<unknown>): Snapshot<ProducerMessage<unknown>> {
+    const written = this.#interceptors === undefined ? this.#values.tryToWrite(message) : undefined;
+    return this.#values.remember(written ?? message);
   }
 
   /** Returns the writer for one of the definitions that share this producer. Throws if its schema cannot adapt. */

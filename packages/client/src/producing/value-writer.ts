@@ -1,10 +1,17 @@
 import { isBytes } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, reasonOf, SchemaError, textOf } from "../errors/errors.ts";
-import { copyOfBytes } from "../kit/snapshot.ts";
+import { copyOfBytes, type Snapshot } from "../kit/snapshot.ts";
 import { textWriterOf } from "../kit/text-codec.ts";
-import { copyOfMessage, type ProducerMessage, payloadOf } from "../messages/producer-message.ts";
+import {
+  copyOfMessage,
+  keepData,
+  type ProducerMessage,
+  payloadOf,
+  snapshotOfMessage,
+} from "../messages/producer-message.ts";
 import { describe } from "../options/check-options.ts";
 import { checkSchema } from "../schema/check-schema.ts";
+import { inputOf } from "../schema/encoder-input.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { KeyOf } from "./options/producer-options.ts";
 import { isSameOption } from "./options/topic-definition.ts";
@@ -64,8 +71,26 @@ export class ValueWriter {
     }
   }
 
-  encodesLike(other: ValueWriter): boolean {
-    return this.#schema?.encode === other.#schema?.encode;
+  /** Remembers a message whose value has to stay a value. */
+  remember(given: ProducerMessage<unknown>): Snapshot<ProducerMessage<unknown>> {
+    return snapshotOfMessage(given, inputOf(given?.schema ?? this.#schema)?.shape());
+  }
+
+  /**
+   * Takes a message before the topic's schema is known. `written` is its result of `write`.
+   * Returns a function that gives the message for the topic's writer, which can need other forms of the value.
+   */
+  hold(given: ProducerMessage<unknown>, written: ProducerMessage): (bound: ValueWriter) => ProducerMessage<unknown> {
+    keepData(written);
+    const restore = inputOf(this.#schema)?.restore;
+    const taken = restore === undefined ? this.remember(given) : undefined;
+    return (bound) => {
+      const schema = bound.#schema;
+      if (schema === undefined || schema.encode === this.#schema?.encode) return written;
+      if (taken !== undefined) return taken();
+      const value = restore?.(new TextDecoder().decode(payloadOf(written)));
+      return Object.assign(written, { data: bound.#encode(schema, value) });
+    };
   }
 
   /** Returns the key that `write` would give a message, without encoding its value. */

@@ -29,7 +29,9 @@ export type Sendable<T = Uint8Array> = ProducerMessage<T> | BareMessage<T>;
  * The members of a producer that report its capacity. Every producer of the client has them, but they are not part of
  * its public interface.
  */
-type Throttling = Partial<Pick<TopicProducer, "maxPendingMessages" | "whenRoom" | "limitWaitForRoom" | "sendLate">>;
+type Throttling = Partial<
+  Pick<TopicProducer, "maxPendingMessages" | "whenRoom" | "limitWaitForRoom" | "sendLate" | "hold">
+>;
 
 /**
  * Sends each value, and emits its message id once the broker has stored it. Messages to one partition are stored in
@@ -57,8 +59,12 @@ export function sendTo<T = Uint8Array>(
 }
 
 /** The source can change a message as soon as it has emitted it. */
-function snapshotOfSendable<T>(message: Sendable<T>): Snapshot<Sendable<T>> {
-  if (!isBytes(message)) return snapshotOfMessage(message as ProducerMessage<T>);
+function snapshotOfSendable<T>(producer: Throttling, message: Sendable<T>): Snapshot<Sendable<T>> {
+  if (typeof message === "string") return () => message;
+  if (!isBytes(message)) {
+    const given = message as ProducerMessage<unknown>;
+    return (producer.hold?.(given) ?? snapshotOfMessage(given)) as Snapshot<Sendable<T>>;
+  }
   const copy = copyOfBytes(message) as Sendable<T>;
   return () => copy;
 }
@@ -110,7 +116,7 @@ class Sending<T> {
       return;
     }
     try {
-      this.#waiting.push(snapshotOfSendable(message));
+      this.#waiting.push(snapshotOfSendable(this.#producer as Throttling, message));
     } catch (error) {
       this.#to.error(error);
     }

@@ -1,7 +1,9 @@
 import { joinLengthPrefixed, splitLengthPrefixed } from "@pulsewire/protocol";
+import type { Shape } from "@pulsewire/schemas";
 import { InvalidConfigurationError, reasonOf, SchemaError } from "../errors/errors.ts";
 import { checkOptions, oneOf } from "../options/check-options.ts";
 import { checkSchema } from "./check-schema.ts";
+import { inputOf, withInput } from "./encoder-input.ts";
 import {
   abilitiesOf,
   lookingBack,
@@ -54,6 +56,7 @@ export function keyValueSchema<K, V, KR = K, VR = V>(
     return pairOf(bound(key, parts?.key), bound(value, parts?.value));
   };
   const schema = { ...pairOf(key, value), ...(adapts(key) || adapts(value) ? { bind } : {}) };
+  withInput(schema.encode, { shape: () => pairShape({ key, value }) });
   const readerOf = (writer: SchemaInfo | undefined): SchemaReader<KeyValue<KR, VR>> => {
     const parts = writer === undefined ? undefined : keyValueParts(writer);
     return keyValueReader(readerFor(key, parts?.key), readerFor(value, parts?.value), parts?.separated ?? separated);
@@ -70,6 +73,13 @@ export function keyValueSchema<K, V, KR = K, VR = V>(
 }
 
 type Part = Schema<never, unknown>;
+
+function pairShape(parts: Readonly<Record<string, Part>>): Shape {
+  const fields = Object.entries(parts).map(
+    ([name, part]) => ({ name, shape: inputOf(part)?.shape() ?? { kind: "any" }, presence: "required" }) as const,
+  );
+  return { kind: "object", fields, items: undefined };
+}
 
 function pairNegotiator(pair: Schema<unknown>, [key, value]: [Part, Part], separated: boolean): Negotiator {
   const encoding = separated ? "SEPARATED" : "INLINE";

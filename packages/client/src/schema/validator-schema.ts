@@ -16,6 +16,7 @@ import {
 } from "@pulsewire/schemas";
 import { textDecoder, textEncoder } from "../kit/text-codec.ts";
 import { definitionText, jsonInfo, textOf, typeOf } from "./definition.ts";
+import { withInput } from "./encoder-input.ts";
 import { adapting, dialectOf, withDialect } from "./json-dialect.ts";
 import { type VersionReader, withAbilities } from "./negotiator.ts";
 import type { Schema } from "./schema.ts";
@@ -44,7 +45,10 @@ export function validatorSchema(validator: StandardValidator, options: Validator
   const codec: Codec = (origin, isDerived) => {
     const writer = once(() => new ValidatedWriter(reader(), origin, isDerived));
     return {
-      encode: textEncoder((value) => writer().write(value)),
+      encode: withInput(
+        textEncoder((value) => writer().write(value)),
+        { shape: () => reader().shape, restore: (text) => reader().validate(text, origin).given },
+      ),
       decode: textDecoder((text) => (validateReceived ? reader().read(text, origin) : parse(text))),
     };
   };
