@@ -1,4 +1,4 @@
-import type { Consumer } from "@pulsewire/client";
+import type { Consumer, Message, Transaction } from "@pulsewire/client";
 import { startTestCluster, type TestCluster } from "@pulsewire/server/testing";
 import { expect, it } from "vitest";
 
@@ -103,6 +103,31 @@ it("handlers can add several messages of a key to one transaction", async () => 
   });
   await t.time.advance(5500);
   expect(transaction.state).toBe("COMMITTED");
+});
+
+it.each([
+  ["run", 1],
+  ["runBatches", 2],
+] as const)("%s: a key waits for its transaction, also after a late commit of another key", async (way, size) => {
+  await using t = await startTestCluster(VIRTUAL);
+  const consumer = await t.client.subscribe({ topic: "t", subscription: "s", type: "Key_Shared" });
+  const producer = await t.client.createProducer({ topic: "t", batchingEnabled: false });
+  const open: { transaction: Transaction; texts: string[] }[] = [];
+  const handle = async (messages: Message[]): Promise<void> => {
+    const transaction = await t.client.newTransaction();
+    await consumer.acknowledge(messages, { transaction });
+    open.push({ transaction, texts: messages.map((message) => message.text()) });
+  };
+  if (way === "run") void consumer.run((message) => handle([message]));
+  else void consumer.runBatches(handle, { maxMessages: size });
+  const send = async (key: string, texts: string): Promise<void> => {
+    await Promise.all([...texts].map((data) => producer.send({ key, data })));
+    await t.time.advance(1000);
+  };
+  await send("other", "xy".slice(0, size));
+  await open.pop()?.transaction.commit();
+  await send("k", "abc");
+  expect(open.map(({ texts }) => texts.join(""))).toEqual(["abc".slice(0, size)]);
 });
 
 it.each(["Exclusive", "Shared"] as const)("%s: a message that fails again after an abort comes again", async (type) => {

@@ -269,7 +269,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
       if (isNamed) await attempt.fail(failures.get(attempt));
       else if (isBlamed) await attempt.fail(thrown.error, thrown.isExpired);
       else if (this.transactions === undefined) this.awaitReceipt(attempt.message, attempt.succeed());
-      this.finish(attempt);
+      this.finish(attempt, batch);
       const { stage } = attempt.loan;
       const isDone = (wasOpen && !isBlamed) || stage === "acknowledged" || stage === "transaction";
       // The handler can have skipped the later messages of a failed key, whatever becomes of the failed one.
@@ -301,7 +301,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     const open = attempts.filter(({ canSucceed }) => canSucceed);
     for (const attempt of open) this.#blockAfter(batch, attempt);
     putBack(open.map(({ message }) => message));
-    for (const attempt of attempts) this.finish(attempt);
+    for (const attempt of attempts) this.finish(attempt, batch);
   }
 
   /** Makes the later messages of a key follow one that has not succeeded. */

@@ -67,11 +67,12 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   /** Runs a function in the async context in which the workers were started. */
   readonly #inContext: (run: () => void) => void;
   /**
-   * Whether the application collects the messages of several attempts in one transaction. The latest transaction that a
-   * handler has left open shows this: it had several messages, or the application committed it later.
+   * Whether the application collects the messages of several calls in one transaction. Set when a second call adds to a
+   * transaction, and cleared when one ends with the messages of a single call, or times out.
    */
   #collects = false;
-  #leftOpen: object | undefined;
+  /** The transactions that handlers have left open. */
+  readonly #leftOpen = new WeakMap<object, { readonly firstCall: object; hasOtherCalls: boolean }>();
   /** Without order by key, retries and new messages take turns, so that failing messages cannot occupy all workers. */
   #prefersRetry = false;
   #isWaking = false;
@@ -303,10 +304,11 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     return new LoanAttempt(loan, this);
   }
 
-  protected finish(attempt: LoanAttempt): void {
+  /** `call` stands for the call of the application's code, if that had several attempts. */
+  protected finish(attempt: LoanAttempt, call: object = attempt): void {
     const { loan, message } = attempt;
     if (this.breaker !== undefined || this.outage.isOn || this.streak.isOn) this.#judge(attempt);
-    if (this.orderedByKey && loan.stage === "transaction" && loan.attempt === attempt) this.#holdKey(loan);
+    if (this.orderedByKey && loan.stage === "transaction" && loan.attempt === attempt) this.#holdKey(loan, call);
     statesOf(message).finish(loan, attempt);
     this.onProgress();
   }
@@ -322,21 +324,23 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
    * Holds back the key of a message whose transaction can still fail. If the handler has left the transaction open, it has
    * either forgotten it, and later messages have to wait for its timeout, or it collects messages, and they must not wait.
    */
-  #holdKey(loan: Loan): void {
+  #holdKey(loan: Loan, call: object): void {
     const { transaction } = loan.pending as Pending;
     const isLeftOpen = (): boolean =>
       loan.stage === "transaction" && loan.pending?.cause === "aborted" && transaction.state === "OPEN";
-    if (isLeftOpen() && this.#leftOpen === transaction) this.#collects = true;
-    else if (isLeftOpen()) {
-      this.#leftOpen = transaction;
+    const known = this.#leftOpen.get(transaction) ?? { firstCall: call, hasOtherCalls: false };
+    if (isLeftOpen() && known.firstCall !== call) {
+      known.hasOtherCalls = true;
+      this.#collects = true;
+    } else if (isLeftOpen()) {
+      this.#leftOpen.set(transaction, known);
       const timer = this.parts.context.runtime.clock.setTimer(OPEN_TRANSACTION_MS_MAX, () => {
         if (isLeftOpen()) this.lanes.delete(loan);
         this.wake();
       });
-      transaction.onEnd((outcome) => {
+      transaction.onEnd(() => {
         timer.cancel();
-        if (outcome === "committed") this.#collects = true;
-        else if (transaction.state === "TIMED_OUT") this.#collects = false;
+        if (!known.hasOtherCalls || transaction.state === "TIMED_OUT") this.#collects = false;
       });
     }
     if (!this.#collects || !isLeftOpen()) this.#addToLane(loan);
