@@ -106,6 +106,8 @@ export class CoreClient implements AsyncDisposable {
   readonly #context: ClientContext;
   readonly #serviceUrlProvider: ServiceUrlProvider | undefined;
   readonly #open = new Set<Opened>();
+  /** The consumers that still subscribe, and whose listeners can already run for the first partitions. */
+  readonly #listening = new Set<Opened>();
   /** The producers that the client has opened by itself, and what for. */
   readonly #helpers = new WeakMap<Opened, Purpose>();
   readonly #log: LogLimiter;
@@ -257,6 +259,7 @@ export class CoreClient implements AsyncDisposable {
           segments: SEGMENT_SUPPORT,
           openLetterProducer: (letters) => this.#letterProducer(letters),
           beginTransaction: (timeoutMs) => this.#beginTransaction(timeoutMs),
+          onListening: this.#onListening,
           onClosed: (consumer) => {
             this.#remove(consumer);
             onClosed();
@@ -280,7 +283,8 @@ export class CoreClient implements AsyncDisposable {
     link: StreamLink | undefined,
   ): Promise<Reader<T>> {
     return this.#call(async () => {
-      const opening = openReader(this.#context, options, SEGMENT_SUPPORT, (consumer) => this.#remove(consumer), {
+      const owner = { onListening: this.#onListening, onClosed: (consumer: Opened): void => this.#remove(consumer) };
+      const opening = openReader(this.#context, options, SEGMENT_SUPPORT, owner, {
         keepsKeys,
         link,
       });
@@ -431,8 +435,15 @@ export class CoreClient implements AsyncDisposable {
   }
 
   #consumers(): SubscriptionConsumer[] {
-    return [...this.#open].filter((open) => open instanceof SubscriptionConsumer);
+    return [...this.#listening, ...this.#open].filter((open) => open instanceof SubscriptionConsumer);
   }
+
+  readonly #onListening = (consumer: SubscriptionConsumer, opened: Promise<void>): void => {
+    this.#listening.add(consumer);
+    opened.catch(() => this.#listening.delete(consumer));
+    // The consumer has no message yet, and its listener must not start after the others have been drained.
+    if (this.#closing !== undefined || (this.#draining !== undefined && !consumer.isReader)) void consumer.close();
+  };
 
   async #close(): Promise<void> {
     this.#serviceUrlProvider?.close();
@@ -461,11 +472,13 @@ export class CoreClient implements AsyncDisposable {
   }
 
   #add(opened: Opened): void {
+    this.#listening.delete(opened);
     this.#open.add(opened);
     if (this.#closing === undefined) this.#watch.start();
   }
 
   #remove(closed: Opened): void {
+    this.#listening.delete(closed);
     this.#open.delete(closed);
     this.#status.check();
   }

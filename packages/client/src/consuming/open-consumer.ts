@@ -49,6 +49,8 @@ export interface OpenConsumerOptions {
   /** Undefined for a reader. */
   readonly beginTransaction?: BeginTransaction;
   readonly link?: StreamLink | undefined;
+  /** Called with a consumer that has a listener, which can run before `opened` settles. */
+  onListening?(consumer: SubscriptionConsumer, opened: Promise<void>): void;
   onClosed(consumer: SubscriptionConsumer): void;
 }
 
@@ -71,7 +73,9 @@ export async function openConsumer(
   const source = new OpeningSource(context, options, open, { topics, consumerName });
   const consumer: SubscriptionConsumer = new SubscriptionConsumer(context, options, { ...open, source, letters });
   if (open.link !== undefined) consumer.link(open.link);
-  await consumer.open();
+  const opened = consumer.open();
+  if (options.messageListener !== undefined) open.onListening?.(consumer, opened);
+  await opened;
   return consumer;
 }
 
@@ -94,6 +98,7 @@ class OpeningSource implements PartitionSource {
   #retry: { readonly timer: Timer; readonly atMs: number } | undefined;
   /** The latest error of subscribing to a later topic, and the time of the first one. */
   #failure: { readonly error: PulsarError; readonly sinceMs: number } | undefined;
+  readonly opening: Set<PartitionConsumer> = new Set();
   readonly readers: Map<number, PartitionConsumer> = new Map();
   readonly #openedAtMs: number;
   readonly #ackTimer: FlushTimer | undefined;
@@ -132,7 +137,7 @@ class OpeningSource implements PartitionSource {
     // A consumer finishes its attempt, because the next one would otherwise find the subscription taken.
     const cancel = (): void => void Promise.allSettled(partitions.map((p) => p.close()));
     if (this.#options.isReader) signal?.addEventListener("abort", cancel);
-    const results = await Promise.allSettled(partitions.map((p) => p.open()));
+    const results = await this.#whileOpening(partitions, Promise.allSettled(partitions.map((p) => p.open())));
     signal?.removeEventListener("abort", cancel);
     const rejected = results.flatMap((r, i) => (r.status === "fulfilled" ? [] : [{ at: found[i], error: r.reason }]));
     const taken = rejected.filter(({ at, error }) => this.#isTaken(at, error));
@@ -153,11 +158,12 @@ class OpeningSource implements PartitionSource {
     const queueSize = this.#queueSize(known.size + missing.length);
     // Start at the first message of a new partition, because producers may have found it first.
     const start = this.#start() && AT_EARLIEST;
-    const opening = missing.map((p) => {
+    const partitions = missing.map((p) => {
       const fromStart: Partition = { ...p, options: { initialPosition: "Earliest", ...p.options } };
-      return this.#openLater(p, this.#make(fromStart, queueSize, p.start ?? start, sink));
+      return this.#make(fromStart, queueSize, p.start ?? start, sink);
     });
-    const results = await Promise.all(opening);
+    const opening = partitions.map((partition, i) => this.#openLater(missing[i] as Partition, partition));
+    const results = await this.#whileOpening(partitions, Promise.all(opening));
     if (results.includes("failed")) this.#retryIn(this.#backoff.nextMs(false));
     else {
       this.#backoff.reset();
@@ -217,6 +223,15 @@ class OpeningSource implements PartitionSource {
 
   onDropped(partition: ConsumedPartition): void {
     if (this.readers.get(partition.partition) === partition) this.readers.delete(partition.partition);
+  }
+
+  async #whileOpening<T>(partitions: readonly PartitionConsumer[], opened: Promise<T>): Promise<T> {
+    for (const partition of partitions) this.opening.add(partition);
+    try {
+      return await opened;
+    } finally {
+      for (const partition of partitions) this.opening.delete(partition);
+    }
   }
 
   /** Throws if a reader's start does not fit the partitions of its topic, and reports stored ones that are gone. */

@@ -140,10 +140,18 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     try {
       await this.#partitions.openFirst();
     } catch (error) {
+      if ("closing" in this.#state) throw consumerClosed(this.subscription);
       this.#state = { kind: "closed", closing: Promise.resolve({ drained: false }) };
       this.#core.end(toPulsarError(error));
       await this.#partitions.stopFollowing();
       throw error;
+    }
+    const state = this.#state;
+    if ("closing" in state) {
+      // Partitions that were found after the end are still open.
+      await state.closing;
+      await Promise.all([...this.#partitions].map((p) => p.close()));
+      return;
     }
     this.#reportPause();
     this.#parts.letters.check([...new Set(Array.from(this.#partitions, ({ base }) => base))]);
@@ -368,7 +376,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     this.observer?.onPause(true);
     if (trueOrFalse("handlers", given?.handlers, false)) this.handlers.setPaused(true);
     this.#paused = true;
-    for (const partition of this.#partitions) partition.pause();
+    for (const partition of this.#partitions.withOpening()) partition.pause();
     this.#reportPause();
   }
 
@@ -385,7 +393,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     this.observer?.onPause(false);
     this.#paused = false;
     this.#reportPause();
-    for (const partition of this.#partitions) partition.resume();
+    for (const partition of this.#partitions.withOpening()) partition.resume();
     this.handlers.setPaused(false);
   }
 
@@ -516,7 +524,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     const closing = deferred<CloseResult>();
     this.#state = { kind: "draining", draining, closing: closing.promise };
     this.pause();
-    for (const partition of partitions) partition.acks.resendLost();
+    for (const partition of partitions.withOpening()) partition.acks.resendLost();
     this.#core.drain();
     this.#inbox.queue.endWhenEmpty(consumerClosed(this.subscription));
     // A batch no longer waits for more messages.
@@ -556,8 +564,9 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   #end(finishMs: number, drained: boolean): Promise<CloseResult> {
     this.#core.end(consumerClosed(this.subscription));
     const finished = this.handlers.whenSettled(finishMs);
+    const partitions = this.#partitions.withOpening();
     const closing = this.#close(finished).then(() => ({
-      drained: drained && [...this.#partitions].every(({ acks }) => !acks.mayHaveLost),
+      drained: drained && partitions.every(({ acks }) => !acks.mayHaveLost),
     }));
     this.#state = { kind: finished === undefined ? "closed" : "finishing", closing };
     return closing;
@@ -572,7 +581,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     if (listener !== undefined) await listener;
     if (this.#state.kind === "finishing") this.#state = { ...this.#state, kind: "closed" };
     await this.#partitions.stopFollowing();
-    await Promise.all([...this.#partitions].map((p) => p.close()));
+    await Promise.all(this.#partitions.withOpening().map((p) => p.close()));
     await this.#parts.letters.close();
     this.#context.stalls.forget(this);
     this.#hooks.closed();

@@ -1,6 +1,6 @@
 import { keepUnwrapped, observed, type ReceiverObserver } from "@pulsewire/runtime";
 import { messagesUntilClosed } from "../consuming/handling/messages-until-closed.ts";
-import { openConsumer } from "../consuming/open-consumer.ts";
+import { type OpenConsumerOptions, openConsumer } from "../consuming/open-consumer.ts";
 import type { ReceiveOptions, SeekFunction, SeekOptions, SeekPosition } from "../consuming/options/consumer.ts";
 import type { StreamLink } from "../consuming/options/stream-link.ts";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
@@ -126,7 +126,7 @@ export async function openReader<T>(
   context: ClientContext,
   options: ReaderOptions<T, TopicToRead<T>>,
   segments: SegmentSupport,
-  onClosed: (consumer: SubscriptionConsumer) => void,
+  owner: Pick<OpenConsumerOptions, "onListening" | "onClosed">,
   { keepsKeys = false, link }: { keepsKeys?: boolean; link?: StreamLink | undefined } = {},
 ): Promise<TopicReader> {
   let reader: TopicReader | undefined;
@@ -152,7 +152,7 @@ export async function openReader<T>(
       stored,
       segments,
       openLetterProducer: () => Promise.reject(new InvalidConfigurationError("a reader does not support dead letters")),
-      onClosed,
+      ...owner,
       link,
     },
   );

@@ -30,6 +30,8 @@ export interface CheckedPartitions {
 /** Opens the consumers of partitions, at first and whenever topics or partitions are added. */
 export interface PartitionSource {
   readonly topics: TopicSource;
+  /** The partitions that subscribe together now. Each delivers messages as soon as it is attached. */
+  readonly opening: ReadonlySet<PartitionConsumer>;
   /**
    * Resolves with whether all topics that the consumer needs now are in `known`. If subscribing to the others has
    * failed, waits a moment first, and rejects once that has lasted too long.
@@ -104,6 +106,11 @@ export class ConsumerPartitions implements MessageSource {
 
   [Symbol.iterator](): IterableIterator<PartitionConsumer> {
     return this.#byTopic.values();
+  }
+
+  /** Returns all partitions, with those that wait for others before they join the list. */
+  withOpening(): PartitionConsumer[] {
+    return [...this.#byTopic.values(), ...this.#options.source.opening];
   }
 
   /** The full names of the topics and partitions. */
@@ -220,7 +227,7 @@ export class ConsumerPartitions implements MessageSource {
 
   /** Sends all acknowledgements. Resolves with whether the brokers have confirmed them. Never rejects. */
   async confirmAcknowledgements(): Promise<boolean> {
-    const confirmed = [...this.#byTopic.values()].map((partition) => partition.confirmAcknowledgements());
+    const confirmed = this.withOpening().map((partition) => partition.confirmAcknowledgements());
     return (await Promise.all(confirmed)).every((done) => done);
   }
 
