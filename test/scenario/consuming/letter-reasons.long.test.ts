@@ -130,3 +130,28 @@ describe("a final error", () => {
     expect((await t.messages(DEAD)).map((letter) => letter.text())).toEqual(["not JSON"]);
   });
 });
+
+it.each([
+  ["the default topic", { reason: false }, false],
+  ["a named topic", { deadLetterTopic: "failed" }, false],
+  ["the default topic, through a retry topic", {}, true],
+] as const)("a dead letter that fails again keeps its origin: %s", async (_, policy, retryEnable) => {
+  const { t, client, place, retry } = await startService();
+  const topic = "deadLetterTopic" in policy ? policy.deadLetterTopic : DEAD;
+  const fail = async (options: Partial<ConsumerOptions>, own: object): Promise<void> => {
+    const deadLetterPolicy = { maxRedeliverCount: 1, ...own };
+    const consumer = await client.subscribe({ type: "Shared", deadLetterPolicy, ...options } as ConsumerOptions);
+    void consumer.run(thrower(new CardDeclined()));
+  };
+  await fail({ topic: "orders", subscription: "billing" }, policy);
+  await fail({ topic, subscription: "repair", retryEnable }, { deadLetterTopic: "parked" });
+  const [id] = await place("a");
+  await retry(4);
+  expect((await t.messages("parked")).map(({ properties }) => properties)).toMatchObject([
+    {
+      REAL_TOPIC: "persistent://public/default/orders",
+      ORIGIN_MESSAGE_ID: `${id}`,
+      REAL_SUBSCRIPTION: retryEnable ? "repair" : "billing",
+    },
+  ]);
+});

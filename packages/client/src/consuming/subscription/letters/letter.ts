@@ -1,11 +1,11 @@
-import { LETTER, withoutLetterProperties } from "@pulsewire/protocol/letters";
+import { DEAD_LETTER_SUFFIX, LETTER, withoutLetterProperties } from "@pulsewire/protocol/letters";
 import { wholeTopic } from "../../../messages/parse-topic.ts";
 import { EVENT_TIME_MAX, type ProducerMessage } from "../../../messages/producer-message.ts";
 import type { ReceivedMessage } from "../../partition/entries/received-message.ts";
 
 /**
  * Returns the message to store in a retry or dead-letter topic. It contains all fields from the original producer, and
- * the topic and id of the original message. A message from the consumer's retry topic already has this information and keeps it.
+ * the topic and id of the original message. A retry letter or a dead letter already has this information and keeps it.
  */
 export function letterOf(
   message: ReceivedMessage,
@@ -14,10 +14,13 @@ export function letterOf(
 ): ProducerMessage {
   const { key, keyBytes, orderingKey, eventTime } = message;
   const sent = message.hasBase64EncodedKey ? keyBytes : key;
+  // A retry letter names the subscription whose attempts it counts.
+  const first =
+    isDeadLetter(message) && !(LETTER.retries in extra) ? message.properties[LETTER.subscription] : undefined;
   return {
     data: message.hasNullValue ? null : message.payload,
     properties: {
-      ...propertiesOf(message, subscription),
+      ...propertiesOf(message, first ?? subscription),
       ...message.entry.owner.observer.letterProperties(message),
       ...extra,
     },
@@ -31,7 +34,7 @@ export function letterOf(
 /** Returns the properties of a message with its origin. An application can have passed on those of another letter. */
 function propertiesOf(message: ReceivedMessage, subscription: string): Record<string, string> {
   const { properties } = message;
-  const earlier = isFromRetryTopic(message) ? properties : {};
+  const earlier = isFromRetryTopic(message) || isDeadLetter(message) ? properties : {};
   const originId = earlier[LETTER.originId] ?? message.messageId.toString();
   const origin = {
     [LETTER.topic]: earlier[LETTER.topic] ?? wholeTopic(message.topic),
@@ -46,6 +49,14 @@ function propertiesOf(message: ReceivedMessage, subscription: string): Record<st
     ...withoutLetterProperties(properties),
     ...(isFromRetryTopic(message) && { [LETTER.restarted]: "true" }),
   };
+}
+
+/** Returns whether a message is a dead letter of another topic. Java's client ends the name of its producer like the topic. */
+function isDeadLetter(message: ReceivedMessage): boolean {
+  const { topic, producerName, properties } = message;
+  const names = [wholeTopic(topic), producerName];
+  if (isFromRetryTopic(message) || properties[LETTER.topic] === names[0]) return false;
+  return LETTER.attempts in properties || names.some((name) => name.endsWith(DEAD_LETTER_SUFFIX));
 }
 
 function isFromRetryTopic({ entry: { owner } }: ReceivedMessage): boolean {
