@@ -125,7 +125,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       hooks,
       letters: parts.letters,
       beginTransaction: parts.beginTransaction,
-      partitions: source,
+      partitions: { [Symbol.iterator]: () => source.withOpening().values() },
       ownerOf: (target, call) => this.#ownerOf(target, call),
       onIdle: () => source.demand(),
       onSettled: this.#onSettled,
