@@ -51,12 +51,16 @@ function propertiesOf(message: ReceivedMessage, subscription: string): Record<st
   };
 }
 
-/** Returns whether a message is a dead letter of another topic. Java's client ends the name of its producer like the topic. */
+/**
+ * Returns whether a message is a dead letter of another topic. One that has been retried looks like a message with the
+ * properties of a retry letter, so it needs a further sign. Java's client ends the name of its producer like the topic.
+ */
 function isDeadLetter(message: ReceivedMessage): boolean {
-  const { topic, producerName, properties } = message;
-  const names = [wholeTopic(topic), producerName];
-  if (isFromRetryTopic(message) || properties[LETTER.topic] === names[0]) return false;
-  return LETTER.attempts in properties || names.some((name) => name.endsWith(DEAD_LETTER_SUFFIX));
+  const { properties, producerName } = message;
+  const topic = wholeTopic(message.topic);
+  if (isFromRetryTopic(message) || (properties[LETTER.topic] ?? topic) === topic) return false;
+  if (!(LETTER.retries in properties) || LETTER.attempts in properties) return true;
+  return topic.endsWith(DEAD_LETTER_SUFFIX) || producerName.endsWith(DEAD_LETTER_SUFFIX);
 }
 
 function isFromRetryTopic({ entry: { owner } }: ReceivedMessage): boolean {
