@@ -2,7 +2,7 @@ import { AlreadyClosedError, textOf } from "../errors/errors.ts";
 import type { PulsarClient } from "../index.ts";
 import type { Message as CoreMessage } from "../messages/message.ts";
 import type { Reader as CoreReader } from "../reading/reader.ts";
-import type { ReaderOptions } from "../reading/reader-options.ts";
+import { ID_FOR_ALL_PARTITIONS, type ReaderOptions } from "../reading/reader-options.ts";
 import { innerOf, setInner } from "./inner.ts";
 import type { Listening } from "./listeners.ts";
 import { type Message, wrapReceived } from "./message.ts";
@@ -133,7 +133,9 @@ export function createReader(
   listener: ReaderListener | undefined,
 ): Promise<Reader> {
   const { session } = client;
-  const opening = client.core.createReader(options).then((core) => open(core, session, options));
+  const opening = client.core
+    .createReader(Object.assign({ [ID_FOR_ALL_PARTITIONS]: true }, options))
+    .then((core) => open(core, session, options));
   return settled(session.hold, "Failed to create reader", opening, (state) => {
     const reader = new Reader();
     setInner(reader, state);

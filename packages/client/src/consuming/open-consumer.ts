@@ -44,6 +44,8 @@ export interface OpenConsumerOptions {
   readonly start?: StartPosition;
   /** The stored positions of a reader, which take precedence. */
   readonly stored?: Positions | undefined;
+  /** Whether `start` can name a message although the topic has several partitions. Default false. */
+  readonly sharesStartId?: boolean;
   readonly segments: SegmentSupport;
   readonly openLetterProducer: OpenLetterProducer;
   /** Undefined for a reader. */
@@ -131,8 +133,14 @@ class OpeningSource implements PartitionSource {
     signal?.throwIfAborted();
     if (this.#options.isReader && !this.topics.isPartial) this.#checkStart(found, sink);
     const queueSize = this.#queueSize(found.length);
+    const start = this.#start();
+    // The message of another partition is no witness of this one.
+    const startOf = ({ index }: Partition): StartPosition | undefined =>
+      found.length > 1 && start?.kind === "id" && start.id.partition !== index
+        ? { ...start, witness: undefined }
+        : start;
     const partitions = found.map((p) =>
-      this.#make(p, queueSize, p.start ?? this.#open.stored?.get(p.index) ?? this.#start(), sink, schemas.get(p.base)),
+      this.#make(p, queueSize, p.start ?? this.#open.stored?.get(p.index) ?? startOf(p), sink, schemas.get(p.base)),
     );
     // A consumer finishes its attempt, because the next one would otherwise find the subscription taken.
     const cancel = (): void => void Promise.allSettled(partitions.map((p) => p.close()));
@@ -238,7 +246,7 @@ class OpeningSource implements PartitionSource {
   #checkStart(found: readonly Partition[], sink: SubscriptionSink): void {
     const { start, stored } = this.#open;
     const [topic = ""] = this.#options.topics;
-    if (found.length > 1 && isAtMessage(start)) {
+    if (found.length > 1 && isAtMessage(start) && !this.#open.sharesStartId) {
       throw new InvalidConfigurationError(
         `startMessageId is a position in one partition, but ${topic} has ${found.length}; store reader.position and pass it as startPosition`,
       );

@@ -122,6 +122,9 @@ export type ReaderOptions<T = Uint8Array, Topic = string> = ReaderSettings<T, To
       }
   );
 
+/** An internal option of a reader. It applies a message's id to all partitions, as the C++ client does. */
+export const ID_FOR_ALL_PARTITIONS: unique symbol = Symbol("idForAllPartitions");
+
 const READER_OPTIONS: Readonly<Record<keyof ReaderOptions, true>> = {
   topic: true,
   startMessageId: true,

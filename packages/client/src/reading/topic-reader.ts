@@ -13,7 +13,7 @@ import type { Message } from "../messages/message.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { TopicToRead } from "../producing/options/topic-definition.ts";
 import type { Reader } from "./reader.ts";
-import { type ReaderOptions, resolveReaderOptions } from "./reader-options.ts";
+import { ID_FOR_ALL_PARTITIONS, type ReaderOptions, resolveReaderOptions } from "./reader-options.ts";
 import { formatPosition } from "./stored-position.ts";
 
 /** Reads a topic through the consumer of a non-durable subscription. */
@@ -150,6 +150,7 @@ export async function openReader<T>(
     {
       start,
       stored,
+      sharesStartId: ID_FOR_ALL_PARTITIONS in options,
       segments,
       openLetterProducer: () => Promise.reject(new InvalidConfigurationError("a reader does not support dead letters")),
       ...owner,

@@ -1,0 +1,33 @@
+import Pulsar from "@pulsewire/client/compat";
+import { startTestCluster } from "@pulsewire/server/testing";
+import { expect, it } from "vitest";
+
+it.each([0, 1, 2])(
+  "compat reads a partitioned topic from an id of partition %i, as the C++ client does",
+  async (own) => {
+    await using t = await startTestCluster({ clock: "virtual" });
+    await t.admin.topics.createPartitioned("log", 3);
+    const logs: string[] = [];
+    const client = new Pulsar.Client({
+      ...t.clientOptions,
+      logLevel: Pulsar.LogLevel.WARN,
+      log: (...line) => logs.push(line[3]),
+    });
+    // Each partition opens its ledger with its first producer, so the ids rise with the partitions.
+    const producers = [];
+    for (const n of [0, 1, 2])
+      producers.push(await client.createProducer({ topic: `log-partition-${n}`, batchingEnabled: false }));
+    const ids = [];
+    for (const [n, producer] of producers.entries()) ids.push(await producer.send({ data: Buffer.from(`old ${n}`) }));
+    await producers[own].send({ data: Buffer.from("next") });
+    const reader = await client.createReader({ topic: "log", startMessageId: ids[own] });
+    for (const [n, producer] of producers.entries()) await producer.send({ data: Buffer.from(`new ${n}`) });
+    await t.time.advance(1000);
+    const read: string[] = [];
+    while (reader.hasNext()) read.push(`${(await reader.readNext()).getData()}`);
+    expect(read.sort()).toEqual(["new 0", "new 1", "new 2", "next", ...["old 0", "old 1", "old 2"].slice(own + 1)]);
+    expect(logs).toEqual([]);
+    await client.close();
+    Pulsar.Client.setLogHandler(null);
+  },
+);
