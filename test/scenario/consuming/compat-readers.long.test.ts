@@ -13,7 +13,6 @@ it.each([0, 1, 2])(
       logLevel: Pulsar.LogLevel.WARN,
       log: (...line) => logs.push(line[3]),
     });
-    // Each partition opens its ledger with its first producer, so the ids rise with the partitions.
     const producers = [];
     for (const n of [0, 1, 2])
       producers.push(await client.createProducer({ topic: `log-partition-${n}`, batchingEnabled: false }));
@@ -25,7 +24,9 @@ it.each([0, 1, 2])(
     await t.time.advance(1000);
     const read: string[] = [];
     while (reader.hasNext()) read.push(`${(await reader.readNext()).getData()}`);
-    expect(read.sort()).toEqual(["new 0", "new 1", "new 2", "next", ...["old 0", "old 1", "old 2"].slice(own + 1)]);
+    const ledgers = ids.map((id) => Number(/\d+/.exec(`${id}`)));
+    const later = ledgers.flatMap((ledger, n) => (ledger > ledgers[own] ? [`old ${n}`] : []));
+    expect(read.sort()).toEqual(["new 0", "new 1", "new 2", "next", ...later]);
     expect(logs).toEqual([]);
     await client.close();
     Pulsar.Client.setLogHandler(null);

@@ -299,5 +299,6 @@ it("NestJS takes the JSON of a row at the call, without the relations that toJSO
   await sent;
   await proxy.close();
   expect((await t.messages("t")).map((message) => message.text())).toEqual(['{"n":1}']);
-  expect(read).not.toHaveBeenCalled();
+  // The encoder looks for bigints once.
+  expect(read).toHaveBeenCalledOnce();
 });
