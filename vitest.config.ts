@@ -101,6 +101,7 @@ const SUITES: TestUserConfig = {
     project("contract", "contract/versions/*", { maxConcurrency: 16, testTimeout: 150_000 }),
     project("frameworks", "interop/frameworks/*"),
     project("profiles", "interop/profiles/*"),
+    project("beside-java", "interop/beside-java/*", { fileParallelism: false }),
     // The real cluster has fixed ports.
     project("cluster", "interop/cluster/*", { fileParallelism: false, testTimeout: 1_800_000 }),
     project("mixed-real", "interop/mixed/*"),

@@ -25,6 +25,7 @@ jobs:
           - npm run test:versions
           - npm run test:profiles
           - sudo apt-get update && sudo apt-get install --yes postgresql && npm run test:cluster
+          - sudo apt-get update && sudo apt-get install --yes postgresql && npm run test:beside-java
           - npm run test:broker-suite
           - npm run test:explore
           - npm run test:differential:mutations

@@ -16,6 +16,7 @@ import { buildPackages } from "./shipped.ts";
 import { addon } from "./suites/addon.ts";
 import { attacks } from "./suites/attacks.ts";
 import { avro } from "./suites/avro.ts";
+import { besideJava } from "./suites/beside-java.ts";
 import { brokerLoss } from "./suites/broker-loss.ts";
 import { clientAlone } from "./suites/client-alone.ts";
 import { clients } from "./suites/clients.ts";
@@ -63,6 +64,7 @@ const suites: readonly Suite[] = [
   service,
   readers,
   outages,
+  besideJava,
   handlerOutages,
   clients,
   addon,

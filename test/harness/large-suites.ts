@@ -92,6 +92,15 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     one: '-t "2.10.2 the profile"',
   },
   {
+    script: "test:beside-java",
+    checks:
+      "On ordinary days with real Pulsar, our client is no worse than Java's, for the application and for the broker.",
+    minutes: 6,
+    needs: "Java 17, Maven, PostgreSQL",
+    isNightly: true,
+    one: '-t "refused lookups"',
+  },
+  {
     script: "test:cluster",
     checks: "Services survive killed brokers, deployments and outages in a real cluster.",
     minutes: 30,

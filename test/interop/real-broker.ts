@@ -51,6 +51,8 @@ export interface RealBroker extends RunningServer {
   readonly readyMs: number;
   /** Stops the broker's process without closing its connections, or lets it continue. */
   signal(signal: "SIGSTOP" | "SIGCONT"): Promise<void>;
+  /** Stops the broker, and starts it with the same ports and data. */
+  restart(): Promise<void>;
 }
 
 /** Downloads a broker, unless it is already there. */
@@ -83,7 +85,8 @@ export async function startRealBroker(
   // The broker leaves the process group of its script.
   const cancelKill = runAtEnd("bash", [...stopping, "-9"]);
   const startMs = performance.now();
-  await must("bash", [join(realPulsarHome, "start.sh"), "-n", name, "-v", version, "--wipe", ...flags], { env });
+  const starting = [join(realPulsarHome, "start.sh"), "-n", name, "-v", version, ...flags];
+  await must("bash", [...starting, "--wipe"], { env });
   await namespaceReady(`http://127.0.0.1:${web}`, token);
   return {
     serviceUrl: `pulsar://127.0.0.1:${broker}`,
@@ -94,6 +97,10 @@ export async function startRealBroker(
     readyMs: performance.now() - startMs,
     async signal(signal) {
       process.kill(Number(await readFile(join(realPulsarHome, "run", name, "pid"), "utf8")), signal);
+    },
+    async restart() {
+      await must("bash", stopping);
+      await must("bash", starting, { env });
     },
     async stop() {
       await must("bash", stopping);

@@ -1,0 +1,92 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import {
+  type Gap,
+  MessageId,
+  type Producer,
+  PulsarClient,
+  type SubscriptionType,
+  stringSchema,
+  type TableView,
+} from "@pulsewire/client";
+import { java } from "../programs.ts";
+
+/** What a day can ask of an application. It uses default options, strings, and the subscription `s`. */
+export type Order =
+  | ["open", serviceUrl: string]
+  | ["subscribe", topic: string, type: SubscriptionType]
+  | ["read" | "view", topic: string]
+  | ["produce", topic: string, sendTimeoutMs: number]
+  | ["send", topic: string, texts: readonly string[]]
+  | ["seen" | "errors" | "close"];
+
+/**
+ * An application with one client. `seen` returns the received texts, or the values of the table view. `errors` returns the
+ * topic of each failed send, ended consumer and certain gap.
+ */
+export type App = (...order: Order) => Promise<string[]>;
+
+/** Starts the application with the official Java client. */
+export async function startJavaApp(): Promise<App & AsyncDisposable> {
+  await java.prepare();
+  const here = import.meta.dirname;
+  const flags = ["-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=off"];
+  const args = [...flags, "-cp", join(here, "..", "java", "lib-4.2.4", "*"), join(here, "App.java")];
+  // It ends with its input, and so with this process.
+  const child = spawn("java", args, { stdio: ["pipe", "pipe", "inherit"] });
+  const ended = once(child, "close");
+  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  const app: App = async (...order) => {
+    child.stdin.write(`${order.join(" ")}\n`);
+    const { value: line = "the program has ended" } = await lines.next();
+    if (!line.startsWith("ok ")) throw new Error(`Java cannot ${order[0]}: ${line}`);
+    return line === "ok " ? [] : line.slice(3).split(",");
+  };
+  return Object.assign(app, {
+    async [Symbol.asyncDispose]() {
+      child.stdin.end();
+      await ended;
+    },
+  });
+}
+
+/** Returns the application with our client, for one day. */
+export function ourApp(): App {
+  const schema = stringSchema();
+  const seen: string[] = [];
+  const errors: string[] = [];
+  const producers = new Map<string, Producer<string>>();
+  const onGap = (gap: Gap): unknown => ("isCertain" in gap && gap.isCertain === false) || errors.push(gap.topic);
+  const note = ({ value }: { value: string }): void => void seen.push(value);
+  let client: PulsarClient;
+  let view: TableView<string> | undefined;
+  return async (...order) => {
+    if (order[0] === "open") client = new PulsarClient({ serviceUrl: order[1] });
+    if (order[0] === "subscribe") {
+      const [, topic, type] = order;
+      const consumer = await client.subscribe({ topic, subscription: "s", type, schema });
+      consumer.run(note).catch(() => errors.push(topic));
+    }
+    if (order[0] === "read") {
+      const [, topic] = order;
+      await client.createReader({ topic, schema, startMessageId: MessageId.earliest, readerListener: note, onGap });
+    }
+    if (order[0] === "view") view = await client.createTableView({ topic: order[1], schema });
+    if (order[0] === "produce") {
+      const [, topic, sendTimeoutMs] = order;
+      producers.set(topic, await client.createProducer({ topic, schema, sendTimeoutMs }));
+    }
+    if (order[0] === "send") {
+      const [, topic, texts] = order;
+      for (const text of texts)
+        producers
+          .get(topic)
+          ?.send(text)
+          .catch(() => errors.push(topic));
+    }
+    if (order[0] === "close") await client.close();
+    return [...(order[0] === "errors" ? errors : (view?.values() ?? seen))];
+  };
+}

@@ -1,0 +1,28 @@
+// Plays ordinary days with the official Java client and with ours on Pulsar 4.2.4. Ours may be better, but not worse.
+import { afterAll, beforeAll, expect, it } from "vitest";
+import type { RealBroker } from "../real-broker.ts";
+import { type App, startJavaApp } from "./apps.ts";
+import { DAYS } from "./days.ts";
+import { type Outcome, play, startBroker } from "./play.ts";
+
+/** Both clients retry after random delays, so their requests may differ by this factor. */
+const REQUESTS_FACTOR = 1.5;
+const REQUESTS: readonly string[] = ["connections", "lookups", "subscribes", "requests"];
+
+let broker: RealBroker;
+let javaApp: App & AsyncDisposable;
+beforeAll(async () => {
+  [broker, javaApp] = await Promise.all([startBroker(), startJavaApp()]);
+});
+afterAll(() => Promise.all([broker?.stop(), javaApp?.[Symbol.asyncDispose]()]));
+
+it.for(Object.entries(DAYS))("our client is no worse than Java's: %s", async ([, day], { annotate }) => {
+  const { java, ours } = await play(day, broker, javaApp);
+  const names = Object.keys(java) as (keyof Outcome)[];
+  await annotate(`ours / Java: ${names.map((name) => `${name} ${ours[name]} / ${java[name]}`).join(", ")}`);
+  expect(java.missing, "the messages that Java misses").toBe(0);
+  const limitOf = (name: keyof Outcome): number =>
+    Math.ceil(java[name] * (REQUESTS.includes(name) ? REQUESTS_FACTOR : 1));
+  const worse = names.filter((name) => ours[name] > limitOf(name));
+  expect(worse.map((name) => `${name}: ${ours[name]}, but ${java[name]} with Java`)).toEqual([]);
+});
