@@ -1,6 +1,29 @@
 const missing = (type: string, members: string): string[] =>
   members.split(/\s+/).map((member) => `${type}.${member} is missing`);
 
+const required = (type: string, members: string): string[] =>
+  members.split(/\s+/).map((member) => `${type}.${member} is required`);
+
+// Programs of 0.2.0 rely on these members, and on options with only `startPosition`. No type serves both them and the fakes
+// and literals of earlier releases.
+const BEFORE_0_2: readonly string[] = [
+  ...required("ConsumerStats", "deadLetters failedAttempts retryLetters"),
+  ...required("PulsarClient", "reconnect"),
+  ...required("Reader", "position"),
+  "ReaderOptions.startMessageId has another type",
+];
+
+const BEFORE_EF05BC8: readonly string[] = [
+  ...BEFORE_0_2,
+  ...required("Consumer", "runBatches"),
+  ...required("PulsarClient", "send"),
+  ...required(
+    "NamespacePolicyValues",
+    "allowedTopicPropertyKeysForMetrics dispatcherPauseOnAckStatePersistent entryFilters schemaAutoUpdateCompatibilityStrategy",
+  ),
+  ...required("TopicPolicyValues", "dispatcherPauseOnAckStatePersistent entryFilters subscriptionExpirationTime"),
+];
+
 const OF_FIRST_RELEASE: readonly string[] = [
   // Internals, which its types showed by accident.
   ...missing("BookieNode", "bookie folder metadata monitor recovery session"),
@@ -37,7 +60,9 @@ const OF_FIRST_RELEASE: readonly string[] = [
  * lists: keep the old name, and mark it as `@deprecated`.
  */
 export const ACCEPTED_DIFFERENCES: Readonly<Record<string, readonly string[]>> = {
-  "0.1.0": OF_FIRST_RELEASE,
+  "0.1.0": [...OF_FIRST_RELEASE, ...BEFORE_EF05BC8],
   // It is a counter again, as in the release before.
-  "0.1.0+380a327": ["metric pulsewire_subscription_read_failures_total gauge"],
+  "0.1.0+380a327": ["metric pulsewire_subscription_read_failures_total gauge", ...BEFORE_EF05BC8],
+  "0.1.0+05adf8c": BEFORE_EF05BC8,
+  "0.1.0+ef05bc8": BEFORE_0_2,
 };

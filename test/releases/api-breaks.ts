@@ -29,7 +29,9 @@ export function apiBreaks(before: Files, after: Files): string[] {
   const comparison = new Comparison(program);
   const breaks = [...before.keys()]
     .filter((path) => !path.includes("/types-"))
-    .flatMap((path) => comparison.ofExports(exportsOf(`/before/${path}`), exportsOf(`/after/${path}`)));
+    .flatMap((path) =>
+      comparison.ofExports(exportsOf(`/before/${path}`), exportsOf(`/after/${path}`), path.startsWith("client/")),
+    );
   return [...new Set(breaks)].sort();
 }
 
@@ -65,7 +67,8 @@ class Comparison {
     this.#checker = program.getTypeChecker();
   }
 
-  ofExports(before: readonly ts.Symbol[], after: readonly ts.Symbol[]): string[] {
+  /** With `hasFakes`, programs also write values of the interfaces, as their tests do for the client. */
+  ofExports(before: readonly ts.Symbol[], after: readonly ts.Symbol[], hasFakes: boolean): string[] {
     const checker = this.#checker;
     const resolved = (symbol: ts.Symbol) =>
       symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
@@ -73,15 +76,20 @@ class Comparison {
       const { name } = exported;
       const found = after.find((symbol) => symbol.name === name);
       const [old, now] = [resolved(exported), found && resolved(found)];
-      // A program also writes options that are a union, so they can get further alternatives.
-      const role = name.endsWith("Options") ? "provides" : "receives";
+      // A program writes options, and also reads its own. A further alternative of a union breaks the code that reads.
+      const roles: Role[] = name.endsWith("Options") ? ["provides", "receives"] : ["receives"];
       const kinds = [
         [ts.SymbolFlags.Value, checker.getTypeOfSymbol],
         [ts.SymbolFlags.Type, checker.getDeclaredTypeOfSymbol],
       ] as const;
       return kinds.flatMap(([kind, typeOf]) => {
         if (!(old.flags & kind)) return [];
-        if (now !== undefined && now.flags & kind) return this.#compare(typeOf(old), typeOf(now), role, name);
+        if (now !== undefined && now.flags & kind) {
+          const changes = roles.flatMap((role) => this.#compare(typeOf(old), typeOf(now), role, name));
+          return hasFakes && kind === ts.SymbolFlags.Type
+            ? [...changes, ...newRequirements(name, typeOf(old), typeOf(now))]
+            : changes;
+        }
         // The reports do not show that only the type of a class is exported. The surface lists the exported values.
         return now !== undefined && old.flags & ts.SymbolFlags.Class ? [] : [`export ${name} is missing`];
       });
@@ -198,6 +206,18 @@ class Comparison {
     const file = type.getSymbol()?.declarations?.[0]?.getSourceFile();
     return nameOf(type) !== undefined && !type.aliasSymbol && !!file && this.#program.isSourceFileDefaultLibrary(file);
   }
+}
+
+/** Returns the members that a literal or a fake of an interface lacks. */
+function newRequirements(name: string, old: ts.Type, now: ts.Type): string[] {
+  if (!old.isClassOrInterface() || old.isClass()) return [];
+  const olds = propertiesOf(old);
+  const isRequired = (symbol: ts.Symbol | undefined) =>
+    symbol !== undefined && !(symbol.flags & ts.SymbolFlags.Optional);
+  const added = [...propertiesOf(now)].filter(
+    ([member, symbol]) => isRequired(symbol) && !isRequired(olds.get(member)),
+  );
+  return added.map(([member]) => `${name}.${member} is required`);
 }
 
 /** Returns whether a type depends on a type parameter. */

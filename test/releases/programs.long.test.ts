@@ -59,3 +59,18 @@ it("the comparison of types reports what breaks a program, and accepts additions
     "export gone is missing",
   ]);
 });
+
+it("the comparison of the client's types reports what breaks a fake, or code that reads its own options", () => {
+  const report = (text: string) => new Map([["client/index.api.d.ts", Buffer.from(text)]]);
+  const before = report(`
+    export interface Stats { sent: number; lost?: number }
+    export type StartOptions = { id: string } | { ms: number };`);
+  const after = report(`
+    export interface Stats { sent: number; lost: number; failed: number; late?: number }
+    export type StartOptions = { id: string } | { ms: number } | { position: string };`);
+  expect(apiBreaks(before, after)).toEqual([
+    "StartOptions.id is missing",
+    "Stats.failed is required",
+    "Stats.lost is required",
+  ]);
+});
