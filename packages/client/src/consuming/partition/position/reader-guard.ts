@@ -200,7 +200,13 @@ export class ReaderGuard {
     if (this.#scope.options.keepsKeys && this.jumps !== undefined) this.jumps.compactedUpTo = answer?.last;
     const head =
       answer?.markDelete?.entryId === -1 && !this.#scope.options.readCompacted ? answer.markDelete : undefined;
-    if (head && start.kind === "id" && isAtMessage(start) && start.id.ledgerId < head.ledgerId)
+    // The compatible API also starts a partition at the id of another one, which says nothing about this one.
+    const isForeign =
+      start.kind === "id" &&
+      start.id.partition >= 0 &&
+      this.#scope.partition >= 0 &&
+      start.id.partition !== this.#scope.partition;
+    if (head && !isForeign && start.kind === "id" && isAtMessage(start) && start.id.ledgerId < head.ledgerId)
       this.#scope.sink.onGap(gapOf(topic, "removed", start.inclusive && start.id.entryId >= 0));
     if (answer?.markDelete !== undefined) place.onLocated(answer.markDelete, answer.last, clock.now());
     else if (isAtEnd(start)) place.restart({ kind: "time", timestampMs }, false);
