@@ -49,7 +49,7 @@ public class App {
       case "read" -> client.newReader(Schema.STRING).topic(words[1]).startMessageId(MessageId.earliest)
           .readerListener((reader, message) -> texts.add(message.getValue()))
           .create();
-      case "view" -> view = client.newTableViewBuilder(Schema.STRING).topic(words[1]).create();
+      case "view" -> view = client.newTableView(Schema.STRING).topic(words[1]).create();
       case "produce" -> producers.put(words[1], client.newProducer(Schema.STRING).topic(words[1])
           .sendTimeout(Integer.parseInt(words[2]), TimeUnit.MILLISECONDS).create());
       case "send" -> {

@@ -36,9 +36,13 @@ export interface Outcome extends Load {
   readonly errors: number;
 }
 
-/** Starts Pulsar with its default settings, but with short ledgers. */
+/** Starts Pulsar with its default settings, but with short ledgers. Transactions are off, as by default. */
 export function startBroker(): Promise<RealBroker> {
-  const settings = ["managedLedgerMaxEntriesPerLedger=50", "managedLedgerMinLedgerRolloverTimeMinutes=0"];
+  const settings = [
+    "managedLedgerMaxEntriesPerLedger=50",
+    "managedLedgerMinLedgerRolloverTimeMinutes=0",
+    "transactionCoordinatorEnabled=false",
+  ];
   return startRealBroker(settings, { hasDefaults: true });
 }
 

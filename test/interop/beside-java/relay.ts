@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import {
   type Command,
+  type CommandLookupTopic,
   CommandLookupTopicResponseLookupType,
   CommandType,
   encodeFrame,
@@ -69,15 +70,15 @@ export class Relay implements Disposable {
     const up = new FrameStream(({ bytes, command }) => {
       this.#count(command);
       if (command.type !== CommandType.LOOKUP || this.state !== "overloaded") broker.write(bytes);
-      else client.write(refusalOf(command.lookupTopic.requestId));
+      else client.write(refusalOf(command.body));
     });
     const down = new FrameStream(({ bytes, command }) => {
       if (command.type === CommandType.MESSAGE) this.load.entries++;
-      if (command.type !== CommandType.LOOKUP_RESPONSE || !command.lookupTopicResponse.brokerServiceUrl) {
+      if (command.type !== CommandType.LOOKUP_RESPONSE || !command.body.brokerServiceUrl) {
         client.write(bytes);
         return;
       }
-      Object.assign(command.lookupTopicResponse, { brokerServiceUrl: this.url, proxyThroughServiceUrl: false });
+      Object.assign(command.body, { brokerServiceUrl: this.url, proxyThroughServiceUrl: false });
       client.write(encodeFrame(command));
     });
     this.#join(client, up, broker);
@@ -98,8 +99,8 @@ export class Relay implements Disposable {
   }
 }
 
-function refusalOf(requestId: number): Uint8Array {
+function refusalOf({ requestId }: CommandLookupTopic): Uint8Array {
   const response = CommandLookupTopicResponseLookupType.Failed;
-  const lookupTopicResponse = { requestId, response, error: ServerError.TooManyRequests, message: "busy" };
-  return encodeFrame({ type: CommandType.LOOKUP_RESPONSE, lookupTopicResponse } as Command);
+  const body = { requestId, response, error: ServerError.TooManyRequests, message: "busy" };
+  return encodeFrame({ type: CommandType.LOOKUP_RESPONSE, body });
 }
