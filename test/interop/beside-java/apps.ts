@@ -58,7 +58,7 @@ export function ourApp(): App {
   const seen: string[] = [];
   const errors: string[] = [];
   const producers = new Map<string, Producer<string>>();
-  const onGap = (gap: Gap): unknown => ("isCertain" in gap && gap.isCertain === false) || errors.push(gap.topic);
+  const onGap = (gap: Gap): unknown => gap.isCertain === false || errors.push(gap.topic);
   const note = ({ value }: { value: string }): void => void seen.push(value);
   let client: PulsarClient;
   let view: TableView<string> | undefined;

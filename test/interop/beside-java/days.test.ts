@@ -9,6 +9,12 @@ import { type Outcome, play, startBroker } from "./play.ts";
 const REQUESTS_FACTOR = 1.5;
 const REQUESTS: readonly string[] = ["connections", "lookups", "subscribes", "requests"];
 
+/** What our client may need beyond Java's, by day. Each entry has a reason. */
+const ACCEPTED: Readonly<Record<string, Partial<Outcome>>> = {
+  // Our reader asks once after each rollover whether it has missed entries. Java's reports no gaps.
+  "a reader over rollover and trimming": { requests: 3 },
+};
+
 let broker: RealBroker;
 let javaApp: App & AsyncDisposable;
 beforeAll(async () => {
@@ -16,13 +22,13 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all([broker?.stop(), javaApp?.[Symbol.asyncDispose]()]));
 
-it.for(Object.entries(DAYS))("our client is no worse than Java's: %s", async ([, day], { annotate }) => {
+it.for(Object.entries(DAYS))("our client is no worse than Java's: %s", async ([title, day], { annotate }) => {
   const { java, ours } = await play(day, broker, javaApp);
   const names = Object.keys(java) as (keyof Outcome)[];
   await annotate(`ours / Java: ${names.map((name) => `${name} ${ours[name]} / ${java[name]}`).join(", ")}`);
   expect(java.missing, "the messages that Java misses").toBe(0);
   const limitOf = (name: keyof Outcome): number =>
-    Math.ceil(java[name] * (REQUESTS.includes(name) ? REQUESTS_FACTOR : 1));
+    Math.ceil(java[name] * (REQUESTS.includes(name) ? REQUESTS_FACTOR : 1)) + (ACCEPTED[title]?.[name] ?? 0);
   const worse = names.filter((name) => ours[name] > limitOf(name));
   expect(worse.map((name) => `${name}: ${ours[name]}, but ${java[name]} with Java`)).toEqual([]);
 });

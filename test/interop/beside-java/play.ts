@@ -76,11 +76,12 @@ async function playWith(app: App, day: Day, broker: RealBroker, restart: Scene["
     await Promise.all(texts.map((text) => other.send(single, text)));
     return texts;
   };
+  const errors = async (): Promise<number> => (await app("errors")).filter((name) => name.startsWith(topic)).length;
   const expect = async (texts: readonly string[]): Promise<void> => {
     for (const text of texts) expected.add(text);
     for (const endMs = Date.now() + PATIENCE_MS; Date.now() < endMs; await sleep(100)) {
       const seen = await app("seen");
-      if (texts.every((text) => seen.includes(text))) break;
+      if (texts.every((text) => seen.includes(text)) || (await errors()) > 0) break;
     }
     await sleep(1500);
   };
@@ -93,7 +94,7 @@ async function playWith(app: App, day: Day, broker: RealBroker, restart: Scene["
       missing: [...expected].filter((text) => !distinct.has(text)).length,
       repeated: seen.length - distinct.size,
       unexpected: [...distinct].filter((text) => !expected.has(text)).length,
-      errors: (await app("errors")).filter((name) => name.startsWith(topic)).length,
+      errors: await errors(),
       ...relay.load,
     };
   } finally {
