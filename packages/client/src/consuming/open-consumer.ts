@@ -44,11 +44,15 @@ export interface OpenConsumerOptions {
   readonly start?: StartPosition;
   /** The stored positions of a reader, which take precedence. */
   readonly stored?: Positions | undefined;
+  /** Whether `start` can name a message although the topic has several partitions. Default false. */
+  readonly sharesStartId?: boolean;
   readonly segments: SegmentSupport;
   readonly openLetterProducer: OpenLetterProducer;
   /** Undefined for a reader. */
   readonly beginTransaction?: BeginTransaction;
   readonly link?: StreamLink | undefined;
+  /** Called with a consumer that has a listener, which can run before `opened` settles. */
+  onListening?(consumer: SubscriptionConsumer, opened: Promise<void>): void;
   onClosed(consumer: SubscriptionConsumer): void;
 }
 
@@ -71,7 +75,9 @@ export async function openConsumer(
   const source = new OpeningSource(context, options, open, { topics, consumerName });
   const consumer: SubscriptionConsumer = new SubscriptionConsumer(context, options, { ...open, source, letters });
   if (open.link !== undefined) consumer.link(open.link);
-  await consumer.open();
+  const opened = consumer.open();
+  if (options.messageListener !== undefined) open.onListening?.(consumer, opened);
+  await opened;
   return consumer;
 }
 
@@ -94,6 +100,7 @@ class OpeningSource implements PartitionSource {
   #retry: { readonly timer: Timer; readonly atMs: number } | undefined;
   /** The latest error of subscribing to a later topic, and the time of the first one. */
   #failure: { readonly error: PulsarError; readonly sinceMs: number } | undefined;
+  readonly opening: Set<PartitionConsumer> = new Set();
   readonly readers: Map<number, PartitionConsumer> = new Map();
   readonly #openedAtMs: number;
   readonly #ackTimer: FlushTimer | undefined;
@@ -126,13 +133,19 @@ class OpeningSource implements PartitionSource {
     signal?.throwIfAborted();
     if (this.#options.isReader && !this.topics.isPartial) this.#checkStart(found, sink);
     const queueSize = this.#queueSize(found.length);
+    const start = this.#start();
+    // The message of another partition is no witness of this one.
+    const startOf = ({ index }: Partition): StartPosition | undefined =>
+      found.length > 1 && start?.kind === "id" && start.id.partition !== index
+        ? { ...start, witness: undefined }
+        : start;
     const partitions = found.map((p) =>
-      this.#make(p, queueSize, p.start ?? this.#open.stored?.get(p.index) ?? this.#start(), sink, schemas.get(p.base)),
+      this.#make(p, queueSize, p.start ?? this.#open.stored?.get(p.index) ?? startOf(p), sink, schemas.get(p.base)),
     );
     // A consumer finishes its attempt, because the next one would otherwise find the subscription taken.
     const cancel = (): void => void Promise.allSettled(partitions.map((p) => p.close()));
     if (this.#options.isReader) signal?.addEventListener("abort", cancel);
-    const results = await Promise.allSettled(partitions.map((p) => p.open()));
+    const results = await this.#whileOpening(partitions, Promise.allSettled(partitions.map((p) => p.open())));
     signal?.removeEventListener("abort", cancel);
     const rejected = results.flatMap((r, i) => (r.status === "fulfilled" ? [] : [{ at: found[i], error: r.reason }]));
     const taken = rejected.filter(({ at, error }) => this.#isTaken(at, error));
@@ -153,11 +166,12 @@ class OpeningSource implements PartitionSource {
     const queueSize = this.#queueSize(known.size + missing.length);
     // Start at the first message of a new partition, because producers may have found it first.
     const start = this.#start() && AT_EARLIEST;
-    const opening = missing.map((p) => {
+    const partitions = missing.map((p) => {
       const fromStart: Partition = { ...p, options: { initialPosition: "Earliest", ...p.options } };
-      return this.#openLater(p, this.#make(fromStart, queueSize, p.start ?? start, sink));
+      return this.#make(fromStart, queueSize, p.start ?? start, sink);
     });
-    const results = await Promise.all(opening);
+    const opening = partitions.map((partition, i) => this.#openLater(missing[i] as Partition, partition));
+    const results = await this.#whileOpening(partitions, Promise.all(opening));
     if (results.includes("failed")) this.#retryIn(this.#backoff.nextMs(false));
     else {
       this.#backoff.reset();
@@ -219,11 +233,20 @@ class OpeningSource implements PartitionSource {
     if (this.readers.get(partition.partition) === partition) this.readers.delete(partition.partition);
   }
 
+  async #whileOpening<T>(partitions: readonly PartitionConsumer[], opened: Promise<T>): Promise<T> {
+    for (const partition of partitions) this.opening.add(partition);
+    try {
+      return await opened;
+    } finally {
+      for (const partition of partitions) this.opening.delete(partition);
+    }
+  }
+
   /** Throws if a reader's start does not fit the partitions of its topic, and reports stored ones that are gone. */
   #checkStart(found: readonly Partition[], sink: SubscriptionSink): void {
     const { start, stored } = this.#open;
     const [topic = ""] = this.#options.topics;
-    if (found.length > 1 && isAtMessage(start)) {
+    if (found.length > 1 && isAtMessage(start) && !this.#open.sharesStartId) {
       throw new InvalidConfigurationError(
         `startMessageId is a position in one partition, but ${topic} has ${found.length}; store reader.position and pass it as startPosition`,
       );
