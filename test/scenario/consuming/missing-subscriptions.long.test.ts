@@ -149,3 +149,23 @@ it("checks its position on a topic that allows only its own type of subscription
   await s.send("xy");
   expect([await s.resume(consumer), s.warnings(/cannot check/)]).toEqual(["xy.", []]);
 });
+
+it.each([
+  ["one entry of a topic with partitions", 4, 1, 1],
+  ["no large batch", 1, 200, 0],
+])("reads %s again after a lost connection", async (_, partitions, batchSize, again) => {
+  await using s = await start();
+  await s.t.admin.topics.createPartitioned(topic, partitions);
+  const consumer = await s.subscribe({ type: "Shared" });
+  for (let index = 0; index < partitions; index++) {
+    const batching = { batchingMaxMessages: batchSize, batchingMaxPublishDelayMs: 60_000 };
+    const producer = await s.t.client.createProducer({ topic: `${topic}-partition-${index}`, ...batching });
+    await Promise.all(Array.from({ length: batchSize }, () => producer.send("a")));
+    for (let left = batchSize; left > 0; left--) await take(consumer);
+  }
+  const stats = () => s.t.admin.topics.partitionedStats(topic);
+  await expect.poll(async () => (await stats()).subscriptions.s.msgBacklog).toBe(0);
+  await s.cut(consumer);
+  expect(await s.resume(consumer)).toBe(".");
+  expect((await stats()).msgOutCounter).toBe(partitions * batchSize + again + 1);
+});

@@ -608,6 +608,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   #createSink(): SubscriptionSink {
     return {
       stats: this.#stats,
+      positionChecks: new WeakMap(),
       messagesOf: (partition) => this.#core.messagesOf(partition),
       waiting: () => this.#inbox.waiting,
       awaited: () => this.#inbox.queue.length === 0 && this.#inbox.waiting > 0,

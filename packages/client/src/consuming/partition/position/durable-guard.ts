@@ -12,6 +12,9 @@ import { reactionTo } from "./reactions.ts";
 import type { ReadingPlace } from "./reading-place.ts";
 import { AT_EARLIEST, type StartPosition } from "./start-position.ts";
 
+/** The largest batch that is worth reading again for `initialPosition`. It counts towards the topic's dispatch rate. */
+const BATCH_SIZE_MAX = 100;
+
 export interface DurableGuardParts {
   readonly place: ReadingPlace;
   readonly acks: AckTracker;
@@ -52,7 +55,7 @@ export class DurableGuard {
     const { options, consumer } = this.#scope;
     const previous = this.#previous;
     if (previous === undefined || options.initialPosition === "Earliest") return options.initialPosition;
-    const answer = await this.#check(connection);
+    const answer = await this.#checkOnce(connection);
     const { ledgerId } = this.#furthest;
     const head =
       answer?.kind === "removed" && reactionTo(answer, options) === "startAtHead" ? answer.witness : undefined;
@@ -109,13 +112,36 @@ export class DurableGuard {
       throw new InvalidConfigurationError(`${topic}: the id belongs to another cluster; seek to a time instead`);
   }
 
+  /** Lets one partition ask for the others on its connection. They ask themselves only if its answer changes anything. */
+  async #checkOnce(connection: Connection): Promise<Answer | undefined> {
+    const { base, options, sink } = this.#scope;
+    const start = this.#parts.place.current;
+    if (!this.#hasQuestion || (start.kind === "id" && start.id.batchSize > BATCH_SIZE_MAX)) return undefined;
+    const checks = sink.positionChecks.get(connection) ?? new Map<string, Promise<boolean>>();
+    sink.positionChecks.set(connection, checks);
+    if (checks.has(base) && (await checks.get(base))) return undefined;
+    const checking = this.#check(connection);
+    const isHarmless = (answer: Answer | undefined): boolean =>
+      answer !== undefined && ["continue", "warn"].includes(reactionTo(answer, options));
+    if (!checks.has(base))
+      checks.set(
+        base,
+        checking.then(isHarmless, () => false),
+      );
+    return checking;
+  }
+
+  get #hasQuestion(): boolean {
+    return this.#previous?.connection.open === false && this.#parts.place.current.witness !== undefined;
+  }
+
   /** Checks the position after a lost connection, and restarts the consumer if the answer says so. */
   async #check(connection: Connection): Promise<Answer | undefined> {
     const { options, consumer } = this.#scope;
     const { life } = consumer;
     const start = this.#parts.place.current;
     const { witness } = start;
-    if (this.#previous?.connection.open !== false || witness === undefined) return undefined;
+    if (!this.#hasQuestion || witness === undefined) return undefined;
     if (this.#checked?.connection === connection) return this.#checked.answer;
     const answer = await checkPosition(this.#scope, connection, { start, witness });
     if (life !== consumer.life) return undefined;

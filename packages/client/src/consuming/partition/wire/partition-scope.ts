@@ -87,6 +87,8 @@ export interface ConsumedPartition {
 /** The methods of a subscription's consumer that the consumers of its partitions call. */
 export interface ConsumerSink {
   readonly stats: ConsumerStatsRecorder;
+  /** For each connection and topic, whether the first partition to check its position there could simply continue. */
+  readonly positionChecks: WeakMap<Connection, Map<string, Promise<boolean>>>;
   /** Returns the number of waiting receives. */
   waiting(): number;
   /** Returns whether a receive is waiting and the receiver queue is empty. */
