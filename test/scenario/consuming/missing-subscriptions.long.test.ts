@@ -31,6 +31,7 @@ async function start(settings = {}) {
     },
     /** Reconnects, and resolves with the messages up to one that is sent afterwards. */
     async resume(consumer) {
+      await expect.poll(() => consumer.isConnected).toBe(false);
       client.reconnect();
       await consumer.getLastMessageIds();
       await send(".");

@@ -25,10 +25,10 @@ export class Backoff {
     this.#nextMs = this.#initialMs;
   }
 
-  /** Returns the next delay. `limitMs` limits only this one, and keeps its jitter. Later ones grow with the time waited. */
+  /** Returns the next delay. `limitMs` limits only this one, and keeps its jitter. */
   nextMs(limitMs: number = Number.POSITIVE_INFINITY): number {
     const delay = Math.min(this.#nextMs, limitMs);
-    this.#nextMs = Math.min(this.#nextMs + delay, this.#maxMs);
+    this.#nextMs = Math.min(this.#nextMs * 2, this.#maxMs);
     return delay - delay * this.#jitter * this.#random.float();
   }
 
