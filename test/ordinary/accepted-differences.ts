@@ -39,11 +39,13 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
       const outages = baseline.unreachableMs > 0 ? cutsOf(plan) : 0;
       // The producers of `client.send` now reconnect before they are idle.
       const producers = plan.program.parts.some(({ way }) => way === "client.send") ? outages * partitionsOf(plan) : 0;
+      // An early lookup can lead to a broker that is not dialled again yet.
+      const redirected = outages * (plan.day.brokers - 1) * handlesOf(plan) * partitionsOf(plan);
       return {
         "failed dials": Math.ceil(baseline.unreachableMs / 1_500) * plan.day.brokers,
         connections: outages * (plan.day.brokers - 1),
         "PARTITIONED_METADATA requests": outages * handlesOf(plan),
-        "LOOKUP requests": producers * plan.day.brokers,
+        "LOOKUP requests": producers * plan.day.brokers + redirected,
         "PRODUCER requests": producers,
       };
     },
@@ -80,10 +82,12 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
           ? 3 * returns + ledgers
           : 2 * emptyPartitions * handlesOf(plan, READERS) * interruptionsOf(plan);
       const checks = Math.min(checksMax, checksOf(candidate, "reader"));
+      // In doubt, a table view reads one entry to find out whether its topic is compacted.
+      const doubts = Math.min(returns + ledgers, logged(candidate, /the table view keeps its keys/));
       return {
         "SUBSCRIBE requests": checks,
         "GET_LAST_MESSAGE_ID requests": 2 * places + returns + ledgers + checks,
-        "needless dispatched bytes": bytesOf(rereadBy(candidate, "reader").slice(0, returns)),
+        "needless dispatched bytes": bytesOf(rereadBy(candidate, "reader").slice(0, returns + doubts)),
       };
     },
   },
@@ -131,9 +135,22 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
   },
   {
     name: "round trips",
-    reason: "A message can wait for the answers to these checks, and a readiness probe can arrive meanwhile.",
+    reason:
+      "A message can wait for the answers to these checks, and a readiness probe can arrive meanwhile. Their timing also " +
+      "decides which of two starting Shared workers fetches an entry and returns it.",
     against: [V1, V2],
-    allows: ({ plan }) => ({ "longest delay ms": 25, "unready ms": PROBE_MS * interruptionsOf(plan) }),
+    allows({ plan, baseline }) {
+      const isShared = plan.program.parts.some(
+        (part) => "type" in part && part.type === "Shared" && part.consumers > 1,
+      );
+      const history = baseline.stored.filter(({ isOld }) => isOld);
+      const old = baseline.traffic.entries.filter((entry) => history.some((order) => isSameEntry(entry, order)));
+      return {
+        "longest delay ms": 25,
+        "unready ms": PROBE_MS * interruptionsOf(plan),
+        "needless dispatched bytes": isShared ? Math.max(0, ...old.map(({ bytes }) => bytes)) : 0,
+      };
+    },
   },
   {
     name: "doubts",
@@ -236,14 +253,22 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
     name: "waiting sends",
     reason:
       "While a send waits, its producer asks every second whether a quota still holds, and the client compares a silent " +
-      "connection with a new one every 10 s.",
+      "connection with a new one every 10 s. These attempts also move the later ones of an idle producer.",
     against: [V1],
     allows({ plan }) {
       const senders = handlesOf(plan, ["sender"]);
-      // The sends wait for 10 s under the quota, and for 45 s under the publish rate.
-      const attempts = 11 * senders * partitionsOf(plan) * timesOf(plan, "quotaHoldsProducers");
+      // The sends wait for 10 s under the quota, or for 75 s on a busy day, and for 45 s under the publish rate.
+      const quotas = timesOf(plan, "quotaHoldsProducers");
+      const attempts = (plan.day.isBusy ? 76 : 11) * senders * partitionsOf(plan) * quotas;
+      // Both clients wait for up to 60 s once an outage has outlasted all sends.
+      const long = quotas + (plan.day.isBusy ? timesOf(plan, "messageExpiry", "subscriptionExpiry", "quotaEvicts") : 0);
       const connections = 5 * senders * plan.day.brokers * timesOf(plan, "publishRate");
-      return { "LOOKUP requests": attempts * plan.day.brokers, "PRODUCER requests": attempts, connections };
+      return {
+        "LOOKUP requests": attempts * plan.day.brokers,
+        "PRODUCER requests": attempts,
+        connections,
+        "unready ms": 60_000 * senders * long,
+      };
     },
   },
   {

@@ -31,25 +31,6 @@ interface ClientHealth {
     readonly blockedKeys?: readonly BlockedKey[] | undefined;
     readonly stalls?: readonly Stall[] | undefined;
 }
-type TableViewListener<T> = (key: string, value: T | undefined) => void;
-declare class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[string, T]> {
-    #private;
-    readonly topic: string;
-    get size(): number;
-    get isConnected(): boolean;
-    get(key: string): T | undefined;
-    has(key: string): boolean;
-    keys(): IterableIterator<string>;
-    values(): IterableIterator<T>;
-    entries(): IterableIterator<[string, T]>;
-    [Symbol.iterator](): IterableIterator<[string, T]>;
-    forEach(action: (key: string, value: T) => void): void;
-    listen(listener: TableViewListener<T>): () => void;
-    forEachAndListen(listener: TableViewListener<T>): () => void;
-    refresh(): Promise<void>;
-    close(): Promise<void>;
-    [Symbol.asyncDispose](): Promise<void>;
-}
 interface StandardValidator<Input = unknown, Output = Input> {
     readonly "~standard": {
         readonly version: 1;
@@ -80,6 +61,25 @@ interface StandardIssue {
 }
 interface StandardPathSegment {
     readonly key: PropertyKey;
+}
+type TableViewListener<T> = (key: string, value: T | undefined) => void;
+declare class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[string, T]> {
+    #private;
+    readonly topic: string;
+    get size(): number;
+    get isConnected(): boolean;
+    get(key: string): T | undefined;
+    has(key: string): boolean;
+    keys(): IterableIterator<string>;
+    values(): IterableIterator<T>;
+    entries(): IterableIterator<[string, T]>;
+    [Symbol.iterator](): IterableIterator<[string, T]>;
+    forEach(action: (key: string, value: T) => void): void;
+    listen(listener: TableViewListener<T>): () => void;
+    forEachAndListen(listener: TableViewListener<T>): () => void;
+    refresh(): Promise<void>;
+    close(): Promise<void>;
+    [Symbol.asyncDispose](): Promise<void>;
 }
 declare function tokenFileAuthentication(path: string): Authentication;
 interface TlsAuthenticationOptions {

@@ -139,6 +139,7 @@ interface DeadLetterPolicy {
 interface Gap {
     readonly topic: string;
     readonly reason: "removed" | "replaced";
+    readonly isCertain?: boolean | undefined;
     readonly message: string;
 }
 type KeySharedPolicy = AutoSplitPolicy | StickyPolicy;

@@ -162,7 +162,8 @@ export class LookupService implements Lookup {
         return await ask(host);
       } catch (error) {
         const { retryable, code } = toPulsarError(error);
-        if (retryable || code === "UnknownError") host.leave();
+        // A failed dial is that of another broker, which this host has named.
+        if ((retryable && code !== "ConnectFailed") || code === "UnknownError") host.leave();
         throw error;
       }
     };
