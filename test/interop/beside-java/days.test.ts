@@ -9,10 +9,21 @@ import { type Outcome, play, startBroker } from "./play.ts";
 const REQUESTS_FACTOR = 1.5;
 const REQUESTS: readonly string[] = ["connections", "lookups", "subscribes", "requests"];
 
+/** After a lost connection, a durable consumer checks that it is on the same topic: one subscription, three requests, one entry. */
+const checks = (count: number): Partial<Outcome> => ({ subscribes: count, requests: 3 * count, entries: count });
+
 /** What our client may need beyond Java's, by day. Each entry has a reason. */
 const ACCEPTED: Readonly<Record<string, Partial<Outcome>>> = {
-  // Our reader asks once after each rollover whether it has missed entries. Java's reports no gaps.
-  "a reader over rollover and trimming": { requests: 3 },
+  "a subscription that is removed while its consumer is offline": checks(1),
+  "refused lookups": checks(1),
+  "lost connections under a subscribe rate": checks(3),
+  "a short cut of the link": checks(1),
+  // A waiting client also dials every 1.5 s, and so reaches a broker that is still starting.
+  "a restart of the broker": { ...checks(1), connections: 5, requests: 12 },
+  // Our view finds out whether it has missed entries. Java's reports no gaps.
+  "a table view through unload, trim and unload": { subscribes: 3, requests: 12 },
+  // The client opens a second connection to tell a silent one from a dead network.
+  "a throttled producer beside a consumer": { connections: 1, requests: 1 },
 };
 
 let broker: RealBroker;

@@ -89,10 +89,7 @@ it("gives an Exclusive consumer of an empty topic everything that was sent while
   expect(await s.resume(consumer)).toBe("x.");
 });
 
-it.each([
-  ["Exclusive", "x."],
-  ["Shared", "."],
-])("lets a %s consumer read %j of a topic that has only messages after its position", async (type, expected) => {
+it.each(TYPES)("gives a %s consumer a topic whose messages were all sent during its outage", async (type) => {
   await using s = await start();
   const consumer = await s.subscribe({ type });
   await s.send("a");
@@ -100,7 +97,38 @@ it.each([
   await s.cut(consumer);
   await s.t.admin.topics.delete(topic, { force: true });
   await s.send("x");
-  expect(await s.resume(consumer)).toBe(expected);
+  expect(await s.resume(consumer)).toBe("x.");
+});
+
+it("repeats nothing that another consumer has handled after a standby's position was trimmed", async () => {
+  await using s = await start();
+  const idle = await s.subscribe({ type: "Shared", receiverQueueSize: 0 });
+  await s.send("a");
+  await take(idle);
+  await s.t.admin.topics.unload(topic);
+  await expect.poll(() => idle.isConnected).toBe(false);
+  await idle.getLastMessageIds();
+  const busy = await s.t.client.subscribe({ topic, subscription: "s", type: "Shared" });
+  await s.send("b");
+  await take(busy);
+  await busy.close();
+  await s.t.admin.topics.truncate(topic);
+  await s.cut(idle);
+  await s.t.admin.subscriptions.delete(topic, "s", { force: true });
+  expect(await s.resume(idle)).toBe(".");
+});
+
+it("starts all partitions at their first message if one of them finds that the server has lost its data", async () => {
+  await using s = await start({ allowAutoTopicCreationType: "partitioned", defaultNumPartitions: 3 });
+  const consumer = await s.subscribe({ type: "Shared" });
+  await s.t.client.send(`${topic}-partition-2`, "a");
+  await take(consumer);
+  await s.cut(consumer);
+  await s.t.cluster.restore();
+  await s.t.admin.topics.createPartitioned(topic, 3);
+  for (const index of [0, 1, 2]) await s.t.client.send(`${topic}-partition-${index}`, "x");
+  await consumer.getLastMessageIds();
+  expect([await take(consumer), await take(consumer), await take(consumer)]).toEqual([..."xxx"]);
 });
 
 it("warns when a subscription that was created again has skipped messages", async () => {

@@ -426,3 +426,23 @@ it.each([
   }
   expect([seen.join(""), gaps]).toEqual(["abcde", doubts]);
 });
+
+it("reports a doubt on a quiet topic that has lost messages before, although it is empty again", async () => {
+  await using t = await startTestCluster();
+  const trim = async () => {
+    await t.admin.topics.unload(topic);
+    await t.admin.topics.truncate(topic);
+  };
+  await send(t.client, "a");
+  const first = await t.client.createReader({ topic, startMessageId: earliest });
+  await first.readNext();
+  await first.close();
+  await trim();
+  const second = await t.client.createReader({ topic, startPosition: first.position });
+  await second.hasMessageAvailable();
+  await second.close();
+  await send(t.client, "b");
+  await trim();
+  await t.admin.topics.unload(topic);
+  expect(await read(t.client, { startPosition: second.position })).toEqual(["removed"]);
+});

@@ -109,3 +109,19 @@ it("drops the keys that a server has lost with its data", async () => {
   await t.time.advance(10_000);
   expect([...view.keys()]).toEqual([..."xyz"]);
 });
+
+it("reads the compacted topic from its position if the broker refuses the check", async () => {
+  await using t = await startTestCluster({ clock: "virtual" });
+  await write(t, "ab", "1");
+  const { view } = await openView(t);
+  await t.admin.subscriptions.create(topic, "keep", "earliest");
+  await missing(t, async () => {
+    await write(t, "ac", "2");
+    await t.admin.topics.compact(topic);
+    await t.time.advance(2000);
+    await t.admin.namespaces.setPolicy("public/default", "maxConsumersPerTopic", 1);
+    await t.admin.topics.unload(topic);
+    await write(t, "d", "3");
+  });
+  expect(Object.fromEntries(view)).toEqual({ a: "2", b: "1", c: "2", d: "3" });
+});

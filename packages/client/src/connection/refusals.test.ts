@@ -87,6 +87,30 @@ describe("after a refusal", () => {
     expect(client.health().ready).toBe(true);
   });
 
+  it.each([ServiceNotReady, TooManyRequests])(
+    "refused partitions do not hold up one that is back: %i",
+    async (error) => {
+      const fixture = await startWith(16);
+      const { client, clock } = fixture;
+      await client.subscribe(SUBSCRIPTION);
+      let isBack = false;
+      refuse(fixture, CommandType.SUBSCRIBE, error, (topic) => !isBack || !topic.endsWith("-15"));
+      await clock.advance(20_000);
+      isBack = true;
+      await clock.advance(error === ServiceNotReady ? 6000 : 32_000);
+      expect(client.health().disconnected).toHaveLength(15);
+    },
+  );
+
+  it("a new call gets an attempt at once", async () => {
+    const fixture = await startWith(0);
+    const consumer = await fixture.client.subscribe(SUBSCRIPTION);
+    refuse(fixture, CommandType.LOOKUP, TooManyRequests);
+    await fixture.clock.advance(28_000);
+    fixture.broker.off(CommandType.LOOKUP);
+    expect(await fixture.after(100, consumer.unsubscribe())).toBe("resolved");
+  });
+
   it.each([0, 1, 2])("partition %i does not keep a send to another one waiting", async (stuck) => {
     const fixture = await startWith(3);
     const partition = (stuck + 1) % 3;

@@ -171,7 +171,7 @@ export class Attachment {
       waiter.reject(timedOut(detail, this.#connectionError));
     }).start();
     this.#waiters.set(waiter, timer);
-    this.retrySoon(operationTimeoutMs);
+    this.retrySoon(this.#waiters.size === 1);
     return waiter.promise.finally(() => timer.cancel());
   }
 
@@ -194,9 +194,9 @@ export class Attachment {
     this.#wait(directly ? 0 : this.#backoff.nextMs(this.#isAwaited));
   }
 
-  /** Shortens the current delay, because a call has begun to wait for the target. `limitMs` is its time limit. */
-  retrySoon(limitMs?: number): void {
-    this.#backoff.hurry(limitMs);
+  /** Shortens the current delay, because a call has begun to wait for the target. `isFirst` tells that no other one does. */
+  retrySoon(isFirst = false): void {
+    this.#backoff.hurry(isFirst);
   }
 
   /** Lifts the time limit of the first attempt, because the broker has attached or queued the target. */
@@ -271,7 +271,8 @@ export class Attachment {
 
   #wait(ms: number): void {
     const next = (delayMs: number): void => {
-      const isLast = this.#remainingMs <= 2 * LAST_ATTEMPT_MS;
+      // Asking for itself before the delays reach their limit also keeps a partition's own wait within that limit.
+      const isLast = this.#remainingMs <= 2 * LAST_ATTEMPT_MS || 4 * delayMs > this.#context.pool.backoff.maxMs;
       const nowMs = this.#context.runtime.clock.monotonicMs();
       const asking = isLast ? this.#retry : this.#siblings?.nextToAsk(this.#retry, delayMs, nowMs);
       if (asking !== this.#retry) this.#wait(this.#delayAfter(this.#connectionError));
@@ -343,6 +344,10 @@ export class Attachment {
     const successor = asking && (await asking);
     if (successor !== undefined && !this.ended) {
       this.#throwIfMoved(generation);
+      if (subscription !== undefined) {
+        const warning = `${topic}: ${subscription} starts on ${successor}, and gets no messages that are only on the old cluster`;
+        this.#context.logger.warn(warning);
+      }
       this.#assignedBrokerUrl = undefined;
       this.#onMigrated(successor);
       this.#target.onMigrated?.();
@@ -375,8 +380,8 @@ export class Attachment {
       this.#target.onFailed(error);
       return;
     }
-    // Other refusals, such as a quota, can differ between partitions.
-    if (this.#backoff.isRefused && error.retryable) this.#siblings?.refused.add(this.#retry);
+    // Other refusals, such as that of a bundle that is not ready, differ between partitions.
+    if (error.code === "TooManyRequests") this.#siblings?.refused.add(this.#retry);
     this.#reporter.retrying(error, waitMs);
     this.#wait(waitMs);
   }

@@ -38,11 +38,6 @@ export class RetryTimer {
     return (this.#attempts & (this.#attempts - 1)) === 0 ? "warn" : "debug";
   }
 
-  /** Whether a broker has answered the last attempt with an error. */
-  get isRefused(): boolean {
-    return this.#refusal !== undefined;
-  }
-
   /**
    * Returns the next delay. After the error of a dial, it lasts at least until the next dial of that address.
    * @param remainingMs The time until a waiting call times out.
@@ -52,7 +47,7 @@ export class RetryTimer {
     const dialMs = error && this.#context.pool.waitMsAfter(error);
     if (dialMs !== undefined) this.#refusals.reset();
     this.#refusal = error && dialMs === undefined && isRefusal(error) ? error : undefined;
-    const backoff = this.isRefused ? this.#refusals : this.#backoff;
+    const backoff = this.#refusal === undefined ? this.#backoff : this.#refusals;
     return Math.max(backoff.nextMs(isAwaited ? this.#awaitedMsMax(remainingMs) : undefined), dialMs ?? 0);
   }
 
@@ -95,9 +90,9 @@ export class RetryTimer {
     return { cancel };
   }
 
-  /** Shortens the current delay, because a call has begun to wait. `limitMs` is its time limit, if it has one. */
-  hurry(limitMs?: number): void {
-    this.#shorten?.(this.#awaitedMsMax(limitMs));
+  /** Shortens the current delay, because a call has begun to wait. The first such call gets an attempt even after a refusal. */
+  hurry(isFirst = false): void {
+    this.#shorten?.(isFirst ? AWAITED_MS_MAX : this.#awaitedMsMax());
   }
 }
 

@@ -8,8 +8,8 @@ const SHARED_MS_MIN = 500;
 type Retry = () => void;
 
 /**
- * The partitions of a topic that a client produces to, or consumes under one subscription. While the cluster refuses all
- * of them, they take turns to ask. The first one that attaches ends the delays of the others.
+ * The partitions of a topic that a client produces to, or consumes under one subscription. While an overloaded cluster
+ * refuses all of them, they take turns to ask. The first one that attaches ends the delays of the others.
  */
 export class Siblings {
   /** The partitions that wait after a refusal, in the order of their attempts. */

@@ -12,6 +12,7 @@ import type { BoundAuthentication } from "../auth/authentication.ts";
 import { DIAL_MS_MAX } from "../connection/dialer.ts";
 import { hedged } from "../connection/hedged.ts";
 import { ConnectionError, PulsarError, type PulsarErrorCode, toPulsarError } from "../errors/errors.ts";
+import { HostPatience } from "./host-patience.ts";
 
 export interface HttpRequestsOptions {
   readonly network: Pick<Network, "fetch">;
@@ -33,6 +34,7 @@ const TURN_MS = 1000;
 export class HttpRequests {
   readonly #service: WebService;
   readonly #clock: Clock;
+  readonly #patience: HostPatience;
   #rejections = 0;
   /** The lookup that tries the credentials for all others, so that many topics do not overload their issuer. */
   #trial: Promise<unknown> | undefined;
@@ -40,6 +42,7 @@ export class HttpRequests {
   constructor(options: HttpRequestsOptions) {
     const { network, operationTimeoutMs: timeoutMs, maxLookupRedirects: redirectsMax } = options;
     this.#clock = options.clock;
+    this.#patience = new HostPatience(options.clock);
     this.#service = new WebService(network, { ...options, timeoutMs, redirectsMax });
   }
 
@@ -67,13 +70,15 @@ export class HttpRequests {
   }
 
   async #get(path: string, what: string): Promise<Record<string, unknown>> {
-    const request = { method: "GET", path, headers: { accept: "application/json" }, leavesFailingHost: true };
+    const leavesFailingHost = (): boolean => this.#patience.onFailure();
+    const request = { method: "GET", path, headers: { accept: "application/json" }, leavesFailingHost };
     let toAll: Promise<Response> | undefined;
     const hedge = { delayMs: () => DIAL_MS_MAX, again: () => (toAll ??= this.#service.sendToAll(request)) };
     const response = await hedged(this.#clock, this.#service.send(request), hedge).catch((error: unknown) =>
       Promise.reject(toPulsarError(error)),
     );
     if (!response.ok) throw await refusal(response, what);
+    this.#patience.onAnswer();
     try {
       return (await response.json()) as Record<string, unknown>;
     } catch (error) {

@@ -26,6 +26,7 @@ import {
 } from "../connection/service-url.ts";
 import { PulsarError, toPulsarError } from "../errors/errors.ts";
 import { type SchemaInfo, schemaInfoOf } from "../schema/schema-info.ts";
+import { HostPatience } from "./host-patience.ts";
 import { type Lookup, type OnVersion, tooMany } from "./lookup.ts";
 
 /** Time in ms after which an unanswered request also goes to the next host of the service URL. */
@@ -43,12 +44,14 @@ export interface LookupOptions {
 export class LookupService implements Lookup {
   readonly #pool: ConnectionPool;
   readonly #options: LookupOptions;
+  readonly #patience: HostPatience;
   /** Whether the brokers are reached through a proxy, as the last lookup has answered. */
   #isProxied = false;
 
   constructor(pool: ConnectionPool, options: LookupOptions) {
     this.#pool = pool;
     this.#options = options;
+    this.#patience = new HostPatience(options.clock);
   }
 
   findBroker(topic: string): Promise<Target> {
@@ -159,11 +162,14 @@ export class LookupService implements Lookup {
     const attempt = async (host: ServiceConnection): Promise<T> => {
       latest = host;
       try {
-        return await ask(host);
+        const answer = await ask(host);
+        this.#patience.onAnswer();
+        return answer;
       } catch (error) {
         const { retryable, code } = toPulsarError(error);
         // A failed dial is that of another broker, which this host has named.
-        if ((retryable && code !== "ConnectFailed") || code === "UnknownError") host.leave();
+        if (code === "UnknownError" || (retryable && code !== "ConnectFailed" && this.#patience.onFailure()))
+          host.leave();
         throw error;
       }
     };

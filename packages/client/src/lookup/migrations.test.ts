@@ -47,35 +47,31 @@ const subscriptionsOf = (broker: FakeBroker): string[] => broker.of(CommandType.
 describe("after a migration", () => {
   it.each<[string, (broker: FakeBroker) => unknown]>([
     ["has stopped", stop],
-    ["ignores lookups", (broker) => broker.on(CommandType.LOOKUP, () => true)],
-    ["has only its proxy left", (broker) => refuseLookups(broker, ServerError.ServiceNotReady)],
     ["has deleted the namespace", (broker) => refuseLookups(broker, ServerError.TopicNotFound)],
   ])("new producers and consumers use the new cluster if the old one %s", async (_, end) => {
     const { client, broker, green, after } = await startMigrated();
     await end(broker);
-    expect(await after(2100, client.send("new", "m"))).toBe("resolved");
+    expect(await after(4000, client.send("new", "m"))).toBe("resolved");
     await after(5000, Promise.resolve());
     expect(await after(600, client.subscribe({ topic: "new", subscription: "s" }))).toBe("resolved");
     expect([green.sent.length, subscriptionsOf(green)]).toEqual([1, ["s"]]);
   });
 
-  it("a new consumer starts on the old cluster, which can have its backlog, even after a short refusal", async () => {
+  it("a new consumer starts on the old cluster, which can have its backlog, even after refusals", async () => {
     const { client, broker, green, after } = await startMigrated();
     refuseLookups(broker, ServerError.ServiceNotReady);
     const opening = client.subscribe({ topic: "t", subscription: "s" });
-    await after(1200, opening);
+    await after(5000, opening);
     broker.off(CommandType.LOOKUP);
-    expect(await after(400, opening)).toBe("resolved");
+    expect(await after(7000, opening)).toBe("resolved");
     expect([subscriptionsOf(broker), subscriptionsOf(green)]).toEqual([["behind", "s"], []]);
   });
 
-  it("a new consumer starts on the old cluster again once it is back", async () => {
-    const { client, broker, after } = await startMigrated();
-    refuseLookups(broker, ServerError.ServiceNotReady);
-    expect(await after(4000, client.send("new", "m"))).toBe("resolved");
-    broker.off(CommandType.LOOKUP);
-    await client.subscribe({ topic: "t", subscription: "s" });
-    expect(subscriptionsOf(broker)).toEqual(["behind", "s"]);
+  it("a new consumer waits for an old cluster that is slow", async () => {
+    const { client, broker, green, after } = await startMigrated();
+    broker.on(CommandType.LOOKUP, () => true);
+    expect(await after(10_000, client.subscribe({ topic: "t", subscription: "s" }))).toBe("pending");
+    expect(subscriptionsOf(green)).toEqual([]);
   });
 
   it("a consumer that has not moved, and another namespace, wait for the old cluster", async () => {

@@ -66,7 +66,7 @@ export class ServiceLookup implements Lookup {
   setCluster(topic: string, url: string | undefined): void {
     if (url !== undefined) {
       this.#migrations ??= loaded(this.#runtime, import("./migrations.ts")).then(
-        (code) => new code.Migrations(this.#options.clock, (name) => this.#from().findBroker(name)),
+        (code) => new code.Migrations(this.#options.clock),
         () => undefined,
       );
     }
@@ -75,7 +75,15 @@ export class ServiceLookup implements Lookup {
 
   /** Resolves with the new cluster of a topic if the old one is gone. Returns `undefined` before any migration. */
   successorOf(topic: string): Promise<string | undefined> | undefined {
-    return this.#migrations?.then((migrations) => migrations?.successorOf(TopicName.parse(topic)));
+    return this.#migrations?.then((migrations) => {
+      const { namespace, partitionedTopicName } = TopicName.parse(topic);
+      return migrations?.successorOf(namespace, partitionedTopicName, () => this.#from().findBroker(topic));
+    });
+  }
+
+  #successorOfAll(namespace: string): Promise<string | undefined> | undefined {
+    const askOld = (): Promise<unknown> => this.#from().topicsOfNamespace({ namespace });
+    return this.#migrations?.then((migrations) => migrations?.successorOf(namespace, namespace, askOld));
   }
 
   findBroker(topic: string, startUrl?: string): Promise<Target> {
@@ -87,7 +95,7 @@ export class ServiceLookup implements Lookup {
   }
 
   async partitionCount(topic: string, autoCreate: boolean): Promise<number> {
-    const asking = this.#about(topic, (lookup) => lookup.partitionCount(topic, autoCreate));
+    const asking = this.#at(this.successorOf(topic), (lookup) => lookup.partitionCount(topic, autoCreate));
     const count = await this.#measured("metadata", asking);
     checkPartitions(topic, count, this.#options.maxPartitions);
     return count;
@@ -100,11 +108,15 @@ export class ServiceLookup implements Lookup {
     startUrl?: string,
   ): Promise<SchemaInfo | undefined> {
     const ask = (lookup: Lookup): Promise<SchemaInfo | undefined> => lookup.getSchema(topic, version, onVersion);
-    return this.#measured("schema", (version ?? startUrl) ? ask(this.#from(startUrl)) : this.#about(topic, ask));
+    return this.#measured(
+      "schema",
+      (version ?? startUrl) ? ask(this.#from(startUrl)) : this.#at(this.successorOf(topic), ask),
+    );
   }
 
   serviceConnection(namespace?: string): Promise<Connection> {
-    const connecting = this.#about(namespace && anyTopicOf(namespace), (lookup) => lookup.serviceConnection());
+    const successor = namespace === undefined ? undefined : this.#successorOfAll(namespace);
+    const connecting = this.#at(successor, (lookup) => lookup.serviceConnection());
     this.#options.firstContact?.observe(connecting);
     return connecting;
   }
@@ -112,12 +124,11 @@ export class ServiceLookup implements Lookup {
   topicsOfNamespace(
     query: Omit<CommandGetTopicsOfNamespace, "requestId">,
   ): Promise<CommandGetTopicsOfNamespaceResponse> {
-    const asking = this.#about(anyTopicOf(query.namespace), (lookup) => lookup.topicsOfNamespace(query));
+    const asking = this.#at(this.#successorOfAll(query.namespace), (lookup) => lookup.topicsOfNamespace(query));
     return this.#measured("list-topics", asking);
   }
 
-  #about<R>(topic: string | undefined, ask: (lookup: Lookup) => Promise<R>): Promise<R> {
-    const successor = topic === undefined ? undefined : this.successorOf(topic);
+  #at<R>(successor: Promise<string | undefined> | undefined, ask: (lookup: Lookup) => Promise<R>): Promise<R> {
     return successor?.then((url) => ask(this.#from(url))) ?? ask(this.#from());
   }
 
@@ -152,8 +163,4 @@ export class ServiceLookup implements Lookup {
     if (!isHttp(serviceUrl)) return new LookupService(this.#pool, options);
     return new HttpLookup({ ...options, network: this.#http, authentication });
   }
-}
-
-function anyTopicOf(namespace: string): string {
-  return `persistent://${namespace}/any`;
 }

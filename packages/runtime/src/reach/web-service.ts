@@ -29,8 +29,8 @@ export interface WebRequest {
   readonly timeoutMs?: number | undefined;
   /** Whether a second run would do harm. Default: true for POST. */
   readonly runsOnce?: boolean;
-  /** Whether the next request goes to another host if this one reports its own failure or overload. Default: false. */
-  readonly leavesFailingHost?: boolean;
+  /** Called if a host reports its own failure or overload. Returns whether the next request goes to another one. */
+  leavesFailingHost?(): boolean;
   /** Called before a redirect leaves the hosts of the service URL. Rejects to prevent that. */
   checkHost?(url: URL): Promise<void>;
 }
@@ -62,7 +62,7 @@ export class WebService {
     }
     const attempt = async (host: ServiceHost): Promise<Response> => {
       const response = await this.#follow(host, request);
-      if (request.leavesFailingHost && (response.status >= 500 || response.status === 429)) this.#hosts.leave(host);
+      if ((response.status >= 500 || response.status === 429) && request.leavesFailingHost?.()) this.#hosts.leave(host);
       return response;
     };
     if (method === "GET") return this.#hosts.get(attempt);

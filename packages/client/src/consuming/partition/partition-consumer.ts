@@ -398,7 +398,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     if (this.#gaps !== undefined) this.#intake.opener.clear();
     if (this.#seeker.onDetached(detachment)) return;
     this.#place.onDetached();
-    if (this.connected) this.#gaps?.onDetached(isOrderly);
+    if (this.connected) (this.#gaps ?? this.#durable)?.onDetached(isOrderly);
     if (detachment.migratedToUrl !== undefined) this.onMigrated();
     this.#attachment.detached(detachment);
   }
@@ -544,6 +544,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
         requestId,
         consumerEpoch: this.redelivery.epoch,
         offer,
+        resumesCompacted: this.#gaps?.resumesCompacted,
         knowsAutoConsume: knowsAutoConsume(connection),
         ...(options.durable ? { initialPosition } : this.#place.subscribeFields()),
       }),

@@ -311,7 +311,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     if (payload.length > this.#wire.maxMessageSize && compressionType === "NONE" && !chunkingEnabled) {
       return this.#context.pace.reject(this.#encoder.tooBig(payload.length));
     }
-    this.#attachment.retrySoon(this.#options.sendTimeoutMs);
+    if (!this.connected) this.#attachment.retrySoon(!this.#isAwaited);
     return this.#admission.admit(message, payload, waitedMs);
   }
 
@@ -414,6 +414,10 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     } else this.#attachment.detached(detachment);
   }
 
+  get #isAwaited(): boolean {
+    return this.pendingMessages > 0 || Number.isFinite(this.#admission.oldestMs);
+  }
+
   #onMigrated(): void {
     this.#migrated = true;
     this.#changeCluster(migratedError(this.topic));
@@ -487,7 +491,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     return new Attachment(this.#context, {
       topic: this.topic,
       attach: (connection) => this.#attach(connection),
-      isAwaited: () => this.pendingMessages > 0 || Number.isFinite(this.#admission.oldestMs),
+      isAwaited: () => this.#isAwaited,
       remainingMs: () => (this.#limit.isRunning ? this.#limit.remainingMs : undefined),
       isFinal: (error, everAttached, isLasting) => this.#isFinal(error, everAttached, isLasting),
       onMigrated: () => this.#onMigrated(),

@@ -1,3 +1,4 @@
+import { deferred } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
 import { retrying } from "../../../context/retry.ts";
 import { InvalidConfigurationError } from "../../../errors/errors.ts";
@@ -6,14 +7,12 @@ import type { AckTracker } from "../acknowledging/ack-tracker.ts";
 import type { ReceivedEntry } from "../entries/entry-reader.ts";
 import { compareEntries } from "../entries/places.ts";
 import type { ConsumerWire } from "../wire/consumer-wire.ts";
-import type { PartitionScope } from "../wire/partition-scope.ts";
+import type { PartitionScope, SharedCheck } from "../wire/partition-scope.ts";
+import { briefly } from "./look.ts";
 import { type Answer, checkPosition } from "./position-check.ts";
 import { reactionTo } from "./reactions.ts";
 import type { ReadingPlace } from "./reading-place.ts";
 import { AT_EARLIEST, type StartPosition } from "./start-position.ts";
-
-/** The largest batch that is worth reading again for `initialPosition`. It counts towards the topic's dispatch rate. */
-const BATCH_SIZE_MAX = 100;
 
 export interface DurableGuardParts {
   readonly place: ReadingPlace;
@@ -37,6 +36,7 @@ export class DurableGuard {
   #checked: { readonly connection: Connection; readonly answer: Answer } | undefined;
   /** The furthest entry that has arrived, if `#isAloneAtEnd`. The ledger id is -1 before the first one. */
   readonly #furthest = { ledgerId: -1, entryId: -1 };
+  #detachedAtMs: number = Number.POSITIVE_INFINITY;
   /** Whether the topic was empty when the consumer subscribed. */
   #wasEmpty = false;
   /** Whether hidden markers can follow the furthest entry. */
@@ -56,17 +56,18 @@ export class DurableGuard {
     const previous = this.#previous;
     if (previous === undefined || options.initialPosition === "Earliest") return options.initialPosition;
     const answer = await this.#checkOnce(connection);
-    const { ledgerId } = this.#furthest;
-    const head =
-      answer?.kind === "removed" && reactionTo(answer, options) === "startAtHead" ? answer.witness : undefined;
-    const isAllNew = ledgerId < 0 ? this.#wasEmpty : head !== undefined && head.ledgerId > ledgerId;
+    const isAllNew = this.#startsAtHead(answer) || (this.#wasEmpty && this.#furthest.ledgerId < 0);
     return isAllNew || previous.life !== consumer.life ? "Earliest" : "Latest";
+  }
+
+  onDetached(): void {
+    this.#detachedAtMs = this.#scope.context.runtime.clock.now();
   }
 
   /** Calls `begin` once acknowledgements are safe. Rejects with a `PulsarError` if the consumer has to subscribe again. */
   async onSubscribed(connection: Connection, begin: () => void): Promise<void> {
     const { consumer, options, sink, topic } = this.#scope;
-    if (this.#parts.acks.pending || consumer.messages.unsettled > 0) await this.#check(connection);
+    if (this.#hasAcks) await this.#check(connection);
     begin();
     const answer = this.#checked?.answer;
     if (answer?.kind === "unknown" && reactionTo(answer, options) === "warn")
@@ -75,15 +76,17 @@ export class DurableGuard {
     this.#previous = { connection, life: consumer.life };
     this.#checked = undefined;
     this.#isFirst = true;
+    this.#detachedAtMs = Number.POSITIVE_INFINITY;
+    if (this.#parts.place.current.witness !== undefined) this.#offerCheck();
   }
 
   /** Called for each entry. */
   onEntry({ command: { messageId }, parsed: { metadata } }: ReceivedEntry): void {
-    if (!this.#isAloneAtEnd) return;
     const furthest = this.#furthest;
     const isFirst = this.#isFirst;
     this.#isFirst = false;
-    if (compareEntries(messageId, furthest) <= 0) return;
+    if (isFirst) this.#offerCheck();
+    if (!this.#isAloneAtEnd || compareEntries(messageId, furthest) <= 0) return;
     const { ledgerId, entryId } = messageId;
     const isInTransaction = metadata.txnidLeastBits !== undefined;
     const isNext = entryId === (ledgerId === furthest.ledgerId ? furthest.entryId + 1 : 0);
@@ -112,27 +115,48 @@ export class DurableGuard {
       throw new InvalidConfigurationError(`${topic}: the id belongs to another cluster; seek to a time instead`);
   }
 
-  /** Lets one partition ask for the others on its connection. They ask themselves only if its answer changes anything. */
-  async #checkOnce(connection: Connection): Promise<Answer | undefined> {
-    const { base, options, sink } = this.#scope;
-    const start = this.#parts.place.current;
-    if (!this.#hasQuestion || (start.kind === "id" && start.id.batchSize > BATCH_SIZE_MAX)) return undefined;
-    const checks = sink.positionChecks.get(connection) ?? new Map<string, Promise<boolean>>();
-    sink.positionChecks.set(connection, checks);
-    if (checks.has(base) && (await checks.get(base))) return undefined;
-    const checking = this.#check(connection);
-    const isHarmless = (answer: Answer | undefined): boolean =>
-      answer !== undefined && ["continue", "warn"].includes(reactionTo(answer, options));
-    if (!checks.has(base))
-      checks.set(
-        base,
-        checking.then(isHarmless, () => false),
-      );
-    return checking;
+  /** Returns whether no consumer of the subscription can have handled any message that the topic still has. */
+  #startsAtHead(answer: Answer | undefined): boolean {
+    if (answer?.kind !== "removed" || reactionTo(answer, this.#scope.options) !== "startAtHead") return false;
+    const { witness: head, oldestAtMs = -1 } = answer;
+    const { ledgerId } = this.#furthest;
+    return ledgerId < 0 ? oldestAtMs >= this.#detachedAtMs : head !== undefined && head.ledgerId > ledgerId;
   }
 
-  get #hasQuestion(): boolean {
-    return this.#previous?.connection.open === false && this.#parts.place.current.witness !== undefined;
+  get #hasAcks(): boolean {
+    return this.#parts.acks.pending || this.#scope.consumer.messages.unsettled > 0;
+  }
+
+  /** Tells the other partitions on this connection that one of them has an entry to check if they lose it. */
+  #offerCheck(): void {
+    const { base, options, sink } = this.#scope;
+    const connection = this.#parts.wire.connection;
+    if (connection === undefined || options.initialPosition === "Earliest") return;
+    const checks = sink.positionChecks.get(connection) ?? new Map<string, SharedCheck>();
+    sink.positionChecks.set(connection, checks);
+    if (!checks.has(base)) checks.set(base, { result: deferred(), isTaken: false });
+  }
+
+  /** Lets one partition ask for those that have lost the same connection, also for those that have received nothing. */
+  async #checkOnce(connection: Connection): Promise<Answer | undefined> {
+    const { base, consumer, sink } = this.#scope;
+    const previous = this.#previous;
+    if (previous?.connection.open !== false || previous.life !== consumer.life) return undefined;
+    const shared = sink.positionChecks.get(previous.connection)?.get(base);
+    const canAsk = this.#parts.place.current.witness !== undefined;
+    if (shared === undefined || shared.isTaken || !canAsk) {
+      const result = shared && (await briefly(this.#scope, shared.result.promise));
+      if (result === "replaced" && previous.life === consumer.life) this.#parts.restart(AT_EARLIEST);
+      return canAsk && (result ?? "ask") === "ask" ? this.#check(connection) : undefined;
+    }
+    shared.isTaken = true;
+    const answer = await this.#check(connection).catch((error) => {
+      shared.isTaken = false;
+      throw error;
+    });
+    const differs = answer === undefined || this.#startsAtHead(answer);
+    shared.result.resolve(answer?.kind === "replaced" ? "replaced" : differs ? "ask" : "continue");
+    return answer;
   }
 
   /** Checks the position after a lost connection, and restarts the consumer if the answer says so. */
@@ -141,9 +165,9 @@ export class DurableGuard {
     const { life } = consumer;
     const start = this.#parts.place.current;
     const { witness } = start;
-    if (!this.#hasQuestion || witness === undefined) return undefined;
+    if (this.#previous?.connection.open !== false || witness === undefined) return undefined;
     if (this.#checked?.connection === connection) return this.#checked.answer;
-    const answer = await checkPosition(this.#scope, connection, { start, witness });
+    const answer = await checkPosition(this.#scope, connection, { start, witness, sparesBatch: !this.#hasAcks });
     if (life !== consumer.life) return undefined;
     this.#checked = { connection, answer };
     if (reactionTo(answer, options) === "restart") this.#parts.restart(AT_EARLIEST);

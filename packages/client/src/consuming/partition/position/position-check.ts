@@ -24,6 +24,8 @@ export type Answer =
       readonly isCertain: boolean;
       readonly witness?: Witness;
       readonly remains?: "skipped" | "compacted" | undefined;
+      /** The publish time of the topic's first entry, if the check has seen it. */
+      readonly oldestAtMs?: number | undefined;
     }
   /** The position is not of this topic. If only a clock says so, `sinceMs` is the time of the position. */
   | { readonly kind: "replaced"; readonly sinceMs?: number | undefined }
@@ -37,6 +39,8 @@ export interface ReturnQuestion {
   readonly own?: Sight | undefined;
   /** Whether the consumer was waiting for an entry until an unload, a moment ago. */
   readonly hasWatched?: boolean;
+  /** Whether the id and the size of a large batch at the end of the topic are proof enough. */
+  readonly sparesBatch?: boolean;
 }
 
 /** Two entries of one attachment that are not next to each other. */
@@ -55,6 +59,9 @@ export interface JumpQuestion {
   /** The last message of the topic when the attachment began. */
   readonly known: ChunkPlace | undefined;
 }
+
+/** The size from which a batch is not read again lightly, because it counts towards the topic's dispatch rate. */
+const LARGE_BATCH = 100;
 
 const SAME: Answer = { kind: "same" };
 const REPLACED: Answer = { kind: "replaced" };
@@ -117,17 +124,19 @@ class Check {
     const end = hasEntries(head, last) ? undefined : await this.#end();
     if (end !== undefined && compareEntries(end, from) === 0) return SAME;
     const isMissed = (entry: ChunkPlace | undefined): boolean => isAfter(entry, from) && isAfter(to, entry);
-    return this.#removed(head, isMissed(known) || isMissed(end));
+    return this.#removed(head, isMissed(known) || (isMissed(end) && isLostEnd(end, from, head)));
   }
 
   /** Checks the position of a topic that was empty. An unload deletes the empty ledger that stands for it. */
-  async #ofEmpty({ witness, own, hasWatched }: ReturnQuestion): Promise<Answer> {
+  async #ofEmpty({ start, witness, own, hasWatched }: ReturnQuestion): Promise<Answer> {
     if (own !== undefined && own.markDelete === undefined) return SAME;
     const { ledgerId } = witness;
     const { markDelete: end, last } = await this.#look(LATEST, { readCompacted: this.#scope.options.readCompacted });
     if (end === undefined || (end.ledgerId === ledgerId && hasEntries(end, last))) return SAME;
-    // Nothing shows that the topic has had a message since.
-    if (end.entryId < 0 && last.entryId < 0 && end.ledgerId >= ledgerId) return { kind: "same", witness: headOf(end) };
+    // Nothing shows that the topic has ever had a message, or that it removes any.
+    const isUnused = start.kind !== "id" || start.inclusive || isEarliest(start.id);
+    if (isUnused && end.entryId < 0 && last.entryId < 0 && end.ledgerId >= ledgerId)
+      return { kind: "same", witness: headOf(end) };
     const { markDelete: head = end } = await this.#look(EARLIEST);
     if (ledgerId >= head.ledgerId) return ledgerId === head.ledgerId ? SAME : REPLACED;
     const isEndGone = end.ledgerId < head.ledgerId;
@@ -136,7 +145,7 @@ class Check {
   }
 
   async #ofEntry(question: ReturnQuestion): Promise<Answer> {
-    const { witness, own } = question;
+    const { start, witness, own } = question;
     const { ledgerId, entryId, fingerprint, lastAtMs } = witness;
     if (own !== undefined) {
       const received = own.markDelete === undefined ? SAME : compareWith(witness, own.first);
@@ -146,13 +155,20 @@ class Check {
       const { markDelete: head, last } = isLikelyGone ? await this.#look(EARLIEST) : { ...own, markDelete: undefined };
       if (head !== undefined && ledgerId < head.ledgerId) return this.#gone(question, head, last);
     }
+    if (question.sparesBatch && start.kind === "id" && start.id.batchSize >= LARGE_BATCH) {
+      const { last } = await this.#look(EARLIEST);
+      if (compareEntries(last, witness) === 0 && last.batchSize === start.id.batchSize) return SAME;
+    }
     // Read the witness before the head. Otherwise, trimming in between would look like another topic.
     const there = await this.#look({ ledgerId, entryId }, { awaits: "last" });
     const compared = compareWith(witness, there.first);
     if (compared !== undefined) return compared;
     const { markDelete: head, last } = await this.#look(EARLIEST);
     if (head === undefined) return SAME;
-    if (ledgerId < head.ledgerId) return this.#gone(question, head, last);
+    if (ledgerId < head.ledgerId) {
+      const gone = await this.#gone(question, head, last);
+      return gone.kind === "removed" ? { ...gone, oldestAtMs: there.first?.metadata?.publishTime } : gone;
+    }
     const { markDelete: end = head, last: lastAtEnd } = await this.#look(LATEST);
     // The topic has written the witness's id and has no message left, whichever ledger the broker names as its first.
     const isInLastLedger = ledgerId === end.ledgerId && entryId <= end.entryId;
@@ -182,7 +198,7 @@ class Check {
     const asksEnd = !this.#scope.options.durable && !hasEntries(head, last);
     const end = asksEnd ? (known ?? (await this.#end())) : undefined;
     if (end !== undefined && isAfterEntry(start, end)) return { kind: "same", witness: headOf(head) };
-    const isEndMissed = start.kind === "id" && isAfter(end, start.id) && isAfter(end, witness);
+    const isEndMissed = start.kind === "id" && isAfter(end, start.id) && isLostEnd(end, witness, head);
     return this.#removed(head, isEndMissed || isUnread(start, witness));
   }
 
@@ -227,6 +243,11 @@ function hasEntries(head: ChunkPlace, last: ChunkPlace): boolean {
 /** Returns whether an entry exists and follows a place. */
 function isAfter(entry: ChunkPlace | undefined, place: ChunkPlace | undefined): boolean {
   return entry !== undefined && place !== undefined && entry.entryId >= 0 && compareEntries(entry, place) > 0;
+}
+
+/** Returns whether the last entry of a topic without messages is after a place, and was not written just now. */
+function isLostEnd(end: ChunkPlace | undefined, place: ChunkPlace, head: ChunkPlace): boolean {
+  return end !== undefined && isAfter(end, place) && (end.ledgerId < head.ledgerId || end.ledgerId === place.ledgerId);
 }
 
 /** Returns whether the witness has a message after the position. */

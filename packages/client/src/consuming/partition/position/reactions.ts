@@ -7,23 +7,22 @@ import type { Answer } from "./position-check.ts";
  * - `report`: continue, and report a gap.
  * - `warn`: continue, and log the doubt once.
  * - `recover`: read the missed messages if the topic still has them. Otherwise, report.
- * - `startAtHead`: a missing subscription starts at the first message. All messages are later than the position.
+ * - `startAtHead`: a missing subscription starts at the first message, if none of its consumers can have handled any.
  * - `restart`: drop all ids, and start at the first message. A subscription that exists keeps its own position.
  */
 export type Reaction = "continue" | "report" | "warn" | "recover" | "startAtHead" | "restart";
 
-/** Only evidence deletes or repeats anything. Other consumers can have handled the messages of a `shared` subscription. */
+/** Only evidence deletes or repeats anything. */
 const REACTIONS = {
   reader: { same: "continue", removed: "report", replaced: "restart", unknown: "report" },
-  view: { same: "continue", removed: "recover", replaced: "restart", unknown: "report" },
-  exclusive: { same: "continue", removed: "startAtHead", replaced: "restart", unknown: "warn" },
-  shared: { same: "continue", removed: "continue", replaced: "restart", unknown: "warn" },
+  view: { same: "continue", removed: "recover", replaced: "restart", unknown: "recover" },
+  durable: { same: "continue", removed: "startAtHead", replaced: "restart", unknown: "warn" },
 } as const satisfies Record<string, Record<Answer["kind"], Reaction>>;
 
 /** Returns what a consumer does with an answer. A non-durable consumer acts as a reader. */
-export function reactionTo({ kind }: Answer, { durable, keepsKeys, type }: ResolvedConsumerOptions): Reaction {
-  if (!durable) return REACTIONS[keepsKeys ? "view" : "reader"][kind];
-  return REACTIONS[type === "Exclusive" ? "exclusive" : "shared"][kind];
+export function reactionTo({ kind }: Answer, { durable, keepsKeys }: ResolvedConsumerOptions): Reaction {
+  if (durable) return REACTIONS.durable[kind];
+  return REACTIONS[keepsKeys ? "view" : "reader"][kind];
 }
 
 /** Returns the report of an answer. */

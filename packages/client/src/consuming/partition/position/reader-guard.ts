@@ -47,6 +47,8 @@ export class ReaderGuard {
   #previous: { readonly connection: Connection; readonly life: number } | undefined;
   /** The last message of the topic when the latest attachment began. */
   #known: ChunkPlace | undefined;
+  /** Whether a table view continues in the compacted part of its topic, as Java's does, because it cannot check. */
+  resumesCompacted = false;
   #renamings = 0;
   /** Whether a consumer has to delete its subscription once, by closing it. */
   #renews = false;
@@ -92,7 +94,7 @@ export class ReaderGuard {
     );
     this.#known = undefined;
     // A table view that continues reads no compacted entries.
-    if (this.#scope.options.keepsKeys && isAtMessage(start)) jumps.compactedUpTo = EARLIEST;
+    if (this.#scope.options.keepsKeys && isAtMessage(start) && !this.resumesCompacted) jumps.compactedUpTo = EARLIEST;
     this.jumps = jumps;
     if (this.#renews) {
       this.#renews = false;
@@ -229,6 +231,7 @@ export class ReaderGuard {
     if (jumps?.isEnded) throw connectionLost(`${topic}: the consumer has moved`);
     if ("witness" in answer) place.onWitness(answer.witness);
     const gap = this.#react(answer);
+    if (jumps?.isEnded && answer.kind === "unknown") throw connectionLost(`${topic}: the table view subscribes again`);
     if (gap !== undefined) sink.onGap(gap);
     if (answer.kind === "replaced") throw connectionLost(`${topic}: the topic has been replaced`);
     if (!options.isReader) begin();
@@ -260,6 +263,12 @@ export class ReaderGuard {
   #react(answer: Answer): Gap | undefined {
     const { options, topic } = this.#scope;
     const reaction = reactionTo(answer, options);
+    const hasResumed = this.resumesCompacted;
+    this.resumesCompacted = reaction === "recover" && answer.kind === "unknown" && options.readCompacted && !hasResumed;
+    if (this.resumesCompacted) {
+      this.#returnToPosition("reading the compacted topic");
+      return undefined;
+    }
     if (reaction === "continue" || answer.kind === "same") return undefined;
     if (reaction === "recover" && answer.kind === "removed" && answer.remains === "skipped") {
       this.#returnToPosition("reading the messages that the broker has skipped");

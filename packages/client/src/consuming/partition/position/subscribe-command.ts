@@ -26,6 +26,8 @@ export interface SubscribeArguments {
   readonly startMessageId?: MessageIdData;
   /** The start position as a duration before the current time. */
   readonly startMessageRollbackDurationSec?: number;
+  /** Whether a table view that has keys reads the compacted part anyway. */
+  readonly resumesCompacted?: boolean | undefined;
   /** Replaces the option `initialPosition`. */
   readonly initialPosition?: ResolvedConsumerOptions["initialPosition"] | undefined;
 }
@@ -47,7 +49,7 @@ export function subscribeCommand(o: ResolvedConsumerOptions, a: SubscribeArgumen
     startMessageRollbackDurationSec: a.startMessageRollbackDurationSec,
     metadata: pairs(o.properties),
     // Compaction removes the messages that delete keys, which a table view needs once it has keys.
-    readCompacted: o.readCompacted && !(o.keepsKeys === true && a.initialPosition === "Latest"),
+    readCompacted: o.readCompacted && !(o.keepsKeys === true && a.initialPosition === "Latest" && !a.resumesCompacted),
     initialPosition: CommandSubscribeInitialPosition[a.initialPosition ?? o.initialPosition],
     replicateSubscriptionState: o.replicateSubscriptionState ? true : undefined,
     // Do not recreate a deleted topic that matched a pattern.

@@ -1,3 +1,4 @@
+import type { Deferred } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
 import type { ClientContext } from "../../../context/client-context.ts";
 import type { PulsarError } from "../../../errors/errors.ts";
@@ -84,11 +85,17 @@ export interface ConsumedPartition {
   close(): Promise<void>;
 }
 
+/** The check of a durable position that one partition makes for the others. With `ask`, each has to make its own. */
+export interface SharedCheck {
+  readonly result: Deferred<"continue" | "replaced" | "ask">;
+  isTaken: boolean;
+}
+
 /** The methods of a subscription's consumer that the consumers of its partitions call. */
 export interface ConsumerSink {
   readonly stats: ConsumerStatsRecorder;
-  /** For each connection and topic, whether the first partition to check its position there could simply continue. */
-  readonly positionChecks: WeakMap<Connection, Map<string, Promise<boolean>>>;
+  /** The checks for the time after a connection's end, by topic. */
+  readonly positionChecks: WeakMap<Connection, Map<string, SharedCheck>>;
   /** Returns the number of waiting receives. */
   waiting(): number;
   /** Returns whether a receive is waiting and the receiver queue is empty. */
