@@ -39,8 +39,9 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
       const outages = baseline.unreachableMs > 0 ? cutsOf(plan) : 0;
       // The producers of `client.send` now reconnect before they are idle.
       const producers = plan.program.parts.some(({ way }) => way === "client.send") ? outages * partitionsOf(plan) : 0;
-      // An early lookup can lead to a broker that is not dialled again yet.
-      const redirected = outages * (plan.day.brokers - 1) * handlesOf(plan) * partitionsOf(plan);
+      // Each attempt first asks a broker that is up, which names the one that is not.
+      const attempts = outages + Math.ceil((timesOf(plan, "brokerRestart") * plan.day.outageMs) / 1_500);
+      const redirected = attempts * (plan.day.brokers - 1) * handlesOf(plan) * partitionsOf(plan);
       return {
         "failed dials": Math.ceil(baseline.unreachableMs / 1_500) * plan.day.brokers,
         connections: outages * (plan.day.brokers - 1),
@@ -127,6 +128,8 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
       return {
         "SUBSCRIBE requests": checks,
         "GET_LAST_MESSAGE_ID requests": checks + (isAlone ? places : 0),
+        // A partition that has received nothing waits for the check of another one.
+        "longest delay ms": returns > 0 && plan.day.partitions > 0 ? 250 : 0,
         // The checks change the order in which two consumers return, and so which of them needs a partition's schema.
         "GET_SCHEMA requests": handlesOf(plan, ["worker"]) > 1 ? partitionsOf(plan) * cutsOf(plan) : 0,
         "needless dispatched bytes": bytesOf(rereadBy(candidate, SUBSCRIPTION).filter(isCheck).slice(0, returns)),
@@ -277,7 +280,8 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
     against: [V2],
     allows({ plan }) {
       // The attempts of a doubling backoff come after 12 s and 24.3 s, and the refusals last 20 s.
-      const laterMs = 4_500;
+      // A send moves the attempts of its producer, up to its own time limit.
+      const laterMs = handlesOf(plan, ["sender"]) > 0 ? 10_000 : 4_500;
       const refusals = timesOf(plan, "lookupsRefused");
       return { "unready ms": refusals * laterMs, "longest delay ms": refusals > 0 ? laterMs : 0 };
     },

@@ -14,6 +14,9 @@ import { reactionTo } from "./reactions.ts";
 import type { ReadingPlace } from "./reading-place.ts";
 import { AT_EARLIEST, type StartPosition } from "./start-position.ts";
 
+/** Time in ms for which a partition waits for another one that has yet to reconnect. */
+const SIBLING_MS_MAX = 250;
+
 export interface DurableGuardParts {
   readonly place: ReadingPlace;
   readonly acks: AckTracker;
@@ -145,7 +148,8 @@ export class DurableGuard {
     const shared = sink.positionChecks.get(previous.connection)?.get(base);
     const canAsk = this.#parts.place.current.witness !== undefined;
     if (shared === undefined || shared.isTaken || !canAsk) {
-      const result = shared && (await briefly(this.#scope, shared.result.promise));
+      const result =
+        shared && (await briefly(this.#scope, shared.result.promise, shared.isTaken ? undefined : SIBLING_MS_MAX));
       if (result === "replaced" && previous.life === consumer.life) this.#parts.restart(AT_EARLIEST);
       return canAsk && (result ?? "ask") === "ask" ? this.#check(connection) : undefined;
     }

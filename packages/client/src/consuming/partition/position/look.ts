@@ -104,7 +104,11 @@ function isBehind({ last, markDelete }: LastMessage): boolean {
 }
 
 /** Resolves with a result, or with `undefined` if it does not come soon. */
-export function briefly<T>({ context, topic }: PartitionScope, result: Promise<T>): Promise<T | undefined> {
+export function briefly<T>(
+  { context, topic }: PartitionScope,
+  result: Promise<T>,
+  ms: number = QUIET_MS,
+): Promise<T | undefined> {
   const late = (): TimeoutError => new TimeoutError(`${topic}: no entry arrived`);
-  return context.waits.bounded(result, QUIET_MS, late).catch(() => undefined);
+  return context.waits.bounded(result, ms, late).catch(() => undefined);
 }
