@@ -64,12 +64,10 @@ const CHANGES: readonly FixtureChange[] = [
     ...change,
   })),
   // The pitfalls come from a spy on a private class.
-  {
-    releases: ["0.1.0+ef05bc8"],
-    file: "test/scenario/documented-tests.long.test.ts",
-    from: "expect(pitfalls).toMatchObject",
-    to: "// $&",
-  },
+  ...[
+    { releases: ["0.1.0+ef05bc8"], file: "test/scenario/documented-tests.long.test.ts" },
+    { releases: ["0.2.0"], file: "test/manual/documented-tests.long.test.ts" },
+  ].map((where) => ({ ...where, from: "expect(pitfalls).toMatchObject", to: "// $&" })),
 ];
 
 /** Makes `toThrow` accept any text. The errors of the first release were reworded, and no release promises a text. */
