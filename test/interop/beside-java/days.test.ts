@@ -18,8 +18,8 @@ const ACCEPTED: Readonly<Record<string, Partial<Outcome>>> = {
   "refused lookups": checks(1),
   "lost connections under a subscribe rate": checks(3),
   "a short cut of the link": checks(1),
-  // A waiting client also dials every 1.5 s, and so reaches a broker that is still starting.
-  "a restart of the broker": { ...checks(1), connections: 5, requests: 12 },
+  // A waiting client also dials every 1.5 s. It reaches a broker that is still starting, which refuses up to 9 attempts in 30 s.
+  "a restart of the broker": { entries: 1, connections: 9, lookups: 9, subscribes: 1 + 9, requests: 3 + 3 * 9 },
   // Our view finds out whether it has missed entries. Java's reports no gaps.
   "a table view through unload, trim and unload": { subscribes: 3, requests: 12 },
   // The client opens a second connection to tell a silent one from a dead network.
