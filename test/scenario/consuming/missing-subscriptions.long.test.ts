@@ -198,3 +198,19 @@ it.each([
   expect(await s.resume(consumer)).toBe(".");
   expect((await stats()).msgOutCounter).toBe(partitions * batchSize + again + 1);
 });
+
+it("repeats no history of a partition because another one has been deleted", async () => {
+  await using s = await start();
+  await s.t.admin.topics.createPartitioned(topic, 2);
+  const [deleted, kept] = [0, 1].map((index) => `${topic}-partition-${index}`);
+  await s.t.client.send(kept, "old");
+  const consumer = await s.subscribe({ type: "Shared" });
+  await s.t.client.send(deleted, "a");
+  await take(consumer);
+  await s.cut(consumer);
+  await s.t.admin.subscriptions.delete(kept, "s", { force: true });
+  await s.t.admin.topics.delete(deleted, { force: true });
+  await consumer.getLastMessageIds();
+  await s.t.client.send(kept, "new");
+  expect(await take(consumer)).toBe("new");
+});

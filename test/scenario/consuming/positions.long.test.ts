@@ -446,3 +446,24 @@ it("reports a doubt on a quiet topic that has lost messages before, although it 
   await t.admin.topics.unload(topic);
   expect(await read(t.client, { startPosition: second.position })).toEqual(["removed"]);
 });
+
+it("does not take a message that arrives during the check for a missed one", async () => {
+  await using t = await startTestCluster();
+  await send(t.client, "a");
+  const reader = await t.client.createReader({ topic, startMessageId: earliest });
+  await reader.readNext();
+  await reader.close();
+  await t.admin.topics.unload(topic);
+  await t.admin.topics.truncate(topic);
+  const hold = () => t.cluster.faults.commands.hold("GET_LAST_MESSAGE_ID_RESPONSE");
+  const own = hold();
+  const gaps = [];
+  const reading = read(t.client, { startPosition: reader.position, onGap: ({ isCertain }) => gaps.push(isCertain) });
+  await own.arrived();
+  own.release();
+  const ofHead = hold();
+  await ofHead.arrived();
+  await send(t.client, "b");
+  ofHead.release();
+  expect([await reading, gaps]).toEqual([["b"], [false]]);
+});

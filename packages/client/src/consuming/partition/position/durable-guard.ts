@@ -158,8 +158,9 @@ export class DurableGuard {
       shared.isTaken = false;
       throw error;
     });
-    const differs = answer === undefined || this.#startsAtHead(answer);
-    shared.result.resolve(answer?.kind === "replaced" ? "replaced" : differs ? "ask" : "continue");
+    // Brokers delete an inactive partition by itself, which says nothing about the others.
+    if (answer?.kind === "replaced") shared.result.resolve(answer.isMissing ? "ask" : "replaced");
+    else shared.result.resolve(answer === undefined || this.#startsAtHead(answer) ? "ask" : "continue");
     return answer;
   }
 

@@ -28,7 +28,7 @@ export type Answer =
       readonly oldestAtMs?: number | undefined;
     }
   /** The position is not of this topic. If only a clock says so, `sinceMs` is the time of the position. */
-  | { readonly kind: "replaced"; readonly sinceMs?: number | undefined }
+  | { readonly kind: "replaced"; readonly sinceMs?: number | undefined; readonly isMissing?: boolean }
   | { readonly kind: "unknown"; readonly why: string };
 
 /** Asks about the position at which a consumer returns. */
@@ -78,7 +78,7 @@ export async function checkPosition(
   } catch (thrown) {
     const error = toPulsarError(thrown);
     // A durable consumer asks before it subscribes. Other consumers have lost their subscription with the topic.
-    if (isMissingTopic(error) && scope.options.durable) return REPLACED;
+    if (isMissingTopic(error) && scope.options.durable) return { kind: "replaced", isMissing: true };
     const isRefusal = error.serverError !== undefined && error.code !== "ServiceNotReady" && !isMissingTopic(error);
     if (isRefusal || error instanceof HiddenEntryError) return { kind: "unknown", why: error.message };
     throw error;
