@@ -18,7 +18,7 @@ import { copyOfMessage } from "../messages/producer-message.ts";
 import { checkOptions, describe, optionalText, wholeNumber } from "../options/check-options.ts";
 import { isDefinition } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
-import { inputOf } from "../schema/encoder-input.ts";
+import { inputOf } from "../schema/negotiator.ts";
 import { Connection, type PulsarEvents, type PulsarStatus, type PulsarTransportOptions } from "./connection.ts";
 import { Topics } from "./patterns.ts";
 import { PulsarRecord } from "./pulsar-record.ts";

@@ -11,7 +11,7 @@ import {
 } from "../messages/producer-message.ts";
 import { describe } from "../options/check-options.ts";
 import { checkSchema } from "../schema/check-schema.ts";
-import { inputOf } from "../schema/encoder-input.ts";
+import { inputOf } from "../schema/negotiator.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { KeyOf } from "./options/producer-options.ts";
 import { isSameOption } from "./options/topic-definition.ts";

@@ -3,15 +3,16 @@ import type { Shape } from "@pulsewire/schemas";
 import { InvalidConfigurationError, reasonOf, SchemaError } from "../errors/errors.ts";
 import { checkOptions, oneOf } from "../options/check-options.ts";
 import { checkSchema } from "./check-schema.ts";
-import { inputOf, withInput } from "./encoder-input.ts";
 import {
   abilitiesOf,
+  inputOf,
   lookingBack,
   type Negotiator,
   negotiatorOf,
   type Reading,
   readerFor,
   withAbilities,
+  withInput,
 } from "./negotiator.ts";
 import type { Schema, SchemaReader } from "./schema.ts";
 import { isSchemaTypeName, type SchemaInfo } from "./schema-info.ts";

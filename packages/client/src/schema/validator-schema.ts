@@ -16,9 +16,8 @@ import {
 } from "@pulsewire/schemas";
 import { textDecoder, textEncoder } from "../kit/text-codec.ts";
 import { definitionText, jsonInfo, textOf, typeOf } from "./definition.ts";
-import { withInput } from "./encoder-input.ts";
 import { adapting, dialectOf, withDialect } from "./json-dialect.ts";
-import { type VersionReader, withAbilities } from "./negotiator.ts";
+import { type VersionReader, withAbilities, withInput } from "./negotiator.ts";
 import type { Schema } from "./schema.ts";
 import type { SchemaInfo } from "./schema-info.ts";
 import { type Codec, negotiatorFor } from "./validator-negotiator.ts";
