@@ -271,10 +271,10 @@ export class Attachment {
 
   #wait(ms: number): void {
     const next = (delayMs: number): void => {
-      // Asking for itself before the delays reach their limit also keeps a partition's own wait within that limit.
-      const isLast = this.#remainingMs <= 2 * LAST_ATTEMPT_MS || 4 * delayMs > this.#context.pool.backoff.maxMs;
+      // A partition asks for itself shortly before a call times out, and before its turn could exceed the longest delay.
+      const asksItself = this.#remainingMs <= 2 * LAST_ATTEMPT_MS || 4 * delayMs > this.#context.pool.backoff.maxMs;
       const nowMs = this.#context.runtime.clock.monotonicMs();
-      const asking = isLast ? this.#retry : this.#siblings?.nextToAsk(this.#retry, delayMs, nowMs);
+      const asking = asksItself ? this.#retry : this.#siblings?.nextToAsk(this.#retry, delayMs, nowMs);
       if (asking !== this.#retry) this.#wait(this.#delayAfter(this.#connectionError));
       asking?.();
     };

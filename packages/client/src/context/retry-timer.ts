@@ -12,7 +12,7 @@ export const LAST_ATTEMPT_MS = 500;
  * answers again, or with `client.reconnect()`.
  *
  * Without a connection, they stay short while a call waits, because the `Dialer` protects the cluster. Each refusal costs
- * a broker work, so only a send keeps those delays short, and not even a send if the broker is overloaded.
+ * a broker work, so those delays keep growing. A waiting send keeps them short, unless the broker is overloaded.
  */
 export class RetryTimer {
   readonly #context: Pick<ClientContext, "runtime" | "pool">;

@@ -60,7 +60,7 @@ export class Migrations {
         (thrown: PulsarError) => thrown,
       );
       if (error?.code === "TopicNotFound" || error?.code === "AlreadyClosed") return migration.url;
-      // A cluster that answers late or refuses a request is still there.
+      // Any answer within the time limit, even a refusal, shows that the cluster is still there.
       if (error?.name !== "ConnectionError" && error?.code !== "Timeout") {
         migration.goneMs = undefined;
         return undefined;
