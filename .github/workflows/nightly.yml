@@ -28,6 +28,7 @@ jobs:
           - sudo apt-get update && sudo apt-get install --yes postgresql && npm run test:beside-java
           - npm run test:broker-suite
           - npm run test:explore
+          - npm run test:mutants
           - npm run test:differential:mutations
           - npx --no-install vitest run --mode full test/hostile
           - npx --no-install vitest run --project mixed-real

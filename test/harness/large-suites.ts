@@ -198,6 +198,14 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     one: "--only NAME",
   },
   {
+    script: "test:mutants",
+    checks: "npm test notices small changes to the core. See test/mutants/README.md.",
+    minutes: 15,
+    needs: "Linux or macOS",
+    isNightly: true,
+    one: "--only held-hashes --tests key-shared",
+  },
+  {
     script: "test:differential:mutations",
     checks: "The differential test notices known defects.",
     needs: "Java 17, Maven",

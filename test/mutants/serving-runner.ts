@@ -1,0 +1,98 @@
+// Runs in a worker of Vitest, and never returns. It keeps the product loaded, and runs one test file for each order.
+import { connect } from "node:net";
+import { createInterface } from "node:readline";
+import { type File, startTests, type Task } from "@vitest/runner";
+import { TestRunner, vi } from "vitest";
+import type { Order, Outcome } from "./test-process.ts";
+
+/** What Stryker's code in one file reads and writes. */
+interface Switches {
+  activeMutant?: string;
+  hitCount?: number;
+  hitLimit?: number;
+  mutantCoverage?: { static: Record<string, number> };
+}
+
+const switches: Record<string, Switches> = {};
+Object.assign(globalThis, { __stryker__: switches });
+
+/** Returns how often the place of each mutant has run since the last call, by file and id. */
+function takeHits(): Outcome["hits"] {
+  const hits: Outcome["hits"] = {};
+  for (const [file, { mutantCoverage }] of Object.entries(switches)) {
+    if (mutantCoverage === undefined) continue;
+    hits[file] = mutantCoverage.static;
+    mutantCoverage.static = {};
+  }
+  return hits;
+}
+
+/** Runs a test file until its first failure, and reports nothing to Vitest. */
+class OrderRunner extends TestRunner {
+  failure: string | undefined;
+  hitsAtLoad: Outcome["hits"] = {};
+  startedAt = 0;
+  override trace = (_name: string, attributes: unknown, run: unknown) => ((run ?? attributes) as () => never)();
+
+  constructor(
+    private readonly order: Order,
+    private readonly outer: TestRunner,
+  ) {
+    super({ ...outer.config, testTimeout: order.timeoutMs, hookTimeout: order.timeoutMs });
+  }
+
+  /** Vitest evaluates a set-up file again for each import, and a test file only once. */
+  override importFile(path: string): unknown {
+    return this.outer.importFile(path, "setup");
+  }
+
+  onCollected(): void {
+    this.hitsAtLoad = takeHits();
+    this.startedAt = process.uptime();
+    const { mutant, hitsMax } = this.order;
+    if (mutant === undefined) return;
+    switches[mutant.file] = Object.assign(switches[mutant.file] ?? {}, {
+      activeMutant: mutant.id,
+      hitCount: 0,
+      hitLimit: hitsMax,
+    });
+  }
+
+  override onAfterRunTask(test: Task): void {
+    super.onAfterRunTask(test);
+    if (test.result?.state === "fail") this.fail(`${test.name}: ${test.result.errors?.[0]?.message}`);
+  }
+
+  fail(failure: string): void {
+    this.failure ??= failure;
+    this.cancel("test-failure");
+  }
+}
+
+async function carryOut(order: Order, outer: TestRunner): Promise<Outcome> {
+  const runner = new OrderRunner(order, outer);
+  const onUnhandled = (error: unknown): void => runner.fail(`unhandled ${error}`);
+  process.on("uncaughtException", onUnhandled).on("unhandledRejection", onUnhandled);
+  takeHits();
+  const [file] = (await startTests([order.path], runner)) as [File];
+  const durationMs = (process.uptime() - runner.startedAt) * 1000;
+  for (const one of Object.values(switches)) one.activeMutant = undefined;
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+  await new Promise(setImmediate);
+  process.off("uncaughtException", onUnhandled).off("unhandledRejection", onUnhandled);
+  if (file.result?.state === "fail") runner.fail(file.result.errors?.[0]?.message ?? "a hook has failed");
+  const hits = takeHits();
+  const counted = order.mutant === undefined ? { hits, hitsAtLoad: runner.hitsAtLoad } : { hits: {}, hitsAtLoad: {} };
+  return { failure: runner.failure, durationMs, ...counted };
+}
+
+export default class ServingRunner extends TestRunner {
+  async onBeforeCollect(): Promise<void> {
+    const socket = connect(Number(process.env.MUTANTS_PORT), "127.0.0.1");
+    for await (const line of createInterface(socket)) {
+      socket.write(`${JSON.stringify(await carryOut(JSON.parse(line), this))}\n`);
+    }
+    process.kill(0, "SIGKILL");
+  }
+}

@@ -1,0 +1,89 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { type AddressInfo, createServer, type Socket } from "node:net";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { root } from "./core.ts";
+import type { Mutant } from "./instrument.ts";
+
+export interface Order {
+  /** The absolute path of a test file. */
+  readonly path: string;
+  /** The time limit of each test. */
+  readonly timeoutMs: number;
+  readonly mutant?: Mutant;
+  /** Ends an endless loop: the mutant throws once it has run this often. */
+  readonly hitsMax?: number;
+}
+
+export interface Outcome {
+  /** The first failed test and its error. */
+  readonly failure?: string;
+  readonly durationMs: number;
+  /** How often the tests ran the place of each mutant, by file and id. Only counted without a mutant. */
+  readonly hits: Record<string, Record<string, number>>;
+  /** The same for the import of the test file. */
+  readonly hitsAtLoad: Record<string, Record<string, number>>;
+}
+
+interface Started {
+  readonly vitest: ChildProcess;
+  readonly socket: Socket;
+  readonly closed: Promise<undefined>;
+  readonly answers: AsyncIterator<string>;
+  /** The test files that this process has compiled and imported. */
+  readonly loaded: Set<string>;
+}
+
+/** The time that the first import of a test file may take on a busy machine. */
+const LOAD_MS_MAX = 90_000;
+
+/** A process of Vitest that keeps the product loaded between runs. It is replaced if it hangs or crashes. */
+export class TestProcess {
+  #started: Started | undefined;
+
+  async run(order: Order): Promise<Outcome> {
+    this.#started ??= await start(order.path);
+    const { socket, closed, answers, loaded } = this.#started;
+    const limitMs = 3 * order.timeoutMs + (loaded.has(order.path) ? 0 : LOAD_MS_MAX);
+    loaded.add(order.path);
+    const timer = setTimeout(() => this.stop(), limitMs);
+    socket.write(`${JSON.stringify(order)}\n`);
+    const answer = await Promise.race([answers.next(), closed]).catch(() => undefined);
+    clearTimeout(timer);
+    if (answer?.value !== undefined) return JSON.parse(answer.value);
+    this.stop();
+    return { failure: "the process hangs or has crashed", durationMs: limitMs, hits: {}, hitsAtLoad: {} };
+  }
+
+  /** Ends the process and its children. The next run starts another. */
+  stop(): void {
+    if (this.#started === undefined) return;
+    const { vitest, socket } = this.#started;
+    this.#started = undefined;
+    socket.destroy();
+    if (vitest.exitCode === null && vitest.signalCode === null) process.kill(-(vitest.pid as number), "SIGKILL");
+  }
+}
+
+/** Starts Vitest, which needs the path of any one test file for that. */
+async function start(path: string): Promise<Started> {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const program = join(root, "node_modules", "vitest", "vitest.mjs");
+  const vitest = spawn(process.execPath, [program, "run", "--config", "test/mutants/vitest.config.ts", path], {
+    cwd: root,
+    env: { ...process.env, MUTANTS_PORT: `${(server.address() as AddressInfo).port}` },
+    stdio: ["ignore", "ignore", "pipe"],
+    detached: true,
+  });
+  let errors = "";
+  vitest.stderr.on("data", (text) => {
+    errors = (errors + text).slice(-4000);
+  });
+  const [socket] = await Promise.race([once(server, "connection"), once(vitest, "exit").then(() => [])]);
+  server.close();
+  if (socket === undefined) throw new Error(`Vitest has not started:\n${errors}`);
+  const closed = new Promise<undefined>((resolve) => socket.on("close", () => resolve(undefined)));
+  return { vitest, socket, closed, answers: createInterface(socket)[Symbol.asyncIterator](), loaded: new Set() };
+}
