@@ -7,7 +7,7 @@ import { MessageId, PulsarClient } from "@pulsewire/client";
 import { createSeededRandom } from "@pulsewire/runtime";
 import { beforeAll, describe, expect, it } from "vitest";
 import { startOurServer } from "../interop/process.ts";
-import { startRealBroker } from "../interop/real-broker.ts";
+import { NO_TRANSACTIONS, startRealBroker } from "../interop/real-broker.ts";
 import { chosenServer, forSuite, runsAll, wholeNumberIn } from "../suite.ts";
 import { type Direction, type Fault, type FaultPlan, FaultProxy, type Moment } from "./fault-proxy.ts";
 import { MESSAGES, playSession } from "./session.ts";
@@ -44,7 +44,7 @@ const server = chosenServer("ours", "real");
 const seed = wholeNumberIn("TEST_SEED", Date.now() % 1_000_000);
 
 const target = forSuite<{ serviceUrl: string; stop(): Promise<void> }>(async () => {
-  if (server === "real") return startRealBroker(["brokerDeduplicationEnabled=true"]);
+  if (server === "real") return startRealBroker(["brokerDeduplicationEnabled=true", NO_TRANSACTIONS]);
   if (server === "ours") return startOurServer(["--set", "brokerDeduplicationEnabled=true"]);
   return { serviceUrl: server, stop: async () => undefined };
 });

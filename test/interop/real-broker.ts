@@ -33,6 +33,9 @@ export async function freePort(): Promise<number> {
 export const VERSIONS = ["2.10.2", "3.0.7", "3.2.3", "4.0.8", "4.2.4", "5.0.1"] as const;
 export type Version = (typeof VERSIONS)[number];
 
+/** For tests without transactions. With them, each topic reads a system topic of its namespace before it loads. */
+export const NO_TRANSACTIONS = "transactionCoordinatorEnabled=false";
+
 export interface RealBrokerOptions {
   /** Default: a free port. */
   readonly brokerPort?: number;

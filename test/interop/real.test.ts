@@ -13,7 +13,7 @@ import { testHarms } from "./pitfalls/harms.ts";
 import { startGateway } from "./process.ts";
 import { testProtobuf } from "./protobuf/cases.ts";
 import { testPublicGateway } from "./public-gateway.ts";
-import { startRealBroker } from "./real-broker.ts";
+import { NO_TRANSACTIONS, startRealBroker } from "./real-broker.ts";
 import { testRegistry } from "./registry/cases.ts";
 import { testReplication } from "./replication/cases.ts";
 
@@ -26,26 +26,31 @@ const GATEWAY_SAMPLE = [
   "consume, transform",
 ];
 
-const broker = forSuite(() => startRealBroker());
-
-describe("client", () => testClient(broker));
-// `exchange.test.ts` always runs these cases on our server.
-describe.runIf(runsAll)("exchange", () => testExchange(broker));
-describe.runIf(runsAll)("JSON", () => testSharedJson(broker));
-describe("the behaviours of explore", () => testBehaviours(broker));
-describe("the harms of pitfalls", () => testHarms(broker));
-describe("protobuf", () => testProtobuf(broker));
-describe("dead letters", () => testDeadLetters(broker));
-describe("NestJS", () => testNest(broker));
-describe("registry", () => testRegistry(broker));
-// Before the replication, which registers other clusters.
-describe("gateway", () => {
-  const gateway = forSuite(() => startGateway(broker()));
-  testClient(
-    () => ({ serviceUrl: gateway().webSocketUrl, adminUrl: gateway().adminUrl, isApache: true }),
-    GATEWAY_SAMPLE,
-  );
+describe("with transactions", () => {
+  const broker = forSuite(() => startRealBroker());
+  describe("client", () => testClient(broker));
+  describe("the behaviours of explore", () => testBehaviours(broker));
+  describe("gateway", () => {
+    const gateway = forSuite(() => startGateway(broker()));
+    testClient(
+      () => ({ serviceUrl: gateway().webSocketUrl, adminUrl: gateway().adminUrl, isApache: true }),
+      GATEWAY_SAMPLE,
+    );
+  });
 });
-describe("public gateway", () => testPublicGateway(broker));
-describe("replication", () => testReplication(broker));
-describe("moving", () => testMoving(broker));
+
+describe("without transactions", () => {
+  const broker = forSuite(() => startRealBroker([NO_TRANSACTIONS]));
+  // `exchange.test.ts` always runs these cases on our server.
+  describe.runIf(runsAll)("exchange", () => testExchange(broker));
+  describe.runIf(runsAll)("JSON", () => testSharedJson(broker));
+  describe("the harms of pitfalls", () => testHarms(broker));
+  describe("protobuf", () => testProtobuf(broker));
+  describe("dead letters", () => testDeadLetters(broker));
+  describe("NestJS", () => testNest(broker));
+  describe("registry", () => testRegistry(broker));
+  // Before the replication, which registers other clusters.
+  describe("public gateway", () => testPublicGateway(broker));
+  describe("replication", () => testReplication(broker));
+  describe("moving", () => testMoving(broker));
+});

@@ -7,7 +7,7 @@ import { randomUUID } from "node:crypto";
 import type { StandardValidator } from "@pulsewire/client";
 import { startCluster } from "@pulsewire/server";
 import { expect } from "vitest";
-import { startRealBroker } from "../interop/real-broker.ts";
+import { NO_TRANSACTIONS, startRealBroker } from "../interop/real-broker.ts";
 import { chosenServer, runsAll, wholeNumberIn } from "../suite.ts";
 import { ADDED, type Version } from "./edits.ts";
 import { outputOf } from "./libraries.ts";
@@ -19,7 +19,7 @@ export function seeds(count: number): number[] {
 
 export async function startBroker(): Promise<{ serviceUrl: string; adminUrl: string; stop(): Promise<void> }> {
   const server = chosenServer("ours", "real");
-  if (server === "real") return startRealBroker([], { hasDefaults: true });
+  if (server === "real") return startRealBroker([NO_TRANSACTIONS], { hasDefaults: true });
   if (server !== "ours")
     return { serviceUrl: server, adminUrl: process.env.PULSAR_ADMIN_URL ?? "", stop: async () => undefined };
   const cluster = await startCluster();

@@ -13,8 +13,6 @@ const SET_UPS = (["4.0.8", "2.10.2", "3.0.7", "4.2.4"] as const).flatMap((versio
 const FOR_MANY_CASES = [
   // Each concurrent case can occupy a thread of the web server.
   "numHttpServerThreads=64",
-  // Pulsar 2.10 can stop loading topics while it compacts the snapshots of their transactions.
-  "brokerServiceCompactionMonitorIntervalInSeconds=0",
 ];
 
 /** Parts of the names of the cases that run by default. */

@@ -186,7 +186,8 @@ export const ADMIN: readonly Case[] = [
       await admin.topics.createPartitioned(t, 2);
       await admin.topics.updatePartitions(t, 3);
       equal(await admin.topics.partitions(t), 3, "partitions");
-      check((await admin.topics.listPartitioned("public/default")).includes(t), "the topic is not listed");
+      const namespace = t.split("/").slice(2, 4).join("/");
+      check((await admin.topics.listPartitioned(namespace)).includes(t), "the topic is not listed");
       const consumer = await client.subscribe({ topic: t, subscription: "s" });
       const producer = await client.createProducer({ topic: t });
       await sendAll(producer, numbers(0, 30));

@@ -70,10 +70,14 @@ function adminOf(adminUrl: string): Context["admin"] {
   };
 }
 
-async function createWithDeduplication(admin: Context["admin"], namespace: string): Promise<string> {
-  const path = `/admin/v2/namespaces/${namespace}`;
+async function createNamespace(admin: Context["admin"], namespace: string): Promise<string> {
   const clusters = (await admin("GET", "/admin/v2/clusters")) as string[];
-  await admin("PUT", path, { replication_clusters: clusters.slice(0, 1) });
+  await admin("PUT", `/admin/v2/namespaces/${namespace}`, { replication_clusters: clusters.slice(0, 1) });
+  return namespace;
+}
+
+async function createWithDeduplication(admin: Context["admin"], namespace: string): Promise<string> {
+  const path = `/admin/v2/namespaces/${await createNamespace(admin, namespace)}`;
   await admin("POST", `${path}/deduplication`, true);
   await until("deduplication", 10_000, async () => (await admin("GET", `${path}/deduplication`)) === true);
   return namespace;
@@ -86,12 +90,16 @@ async function createWithDeduplication(admin: Context["admin"], namespace: strin
 export function testClient(server: () => ServerAddress, sample?: readonly string[]): void {
   const timeout = CASE_SECONDS * 1000;
   let runId: string | undefined;
+  let own: Promise<string> | undefined;
   let deduplicated: Promise<string> | undefined;
   for (const { name, run } of sample === undefined ? CASES : sampleOf(CASES, sample, (one) => one.name)) {
     it.concurrent(name, { timeout }, async ({ onTestFinished }) => {
       runId ??= `${Date.now() % 1_000_000_000}`;
       const { serviceUrl, adminUrl, isApache = false, version, isProxied = false } = server();
       const admin = adminOf(adminUrl);
+      // A real broker reads the transaction snapshots of a whole namespace with one reader, which other groups would share.
+      own ??= createNamespace(admin, `public/ts-${runId}`);
+      const ownNamespace = await own;
       const logger = process.env.CASE_LOG === undefined ? {} : { logger: console };
       const client = new PulsarClient({ serviceUrl, operationTimeoutMs: timeout, ...logger });
       onTestFinished(async () => void (await client.close()), CLOSING_MS);
@@ -102,7 +110,7 @@ export function testClient(server: () => ServerAddress, sample?: readonly string
         runId,
         isApache,
         limits: limitsOf(version, isProxied),
-        topic: (local, namespace = "public/default") => `persistent://${namespace}/ts-${local}-${runId}`,
+        topic: (local, namespace = ownNamespace) => `persistent://${namespace}/ts-${local}-${runId}`,
         admin,
         namespace: () => (deduplicated ??= createWithDeduplication(admin, `public/ts-dedup-${runId}`)),
       });
