@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Cluster } from "@pulsewire/server";
 import { build } from "esbuild";
 import type { Browser } from "playwright-core";
-import { beforeAll, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { pageBytes } from "../bench/everyday/page-size.ts";
 import { launchChromium } from "../browser/chromium.ts";
 import { outputOf } from "../interop/process.ts";
@@ -93,19 +93,21 @@ export async function servePages(request: Request): Promise<Response> {
   return new Response(readFileSync(join(distOf(bundler), file)), { headers });
 }
 
-export function testBundlers(cluster: () => Cluster): void {
-  beforeAll(() => {
+const BUNDLERS = { esbuild: withEsbuild, webpack: withWebpack };
+
+export function testBundler(bundler: keyof typeof BUNDLERS, cluster: () => Cluster): void {
+  const browser = forSuite(launchChromium);
+  it(`a page bundled by ${bundler} produces and consumes`, async () => {
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, "page.js"), PAGE);
+    await BUNDLERS[bundler]();
+    await inPage(browser(), cluster(), bundler);
   });
-  const browser = forSuite(launchChromium);
-  for (const [bundler, make] of Object.entries({ esbuild: withEsbuild, webpack: withWebpack })) {
-    it(`a page bundled by ${bundler} produces and consumes`, async () => {
-      await make();
-      await inPage(browser(), cluster(), bundler);
-    });
-  }
+}
+
+export function testPageSize(): void {
   it(`a browser bundle with a typed topic is at most ${BUNDLE_BYTES_MAX / 1024} KB gzipped`, async () => {
+    mkdirSync(folder, { recursive: true });
     expect(await pageBytes(folder, TYPED)).toBeLessThanOrEqual(BUNDLE_BYTES_MAX);
   });
 }

@@ -1,7 +1,6 @@
 // Packs the packages and installs the client and the server in an empty project with scripts disabled. Then checks ES modules, CommonJS,
 // types, the command line, the table of platforms, and pages bundled with esbuild and webpack. Also checks the
 // installation from a git URL and with other package managers, peer dependencies, test runners and bundled applications.
-import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { startCluster } from "@pulsewire/server";
 import { afterAll, beforeAll, describe, it } from "vitest";
@@ -10,7 +9,7 @@ import { outputOf } from "../interop/process.ts";
 import { forSuite, runsAll } from "../suite.ts";
 import { pack, tarballOf } from "../tarballs.ts";
 import { testApplications } from "./applications.ts";
-import { servePages, testBundlers } from "./bundlers.ts";
+import { servePages, testBundler, testPageSize } from "./bundlers.ts";
 import { testClone } from "./clone.ts";
 import { testDropIn } from "./drop-in.ts";
 import { testErrors } from "./errors.ts";
@@ -18,6 +17,7 @@ import { testGit, testTarballs } from "./installation.ts";
 import { testJest } from "./jest.ts";
 import { PEERS, project, removeProjects, tarballs } from "./kit.ts";
 import { testLazyLoading } from "./lazy-loading.ts";
+import { installProject } from "./locked-project.ts";
 import { testNest } from "./nestjs.ts";
 import { testPeers } from "./peers.ts";
 import { testPlatforms } from "./platforms/table.ts";
@@ -29,35 +29,36 @@ import { testTypes } from "./types.ts";
 beforeAll(pack);
 afterAll(removeProjects);
 
-it("publint and attw report no problem", async () => {
-  const program = (name: string): string => join(root, "node_modules", ".bin", name);
-  for (const path of [...tarballs(), tarballOf("pulsar-client")]) {
-    await Promise.all([
-      outputOf(program("publint"), [path, "--strict"], root),
-      outputOf(program("attw"), [path], root),
-    ]);
-  }
-});
-
 describe("installed with scripts disabled", () => {
-  beforeAll(async () => {
-    mkdirSync(project);
-    writeFileSync(join(project, "package.json"), '{ "name": "empty", "private": true, "type": "module" }');
-    const flags = ["--ignore-scripts", "--no-audit", "--no-fund", "--silent", "--prefer-offline"];
-    const libraries = [...PEERS, "@types/node@20", "@bufbuild/protobuf@2", "zod@4", "vite"];
-    await outputOf("npm", ["install", ...flags, ...tarballs(), ...libraries], project);
-  });
+  beforeAll(() => installProject([...PEERS, "@types/node@20", "@bufbuild/protobuf@2", "zod@4", "vite"]));
   const cluster = forSuite(() => startCluster({ http: servePages }));
 
-  testSize();
-  describe("types", testTypes);
+  // `.ci/run` selects these by name, so they must not download anything without a fixed version.
+  describe("with locked tools", () => {
+    it("publint and attw report no problem", async () => {
+      const program = (name: string): string => join(root, "node_modules", ".bin", name);
+      for (const path of [...tarballs(), tarballOf("pulsar-client")]) {
+        await Promise.all([
+          outputOf(program("publint"), [path, "--strict"], root),
+          outputOf(program("attw"), [path], root),
+        ]);
+      }
+    });
+    testSize();
+    describe("types", testTypes);
+    testLazyLoading();
+    describe("errors", () => testErrors(cluster));
+    describe("runtimes", () => testRuntimes(cluster));
+    describe("esbuild", () => {
+      testBundler("esbuild", cluster);
+      testPageSize();
+    });
+    testApplications(() => project, "@pulsewire/");
+  });
+
   testJest();
-  testLazyLoading();
-  describe("errors", () => testErrors(cluster));
-  describe("runtimes", () => testRuntimes(cluster));
-  describe("bundlers", () => testBundlers(cluster));
+  describe("webpack", () => testBundler("webpack", cluster));
   describe("platforms", testPlatforms);
-  testApplications(() => project, "@pulsewire/");
 });
 
 testTarballs();

@@ -148,7 +148,7 @@ export const level: Pulsar.LogLevel.INFO = Pulsar.LogLevel.INFO;
 `;
 
 /** The oldest version that docs/reference/versioning.md promises. */
-const OLDEST_TYPESCRIPT = "5.4";
+const OLDEST_TYPESCRIPT = "5.4.5";
 
 const NODE = ["esm.mts", "cjs.cts"];
 
