@@ -1,34 +1,38 @@
-# What `.ci/run` needs from the machine. Uses only Bash's own commands, because any program can be missing.
+# What `.ci/run` and `.ci/all` need from the machine. Uses only Bash's own commands, because any program can be missing.
 
 has() { command -v "$1" >/dev/null; }
+runs_all() { [ "${TEST_ALL:-}" = 1 ]; }
 
 # Prints the Debian packages whose programs are missing, one on each line.
 missing_packages() {
   [ -x /usr/bin/chromium ] || [ -n "${CHROMIUM:-}" ] || echo chromium
-  [ "${TEST_ALL:-}" != 1 ] || [ -n "${FIREFOX:-}" ] || has firefox-esr || echo firefox-esr
   python3 -c 'import ensurepip' 2>/dev/null || echo python3-venv
   has javac || echo openjdk-17-jdk-headless
   has mvn || echo maven
-  [ -x "$(pg_config --bindir 2>/dev/null)/initdb" ] || echo postgresql
-  has go || echo golang-go
-  has script || echo bsdutils
   PATH=$PATH:/usr/sbin has ip || echo iproute2
   { has unshare && has flock && has setsid && has prlimit; } || echo util-linux
   local program
-  for program in curl g++ git mount openssl zsh; do has $program || echo $program; done
+  for program in curl git mount openssl; do has $program || echo $program; done
+  runs_all || return 0
+  [ -n "${FIREFOX:-}" ] || has firefox-esr || echo firefox-esr
+  [ -x "$(pg_config --bindir 2>/dev/null)/initdb" ] || echo postgresql
+  [ -x "${NGINX:-/usr/sbin/nginx}" ] || echo nginx
+  has go || echo golang-go
+  has script || echo bsdutils
+  for program in g++ zsh; do has $program || echo $program; done
 }
 
 can_become_root() {
   [ "$EUID" -eq 0 ] || sudo -n true 2>/dev/null || { [ -t 0 ] && has sudo && sudo true; }
 }
 
-# Prints one line, with its remedy, for each thing that the machine lacks and that `.ci/run` cannot install.
+# Prints one line, with its remedy, for each thing that the machine lacks and that these scripts cannot install.
 unmet_requirements() {
   [[ $OSTYPE == linux* ]] || echo "This system is not Linux. Use a virtual machine with Debian 12, or run only npm test."
   [[ ${TEST_ALL:-0} == [01] ]] || echo "TEST_ALL must be 0 or 1. Set it to 1 to run all cases, or unset it."
 
   local program absent=()
-  for program in awk cat chmod cp env grep head mkdir mktemp nice rm sed tail tar tee touch wc xargs; do
+  for program in awk cat chmod cmp cp env grep head mkdir mktemp rm sed tail tar tee touch wc xargs; do
     has $program || absent+=("$program")
   done
   [ ${#absent[@]} -eq 0 ] || echo "Basic programs are missing: ${absent[*]}. Install them, or add their folders to PATH."
@@ -40,7 +44,7 @@ unmet_requirements() {
     echo "Node ${BASH_REMATCH[0]#v} is too old. $remedy"
   elif ! has npm; then
     echo "npm is missing. $remedy"
-  elif [ ! -f "$(node -p 'path.join(fs.realpathSync(process.execPath), "../../include/node/node_api.h")')" ]; then
+  elif runs_all && [ ! -f "$(node -p 'path.join(fs.realpathSync(process.execPath), "../../include/node/node_api.h")')" ]; then
     echo "Node's C headers are missing, which the official client's addon needs. $remedy"
   fi
 

@@ -1,4 +1,4 @@
-# Runs all checks and a fixed sample of the tests for a pull request, and for a push to main.
+# Runs the gate for a pull request, and for a push to main.
 name: pull request
 
 on:
@@ -16,26 +16,21 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    env:
-      # Ubuntu packages Chromium only as a snap.
-      CHROMIUM: /usr/bin/google-chrome
+    # The first run also fills the cache.
+    timeout-minutes: 40
     steps:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
           # test:releases reads the programs of earlier releases.
           fetch-depth: 0
-      - uses: actions/setup-node@v4
+      - uses: ./.github/actions/prepare
         with:
-          # The oldest version that the packages support.
-          node-version: 20
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: 17
-      # .ci/run installs the newest Node, actionlint and other programs with it.
-      - uses: mamba-org/setup-micromamba@v2
-      - name: Allow the user namespaces in which the image is tested
-        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+          cache: gate
       - run: .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: failed-steps
+          path: .cache/failed-steps
+          include-hidden-files: true

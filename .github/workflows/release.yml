@@ -1,4 +1,5 @@
-# Keeps a pull request with the next versions and changelogs up to date. Merging it publishes the packages.
+# Keeps a pull request with the next versions and changelogs up to date. Merging it publishes the packages, once the
+# full run has passed on that commit.
 name: release
 
 on:
@@ -10,14 +11,51 @@ concurrency: release
 permissions: {}
 
 jobs:
-  release:
+  version:
     # Set this variable in the repository that owns the packages on npm.
     if: vars.PUBLISH_TO_NPM == 'true'
     runs-on: ubuntu-latest
+    permissions:
+      contents: write # pushes the branch of the pull request
+      pull-requests: write
+    outputs:
+      is-due: ${{ steps.changesets.outputs.hasChangesets == 'false' && steps.tag.outputs.exists == 'false' }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      # Publishing tags the commit, so a version without a tag is still to be published.
+      - id: tag
+        run: |
+          tag="@pulsewire/client@$(node -p 'require("./packages/client/package.json").version')"
+          if [ -n "$(git tag --list "$tag")" ]; then echo exists=true; else echo exists=false; fi >>"$GITHUB_OUTPUT"
+      - id: changesets
+        uses: changesets/action@v1
+        with:
+          version: npm run version
+          title: "chore: release"
+          commit: "chore: release"
+        env:
+          GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
+
+  full:
+    needs: version
+    if: needs.version.outputs.is-due == 'true'
+    permissions:
+      contents: read
+    uses: ./.github/workflows/full.yml
+
+  publish:
+    needs: full
+    runs-on: ubuntu-latest
     environment: npm
     permissions:
-      contents: write # pushes the branch of the pull request, and tags
-      pull-requests: write
+      contents: write # pushes tags
       id-token: write # identifies the workflow to npm, for publishing and for provenance
     steps:
       - uses: actions/checkout@v4
@@ -28,15 +66,8 @@ jobs:
           node-version: 24
           registry-url: https://registry.npmjs.org
       - run: npm ci
-      - run: npm run check
-      - run: npm test
-      - run: npm run test:packaging
-      - run: TEST_ALL=1 npm run test:packaging -- -t "^git "
       - uses: changesets/action@v1
         with:
-          version: npm run version
           publish: npm run release
-          title: "chore: release"
-          commit: "chore: release"
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}

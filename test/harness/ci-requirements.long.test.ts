@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { root } from "../bundle.ts";
 
 /** Runs a copy of `.ci/run` that finds only the given programs, which are shell scripts. Returns its lines. */
-function runWith(programs: Readonly<Record<string, string>>): string[] {
+function runWith(programs: Readonly<Record<string, string>>, settings = {}): string[] {
   const folder = mkdtempSync(join(tmpdir(), "pulsewire-ci-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const bin = join(folder, "bin");
@@ -16,7 +16,7 @@ function runWith(programs: Readonly<Record<string, string>>): string[] {
   }
   cpSync(join(root, ".ci"), join(folder, ".ci"), { recursive: true });
   const { status, stdout, stderr } = spawnSync("/bin/bash", ["--norc", join(folder, ".ci", "run")], {
-    env: { PATH: bin, HOME: folder },
+    env: { PATH: bin, HOME: folder, ...settings },
     encoding: "utf8",
   });
   const lines = stdout.trimEnd().split("\n");
@@ -41,10 +41,17 @@ describe.runIf(process.platform === "linux")(".ci/run", () => {
   it.each([
     [{ node: "echo v20.18.3" }, "Node 20.18 is too old"],
     [{ node: "echo v20.19.0" }, "npm is missing"],
-    [{ node: "echo v22.1.0", npm: "" }, "Node's C headers are missing"],
     [{ javac: "echo javac 1.8.0_402 >&2" }, "Java 1.8.0 is too old"],
     [{ unshare: "exit 1" }, "User namespaces are not allowed"],
   ])("with the programs %j says: %s", (programs, problem) => {
     expect(runWith(programs)).toContainEqual(expect.stringContaining(problem));
+  });
+
+  it("asks for Node's C headers and PostgreSQL only in the full run", () => {
+    const programs = { node: "echo v22.1.0", npm: "" };
+    for (const need of ["Node's C headers are missing", "postgresql"]) {
+      expect(runWith(programs)).not.toContainEqual(expect.stringContaining(need));
+      expect(runWith(programs, { TEST_ALL: "1" })).toContainEqual(expect.stringContaining(need));
+    }
   });
 });

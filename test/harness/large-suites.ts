@@ -7,8 +7,8 @@ export interface LargeSuite {
   readonly minutes?: number;
   /** What it needs besides Node. */
   readonly needs?: string;
-  /** Set if `.ci/run` leaves it to the nightly run. */
-  readonly isNightly?: true;
+  /** Set if `.ci/run` runs a sample of it. */
+  readonly isInGate?: true;
   /** Arguments that select a small part. */
   readonly one: string;
 }
@@ -19,12 +19,14 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     checks: "Slower scenarios, saved seeds, hostile input, the examples of the manual, and the data of each release.",
     minutes: 10,
     needs: "Linux, openssl",
+    isInGate: true,
     one: 'hostile/frames -t "wrong checksum without"',
   },
   {
     script: "sim",
     checks: "Random faults break no guarantee. See test/simulation/README.md.",
     minutes: 2,
+    isInGate: true,
     one: "--of workers --seed 1 --seeds 1",
   },
   {
@@ -51,13 +53,13 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     script: "test:admin",
     checks: "The admin REST API gives Pulsar's recorded answers.",
     minutes: 1,
+    isInGate: true,
     one: "-t fresh-cluster",
   },
   {
     script: "test:explore",
     checks: "explore fails for faulty applications, and passes for correct ones.",
     minutes: 20,
-    isNightly: true,
     one: '--only "saga RxJS"',
   },
   {
@@ -66,6 +68,7 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
       "Official clients work with our server, our client with Pulsar, and tiered storage with stand-ins for three clouds.",
     minutes: 7,
     needs: "Java 17, Maven, Python, Go, PostgreSQL, micromamba",
+    isInGate: true,
     one: "python -t connect_lookup",
   },
   {
@@ -80,7 +83,6 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     checks: "Our client works with six versions of Pulsar and their default settings.",
     minutes: 10,
     needs: "Java 17 and 21, Maven",
-    isNightly: true,
     one: '-t "4.0.8 terminated topic"',
   },
   {
@@ -88,7 +90,6 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     checks: "pulsarVersion behaves as each of these versions.",
     minutes: 20,
     needs: "Java 17 and 21, Maven",
-    isNightly: true,
     one: '-t "2.10.2 the profile"',
   },
   {
@@ -97,7 +98,6 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
       "On ordinary days with real Pulsar, our client is no worse than Java's, for the application and for the broker.",
     minutes: 6,
     needs: "Java 17, Maven, PostgreSQL",
-    isNightly: true,
     one: '-t "refused lookups"',
   },
   {
@@ -105,7 +105,6 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     checks: "Services survive killed brokers, deployments and outages in a real cluster.",
     minutes: 30,
     needs: "Java 17, Maven, PostgreSQL",
-    isNightly: true,
     one: "-t modular",
   },
   {
@@ -126,7 +125,6 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     script: "test:frameworks",
     checks: "Flink, the runtime of Pulsar Functions and the Java client 2.8 work with our server.",
     needs: "Java 17, Maven",
-    isNightly: true,
     one: "-t flink",
   },
   {
@@ -141,13 +139,13 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     checks: "The client and the console work in a browser.",
     minutes: 3,
     needs: "Chromium",
+    isInGate: true,
     one: 'console -t "returns a dead letter"',
   },
   {
     script: "test:production",
     checks: "The commands, the console and a live page work behind TLS, nginx and Pulsar's proxy.",
     needs: "Java 17, Maven, nginx, Chromium",
-    isNightly: true,
     one: '-t "return a dead letter"',
   },
   {
@@ -155,6 +153,7 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     checks: "The packages work with package managers, bundlers, runtimes and test runners.",
     minutes: 6,
     needs: "Chromium",
+    isInGate: true,
     one: "-t Deno",
   },
   {
@@ -169,6 +168,7 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     checks: "The guides, examples and public tests of each release pass with today's packages.",
     minutes: 1,
     needs: "the git history",
+    isInGate: true,
     one: "-t 380a327",
   },
   {
@@ -176,6 +176,7 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     checks: "On an ordinary day, a program is no worse off than with a released client. See test/ordinary/README.md.",
     minutes: 1,
     needs: "the git history",
+    isInGate: true,
     one: "--seeds 1 --release 0.2.0",
   },
   {
@@ -202,14 +203,12 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     checks: "npm test notices small changes to the core. See test/mutants/README.md.",
     minutes: 15,
     needs: "Linux or macOS",
-    isNightly: true,
     one: "--only held-hashes --tests key-shared",
   },
   {
     script: "test:differential:mutations",
     checks: "The differential test notices known defects.",
     needs: "Java 17, Maven",
-    isNightly: true,
     one: "--only NAME",
   },
 ];
