@@ -37,3 +37,20 @@ it("reports a full channel until it drains", async () => {
   joiner.onDrain();
   expect(joiner.write(Uint8Array.of(3))).toBe(true);
 });
+
+it("fills a message to its last byte, and sends it at once", () => {
+  const { joiner, events } = setUp();
+  joiner.write(new Uint8Array(65_000));
+  joiner.write(new Uint8Array(500), new Uint8Array(36));
+  expect([events.map(({ length }) => length), joiner.queuedBytes]).toEqual([[65_536], 0]);
+});
+
+it("sends the frames of each turn, also three pieces, and nothing when there are none", async () => {
+  const { joiner, events } = setUp();
+  for (const texts of ["a", "bc", "def"]) {
+    for (const text of texts) expect(joiner.write(Buffer.from(text))).toBe(true);
+    await new ManualClock().settle();
+  }
+  joiner.close();
+  expect(events.map(String)).toEqual(["a", "bc", "def", "close"]);
+});
