@@ -3,7 +3,7 @@ import { connect } from "node:net";
 import { createInterface } from "node:readline";
 import { type File, startTests, type Task } from "@vitest/runner";
 import { TestRunner, vi } from "vitest";
-import type { Order, Outcome } from "./test-process.ts";
+import type { Answer, Order, Outcome } from "./test-process.ts";
 
 /** What Stryker's code in one file reads and writes. */
 interface Switches {
@@ -34,22 +34,25 @@ class OrderRunner extends TestRunner {
   startedAt = 0;
   override trace = (_name: string, attributes: unknown, run: unknown) => ((run ?? attributes) as () => never)();
 
-  constructor(
-    private readonly order: Order,
-    private readonly outer: TestRunner,
-  ) {
+  readonly #order: Order;
+  readonly #outer: ServingRunner;
+
+  constructor(order: Order, outer: ServingRunner) {
     super({ ...outer.config, testTimeout: order.timeoutMs, hookTimeout: order.timeoutMs });
+    this.#order = order;
+    this.#outer = outer;
   }
 
   /** Vitest evaluates a set-up file again for each import, and a test file only once. */
   override importFile(path: string): unknown {
-    return this.outer.importFile(path, "setup");
+    return this.#outer.importFile(path, "setup");
   }
 
   onCollected(): void {
+    this.#outer.answer({ isLoaded: true });
     this.hitsAtLoad = takeHits();
     this.startedAt = process.uptime();
-    const { mutant, hitsMax } = this.order;
+    const { mutant, hitsMax } = this.#order;
     if (mutant === undefined) return;
     switches[mutant.file] = Object.assign(switches[mutant.file] ?? {}, {
       activeMutant: mutant.id,
@@ -69,7 +72,7 @@ class OrderRunner extends TestRunner {
   }
 }
 
-async function carryOut(order: Order, outer: TestRunner): Promise<Outcome> {
+async function carryOut(order: Order, outer: ServingRunner): Promise<Outcome> {
   const runner = new OrderRunner(order, outer);
   const onUnhandled = (error: unknown): void => runner.fail(`unhandled ${error}`);
   process.on("uncaughtException", onUnhandled).on("unhandledRejection", onUnhandled);
@@ -88,11 +91,18 @@ async function carryOut(order: Order, outer: TestRunner): Promise<Outcome> {
 }
 
 export default class ServingRunner extends TestRunner {
+  readonly #socket = connect({ port: Number(process.env.MUTANTS_PORT), host: "127.0.0.1", noDelay: true });
+
+  answer(answer: Answer): void {
+    this.#socket.write(`${JSON.stringify(answer)}\n`);
+  }
+
   async onBeforeCollect(): Promise<void> {
-    const socket = connect(Number(process.env.MUTANTS_PORT), "127.0.0.1");
-    for await (const line of createInterface(socket)) {
-      socket.write(`${JSON.stringify(await carryOut(JSON.parse(line), this))}\n`);
+    for await (const line of createInterface(this.#socket)) {
+      const outcome = await carryOut(JSON.parse(line), this);
+      this.answer({ ...outcome, heapBytes: process.memoryUsage().heapUsed });
     }
+    // The program that gave the orders is gone. It has started Vitest in a process group of its own.
     process.kill(0, "SIGKILL");
   }
 }

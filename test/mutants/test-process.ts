@@ -26,34 +26,44 @@ export interface Outcome {
   readonly hitsAtLoad: Record<string, Record<string, number>>;
 }
 
+/** The runner answers each order with two lines: after it has imported the test file, and after its tests. */
+export type Answer = { readonly isLoaded: true } | (Outcome & { readonly heapBytes: number });
+
 interface Started {
   readonly vitest: ChildProcess;
   readonly socket: Socket;
   readonly closed: Promise<undefined>;
-  readonly answers: AsyncIterator<string>;
-  /** The test files that this process has compiled and imported. */
-  readonly loaded: Set<string>;
+  readonly lines: AsyncIterator<string>;
 }
 
-/** The time that the first import of a test file may take on a busy machine. */
-const LOAD_MS_MAX = 90_000;
+/** The time that the import of a test file may take on a busy machine. */
+const LOAD_MS_MAX = 120_000;
+/** Failed tests leave clusters and timers behind. */
+const HEAP_BYTES_MAX = 1024 ** 3;
 
-/** A process of Vitest that keeps the product loaded between runs. It is replaced if it hangs or crashes. */
+/** A process of Vitest that keeps the product loaded between runs. It is replaced if it hangs, crashes or has grown. */
 export class TestProcess {
   #started: Started | undefined;
 
   async run(order: Order): Promise<Outcome> {
-    this.#started ??= await start(order.path);
-    const { socket, closed, answers, loaded } = this.#started;
-    const limitMs = 3 * order.timeoutMs + (loaded.has(order.path) ? 0 : LOAD_MS_MAX);
-    loaded.add(order.path);
+    const started = this.#started ?? (await start(order.path));
+    this.#started = started;
+    started.socket.write(`${JSON.stringify(order)}\n`);
+    let answer = await this.#answer(started, LOAD_MS_MAX);
+    if (answer !== undefined && "isLoaded" in answer) answer = await this.#answer(started, 2.5 * order.timeoutMs);
+    if (answer === undefined || "isLoaded" in answer) {
+      this.stop();
+      return { failure: "the process hangs or has crashed", durationMs: 0, hits: {}, hitsAtLoad: {} };
+    }
+    if (answer.heapBytes > HEAP_BYTES_MAX) this.stop();
+    return answer;
+  }
+
+  async #answer({ lines, closed }: Started, limitMs: number): Promise<Answer | undefined> {
     const timer = setTimeout(() => this.stop(), limitMs);
-    socket.write(`${JSON.stringify(order)}\n`);
-    const answer = await Promise.race([answers.next(), closed]).catch(() => undefined);
+    const line = await Promise.race([lines.next(), closed]).catch(() => undefined);
     clearTimeout(timer);
-    if (answer?.value !== undefined) return JSON.parse(answer.value);
-    this.stop();
-    return { failure: "the process hangs or has crashed", durationMs: limitMs, hits: {}, hitsAtLoad: {} };
+    return line?.value === undefined ? undefined : JSON.parse(line.value);
   }
 
   /** Ends the process and its children. The next run starts another. */
@@ -85,5 +95,5 @@ async function start(path: string): Promise<Started> {
   server.close();
   if (socket === undefined) throw new Error(`Vitest has not started:\n${errors}`);
   const closed = new Promise<undefined>((resolve) => socket.on("close", () => resolve(undefined)));
-  return { vitest, socket, closed, answers: createInterface(socket)[Symbol.asyncIterator](), loaded: new Set() };
+  return { vitest, socket, closed, lines: createInterface(socket)[Symbol.asyncIterator]() };
 }
