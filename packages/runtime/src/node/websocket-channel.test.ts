@@ -50,16 +50,15 @@ describe.each([
     expect(sink.onDrain).not.toHaveBeenCalled();
   });
 
-  it("reports a full socket, and drains once, when all is sent", async () => {
+  it.each(["write", "writeText"])("reports a full socket to %s, and drains once, when all is sent", async (write) => {
     const { channel, peer, sink, closed } = await connect(side, hasRaw);
     const drained = deferred();
     sink.onDrain.mockImplementation(() => drained.resolve(channel.queuedBytes));
     channel.setSink(sink);
     peer.pause();
-    const piece = Buffer.alloc(256 * 1024);
-    while (channel.write(piece));
+    const piece = write === "write" ? Buffer.alloc(256 * 1024) : "a".repeat(256 * 1024);
+    while (channel[write](piece));
     expect(channel.queuedBytes).toBeGreaterThanOrEqual(1024 * 1024);
-    expect(channel.writeText("more")).toBe(false);
     peer.resume();
     expect(await drained.promise).toBe(0);
     channel.write(Buffer.from("after"));

@@ -43,7 +43,7 @@ function start() {
   const addChunked = (sequenceId) => add(sequenceId, { chunks: new ChunkedEntry(3, (i) => `chunk ${i}`) });
   const receipt = (sequenceId, ledgerId = 7) =>
     queue.onReceipt({ sequenceId, messageId: { ledgerId, entryId: sequenceId } });
-  const outcomes = () => clock.settle().then(() => results);
+  const outcomes = () => clock.advance(0).then(() => results);
   return { queue, wire, owner, written, settled, add, addChunked, receipt, outcomes };
 }
 
@@ -121,6 +121,12 @@ describe("answers", () => {
     add(1, { order });
     receipt(1);
     expect([owner.reconnect.mock.calls.length, await outcomes()]).toEqual([count, {}]);
+  });
+
+  it("reject each of many entries, also those that wait for the event loop", async () => {
+    const { queue, add, outcomes } = start();
+    for (let id = 0; id < 20; id++) queue.drop(add(id), refused);
+    expect(Object.values(await outcomes())).toEqual(Array(20).fill("NotAllowed"));
   });
 
   it("release a flush when all earlier entries have ended, with their first error", async () => {
@@ -286,6 +292,14 @@ describe("the time limit", () => {
     started.add(0, { order: "uncertain" });
     return started;
   }
+
+  it("holds back no new message for a late answer", () => {
+    const { queue, written, add } = start();
+    add(0);
+    queue.expire();
+    add(1);
+    expect(written).toEqual([0, 1]);
+  });
 
   it.each([
     ["the late receipt", ({ receipt }) => receipt(0)],
