@@ -1,10 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { backoffMs, multiplierRedeliveryBackoff } from "./redelivery-backoff.ts";
+import { ackTimeoutMsOf, backoffMs, multiplierRedeliveryBackoff } from "./redelivery-backoff.ts";
 
 describe("the redelivery backoff", () => {
   it("doubles from one second to ten minutes", () => {
     const backoff = multiplierRedeliveryBackoff();
     expect([0, 1, 2, 9, 10].map(backoff)).toEqual([1000, 2000, 4000, 512_000, 600_000]);
+  });
+
+  it("can stay the same, or have no delay", () => {
+    expect(multiplierRedeliveryBackoff({ minDelayMs: 5, multiplier: 1 })(9)).toBe(5);
+    expect(backoffMs(() => 0, 1, 7)).toBe(0);
   });
 
   it("stays within its limits for any number of redeliveries", () => {
@@ -30,4 +35,16 @@ describe("the redelivery backoff", () => {
     };
     expect([backoffMs(throws, 1, 7), backoffMs(() => 3, 1, 7)]).toEqual([7, 3]);
   });
+});
+
+it.each([
+  [0, undefined, [undefined, undefined]],
+  [500, undefined, [500, 500]],
+  [500, (count) => 1000 + count, [500, 1001]],
+  [0, (count) => 1000 + count, [1000, 1001]],
+  [500, () => -1, [500, 500]],
+  [0, () => -1, [60_000, 60_000]],
+])("an ack timeout of %d with the backoff %s gives two attempts %j", (ackTimeoutMs, backoff, limits) => {
+  const options = { ackTimeoutMs, ackTimeoutRedeliveryBackoff: backoff };
+  expect([0, 1].map((count) => ackTimeoutMsOf(options, count))).toEqual(limits);
 });

@@ -52,6 +52,32 @@ describe("a delay queue", () => {
     expect(due).toEqual([[30, ["a again"]]]);
   });
 
+  it("counts from each addition, also for an item that is due before the timer", async () => {
+    const { clock, queue, due } = make();
+    queue.add("late", 100, "late");
+    await clock.advance(10);
+    queue.add("early", 20, "early");
+    queue.add("almost", 20.5, "almost");
+    queue.add("next", 21, "next");
+    expect([queue.size, clock.pendingTimers]).toEqual([4, 1]);
+    await clock.advance(100);
+    expect(due).toEqual([
+      [30, ["early", "almost"]],
+      [31, ["next"]],
+      [100, ["late"]],
+    ]);
+    expect([queue.size, queue.has("late")]).toEqual([0, false]);
+  });
+
+  it("returns items with the same time in the order of their addition, and none from before it was cleared", async () => {
+    const { clock, queue, due } = make();
+    queue.add("cleared", 5, "cleared");
+    queue.clear();
+    for (const item of "abcdefg") queue.add(item, 10, item);
+    await clock.advance(10);
+    expect(due).toEqual([[10, [..."abcdefg"]]]);
+  });
+
   it("sets no timer while it is empty", () => {
     const { clock, queue } = make();
     queue.add("a", 10, "a");

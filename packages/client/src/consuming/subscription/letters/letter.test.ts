@@ -1,0 +1,93 @@
+import { describe, expect, it } from "vitest";
+import { letterOf, originOf, retriesOf, retryDelayMs } from "./letter.ts";
+
+const [T, RETRY, OTHER] = ["t", "t-s-RETRY", "other"].map((name) => `persistent://public/default/${name}`);
+
+/** Returns a message of the subscription `s`, whose retry topic is `RETRY`. */
+function message(base, properties = {}, fields = {}) {
+  const options = { subscription: "s", retryPolicy: { retryLetterTopic: RETRY } };
+  const owner = { base, options, observer: { letterProperties: () => undefined } };
+  const entry = { owner, metadata: {} };
+  return { topic: `${base}-partition-3`, messageId: "9:9", producerName: "p", properties, entry, ...fields };
+}
+
+const origin = (topic, subscription, id, oldId = id) => ({
+  REAL_TOPIC: topic,
+  REAL_SUBSCRIPTION: subscription,
+  ORIGIN_MESSAGE_ID: id,
+  ORIGIN_MESSAGE_IDY_TIME: oldId,
+});
+const NEW = origin(T, "s", "9:9");
+const EARLIER = origin(OTHER, "first", "1:1", "0:0");
+const RETRIED = { ...EARLIER, RECONSUMETIMES: "2" };
+
+describe("a letter", () => {
+  const payload = Uint8Array.of(1);
+  const keyBytes = Uint8Array.of(2);
+
+  it.each([
+    [{ payload, eventTime: 0 }, { data: payload }],
+    [{ payload, hasNullValue: true, eventTime: 1e300 }, { data: null }],
+    [
+      { payload, key: "k", keyBytes, eventTime: 1 },
+      { data: payload, key: "k", eventTime: 1 },
+    ],
+    [
+      { payload, key: "Ag==", keyBytes, hasBase64EncodedKey: true },
+      { data: payload, key: keyBytes },
+    ],
+    [
+      { payload, orderingKey: keyBytes },
+      { data: payload, orderingKey: keyBytes },
+    ],
+  ])("has the fields that a producer accepts: %#", (fields, expected) => {
+    expect(letterOf(message(T, {}, fields), "s")).toStrictEqual({ ...expected, properties: NEW });
+  });
+
+  it.each([
+    ["a new message", message(T, { mine: "kept" }), { mine: "kept", ...NEW }],
+    ["a message with a copied count", message(T, { mine: "kept", RECONSUMETIMES: "2" }), { mine: "kept", ...NEW }],
+    ["a message with the copied properties of a retry", message(T, RETRIED), NEW],
+    ["a dead letter that is back in its topic", message(T, { ...origin(T, "first", "1:1"), DELAY_TIME: "1" }), NEW],
+    ["an own retry", message(RETRY, { ...RETRIED, REAL_SUBSCRIPTION: "s" }), { ...RETRIED, REAL_SUBSCRIPTION: "s" }],
+    [
+      "another subscription's retry",
+      message(RETRY, RETRIED),
+      { ...EARLIER, REAL_SUBSCRIPTION: "s", RETRIES_RESTARTED: "true" },
+    ],
+    ["a dead letter", message(T, EARLIER), EARLIER],
+    ["our retried dead letter", message(T, { ...RETRIED, DEAD_LETTER_ATTEMPTS: "3" }), EARLIER],
+    ["a retried dead letter in a topic named so", message(`${T}-DLQ`, RETRIED), EARLIER],
+    ["Java's retried dead letter", message(T, RETRIED, { producerName: "other-first-DLQ" }), EARLIER],
+  ])("of %s names its first origin", (_, failed, properties) => {
+    expect(letterOf(failed, "s").properties).toEqual(properties);
+  });
+
+  it("names the subscription whose retries it counts", () => {
+    const { properties } = letterOf(message(T, EARLIER), "s", { RECONSUMETIMES: "1" });
+    expect(properties).toEqual({ ...EARLIER, REAL_SUBSCRIPTION: "s", RECONSUMETIMES: "1" });
+  });
+});
+
+it.each([
+  [2, RETRY, { RECONSUMETIMES: "2" }],
+  [2, RETRY, { ...RETRIED, RETRIES_RESTARTED: "true" }],
+  [0, RETRY, RETRIED],
+  [0, T, { RECONSUMETIMES: "2" }],
+  [0, RETRY, { RECONSUMETIMES: "-2" }],
+  [0, RETRY, { RECONSUMETIMES: "1.5" }],
+  [0, RETRY, {}],
+])("counts %d retries for a message of %s with %j", (retries, topic, properties) => {
+  expect(retriesOf(message(topic, properties))).toBe(retries);
+});
+
+it("waits until a retry is due, but never longer than its delay", () => {
+  const delayAt = (nowMs, deliverAtTime) =>
+    retryDelayMs({ entry: { metadata: { publishTime: 100, deliverAtTime } } }, nowMs);
+  expect([delayAt(110, 130), delayAt(0, 130), delayAt(200, 130), delayAt(0, undefined)]).toEqual([20, 30, 0, 0]);
+});
+
+it("identifies a message by its origin only in the retry topic", () => {
+  const messages = [message(RETRY, EARLIER), message(T, EARLIER), message(RETRY)];
+  expect(messages.map(originOf)).toEqual([`${OTHER} 1:1`, `${T} 9:9`, `${RETRY} 9:9`]);
+});
