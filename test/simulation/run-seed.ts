@@ -67,7 +67,7 @@ export function runSeed(options: ClusterSeedOptions): Promise<ClusterSeedResult>
       return {
         simulation: simulated.simulation,
         go: (durationMs) => run.go(durationMs),
-        check: (isSettled) => (isSettled ? check(history, plan) : pendingIn(history)),
+        check: (isSettled, counter) => (isSettled ? check(history, plan, counter) : pendingIn(history)),
         counts: () => ({
           sent: history.sent.length,
           delivered: history.delivered.length,

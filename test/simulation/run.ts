@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { exitCodeOf } from "../run-arguments.ts";
+import type { AllowanceCounts } from "./allowance-counter.ts";
 import { type ClientSeedResult, runClientSeed } from "./clients/run-client-seed.ts";
 import type { PlannedStorage } from "./plan.ts";
 import { planLines } from "./plan-lines.ts";
@@ -22,6 +23,7 @@ interface Outcome {
   failures: string[];
   simulatedMs: number;
   faults: Readonly<Record<string, number>>;
+  allowances: AllowanceCounts;
   description: string;
 }
 
@@ -121,9 +123,9 @@ async function play(what: What, seed: number, given: Options): Promise<Outcome> 
   const fromMs = performance.now();
   const [result, said] = await simulations[what]({ ...seedOptions, ...kept });
   const failures = [...result.failures, ...stray.splice(0).map((error) => `uncaught error: ${stackOf(error)}`)];
-  const { simulatedMs, hash, faults } = result;
+  const { simulatedMs, hash, faults, allowances } = result;
   const took = `${(simulatedMs / 1000).toFixed(1)} s in ${((performance.now() - fromMs) / 1000).toFixed(1)} s`;
-  return { failures, simulatedMs, faults, description: `${said}, ${took}, hash ${hash}` };
+  return { failures, simulatedMs, faults, allowances, description: `${said}, ${took}, hash ${hash}` };
 }
 
 /** Runs some of the seeds in another process and prints its output. Returns the number of passed and failed seeds. */
@@ -163,7 +165,7 @@ async function shared(given: Options): Promise<void> {
   const sums = await Promise.all(played);
   const sumOf = (at: 0 | 1): number => sums.reduce((sum, one) => sum + one[at], 0);
   const [passed, failed] = [sumOf(0), sumOf(1)];
-  console.log(totals.line);
+  console.log(totals.lines.join("\n"));
   console.log(`${passed} passed, ${failed} failed`);
   process.exitCode = exitCodeOf(passed, failed);
 }
@@ -183,8 +185,9 @@ async function main(): Promise<void> {
   const isOver = (): boolean => performance.now() - startMs >= durationMs || (stop && failed > 0);
   for (let seed = first; seed < first + seeds && !isOver(); seed++) {
     for (const kind of kindsOf(seed, what)) {
-      const { failures, description, faults, simulatedMs: ms } = await play(kind, seed, given);
+      const { failures, description, faults, allowances, simulatedMs: ms } = await play(kind, seed, given);
       totals.add(faults, ms);
+      totals.allowances.add(kind, allowances);
       if (!quiet) console.log(`${failures.length === 0 ? "ok  " : "FAIL"} ${kind} ${seed}: ${description}`);
       if (failures.length === 0) passed++;
       else {
@@ -196,7 +199,7 @@ async function main(): Promise<void> {
       }
     }
   }
-  console.log(totals.line);
+  console.log(totals.lines.join("\n"));
   console.log(`${(totals.simulatedMs / (performance.now() - startMs)).toFixed(0)} simulated seconds per second`);
   console.log(`${passed} passed, ${failed} failed`);
   process.exitCode = exitCodeOf(passed, failed);

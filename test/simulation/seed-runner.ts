@@ -1,5 +1,6 @@
 import { createSeededRandom, type Random } from "@pulsewire/runtime";
 import type { Simulation } from "@pulsewire/simulator";
+import { AllowanceCounter, type AllowanceCounts } from "./allowance-counter.ts";
 
 export interface SeedOptions<Plan> {
   seed: number;
@@ -22,6 +23,7 @@ export interface SeedResult<Plan> {
   events: number;
   /** Number of faults by kind. */
   faults: Readonly<Record<string, number>>;
+  allowances: AllowanceCounts;
 }
 
 /** A simulated world that is ready for its workload. */
@@ -30,7 +32,7 @@ export interface SeedRun<Counts> {
   /** Runs the workload under faults, and then waits until everything has settled. */
   go(durationMs: number): Promise<void>;
   /** Returns what the checkers find. The history is complete only if `go` has succeeded. */
-  check(isSettled: boolean): string[];
+  check(isSettled: boolean, counter: AllowanceCounter): string[];
   counts(): Counts & Pick<SeedResult<unknown>, "faults">;
 }
 
@@ -57,9 +59,19 @@ export async function playSeed<Plan, Counts>(
   } catch (error) {
     failures.push(stackOf(error));
   }
-  failures.push(...run.check(failures.length === 0));
+  const counter = new AllowanceCounter();
+  failures.push(...run.check(failures.length === 0, counter));
   const { trace, elapsedMs, events } = run.simulation;
-  return { seed, plan, failures, hash: trace.hash, simulatedMs: elapsedMs, events, ...run.counts() };
+  return {
+    seed,
+    plan,
+    failures,
+    hash: trace.hash,
+    simulatedMs: elapsedMs,
+    events,
+    allowances: counter.counts,
+    ...run.counts(),
+  };
 }
 
 export function stackOf(error: unknown): string {

@@ -1,6 +1,9 @@
+import { AllowanceTotals } from "./allowance-totals.ts";
+
 /** Totals of several runs for the summary. */
 export class Totals {
   readonly #faults: Record<string, number> = {};
+  readonly allowances: AllowanceTotals = new AllowanceTotals();
   simulatedMs = 0;
 
   add(faults: Readonly<Record<string, number>>, simulatedMs: number): void {
@@ -8,18 +11,19 @@ export class Totals {
     this.simulatedMs += simulatedMs;
   }
 
-  /** Summary line, which `addLine` parses. */
-  get line(): string {
+  /** Summary lines, which `addLine` parses. */
+  get lines(): string[] {
     const faults = Object.entries(this.#faults).sort(([a], [b]) => (a < b ? -1 : 1));
     const sum = faults.reduce((all, [, count]) => all + count, 0);
     const seconds = (this.simulatedMs / 1000).toFixed(0);
-    return `${seconds} s simulated, ${sum} faults: ${faults.map(([what, count]) => `${what} ${count}`).join(", ")}`;
+    const line = `${seconds} s simulated, ${sum} faults: ${faults.map(([what, count]) => `${what} ${count}`).join(", ")}`;
+    return [...this.allowances.lines, line];
   }
 
   /** Adds the totals of a summary line. Returns false if the line is something else. */
   addLine(line: string): boolean {
     const found = /^(\d+) s simulated, \d+ faults: (.*)$/.exec(line);
-    if (found === null) return false;
+    if (found === null) return this.allowances.addLine(line);
     const faults = (found[2] as string).split(", ").filter((part) => part !== "");
     this.add(
       Object.fromEntries(faults.map((f) => [f.split(" ")[0], Number(f.split(" ")[1])])),

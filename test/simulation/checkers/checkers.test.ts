@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { AllowanceCounter } from "../allowance-counter.ts";
 import { History, type Place, type Seen } from "../history.ts";
 import { check } from "./index.ts";
 
@@ -38,7 +39,9 @@ function faultlessHistory(): History {
 function failuresOf(spoil: (history: History) => void): string[] {
   const history = faultlessHistory();
   spoil(history);
-  const names = check(history, { deduplication: true }).map((line) => line.slice(0, line.indexOf(":")));
+  const names = check(history, { deduplication: true }, new AllowanceCounter()).map((line) =>
+    line.slice(0, line.indexOf(":")),
+  );
   return [...new Set(names)];
 }
 

@@ -1,3 +1,4 @@
+import { AllowanceCounter } from "../allowance-counter.ts";
 import type { History } from "../history.ts";
 import {
   acknowledgedIsStored,
@@ -77,19 +78,25 @@ function crashesLeaveNoDamage({ damage }: History): string[] {
 const FAILURES_MAX = 3;
 
 /** Checks a history. Returns a line for each failure, with the name of the checker. */
-export function check(history: History, options: { deduplication: boolean }): string[] {
-  return checkWith(ALWAYS, history, options);
+export function check(history: History, options: { deduplication: boolean }, counter: AllowanceCounter): string[] {
+  return checkWith(ALWAYS, history, options, counter);
 }
 
 /** Checks the logs and backlogs of a restored backup against what the clients had observed when it began. */
 export function checkBackup(history: History, options: { deduplication: boolean }): string[] {
-  return checkWith(AFTER_CRASH, history, options);
+  // These checkers have no allowances.
+  return checkWith(AFTER_CRASH, history, options, new AllowanceCounter());
 }
 
-function checkWith(always: typeof ALWAYS, history: History, options: { deduplication: boolean }): string[] {
+function checkWith(
+  always: typeof ALWAYS,
+  history: History,
+  options: { deduplication: boolean },
+  counter: AllowanceCounter,
+): string[] {
   const checkers = options.deduplication ? { ...always, nothingIsStoredTwice } : always;
   return Object.entries(checkers).flatMap(([name, checker]) => {
-    const failures = checker(history);
+    const failures = counter.judge((allows) => checker(history, allows));
     const reported = failures.slice(0, FAILURES_MAX).map((failure) => `${name}: ${failure}`);
     const more = failures.length - reported.length;
     return more > 0 ? [...reported, `${name}: and ${more} more`] : reported;

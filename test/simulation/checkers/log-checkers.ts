@@ -1,7 +1,8 @@
+import type { Allows } from "../allowance-counter.ts";
 import { comparePlaces, type History, type Seen, type Sent, textOfPlace } from "../history.ts";
 
 /** Returns a line for each failure. */
-export type Checker = (history: History) => string[];
+export type Checker = (history: History, allows: Allows) => string[];
 
 function logOf(history: History, topic: string): readonly Seen[] {
   return history.logs.get(topic) ?? [];

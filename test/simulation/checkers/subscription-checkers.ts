@@ -73,7 +73,7 @@ export const firstDeliveriesAreInOrder: Checker = (history) =>
  * Key_Shared: the first deliveries of each key are in the order of the log. A batch goes to the consumer of its first
  * message's key.
  */
-export const keysAreInOrder: Checker = (history) =>
+export const keysAreInOrder: Checker = (history, allows) =>
   groupsOf(history)
     .filter(({ subscription }) => subscription === "sub-Key_Shared")
     .flatMap((group) => {
@@ -81,7 +81,8 @@ export const keysAreInOrder: Checker = (history) =>
       for (const { place, key } of history.logs.get(group.topic) ?? []) {
         if (place.batchIndex <= 0) keys.set(entryOf(place), key);
       }
-      return disordered(group, ({ place, key }) => keys.get(entryOf(place)) ?? key);
+      const byBatch = disordered(group, ({ place, key }) => keys.get(entryOf(place)) ?? key);
+      return allows("batchFollowsFirstKey") ? byBatch : disordered(group, ({ key }) => key);
     });
 
 function entryOf({ ledgerId, entryId }: Place): string {
@@ -108,7 +109,7 @@ function disordered({ topic, subscription, delivered }: Group, laneOf: (d: Deliv
 }
 
 /** A message with a confirmed acknowledgement is never delivered again. */
-export const confirmedStaysAcknowledged: Checker = (history) => {
+export const confirmedStaysAcknowledged: Checker = (history, allows) => {
   const failures: string[] = [];
   const receipts = new Map(
     history.receipts.map((r) => [`${r.topic} ${r.subscription} ${textOfPlace(r.place)}`, r] as const),
@@ -116,7 +117,8 @@ export const confirmedStaysAcknowledged: Checker = (history) => {
   for (const { topic, subscription, place, text, consumer, atMs, openedMs = 0 } of history.delivered) {
     const receipt = receipts.get(`${topic} ${subscription} ${textOfPlace(place)}`);
     if (receipt === undefined) continue;
-    if (openedMs <= receipt.atMs && atMs < receipt.atMs + QUEUED_MS_MAX) continue;
+    const mayBeQueued = openedMs <= receipt.atMs && atMs < receipt.atMs + QUEUED_MS_MAX;
+    if (mayBeQueued && (atMs <= receipt.atMs || allows("queuedCopy"))) continue;
     failures.push(
       `${topic} ${subscription}: ${consumer} received ${text} at ${atMs}, although its acknowledgement was confirmed at ${receipt.atMs}`,
     );

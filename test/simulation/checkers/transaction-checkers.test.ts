@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { AllowanceCounter } from "../allowance-counter.ts";
 import { History, type Seen, type TransactionRecord } from "../history.ts";
 import { check } from "./index.ts";
 
@@ -50,7 +51,9 @@ function transact(
 function failuresOf(spoil: (history: History) => void): string[] {
   const history = faultlessHistory();
   spoil(history);
-  const names = check(history, { deduplication: true }).map((line) => line.slice(0, line.indexOf(":")));
+  const names = check(history, { deduplication: true }, new AllowanceCounter()).map((line) =>
+    line.slice(0, line.indexOf(":")),
+  );
   return [...new Set(names)];
 }
 

@@ -12,7 +12,13 @@ import { standingStill } from "../faults.ts";
 import { sleep } from "../producing.ts";
 import { NEVER } from "../workers/worker-history.ts";
 import { type ApplicationRecord, type Call, type Observation, shortName } from "./client-history.ts";
-import { type ApplicationPlan, CONNECTION_TIMEOUT_MS, FLOOD_LIMIT_BYTES, PREFIX } from "./client-plan.ts";
+import {
+  type ApplicationPlan,
+  CONNECTION_TIMEOUT_MS,
+  FLOOD_LIMIT_BYTES,
+  PREFIX,
+  PROBE_EVERY_MS,
+} from "./client-plan.ts";
 import type { ClientWorld } from "./client-world.ts";
 import type { Site } from "./site.ts";
 
@@ -210,7 +216,8 @@ export class Application {
     // The holder can be the producer's own dead connection, so it keeps its name for as long as the manual says.
     const waitMs = this.world.plan.pulsarVersion === "2.10" ? 90_000 : 10_000;
     this.#heldNames.add(change.topic);
-    this.world.note("finds its producer's name taken", "outage", { application: this.name }, waitMs);
+    const wait = this.world.note("finds its producer's name taken", "outage", { application: this.name }, waitMs);
+    wait.allowance = "takenProducerName";
   }
 
   #isFinal(error: PulsarError | undefined): boolean {
@@ -244,7 +251,7 @@ export class Application {
     const urls = this.#sites.map(({ cluster }) => cluster.serviceUrl);
     const primary = this.site.cluster.serviceUrl;
     const secondaries = urls.filter((url) => url !== primary);
-    const delays = { checkIntervalMs: 2_000, failoverDelayMs: 0, switchBackDelayMs: 2_000 };
+    const delays = { checkIntervalMs: PROBE_EVERY_MS, failoverDelayMs: 0, switchBackDelayMs: 2_000 };
     const automatic =
       this.world.plan.failover === "automatic" ? autoClusterFailover({ primary, secondaries, ...delays }) : undefined;
     return {

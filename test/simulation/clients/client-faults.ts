@@ -179,7 +179,7 @@ const FAULTS: Readonly<Record<FaultName, ClientFault>> = {
     world.note("the issuer changes its key, and all connections end", "blip", {});
     // A token that has never worked looks like wrong credentials, so the client pauses before it asks for another one.
     if (world.nowMs - world.issuer.issuedMs < 8 * world.plan.networkDelayMsMax)
-      world.note("a token is retired before its first use", "outage", {}, 2_000);
+      world.note("a token is retired before its first use", "outage", {}, 2_000).allowance = "unusedToken";
     world.issuer.key++;
     simulation.network.cut(applications.map(({ name }) => name));
   },

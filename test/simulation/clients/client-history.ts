@@ -1,4 +1,5 @@
 // What the applications saw and what the clusters stored. Times are virtual ms since the start, and topics have short names.
+import type { AllowanceName } from "../allowances.ts";
 import type { ApplicationPlan, ClientPlan } from "./client-plan.ts";
 
 export interface Span {
@@ -108,6 +109,8 @@ export interface Incident extends Span {
   readonly application?: string;
   readonly cluster?: string;
   readonly topic?: string;
+  /** Set if the cluster is healthy, and only an allowance makes this an outage. */
+  allowance?: AllowanceName;
 }
 
 export interface ClientHistory {

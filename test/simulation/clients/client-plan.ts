@@ -9,6 +9,8 @@ export const OTHER = "feed-b";
 export const LEASE = "lease";
 
 export const CONNECTION_TIMEOUT_MS = 4_000;
+/** The interval at which an automatic failover checks a cluster. */
+export const PROBE_EVERY_MS = 2_000;
 /** The memory limit of an application that sends large messages. */
 export const FLOOD_LIMIT_BYTES = 32_768;
 

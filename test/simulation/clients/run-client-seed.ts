@@ -51,7 +51,7 @@ export function runClientSeed(options: SeedOptions<ClientPlan>): Promise<ClientS
       return {
         simulation,
         go: (durationMs) => run.go(durationMs).finally(() => run.readStorage()),
-        check: (isSettled) => checkClients(world.history, isSettled),
+        check: (isSettled, counter) => checkClients(world.history, isSettled, counter),
         counts: () => ({
           calls: applications.flatMap(({ calls }) => calls).length,
           delivered: count("message"),

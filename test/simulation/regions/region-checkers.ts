@@ -1,8 +1,9 @@
+import type { AllowanceCounter, Allows } from "../allowance-counter.ts";
 import { check } from "../checkers/index.ts";
 import { comparePlaces, type History } from "../history.ts";
 import type { RegionHistory } from "./region-history.ts";
 
-type RegionChecker = (history: RegionHistory, options: { deduplication: boolean }) => string[];
+type RegionChecker = (history: RegionHistory, allows: Allows) => string[];
 
 /** Maximum number of reported failures per checker. */
 const FAILURES_MAX = 3;
@@ -38,7 +39,7 @@ const repeatsFollowReconnects: RegionChecker = ({ logs, connects }) =>
   );
 
 /** A replicated subscription has never passed a message that the application had not acknowledged in any region. */
-const subscriptionIsNeverAhead: RegionChecker = ({ regions, logs, positions, acknowledgedMs }) => {
+const subscriptionIsNeverAhead: RegionChecker = ({ regions, logs, positions, acknowledgedMs }, allows) => {
   const selective = new Set(
     [...regions.values()].flatMap(({ sent }) => sent.filter((s) => s.replicateTo !== undefined).map((s) => s.text)),
   );
@@ -47,8 +48,8 @@ const subscriptionIsNeverAhead: RegionChecker = ({ regions, logs, positions, ack
     const end = { ...markDeleted, batchIndex: Number.POSITIVE_INFINITY };
     for (const { text, place } of logs.get(region) ?? []) {
       if (comparePlaces(place, end) > 0) break;
-      // The positions of other regions say nothing about messages that these regions did not receive.
-      if (selective.has(text) || (acknowledgedMs.get(text) ?? Number.POSITIVE_INFINITY) <= atMs) continue;
+      if ((acknowledgedMs.get(text) ?? Number.POSITIVE_INFINITY) <= atMs) continue;
+      if (selective.has(text) && allows("selectiveReplication")) continue;
       const detail = `passed ${text} at ${atMs.toFixed(0)} ms, which was acknowledged at ${acknowledgedMs.get(text)}`;
       if (!failures.has(text)) failures.set(text, `the subscription in ${region} had ${detail}`);
     }
@@ -66,15 +67,20 @@ const CHECKERS: Readonly<Record<string, RegionChecker>> = {
  * Checks a history. The checkers of a single cluster apply to each region, which must have its own messages and those of
  * the other regions that name it.
  */
-export function checkRegions(history: RegionHistory, options: { deduplication: boolean }): string[] {
+export function checkRegions(
+  history: RegionHistory,
+  options: { deduplication: boolean },
+  counter: AllowanceCounter,
+): string[] {
   const failures = Object.entries(CHECKERS).flatMap(([name, checker]) =>
-    checker(history, options)
+    counter
+      .judge((allows) => checker(history, allows))
       .slice(0, FAILURES_MAX)
       .map((failure) => `${name}: ${failure}`),
   );
   for (const [region, own] of history.regions) {
     const expected: History = Object.assign(Object.create(own), { sent: [...own.sent, ...history.sentTo(region)] });
-    failures.push(...check(expected, options).map((failure) => `${failure} (${region})`));
+    failures.push(...check(expected, options, counter).map((failure) => `${failure} (${region})`));
   }
   return failures;
 }

@@ -50,7 +50,7 @@ export function runRegionSeed(options: SeedOptions<RegionPlan>): Promise<RegionS
       return {
         simulation,
         go: (durationMs) => run.go(durationMs),
-        check: (isSettled) => (isSettled ? checkRegions(history, plan) : []),
+        check: (isSettled, counter) => (isSettled ? checkRegions(history, plan, counter) : []),
         counts: () => ({
           sent: sum([...history.regions.values()].map(({ sent }) => sent.length)),
           stored: sum([...history.logs.values()].map((log) => log.length)),

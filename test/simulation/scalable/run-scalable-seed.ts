@@ -45,7 +45,7 @@ export function runScalableSeed(options: SeedOptions<ScalablePlan>): Promise<Sca
       return {
         simulation: simulated.simulation,
         go: (durationMs) => run.go(durationMs),
-        check: (isSettled) => (isSettled ? checkScalable(run.history, plan) : []),
+        check: (isSettled, counter) => (isSettled ? checkScalable(run.history, plan, counter) : []),
         counts: () => {
           const { clients, layouts } = run.history;
           return {

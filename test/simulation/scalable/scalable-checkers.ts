@@ -1,3 +1,4 @@
+import type { AllowanceCounter, Allows } from "../allowance-counter.ts";
 import {
   acknowledgedIsStored,
   type Checker,
@@ -10,7 +11,7 @@ import { type Seen, textOfPlace } from "../history.ts";
 import { descriptorOf, type ScalableHistory, type StoredLayout, type StoredSegment } from "./scalable-history.ts";
 import { TOPIC } from "./scalable-plan.ts";
 
-type ScalableChecker = (history: ScalableHistory) => string[];
+type ScalableChecker = (history: ScalableHistory, allows: Allows) => string[];
 
 const HASH_MAX = 65_535;
 /** The upper 16 bits of the hashes of the keys `k0`, `k1`, …, calculated with another implementation. */
@@ -122,8 +123,8 @@ const readersRepeatNothing: ScalableChecker = ({ clients }) =>
 
 const onClients =
   (checker: Checker): ScalableChecker =>
-  ({ clients }) =>
-    checker(clients);
+  ({ clients }, allows) =>
+    checker(clients, allows);
 
 const CHECKERS: Readonly<Record<string, ScalableChecker>> = {
   layoutsCoverAllHashes,
@@ -140,10 +141,14 @@ const CHECKERS: Readonly<Record<string, ScalableChecker>> = {
 };
 
 /** Checks a history. Returns a line for each failure, with the name of the checker. */
-export function checkScalable(history: ScalableHistory, { deduplication }: { deduplication: boolean }): string[] {
+export function checkScalable(
+  history: ScalableHistory,
+  { deduplication }: { deduplication: boolean },
+  counter: AllowanceCounter,
+): string[] {
   const once = { nothingIsStoredTwice: onClients(nothingIsStoredTwice) };
   return Object.entries({ ...CHECKERS, ...(deduplication ? once : {}) }).flatMap(([name, checker]) => {
-    const failures = checker(history);
+    const failures = counter.judge((allows) => checker(history, allows));
     const reported = failures.slice(0, FAILURES_MAX).map((failure) => `${name}: ${failure}`);
     const more = failures.length - reported.length;
     return more > 0 ? [...reported, `${name}: and ${more} more`] : reported;

@@ -42,7 +42,7 @@ export function runStorageSeed(options: SeedOptions<StoragePlan>): Promise<Stora
         simulation,
         go: (durationMs) => play(world, history, faults, durationMs),
         // These checkers also accept an incomplete history.
-        check: () => checkStorage(history, plan),
+        check: (_isSettled, counter) => checkStorage(history, plan, counter),
         counts: () => ({
           appended: history.appends.length,
           stored: history.appends.filter(({ outcome }) => outcome.kind === "stored").length,
@@ -139,7 +139,7 @@ async function readEnd(world: StorageWorld, history: StorageHistory, log: string
       if (position.ledgerId !== ledgerId) continue;
       const writeSet = stored === undefined ? [] : writeSetOf(stored, position.entryId);
       const copies = await simulation.finish(copiesOf(world, writeSet, position.ledgerId, position.entryId));
-      kept.push({ ...position, text, copies, acknowledged: cursor.isAcknowledged(position) });
+      kept.push({ ...position, text, ...copies, acknowledged: cursor.isAcknowledged(position) });
     }
   }
   history.kept.set(log, kept);
@@ -172,15 +172,17 @@ async function openLast({ simulation, factoryOf, plan }: StorageWorld, log: stri
 }
 
 async function copiesOf(
-  { bookies }: StorageWorld,
+  { bookies, plan }: StorageWorld,
   ids: readonly string[],
   ledgerId: number,
   entryId: number,
-): Promise<number> {
+): Promise<Pick<Kept, "copies" | "mayHaveRotted">> {
   let copies = 0;
+  let mayHaveRotted = false;
   for (const id of ids) {
     const found = await bookies.find((bookie) => bookie.id === id)?.bookie?.storage.read(ledgerId, entryId);
     if (found !== undefined && typeof found !== "string") copies++;
+    else if (id === `bookie-${plan.rotting}`) mayHaveRotted = true;
   }
-  return copies;
+  return { copies, mayHaveRotted };
 }

@@ -1,10 +1,8 @@
+import type { AllowanceCounter, Allows } from "../allowance-counter.ts";
 import { type Append, placeOf, type StorageHistory } from "./storage-history.ts";
 
 /** Returns a line for each failure. */
-type StorageChecker = (
-  history: StorageHistory,
-  plan: { ledger: { ackQuorum: number }; rotting: number | undefined },
-) => string[];
+type StorageChecker = (history: StorageHistory, plan: { ledger: { ackQuorum: number } }, allows: Allows) => string[];
 
 function textsByPlace(history: StorageHistory, log: string): Map<string, string> {
   return new Map((history.kept.get(log) ?? []).map((entry) => [placeOf(entry), entry.text]));
@@ -109,15 +107,13 @@ const ledgersHaveOneOwner: StorageChecker = (history) => {
   return failures;
 };
 
-/** Every entry is on as many bookies as confirmed it, or on one fewer if a disk flips bits. */
-const entriesHaveTheirCopies: StorageChecker = (history, { ledger, rotting }) => {
-  const wanted = ledger.ackQuorum - (rotting === undefined ? 0 : 1);
-  return [...history.kept].flatMap(([log, kept]) =>
+/** Every entry is on as many bookies as confirmed it. */
+const entriesHaveTheirCopies: StorageChecker = (history, { ledger: { ackQuorum } }, allows) =>
+  [...history.kept].flatMap(([log, kept]) =>
     kept
-      .filter(({ copies }) => copies < wanted)
-      .map((entry) => `${log}: ${placeOf(entry)} has ${entry.copies} copies, but ${wanted} were confirmed`),
+      .filter(({ copies, mayHaveRotted }) => copies + Number(mayHaveRotted && allows("flippedBits")) < ackQuorum)
+      .map((entry) => `${log}: ${placeOf(entry)} has ${entry.copies} copies, but ${ackQuorum} were confirmed`),
   );
-};
 
 /** Ledgers are never reopened, their end never changes, and their ids are unique. */
 const metadataGoesForward: StorageChecker = ({ metadataBreaches }) => metadataBreaches;
@@ -144,9 +140,13 @@ const CHECKERS: Readonly<Record<string, StorageChecker>> = {
 const FAILURES_MAX = 3;
 
 /** Checks a history. Returns a line for each failure, with the name of the checker. */
-export function checkStorage(history: StorageHistory, plan: Parameters<StorageChecker>[1]): string[] {
+export function checkStorage(
+  history: StorageHistory,
+  plan: Parameters<StorageChecker>[1],
+  counter: AllowanceCounter,
+): string[] {
   return Object.entries(CHECKERS).flatMap(([name, checker]) => {
-    const failures = checker(history, plan);
+    const failures = counter.judge((allows) => checker(history, plan, allows));
     const reported = failures.slice(0, FAILURES_MAX).map((failure) => `${name}: ${failure}`);
     return failures.length > reported.length
       ? [...reported, `${name}: and ${failures.length - reported.length} more`]

@@ -26,6 +26,8 @@ export interface Kept {
   acknowledged: boolean;
   /** Number of bookies in the write quorum that return the entry. */
   copies: number;
+  /** Whether the bookie whose disk flips bits is in the write quorum, and does not return the entry. */
+  mayHaveRotted: boolean;
 }
 
 /** A ledger in a log's list at the end of the run. */

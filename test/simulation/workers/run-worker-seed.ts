@@ -55,7 +55,7 @@ export function runWorkerSeed(options: SeedOptions<WorkerPlan>): Promise<WorkerS
       return {
         simulation: simulated.simulation,
         go: (durationMs) => run.go(durationMs),
-        check: (isSettled) => checkWorkers(history, isSettled),
+        check: (isSettled, counter) => checkWorkers(history, isSettled, counter),
         counts: () => ({
           workers: history.workers.length,
           attempts: history.attempts.length,

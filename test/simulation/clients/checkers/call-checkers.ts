@@ -1,7 +1,8 @@
+import type { Allows } from "../../allowance-counter.ts";
 import { timeOf } from "../../timeline-lines.ts";
 import { NEVER } from "../../workers/worker-history.ts";
 import type { ApplicationRecord, Call, ClientHistory, Incident, Span } from "../client-history.ts";
-import { FLOOD_LIMIT_BYTES } from "../client-plan.ts";
+import { FLOOD_LIMIT_BYTES, PROBE_EVERY_MS } from "../client-plan.ts";
 import { type Checker, clustersIn, copiesOf, incidentsIn, nameOf, overlap } from "./evidence.ts";
 
 /** The time in which a waiting call succeeds after the cluster's return. */
@@ -36,18 +37,34 @@ function runningMs(history: ClientHistory, application: ApplicationRecord, span:
 }
 
 /** Returns the incidents that can delay a call in a span. */
-function obstaclesIn(history: ClientHistory, application: ApplicationRecord, span: Span): Incident[] {
+function obstaclesIn(history: ClientHistory, application: ApplicationRecord, span: Span, allows: Allows): Incident[] {
   const silences = history.incidents.filter(
     (one) => one.effect === "silence" && one.application === application.plan.name,
   );
   return [
-    ...incidentsIn(history, application, span).filter(({ effect }) =>
-      ["outage", "blip", "freeze", "missing"].includes(effect),
+    ...incidentsIn(history, application, span).filter(
+      ({ effect, allowance }) =>
+        ["outage", "blip", "freeze", "missing"].includes(effect) && (allowance === undefined || allows(allowance)),
     ),
     ...silences
       .map((silence) => ({ ...silence, untilMs: noticedMs(history, application, silence) }))
-      .filter((one) => overlap(one, span)),
-  ].sort((a, b) => a.fromMs - b.fromMs);
+      .filter((one) => overlap(one, span) && allows("silentConnection")),
+  ];
+}
+
+/** Returns the times in which a rival holds the topic that a call waits to acquire. */
+function rivalTenuresIn(history: ClientHistory, leader: ApplicationRecord, call: Call): Span[] {
+  if (call.what !== "acquire") return [];
+  return history.applications
+    .filter((one) => one !== leader)
+    .map(({ calls }) => calls.filter(({ what }) => what === "acquire"))
+    .flatMap((acquired) =>
+      // A leader asks again as soon as it has released the topic.
+      acquired.flatMap(({ outcome, untilMs }, i) =>
+        outcome === "ok" ? [{ fromMs: untilMs, untilMs: acquired[i + 1]?.fromMs ?? NEVER }] : [],
+      ),
+    )
+    .filter((tenure) => overlap(tenure, call));
 }
 
 /** Returns when a silence must be over: after the keep-alive, or after the test that follows a sender's first timeout. */
@@ -64,10 +81,11 @@ function noticedMs(history: ClientHistory, application: ApplicationRecord, silen
 }
 
 /** Returns the longest part of a call without an obstacle. */
-function healthyMs(history: ClientHistory, application: ApplicationRecord, call: Call): number {
+function healthyMs(history: ClientHistory, application: ApplicationRecord, call: Call, allows: Allows): number {
   let longestMs = 0;
   let sinceMs = call.fromMs;
-  for (const { fromMs, untilMs } of obstaclesIn(history, application, call)) {
+  const waits = [...obstaclesIn(history, application, call, allows), ...rivalTenuresIn(history, application, call)];
+  for (const { fromMs, untilMs } of waits.sort((a, b) => a.fromMs - b.fromMs)) {
     longestMs = Math.max(longestMs, fromMs - sinceMs);
     // `reconnect` makes one attempt, and does not wait for the end of an outage.
     if (call.what === "reconnect" && untilMs > call.fromMs + 1) return longestMs;
@@ -76,50 +94,57 @@ function healthyMs(history: ClientHistory, application: ApplicationRecord, call:
   return Math.max(longestMs, call.untilMs - sinceMs);
 }
 
-export const callsAreQuick: Checker = function* (history, application) {
-  // A leader waits for its rival.
-  if (application.plan.role === "leader") return;
-  // A table view can need a round trip for each entry.
+export const callsAreQuick: Checker = function* (history, application, allows) {
   const entries = application.plan.role === "table" ? history.lives.flatMap(({ messages }) => messages).length : 0;
   for (const call of application.calls) {
-    const waitedMs = call.outcome === "pending" ? 0 : healthyMs(history, application, call);
-    if (waitedMs <= RETURN_MS + 2 * entries * history.plan.networkDelayMsMax) continue;
+    const waitedMs = call.outcome === "pending" ? 0 : healthyMs(history, application, call, allows);
+    if (waitedMs <= RETURN_MS) continue;
+    if (waitedMs <= RETURN_MS + 2 * entries * history.plan.networkDelayMsMax && allows("tableNeedsRoundTrips"))
+      continue;
+    if (isDeposed(history, application, call) && allows("deposedLeader")) continue;
     yield { text: `${textOf(call)}, and waits ${timeOf(waitedMs)} ms on a healthy cluster`, atMs: call.untilMs };
   }
 };
 
-export const failuresHaveACause: Checker = function* (history, application) {
+export const failuresHaveACause: Checker = function* (history, application, allows) {
   for (const call of application.calls) {
-    if (["ok", "pending", "abandoned"].includes(call.outcome) || mayFail(history, application, call)) continue;
+    if (["ok", "pending", "abandoned"].includes(call.outcome) || mayFail(history, application, call, allows)) continue;
     yield { text: `${textOf(call)}, which fails with ${call.outcome}`, atMs: call.untilMs };
   }
 };
 
-function mayFail(history: ClientHistory, application: ApplicationRecord, call: Call): boolean {
+function mayFail(history: ClientHistory, application: ApplicationRecord, call: Call, allows: Allows): boolean {
   const { what, outcome, untilMs, detail, limitMs } = call;
   if (outcome === "InvalidConfiguration" && (what === "misuse" || hasGrown(history, call))) return true;
   if (application.plan.role === "leader" && detail !== "WaitForExclusive" && CONTENTION.includes(outcome)) return true;
-  // Fencing also rejects the producers that wait.
   const fences = (other: Call): boolean => other.detail === "ExclusiveWithFencing" && overlap(other, call);
-  if (outcome === "ProducerFenced" && history.applications.some(({ calls }) => calls.some(fences))) return true;
+  const isFenced = outcome === "ProducerFenced" && history.applications.some(({ calls }) => calls.some(fences));
+  if (isFenced && allows("fencingRejectsWaiters")) return true;
   if (outcome === "MemoryBufferIsFull" && application.calls.filter((other) => overlap(other, call)).length > 4)
     return true;
-  const opening = application.calls.findLast(
-    (one) => ["open", "acquire"].includes(one.what) && one.fromMs <= call.fromMs,
-  );
-  if (what === "send" && opening?.detail === "WaitForExclusive" && isDeposed(history, application, opening, untilMs))
+  const opening = openingOf(application, call);
+  if (opening?.detail === "WaitForExclusive" && isDeposed(history, application, call) && allows("deposedLeader"))
     return true;
   const sinceOpen = incidentsIn(history, application, { fromMs: (opening ?? call).fromMs, untilMs });
   if (!EXHAUSTION.includes(outcome) && sinceOpen.some(({ effect }) => effect === "missing")) return true;
-  // A timeout also rejects the later messages of its partition.
-  const fromMs = Math.min(...application.calls.filter((one) => one.untilMs === untilMs).map((one) => one.fromMs));
-  return obstaclesIn(history, application, { fromMs: fromMs - RETURN_MS, untilMs }).some(({ effect }) =>
-    effect === "blip" ? limitMs <= RETURN_MS && EXHAUSTION.includes(outcome) : effect !== "freeze",
+  const together = application.calls.filter((one) => one.untilMs === untilMs);
+  const firstMs = Math.min(...together.map((one) => one.fromMs));
+  const fromMs = firstMs < call.fromMs && allows("timeoutRejectsLaterSends") ? firstMs : call.fromMs;
+  const isShort = limitMs <= RETURN_MS && EXHAUSTION.includes(outcome);
+  return obstaclesIn(history, application, { fromMs: fromMs - RETURN_MS, untilMs }, allows).some(({ effect }) =>
+    effect === "blip" ? isShort && allows("shortSendTimeout") : effect !== "freeze",
   );
 }
 
-/** Returns whether a rival has got the topic, or had it on the other cluster. The leader then waits again, and so do its sends. */
-function isDeposed(history: ClientHistory, leader: ApplicationRecord, acquired: Call, untilMs: number): boolean {
+function openingOf({ calls }: ApplicationRecord, call: Call): Call | undefined {
+  return calls.findLast((one) => ["open", "acquire"].includes(one.what) && one.fromMs <= call.fromMs);
+}
+
+/** Returns whether a rival has got the topic of a send, or had it on the other cluster. The leader then waits again. */
+function isDeposed(history: ClientHistory, leader: ApplicationRecord, send: Call): boolean {
+  const { what, untilMs } = send;
+  const acquired = openingOf(leader, send);
+  if (what !== "send" || acquired?.what !== "acquire") return false;
   const rivals = history.applications.filter((one) => one !== leader && one.plan.role === "leader");
   const tenure = { fromMs: acquired.untilMs, untilMs };
   return (
@@ -139,11 +164,11 @@ function hasGrown({ lives }: ClientHistory, { what, detail, untilMs }: Call): bo
   );
 }
 
-export const limitsStartAtTheCall: Checker = function* (history, application) {
+export const limitsStartAtTheCall: Checker = function* (history, application, allows) {
   for (const call of application.calls) {
     const tookMs = runningMs(history, application, call);
-    // A limit that ends during a stall gives the broker another eighth of it.
-    const extraMs = freezesIn(history, application, call).length > 0 ? Math.max(LATE_MS, call.limitMs / 8) : 0;
+    const isExtended = freezesIn(history, application, call).length > 0 && allows("limitAfterFreeze");
+    const extraMs = isExtended ? Math.max(LATE_MS, call.limitMs / 8) : 0;
     if (call.outcome === "pending" || tookMs <= call.limitMs + extraMs + LATE_MS) continue;
     yield {
       text: `${textOf(call)} with a limit of ${call.limitMs} ms, and waits ${timeOf(tookMs)} ms`,
@@ -191,9 +216,7 @@ export const socketsAreBounded: Checker = function* (_history, { plan, socketByt
 /** The quick attempts with which a backoff starts. */
 const FIRST_ATTEMPTS = 8;
 
-export const outagesCauseNoStorm: Checker = function* (history, application) {
-  // The probes of an automatic failover are connections too.
-  if (history.plan.failover === "automatic") return;
+export const outagesCauseNoStorm: Checker = function* (history, application, allows) {
   for (const outage of history.incidents.filter(
     ({ effect, cluster }) => effect === "outage" && cluster !== undefined,
   )) {
@@ -204,7 +227,10 @@ export const outagesCauseNoStorm: Checker = function* (history, application) {
       ...[...new Set(addresses)].map((address) => addresses.filter((one) => one === address).length),
     );
     const seconds = (outage.untilMs - outage.fromMs) / 1000;
-    if (most <= seconds + FIRST_ATTEMPTS * Math.max(1, incidentsIn(history, application, outage).length)) continue;
+    const hasProbes = history.plan.failover === "automatic" && allows("failoverProbes");
+    const probes = hasProbes ? Math.ceil((outage.untilMs - outage.fromMs) / PROBE_EVERY_MS) : 0;
+    if (most - probes <= seconds + FIRST_ATTEMPTS * Math.max(1, incidentsIn(history, application, outage).length))
+      continue;
     yield { text: `connects ${most} times to one address in ${seconds.toFixed(0)} s`, atMs: outage.untilMs };
   }
 };

@@ -1,3 +1,4 @@
+import type { AllowanceCounter } from "../../allowance-counter.ts";
 import { optionsLine } from "../../plan-lines.ts";
 import type { ClientHistory } from "../client-history.ts";
 import {
@@ -56,16 +57,16 @@ const AT_THE_END: Readonly<Record<string, Checker>> = {
 /** Returns whether all applications have caught up. */
 export function isComplete(history: ClientHistory): boolean {
   return Object.values(AT_THE_END).every((checker) =>
-    history.applications.every((one) => [...checker(history, one)].length === 0),
+    history.applications.every((one) => [...checker(history, one, () => true)].length === 0),
   );
 }
 
 /** Returns the first violation of each checker by each application, followed by the plan if the run has failed. */
-export function checkClients(history: ClientHistory, isSettled: boolean): string[] {
+export function checkClients(history: ClientHistory, isSettled: boolean, counter: AllowanceCounter): string[] {
   const checkers = Object.entries(isSettled ? { ...AT_ANY_TIME, ...AT_THE_END } : AT_ANY_TIME);
   const failures = history.applications.flatMap((application) =>
     checkers.flatMap(([name, checker]) => {
-      const [first] = checker(history, application);
+      const [first] = counter.judge((allows) => checker(history, application, allows));
       if (first === undefined) return [];
       const { plan } = application;
       return [

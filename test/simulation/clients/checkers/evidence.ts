@@ -1,3 +1,4 @@
+import type { Allows } from "../../allowance-counter.ts";
 import type { ApplicationRecord, ClientHistory, Copy, Incident, Life, Span, Stored } from "../client-history.ts";
 import { type ApplicationPlan, LEASE, MAIN, OTHER } from "../client-plan.ts";
 
@@ -14,7 +15,7 @@ export interface Violation {
   partition?: string;
 }
 
-export type Checker = (history: ClientHistory, application: ApplicationRecord) => Iterable<Violation>;
+export type Checker = (history: ClientHistory, application: ApplicationRecord, allows: Allows) => Iterable<Violation>;
 
 export function overlap(a: Span, b: Span): boolean {
   return a.fromMs <= b.untilMs && b.fromMs <= a.untilMs;

@@ -1,3 +1,4 @@
+import type { Allows } from "../../allowance-counter.ts";
 import type { ApplicationRecord, ClientHistory, Delivery, Life, Span, Stored, Target } from "../client-history.ts";
 import {
   clustersIn,
@@ -40,6 +41,7 @@ export class ReadingModel {
   readonly breaches: (Violation & { kind: Breach })[] = [];
   readonly #history: ClientHistory;
   readonly #application: ApplicationRecord;
+  readonly #allows: Allows;
   #places: Places = new Map();
   /** The places before the last seek. They apply until the seek takes effect. */
   #beforeSeek: Places = new Map();
@@ -49,9 +51,10 @@ export class ReadingModel {
   #openedMs = 0;
   #startedMs = 0;
 
-  constructor(history: ClientHistory, application: ApplicationRecord) {
+  constructor(history: ClientHistory, application: ApplicationRecord, allows: Allows) {
     this.#history = history;
     this.#application = application;
+    this.#allows = allows;
   }
 
   replay(): this {
@@ -103,7 +106,10 @@ export class ReadingModel {
     const skipped = life.messages.slice(due, index).filter((one) => !this.#isCompactedAway(one));
     const existing = skipped.find(({ ledger }) => ledger.removedMs > this.#nowMs);
     if (existing !== undefined) this.#report("skip", partition, `skips ${nameOf(existing)}, and gets ${seen.label}`);
-    else if (place.reports.length === 0 && (place.last !== undefined || this.#existedAt(partition, this.#startedMs))) {
+    else if (
+      place.reports.length === 0 &&
+      (place.last !== undefined || this.#existedAt(partition, this.#startedMs) || !this.#allows("latePartition"))
+    ) {
       const lost = skipped.find((one) => this.#needsReport(place, one)) ?? this.#leftBehind(place, life);
       if (lost !== undefined && !this.#hasLeftNoTrace(place, lost, message))
         this.#report("silent gap", partition, `gets ${nameOf(message)} without a report of the gap at ${nameOf(lost)}`);
@@ -127,11 +133,11 @@ export class ReadingModel {
   }
 
   #onEnd(call: Span): void {
-    if (!isSteady(this.#history, this.#application, call)) return;
+    if (!isSteady(this.#history, this.#application, call) && this.#allows("callMeetsTwoLives")) return;
     for (const life of livesIn(this.#history, this.#application, call)) {
       const mayBeDropped = this.#history.plan.reshapes || this.#placeOf(life.partition).reports.length > 0;
       const mayBeNew = mayBeDropped && life.fromMs > this.#openedMs;
-      if (!mayBeNew && this.#existedAt(life.partition, this.#openedMs))
+      if ((!mayBeNew && this.#existedAt(life.partition, this.#openedMs)) || !this.#allows("latePartition"))
         this.#requireRead(life, call.fromMs - WRITE_MS, "early end", "is told that nothing is available before");
     }
   }
@@ -148,7 +154,7 @@ export class ReadingModel {
   #twinOf(place: Place, life: Life): Stored | undefined {
     const left = this.#livesOf(life.partition, place.call).at(-1);
     const isUnproven = place.last === undefined && place.target.kind !== "earliest" && this.#unproven.has(place.call);
-    if (left === undefined || left === life || !isUnproven) return undefined;
+    if (left === undefined || left === life || !isUnproven || !this.#allows("unprovenPosition")) return undefined;
     const [first, due] = this.#rangeOf({ ...place, reports: [] }, left);
     const entryOf = (one: Stored): string => one.place.replace(/:\d+$/, "");
     const entries = left.messages.slice(Math.max(0, first - 1), due + 1).map(entryOf);
@@ -167,8 +173,7 @@ export class ReadingModel {
     if (target.kind === "earliest" || !met.includes(life)) return [0, 0];
     if (target.kind === "id") {
       const start = copiesOf(this.#history, target.copy).find((one) => one.life === life);
-      // A bare id does not say which life it is from.
-      if (start === undefined) return [0, messages.length];
+      if (start === undefined) return [0, this.#allows("idOfAnotherLife") ? messages.length : 0];
       const next = start.index + (target.inclusive ? 0 : 1);
       return [next, next];
     }
@@ -181,15 +186,17 @@ export class ReadingModel {
       return [visible?.index ?? 0, Math.max(0, due - 1)];
     }
     if (target.kind !== "time") return [first, due];
-    // The broker's binary search can end at any crossing of the time, and it measures a rollback when the request arrives.
+    // The broker measures a rollback when the request arrives.
     const lateMs = target.timeMs + call.untilMs - call.fromMs;
     const older = messages.slice(0, due).findLast(({ publishedMs }) => publishedMs <= lateMs);
+    const lastCrossing = (older?.index ?? -1) + 1;
+    const firstCrossing = indexOf(({ publishedMs }) => publishedMs > lateMs);
     return [
       Math.min(
         first,
         indexOf(({ publishedMs }) => publishedMs >= target.timeMs - 1),
       ),
-      (older?.index ?? -1) + 1,
+      firstCrossing < lastCrossing && !this.#allows("unorderedPublishTimes") ? firstCrossing : lastCrossing,
     ];
   }
 
@@ -205,7 +212,8 @@ export class ReadingModel {
     return !(
       plan.role === "reader" &&
       plan.readCompacted &&
-      ledger.overtaken.some((name) => name.startsWith(plan.name))
+      ledger.overtaken.some((name) => name.startsWith(plan.name)) &&
+      this.#allows("compactedReader")
     );
   }
 
@@ -217,7 +225,12 @@ export class ReadingModel {
     const { life, ledger } = next;
     const wasEmpty = place.last === undefined && lost.index === 0 && lost.storedMs > place.call.fromMs;
     const isReloaded = life !== lost.life || life.ledgers.indexOf(ledger) > life.ledgers.indexOf(lost.ledger) + 1;
-    return wasEmpty && isReloaded && next.storedMs > Math.max(this.#openedMs, lost.ledger.removedMs);
+    return (
+      wasEmpty &&
+      isReloaded &&
+      next.storedMs > Math.max(this.#openedMs, lost.ledger.removedMs) &&
+      this.#allows("emptyPartition")
+    );
   }
 
   /** Returns the last message that the reader got in another life, or the first one that it missed there. */
@@ -230,7 +243,9 @@ export class ReadingModel {
     const [first, due] = this.#rangeOf(place, left);
     // An empty partition has only the id of its ledger, and a cluster that has lost its data can use that id again.
     const looksAlike = first === 0 && left.ledgers.some(({ ledgerId }) => ledgerId === life.ledgers[0]?.ledgerId);
-    return looksAlike && clustersIn(this.#application, this.#since(this.#openedMs)).length === 1
+    return looksAlike &&
+      clustersIn(this.#application, this.#since(this.#openedMs)).length === 1 &&
+      this.#allows("emptyPartition")
       ? undefined
       : left.messages.slice(due).find(({ ledger }) => ledger.removedMs > place.call.untilMs);
   }
@@ -241,7 +256,7 @@ export class ReadingModel {
     const wasSilent = incidents.some(
       ({ effect, application }) => effect === "silence" || (effect === "outage" && application !== undefined),
     );
-    return this.#application.plan.role === "consumer" && wasSilent;
+    return this.#application.plan.role === "consumer" && wasSilent && this.#allows("deadConnectionKeepsCursor");
   }
 
   #mayReport(place: Place, partition: string): boolean {
@@ -253,7 +268,8 @@ export class ReadingModel {
     return this.#livesOf(partition, this.#since(call.fromMs)).some((life) => {
       const [first, due] = this.#rangeOf({ ...place, reports: [] }, life);
       if (life.untilMs <= this.#nowMs || life.messages.slice(Math.max(0, first - 1), due + 1).some(isGone)) return true;
-      return first === 0 && life.ledgers.some(({ removedMs }) => removedMs >= call.fromMs && removedMs <= this.#nowMs);
+      const hasLostLedger = life.ledgers.some(({ removedMs }) => removedMs >= call.fromMs && removedMs <= this.#nowMs);
+      return first === 0 && hasLostLedger && this.#allows("emptyPartition");
     });
   }
 

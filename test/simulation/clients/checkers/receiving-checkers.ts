@@ -1,3 +1,4 @@
+import type { Allows } from "../../allowance-counter.ts";
 import { NEVER } from "../../workers/worker-history.ts";
 import type { ApplicationRecord, ClientHistory, Life, Span, Stored } from "../client-history.ts";
 import {
@@ -16,10 +17,12 @@ import {
 import { type Breach, ReadingModel } from "./reading-model.ts";
 
 function ofReaders(breach: Breach): Checker {
-  return (history, application) => {
+  return (history, application, allows) => {
     const { plan } = application;
     const reads = plan.role === "reader" || (plan.role === "consumer" && !plan.durable);
-    return reads ? new ReadingModel(history, application).replay().breaches.filter(({ kind }) => kind === breach) : [];
+    return reads
+      ? new ReadingModel(history, application, allows).replay().breaches.filter(({ kind }) => kind === breach)
+      : [];
   };
 }
 
@@ -42,7 +45,7 @@ export const valuesAreIntact: Checker = function* (history, { observations }) {
 };
 
 /** Finds acknowledgements that reached another life, and subscriptions that started at its end. */
-export const subscriptionsMissNothing: Checker = function* (history, application) {
+export const subscriptionsMissNothing: Checker = function* (history, application, allows) {
   const { plan, observations, calls } = application;
   if (plan.role !== "consumer" || !plan.durable) return;
   const received = new Set(observations.map((seen) => (seen.kind === "message" ? seen.label : "")));
@@ -51,7 +54,10 @@ export const subscriptionsMissNothing: Checker = function* (history, application
     const own = starts.filter((call) => livesIn(history, application, call).includes(life));
     const openedMs = (own.find(({ outcome }) => outcome === "ok") ?? own.at(-1))?.untilMs ?? 0;
     const subscribedMs = life.subscribedMs.get(plan.name) ?? 0;
-    const appliesLatest = plan.start === "latest" && looksTrimmed(history, application, life, subscribedMs);
+    const appliesLatest =
+      plan.start === "latest" &&
+      looksTrimmed(history, application, life, subscribedMs) &&
+      allows("recreatedLooksTrimmed");
     const startMs = Math.max(openedMs, appliesLatest ? subscribedMs : 0);
     const missed = life.messages.find(
       ({ label, begunMs, ledger }) => begunMs > startMs && ledger.removedMs === NEVER && !received.has(label),
@@ -85,18 +91,18 @@ export const consumersSurvive: Checker = function* (history, application) {
   }
 };
 
-export const refreshIsComplete: Checker = function* (history, application) {
+export const refreshIsComplete: Checker = function* (history, application, allows) {
   for (const seen of application.observations) {
-    if (seen.kind === "table" && isSteady(history, application, seen.call))
-      yield* wrongKeys(history, application, seen.values, seen.call);
+    if (seen.kind === "table" && (isSteady(history, application, seen.call) || !allows("callMeetsTwoLives")))
+      yield* wrongKeys(history, application, seen.values, seen.call, allows);
   }
 };
 
-export const tablesEqualTheirTopic: Checker = (history, application) =>
-  application.table === undefined ? [] : wrongKeys(history, application, application.table, END);
+export const tablesEqualTheirTopic: Checker = (history, application, allows) =>
+  application.table === undefined ? [] : wrongKeys(history, application, application.table, END, allows);
 
 /** Finds keys that a view has removed without a tombstone, a compaction or another life of its topic. */
-export const tablesKeepTheirKeys: Checker = function* (history, application) {
+export const tablesKeepTheirKeys: Checker = function* (history, application, allows) {
   for (const seen of application.observations) {
     if (seen.kind !== "removal") continue;
     const { key, label, sinceMs, atMs } = seen;
@@ -111,8 +117,10 @@ export const tablesKeepTheirKeys: Checker = function* (history, application) {
     const isCompacted = incidentsIn(history, application, { fromMs: 0, untilMs: atMs }).some(
       ({ effect }) => effect === "compaction",
     );
-    if (!isRemoved && !isCompacted && isSteady(history, application, span))
-      yield { text: `removes ${key} = ${label} without evidence`, atMs, partition: "" };
+    if (isRemoved || !isSteady(history, application, span)) continue;
+    const isTrimmed = had !== undefined && had.ledger.removedMs <= atMs;
+    if (isCompacted && isTrimmed && allows("reloadDropsTrimmedKey")) continue;
+    yield { text: `removes ${key} = ${label} without evidence`, atMs, partition: "" };
   }
 };
 
@@ -122,6 +130,7 @@ function* wrongKeys(
   application: ApplicationRecord,
   values: ReadonlyMap<string, string>,
   call: Span,
+  allows: Allows,
 ): Iterable<Violation> {
   const lives = livesIn(history, application, call);
   const keys = new Set([...values.keys(), ...lives.flatMap(({ messages }) => messages.map(({ key }) => key))]);
@@ -131,7 +140,8 @@ function* wrongKeys(
     for (const { messages } of lives) {
       const versions = messages.filter((one) => one.key === key && one.storedMs <= call.untilMs);
       const due = versions.findLastIndex(
-        ({ storedMs, ledger }) => storedMs < call.fromMs - WRITE_MS && ledger.removedMs > call.untilMs,
+        ({ storedMs, ledger }) =>
+          storedMs < call.fromMs - WRITE_MS && (ledger.removedMs > call.untilMs || !allows("trimmedKey")),
       );
       isDue ||= due >= 0;
       allowed.push(...versions.slice(Math.max(0, due)));
@@ -139,8 +149,8 @@ function* wrongKeys(
     const value = values.get(key);
     if ((value === undefined && !isDue) || allowed.some((one) => value === (one.isTombstone ? undefined : one.label)))
       continue;
-    if (!isDue && isOfEarlierLife(history, application, value, call)) continue;
-    if (allowed.some((one) => mayBeHidden(history, application, one, value))) continue;
+    if (!isDue && isOfEarlierLife(history, application, value, call) && allows("recreatedLooksTrimmed")) continue;
+    if (allowed.some((one) => mayBeHidden(history, application, one, value)) && allows("hiddenTombstone")) continue;
     const expected = allowed
       .map(({ label, isTombstone }) => (isTombstone ? `the tombstone ${label}` : label))
       .join(" or ");

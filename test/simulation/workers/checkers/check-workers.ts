@@ -1,3 +1,4 @@
+import type { AllowanceCounter } from "../../allowance-counter.ts";
 import { optionsLine } from "../../plan-lines.ts";
 import type { WorkerHistory } from "../worker-history.ts";
 import { drainFinishes, drainStartsNothing, successIsFinal } from "./drain-checkers.ts";
@@ -74,10 +75,10 @@ const AT_THE_END: Readonly<Record<string, Checker>> = {
 };
 
 /** Returns the first violation of each checker with its timeline, followed by the plan if the run has failed. */
-export function checkWorkers(history: WorkerHistory, isSettled: boolean): string[] {
+export function checkWorkers(history: WorkerHistory, isSettled: boolean, counter: AllowanceCounter): string[] {
   const checkers = isSettled ? { ...AT_ANY_TIME, ...AT_THE_END } : AT_ANY_TIME;
   const failures = Object.entries(checkers).flatMap(([name, checker]) => {
-    const [first, ...others] = checker(history);
+    const [first, ...others] = counter.judge((allows) => checker(history, allows));
     if (first === undefined) return [];
     const more = others.length > 0 ? ` (and ${others.length} more)` : "";
     const timeline = first.jobs === undefined ? [] : timelineOf(history, first.jobs, first.atMs);

@@ -1,4 +1,5 @@
-import type { Attempt, Incident, Job, WorkerHistory } from "../worker-history.ts";
+import type { Allows } from "../../allowance-counter.ts";
+import type { Attempt, Call, Copy, Incident, Job, WorkerHistory, WorkerRecord } from "../worker-history.ts";
 import { isShared, settlesItself, usesTransaction, type WorkerPlan } from "../worker-plan.ts";
 
 /** A broken promise. */
@@ -10,7 +11,7 @@ export interface Violation {
   readonly atMs?: number;
 }
 
-export type Checker = (history: WorkerHistory) => Iterable<Violation>;
+export type Checker = (history: WorkerHistory, allows: Allows) => Iterable<Violation>;
 
 /** Time in ms by which a worker and a broker can disagree about the time of an incident. */
 const MARGIN_MS = 150;
@@ -86,9 +87,36 @@ export function mayBeRewound(plan: WorkerPlan, { worker: { way }, outcome, start
   return outcome === "silence" || (!way.endsWith("listener") && endMs > startMs);
 }
 
-/** Returns whether a neighbour's failure can send a batch to a second worker while the first still has it. */
-export function sharesBatches({ plan, workers }: WorkerHistory): boolean {
-  return plan.packing === "batches" && isShared(plan) && workers.length > 1;
+/** Returns the entries in which a job is known to be stored: its original, and its retry letters. */
+export function entriesOf(job: Job): string[] {
+  return [...new Set([job.entry, ...job.calls.map((call) => entryIn(call, job))])];
+}
+
+export function entryIn({ jobs, entries }: Call, job: Job): string {
+  return entries[jobs.indexOf(job)] as string;
+}
+
+/** Returns the jobs that are known to be stored in an entry. */
+export function jobsIn({ jobs }: WorkerHistory, entry: string): Job[] {
+  return jobs.filter((job) => job.entry === entry || job.calls.some((call) => entryIn(call, job) === entry));
+}
+
+export function isBatch(history: WorkerHistory, entry: string): boolean {
+  return jobsIn(history, entry).length > 1;
+}
+
+/** Returns the copies of an entry that have reached a worker up to a time. */
+export function copiesAt({ copies }: WorkerRecord, entry: string, untilMs: number): Copy[] {
+  return copies.get(entry)?.filter(({ arrivedMs }) => arrivedMs <= untilMs) ?? [];
+}
+
+/** Returns whether a batch with the job has reached two workers of a shared subscription before an attempt. */
+export function isInSharedBatch(history: WorkerHistory, { job, startMs }: Attempt): boolean {
+  const { plan, workers } = history;
+  if (plan.packing !== "batches" || !isShared(plan)) return false;
+  return entriesOf(job).some(
+    (entry) => workers.filter((one) => copiesAt(one, entry, startMs).length > 0).length > 1 && isBatch(history, entry),
+  );
 }
 
 /** Returns the values of each group, in their order. */

@@ -1,4 +1,5 @@
 import type { StallKind } from "@pulsewire/client";
+import type { Allows } from "../../allowance-counter.ts";
 import { mayBeRemoved } from "../job-states.ts";
 import {
   type Call,
@@ -17,7 +18,7 @@ import {
   type WorkerPlan,
 } from "../worker-plan.ts";
 import { failuresUntil, groups, hasFailed, isFinal, isQuiet, pairs, type Violation } from "./evidence.ts";
-import { countsLeaving, hasClassicKeyShared } from "./version-limits.ts";
+import { attemptsLostByLeaving, waitsForJoiner } from "./version-limits.ts";
 
 /** Time in ms without progress after which `health()` must name the cause. */
 const STALL_MS = 65_000;
@@ -86,14 +87,20 @@ function requestedWaitMs({ trouble, retryAfterMs }: WorkerPlan): number {
 }
 
 /** A message that has met an outage is a dead letter only if its own failures suffice. */
-export function* outageMakesNoDeadLetter(history: WorkerHistory): Iterable<Violation> {
+export function* outageMakesNoDeadLetter(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   const { plan, jobs, trouble } = history;
-  if (trouble === undefined || countsLeaving(history)) return;
+  if (trouble === undefined) return;
   for (const job of jobs) {
     const atMs = job.letters[0]?.atMs;
     if (atMs === undefined || job.attempts.some(isFinal)) continue;
     const failures = failuresUntil(plan, job, atMs);
-    if (failures >= attemptsMax(plan) || (needsBreaker(plan) && mayLookLikePoison(history, job, atMs))) continue;
+    if (failures >= attemptsMax(plan)) continue;
+    if (needsBreaker(plan) && mayLookLikePoison(history, job, atMs) && allows("outageLooksLikePoison")) continue;
+    const lost = attemptsLostByLeaving(history, job, atMs);
+    if (failures + lost >= attemptsMax(plan) && allows("leavingCounts")) continue;
+    // Neither the leaving consumers nor the failures before the breaker opens suffice alone.
+    const isSum = needsBreaker(plan) && lost > 0 && failures + lost + refusalsOf(job, atMs).length >= attemptsMax(plan);
+    if (isSum && allows("leavingCounts") && allows("outageLooksLikePoison")) continue;
     const text = `job ${job.id} is a dead letter after ${failures} of ${attemptsMax(plan)} failures of its own`;
     yield { text, jobs: [job], atMs };
   }
@@ -123,16 +130,16 @@ function mayLookLikePoison(history: WorkerHistory, job: Job, atMs: number): bool
 }
 
 /** `health()` names the cause if a worker has work but makes no progress, or if the trouble holds one of its jobs. */
-export function* everyStallIsNamed(history: WorkerHistory): Iterable<Violation> {
+export function* everyStallIsNamed(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   const { plan, trouble, workers } = history;
   if (trouble === undefined || plan.trouble === undefined) return;
   const kind = stallKindOf(plan.trouble, plan);
   // Slow failures take long to open a circuit breaker.
-  const kinds = needsBreaker(plan) ? [kind, "failingHandler"] : [kind];
+  const kinds = needsBreaker(plan) && allows("breakerOpensLate") ? [kind, "failingHandler"] : [kind];
   for (const worker of workers) {
     for (const { atMs, stalls, isConnected } of worker.samples) {
       const isNamed = atMs < trouble.untilMs ? stalls.some((one) => kinds.includes(one.kind)) : stalls.length > 0;
-      const job = isNamed || !isConnected ? undefined : stalledJob(history, worker, atMs);
+      const job = isNamed || !isConnected ? undefined : stalledJob(history, worker, atMs, allows);
       if (job === undefined) continue;
       const named = stalls.map((one) => one.kind).join() || "nothing";
       yield {
@@ -144,7 +151,7 @@ export function* everyStallIsNamed(history: WorkerHistory): Iterable<Violation> 
   }
 }
 
-function stalledJob(history: WorkerHistory, worker: WorkerRecord, atMs: number): Job | undefined {
+function stalledJob(history: WorkerHistory, worker: WorkerRecord, atMs: number, allows: Allows): Job | undefined {
   const { plan, trouble } = history;
   const fromMs = atMs - STALL_MS;
   // The application has been told the cause.
@@ -160,7 +167,8 @@ function stalledJob(history: WorkerHistory, worker: WorkerRecord, atMs: number):
   const progresses = worker.calls.some(
     ({ fate, startMs, endMs }) => fate !== "refused" && [startMs, endMs].some((ms) => ms > fromMs && ms <= atMs),
   );
-  return progresses || (needsBreaker(plan) && waiting.length <= FEW) ? undefined : waiting[0];
+  if (progresses) return undefined;
+  return needsBreaker(plan) && waiting.length <= FEW && allows("breakerMissesOutage") ? undefined : waiting[0];
 }
 
 function isExhausted(plan: WorkerPlan, worker: WorkerRecord, { attempts }: Job, atMs: number): boolean {
@@ -169,7 +177,7 @@ function isExhausted(plan: WorkerPlan, worker: WorkerRecord, { attempts }: Job, 
 }
 
 /** The `since` of a stall is when the worker met its cause, and stays the same. No stall outlasts the work. */
-export function* stallsAreTrue(history: WorkerHistory): Iterable<Violation> {
+export function* stallsAreTrue(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   const { plan, trouble, workers, left } = history;
   if (trouble === undefined || plan.trouble === undefined) return;
   const kind = stallKindOf(plan.trouble, plan);
@@ -179,7 +187,7 @@ export function* stallsAreTrue(history: WorkerHistory): Iterable<Violation> {
     const during = worker.samples.filter((one) => one.atMs < trouble.untilMs && sinceOf(one) < NEVER);
     for (const sample of during) {
       const { atMs } = sample;
-      const [earliestMs, latestMs] = beginningOf(history, worker, during[0] as HealthSample);
+      const [earliestMs, latestMs] = beginningOf(history, worker, during[0] as HealthSample, allows);
       const sinceMs = sinceOf(sample);
       // A pause ends if the operator removes its messages, and the next message begins another one.
       const previous = worker.calls.findLast(({ endMs }) => endMs < sinceMs - PROBE_MS);
@@ -202,10 +210,11 @@ function beginningOf(
   { plan }: WorkerHistory,
   { troubledMs, calls }: WorkerRecord,
   first: HealthSample,
+  allows: Allows,
 ): [number, number] {
   if (plan.trouble === "dead-letter topic") return [0, first.atMs];
   // The series of failures that opens a circuit breaker can begin with those of single messages.
-  if (plan.circuitBreaker && plan.trouble !== "hanging call") {
+  if (plan.circuitBreaker && plan.trouble !== "hanging call" && allows("breakerOpensLate")) {
     const refused = calls.filter(({ fate }) => fate === "refused");
     return [0, Math.max(first.atMs, refused[0]?.endMs ?? 0, ...(needsBreaker(plan) ? [] : [troubledMs + STALL_MS]))];
   }
@@ -214,7 +223,7 @@ function beginningOf(
 }
 
 /** A worker that has a good job, or a dead letter to store, finishes a job within 30 seconds of the end of the trouble. */
-export function* workResumes(history: WorkerHistory): Iterable<Violation> {
+export function* workResumes(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   const { plan, trouble, workers } = history;
   if (trouble === undefined) return;
   const { untilMs } = trouble;
@@ -226,7 +235,9 @@ export function* workResumes(history: WorkerHistory): Iterable<Violation> {
       (one) => one.worker === worker && one.writtenMs >= untilMs - 1 && one.writtenMs <= dueMs,
     );
     const isLetter = (job: Job): boolean =>
-      plan.trouble === "dead-letter topic" && !plan.circuitBreaker && isExhausted(plan, worker, job, untilMs);
+      plan.trouble === "dead-letter topic" &&
+      isExhausted(plan, worker, job, untilMs) &&
+      !(plan.circuitBreaker && allows("breakerDelaysLetter"));
     const job = waiting.find((one) => (one.failures === 0 && !writes) || isLetter(one));
     if (job === undefined) continue;
     yield {
@@ -258,18 +269,18 @@ export function* probesAreRare(history: WorkerHistory): Iterable<Violation> {
 }
 
 /** The other keys go on beside a hanging call, if its worker may run a second one. */
-export function* hangingCallHoldsOnlyItsKeys(history: WorkerHistory): Iterable<Violation> {
+export function* hangingCallHoldsOnlyItsKeys(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   const { plan, jobs, workers } = history;
   const call = workers.flatMap(({ calls }) => calls).find(({ fate }) => fate === "hangs");
-  if (call === undefined || plan.concurrency === 1 || plan.faults.length > 0 || hasClassicKeyShared(history)) return;
+  if (call === undefined || plan.concurrency === 1 || plan.faults.length > 0) return;
   if (call.worker.way === "listener" && plan.type === "Key_Shared" && !plan.ordered) return;
   const fromMs = call.endMs - STALL_MS;
   const isIdle = call.worker.calls.every(({ startMs }) => startMs < fromMs || startMs >= call.endMs - 1);
   const isHeld = (job: Job): boolean =>
     call.jobs.some((other) => (plan.ordered ? other.key === job.key : other === job));
-  const job = jobs.find(
-    (one) => one.storedMs < fromMs && !isHeld(one) && (one.calls[0]?.startMs ?? NEVER) >= call.endMs - 1,
-  );
+  const job = jobs
+    .filter((one) => one.storedMs < fromMs && !isHeld(one) && (one.calls[0]?.startMs ?? NEVER) >= call.endMs - 1)
+    .find((one) => !(waitsForJoiner(history, one, call.endMs - 1) && allows("classicJoinerWaits")));
   if (!isIdle || job === undefined) return;
   yield {
     text: `job ${job.id} waits for the hanging call of ${call.worker.name}`,
@@ -278,7 +289,7 @@ export function* hangingCallHoldsOnlyItsKeys(history: WorkerHistory): Iterable<V
 }
 
 /** A message is in two calls of one worker only if the first has timed out. A batch then gets another minute. */
-export function* callsDoNotOverlap({ plan, jobs }: WorkerHistory): Iterable<Violation> {
+export function* callsDoNotOverlap({ plan, jobs }: WorkerHistory, allows: Allows): Iterable<Violation> {
   for (const job of jobs) {
     // A retry letter is another message.
     const ofMessage = groups(job.calls, (call) => `${call.worker.name} ${call.entries[call.jobs.indexOf(job)]}`);
@@ -287,7 +298,7 @@ export function* callsDoNotOverlap({ plan, jobs }: WorkerHistory): Iterable<Viol
       if (
         !hasHandler(worker.way) ||
         one.endMs <= startMs ||
-        givenUpMs <= startMs + (plan.transactional ? BEGINNING_MS : 1)
+        (givenUpMs <= startMs + (plan.transactional ? BEGINNING_MS : 1) && allows("timedOutCall"))
       )
         continue;
       yield {

@@ -1,3 +1,4 @@
+import type { Allows } from "../../allowance-counter.ts";
 import { mayBeRemoved, removedMs } from "../job-states.ts";
 import { type Attempt, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
 import { attemptsMax, delayMsMax, needsBreaker } from "../worker-plan.ts";
@@ -14,7 +15,7 @@ import {
   type Violation,
   violationBy,
 } from "./evidence.ts";
-import { hasClassicKeyShared, repeatsMixedBatches } from "./version-limits.ts";
+import { overtakesHeldJob, repeatsMixedBatch, waitsForJoiner } from "./version-limits.ts";
 
 /** Time in ms in which the client notices a removal, besides the retry delay: five seconds, and one for the network. */
 const NOTICE_MS = 6_000;
@@ -31,76 +32,74 @@ export function* lostCopiesAreDropped({ attempts }: WorkerHistory): Iterable<Vio
 function promisesOrder(history: WorkerHistory): boolean {
   const { plan } = history;
   const isAlone = plan.workers === 1 && plan.faults.every((fault) => fault === "topicUnloaded");
-  return plan.ordered && (plan.type !== "Shared" || isAlone) && !hasClassicKeyShared(history);
+  return plan.ordered && (plan.type !== "Shared" || isAlone);
 }
 
 /** A job starts only after the previous one of its key is written, has used up its attempts, or is removed. */
-export function* keysStartInOrder(history: WorkerHistory): Iterable<Violation> {
+export function* keysStartInOrder(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   if (!promisesOrder(history)) return;
   for (const [earlier, later] of groups(history.jobs, ({ key }) => key).flatMap(pairs)) {
     const [first] = later.attempts;
-    if (first === undefined || mayOvertake(history, first, earlier)) continue;
+    if (first === undefined || mayOvertake(history, first, earlier, allows)) continue;
     yield { ...violationBy(first, `before job ${earlier.id} of ${earlier.key} is finished`), jobs: [earlier, later] };
   }
 }
 
-function mayOvertake(history: WorkerHistory, attempt: Attempt, earlier: Job): boolean {
+function mayOvertake(history: WorkerHistory, attempt: Attempt, earlier: Job, allows: Allows): boolean {
   const { plan, attempts } = history;
   const isBefore = (other: Attempt): boolean => attempts.indexOf(other) < attempts.indexOf(attempt);
   const before = earlier.attempts.filter(isBefore);
   if (mayBeRemoved(history, earlier) || before.some(({ writtenMs }) => writtenMs <= attempt.startMs)) return true;
-  // The broker hides a message in an open transaction from the next owner of its key. A handler that has
-  // exceeded its time limit no longer holds its key either.
-  const isFormer = (other: Attempt): boolean => other.worker !== attempt.worker || hasTimedOut(plan, other);
-  if (before.some((other) => isTransactional(other) && isFormer(other))) return true;
-  // The failures before a circuit breaker opens count too. A letter is seen a moment after it is stored.
-  const hasHadAllCalls = earlier.calls.every(({ startMs }) => startMs <= attempt.startMs);
-  if (needsBreaker(plan) && earlier.letters.length > 0 && hasHadAllCalls) return true;
   // `deadLettersAreDeserved` reports a dead letter that came too early.
-  return (
-    before.length >= attemptsMax(plan) ||
-    before.some(isFinal) ||
-    earlier.letters.some(({ atMs }) => atMs <= attempt.startMs)
-  );
+  const isDead = earlier.letters.some(({ atMs }) => atMs <= attempt.startMs);
+  if (before.length >= attemptsMax(plan) || before.some(isFinal) || isDead) return true;
+  const isFormer = (other: Attempt): boolean => other.worker !== attempt.worker || hasTimedOut(plan, other);
+  if (before.some((other) => isTransactional(other) && isFormer(other)) && allows("openTransaction")) return true;
+  if (overtakesHeldJob(history, attempt, earlier) && allows("classicKeyOvertakes")) return true;
+  // A letter is seen a moment after it is stored.
+  const hasHadAllCalls = earlier.calls.every(({ startMs }) => startMs <= attempt.startMs);
+  return needsBreaker(plan) && earlier.letters.length > 0 && hasHadAllCalls && allows("breakerLetterFreesKey");
 }
 
 /** The database ends with the newest version of each key that a handler has written. */
-export function* keysEndWithNewest(history: WorkerHistory): Iterable<Violation> {
+export function* keysEndWithNewest(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   if (!promisesOrder(history)) return;
   for (const [key, last] of history.database) {
     const newer = history.attempts.findLast(
       ({ job, writtenMs }) => job.key === key && job.id > last.job.id && writtenMs < NEVER,
     );
-    if (newer === undefined || mayOverwrite(history, last, newer)) continue;
+    if (newer === undefined || mayOverwrite(history, last, newer, allows)) continue;
     const text = `${key} ends with job ${last.job.id} instead of job ${newer.job.id}`;
     yield { text, jobs: [last.job, newer.job], atMs: last.writtenMs };
   }
 }
 
 /** A worker that repeats a job also repeats the later ones of its key, which could have been the last. */
-export function* repeatsIncludeLaterJobs(history: WorkerHistory): Iterable<Violation> {
+export function* repeatsIncludeLaterJobs(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   if (!promisesOrder(history)) return;
   const writes = history.attempts.filter(({ writtenMs }) => writtenMs < NEVER);
   for (const [newer, older] of groups(writes, ({ job }) => job.key).flatMap(pairs)) {
     if (newer.job.id <= older.job.id || newer.job.attempts.at(-1) !== newer || newer.worker !== older.worker) continue;
-    if (isTransactional(newer) || mayBeRemoved(history, newer.job) || mayOverwrite(history, older, newer)) continue;
+    if (mayBeRemoved(history, newer.job) || mayOverwrite(history, older, newer, allows)) continue;
+    if (isTransactional(newer) && allows("committedIsNotRepeated")) continue;
     yield { ...violationBy(older, `but does not repeat job ${newer.job.id}`), jobs: [older.job, newer.job] };
   }
 }
 
-function mayOverwrite(history: WorkerHistory, last: Attempt, newer: Attempt): boolean {
+function mayOverwrite(history: WorkerHistory, last: Attempt, newer: Attempt, allows: Allows): boolean {
   const { job, copy, worker, startMs, writtenMs } = last;
   if (copy.attachment.lostMs < startMs) return false;
-  if (repeatsMixedBatches(history.plan)) return true;
-  if (mayBeRemoved(history, job) || hasTimedOut(history.plan, last)) return true;
-  if (job.attempts.some((other) => isTransactional(other) && other.worker !== newer.worker)) return true;
-  // The client cannot tell a reset of the cursor from an unload, and sends its last acknowledgements afterwards.
+  if (mayBeRemoved(history, job)) return true;
+  if (repeatsMixedBatch(history, last) && allows("repeatedMixedBatch")) return true;
+  if (overtakesHeldJob(history, newer, job) && allows("classicKeyOvertakes")) return true;
+  if (hasTimedOut(history.plan, last) && allows("timedOutCall")) return true;
+  const isInTransaction = job.attempts.some((other) => isTransactional(other) && other.worker !== newer.worker);
+  if (isInTransaction && allows("openTransaction")) return true;
   const { lostMs } = newer.copy.attachment;
   const isReset = history.incidents.some(({ what, fromMs }) => what.includes("resets the cursor") && fromMs <= lostMs);
-  if (isReset && lostMs < newer.endMs + ACKNOWLEDGING_MS) return true;
-  // A handler on a former owner cannot be recalled.
+  if (isReset && lostMs < newer.endMs + ACKNOWLEDGING_MS && allows("acknowledgementAfterReset")) return true;
   const hasNewOwner = newer.worker !== worker && happened(history, "disruption", copy.arrivedMs, writtenMs);
-  return hasNewOwner || worker.drain?.drained === false;
+  return (hasNewOwner || worker.drain?.drained === false) && allows("formerOwner");
 }
 
 /** A worker stops retrying its copy of a message that an operator has removed. */
@@ -123,7 +122,7 @@ export function* removedIsNotRetried(history: WorkerHistory): Iterable<Violation
 }
 
 /** The next job of a key starts soon after an operator has removed the failing one. */
-export function* removedFreesItsKey(history: WorkerHistory): Iterable<Violation> {
+export function* removedFreesItsKey(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   const { plan, attempts } = history;
   if (!promisesOrder(history)) return;
   for (const [failed, next] of groups(attempts, ({ job }) => job.key).flatMap(pairs)) {
@@ -136,6 +135,7 @@ export function* removedFreesItsKey(history: WorkerHistory): Iterable<Violation>
     // A call that meets an outage also shows that the key is free.
     const calledMs = next.job.calls.find(({ startMs }) => startMs >= sinceMs)?.startMs ?? next.startMs;
     if (calledMs <= sinceMs + delayMsMax(plan) + NOTICE_MS + busyMs) continue;
+    if (waitsForJoiner(history, next.job, sinceMs + NOTICE_MS) && allows("classicJoinerWaits")) continue;
     const text = `although the removed job ${failed.job.id} has not held its key since ${sinceMs.toFixed(0)} ms`;
     yield { ...violationBy(next, text), jobs: [failed.job, next.job] };
   }

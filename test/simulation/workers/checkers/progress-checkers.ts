@@ -1,8 +1,9 @@
+import type { Allows } from "../../allowance-counter.ts";
 import { mayBeRemoved, openJobs, poisonJobs } from "../job-states.ts";
-import { type Attempt, NEVER, type WorkerHistory } from "../worker-history.ts";
+import { type Attempt, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
 import { delayMsMin, hasHandler, isShared, partitionsOf } from "../worker-plan.ts";
-import { groups, hasFailed, type Violation } from "./evidence.ts";
-import { hasClassicKeyShared, keepsSplitBatches } from "./version-limits.ts";
+import { copiesAt, firstArrivalMs, groups, hasFailed, type Violation } from "./evidence.ts";
+import { keepsSplitBatches, waitsForJoiner } from "./version-limits.ts";
 
 /** Number of entries of each partition that can be on the wire beyond the memory limit. */
 const ENTRIES_ON_WIRE = 4;
@@ -13,24 +14,33 @@ export function* everyJobEnds(history: WorkerHistory): Iterable<Violation> {
     yield { text: `job ${job.id} is neither written nor a dead letter`, jobs: [job] };
 }
 
-/** With transactions, a job has one result, unless it is a dead letter or an operator has interfered. */
-export function* resultsAreExact(history: WorkerHistory): Iterable<Violation> {
-  const { transactional, faults } = history.plan;
-  if (!transactional || faults.includes("cursorReset")) return;
+/** With transactions, a job has one result, unless it is a dead letter or an operator has removed or replayed it. */
+export function* resultsAreExact(history: WorkerHistory, allows: Allows): Iterable<Violation> {
+  if (!history.plan.transactional) return;
   for (const job of history.jobs) {
     const mayLack = job.letters.length > 0 || mayBeRemoved(history, job);
-    // A retry letter is stored outside the transaction, so a job can exist twice.
-    const mayRepeat = job.attempts.some(({ retries }) => retries > 0);
-    if (job.results === 0 ? mayLack : job.results === 1 || mayRepeat) continue;
+    if (job.results === 0 ? mayLack : job.results <= 1 + resetsDuring(history, job)) continue;
+    const entries = new Set(job.attempts.filter(({ writtenMs }) => writtenMs < NEVER).map(({ entry }) => entry)).size;
+    const isForked = job.results > 1 && job.results <= entries * (1 + resetsDuring(history, job));
+    if (isForked && allows("retryLetterOutsideTransaction")) continue;
     yield { text: `job ${job.id} has ${job.results} results`, jobs: [job] };
   }
 }
 
+/** Counts the resets of the cursor between the first and the last attempt of a job. */
+function resetsDuring({ incidents }: WorkerHistory, job: Job): number {
+  const lastMs = job.attempts.at(-1)?.startMs ?? 0;
+  return incidents.filter(
+    ({ what, fromMs, untilMs }) =>
+      what.includes("resets the cursor") && fromMs <= lastMs && untilMs >= firstArrivalMs(job),
+  ).length;
+}
+
 /** The backlog and the receiver queues end empty. */
-export function* nothingIsLeft(history: WorkerHistory): Iterable<Violation> {
+export function* nothingIsLeft(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   const { left } = history;
   if (left === undefined) return;
-  const split = keepsSplitBatches(history) ? splitEntries(history) : 0;
+  const split = keepsSplitBatches(history) && allows("splitBatch") ? splitEntries(history) : 0;
   if (left.backlog <= split && left.queuedMessages === 0) return;
   yield {
     text: `${left.backlog} entries stay in the backlog, and ${left.queuedMessages} messages in receiver queues`,
@@ -48,44 +58,57 @@ function splitEntries({ attempts }: WorkerHistory): number {
 }
 
 /** A poison message holds back only its key. If that key fills the memory, `health()` and the log name it. */
-export function* poisonHoldsOnlyItsKey(history: WorkerHistory): Iterable<Violation> {
+export function* poisonHoldsOnlyItsKey(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   const { plan, stall, jobs, workers } = history;
-  const first = stall?.jobs[0];
-  if (stall === undefined || first === undefined || hasClassicKeyShared(history)) return;
+  if (stall === undefined) return;
   const poison = poisonJobs(history);
-  // On Exclusive and Failover subscriptions, a loop gets the due retries first.
-  const isAlwaysDue = poison.length > 1 && poison.every(({ workMs }) => workMs >= delayMsMin(plan));
-  if (isAlwaysDue && !isShared(plan) && !workers.every(({ way }) => hasHandler(way))) return;
+  const isExcused = (job: Job): boolean =>
+    (waitsForJoiner(history, job, stall.atMs) && allows("classicJoinerWaits")) ||
+    (waitsBehindDueRetries(history, job, stall.atMs) && allows("dueRetriesComeFirst"));
+  const [first, ...others] = stall.jobs.filter((job) => !isExcused(job));
+  if (first === undefined) return;
   const heldBytes = jobs.filter((job) => poison.some(({ key }) => key === job.key)).length * plan.payloadBytes;
   const isFull = plan.ordered && heldBytes >= (plan.memoryLimitBytes ?? Number.POSITIVE_INFINITY) / 2;
   const warnings = workers.flatMap((worker) => [...worker.warnings]).join("\n");
   const isNamed = poison.some(
     ({ key }) => stall.blockedKeys.includes(key) && new RegExp(`\\b${key}\\b`).test(warnings),
   );
-  if (isFull && isNamed) return;
+  if (isFull && isNamed && allows("failingKeyFillsMemory")) return;
   const why = isFull ? "health() and the log do not both name the failing key" : "the memory is not full";
   yield {
-    text: `job ${first.id} and ${stall.jobs.length - 1} others wait, and ${why}`,
+    text: `job ${first.id} and ${others.length} others wait, and ${why}`,
     jobs: [first, ...poison],
     atMs: stall.atMs,
   };
 }
 
+/** Returns whether a job can wait for a loop on Exclusive or Failover in which a poison message is always due. */
+function waitsBehindDueRetries(history: WorkerHistory, { entry }: Job, atMs: number): boolean {
+  const { plan, workers } = history;
+  const poison = poisonJobs(history);
+  if (isShared(plan) || poison.length < 2 || poison.some(({ workMs }) => workMs < delayMsMin(plan))) return false;
+  const holder = workers.find(
+    (one) => one.stoppedMs > atMs && copiesAt(one, entry, atMs).some(({ attachment }) => attachment.lostMs > atMs),
+  );
+  const busy = poison.flatMap(({ attempts }) => attempts.findLast(({ startMs }) => startMs <= atMs)?.worker ?? []);
+  return busy.some((worker) => !hasHandler(worker.way) && (holder ?? worker) === worker);
+}
+
 /** A worker keeps no more payloads than its memory limit and the wire hold. */
-export function* memoryIsBounded({ plan, workers, attempts }: WorkerHistory): Iterable<Violation> {
+export function* memoryIsBounded({ plan, workers, attempts }: WorkerHistory, allows: Allows): Iterable<Violation> {
   const { memoryLimitBytes, payloadBytes, packing, batchMessagesMax, retryEnable } = plan;
   if (memoryLimitBytes === undefined) return;
   const entryBytes = payloadBytes * (packing === "batches" ? batchMessagesMax : 1);
   const partitions = partitionsOf(plan).length + (retryEnable ? 1 : 0);
   // Permits count messages, but a broker can answer each of them with a whole batch.
   const permittedBytes = (memoryLimitBytes * entryBytes) / payloadBytes;
-  const bytesMax = memoryLimitBytes + permittedBytes + ENTRIES_ON_WIRE * partitions * entryBytes;
+  const wireBytes = allows("permitsCountMessages") ? permittedBytes + ENTRIES_ON_WIRE * partitions * entryBytes : 0;
+  const bytesMax = memoryLimitBytes + wireBytes;
   for (const worker of workers) {
     const { kept, atMs } = peakOf(attempts.filter((attempt) => attempt.worker === worker));
     const bytes = Math.max(kept, worker.queuedMessagesMax) * payloadBytes;
-    // Running batches do not count toward the limit, and their messages can return to the queue.
     const batchBytes = worker.way === "runBatches" ? plan.maxMessages * plan.concurrency * payloadBytes : 0;
-    if (bytes <= bytesMax + batchBytes) continue;
+    if (bytes <= bytesMax || (bytes <= bytesMax + batchBytes && allows("runningBatchesAreFree"))) continue;
     const detail = `${kept} messages at ${atMs.toFixed(0)} ms, and up to ${worker.queuedMessagesMax} in its queue`;
     yield { text: `${worker.name} keeps ${bytes} bytes instead of at most ${bytesMax}: ${detail}`, jobs: [], atMs };
   }

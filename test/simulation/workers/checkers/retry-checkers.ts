@@ -1,3 +1,4 @@
+import type { Allows } from "../../allowance-counter.ts";
 import { mayBeRemoved } from "../job-states.ts";
 import type { Attempt, Call, Job, WorkerHistory } from "../worker-history.ts";
 import { attemptsMax, delayMsMin, hasHandler, isCalm, usesTransaction, type WorkerPlan } from "../worker-plan.ts";
@@ -8,26 +9,28 @@ import {
   hasFailed,
   hasTimedOut,
   isFinal,
+  isInSharedBatch,
   isTransactional,
   mayBeRewound,
   mayRepeat,
   pairs,
-  sharesBatches,
   type Violation,
   violationBy,
 } from "./evidence.ts";
-import { countsLeaving, repeatsBatches } from "./version-limits.ts";
+import { attemptsLostByLeaving, isInRepeatedBatch } from "./version-limits.ts";
 
 /** A message is a dead letter only after all of its own attempts have failed. */
-export function* deadLettersAreDeserved(history: WorkerHistory): Iterable<Violation> {
+export function* deadLettersAreDeserved(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   const { plan, jobs } = history;
   // `outageMakesNoDeadLetter` judges the plans with a trouble.
-  if (countsLeaving(history) || plan.trouble !== undefined) return;
+  if (plan.trouble !== undefined) return;
   for (const job of jobs) {
     const [letter] = job.letters;
     if (letter === undefined) continue;
     const failures = failuresUntil(plan, job, letter.atMs);
     if (failures >= attemptsMax(plan) || job.attempts.some(isFinal)) continue;
+    const lost = attemptsLostByLeaving(history, job, letter.atMs);
+    if (failures + lost >= attemptsMax(plan) && allows("leavingCounts")) continue;
     const text = `job ${job.id} is a dead letter after ${failures} of ${attemptsMax(plan)} failed attempts`;
     yield { text, jobs: [job], atMs: letter.atMs };
   }
@@ -53,19 +56,21 @@ export function* deadLettersSayWhy({ plan, jobs }: WorkerHistory): Iterable<Viol
 }
 
 /** With one worker and no faults, each failure counts once, and each job ends once. */
-export function* calmCountsAreExact(history: WorkerHistory): Iterable<Violation> {
+export function* calmCountsAreExact(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   const { plan, jobs } = history;
   if (!isCalm(plan)) return;
   for (const job of jobs) {
     const { attempts, letters, failures } = job;
-    // A circuit breaker decides which failures count, and a hanging call can fail without a plan.
-    if (plan.circuitBreaker || job.calls.some(({ fate }) => fate === "hangs")) continue;
+    // A hanging call can fail without a plan.
+    if (job.calls.some(({ fate }) => fate === "hangs")) continue;
     // A call whose commit the coordinator has delayed is repeated. `outageMakesNoDeadLetter` judges its count.
     if (plan.trouble === "coordinator" && attempts.some(({ outcome }) => outcome === "unconfirmed")) continue;
+    if (plan.circuitBreaker && allows("breakerChangesCounts")) continue;
     if (
       attempts.some(
         (one, i) => (i + 1 >= attemptsMax(plan) || isFinal(one)) && hasFailed(one) && lacksLetterTopic(history, one),
-      )
+      ) &&
+      allows("letterCannotBeStored")
     )
       continue;
     if (attempts.some(isFinal)) {
@@ -81,12 +86,15 @@ export function* calmCountsAreExact(history: WorkerHistory): Iterable<Violation>
       ({ retries, outcome }, i) =>
         (retries < i && retries > (attempts[i - 1]?.retries ?? 0)) || (retries > 0 && outcome === "negative"),
     );
-    const isExact = Number.isFinite(expected) && !isMixed && !attempts.some((attempt) => mayBeRewound(plan, attempt));
+    const isRewound = attempts.some((attempt) => mayBeRewound(plan, attempt)) && allows("rewind");
+    const isExact = Number.isFinite(expected) && !(isMixed && allows("separateRetryCounts")) && !isRewound;
     // An attempt that does not count can give a job the additional one that it needs to succeed.
     const mayEndEitherWay = dies && !isExact && Number.isFinite(failures);
     // With slow handlers, a redelivery can cross the acknowledgement. `successIsFinal` judges that case.
     const mayCross =
-      plan.profile !== "solo" && attempts.some((one) => one.outcome === "success" && mayBeRewound(plan, one));
+      isRewound &&
+      plan.profile !== "solo" &&
+      attempts.some((one) => one.outcome === "success" && mayBeRewound(plan, one));
     if (letters.length + (mayCross ? 1 : successes) !== 1 || (letters.length > 0 !== dies && !mayEndEitherWay)) {
       yield { text: `job ${job.id} has ${successes} successes and ${letters.length} dead letters`, jobs: [job] };
     } else if (isExact && attempts.length !== expected) {
@@ -96,10 +104,16 @@ export function* calmCountsAreExact(history: WorkerHistory): Iterable<Violation>
 }
 
 /** Returns whether the job can exist twice, as an original and in the retry topic, each with its own count and delay. */
-function mayBeForked(history: WorkerHistory, attempt: Attempt): boolean {
+function mayBeForked(history: WorkerHistory, attempt: Attempt, allows: Allows): boolean {
+  return attempt.job.attempts.some(({ retries }) => retries > 0) && mayBeDuplicated(history, attempt, allows);
+}
+
+/** Returns whether a broker can have delivered the job again before an attempt, without a request for this job. */
+function mayBeDuplicated(history: WorkerHistory, attempt: Attempt, allows: Allows): boolean {
   return (
-    attempt.job.attempts.some(({ retries }) => retries > 0) &&
-    (mayRepeat(history, attempt) || sharesBatches(history) || repeatsBatches(history.plan))
+    (mayRepeat(history, attempt) && allows("lostAcknowledgement")) ||
+    (isInSharedBatch(history, attempt) && allows("sharedBatch")) ||
+    (isInRepeatedBatch(history, attempt) && allows("repeatedBatch"))
   );
 }
 
@@ -127,15 +141,15 @@ function lacksLetterTopic({ plan, trouble }: WorkerHistory, { startMs }: Attempt
 }
 
 /** A consumer gives up a message after its last permitted attempt, unless the acknowledgement is lost. */
-export function* attemptsAreBounded(history: WorkerHistory): Iterable<Violation> {
+export function* attemptsAreBounded(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   for (const attempts of history.jobs.flatMap((job) => groups(job.attempts, ({ worker }) => worker))) {
-    const surplus = surplusOf(history, attempts);
+    const surplus = surplusOf(history, attempts, allows);
     if (surplus !== undefined)
       yield violationBy(surplus, `after it has failed there ${attemptsMax(history.plan)} times`);
   }
 }
 
-function surplusOf(history: WorkerHistory, attempts: readonly Attempt[]): Attempt | undefined {
+function surplusOf(history: WorkerHistory, attempts: readonly Attempt[], allows: Allows): Attempt | undefined {
   const { plan } = history;
   let failures = 0;
   for (const [previous, next] of pairs(attempts)) {
@@ -143,30 +157,33 @@ function surplusOf(history: WorkerHistory, attempts: readonly Attempt[]): Attemp
     const isDead = next.job.letters.some(({ atMs }) => atMs >= previous.startMs && atMs <= next.startMs + 1);
     // A reconnection ends the ack timeout of a message that a loop has left unsettled.
     const isCutOff = previous.outcome === "silence" && previous.copy.attachment !== next.copy.attachment;
-    if (hasFailed(previous) && !isCutOff && !mayBeRewound(plan, previous) && !mayBeExcused(history, previous, next))
-      failures++;
+    const isRewound = mayBeRewound(plan, previous) && allows("rewind");
+    const isExcused = mayBeExcused(history, previous, next) && allows("breakerExcusesFailure");
+    if (hasFailed(previous) && !isCutOff && !isRewound && !isExcused) failures++;
     // A retry letter counts only the attempts that went through the retry topic.
-    if (next.retries > previous.retries) failures = Math.min(failures, next.retries);
+    if (next.retries > previous.retries && allows("separateRetryCounts")) failures = Math.min(failures, next.retries);
     // As in Java, the redeliveries of one retry letter can have a count of their own.
-    const isExhausted = failures - (next.entry === previous.entry ? next.retries : 0) >= attemptsMax(plan);
-    const mayReturn =
-      happened(history, "disruption", previous.copy.arrivedMs, next.startMs) || mayBeForked(history, next);
+    const hasOwnCount = next.entry === previous.entry && next.retries > 0 && allows("separateRetryCounts");
+    const isExhausted = failures - (hasOwnCount ? next.retries : 0) >= attemptsMax(plan);
+    const isDisrupted = happened(history, "disruption", previous.copy.arrivedMs, next.startMs);
+    const mayReturn = (): boolean =>
+      (isDisrupted && allows("lostAcknowledgement")) || mayBeForked(history, next, allows);
     const mayBeOver = isDead || isExhausted || mayBeRestored(history, next.job);
-    if (!hasFailed(previous) || (mayBeOver && mayReturn)) failures = 0;
-    else if (isExhausted && !lacksLetterTopic(history, previous)) return next;
+    if (!hasFailed(previous) || (mayBeOver && mayReturn())) failures = 0;
+    else if (isExhausted && !(lacksLetterTopic(history, previous) && allows("letterCannotBeStored"))) return next;
   }
   return undefined;
 }
 
 /** The configured delay passes between a failure and the next attempt. */
-export function* retriesWait(history: WorkerHistory): Iterable<Violation> {
+export function* retriesWait(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   for (const { attempts } of history.jobs) {
     const within = groups(attempts, ({ worker }) => worker).flatMap(pairs);
-    const across = pairs(attempts).filter(([a, b]) => a.worker !== b.worker && !mayHaveMoved(history, a, b));
+    const across = pairs(attempts).filter(([a, b]) => a.worker !== b.worker && !mayHaveMoved(history, a, b, allows));
     for (const [failed, next] of [...within, ...across]) {
       const earlyMs = dueMs(history.plan, failed) - next.startMs;
       // A retry letter has its time in whole milliseconds, and a timer can be half of one early.
-      if (!hasFailed(failed) || earlyMs <= 1.5 || mayComeEarly(history, failed, next)) continue;
+      if (!hasFailed(failed) || earlyMs <= 1.5 || mayComeEarly(history, failed, next, allows)) continue;
       yield violationBy(next, `which is ${earlyMs.toFixed(0)} ms before its retry is due`);
     }
   }
@@ -183,31 +200,31 @@ function dueMs(plan: WorkerPlan, failed: Attempt): number {
 }
 
 /** Returns whether the first worker can have lost the message before its delay ended. */
-function mayHaveMoved(history: WorkerHistory, failed: Attempt, next: Attempt): boolean {
-  const { type, packing, kinds, ways } = history.plan;
-  // The broker itself redelivers the messages of an aborted transaction.
-  if (isTransactional(failed)) return true;
+function mayHaveMoved(history: WorkerHistory, failed: Attempt, next: Attempt, allows: Allows): boolean {
+  const { type, kinds, ways } = history.plan;
+  if (isTransactional(failed) && allows("abortRedelivers")) return true;
   // An abort also moves the rest of a batch, and so does a loop that still has one of its messages.
   const isMovedByNeighbour = kinds.some(usesTransaction) || kinds.includes("silence") || !ways.every(hasHandler);
-  if (type === "Shared" && packing === "batches" && isMovedByNeighbour) return true;
-  if (happened(history, "disruption", failed.copy.arrivedMs, next.startMs)) return true;
-  if ((failed.worker.drain?.fromMs ?? Number.POSITIVE_INFINITY) <= next.startMs) return true;
+  if (type === "Shared" && isMovedByNeighbour && isInSharedBatch(history, next) && allows("sharedBatch")) return true;
+  const isLost = happened(history, "disruption", failed.copy.arrivedMs, next.startMs);
+  const isDrained = (failed.worker.drain?.fromMs ?? Number.POSITIVE_INFINITY) <= next.startMs;
   // On the other types, a second worker gets a message only as its new owner.
-  return type !== "Shared" && next.entry === failed.entry;
+  return (isLost || isDrained || (type !== "Shared" && next.entry === failed.entry)) && allows("newOwner");
 }
 
-function mayComeEarly(history: WorkerHistory, failed: Attempt, next: Attempt): boolean {
+function mayComeEarly(history: WorkerHistory, failed: Attempt, next: Attempt, allows: Allows): boolean {
   const { plan } = history;
   const { job } = failed;
-  if (mayBeExcused(history, failed, next)) return true;
-  if (mayBeRewound(plan, failed) && (failed.outcome === "silence" || next.startMs < failed.endMs)) return true;
-  if (!mayRepeat(history, next) && !sharesBatches(history) && !repeatsBatches(plan)) return false;
+  if (mayBeExcused(history, failed, next) && allows("breakerExcusesFailure")) return true;
+  const isUnsettled = failed.outcome === "silence" || next.startMs < failed.endMs;
+  if (mayBeRewound(plan, failed) && isUnsettled && allows("rewind")) return true;
+  if (!mayBeDuplicated(history, next, allows)) return false;
   if (mayBeRestored(history, job)) return true;
   const isOnlyLetter =
     next.retries === failed.retries + 1 &&
     job.attempts.filter(({ retries }) => retries === failed.retries).length === 1;
-  if (mayBeForked(history, next) && !isOnlyLetter) return true;
+  if (mayBeForked(history, next, allows) && !isOnlyLetter) return true;
   const wasWritten = job.attempts.some(({ writtenMs }) => writtenMs >= failed.startMs && writtenMs < next.startMs);
   const wasExhausted = job.attempts.some(isFinal) || failuresUntil(plan, job, failed.startMs) >= attemptsMax(plan);
-  return wasWritten || wasExhausted || next.startMs < failed.endMs || failed.outcome === "silence";
+  return wasWritten || wasExhausted || isUnsettled;
 }

@@ -1,49 +1,107 @@
-// The promises that a version of Pulsar cannot keep. docs/reference/pulsar-versions.md and delivery.md list the same limits.
-import type { Attempt, WorkerHistory } from "../worker-history.ts";
+// Finds the messages that a limit of a version of Pulsar has hit. `allowances.ts` describes the limits.
+import type { Attempt, Job, WorkerHistory, WorkerRecord } from "../worker-history.ts";
 import { isOldPulsar, isShared, lacksBatchIndexes, type WorkerPlan } from "../worker-plan.ts";
+import { ACKNOWLEDGING_MS, copiesAt, entriesOf, entryIn, groups, hasSucceeded, isBatch, jobsIn } from "./evidence.ts";
+
+/** Returns the batches that a worker has begun before its drain. */
+function begunBatches(history: WorkerHistory, worker: WorkerRecord): string[] {
+  const { plan, attempts } = history;
+  const fromMs = worker.drain?.fromMs ?? 0;
+  // With a transaction, an entry has started before its handler is called. The beginning takes up to two round trips.
+  const begunMs = plan.transactional ? fromMs + 4 * plan.networkDelayMsMax : 0;
+  const started = attempts.filter((one) => one.worker === worker && (!one.startedInDrain || one.startMs < begunMs));
+  const called = worker.calls.filter(({ startMs }) => startMs <= fromMs);
+  // `runBatches` begins an entry when it collects a message for a call.
+  const held = worker.way === "runBatches" ? [...worker.copies.keys()] : [];
+  const collected = held.filter((entry) => copiesAt(worker, entry, fromMs).length > 0);
+  const entries = [...started.map(({ entry }) => entry), ...called.flatMap((call) => call.entries), ...collected];
+  return [...new Set(entries)].filter((entry) => isBatch(history, entry));
+}
+
+/** Returns whether a draining worker needs an attempt to finish a batch. With an order, it needs earlier entries too. */
+export function finishesBatch(history: WorkerHistory, { worker, entry, job }: Attempt): boolean {
+  if (!isOldPulsar(history.plan)) return false;
+  const precedes = (batch: string): boolean => jobsIn(history, batch).some(({ id }) => id > job.id);
+  return begunBatches(history, worker).some((batch) => batch === entry || (history.plan.ordered && precedes(batch)));
+}
+
+/** Returns whether a drain has ended before all jobs of a begun batch have succeeded. */
+export function leavesBatchUnfinished(history: WorkerHistory, worker: WorkerRecord, untilMs: number): boolean {
+  if (!isOldPulsar(history.plan)) return false;
+  return begunBatches(history, worker).some((batch) => !isFinishedBy(history, worker, batch, untilMs));
+}
+
+function isFinishedBy(history: WorkerHistory, worker: WorkerRecord, entry: string, atMs: number): boolean {
+  const finishes = (one: Attempt): boolean =>
+    one.worker === worker &&
+    one.entry === entry &&
+    one.endMs < atMs - ACKNOWLEDGING_MS &&
+    hasSucceeded(history.plan, one);
+  return jobsIn(history, entry).every(({ attempts }) => attempts.some(finishes));
+}
+
+/** Returns whether a redelivery repeats the acknowledged messages of a batch. */
+function repeatsBatches(plan: WorkerPlan): boolean {
+  return lacksBatchIndexes(plan) && (!isShared(plan) || plan.pulsarVersion === "2.10");
+}
 
 /**
- * Returns whether a draining worker may need an attempt to finish a started batch. With an order, it needs earlier entries
- * too. `runBatches` starts an entry when it collects a message for a call.
+ * Returns whether a job has been handled again, up to an attempt, from a new copy of a batch that no worker had finished.
+ * Retry letters also come in batches.
  */
-export function finishesBatch({ plan, attempts }: WorkerHistory, { worker, entry }: Attempt): boolean {
-  // With a transaction, an entry has started before its handler is called. The beginning takes up to two round trips.
-  const begunMs = plan.transactional ? (worker.drain?.fromMs ?? 0) + 4 * plan.networkDelayMsMax : 0;
-  const started = attempts.filter((one) => one.worker === worker && (!one.startedInDrain || one.startMs < begunMs));
-  const refused = worker.calls.filter(
-    ({ fate, startMs }) => fate === "refused" && startMs <= (worker.drain?.fromMs ?? 0),
-  );
-  const entries = [...started.map((one) => one.entry), ...refused.flatMap((call) => call.entries)];
-  return isOldPulsar(plan) && entries.some((one) => plan.ordered || worker.way === "runBatches" || one === entry);
-}
-
-/** Returns whether a drain can fail because a started batch takes too long, or waits behind a failed message. */
-export function drainsWholeBatches(plan: WorkerPlan): boolean {
-  return isOldPulsar(plan) && plan.packing === "batches";
-}
-
-/** Returns whether a redelivery repeats the acknowledged messages of a batch. Retry letters also come in batches. */
-export function repeatsBatches(plan: WorkerPlan): boolean {
-  const leavesOut = isShared(plan) && plan.pulsarVersion !== "2.10";
-  return lacksBatchIndexes(plan) && !leavesOut && (plan.packing === "batches" || plan.retryEnable);
+export function isInRepeatedBatch(history: WorkerHistory, { job, startMs }: Attempt): boolean {
+  if (!repeatsBatches(history.plan)) return false;
+  const calls = job.calls.filter((call) => call.startMs <= startMs);
+  return groups(calls, (call) => entryIn(call, job)).some(([first, ...later]) => {
+    const last = later.at(-1);
+    if (first === undefined || last === undefined) return false;
+    const entry = entryIn(first, job);
+    const copy = copiesAt(last.worker, entry, last.startMs).at(-1);
+    if (copy === undefined || copy === copiesAt(first.worker, entry, first.startMs)[0]) return false;
+    return isBatch(history, entry) && !history.workers.some((one) => isFinishedBy(history, one, entry, copy.arrivedMs));
+  });
 }
 
 /** Returns whether a batch can stay in the backlog after several workers have each acknowledged a part. */
 export function keepsSplitBatches({ plan }: WorkerHistory): boolean {
-  return plan.pulsarVersion === "2.10" && isShared(plan) && repeatsBatches(plan);
+  return isShared(plan) && repeatsBatches(plan);
 }
 
-/** Returns whether a batch with several keys can return after later messages of one of them are acknowledged. */
-export function repeatsMixedBatches({ pulsarVersion, packing, defined, type }: WorkerPlan): boolean {
-  return pulsarVersion !== undefined && packing === "batches" && !defined && type !== "Key_Shared";
+/** Returns whether an attempt is from a new copy of a batch with several keys. */
+export function repeatsMixedBatch(history: WorkerHistory, { entry, copy, job }: Attempt): boolean {
+  const isRepeated = job.attempts.some((one) => one.entry === entry && one.copy.arrivedMs < copy.arrivedMs);
+  const isMixed = jobsIn(history, entry).some(({ key }) => key !== job.key);
+  return history.plan.pulsarVersion !== undefined && isRepeated && isMixed;
 }
 
-/** Returns whether the messages of a worker that leaves lose an attempt. */
-export function countsLeaving({ plan, workers }: WorkerHistory): boolean {
-  return plan.pulsarVersion === "2.10" && isShared(plan) && workers.length > 1;
+/** Returns the number of attempts that a job has lost up to a time, because consumers have left with it. */
+export function attemptsLostByLeaving({ plan, workers }: WorkerHistory, job: Job, untilMs: number): number {
+  if (plan.pulsarVersion !== "2.10" || !isShared(plan)) return 0;
+  const leavings = workers.flatMap((worker) => {
+    const held = entriesOf(job).flatMap((entry) => copiesAt(worker, entry, untilMs));
+    return held
+      .map(({ attachment }) => attachment)
+      .filter(({ lostMs }) => Math.min(lostMs, worker.stoppedMs) <= untilMs);
+  });
+  return new Set(leavings).size;
 }
 
-/** Returns whether a worker that joins can get a key that another one still holds, and waits for all earlier messages. */
-export function hasClassicKeyShared({ plan: { pulsarVersion, type }, workers }: WorkerHistory): boolean {
-  return pulsarVersion !== undefined && pulsarVersion < "4" && type === "Key_Shared" && workers.length > 1;
+function hasClassicKeyShared({ pulsarVersion, type }: WorkerPlan): boolean {
+  return pulsarVersion !== undefined && pulsarVersion < "4" && type === "Key_Shared";
+}
+
+/** Returns whether a worker of a classic Key_Shared subscription has got a job while another one held an earlier job. */
+export function overtakesHeldJob(history: WorkerHistory, { worker, copy }: Attempt, earlier: Job): boolean {
+  const { plan, workers } = history;
+  const holds = (other: WorkerRecord): boolean =>
+    entriesOf(earlier).some((entry) => copiesAt(other, entry, copy.arrivedMs + plan.networkDelayMsMax).length > 0);
+  return hasClassicKeyShared(plan) && workers.some((other) => other !== worker && holds(other));
+}
+
+/** Returns whether a classic Key_Shared subscription with several workers still keeps a job from them at a time. */
+export function waitsForJoiner({ plan, workers }: WorkerHistory, job: Job, atMs: number): boolean {
+  const holds = (worker: WorkerRecord): boolean =>
+    worker.stoppedMs > atMs &&
+    copiesAt(worker, entriesOf(job).at(-1) as string, atMs).some(({ attachment }) => attachment.lostMs > atMs);
+  return hasClassicKeyShared(plan) && workers.length > 1 && !workers.some(holds);
 }
