@@ -1,4 +1,4 @@
-import { CommandType, ServerError } from "@pulsewire/protocol";
+import { CommandType, encodeBatch, ServerError } from "@pulsewire/protocol";
 import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { acks, redelivered, start, type WithConsumer } from "../testing/consumer-fixture.ts";
@@ -201,6 +201,59 @@ describe("consumer.close({ drain: true })", () => {
     const closing = f.consumer.close({ drain: true });
     await f.clock.advance(1000);
     expect(await closing).toEqual({ drained: false });
+  });
+
+  it("starts nothing for messages outside batches, although the broker would redeliver whole batches", async () => {
+    const f = await start({ ...SHARED, type: "Key_Shared", batchIndexAckEnabled: false });
+    const gate = deferred<void>();
+    const started: string[] = [];
+    const running = f.consumer.run(
+      async (message) => {
+        started.push(message.text());
+        if (message.text() === "slow") await gate.promise;
+      },
+      { concurrency: 2 },
+    );
+    f.broker.deliver({ entryId: 0, texts: ["slow"], metadata: { partitionKey: "k" } });
+    f.broker.deliver({ entryId: 1, texts: ["waits"], metadata: { partitionKey: "k" } });
+    f.broker.deliver({ entryId: 2, texts: ["slow"], metadata: { partitionKey: "j" } });
+    await f.settle();
+    const closing = f.consumer.close({ drain: true });
+    gate.resolve();
+    await f.clock.advance(1000);
+    await running;
+    expect([started, await closing]).toEqual([["slow", "slow"], { drained: true }]);
+  });
+
+  it("starts no message after it has given back an earlier one of its key", async () => {
+    const f = await start({ ...SHARED, type: "Key_Shared", batchIndexAckEnabled: false });
+    const gate = deferred<void>();
+    const calls: string[][] = [];
+    const batch = ["b", "c"].map((text) => ({
+      metadata: { payloadSize: 1, partitionKey: "k" },
+      payload: new TextEncoder().encode(text),
+    }));
+    f.broker.deliver({ entryId: 0, texts: ["a"], metadata: { partitionKey: "k" } });
+    f.broker.deliverEntry(
+      1,
+      { producerName: "p", sequenceId: 1, publishTime: 5, numMessagesInBatch: 2 },
+      encodeBatch(batch),
+    );
+    await f.settle();
+    const running = f.consumer.runBatches(
+      async (messages) => {
+        calls.push(messages.map((message) => message.text()));
+        await gate.promise;
+        if (calls.length === 1) throw new Error("the whole call");
+      },
+      { maxMessages: 2, concurrency: 2 },
+    );
+    await f.settle();
+    const closing = f.consumer.close({ drain: true });
+    gate.resolve();
+    await f.clock.advance(1000);
+    await Promise.all([running, closing]);
+    expect(calls).toEqual([["a", "b"]]);
   });
 
   it("logs soon that it waits for handlers, because they may wait for it in a way that it cannot see", async () => {

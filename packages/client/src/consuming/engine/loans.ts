@@ -1,4 +1,5 @@
 import type { ClientContext } from "../../context/client-context.ts";
+import { orderKeyOf } from "../../messages/message.ts";
 import type { AttemptOutcome } from "../../observability/telemetry.ts";
 import { ackTimeoutMsOf } from "../options/redelivery-backoff.ts";
 import { isShared } from "../options/subscription-type.ts";
@@ -196,6 +197,7 @@ export class Loans {
       loan.attempt = undefined;
       if (stage === "claimed") inbox.queue.unclaim(message as ReceivedMessage);
       if (message === undefined || this.isDraining || this.isStale(loan)) {
+        if (this.isDraining) this.#releaseSuccessors(loan);
         this.enter(loan, "released");
         continue;
       }
@@ -206,6 +208,16 @@ export class Loans {
       messages.push(message);
     }
     inbox.putBack(messages.sort(comparePlaces));
+  }
+
+  /** Releases the later messages of a key, which a drain has kept to finish a batch. They must not start without this one. */
+  #releaseSuccessors({ processor, message }: Loan): void {
+    const key = processor?.orderedByKey && message ? orderKeyOf(message) : undefined;
+    if (message === undefined || key === undefined) return;
+    const follows = (other: ReceivedMessage | undefined): boolean =>
+      other !== undefined && comparePlaces(other, message) > 0 && orderKeyOf(other) === key;
+    this.releaseHeld((loan) => follows(loan.message));
+    this.releaseQueued(follows);
   }
 
   acknowledge(target: AckPlace): Promise<void> {

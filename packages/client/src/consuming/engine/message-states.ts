@@ -182,7 +182,8 @@ export class MessageStates implements MessageSink {
     loans.isDraining = true;
     const all = loans.table.all();
     this.failures.retry(all.filter((loan) => this.failures.isExhausted(loan)));
-    const isStarted = ({ entry }: ReceivedMessage): boolean => finishesBatches && entry.started.count > 0;
+    const isStarted = ({ entry, batchSize }: ReceivedMessage): boolean =>
+      finishesBatches && batchSize > 1 && entry.started.count > 0;
     // A message must not start without the earlier ones of its key.
     const ordered = all.flatMap(({ processor, message }) => (processor?.orderedByKey && message) || []);
     const last = ordered.filter(isStarted).sort(comparePlaces).at(-1);
