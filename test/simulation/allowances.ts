@@ -75,7 +75,8 @@ const LIST = {
     of: ["workers"],
     excuses: "A Failover worker repeats a message whose acknowledgement was on its way when a worker joined or left.",
     limitOf: "Pulsar",
-    because: "A broker rewinds the cursor when it chooses the active consumer, and that can be the same one.",
+    because:
+      "A broker rewinds and notifies only after the failover delay, when the first consumer can be active again.",
     source: "PersistentDispatcherSingleActiveConsumer",
   },
   abortRedelivers: {

@@ -52,9 +52,9 @@ function obstaclesIn(history: ClientHistory, application: ApplicationRecord, spa
   ];
 }
 
-/** Returns the times in which a rival holds the topic that a call waits to acquire. */
+/** Returns the times in which a rival holds the topic for which a leader waits. */
 function rivalTenuresIn(history: ClientHistory, leader: ApplicationRecord, call: Call): Span[] {
-  if (call.what !== "acquire") return [];
+  if (leader.plan.role !== "leader" || call.what === "send") return [];
   return history.applications
     .filter((one) => one !== leader)
     .map(({ calls }) => calls.filter(({ what }) => what === "acquire"))

@@ -1,7 +1,17 @@
 // Finds the messages that a limit of a version of Pulsar has hit. `allowances.ts` describes the limits.
 import type { Attempt, Job, WorkerHistory, WorkerRecord } from "../worker-history.ts";
 import { isOldPulsar, isShared, lacksBatchIndexes, type WorkerPlan } from "../worker-plan.ts";
-import { ACKNOWLEDGING_MS, copiesAt, entriesOf, entryIn, groups, hasSucceeded, isBatch, jobsIn } from "./evidence.ts";
+import {
+  ACKNOWLEDGING_MS,
+  copiesAt,
+  entriesOf,
+  entryIn,
+  failuresUntil,
+  groups,
+  hasSucceeded,
+  isBatch,
+  jobsIn,
+} from "./evidence.ts";
 
 /** Returns the batches that a worker has begun before its drain. */
 function begunBatches(history: WorkerHistory, worker: WorkerRecord): string[] {
@@ -11,8 +21,9 @@ function begunBatches(history: WorkerHistory, worker: WorkerRecord): string[] {
   const begunMs = plan.transactional ? fromMs + 4 * plan.networkDelayMsMax : 0;
   const started = attempts.filter((one) => one.worker === worker && (!one.startedInDrain || one.startMs < begunMs));
   const called = worker.calls.filter(({ startMs }) => startMs <= fromMs);
-  // `runBatches` begins an entry when it collects a message for a call.
-  const held = worker.way === "runBatches" ? [...worker.copies.keys()] : [];
+  // `runBatches` begins an entry when it collects a message. A handler that cannot decode a value records no call.
+  const beginsUnseen = worker.way === "runBatches" || (plan.trouble === "registry" && plan.isUnclear === true);
+  const held = beginsUnseen ? [...worker.copies.keys()] : [];
   const collected = held.filter((entry) => copiesAt(worker, entry, fromMs).length > 0);
   const entries = [...started.map(({ entry }) => entry), ...called.flatMap((call) => call.entries), ...collected];
   return [...new Set(entries)].filter((entry) => isBatch(history, entry));
@@ -64,7 +75,7 @@ export function isInRepeatedBatch(history: WorkerHistory, { job, startMs }: Atte
 
 /** Returns whether a batch can stay in the backlog after several workers have each acknowledged a part. */
 export function keepsSplitBatches({ plan }: WorkerHistory): boolean {
-  return isShared(plan) && repeatsBatches(plan);
+  return isShared(plan) && repeatsBatches(plan) && (plan.packing === "batches" || plan.retryEnable);
 }
 
 /** Returns whether an attempt is from a new copy of a batch with several keys. */
@@ -75,15 +86,21 @@ export function repeatsMixedBatch(history: WorkerHistory, { entry, copy, job }: 
 }
 
 /** Returns the number of attempts that a job has lost up to a time, because consumers have left with it. */
-export function attemptsLostByLeaving({ plan, workers }: WorkerHistory, job: Job, untilMs: number): number {
+export function attemptsLostByLeaving(history: WorkerHistory, job: Job, untilMs: number): number {
+  const { plan, workers, incidents } = history;
   if (plan.pulsarVersion !== "2.10" || !isShared(plan)) return 0;
-  const leavings = workers.flatMap((worker) => {
-    const held = entriesOf(job).flatMap((entry) => copiesAt(worker, entry, untilMs));
-    return held
-      .map(({ attachment }) => attachment)
-      .filter(({ lostMs }) => Math.min(lostMs, worker.stoppedMs) <= untilMs);
-  });
-  return new Set(leavings).size;
+  const held = workers.flatMap((worker) =>
+    entriesOf(job).flatMap((entry) => copiesAt(worker, entry, untilMs).map((copy) => ({ worker, ...copy }))),
+  );
+  const left = held.filter(({ worker, attachment }) => Math.min(attachment.lostMs, worker.stoppedMs) <= untilMs);
+  // A copy that is on its way to a leaving consumer never arrives. Only the broker's count shows it.
+  const surplus = held.map(
+    ({ redeliveryCount, arrivedMs }) => redeliveryCount - failuresUntil(plan, job, arrivedMs - 1),
+  );
+  const departures =
+    workers.filter(({ stoppedMs }) => stoppedMs <= untilMs).length +
+    incidents.filter((one) => one.effect === "disruption" && one.fromMs <= untilMs && one.untilMs >= job.sentMs).length;
+  return Math.max(new Set(left.map(({ attachment }) => attachment)).size, Math.min(departures, Math.max(...surplus)));
 }
 
 function hasClassicKeyShared({ pulsarVersion, type }: WorkerPlan): boolean {
