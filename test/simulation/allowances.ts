@@ -165,14 +165,6 @@ const LIST = {
     because: "Permits count messages and cannot be withdrawn, and a broker can answer each with a whole batch.",
     source: "decisions/0020-borrowed-messages.md",
   },
-  retryLetterOutsideTransaction: {
-    of: ["workers"],
-    excuses: "With the option `transaction`, a message that was in two entries of the retry topic has several results.",
-    limitOf: "Pulsar",
-    because:
-      "`reconsumeLater` takes no transaction, so a fault between the letter and the acknowledgement leaves both.",
-    source: "ConsumerImpl",
-  },
   separateRetryCounts: {
     of: ["workers"],
     excuses: "A message that fails both with and without the retry topic gets more attempts.",

@@ -52,19 +52,19 @@ function obstaclesIn(history: ClientHistory, application: ApplicationRecord, spa
   ];
 }
 
-/** Returns the times in which a rival holds the topic for which a leader waits. */
-function rivalTenuresIn(history: ClientHistory, leader: ApplicationRecord, call: Call): Span[] {
+/** Returns the times in which a rival can hold the topic for which a leader waits. */
+function rivalTenuresIn(history: ClientHistory, leader: ApplicationRecord, call: Call, allows: Allows): Span[] {
   if (leader.plan.role !== "leader" || call.what === "send") return [];
-  return history.applications
-    .filter((one) => one !== leader)
-    .map(({ calls }) => calls.filter(({ what }) => what === "acquire"))
-    .flatMap((acquired) =>
-      // A leader asks again as soon as it has released the topic.
-      acquired.flatMap(({ outcome, untilMs }, i) =>
-        outcome === "ok" ? [{ fromMs: untilMs, untilMs: acquired[i + 1]?.fromMs ?? NEVER }] : [],
-      ),
-    )
-    .filter((tenure) => overlap(tenure, call));
+  const rivals = history.applications.filter((one) => one !== leader && one.plan.role === "leader");
+  return rivals.flatMap((rival) => {
+    const acquired = rival.calls.filter(({ what }) => what === "acquire");
+    // A leader asks again as soon as it has released the topic.
+    const tenures = acquired.flatMap(({ outcome, untilMs }, i) =>
+      outcome === "ok" ? [{ fromMs: untilMs, untilMs: acquired[i + 1]?.fromMs ?? NEVER }] : [],
+    );
+    // A rival that cannot be reached can have the topic without knowing it.
+    return [...tenures.filter((tenure) => overlap(tenure, call)), ...obstaclesIn(history, rival, call, allows)];
+  });
 }
 
 /** Returns when a silence must be over: after the keep-alive, or after the test that follows a sender's first timeout. */
@@ -84,7 +84,10 @@ function noticedMs(history: ClientHistory, application: ApplicationRecord, silen
 function healthyMs(history: ClientHistory, application: ApplicationRecord, call: Call, allows: Allows): number {
   let longestMs = 0;
   let sinceMs = call.fromMs;
-  const waits = [...obstaclesIn(history, application, call, allows), ...rivalTenuresIn(history, application, call)];
+  const waits = [
+    ...obstaclesIn(history, application, call, allows),
+    ...rivalTenuresIn(history, application, call, allows),
+  ];
   for (const { fromMs, untilMs } of waits.sort((a, b) => a.fromMs - b.fromMs)) {
     longestMs = Math.max(longestMs, fromMs - sinceMs);
     // `reconnect` makes one attempt, and does not wait for the end of an outage.

@@ -15,14 +15,11 @@ export function* everyJobEnds(history: WorkerHistory): Iterable<Violation> {
 }
 
 /** With transactions, a job has one result, unless it is a dead letter or an operator has removed or replayed it. */
-export function* resultsAreExact(history: WorkerHistory, allows: Allows): Iterable<Violation> {
+export function* resultsAreExact(history: WorkerHistory): Iterable<Violation> {
   if (!history.plan.transactional) return;
   for (const job of history.jobs) {
     const mayLack = job.letters.length > 0 || mayBeRemoved(history, job);
     if (job.results === 0 ? mayLack : job.results <= 1 + resetsDuring(history, job)) continue;
-    const entries = new Set(job.attempts.filter(({ writtenMs }) => writtenMs < NEVER).map(({ entry }) => entry)).size;
-    const isForked = job.results > 1 && job.results <= entries * (1 + resetsDuring(history, job));
-    if (isForked && allows("retryLetterOutsideTransaction")) continue;
     yield { text: `job ${job.id} has ${job.results} results`, jobs: [job] };
   }
 }
