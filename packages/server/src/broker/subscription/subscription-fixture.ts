@@ -1,9 +1,16 @@
 import { CommandSubscribeSubType, encodeBatch, encodeEntry, type MessageMetadata } from "@pulsewire/protocol";
 import { deferred, type ManualClock } from "@pulsewire/runtime";
-import type { ManagedLedger, Position } from "../../managed-ledger/index.ts";
+import type { ManagedLedger, ManagedLedgerOptions, Position } from "../../managed-ledger/index.ts";
 import { CompactedSource } from "../../managed-ledger/index.ts";
 import { StorageFixture } from "../../managed-ledger/storage-fixture.ts";
-import type { BrokerConsumer, ConsumerOptions, ConsumerSession, Delivery, Subscription } from "./contracts.ts";
+import type {
+  BrokerConsumer,
+  ConsumerOptions,
+  ConsumerSession,
+  Delivery,
+  Subscription,
+  SubscriptionContext,
+} from "./contracts.ts";
 import { createSubscription } from "./subscription.ts";
 
 const utf8 = new TextEncoder();
@@ -23,8 +30,14 @@ export class RecordingSession implements ConsumerSession {
   writable = true;
   readonly got: Received[] = [];
   readonly events: string[] = [];
+  /** The number of entries in each call of `deliver`. */
+  readonly groups: number[] = [];
+  /** The consumer epoch of the last delivery. */
+  epoch: number | undefined;
 
-  deliver(_consumerId: number, deliveries: readonly Delivery[]): void {
+  deliver(_consumerId: number, deliveries: readonly Delivery[], consumerEpoch: number | undefined): void {
+    this.groups.push(deliveries.length);
+    this.epoch = consumerEpoch;
     for (const { entry, redeliveryCount, ackSet } of deliveries) {
       const position = { ledgerId: entry.ledgerId, entryId: entry.entryId };
       this.got.push({ text: entry.metadata.uuid ?? "", position, redeliveryCount, ackSet });
@@ -62,26 +75,38 @@ export interface Attached {
   consumer: BrokerConsumer;
 }
 
+export interface FixtureOptions {
+  perConsumer?: number;
+  perSubscription?: number;
+  isMoving?: boolean;
+  /** With 0, each read goes to storage and is pending until the clock settles. */
+  cacheBytesMax?: number;
+  context?: Partial<SubscriptionContext>;
+  ledger?: ManagedLedgerOptions;
+}
+
 /** A subscription on a managed ledger in memory, with a clock that tests can move ahead. */
 export class SubscriptionFixture {
   readonly clock: ManualClock;
   readonly ledger: ManagedLedger;
   readonly subscription: Subscription;
+  /** Tests can change it, as a topic does when its policies change. */
+  readonly context: SubscriptionContext;
   #nextId = 1;
   #sequenceId = 0;
 
-  private constructor(clock: ManualClock, ledger: ManagedLedger, subscription: Subscription) {
+  private constructor(clock: ManualClock, context: SubscriptionContext, subscription: Subscription) {
     this.clock = clock;
-    this.ledger = ledger;
+    this.ledger = context.ledger;
+    this.context = context;
     this.subscription = subscription;
   }
 
-  static async start(
-    limits: { perConsumer?: number; perSubscription?: number; isMoving?: boolean; cacheBytesMax?: number } = {},
-  ): Promise<SubscriptionFixture> {
-    const storage = await StorageFixture.start();
+  static async start(limits: FixtureOptions = {}): Promise<SubscriptionFixture> {
+    const storage = await StorageFixture.start(1);
     const { clock } = storage;
-    const ledger = await storage.node(limits.cacheBytesMax).factory.open("public/default/persistent/t", {});
+    const options = { ensembleSize: 1, writeQuorum: 1, ackQuorum: 1, ...limits.ledger };
+    const ledger = await storage.node(limits.cacheBytesMax).factory.open("public/default/persistent/t", options);
     const cursor = await ledger.openCursor("s");
     const context = {
       clock,
@@ -92,10 +117,11 @@ export class SubscriptionFixture {
       failoverDelayMs: 1000,
       compactedSource: () => new CompactedSource(cursor, ledger.compacted),
       isMoving: limits.isMoving ?? false,
+      ...limits.context,
     };
     const subscription = createSubscription(context, "s", cursor);
     ledger.onAdvance(() => subscription.notify());
-    return new SubscriptionFixture(clock, ledger, subscription);
+    return new SubscriptionFixture(clock, context, subscription);
   }
 
   join(type: keyof typeof CommandSubscribeSubType, permits = 1000, more: Partial<ConsumerOptions> = {}): Attached {
@@ -121,11 +147,16 @@ export class SubscriptionFixture {
 
   /** Publishes a message. The sessions record its text. */
   async publish(text: string, more: Partial<MessageMetadata> = {}): Promise<Position> {
+    const position = this.#append(text, more);
+    await this.clock.settle();
+    return position;
+  }
+
+  #append(text: string, more: Partial<MessageMetadata>): Promise<Position> {
     const metadata = { producerName: "p", sequenceId: this.#sequenceId++, publishTime: this.clock.now(), uuid: text };
     const data = encodeEntry({ ...metadata, ...more }, utf8.encode(text));
     const { promise, resolve, reject } = deferred<Position>();
     this.ledger.append(data, { onAppended: resolve, onAppendFailed: reject });
-    await this.clock.settle();
     return promise;
   }
 
@@ -134,6 +165,20 @@ export class SubscriptionFixture {
     for (let i = from; i < to; i++) {
       positions.push(await this.publish(String(i), key === undefined ? {} : { partitionKey: key(i) }));
     }
+    return positions;
+  }
+
+  /** Publishes messages that become readable at the same time. The text of each is its index in the topic. */
+  async publishTogether(messages: number | readonly Partial<MessageMetadata>[]): Promise<Position[]> {
+    const all = typeof messages === "number" ? Array.from({ length: messages }, () => ({})) : messages;
+    const last = this.ledger.lastConfirmed;
+    this.subscription.cursor.limitReads(() => last);
+    const positions = Promise.all(all.map((more) => this.#append(String(this.#sequenceId), more)));
+    await this.clock.settle();
+    await positions;
+    this.subscription.cursor.limitReads(() => this.ledger.lastConfirmed);
+    this.subscription.notify();
+    await this.clock.settle();
     return positions;
   }
 
