@@ -1,4 +1,11 @@
-import { CommandSubscribeSubType, encodeBatch, encodeEntry, type MessageMetadata } from "@pulsewire/protocol";
+import {
+  CommandSubscribeSubType,
+  encodeBatch,
+  encodeEntry,
+  KeySharedMode,
+  type MessageMetadata,
+  murmur3Hash,
+} from "@pulsewire/protocol";
 import { deferred, type ManualClock } from "@pulsewire/runtime";
 import type { ManagedLedger, ManagedLedgerOptions, Position } from "../../managed-ledger/index.ts";
 import { CompactedSource } from "../../managed-ledger/index.ts";
@@ -196,4 +203,15 @@ export function ack({ consumer }: Attached, ...positions: Position[]): void {
 
 export function range(from: number, to: number): string[] {
   return Array.from({ length: to - from }, (_, i) => String(from + i));
+}
+
+/** Returns the options of a consumer that requests exactly the hashes of some keys. */
+export function withKeys(...keys: string[]): Partial<ConsumerOptions> {
+  const hashRanges = keys.map((key) => murmur3Hash(key) % 65536).map((hash) => ({ start: hash, end: hash }));
+  return { keySharedMeta: { keySharedMode: KeySharedMode.STICKY, hashRanges } };
+}
+
+/** Returns the metadata of one message for each key. */
+export function keyed(...keys: string[]): Partial<MessageMetadata>[] {
+  return keys.map((partitionKey) => ({ partitionKey }));
 }

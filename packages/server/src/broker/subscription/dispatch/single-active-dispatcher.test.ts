@@ -1,6 +1,6 @@
-import { KeySharedMode, murmur3Hash, ServerError } from "@pulsewire/protocol";
+import { ServerError } from "@pulsewire/protocol";
 import { describe, expect, it, vi } from "vitest";
-import { ack, range, SubscriptionFixture } from "../subscription-fixture.ts";
+import { ack, range, SubscriptionFixture, withKeys } from "../subscription-fixture.ts";
 
 /** Starts a Failover subscription with an active consumer and a standby. */
 async function failover(options = {}) {
@@ -119,9 +119,7 @@ describe("an Exclusive consumer", () => {
       ["Exclusive", "b"],
       ["Failover", "a"],
     ]) {
-      const hash = murmur3Hash(key) % 65536;
-      const keySharedMeta = { keySharedMode: KeySharedMode.STICKY, hashRanges: [{ start: hash, end: hash }] };
-      const a = f.join(type, 10, { keySharedMeta });
+      const a = f.join(type, 10, withKeys(key));
       for (const partitionKey of ["a", "b"]) ack(a, await f.publish(partitionKey, { partitionKey }));
       received.push(a.session.texts);
       a.consumer.close();
