@@ -1,3 +1,4 @@
+import { murmur3Hash } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { chooseActive } from "./active-consumer.ts";
 
@@ -35,5 +36,48 @@ describe("the active consumer", () => {
   it("is the only consumer, or undefined without consumers", () => {
     expect(active("t", [candidate("a", 7)])).toBe("a");
     expect(active("t", [])).toBeUndefined();
+  });
+});
+
+describe("the rule of a Failover subscription", () => {
+  const names = ["zeta", "gamma", "b", "alpha"];
+  const choose = (topic, rule, among = names) =>
+    chooseActive(
+      among.map((name) => candidate(name)),
+      topic,
+      rule,
+    ).options.consumerName;
+
+  it("can prefer the oldest consumer, except for partitions", () => {
+    const topics = ["orders", "t-partition-0", "t-partition-1", "t-partition-6"];
+    const chosen = topics.map((topic) => choose(`persistent://public/default/${topic}`, "oldest unless partitioned"));
+    expect(chosen).toEqual(["zeta", "alpha", "b", "gamma"]);
+  });
+
+  it("can choose the next point on the ring for partitions too, and the first point after the last one", () => {
+    const ring = names
+      .flatMap((name) => Array.from({ length: 100 }, (_, i) => ({ name, point: murmur3Hash(name + i) })))
+      .sort((a, b) => a.point - b.point);
+    const topics = Array.from({ length: 3000 }, (_, i) => `persistent://public/default/t-partition-${i}`);
+    const beyond = topics.filter((topic) => murmur3Hash(topic) > ring.at(-1).point);
+    expect(beyond).not.toEqual([]);
+    for (const topic of [...topics.slice(0, 8), beyond[0]]) {
+      const { name } = ring.find(({ point }) => point >= murmur3Hash(topic)) ?? ring[0];
+      expect([choose(topic, "always by hash"), choose(topic, "always by hash", names.toReversed())]).toEqual([
+        name,
+        name,
+      ]);
+    }
+  });
+
+  it("gives a hash that is a point to the consumer of that point", () => {
+    const topics = names.flatMap((name) => [`${name}0`, `${name}99`]);
+    expect(topics.map((topic) => choose(topic))).toEqual(names.flatMap((name) => [name, name]));
+  });
+
+  it("keeps consumers with the same name in the order in which they joined, and the newest has their points", () => {
+    const same = [candidate("a"), candidate("a"), candidate("a")];
+    expect([0, 1, 2].map((i) => same.indexOf(chooseActive(same, `t-partition-${i}`)))).toEqual([0, 1, 2]);
+    expect(chooseActive(same, "t")).toBe(same[2]);
   });
 });

@@ -41,3 +41,50 @@ describe("the entry buckets of a segment", () => {
     expect(selector.select(3)?.options.consumerName).toBe("a");
   });
 });
+
+describe("a bucket selector", () => {
+  it("accepts buckets in any order and of a single hash, and finds the bucket of each hash", () => {
+    const selector = new BucketSelector();
+    const buckets = [
+      { start: 10, end: 65535 },
+      { start: 0, end: 8 },
+      { start: 9, end: 9 },
+    ];
+    for (const ranges of [buckets, buckets.toReversed()]) selector.add(consumer("a", ranges));
+    expect([0, 8, 9, 10, 65535, 65536 + 9].map((hash) => selector.hashOf(hash))).toEqual([0, 0, 1, 2, 2, 1]);
+  });
+
+  it.each([
+    ["no buckets", undefined],
+    ["a gap", { hashRanges: [FOUR[0], ...FOUR.slice(2)] }],
+    ["a missing end", { hashRanges: FOUR.slice(0, 3) }],
+    ["an empty bucket", { hashRanges: [{ start: 0, end: -1 }, ...FOUR] }],
+  ])("rejects a first consumer with %s", (_, keySharedMeta) => {
+    expect(() => new BucketSelector().add({ options: { keySharedMeta } })).toThrow("must cover 0-65535 without gaps");
+  });
+
+  it("rejects the same number of other buckets until all consumers have left", () => {
+    const selector = new BucketSelector();
+    const first = consumer("a");
+    const other = consumer("b", [{ start: 0, end: 9 }, { start: 10, end: 32767 }, ...FOUR.slice(2)]);
+    selector.add(first);
+    expect(() => selector.add(other)).toThrow("must have the same entry buckets");
+    selector.remove(first);
+    selector.add(other);
+    expect(selector.rangesOf(other)[0]).toEqual([0, 9]);
+  });
+
+  it("orders consumers by name, and those with the same name by id", () => {
+    const sorted = [
+      ["a", 9],
+      ["b", 1],
+      ["b", 2],
+      ["c", 0],
+    ].map(([consumerName, consumerId]) => ({ options: { ...consumer(consumerName).options, consumerId } }));
+    for (const order of [sorted, sorted.toReversed()]) {
+      const selector = new BucketSelector();
+      for (const one of order) selector.add(one);
+      expect([0, 1, 2, 3].map((bucket) => selector.select(bucket))).toEqual(sorted);
+    }
+  });
+});

@@ -49,3 +49,31 @@ it("returns the oldest entries of all other keys behind many waiting entries", (
   for (let i = 2099; i >= 0; i--) queue.add(at(i), i < 2000 ? 0 : 1 + Math.floor((i - 2000) / 20) * 2 + (i % 2));
   expect(queue.peek(5, (hash) => hash !== 0)).toEqual([2000, 2001, 2002, 2003, 2004].map(at));
 });
+
+it("contains each entry once, with its first hash, until it is removed or the queue is cleared", () => {
+  const queue = new ReplayQueue();
+  expect([queue.add(at(1), 7), queue.add(at(1), 8), queue.add(at(2), NO_HASH)]).toEqual([true, false, true]);
+  expect([queue.size, queue.has(at(1)), queue.has(at(3))]).toEqual([2, true, false]);
+  expect([7, 8, NO_HASH].map((hash) => queue.hasHash(hash))).toEqual([true, false, false]);
+  expect([queue.remove(at(3)), queue.remove(at(2)), queue.size]).toEqual([NO_HASH, NO_HASH, 1]);
+  queue.clear();
+  expect([queue.size, queue.hasHash(7), queue.peek(5, () => true)]).toEqual([0, false, []]);
+});
+
+it("finds entries without a hash behind many waiting entries, and searches by hash again once they are gone", () => {
+  const queue = new ReplayQueue();
+  for (let i = 0; i < 1200; i++) queue.add(at(i), 0);
+  for (const i of [1200, 1201]) queue.add(at(i), NO_HASH);
+  for (let i = 1202; i < 1300; i++) queue.add(at(i), 1 + (i % 7));
+  let visits = 0;
+  const peek = () => {
+    visits = 0;
+    return queue.peek(2, (hash) => ++visits > 0 && hash !== 0);
+  };
+  expect(peek()).toEqual([at(1200), at(1201)]);
+  queue.remove(at(1200));
+  expect(peek()).toEqual([at(1201), at(1202)]);
+  queue.remove(at(1201));
+  expect(peek()).toEqual([at(1202), at(1203)]);
+  expect(visits).toBeLessThan(1020);
+});
