@@ -25,6 +25,7 @@ describe("the permits of a consumer", () => {
     consumer.acknowledge([{ position, ackSet: [...bits(0x70f3_1a05, -1), ...bits(0b100001)] }]);
     consumer.redeliver([position], undefined);
     expect(consumer.stats()).toMatchObject({ availablePermits: 200 - 70 - 48, unackedMessages: 48 });
+    expect(consumer.stats().blockedOnUnackedMessages).toBe(false);
   });
 });
 
@@ -94,7 +95,7 @@ describe("the limit of unacknowledged messages", () => {
 
 describe("an acknowledgement", () => {
   it("counts each message of a batch once, and releases the entry with the last one", async () => {
-    const f = await SubscriptionFixture.start();
+    const f = await SubscriptionFixture.start({ cacheBytesMax: 0 });
     const { consumer } = f.join("Shared");
     const [position, other] = await f.publishTogether([batch(4), {}]);
     for (const left of [0b1110, 0b1110, 0b1001]) consumer.acknowledge([{ position, ackSet: bits(left) }]);

@@ -54,16 +54,17 @@ describe("the rule of a Failover subscription", () => {
     expect(chosen).toEqual(["zeta", "alpha", "b", "gamma"]);
   });
 
-  it("can choose the next point on the ring for partitions too, and the first point after the last one", () => {
+  it.each(["a", "c", "z"])("can choose the next point on a circular ring for partitions too: b and %s", (other) => {
+    const names = ["b", other];
     const ring = names
       .flatMap((name) => Array.from({ length: 100 }, (_, i) => ({ name, point: murmur3Hash(name + i) })))
       .sort((a, b) => a.point - b.point);
-    const topics = Array.from({ length: 3000 }, (_, i) => `persistent://public/default/t-partition-${i}`);
-    const beyond = topics.filter((topic) => murmur3Hash(topic) > ring.at(-1).point);
-    expect(beyond).not.toEqual([]);
-    for (const topic of [...topics.slice(0, 8), beyond[0]]) {
+    const partition = (index) => `persistent://public/default/t-partition-${index}`;
+    let beyond = 0;
+    while (murmur3Hash(partition(beyond)) <= ring.at(-1).point) beyond++;
+    for (const topic of [0, 1, 2, 3, 4, 5, beyond].map(partition)) {
       const { name } = ring.find(({ point }) => point >= murmur3Hash(topic)) ?? ring[0];
-      expect([choose(topic, "always by hash"), choose(topic, "always by hash", names.toReversed())]).toEqual([
+      expect([choose(topic, "always by hash", names), choose(topic, "always by hash", names.toReversed())]).toEqual([
         name,
         name,
       ]);

@@ -1,5 +1,5 @@
 import { murmur3Hash } from "@pulsewire/protocol";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { ack, keyed, SubscriptionFixture, withKeys } from "../subscription-fixture.ts";
 
 const start = (groupsKeylessMessages = false) =>
@@ -44,7 +44,7 @@ describe("a consumer that joins a classic Key_Shared subscription", () => {
     await f.publishTogether(keyed("a"));
     const b = join("b");
     await f.publishTogether(keyed("b"));
-    expect(b.session.texts).toEqual(["1"]);
+    expect([b.session.texts, waiting(f)]).toEqual([["1"], []]);
   });
 
   it("receives the earlier messages that still wait at once", async () => {
@@ -96,6 +96,18 @@ describe("a classic Key_Shared subscription", () => {
     const other = f.join("Key_Shared", 10, withKeys("a"));
     await f.publishTogether([{}, {}, { partitionKey: "a" }, { orderingKey: new TextEncoder().encode("a") }]);
     expect([keyless.session.texts, other.session.texts]).toEqual([texts, ["2", "3"]]);
+  });
+
+  it("does not look for entries after an acknowledgement that ends no wait", async () => {
+    const { f, a, held, b } = await joined();
+    const later = await f.publishTogether(keyed("a", "a"));
+    const look = vi.spyOn(f.subscription.cursor, "hasMoreEntries");
+    ack(a, later[0]);
+    expect(look).not.toHaveBeenCalled();
+    b.consumer.close();
+    look.mockClear();
+    ack(a, held);
+    expect(look).not.toHaveBeenCalled();
   });
 
   it("splits keys with the ring of its profile", async () => {

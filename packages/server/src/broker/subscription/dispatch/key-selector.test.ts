@@ -117,6 +117,8 @@ describe("the ring of an auto-split subscription", () => {
     for (const index of [0, 3]) names.release(named("a"), index);
     names.release(named("b"), 0);
     expect(take("a", "a", "a", "b")).toEqual([0, 3, 4, 0]);
+    names.release(named("a"), 1);
+    expect(take("a", "a")).toEqual([1, 5]);
   });
 });
 

@@ -105,6 +105,18 @@ describe("the messages of a key", () => {
     expect(session.texts).toEqual(texts);
   });
 
+  it("reach their consumer after a delay, a failed read and an aborted transaction", async () => {
+    const f = await SubscriptionFixture.start();
+    const { consumer, session } = f.join("Key_Shared", 10, withKeys("a"));
+    const position = await f.publish("late", { partitionKey: "a", deliverAtTime: f.clock.now() + 50 });
+    vi.spyOn(f.subscription.cursor, "readAt").mockRejectedValueOnce(new Error("storage unavailable"));
+    await f.clock.advance(150);
+    expect(session.take()).toHaveLength(1);
+    consumer.settle(position, consumer.pendingAcks.get(position), 1, true);
+    f.subscription.redeliver([position]);
+    expect(session.texts).toEqual(["late"]);
+  });
+
   it("wait for the permits of their consumer, while each consumer receives its share at once", async () => {
     const f = await SubscriptionFixture.start();
     const slow = f.join("Key_Shared", 2, withKeys("a"));

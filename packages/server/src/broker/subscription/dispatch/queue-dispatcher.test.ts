@@ -229,6 +229,32 @@ describe("a subscription with several consumers", () => {
     expect(read.mock.calls.map(([entries]) => entries)).toEqual([5]);
   });
 
+  it.each([
+    ["Shared", false],
+    ["Shared", true],
+    ["Key_Shared", false],
+  ])(
+    "does not look for entries after acknowledgements that unblock nothing: %s, pausing %s",
+    async (type, pausesOnAckState) => {
+      const f = await SubscriptionFixture.start({ context: { pausesOnAckState } });
+      const a = f.join(type, 10, withKeys("a"));
+      const positions = await f.publishTogether(keyed("a", "a"));
+      const look = vi.spyOn(f.subscription.cursor, "hasMoreEntries");
+      ack(a, ...positions);
+      f.subscription.policiesChanged();
+      expect(look).not.toHaveBeenCalled();
+    },
+  );
+
+  it("does not ask further consumers once it has the permits for a full read", async () => {
+    const f = await SubscriptionFixture.start();
+    const [, , last] = [60, 40, 1].map((permits) => f.join("Shared", permits));
+    const asked = vi.fn(() => true);
+    Object.defineProperty(last.session, "writable", { get: asked });
+    f.subscription.notify();
+    expect(asked).not.toHaveBeenCalled();
+  });
+
   it("keeps the order if it is notified during a delivery", async () => {
     const f = await SubscriptionFixture.start();
     f.context.onMarker = () => a.consumer.flow(10);
@@ -315,6 +341,26 @@ describe("entries from storage that a consumer cannot receive yet", () => {
     await resume(1);
     await resume(2);
     expect([a.session.texts, f.ledger.entriesRead]).toEqual([range(0, 3), 5]);
+  });
+
+  it("are kept only until they are delivered", async () => {
+    const f = await SubscriptionFixture.start({ cacheBytesMax: 0 });
+    await f.publishTogether(keyed("a", "b", "c"));
+    const consumers = ["a", "b", "c"].map((key) => f.join("Key_Shared", 10, withKeys(key)));
+    for (const { session } of consumers.slice(1)) session.writable = false;
+    await f.clock.settle();
+    const entriesRead = [];
+    for (const { consumer, session } of consumers) {
+      session.writable = true;
+      consumer.onWritable();
+      entriesRead.push(f.ledger.entriesRead);
+      if (consumer === consumers[1].consumer) consumer.redeliver(undefined, undefined);
+      await f.clock.settle();
+    }
+    expect([entriesRead, consumers.map(({ session }) => session.texts.join())]).toEqual([
+      [3, 3, 4],
+      ["0", "1,1", "2"],
+    ]);
   });
 
   it("are not delivered if they are acknowledged in the meantime", async () => {
