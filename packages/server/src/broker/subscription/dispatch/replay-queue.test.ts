@@ -77,3 +77,13 @@ it("finds entries without a hash behind many waiting entries, and searches by ha
   expect(peek()).toEqual([at(1202), at(1203)]);
   expect(visits).toBeLessThan(1020);
 });
+
+it("merges the entries of many keys in order, and stops visiting keys once it has the oldest entries", () => {
+  const queue = new ReplayQueue();
+  for (let i = 0; i < 1400; i++) queue.add(at(i), i < 1100 ? 0 : 1 + (i % 100));
+  const oldest = (count) => Array.from({ length: count }, (_, i) => at(1100 + i));
+  expect(queue.peek(200, (hash) => hash !== 0)).toEqual(oldest(200));
+  let visits = 0;
+  expect(queue.peek(3, (hash) => hash !== 0 && ++visits > 0)).toEqual(oldest(3));
+  expect(visits).toBeLessThan(20);
+});
