@@ -51,7 +51,10 @@ async function instrument(file: string, content: string): Promise<Instrumented> 
 
 /** Adds Stryker's mutants to a copy of a file. The result is cached, because Stryker takes long. */
 export async function instrumented(file: string): Promise<Instrumented> {
-  const content = readFileSync(join(root, file), "utf8");
+  // Stryker prints `(a as number)++` without its brackets. Spaces keep the positions.
+  const content = readFileSync(join(root, file), "utf8").replaceAll(/ as \w+(?=\)(\+\+|--))/g, (cast) =>
+    " ".repeat(cast.length),
+  );
   const cached = join(CACHE, `${createHash("sha1").update(`${file} ${EXCLUDED} ${content}`).digest("hex")}.json`);
   if (existsSync(cached)) return JSON.parse(readFileSync(cached, "utf8"));
   const result = await instrument(file, content);
