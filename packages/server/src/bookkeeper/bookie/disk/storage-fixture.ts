@@ -1,29 +1,15 @@
 import { createMemoryDisk, type Disk, ManualClock } from "@pulsewire/runtime";
 import { MemoryLevel } from "memory-level";
-import { EntryDigest, type LedgerEntry } from "../../wire/ledger-entry.ts";
+import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import type { ResultCode } from "../../wire/result-code.ts";
 import type { DiskSpace } from "../disk-space.ts";
 import type { IndexLevel } from "../entry-log/location-index.ts";
 import type { LedgerStorage } from "../ledger-storage.ts";
+import { entryOf } from "../records/entry-fixture.ts";
 import { DiskLedgerStorage } from "./disk-ledger-storage.ts";
 import type { DiskLedgerStorageOptions } from "./disk-storage-options.ts";
 
-const digest = new EntryDigest();
-const utf8 = new TextEncoder();
-
-/** Creates an entry whose LAC is the previous entry. */
-export function entryOf(ledgerId: number, entryId: number, text = `${ledgerId}:${entryId}`): LedgerEntry {
-  const payload = utf8.encode(text);
-  const [lac, lengthBytes] = [entryId - 1, payload.length * (entryId + 1)];
-  return {
-    ledgerId,
-    entryId,
-    lac,
-    lengthBytes,
-    payload,
-    crc32c: digest.of(ledgerId, entryId, lac, lengthBytes, payload),
-  };
-}
+export { entryOf };
 
 export function entriesOf(ledgerId: number, fromId: number, toId: number, text?: string): LedgerEntry[] {
   return Array.from({ length: toId - fromId + 1 }, (_, i) => entryOf(ledgerId, fromId + i, text));
