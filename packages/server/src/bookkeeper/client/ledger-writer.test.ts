@@ -5,19 +5,7 @@ import type { AddRequest, BookieRequest } from "../wire/messages.ts";
 import type { BookKeeperError } from "./bookkeeper-error.ts";
 import type { LedgerWriter } from "./ledger-writer.ts";
 import type { LedgerAppendListener } from "./pending-add.ts";
-
-class Recorder implements LedgerAppendListener {
-  readonly added: number[] = [];
-  readonly errors: string[] = [];
-
-  onAcknowledged(entryId: number): void {
-    this.added.push(entryId);
-  }
-
-  onFailed(error: BookKeeperError): void {
-    this.errors.push(error.code);
-  }
-}
+import { Recorder } from "./recorder-fixture.ts";
 
 const QUORUM = { ensembleSize: 3, writeQuorum: 3, ackQuorum: 2 };
 
