@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { BookKeeperFixture, bytesOf, textOf } from "../bookkeeper-fixture.ts";
+import { ledgerKey } from "../wire/ledger-key.ts";
 import { writeSetOf } from "./ledger-metadata.ts";
 import { Recorder } from "./recorder-fixture.ts";
 
@@ -178,4 +179,198 @@ test("concurrent recoveries close a ledger at the same entry", async () => {
     [fixture.node(), fixture.node(), fixture.node()].map((n) => n.bookkeeper.openLedger(writer.ledgerId)),
   );
   expect(new Set(readers.map((r) => r.lastConfirmed)).size).toBe(1);
+});
+
+/** Creates a ledger whose writer has stored entries of two bytes. Only the first one is below the bookies' LAC. */
+async function written(entries, quorum = QUORUM) {
+  const fixture = await BookKeeperFixture.start(quorum.ensembleSize);
+  const writer = await fixture.node().bookkeeper.createLedger(quorum);
+  const recorder = new Recorder();
+  for (let i = 0; i < entries; i++) {
+    writer.append(bytesOf(`e${i}`), recorder);
+    if (i === 0 || i === entries - 1) await fixture.clock.settle();
+  }
+  const bookies = writer.metadata.fragments[0].bookies.map((id) => fixture.bookies.find((found) => found.id === id));
+  /** Returns the result or the error of an operation, after all its requests have timed out. */
+  const outcome = async (operation) => {
+    let result = "pending";
+    const keep = (value) => {
+      result = value;
+    };
+    operation.then(keep, keep);
+    for (let i = 0; i < 4; i++) await fixture.clock.advance(3_000);
+    return result;
+  };
+  return { fixture, writer, ledgerId: writer.ledgerId, recorder, bookies, outcome, ...fixture.unreliableNode() };
+}
+
+describe("the fence of a recovery", () => {
+  test.each([
+    [3, 3, 2, [0], true],
+    [3, 3, 2, [0, 2], false],
+    [3, 3, 3, [0, 1], true],
+    [3, 3, 1, [1], false],
+    [4, 2, 2, [0, 2], true],
+    [4, 2, 2, [0, 1], false],
+    [4, 2, 2, [2, 3], false],
+    [4, 2, 2, [3, 0], false],
+  ])(
+    "with E=%d, Qw=%d, Qa=%d and the silent bookies %j holds: %s",
+    async (ensembleSize, writeQuorum, ackQuorum, down, holds) => {
+      const { bookkeeper, ledgerId, bookies, outcome } = await written(0, { ensembleSize, writeQuorum, ackQuorum });
+      for (const i of down) bookies[i].kill();
+      const message = expect.stringContaining(
+        `only ${ensembleSize - down.length} of ${ensembleSize} bookies responded`,
+      );
+      expect(await outcome(bookkeeper.fenceLedger(ledgerId))).toMatchObject(
+        holds ? { metadata: { state: "IN_RECOVERY" } } : { code: "RecoveryFailed", message },
+      );
+    },
+  );
+
+  test("stops the writer without closing the ledger", async () => {
+    const { fixture, bookkeeper, ledgerId, writer, recorder } = await written(1);
+    await bookkeeper.fenceLedger(ledgerId);
+    writer.append(bytesOf("late"), recorder);
+    await fixture.clock.settle();
+    expect(recorder).toMatchObject({ added: [0], errors: ["LedgerFenced"] });
+    expect((await bookkeeper.readMetadata(ledgerId)).metadata.state).toBe("IN_RECOVERY");
+  });
+
+  test("does not count a bookie that cannot store it", async () => {
+    const { bookkeeper, ledgerId, bookies, outcome } = await written(1);
+    for (const { storage } of bookies.slice(1)) storage.fence = () => Promise.reject(new Error("the disk is full"));
+    expect(await outcome(bookkeeper.fenceLedger(ledgerId))).toMatchObject({ code: "RecoveryFailed" });
+  });
+
+  test("counts a bookie that has lost entries, but does not trust its LAC", async () => {
+    const { bookkeeper, ledgerId, bookies, outcome } = await written(2);
+    for (const { storage } of bookies.slice(1)) storage.lastAddConfirmed = () => "StorageFailed";
+    expect(await outcome(bookkeeper.fenceLedger(ledgerId))).toMatchObject({ ledgerId });
+    expect(await outcome(bookkeeper.recoverLedger(ledgerId))).toMatchObject({ code: "RecoveryFailed" });
+  });
+
+  test("reaches a bookie with the first read, if the request for its LAC was lost", async () => {
+    const { fixture, bookkeeper, ledgerId, bookies } = await written(1);
+    fixture.messenger.rule = (_from, to, { type }) => (to === bookies[2].id && type === "read-lac" ? "lose" : "pass");
+    await bookkeeper.lastEntry(ledgerId);
+    const codes = [];
+    bookies[2].storage.add([bookies[2].storage.read(ledgerId, 0)], false, { onStored: (code) => codes.push(code) });
+    expect(codes).toEqual([["LedgerFenced"]]);
+  });
+
+  test.each(["fenceLedger", "recoverLedger"])("is not needed by %s for a closed ledger", async (method) => {
+    const { fixture, bookkeeper, ledgerId, writer, outcome } = await written(1);
+    await writer.close();
+    fixture.messenger.rule = () => "lose";
+    expect(await outcome(bookkeeper[method](ledgerId))).toMatchObject({
+      metadata: { state: "CLOSED", lastEntryId: 0 },
+    });
+  });
+});
+
+describe("the search for the end of a ledger", () => {
+  const READS = {
+    intact: (entry) => entry,
+    missing: () => "NoSuchEntry",
+    damaged: (entry) => ({ ...entry, payload: bytesOf("??") }),
+    failed: () => "StorageFailed",
+    silent: () => new Promise(() => undefined),
+  };
+
+  test.each([
+    [["missing", "damaged", "intact"], { entryId: 1, payload: bytesOf("e1") }],
+    [["failed", "missing", "intact"], { entryId: 1 }],
+    [["missing", "silent", "missing"], { entryId: 0 }],
+    [["missing", "damaged", "failed"], { code: "RecoveryFailed" }],
+    [["missing", "silent", "silent"], { code: "RecoveryFailed" }],
+  ])("with the copies %j of entry 1 yields %j", async (copies, expected) => {
+    const { bookkeeper, ledgerId, bookies, outcome } = await written(2);
+    for (const [i, { storage }] of bookies.entries()) {
+      const read = storage.read.bind(storage);
+      storage.read = (id, entryId) => (entryId === 1 ? READS[copies[i]](read(id, entryId)) : read(id, entryId));
+    }
+    expect(await outcome(bookkeeper.lastEntry(ledgerId))).toMatchObject(expected);
+  });
+
+  test.each([
+    [0, false],
+    [0, true],
+    [1, false],
+    [4, false],
+    [4, true],
+  ])("finds the last of %d entries if the ledger is closed: %s", async (entries, closed) => {
+    const { bookkeeper, ledgerId, writer } = await written(entries);
+    if (closed) await writer.close();
+    expect((await bookkeeper.lastEntry(ledgerId))?.entryId).toBe(entries === 0 ? undefined : entries - 1);
+  });
+
+  test("ignores entries after the end of a closed ledger", async () => {
+    const { fixture, bookkeeper, ledgerId, writer, recorder } = await written(2);
+    fixture.messenger.rule = (_from, to) => (to === "broker-0" ? "lose" : "pass");
+    writer.append(bytesOf("unacknowledged"), recorder);
+    await fixture.clock.settle();
+    await writer.close();
+    expect(await bookkeeper.lastEntry(ledgerId)).toMatchObject({ entryId: 1 });
+  });
+
+  test("starts after the highest LAC, and keeps the length of the earlier entries", async () => {
+    const { fixture, bookkeeper, ledgerId, bookies } = await written(3);
+    bookies[0].storage.lastAddConfirmed = () => -1;
+    const rewritten = new Set();
+    fixture.messenger.rule = (_from, _to, { type, entries }) => {
+      if (type === "add") for (const { entryId } of entries) rewritten.add(entryId);
+      return "pass";
+    };
+    expect((await bookkeeper.recoverLedger(ledgerId)).metadata).toMatchObject({ lastEntryId: 2, lengthBytes: 6 });
+    expect([...rewritten]).toEqual([1, 2]);
+  });
+});
+
+test("a recovery closes the ledger only once all entries are stored again", async () => {
+  const { fixture, bookkeeper, ledgerId, outcome } = await written(4);
+  let delayMs = 0;
+  fixture.messenger.rule = (_from, _to, { type }) => {
+    fixture.messenger.delayMs = () => (type === "add" ? ++delayMs : 0);
+    return "pass";
+  };
+  expect(await outcome(bookkeeper.recoverLedger(ledgerId))).toMatchObject({ metadata: { lastEntryId: 3 } });
+});
+
+test.each([0, 10])("a recovery does not close the ledger if its writes fail after %d ms", async (delayMs) => {
+  const { fixture, bookkeeper, ledgerId, bookies, outcome } = await written(4);
+  for (const { storage } of bookies) {
+    storage.add = (_entries, _recovery, listener) =>
+      fixture.clock.setTimer(delayMs, () => listener.onStored("StorageFailed"));
+  }
+  fixture.messenger.delayMs = () => 1;
+  expect(await outcome(bookkeeper.recoverLedger(ledgerId))).toMatchObject({ code: "NotEnoughBookies" });
+  expect((await bookkeeper.readMetadata(ledgerId)).metadata.state).toBe("IN_RECOVERY");
+});
+
+test("a recovery marks the ledger even if its metadata changes at the same time", async () => {
+  const { fixture, bookkeeper, metadata, ledgerId } = await written(1);
+  const { ledgers } = fixture.node().bookkeeper;
+  const found = await ledgers.read(ledgerId);
+  metadata.beforeNextPut(ledgerKey(ledgerId), () =>
+    ledgers.update(found, { ...found.metadata, properties: { a: "1" } }),
+  );
+  expect((await bookkeeper.fenceLedger(ledgerId)).metadata).toMatchObject({
+    state: "IN_RECOVERY",
+    properties: { a: "1" },
+  });
+});
+
+test.each([
+  ["closed", { metadata: { lastEntryId: 0 } }],
+  ["deleted", { code: "NoSuchLedger" }],
+])("a recovery gives way to another client that has %s the ledger", async (what, expected) => {
+  const { fixture, bookkeeper, metadata, ledgerId, outcome } = await written(2);
+  const { ledgers } = fixture.node().bookkeeper;
+  const found = await bookkeeper.fenceLedger(ledgerId);
+  const closed = { ...found.metadata, state: "CLOSED", lastEntryId: 0 };
+  metadata.beforeNextPut(ledgerKey(ledgerId), () =>
+    what === "closed" ? ledgers.update(found, closed) : ledgers.delete(ledgerId),
+  );
+  expect(await outcome(bookkeeper.recoverLedger(ledgerId))).toMatchObject(expected);
 });
