@@ -305,3 +305,12 @@ it("a bookie becomes read-only even if its old registration is gone", async () =
   await bookie.setReadOnly(true);
   expect(await keys()).toEqual([READ_ONLY]);
 });
+
+it("a bookie stores the entries of a known ledger before it handles the next request", async () => {
+  const { ask } = await started();
+  const responses = await Promise.all([
+    ask({ type: "add", entries: [entryOf(1, 3)] }),
+    ask({ type: "read-lac", fence: true }),
+  ]);
+  expect(responses.flat()).toMatchObject([{ codes: "Ok" }, { lac: 2 }]);
+});

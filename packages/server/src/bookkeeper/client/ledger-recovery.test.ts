@@ -374,3 +374,25 @@ test.each([
   );
   expect(await outcome(bookkeeper.recoverLedger(ledgerId))).toMatchObject(expected);
 });
+
+test("a recovery closes the ledger even if its metadata changes before the close", async () => {
+  const { fixture, bookkeeper, metadata, ledgerId } = await written(2);
+  const found = await bookkeeper.fenceLedger(ledgerId);
+  metadata.beforeNextPut(ledgerKey(ledgerId), () => fixture.node().bookkeeper.ledgers.update(found, found.metadata));
+  expect((await bookkeeper.recoverLedger(ledgerId)).metadata).toMatchObject({ state: "CLOSED", lastEntryId: 1 });
+});
+
+test("a failed recovery stops writing", async () => {
+  const { fixture, bookkeeper, ledgerId, outcome } = await written(2, {
+    ensembleSize: 1,
+    writeQuorum: 1,
+    ackQuorum: 1,
+  });
+  const { storage } = fixture.bookies[0];
+  const read = storage.read.bind(storage);
+  storage.read = (id, entryId) => (entryId === 2 ? "StorageFailed" : read(id, entryId));
+  storage.add = () => undefined;
+  const spare = await fixture.addBookie();
+  expect(await outcome(bookkeeper.recoverLedger(ledgerId))).toMatchObject({ code: "RecoveryFailed" });
+  expect(spare.storage.storedBytes).toBe(0);
+});

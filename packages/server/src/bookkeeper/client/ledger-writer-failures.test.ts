@@ -117,6 +117,14 @@ describe("a ledger writer that replaces bookies", () => {
     expect(onFailed.mock.calls).toMatchObject([[{ code: "NotEnoughBookies" }]]);
   });
 
+  it("includes the current LAC in the entries after the change", async () => {
+    const { writer, first, append, bookie } = await started(3);
+    writer.suspect(first[0]);
+    await append();
+    await append();
+    expect(bookie(first[1]).storage.read(writer.ledgerId, 1)).toMatchObject({ lac: 0 });
+  });
+
   it("replaces a lost bookie even while it is idle", async () => {
     const { clock, first, bookie, stored } = await started(3);
     await bookie(first[0]).stop();
@@ -237,15 +245,17 @@ describe("a ledger writer that replaces bookies", () => {
 
 describe("a ledger writer that closes its ledger", () => {
   it("stores only the length of the acknowledged entries, and can be closed twice", async () => {
-    const { messenger, writer, append, stored } = await started(2);
+    const { messenger, metadata, writer, append, stored } = await started(2);
     await append(2);
     messenger.rule = () => "hold";
     const onFailed = vi.fn();
     writer.append(bytesOf("pending"), { onFailed });
+    const put = vi.spyOn(metadata, "put");
     await Promise.all([writer.close(), writer.close()]);
     await writer.close();
     expect(await stored()).toMatchObject({ state: "CLOSED", lastEntryId: 1, lengthBytes: 6 });
     expect(writer.metadata).toEqual(await stored());
+    expect(put).toHaveBeenCalledOnce();
     expect(writer.append(bytesOf("late"), { onFailed })).toBe(-1);
     await append(0);
     expect(onFailed.mock.calls.flat()).toMatchObject([
@@ -277,10 +287,10 @@ describe("a ledger writer that closes its ledger", () => {
 
   it("adopts the metadata of a recovery that has found the same end", async () => {
     const { writer, append, change } = await started(2);
-    await append();
-    await change({ state: "CLOSED", lastEntryId: 0, lengthBytes: 3 });
+    await append(2);
+    await change({ state: "CLOSED", lastEntryId: 1, lengthBytes: 6 });
     await writer.close();
-    expect(writer).toMatchObject({ lastConfirmed: 0, lengthBytes: 3, metadata: { state: "CLOSED" } });
+    expect(writer).toMatchObject({ lastConfirmed: 1, lengthBytes: 6, metadata: { state: "CLOSED" } });
   });
 
   it.each([
