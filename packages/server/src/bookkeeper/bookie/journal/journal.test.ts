@@ -311,6 +311,19 @@ describe("after a failed sync, a journal", () => {
     expect(journal).toMatchObject({ open: true, hasFailedBefore: true, fileBytes: 246 });
   });
 
+  it("writes small groups again, even if one was waiting for more records at the failure", async () => {
+    const settings = { journalFlushWhenQueueEmpty: false, journalBufferedWritesThreshold: 52 + 2 * 55 };
+    const { disk, clock, add, results } = await opened(settings);
+    await add(0);
+    disk.before = () => Promise.reject(cause);
+    await add(1);
+    disk.before = () => undefined;
+    await clock.advance(500);
+    await add(2);
+    await clock.advance(2);
+    expect(results).toEqual(["0 Failed", "1 Failed", 2]);
+  });
+
   it.each([1, 2])("keeps only the header of file %d if its first group has failed", async (fileId) => {
     const { disk, clock, journal, add, stored } = await opened();
     if (fileId === 2) {

@@ -317,6 +317,7 @@ export class Journal {
 
   #resumeLater(): void {
     this.#timer?.cancel();
+    this.#scheduled = false;
     this.#timer = this.#options.clock.setTimer(RETRY_MS, () => {
       this.#resuming = this.#resume().catch(() => this.#resumeLater());
     });
