@@ -314,6 +314,27 @@ describe("a ledger writer that closes its ledger", () => {
     expect(recorder.added).toEqual(added);
   });
 
+  it.each([
+    ["was abandoned", "LedgerClosed"],
+    ["has timed out", "AddQuorumTimeout"],
+  ])("accepts no appends after a failed close if it %s meanwhile", async (event, code) => {
+    const { clock, messenger, metadata, writer, recorder, append } = await started(2, ALL, {
+      addEntryQuorumTimeoutSec: 1,
+    });
+    messenger.rule = () => "lose";
+    await append();
+    const write = deferred();
+    metadata.put = () => write.promise;
+    const closing = writer.close();
+    if (event === "was abandoned") writer.abandon();
+    await clock.advance(1_000);
+    write.reject(new MetadataError("Unavailable", "the call was lost"));
+    await expect(closing).rejects.toMatchObject({ code: "MetadataUnavailable" });
+    messenger.release();
+    await append();
+    expect(recorder).toMatchObject({ added: [], errors: [code, code] });
+  });
+
   it("stays closed if a bookie rejects an entry afterwards", async () => {
     const { clock, messenger, writer, onFailed, append, first, bookie } = await started(2);
     bookie(first[0]).storage.fence(writer.ledgerId);

@@ -238,11 +238,12 @@ export class LedgerWriter implements AddOwner {
    * 3. That entry is after the end of the closed ledger, so no reader can read it.
    */
   async #handleFailedClose(failure: BookKeeperError, before: WriterState): Promise<void> {
-    this.#state = before;
-    if (before.kind === "failed") throw failure;
+    if (before.kind === "failed") {
+      this.#state = before;
+      throw failure;
+    }
     if (failure.code !== "MetadataUnavailable") this.#fail(failure);
     else {
-      this.#state = { kind: "closing" };
       try {
         const found = await this.#store.read(this.ledgerId);
         if (this.#adoptIfClosed(found)) return;
@@ -250,6 +251,8 @@ export class LedgerWriter implements AddOwner {
         this.#fail(this.#writerErrorOf(error));
         throw failure;
       }
+      // Do not continue if the writer has failed or was abandoned meanwhile. Its failed entries would leave a gap.
+      if (this.#state.kind !== "closing") throw failure;
       this.#state = before;
       if (this.#failedBookies.size > 0) this.#startEnsembleChange();
       else this.#acknowledge();
