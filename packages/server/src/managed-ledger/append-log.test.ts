@@ -358,6 +358,25 @@ describe("the end of an append log", () => {
     await expect(log.rollover()).rejects.toThrow(`${code}: t: ${detail}`);
   });
 
+  it("by closing waits for the last pending append, not only for the first", async () => {
+    const { log, messenger, append, advance, results } = await started();
+    messenger.delayMs = () => 10;
+    await append("a");
+    await advance(5);
+    await append("b");
+    const closed = log.close();
+    await advance(20);
+    await closed;
+    expect(results).toEqual(["a 0:0", "b 0:1"]);
+  });
+
+  it("by closing prevents a termination", async () => {
+    const { log, stored } = await started();
+    await log.close();
+    await expect(log.terminate()).rejects.toMatchObject({ code: "Closed" });
+    expect((await stored()).terminatedAt).toBeUndefined();
+  });
+
   it("by termination is stored, and can be repeated", async () => {
     const { log, append, stored, results } = await started();
     await append("a");

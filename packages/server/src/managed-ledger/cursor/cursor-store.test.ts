@@ -158,6 +158,14 @@ describe("a cursor's ledger", () => {
     expect([entryIds, await ledgers(), await loaded()]).toEqual([[0, 1, 2, 0, 1], [store.ledgerId], 5]);
   });
 
+  it("is replaced once it has more than 8 MiB of earlier states", async () => {
+    const { store } = await setUp(1);
+    await store.save(state(2, { properties: { a: "x".repeat(8 * 1024 * 1024) } }));
+    expect(store.lastEntryId).toBe(1);
+    await store.save(state(3));
+    expect(store.lastEntryId).toBe(0);
+  });
+
   it("has a history from 4 KiB of earlier states until it is replaced", async () => {
     const { store } = await setUp(1);
     const emptyBytes = JSON.stringify(state(2, { properties: { a: "" } })).length;
