@@ -268,6 +268,23 @@ describe("an append log without a writer", () => {
     expect([list.slots.length, entries.dropLedger.mock.calls]).toEqual([1, [[0]]]);
   });
 
+  it.each([
+    ["", { ledgerId: 1, entryId: -1 }],
+    ["a", { ledgerId: 0, entryId: 0 }],
+  ])("after the appends %j and the deletion of all ledgers has the last position %j", async (texts, expected) => {
+    const { log, list, append, advance, messenger, bookie } = await started();
+    await append(texts);
+    await log.rollover();
+    if (texts !== "") list.remove(new Set([0]));
+    bookie.storage.add = (_entries, _recovery, listener) => {
+      listener.onStored("StorageFailed");
+      messenger.rule = () => "lose";
+    };
+    await append("b");
+    await advance();
+    expect([list.slots.map(({ ledgerId }) => ledgerId), log.lastConfirmed]).toEqual([[texts === "" ? 1 : 2], expected]);
+  });
+
   it("writes the appends of a failed writer before those that arrived later", async () => {
     const { messenger, append, advance, results, bookie } = await started({ maxEntriesPerLedger: 2 });
     vi.spyOn(bookie.storage, "add").mockImplementationOnce((_entries, _recovery, listener) =>
@@ -284,12 +301,13 @@ describe("an append log without a writer", () => {
 
 describe("a takeover", () => {
   it("that a bookie reports fails all appends, and is reported once", async () => {
-    const { log, other, append, results, onFenced, clock } = await started();
+    const { log, other, append, results, onFenced, clock, createLedger } = await started();
     const timers = clock.pendingTimers;
     await other.fenceLedger(0);
     await append("a");
     await append("b");
     expect(results).toEqual(["a Fenced", "b Fenced"]);
+    expect(createLedger).toHaveBeenCalledOnce();
     const message = "Fenced: t: another broker has taken over the managed ledger (again)";
     const cause = new Error("again");
     expect(log.fence(cause)).toMatchObject({ message, cause });
@@ -368,6 +386,18 @@ describe("the end of an append log", () => {
     await advance(20);
     await closed;
     expect(results).toEqual(["a 0:0", "b 0:1"]);
+  });
+
+  it("by closing fails the appends of a writer that fails meanwhile, and creates no ledger", async () => {
+    const { log, messenger, append, advance, results, bookie, ledgers } = await started();
+    bookie.storage.add = (_entries, _recovery, listener) => listener.onStored("StorageFailed");
+    messenger.rule = () => "hold";
+    await append("a");
+    const closed = log.close();
+    await advance();
+    messenger.release();
+    await closed;
+    expect([results, await ledgers()]).toEqual([["a Closed"], ["0 CLOSED"]]);
   });
 
   it("by closing prevents a termination", async () => {
