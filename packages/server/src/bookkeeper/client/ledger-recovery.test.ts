@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { BookKeeperFixture, bytesOf, textOf } from "../bookkeeper-fixture.ts";
 import { ledgerKey } from "../wire/ledger-key.ts";
 import { writeSetOf } from "./ledger-metadata.ts";
@@ -395,4 +395,27 @@ test("a failed recovery stops writing", async () => {
   const spare = await fixture.addBookie();
   expect(await outcome(bookkeeper.recoverLedger(ledgerId))).toMatchObject({ code: "RecoveryFailed" });
   expect(spare.storage.storedBytes).toBe(0);
+});
+
+test("a recovery that replaces a bookie stores the new fragment only with the close", async () => {
+  const { fixture, bookkeeper, metadata, ledgerId, bookies } = await written(3, {
+    ensembleSize: 2,
+    writeQuorum: 2,
+    ackQuorum: 2,
+  });
+  const spare = await fixture.addBookie();
+  bookies[0].storage.add = (_entries, _recovery, listener) => listener.onStored("StorageFailed");
+  await bookkeeper.fenceLedger(ledgerId);
+  const put = vi.spyOn(metadata, "put");
+  const fragments = [
+    { firstEntryId: 0, bookies: [bookies[0].id, bookies[1].id] },
+    { firstEntryId: 1, bookies: [spare.id, bookies[1].id] },
+  ];
+  expect((await bookkeeper.recoverLedger(ledgerId)).metadata).toMatchObject({
+    state: "CLOSED",
+    lastEntryId: 2,
+    fragments,
+  });
+  expect(put).toHaveBeenCalledOnce();
+  expect(spare.storage.storedBytes).toBe(4);
 });
