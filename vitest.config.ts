@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import {
   configDefaults,
@@ -8,7 +9,7 @@ import {
   type TestUserConfig,
   type ViteUserConfigFnObject,
 } from "vitest/config";
-import type { Reporter } from "vitest/node";
+import { BaseSequencer, type Reporter, type TestSpecification } from "vitest/node";
 
 // Node loads packages that are not bundled. The conditions "module" and "import" would select files that it cannot load.
 const conditions = ["source", "node"];
@@ -23,6 +24,13 @@ process.env.PULSEWIRE_CONFIG_DIR = join(import.meta.dirname, "node_modules", ".c
 /** `npm test` leaves out long tests and most saved seeds. `npm run test:long` runs them. */
 const LONG = ["test/hostile/**", "test/simulation/storage/**", "**/*.long.test.ts"];
 
+/** Most code of the quick tests runs too briefly to gain from V8's optimizing compiler. Only Node 20 has the first flag. */
+const BRIEF_RUN_FLAGS = [
+  ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=2000000"] : []),
+  "--min-semi-space-size=64",
+  "--max-semi-space-size=64",
+];
+
 const BUNDLED_CLI = ["test/cli/bundled-program.ts"];
 
 /** Returns the folder for compiled modules. They contain resolved imports, so it changes with the entries of a package. */
@@ -35,6 +43,27 @@ function moduleCache(): string {
   }
   return join(root, ".cache", "vitest", hash.digest("hex"));
 }
+
+/** The order of the quick tests. While the first waits for most of the product to be compiled, the next need little of it. */
+const FIRST = ["test/contract/", "protocol/", "packages/runtime/", "packages/server/"];
+
+class ContractFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rankOf = ({ moduleId }: TestSpecification): number =>
+      [...FIRST, ""].findIndex((folder) => moduleId.startsWith(`${this.ctx.config.root}/${folder}`));
+    return (await super.sort(files)).sort((a, b) => rankOf(a) - rankOf(b));
+  }
+}
+
+/** What keeps `npm test` under a minute on two cores, also with an empty cache. */
+const QUICK: TestUserConfig = {
+  execArgv: BRIEF_RUN_FLAGS,
+  sequence: { sequencer: ContractFirst },
+  // One worker usually waits for a module or a timer.
+  maxWorkers: availableParallelism() + 1,
+  // The cases of the contract mostly wait for timers.
+  maxConcurrency: 32,
+};
 
 /** Fails a run in which `-t` matches no test. */
 const rejectEmptyRun: Reporter = {
@@ -67,8 +96,7 @@ function ownTests(mode: string): TestUserConfig {
     isolate: false,
     // The tests are bound by the CPU, so they use all processors.
     maxWorkers: "100%",
-    // The cases of the contract mostly wait for timers.
-    ...(mode === "test" && { maxConcurrency: 32 }),
+    ...(mode === "test" && QUICK),
     // Many tests provoke errors, which clients then log.
     silent: "passed-only",
     // Only ends tests that hang. It is long enough for a busy machine.

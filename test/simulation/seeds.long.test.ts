@@ -2,14 +2,11 @@ import { expect, test } from "vitest";
 import { firstOf } from "../suite.ts";
 import { runSeed } from "./run-seed.ts";
 
-/** `npm test` runs one seed in memory, and `npm run test:long` runs more. */
-const isShort = (import.meta as { env?: { MODE?: string } }).env?.MODE === "test";
-
 /** Simulated seconds. */
-const SECONDS = isShort ? 3 : 10;
+const SECONDS = 10;
 
 /** Seeds that have found a bug or cover many cases. Bookies store entries in memory. */
-const SEEDS = isShort ? [7] : [3, 7, 13, 16, 30, 33, 34, 37, 43, 50, 189, 1015, 2094, 21_394_272, 26_332_259];
+const SEEDS = [3, 7, 13, 16, 30, 33, 34, 37, 43, 50, 189, 1015, 2094, 21_394_272, 26_332_259];
 
 test.each(firstOf(SEEDS, 3))(
   "seed %d: no message is lost, reordered or duplicated under random faults",
@@ -20,7 +17,7 @@ test.each(firstOf(SEEDS, 3))(
 );
 
 /** The same for bookies with disks. */
-const DISK_SEEDS = isShort ? [] : [31, 103, 105, 110, 20_194, 77_027];
+const DISK_SEEDS = [31, 103, 105, 110, 20_194, 77_027];
 
 test.each(firstOf(DISK_SEEDS, 1))(
   "seed %d: no message is lost, reordered or duplicated when disks fail too",
@@ -30,7 +27,7 @@ test.each(firstOf(DISK_SEEDS, 1))(
   },
 );
 
-test.each(isShort ? [] : (["memory", "disks"] as const))("a seed gives the same run twice, in %s", async (storage) => {
+test.each(["memory", "disks"] as const)("a seed gives the same run twice, in %s", async (storage) => {
   const first = await runSeed({ seed: 20, seconds: 5, storage });
   const again = await runSeed({ seed: 20, seconds: 5, storage });
   expect(again.hash).toBe(first.hash);
