@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
+import { setFlagsFromString } from "node:v8";
 import {
   configDefaults,
   defineConfig,
@@ -57,7 +58,7 @@ class ContractFirst extends BaseSequencer {
 
 /** What keeps `npm test` under a minute on two cores, also with an empty cache. */
 const QUICK: TestUserConfig = {
-  execArgv: BRIEF_RUN_FLAGS,
+  pool: "threads",
   sequence: { sequencer: ContractFirst },
   // One worker usually waits for a module or a timer.
   maxWorkers: availableParallelism() + 1,
@@ -77,6 +78,8 @@ const rejectEmptyRun: Reporter = {
 
 /** The tests that need nothing but Node. */
 function ownTests(mode: string): TestUserConfig {
+  // The threads of a process share its flags.
+  if (mode === "test") for (const flag of BRIEF_RUN_FLAGS) setFlagsFromString(flag);
   const all = [
     "protocol/**/*.test.ts",
     "packages/*/src/**/*.test.ts",

@@ -15,7 +15,21 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [own, newest-node, simulations, mutations, clients, contract, broker-suite, versions, profiles, cluster, services, installations, pages, limits]
+        part:
+          - own
+          - newest-node
+          - simulations
+          - mutations
+          - clients
+          - contract
+          - broker-suite
+          - versions
+          - profiles
+          - cluster
+          - services
+          - installations
+          - pages
+          - limits
     steps:
       - uses: actions/checkout@v4
         with:

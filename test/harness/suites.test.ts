@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { parse } from "yaml";
 import { commandsFor, isIn, readTable } from "./changed-suites.ts";
 import { LARGE_SUITES } from "./large-suites.ts";
 
@@ -28,7 +29,7 @@ it("runs each project of vitest in the full run", () => {
 it("has a job in the workflow for each part of the full run", () => {
   const parts = Array.from(read(".ci/all").matchAll(/^part_(.+?)\(\)/gm), ([, name]) => name);
   expect(/^PARTS=\((.*)\)/m.exec(read(".ci/all"))[1].split(" ")).toEqual(parts);
-  expect(/part: \[(.*)\]/.exec(read(".github/workflows/full.yml"))[1].split(", ")).toEqual(parts);
+  expect(parse(read(".github/workflows/full.yml")).jobs.suites.strategy.matrix.part).toEqual(parts);
 });
 
 it("leaves only existing files out of the gate", () => {

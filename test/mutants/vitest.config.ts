@@ -20,6 +20,7 @@ const config: ViteUserConfigFnObject = defineConfig((environment) =>
     plugins: [withMutants],
     test: {
       runner: "test/mutants/serving-runner.ts",
+      pool: "forks",
       maxWorkers: 1,
       silent: true,
       expect: { poll: { timeout: 2000 } },

@@ -18,7 +18,11 @@ function start({ own, types = ["JSON", "STRING", "BYTES"], code = "IncompatibleS
     const stored = {};
     await schemas.store(LETTER, { owner, generation }, origin, async (letter, schema) => {
       if (!types.includes(schema.info.type)) throw new PulsarError(code, "refused");
-      expect([letter.schema, schema.encode(letter.value), letter.data]).toEqual([schema, LETTER.data, undefined]);
+      expect([letter.schema, schema.decode(schema.encode(letter.value)), letter.data]).toEqual([
+        schema,
+        LETTER.data,
+        undefined,
+      ]);
       Object.assign(stored, { schema, type: schema.info.type, properties: letter.properties });
     });
     return stored;
