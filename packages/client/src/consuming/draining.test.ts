@@ -256,6 +256,29 @@ describe("consumer.close({ drain: true })", () => {
     expect(calls).toEqual([["a", "b"]]);
   });
 
+  it("lets run stop while several messages of a key wait in a started batch", async () => {
+    const f = await start({ ...SHARED, type: "Key_Shared", batchIndexAckEnabled: false });
+    const gate = deferred<void>();
+    const stop = new AbortController();
+    const started: string[] = [];
+    const batch = ["a", "b", "c"].map((text) => ({
+      metadata: { payloadSize: 1, partitionKey: "k" },
+      payload: new TextEncoder().encode(text),
+    }));
+    const handle = (message) => started.push(message.text()) && gate.promise;
+    const running = f.consumer.run(handle, { concurrency: 4, signal: stop.signal });
+    await f.settle();
+    const metadata = { producerName: "p", sequenceId: 0, publishTime: 5, numMessagesInBatch: 3 };
+    f.broker.deliverEntry(0, metadata, encodeBatch(batch));
+    await f.settle();
+    const closing = f.consumer.close({ drain: true });
+    await f.settle();
+    stop.abort();
+    gate.resolve();
+    await f.clock.advance(60_000);
+    expect([started, await isSettled(running), await isSettled(closing)]).toEqual([["a"], true, true]);
+  });
+
   it("logs soon that it waits for handlers, because they may wait for it in a way that it cannot see", async () => {
     const f = await start(SHARED);
     const results: unknown[] = [];

@@ -192,6 +192,8 @@ export class Loans {
     const { inbox } = this.parts;
     const messages: ReceivedMessage[] = [];
     for (const loan of loans) {
+      // A drain has released it together with an earlier message of its key.
+      if (loan.isOver) continue;
       const { message, stage } = loan;
       if (loan.isWithApplication) this.settle(loan.place);
       loan.attempt = undefined;
