@@ -75,7 +75,7 @@ script() { # script NAME [ARGUMENT...]
 }
 
 # Runs two functions at the same time, and prints the output of the second when both have ended. Unlike a background job,
-# a pipeline also receives an interrupt. Only for steps that have no limit in real time.
+# a pipeline also receives an interrupt.
 side_by_side() {
   "$2" >"$log/beside" 2>&1 | "$1" || echo "--- $1 or $2 ended early" | tee -a "$log/failures" >>"$log/failed"
   cat "$log/beside"

@@ -17,15 +17,25 @@ jobs:
   new-seeds:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [faults, crash, differential]
     steps:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
       - uses: ./.github/actions/prepare
         with:
-          cache: new-seeds
+          cache: new-seeds-${{ matrix.suite }}
       - run: npm ci
-      - run: npm run test:faults && npm run test:crash && npm run test:differential
+      - run: npm run test:${{ matrix.suite }}
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: broker-logs-${{ matrix.suite }}
+          path: test/interop/real-pulsar/logs
+          if-no-files-found: ignore
 
   # Simulates seeds that no earlier run has used. A failure prints the command that replays it on the same commit.
   simulate:

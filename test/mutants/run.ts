@@ -14,6 +14,7 @@ const USAGE = `npm run test:mutants -- [options]
   --only TEXT    mutate only an area, or files whose path contains the text; can be repeated
   --tests TEXT   run only test files whose path contains the text; can be repeated
   --seconds N    give each mutant the nearest test files that take this long together (default 10)
+  --at-least N   fail if less than N % of the sample is caught (default 0)
   --jobs N       number of processes (default 2)
   --verbose      also print each caught mutant, and the test that has failed
 `;
@@ -25,6 +26,7 @@ const { values } = readArguments(USAGE, {
     only: { type: "string", multiple: true, default: [""] },
     tests: { type: "string", multiple: true, default: [] },
     seconds: { type: "string", default: "10" },
+    "at-least": { type: "string", default: "0" },
     jobs: { type: "string", default: "2" },
     verbose: { type: "boolean", default: false },
   },
@@ -32,6 +34,7 @@ const { values } = readArguments(USAGE, {
 const seed = wholeArgument("--seed", values.seed, USAGE);
 const sampleSize = wholeArgument("--mutants", values.mutants, USAGE, 1);
 const budgetMs = wholeArgument("--seconds", values.seconds, USAGE, 1) * 1000;
+const percentMin = wholeArgument("--at-least", values["at-least"], USAGE);
 const runners = Array.from({ length: wholeArgument("--jobs", values.jobs, USAGE, 1) }, () => new TestProcess());
 
 async function inParallel<T, R>(items: readonly T[], work: (item: T, runner: TestProcess) => Promise<R>): Promise<R[]> {
@@ -130,7 +133,8 @@ async function main(): Promise<void> {
     );
   }
   console.log(summaryOf("all", verdicts));
-  process.exitCode = exitCodeOf(verdicts.length, 0);
+  const caught = verdicts.filter(({ result }) => result === "caught").length;
+  process.exitCode = exitCodeOf(verdicts.length, 100 * caught < percentMin * verdicts.length ? 1 : 0);
 }
 
 process.on("exit", () => {
