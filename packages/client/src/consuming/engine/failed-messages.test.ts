@@ -207,3 +207,41 @@ describe("the message of an aborted transaction", () => {
     expect([await f.drain(), redelivered(f)]).toEqual([delayMs === 0 ? [] : ["a"], []]);
   });
 });
+
+it("a message whose dead letter fails is requested at once", async () => {
+  const f = await start({ ...SHARED, ...deadAfter(1) });
+  f.broker.refuse(CommandType.PRODUCER, ServerError.AuthorizationError);
+  f.broker.deliver({ entryId: 0, texts: ["a"], redeliveryCount: 1 });
+  f.consumer.negativeAcknowledge(await f.consumer.receive());
+  await f.clock.advance(150);
+  expect(redelivered(f)).toEqual([[0]]);
+});
+
+it("a retry letter that the broker redelivers has a count of its own", async () => {
+  const f = await start({ ...SHARED, ...deadAfter(2), retryEnable: true });
+  const metadata = { properties: [{ key: "RECONSUMETIMES", value: "2" }] };
+  f.broker.deliver({ entryId: 0, texts: ["a"], consumerId: consumerOf(f, "-RETRY"), metadata });
+  f.consumer.negativeAcknowledge(await f.consumer.receive());
+  await f.clock.advance(500);
+  expect([redelivered(f), lettersOf(f)]).toEqual([[[0]], []]);
+});
+
+it.each([
+  ["Shared", ["a@0", "b@5000"]],
+  ["Key_Shared", ["a@0"]],
+])(
+  "on %s, an aborted message that does not return holds its key for five seconds, and then leads to %j",
+  async (type, after) => {
+    const f = await start({ type, acknowledgmentGroupTimeMs: 0 });
+    coordinateTransactions(f.broker);
+    const transaction = await f.client.newTransaction();
+    const abortFirst = (message, call) =>
+      call > 1 || f.consumer.acknowledge(message, { transaction }).then(() => transaction.abort());
+    const calls = await running(f, abortFirst, { orderedByKey: true });
+    f.broker.deliver({ entryId: 0, texts: ["a"], metadata: { partitionKey: "k" } });
+    await deliver(f, { entryId: 1, texts: ["b"], metadata: { partitionKey: "k" } }, 4999);
+    expect(calls).toEqual(["a@0"]);
+    await f.clock.advance(1000);
+    expect(calls).toEqual(after);
+  },
+);

@@ -77,6 +77,15 @@ describe("the check of a letter topic", () => {
     expect([f.stalls(), f.producers().length]).toEqual([[], 2]);
   });
 
+  it("does not continue if the consumer closes during it", async () => {
+    const f = await refusing(undefined);
+    f.broker.on(CommandType.PRODUCER, () => true);
+    await f.pass(1000);
+    await f.consumer.close();
+    await f.pass(200_000);
+    expect([f.stalls(), f.producers()]).toEqual([[], [DEAD]]);
+  });
+
   it("ignores a refusal that a letter would not get", async () => {
     const f = await refusing("IncompatibleSchema");
     await f.pass(70_000);

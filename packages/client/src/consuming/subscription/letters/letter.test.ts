@@ -46,6 +46,7 @@ describe("a letter", () => {
 
   it.each([
     ["a new message", message(T, { mine: "kept" }), { mine: "kept", ...NEW }],
+    ["a message with an own property of a letter's name", message(T, { DELAY_TIME: "1" }), { DELAY_TIME: "1", ...NEW }],
     ["a message with a copied count", message(T, { mine: "kept", RECONSUMETIMES: "2" }), { mine: "kept", ...NEW }],
     ["a message with the copied properties of a retry", message(T, RETRIED), NEW],
     ["a dead letter that is back in its topic", message(T, { ...origin(T, "first", "1:1"), DELAY_TIME: "1" }), NEW],

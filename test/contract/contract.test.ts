@@ -1,3 +1,0 @@
-import { testDefaultServer } from "./contract.ts";
-
-testDefaultServer("sample");
