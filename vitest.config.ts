@@ -46,12 +46,12 @@ function moduleCache(): string {
 }
 
 /** The order of the quick tests. While the first waits for most of the product to be compiled, the next need little of it. */
-const FIRST = ["test/contract/", "protocol/", "packages/runtime/", "packages/server/"];
+const FIRST = ["test/scenario/cluster/first-light", "protocol/", "packages/runtime/", "packages/server/"];
 
-class ContractFirst extends BaseSequencer {
+class CompilingFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rankOf = ({ moduleId }: TestSpecification): number =>
-      [...FIRST, ""].findIndex((folder) => moduleId.startsWith(`${this.ctx.config.root}/${folder}`));
+      [...FIRST, ""].findIndex((start) => moduleId.startsWith(`${this.ctx.config.root}/${start}`));
     return (await super.sort(files)).sort((a, b) => rankOf(a) - rankOf(b));
   }
 }
@@ -59,11 +59,9 @@ class ContractFirst extends BaseSequencer {
 /** What keeps `npm test` under a minute on two cores, also with an empty cache. */
 const QUICK: TestUserConfig = {
   pool: "threads",
-  sequence: { sequencer: ContractFirst },
+  sequence: { sequencer: CompilingFirst },
   // One worker usually waits for a module or a timer.
   maxWorkers: availableParallelism() + 1,
-  // The cases of the contract mostly wait for timers.
-  maxConcurrency: 32,
 };
 
 /** Fails a run in which `-t` matches no test. */

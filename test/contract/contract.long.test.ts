@@ -1,3 +1,3 @@
-import { testDefaultServer } from "./contract.ts";
+import { testOurServer } from "./contract.ts";
 
-testDefaultServer("rest");
+testOurServer({ version: undefined, hasTransactions: true });

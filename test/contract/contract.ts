@@ -93,13 +93,3 @@ export function testOurServer(setUp: SetUp, cases: readonly Case[] = casesOf(set
     });
   }
 }
-
-/** Declares a sixth of the cases as tests of our default server, or the others. The sixth has each way in. */
-export function testDefaultServer(part: "sample" | "rest"): void {
-  const setUp = { version: undefined, hasTransactions: true };
-  const isSampled = (index: number): boolean => (index + Math.floor(index / 6)) % 6 === 0;
-  testOurServer(
-    setUp,
-    casesOf(setUp).filter((_, index) => isSampled(index) === (part === "sample")),
-  );
-}

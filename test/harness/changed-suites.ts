@@ -33,6 +33,13 @@ export function readTable(): Row[] {
 
 export const isIn = (file: string, path: string): boolean => file === path || file.startsWith(`${path}/`);
 
+/** Returns the files besides quick and long tests for which the table has no row. */
+export function filesWithoutRow(files: readonly string[], table: readonly Row[]): string[] {
+  return files.filter(
+    (file) => !file.endsWith(".test.ts") && !table.some(({ paths }) => paths.some((path) => isIn(file, path))),
+  );
+}
+
 /** Returns each command of the rows that contain one of the files, once. A test beside the code needs only itself. */
 export function commandsFor(files: readonly string[], table: readonly Row[]): string[] {
   const sources = files.filter((file) => !/^(packages|protocol)\/.*\.test\.ts$/.test(file));

@@ -201,8 +201,8 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
   {
     script: "test:mutants",
     checks: "npm test notices small changes to the core. See test/mutants/README.md.",
-    minutes: 15,
-    needs: "Linux or macOS",
+    minutes: 10,
+    needs: "Linux",
     one: "--only held-hashes --tests key-shared",
   },
   {

@@ -1,7 +1,7 @@
 // Lists the large suites, or runs one of them, or those that a change needs.
 import { spawnSync } from "node:child_process";
 import { chosenArgument, readArguments, wrongUsage } from "../run-arguments.ts";
-import { changedFiles, commandsFor, readTable } from "./changed-suites.ts";
+import { changedFiles, commandsFor, filesWithoutRow, readTable } from "./changed-suites.ts";
 import { LARGE_SUITES, type LargeSuite } from "./large-suites.ts";
 
 const USAGE = `npm run suites                               lists the suites
@@ -44,11 +44,14 @@ function runChanged(args: string[]): number {
   const [base = "main", other] = positionals;
   if (other !== undefined) wrongUsage(`changed takes one commit, not also ${JSON.stringify(other)}`, USAGE);
   const files = changedFiles(base) ?? wrongUsage(`${JSON.stringify(base)} is no commit of this history`, USAGE);
-  const commands = commandsFor(files, readTable());
+  const table = readTable();
+  const commands = commandsFor(files, table);
   console.log(
     `Files changed since ${base}: ${files.length}. Suites that they need besides .ci/run: ${commands.length}.`,
   );
   for (const command of commands) console.log(`  npm run suites -- ${command}`);
+  const others = filesWithoutRow(files, table);
+  if (others.length > 0) console.log(`CONTRIBUTING.md names no suite for: ${others.join(", ")}`);
   if (values.list || commands.length === 0) return 0;
   const failed = commands.filter((command) => runSuite(wordsOf(command)) !== 0);
   for (const command of failed) console.log(`FAILED: npm run suites -- ${command}`);

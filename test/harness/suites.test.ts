@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { commandsFor, isIn, readTable } from "./changed-suites.ts";
+import { commandsFor, filesWithoutRow, isIn, readTable } from "./changed-suites.ts";
 import { LARGE_SUITES } from "./large-suites.ts";
 
 const urlOf = (path) => new URL(`../../${path}`, import.meta.url);
@@ -77,6 +77,10 @@ describe("the table of suites in CONTRIBUTING.md", () => {
 
   it("selects nothing for a quick test, a file without a row, or a folder that only starts like a listed one", () => {
     expect(commandsFor(["protocol/src/codec.test.ts", "LICENSE", "docs-old/a.md"], table)).toEqual([]);
+  });
+
+  it("names the files that have no row", () => {
+    expect(filesWithoutRow(["LICENSE", "docs/start.md", "test/harness/suites.test.ts"], table)).toEqual(["LICENSE"]);
   });
 
   it("selects a changed long test, unless it was deleted", () => {

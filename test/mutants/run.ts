@@ -35,6 +35,7 @@ const seed = wholeArgument("--seed", values.seed, USAGE);
 const sampleSize = wholeArgument("--mutants", values.mutants, USAGE, 1);
 const budgetMs = wholeArgument("--seconds", values.seconds, USAGE, 1) * 1000;
 const percentMin = wholeArgument("--at-least", values["at-least"], USAGE);
+if (percentMin > 100) wrongUsage(`--at-least must be at most 100, not ${percentMin}`, USAGE);
 const runners = Array.from({ length: wholeArgument("--jobs", values.jobs, USAGE, 1) }, () => new TestProcess());
 
 async function inParallel<T, R>(items: readonly T[], work: (item: T, runner: TestProcess) => Promise<R>): Promise<R[]> {
@@ -134,7 +135,9 @@ async function main(): Promise<void> {
   }
   console.log(summaryOf("all", verdicts));
   const caught = verdicts.filter(({ result }) => result === "caught").length;
-  process.exitCode = exitCodeOf(verdicts.length, 100 * caught < percentMin * verdicts.length ? 1 : 0);
+  const isTooFew = 100 * caught < percentMin * verdicts.length;
+  if (isTooFew) console.error(`FAILED: less than ${percentMin} % are caught`);
+  process.exitCode = exitCodeOf(verdicts.length, Number(isTooFew));
 }
 
 process.on("exit", () => {
