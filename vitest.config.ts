@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import {
@@ -10,7 +9,7 @@ import {
   type TestUserConfig,
   type ViteUserConfigFnObject,
 } from "vitest/config";
-import { BaseSequencer, type Reporter, type TestSpecification } from "vitest/node";
+import type { Reporter } from "vitest/node";
 
 // Node loads packages that are not bundled. The conditions "module" and "import" would select files that it cannot load.
 const conditions = ["source", "node"];
@@ -22,7 +21,7 @@ for (const name of Object.keys(process.env)) {
 }
 process.env.PULSEWIRE_CONFIG_DIR = join(import.meta.dirname, "node_modules", ".cache", "no-contexts");
 
-/** `npm test` leaves out long tests and most saved seeds. `npm run test:long` runs them. */
+/** `npm test` leaves out long tests and saved seeds. `npm run test:long` runs them. */
 const LONG = ["test/hostile/**", "test/simulation/storage/**", "**/*.long.test.ts"];
 
 /** Most code of the quick tests runs too briefly to gain from V8's optimizing compiler. Only Node 20 has the first flag. */
@@ -44,25 +43,6 @@ function moduleCache(): string {
   }
   return join(root, ".cache", "vitest", hash.digest("hex"));
 }
-
-/** The order of the quick tests. While the first waits for most of the product to be compiled, the next need little of it. */
-const FIRST = ["test/scenario/cluster/first-light", "protocol/", "packages/runtime/", "packages/server/"];
-
-class CompilingFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rankOf = ({ moduleId }: TestSpecification): number =>
-      [...FIRST, ""].findIndex((start) => moduleId.startsWith(`${this.ctx.config.root}/${start}`));
-    return (await super.sort(files)).sort((a, b) => rankOf(a) - rankOf(b));
-  }
-}
-
-/** What keeps `npm test` under a minute on two cores, also with an empty cache. */
-const QUICK: TestUserConfig = {
-  pool: "threads",
-  sequence: { sequencer: CompilingFirst },
-  // One worker usually waits for a module or a timer.
-  maxWorkers: availableParallelism() + 1,
-};
 
 /** Fails a run in which `-t` matches no test. */
 const rejectEmptyRun: Reporter = {
@@ -97,7 +77,8 @@ function ownTests(mode: string): TestUserConfig {
     isolate: false,
     // The tests are bound by the CPU, so they use all processors.
     maxWorkers: "100%",
-    ...(mode === "test" && QUICK),
+    // Threads load modules faster than processes. The long tests need processes for signals and their own memory.
+    pool: mode === "test" ? "threads" : "forks",
     // Many tests provoke errors, which clients then log.
     silent: "passed-only",
     // Only ends tests that hang. It is long enough for a busy machine.
