@@ -206,7 +206,13 @@ module.exports = {
         pathNot: "/kit/(base64|decode-text|nearest-name)\\.ts$",
       },
     },
-    { name: "no-unresolvable", severity: "error", from: {}, to: { couldNotResolve: true } },
+    {
+      name: "no-unresolvable",
+      severity: "error",
+      from: {},
+      // Only `npm run test:mutants` installs Stryker.
+      to: { couldNotResolve: true, pathNot: "^@stryker-mutator/" },
+    },
     {
       name: "no-undeclared-dependency",
       severity: "error",
