@@ -38,7 +38,7 @@ export function finishesBatch(history: WorkerHistory, { worker, entry, job }: At
 
 /** Returns whether a drain has ended before all jobs of a begun batch have succeeded. */
 export function leavesBatchUnfinished(history: WorkerHistory, worker: WorkerRecord, untilMs: number): boolean {
-  if (!isOldPulsar(history.plan)) return false;
+  if (!isOldPulsar(history.plan) || history.plan.packing !== "batches") return false;
   return begunBatches(history, worker).some((batch) => !isFinishedBy(history, worker, batch, untilMs));
 }
 
@@ -82,13 +82,16 @@ export function keepsSplitBatches({ plan }: WorkerHistory): boolean {
 export function repeatsMixedBatch(history: WorkerHistory, { entry, copy, job }: Attempt): boolean {
   const isRepeated = job.attempts.some((one) => one.entry === entry && one.copy.arrivedMs < copy.arrivedMs);
   const isMixed = jobsIn(history, entry).some(({ key }) => key !== job.key);
-  return history.plan.pulsarVersion !== undefined && isRepeated && isMixed;
+  const { pulsarVersion, packing, defined, type } = history.plan;
+  // Other producers batch by key, so a batch with several keys would be a fault.
+  const mixesKeys = packing === "batches" && !defined && type !== "Key_Shared";
+  return pulsarVersion !== undefined && mixesKeys && isRepeated && isMixed;
 }
 
 /** Returns the number of attempts that a job has lost up to a time, because consumers have left with it. */
 export function attemptsLostByLeaving(history: WorkerHistory, job: Job, untilMs: number): number {
   const { plan, workers, incidents } = history;
-  if (plan.pulsarVersion !== "2.10" || !isShared(plan)) return 0;
+  if (plan.pulsarVersion !== "2.10" || !isShared(plan) || workers.length === 1) return 0;
   const held = workers.flatMap((worker) =>
     entriesOf(job).flatMap((entry) => copiesAt(worker, entry, untilMs).map((copy) => ({ worker, ...copy }))),
   );
