@@ -2,8 +2,7 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-
-const root = join(import.meta.dirname, "..", "..");
+import { root } from "../bundle.ts";
 
 export interface Row {
   /** Folders and files, from the root of the repository. */

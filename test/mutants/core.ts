@@ -1,7 +1,6 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-
-export const root: string = join(import.meta.dirname, "..", "..");
+import { root } from "../bundle.ts";
 
 const CLIENT = "packages/client/src";
 const SERVER = "packages/server/src";

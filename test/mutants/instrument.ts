@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "./core.ts";
+import { root } from "../bundle.ts";
 
 /** One small change to a source file. */
 export interface Mutant {

@@ -1,8 +1,9 @@
 // Changes the core in one small place at a time, and checks that `npm test` notices. See README.md.
 import { createHash } from "node:crypto";
 import { createVitest } from "vitest/node";
+import { root } from "../bundle.ts";
 import { exitCodeOf, readArguments, wholeArgument, wrongUsage } from "../run-arguments.ts";
-import { CORE, root } from "./core.ts";
+import { CORE } from "./core.ts";
 import { instrumented, type Mutant } from "./instrument.ts";
 import { hitsOf, judge, type TestFile, testsFor, type Verdict } from "./judge.ts";
 import { TestProcess } from "./test-process.ts";

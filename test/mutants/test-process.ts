@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { root } from "./core.ts";
+import { root } from "../bundle.ts";
 import type { Mutant } from "./instrument.ts";
 
 export interface Order {

@@ -2,7 +2,8 @@
 import { relative } from "node:path";
 import { defineConfig, mergeConfig, type Plugin, type ViteUserConfigFnObject } from "vitest/config";
 import base from "../../vitest.config.ts";
-import { CORE, root } from "./core.ts";
+import { root } from "../bundle.ts";
+import { CORE } from "./core.ts";
 import { instrumented } from "./instrument.ts";
 
 const withMutants: Plugin = {
