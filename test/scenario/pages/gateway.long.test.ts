@@ -88,7 +88,8 @@ describe("a gateway", () => {
   it("names the broker and --allow if it does not follow a lookup", async () => {
     const reasons: string[] = [];
     // A broker redirects only the lookups of topics that have no owner yet.
-    await using fresh = await startCluster({ brokers: 3 });
+    // The owners depend on the brokers' ports, and one broker can get all of four bundles.
+    await using fresh = await startCluster({ brokers: 3, settings: { defaultNumberOfNamespaceBundles: 256 } });
     const urls = { serviceUrl: fresh.serviceUrl.replace(/,.*/, ""), adminUrl: fresh.adminUrl };
     await using own = await open({ ...urls, allow: [], onRejected: (reason) => reasons.push(reason) });
     await using client = new PulsarClient({ serviceUrl: own.serviceUrl });
