@@ -13,11 +13,11 @@ import { loaded } from "../kit/loaded.ts";
 import type { LookupType, Telemetry } from "../observability/telemetry.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 import type { FirstContact } from "./first-contact.ts";
-import { HttpLookup } from "./http-lookup.ts";
+import { LoadingLookup } from "./loading-lookup.ts";
 import type { Lookup, OnVersion } from "./lookup.ts";
 import { LookupService } from "./lookup-service.ts";
 import type { Migrations } from "./migrations.ts";
-import { PacedFetch } from "./paced-fetch.ts";
+import type { PacedFetch } from "./paced-fetch.ts";
 import { checkPartitions } from "./partition-limit.ts";
 
 type LookupRuntime = Pick<ClientRuntime, "network" | "load">;
@@ -42,7 +42,7 @@ export interface ServiceLookupOptions {
 export class ServiceLookup implements Lookup {
   readonly #runtime: LookupRuntime;
   readonly #pool: ConnectionPool;
-  readonly #http: PacedFetch;
+  #http: PacedFetch | undefined;
   readonly #service: CurrentService;
   readonly #options: ServiceLookupOptions;
   /** The lookups by their `startUrl`. */
@@ -52,7 +52,6 @@ export class ServiceLookup implements Lookup {
 
   constructor(pool: ConnectionPool, runtime: LookupRuntime, service: CurrentService, options: ServiceLookupOptions) {
     this.#pool = pool;
-    this.#http = new PacedFetch(runtime.network, options.clock, pool);
     this.#service = service;
     this.#options = options;
     this.#runtime = runtime;
@@ -161,6 +160,11 @@ export class ServiceLookup implements Lookup {
     const { tls, authentication } = this.#service;
     const options = { ...this.#options, serviceUrl, tls };
     if (!isHttp(serviceUrl)) return new LookupService(this.#pool, options);
-    return new HttpLookup({ ...options, network: this.#http, authentication });
+    // A page never needs this code, because it cannot connect to the brokers that an HTTP lookup names.
+    const loading = loaded(this.#runtime, import("./http-lookup.ts")).then((code) => {
+      this.#http ??= new code.PacedFetch(this.#runtime.network, options.clock, this.#pool);
+      return new code.HttpLookup({ ...options, network: this.#http, authentication });
+    });
+    return new LoadingLookup(loading);
   }
 }
