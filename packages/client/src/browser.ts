@@ -1,6 +1,7 @@
 import { createWebRuntime } from "@pulsewire/runtime/web";
 import { CoreClient } from "./client.ts";
 import type { PulsarClientOptions } from "./client-options.ts";
+import { withoutClient } from "./options/warnings.ts";
 
 export * from "./public-names.ts";
 
@@ -14,8 +15,9 @@ export * from "./public-names.ts";
  */
 export class PulsarClient extends CoreClient {
   /** Creates a client, which connects on first use. Throws a `PulsarError` for an invalid option. */
-  constructor(options: PulsarClientOptions) {
+  constructor(options: PulsarClientOptions, ...surplus: unknown[]) {
     super(options, options?.runtime ?? createWebRuntime());
+    withoutClient.surplus("new PulsarClient", surplus, "put all options into one object");
   }
 }
 

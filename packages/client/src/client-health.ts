@@ -7,7 +7,8 @@ export interface ClientHealth {
   /**
    * Whether the client is open, and all its producers, consumers and readers are connected. False while one of them is
    * being created, once an outage or the wait for a key, schema or codec has lasted 5 s, and while the broker keeps
-   * rejecting a schema of `client.send`. The producers of letters and idle ones of `client.send` do not count.
+   * rejecting a schema of `client.send`. The producers of letters, idle ones of `client.send`, and those that wait
+   * for exclusive access do not count.
    */
   readonly ready: boolean;
   /** `draining` after a call of `close({ drain: true })`, until all messages are finished. */

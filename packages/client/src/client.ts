@@ -53,8 +53,9 @@ import { parseTopic } from "./messages/parse-topic.ts";
 import type { SendOptions } from "./messages/producer-message.ts";
 import { FailureLog } from "./observability/failure-log.ts";
 import { Stalls } from "./observability/stalls.ts";
-import { isStrayArgument, trueOrFalse } from "./options/check-options.ts";
+import { isPlainObject, isStrayArgument, trueOrFalse } from "./options/check-options.ts";
 import { checkTls } from "./options/check-tls.ts";
+import { Warnings } from "./options/warnings.ts";
 import { type OpenSegments, openProducer } from "./producing/open-producer.ts";
 import type { Producer } from "./producing/options/producer.ts";
 import {
@@ -113,7 +114,7 @@ export class CoreClient implements AsyncDisposable {
   readonly #log: LogLimiter;
   readonly #watch: BrokerWatch;
   /** Producers and consumers that are being opened. */
-  readonly #opening = new Map<Promise<unknown>, { readonly delaysReady: boolean }>();
+  readonly #opening = new Map<Promise<unknown>, { delaysReady(): boolean }>();
   readonly #waits: Waits;
   readonly #sender: Sender;
   readonly #subscriptions: SubscriptionQueue;
@@ -163,6 +164,7 @@ export class CoreClient implements AsyncDisposable {
       observer: this.#observer,
       runtime,
       logger: o.logger,
+      warnings: new Warnings(o.logger),
       onConnectionChange: (change) => {
         this.#watch.onChange(change);
         this.#status.check();
@@ -216,8 +218,12 @@ export class CoreClient implements AsyncDisposable {
     const isTrying = !pool.isConnected && (this.#opening.size > 0 || pool.isDialing);
     const error = this.#disconnected().find(({ error }) => error)?.error ?? (isTrying ? pool.lastError : undefined);
     if (error !== undefined) return { connected: false, state: "disconnected", error };
-    if (this.#open.size === 0 && this.#opening.size > 0) return { connected: false, state: "connecting" };
+    if (this.#open.size === 0 && this.#isOpening) return { connected: false, state: "connecting" };
     return { connected: pool.isConnected, state: pool.isConnected ? "connected" : "idle" };
+  }
+
+  get #isOpening(): boolean {
+    return [...this.#opening.values()].some((opening) => opening.delaysReady());
   }
 
   /** Sends what waits for a batch or a group. Each send reports its own failure. */
@@ -230,11 +236,16 @@ export class CoreClient implements AsyncDisposable {
     return this.#context.memoryLimit.usedBytes + this.#sender.waitingBytes;
   }
 
-  createProducer<T = Uint8Array>(options: ProducerOptions<T, TopicToWrite<T>>): Promise<Producer<T>> {
+  createProducer<T = Uint8Array>(
+    options: ProducerOptions<T, TopicToWrite<T>>,
+    ...surplus: unknown[]
+  ): Promise<Producer<T>> {
+    this.#context.warnings.surplus("createProducer", surplus);
     return this.#create(() => {
       const resolved = resolveProducerOptions(producerOptionsOf(options), this.#context.runtime.codec.compressions);
       const key = isDefinition(options.topic) ? options.topic.key : undefined;
-      return this.#track(this.#openProducer(Object.assign(resolved, { key })));
+      // A standby can wait for as long as its service runs.
+      return this.#track(this.#openProducer(Object.assign(resolved, { key })), () => resolved.queued.size === 0);
     });
   }
 
@@ -242,7 +253,13 @@ export class CoreClient implements AsyncDisposable {
     return openProducer(this.#context, options, openSegments, (producer) => this.#remove(producer));
   }
 
-  send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T>, options?: SendOptions): Promise<MessageId> {
+  send<T = Uint8Array>(
+    topic: TopicToWrite<T>,
+    value: ValueToSend<T> | null,
+    options?: SendOptions,
+    surplus?: unknown,
+  ): Promise<MessageId> {
+    if (surplus !== undefined) this.#context.warnings.surplus("client.send", [surplus]);
     const sender = this.#sender;
     return (
       this.#observer?.step("send", value, sender.send.bind(sender, topic, value, options)) ??
@@ -250,13 +267,14 @@ export class CoreClient implements AsyncDisposable {
     );
   }
 
-  subscribe<T = Uint8Array>(options: ConsumerOptions<T, TopicToRead<T>>, link?: StreamLink): Promise<Consumer<T>> {
+  subscribe<T = Uint8Array>(options: ConsumerOptions<T, TopicToRead<T>>, ...rest: unknown[]): Promise<Consumer<T>> {
+    const link = this.#linkOf("subscribe", rest, "pass a handler and its options to consumer.run");
     return this.#create(async () => {
       const resolved = resolveConsumerOptions(options);
       if (this.#draining !== undefined) throw new AlreadyClosedError("the client is draining");
       const opening = this.#subscriptions.open(resolved, (onClosed) =>
         openConsumer(this.#context, resolved, {
-          link: linkOf(link),
+          link,
           segments: SEGMENT_SUPPORT,
           openLetterProducer: (letters) => this.#letterProducer(letters),
           beginTransaction: (timeoutMs) => this.#beginTransaction(timeoutMs),
@@ -274,8 +292,16 @@ export class CoreClient implements AsyncDisposable {
     });
   }
 
-  createReader<T = Uint8Array>(options: ReaderOptions<T, TopicToRead<T>>, link?: StreamLink): Promise<Reader<T>> {
-    return this.#handOver(() => this.#openReader(options, false, linkOf(link)));
+  createReader<T = Uint8Array>(options: ReaderOptions<T, TopicToRead<T>>, ...rest: unknown[]): Promise<Reader<T>> {
+    const link = this.#linkOf("createReader", rest, "pass a handler as the option readerListener");
+    return this.#handOver(() => this.#openReader(options, false, link));
+  }
+
+  /** Returns the link that a stream passes after the options. Reports what an application passes there. */
+  #linkOf(call: string, rest: readonly unknown[], advice: string): StreamLink | undefined {
+    const link = linkOf(rest[0] as StreamLink | undefined);
+    if (link === undefined) this.#context.warnings.surplus(call, rest, advice);
+    return link;
   }
 
   #openReader<T>(
@@ -297,17 +323,12 @@ export class CoreClient implements AsyncDisposable {
 
   createTableView<T = Uint8Array>(
     options: TableViewOptions<T, TopicToRead<T>>,
-    link?: StreamLink,
+    ...rest: unknown[]
   ): Promise<TableView<T>> {
+    const link = this.#linkOf("createTableView", rest, "pass a listener to the view's forEachAndListen");
     return this.#call(async () => {
       const { runtime, logger } = this.#context;
-      return openTableView(
-        options,
-        (reader) => this.#openReader(reader, true, linkOf(link)),
-        runtime.clock,
-        logger,
-        linkOf(link),
-      );
+      return openTableView(options, (reader) => this.#openReader(reader, true, link), runtime.clock, logger, link);
     });
   }
 
@@ -317,6 +338,14 @@ export class CoreClient implements AsyncDisposable {
   ): Promise<string[]> {
     return this.#call(async () => {
       const name = parseTopic(nameOf(topic));
+      const { metadataAutoCreationEnabled: _, ...unknown } = isPlainObject(options) ? options : {};
+      if (typeof options === "function" || (options as unknown) === true || Object.keys(unknown).length > 0) {
+        this.#context.warnings.ignored(
+          "getPartitionsForTopic",
+          options,
+          "its only option is metadataAutoCreationEnabled",
+        );
+      }
       // The segments of a scalable topic are not partitions, because they change.
       if (name.scalable) return [name.toString()];
       const { lookup } = this.#context;
@@ -326,7 +355,8 @@ export class CoreClient implements AsyncDisposable {
     });
   }
 
-  newTransaction(options?: TransactionOptions): Promise<Transaction> {
+  newTransaction(options?: TransactionOptions, ...surplus: unknown[]): Promise<Transaction> {
+    this.#context.warnings.surplus("newTransaction", surplus, "use the transaction that it resolves with");
     return this.#create(async () => await forCallerOf(this.#beginTransaction(resolveTransactionTimeout(options))));
   }
 
@@ -342,7 +372,8 @@ export class CoreClient implements AsyncDisposable {
     return new CoordinatedTransaction(coordinators, clock, id, { timeoutMs, requestedMs });
   }
 
-  reconnect(): void {
+  reconnect(...surplus: unknown[]): void {
+    this.#context.warnings.surplus("reconnect", surplus, "remove it");
     this.#context.pool.reconnect();
   }
 
@@ -351,8 +382,7 @@ export class CoreClient implements AsyncDisposable {
     const disconnected = this.#disconnected();
     const isConnected = this.#needed().every((open) => open.disconnected().length === 0);
     this.#watch.check();
-    const isOpening = [...this.#opening.values()].some(({ delaysReady }) => delaysReady);
-    const ready = state === "open" && isConnected && !isOpening && !this.#context.stalls.isUnready;
+    const ready = state === "open" && isConnected && !this.#isOpening && !this.#context.stalls.isUnready;
     const blockedKeys = this.#consumers().flatMap((consumer) => consumer.blockedKeys());
     const stalls = this.#context.stalls.list();
     return {
@@ -381,7 +411,8 @@ export class CoreClient implements AsyncDisposable {
 
   close(options: DrainOptions): Promise<CloseResult>;
   close(options?: CloseOptions): Promise<void>;
-  close(options?: CloseOptions): Promise<unknown> {
+  close(options?: CloseOptions, ...surplus: unknown[]): Promise<unknown> {
+    this.#context.warnings.surplus("client.close", typeof options === "function" ? [options] : surplus);
     return observed(this.#observer, "close", () => this.#closeWith(options));
   }
 
@@ -466,8 +497,8 @@ export class CoreClient implements AsyncDisposable {
     this.#context.telemetry?.close();
   }
 
-  async #track<T extends Opened>(opening: Promise<T>): Promise<T> {
-    const opened = await this.#whileOpen(opening, (late) => late.close());
+  async #track<T extends Opened>(opening: Promise<T>, delaysReady?: () => boolean): Promise<T> {
+    const opened = await this.#whileOpen(opening, (late) => late.close(), delaysReady);
     this.#add(opened);
     return opened;
   }
@@ -496,7 +527,11 @@ export class CoreClient implements AsyncDisposable {
    * Resolves with the opened producer or consumer. If the client is closed in the meantime, rejects and calls
    * `closeLate` once the object has been opened.
    */
-  async #whileOpen<T>(opening: Promise<T>, closeLate: (late: T) => Promise<void>, delaysReady = true): Promise<T> {
+  async #whileOpen<T>(
+    opening: Promise<T>,
+    closeLate: (late: T) => Promise<void>,
+    delaysReady = (): boolean => true,
+  ): Promise<T> {
     const settled = opening.then(async (opened) => {
       if (this.#closing === undefined) return opened;
       await closeLate(opened);
@@ -531,7 +566,11 @@ export class CoreClient implements AsyncDisposable {
     };
     return this.#call(() => {
       const resolved = resolveProducerOptions(producerOptionsOf(options), this.#context.runtime.codec.compressions);
-      return this.#whileOpen(this.#openHelper(resolved, "letters"), (late) => late.close(), false);
+      return this.#whileOpen(
+        this.#openHelper(resolved, "letters"),
+        (late) => late.close(),
+        () => false,
+      );
     });
   }
 

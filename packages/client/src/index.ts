@@ -14,9 +14,16 @@ import type { Consumer } from "./consuming/options/consumer.ts";
 import type { ConsumerOptions } from "./consuming/options/consumer-options.ts";
 import type { MessageId } from "./messages/message-id.ts";
 import type { SendOptions } from "./messages/producer-message.ts";
+import { withoutClient } from "./options/warnings.ts";
 import type { Producer } from "./producing/options/producer.ts";
 import type { ProducerOptions } from "./producing/options/producer-options.ts";
-import type { TopicToRead, TopicToWrite, ValueToSend } from "./producing/options/topic-definition.ts";
+import type {
+  Schemaless,
+  TopicToRead,
+  TopicToWrite,
+  ValueToSend,
+  WithoutSchema,
+} from "./producing/options/topic-definition.ts";
 import type { Reader } from "./reading/reader.ts";
 import type { ReaderOptions } from "./reading/reader-options.ts";
 import type { TableView } from "./table-view/table-view.ts";
@@ -37,6 +44,10 @@ export interface PulsarClient extends AsyncDisposable {
   /** Payload bytes of messages that the client's producers have accepted but the brokers have not stored yet. */
   readonly pendingBytes: number;
 
+  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
+  createProducer<T = Uint8Array>(
+    ...call: WithoutSchema<T, [options: Schemaless<ProducerOptions<T>>]>
+  ): Promise<Producer<T>>;
   /**
    * Creates a producer and connects it to its topic. Rejects with a `PulsarError`.
    *
@@ -46,6 +57,17 @@ export interface PulsarClient extends AsyncDisposable {
    */
   createProducer<T = Uint8Array>(options: ProducerOptions<T, TopicToWrite<T>>): Promise<Producer<T>>;
 
+  /**
+   * Removes a key from the tables and the compacted part of a topic. If `null` is a value of the schema, sends that value.
+   *
+   * @example
+   * await client.send(stock, null, { key: "apple" });
+   */
+  send(
+    topic: TopicToWrite<never>,
+    value: null,
+    options: SendOptions & { key: string | Uint8Array },
+  ): Promise<MessageId>;
   /**
    * Sends a value, and resolves with its id once the broker has stored it. Messages with the same definition and key are
    * stored in the order of the calls. A topic that is only a name takes strings and bytes, with the defaults of a definition.
@@ -59,6 +81,8 @@ export interface PulsarClient extends AsyncDisposable {
    */
   send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T>, options?: SendOptions): Promise<MessageId>;
 
+  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
+  subscribe<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ConsumerOptions<T>>]>): Promise<Consumer<T>>;
   /**
    * Subscribes to one or more topics. Rejects with a `PulsarError`.
    *
@@ -69,6 +93,8 @@ export interface PulsarClient extends AsyncDisposable {
    */
   subscribe<T = Uint8Array>(options: ConsumerOptions<T, TopicToRead<T>>): Promise<Consumer<T>>;
 
+  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
+  createReader<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ReaderOptions<T>>]>): Promise<Reader<T>>;
   /**
    * Creates a reader, which reads a topic from any position. Rejects with a `PulsarError`.
    *
@@ -77,6 +103,10 @@ export interface PulsarClient extends AsyncDisposable {
    */
   createReader<T = Uint8Array>(options: ReaderOptions<T, TopicToRead<T>>): Promise<Reader<T>>;
 
+  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
+  createTableView<T = Uint8Array>(
+    ...call: WithoutSchema<T, [options: Schemaless<TableViewOptions<T>>]>
+  ): Promise<TableView<T>>;
   /**
    * Creates a view with the last value of each key of a topic, which follows new messages. Rejects with a
    * `PulsarError`.
@@ -150,8 +180,9 @@ export const PulsarClient: {
   /** The prototype of all clients, so that tests can mock their methods. */
   readonly prototype: PulsarClient;
 } = class extends CoreClient {
-  constructor(options: PulsarClientOptions) {
+  constructor(options: PulsarClientOptions, ...surplus: unknown[]) {
     super(options, options?.runtime ?? sharedRuntime(options?.serviceUrl) ?? createNodeClientRuntime());
+    withoutClient.surplus("new PulsarClient", surplus, "put all options into one object");
   }
 };
 

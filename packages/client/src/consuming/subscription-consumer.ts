@@ -60,6 +60,8 @@ import { ConsumerPartitions, type PartitionSource } from "./subscription/topics/
 /** Time in ms after which the wait for the first transaction of `run` is reported. */
 const COORDINATOR_MS = 5000;
 
+const ONE_OBJECT = "put all options into one object, and await the result";
+
 export interface SubscriptionConsumerParts {
   readonly source: PartitionSource;
   /** The retry and dead-letter topics. The consumer closes their producers when it is closed. */
@@ -131,7 +133,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       onSettled: this.#onSettled,
     });
     this.handlers = this.#core.handlers;
-    startListener(this.handlers, this, options);
+    startListener(this.handlers, this, options, context.warnings);
     this.#stats.begin(context.runtime.clock.monotonicMs());
   }
 
@@ -231,7 +233,13 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     return "closing" in this.#state ? this.#state.closing.catch(() => undefined) : this.#unsubscribing;
   }
 
-  receive(options: number | ReceiveOptions = NO_OPTIONS): Promise<ReceivedMessage> {
+  /** The warnings of the client, for the reader or table view of this consumer. */
+  get warnings(): ClientContext["warnings"] {
+    return this.#context.warnings;
+  }
+
+  receive(options: number | ReceiveOptions = NO_OPTIONS, surplus: unknown = undefined): Promise<ReceivedMessage> {
+    if (surplus !== undefined) this.warnings.surplus("receive", [surplus], ONE_OBJECT);
     // A closure here would cost every call an allocation.
     return this.observer?.receive(options, this.#receive.bind(this, options)) ?? this.#receive(options);
   }
@@ -246,7 +254,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     return this.handlers.isReceiving ? this.#inbox.queue.poll() : undefined;
   }
 
-  batchReceive(policy?: BatchReceivePolicy): Promise<ReceivedMessage[]> {
+  batchReceive(policy?: BatchReceivePolicy, ...surplus: unknown[]): Promise<ReceivedMessage[]> {
+    this.warnings.surplus("batchReceive", surplus, ONE_OBJECT);
     const receive = (): Promise<ReceivedMessage[]> =>
       this.#context.pace.run(() => {
         if (!this.handlers.isReceiving) throw this.handlers.receivedElsewhere();
@@ -259,14 +268,18 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   run(
     handler: (message: Message<unknown>, context: never) => unknown,
     options: RunOptions<unknown> = {},
+    ...surplus: unknown[]
   ): Promise<void> {
+    this.warnings.surplus("run", surplus, ONE_OBJECT);
     return this.#run("run", handler as Handler, options);
   }
 
   runBatches(
     handler: (messages: Message<unknown>[], context: never) => unknown,
     options: RunBatchesOptions<unknown> = {},
+    ...surplus: unknown[]
   ): Promise<void> {
+    this.warnings.surplus("runBatches", surplus, ONE_OBJECT);
     return this.#run("runBatches", handler as Handler, options);
   }
 
@@ -282,7 +295,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
         this.handlers.throwIfReceiving();
         if (resolved.signal?.aborted === true) return this.#context.pace.wait();
         this.#partitions.followWorkers(resolved.concurrency * (resolved.batches?.maxMessages ?? 1));
-        await runHandler(this.handlers, handler, resolved);
+        await runHandler(this.handlers, handler, resolved, this.#context.warnings);
         if (this.#state.kind === "live") await this.#partitions.confirmAcknowledgements();
       });
     return this.observer?.run(call, run) ?? run();
@@ -348,7 +361,9 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     );
   }
 
-  negativeAcknowledge(message: Message<unknown> | MessageId): void {
+  negativeAcknowledge(message: Message<unknown> | MessageId, second?: unknown, third?: unknown): void {
+    const advice = "set the consumer's negativeAckRedeliveryDelayMs, or call reconsumeLater(message, { delayMs })";
+    this.warnings.second("negativeAcknowledge", second, third, advice);
     if (this.observer?.isOver() !== true) this.#core.acknowledger.negativeAcknowledge(message);
   }
 
@@ -366,13 +381,15 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     );
   }
 
-  redeliverUnacknowledgedMessages(): void {
+  redeliverUnacknowledgedMessages(...surplus: unknown[]): void {
+    this.warnings.surplus("redeliverUnacknowledgedMessages", surplus, "call negativeAcknowledge for single messages");
     this.#core.redeliverUnacknowledged();
   }
 
   pause(options?: PauseOptions): void {
     const given = isStrayArgument(options, "handlers") ? undefined : options;
     checkOptions("pause", given, { handlers: true });
+    if (given === undefined) this.warnings.surplus("pause", [options], "it pauses all topics until resume");
     this.observer?.onPause(true);
     if (trueOrFalse("handlers", given?.handlers, false)) this.handlers.setPaused(true);
     this.#paused = true;
@@ -388,7 +405,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     else stalls.report(this, { kind: "paused", topic: topics[0] ?? "", subscription, reason });
   }
 
-  resume(): void {
+  resume(...surplus: unknown[]): void {
+    this.warnings.surplus("resume", surplus, "it resumes all topics");
     // Report it first, because a handler that starts below can pause again.
     this.observer?.onPause(false);
     this.#paused = false;
@@ -475,7 +493,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   close(options: DrainOptions): Promise<CloseResult>;
   close(options?: CloseOptions): Promise<void>;
-  close(options?: CloseOptions): Promise<unknown> {
+  close(options?: CloseOptions, ...surplus: unknown[]): Promise<unknown> {
+    this.warnings.surplus("consumer.close", typeof options === "function" ? [options] : surplus);
     return observed(this.observer, "close", () => this.#closeWith(options));
   }
 

@@ -7,6 +7,7 @@ import type { ServiceLookup } from "../lookup/service-lookup.ts";
 import type { FailureLog } from "../observability/failure-log.ts";
 import type { Stalls } from "../observability/stalls.ts";
 import type { Telemetry } from "../observability/telemetry.ts";
+import type { Warnings } from "../options/warnings.ts";
 import type { FailurePace } from "./failure-pace.ts";
 import type { MemoryLimit } from "./memory-limit.ts";
 import type { Siblings } from "./siblings.ts";
@@ -22,6 +23,7 @@ export interface BatchProgress {
 export interface ClientContext {
   readonly runtime: ClientRuntime;
   readonly logger: Logger;
+  readonly warnings: Warnings;
   /** Called when a producer or consumer connects or disconnects. */
   readonly onConnectionChange: ((change: ConnectionChange) => void) | undefined;
   readonly pool: ConnectionPool;

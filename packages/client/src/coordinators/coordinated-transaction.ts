@@ -93,7 +93,8 @@ export class CoordinatedTransaction implements Transaction {
     return this.#requests > 0 ? this.#clock.monotonicMs() - this.#waitsSinceMs : 0;
   }
 
-  async commit(): Promise<void> {
+  async commit(...surplus: unknown[]): Promise<void> {
+    this.#coordinators.warnings.surplus("commit", surplus);
     if (!this.isOfConsumer) return this.observer?.step("commit", undefined, () => this.commitNow()) ?? this.commitNow();
     throw new InvalidConfigurationError(
       "the consumer commits this transaction when its handler returns; remove commit",
@@ -123,7 +124,8 @@ export class CoordinatedTransaction implements Transaction {
     );
   }
 
-  abort(): Promise<void> {
+  abort(...surplus: unknown[]): Promise<void> {
+    this.#coordinators.warnings.surplus("abort", surplus);
     return observed(this.observer, "wait", async () => {
       this.#throwIfNotOpen();
       this.#state = "ABORTING";

@@ -39,6 +39,10 @@ export class TransactionCoordinators {
     this.#switches = context.service.switches;
   }
 
+  get warnings(): ClientContext["warnings"] {
+    return this.#context.warnings;
+  }
+
   /** Whether the client has switched to another cluster, whose transactions can have the same ids. */
   get areLeft(): boolean {
     return this.#switches !== this.#context.service.switches;

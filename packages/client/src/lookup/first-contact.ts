@@ -3,6 +3,7 @@ import { type Clock, TimeLimit } from "@pulsewire/runtime";
 import type { CurrentService } from "../connection/current-service.ts";
 import { hostAndPort } from "../connection/service-url.ts";
 import { type PulsarErrorCode, toPulsarError } from "../errors/errors.ts";
+import { findInCauses } from "../errors/trouble.ts";
 
 /** Failures in this time are not reported, because the cluster may have been started together with the client. */
 const FAILING_MS = 1000;
@@ -39,15 +40,24 @@ export class FirstContact {
       const { code, message } = toPulsarError(error);
       if (!NO_ANSWER.includes(code)) return onAnswer();
       timer.cancel();
-      if (this.#clock.monotonicMs() - startMs >= FAILING_MS) this.#report(message);
+      if (this.#clock.monotonicMs() - startMs >= FAILING_MS) this.#report(message, isReset(error));
     });
   }
 
-  #report(reason: string): void {
+  #report(reason: string, isListening = false): void {
     if (this.#isDecided) return;
     this.#isDecided = true;
     const { scheme, hosts } = this.#service.serviceUrl;
     const url = `${scheme}://${hosts.map(hostAndPort).join(",")}`;
-    this.#logger.error(`no Pulsar cluster answers at ${url} (${reason}); start one, or check serviceUrl`);
+    const advice =
+      isListening && scheme !== "pulsar"
+        ? "the port closes the connection; if it is that of the binary protocol without TLS, use pulsar://"
+        : "start one, or check serviceUrl";
+    this.#logger.error(`no Pulsar cluster answers at ${url} (${reason}); ${advice}`);
   }
+}
+
+/** Returns whether a port has accepted the connection, and then closed it. */
+function isReset(error: unknown): boolean {
+  return findInCauses(error, (cause) => (cause as { code?: unknown }).code === "ECONNRESET" || undefined) === true;
 }

@@ -67,6 +67,7 @@ export class MessageId {
   readonly #chunks: readonly ChunkPlace[] | undefined;
   #life: number | undefined;
   #fingerprint: number | undefined;
+  #isDuplicate = false;
 
   /** Creates an id without checking its parts. Use `MessageId.of` instead. */
   constructor(
@@ -103,6 +104,20 @@ export class MessageId {
    */
   get chunks(): readonly ChunkPlace[] | undefined {
     return this.#chunks;
+  }
+
+  /**
+   * Whether this is the result of a send that the broker has dropped, because its producer's name had already used the
+   * sequence id. The id then has no position. It is also true for a message that was stored, and that the client has sent
+   * again because a lost connection took the receipt.
+   */
+  get isDuplicate(): boolean {
+    return this.#isDuplicate;
+  }
+
+  /** @internal */
+  markAsDuplicate(): void {
+    this.#isDuplicate = true;
   }
 
   /** @internal Identifies the entry of a received message. See `fingerprintOf`. */

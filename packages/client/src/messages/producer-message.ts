@@ -1,8 +1,8 @@
-import { isBytes, toBase64 } from "@pulsewire/runtime";
+import { isBytes, isDate, toBase64 } from "@pulsewire/runtime";
 import type { Shape } from "@pulsewire/schemas";
 import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
 import { copyOfBytes, type Snapshot, snapshotOf } from "../kit/snapshot.ts";
-import { suggestion } from "../options/check-options.ts";
+import { describe, recordOf, suggestion } from "../options/check-options.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { Transaction } from "../transactions/transaction.ts";
 
@@ -30,7 +30,10 @@ export interface ProducerMessage<T = Uint8Array> {
   orderingKey?: string | Uint8Array;
   /** Time of the event in ms since 1970. Pulsar does not use it. */
   eventTime?: number;
-  /** Replaces the producer's own sequence id. Has to increase, so that the broker can drop duplicates. */
+  /**
+   * Replaces the producer's own sequence id. With deduplication, the broker drops a message whose id is not above the
+   * earlier ones of the same `producerName`. The result of the send then has `isDuplicate`.
+   */
   sequenceId?: number;
   /** Earliest delivery time in ms since 1970. Only Shared and Key_Shared subscriptions wait. */
   deliverAt?: number;
@@ -49,7 +52,7 @@ export interface ProducerMessage<T = Uint8Array> {
   schema?: Schema<T, unknown>;
 }
 
-/** Options of `client.send`: the fields of a message besides its value. */
+/** Options of `client.send` and `producer.send`: the fields of a message besides its value. */
 export type SendOptions = Omit<ProducerMessage, "value" | "data" | "schema">;
 
 /**
@@ -98,6 +101,11 @@ const FIELDS: Readonly<Record<keyof VersionedMessage, true>> = {
   schemaVersion: true,
 };
 
+/** Returns whether each own field of an object is one of a message. */
+export function hasOnlyMessageFields(object: object): boolean {
+  return Object.keys(object).every((field) => field in FIELDS);
+}
+
 /**
  * Returns a message that shares only `value` and `data` with the application's. Leaves everything invalid as it is, for
  * `checkMessage` to reject.
@@ -112,7 +120,7 @@ export function copyOfMessage<T>(message: ProducerMessage<T>): ProducerMessage<T
     for (const field in FIELDS) if (field in message) Reflect.set(copy, field, Reflect.get(message, field));
   }
   const { properties, key, orderingKey, replicationClusters } = copy;
-  if (typeof properties === "object" && properties !== null) copy.properties = { ...properties };
+  if (typeof properties === "object" && properties !== null) copy.properties = { ...recordOf(properties) };
   if (typeof key === "object" && isBytes(key)) copy.key = copyOfBytes(key);
   if (typeof orderingKey === "object" && isBytes(orderingKey)) copy.orderingKey = copyOfBytes(orderingKey);
   if (Array.isArray(replicationClusters)) copy.replicationClusters = [...replicationClusters];
@@ -155,11 +163,8 @@ function checkEmpty(message: unknown): void {
 function checkFields(message: ProducerMessage): void {
   for (const field in message) {
     if (field in FIELDS || !Object.hasOwn(message, field)) continue;
-    const { data, value } = message;
-    const hint = suggestion(field, FIELDS);
-    const isValue = hint === "" && data === undefined && value === undefined;
     const how = "; to send an object, use { value } with a schema, or { data: JSON.stringify(object) }";
-    throw new PulsarError("InvalidMessage", `a message has no field ${field}${isValue ? how : hint}`);
+    throw new PulsarError("InvalidMessage", `a message has no field ${field}${suggestion(field, FIELDS) || how}`);
   }
 }
 
@@ -212,7 +217,8 @@ export const EVENT_TIME_MAX: number = 2 ** 63 - 1024;
 
 function checkNumber(name: string, value: unknown, max: number = Number.MAX_SAFE_INTEGER): void {
   if (typeof value === "number" && Number.isInteger(value) && value >= 0 && value <= max) return;
-  throw new InvalidConfigurationError(`${name} must be a whole number of at least 0, not ${String(value)}`);
+  const advice = isDate(value) ? "; use its getTime()" : "";
+  throw new InvalidConfigurationError(`${name} must be a whole number of at least 0, not ${describe(value)}${advice}`);
 }
 
 /** A key in the form that is sent to the broker. */

@@ -17,6 +17,14 @@ interface BatchMember extends Call {
   readonly signal: AbortSignal;
 }
 
+/** What a failed message waits for. */
+export interface Wait {
+  readonly what: "next attempt" | "dead letter";
+  readonly delayMs: number;
+  /** The option of the consumer that sets the delay. */
+  readonly option: string;
+}
+
 /** A failed message on its way to another topic. */
 interface Letter {
   readonly kind: "retry" | "dead-letter";
@@ -101,18 +109,23 @@ export class AttemptObserver {
     this.#log.write("deadLetter", what, error, subject);
   }
 
-  /** Called when the application's code has thrown. `isReported` tells whether the application gets the error itself. */
-  threw(call: Call, isListener: boolean, thrown: unknown, isReported: boolean): void {
-    const { message, attempt } = call;
-    const subject = { message, subscription: this.#subscription };
+  /** Called when the application's code has thrown. Returns the error for `logFailure`, unless a test reports it. */
+  threw({ message, attempt }: Call, thrown: unknown): ErrorReport | undefined {
     const error = new ErrorReport(thrown, message.data);
     this.#telemetry?.failed?.(message, thrown);
-    this.#log.remember({ ...subject, attempt }, error);
-    if (this.#ofClient?.onThrown(this.#subscription, thrown, attempt) || isReported) return;
+    this.#log.remember({ message, subscription: this.#subscription, attempt }, error);
+    return this.#ofClient?.onThrown(this.#subscription, thrown, attempt) ? undefined : error;
+  }
+
+  /** Logs an error that the application does not get itself. */
+  logFailure(call: Call, isListener: boolean, error: ErrorReport, wait: Wait | undefined): void {
+    const { message, attempt } = call;
+    const subject = { message, subscription: this.#subscription };
+    const next = wait && `; ${wait.what} in ${Math.round(wait.delayMs) / 1000} s, as set by ${wait.option}`;
     if (isListener) {
       const what = `${message.topic}: the message listener failed for ${message.messageId}`;
-      this.#log.write("failure", what, error, { ...subject, attempt });
-    } else this.#log.write("failure", handlerFailure(call), error, subject);
+      this.#log.write("failure", what, error, { ...subject, attempt }, next);
+    } else this.#log.write("failure", handlerFailure(call), error, subject, next);
   }
 
   onErrorThrew(call: Call, thrown: unknown): void {

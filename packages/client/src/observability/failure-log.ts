@@ -33,8 +33,8 @@ export class FailureLog {
     this.#limiter = limiter;
   }
 
-  /** Logs `what` has happened, followed by the error, the subject and the stack. */
-  write(event: FailureEvent, what: string, error: ErrorReport, subject: Subject): void {
+  /** Logs `what` has happened, followed by the error, the subject, what happens `next`, and the stack. */
+  write(event: FailureEvent, what: string, error: ErrorReport, subject: Subject, next = ""): void {
     const { message, subscription, attempt } = subject;
     // A binary key can be a part of the value.
     const key = message.hasBase64EncodedKey ? undefined : message.key;
@@ -47,7 +47,7 @@ export class FailureLog {
       ...EVENTS[event],
       series: `${event} ${subscription} ${error.origin}`,
       variant: `${message.topic} ${error.summary}`,
-      text: `${what}: ${error.headline} (${facts.filter(Boolean).join(", ")})`,
+      text: `${what}: ${error.headline} (${facts.filter(Boolean).join(", ")})${next}`,
       error,
       name: event === "deadLetter" ? message.messageId.toString() : undefined,
     });

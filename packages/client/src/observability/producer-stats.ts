@@ -6,8 +6,13 @@ import { RateMeter } from "./rate-meter.ts";
  * of `stats`.
  */
 export interface ProducerStats {
-  /** Messages that the broker has stored. */
+  /** Messages that the broker has confirmed, including `duplicates`. */
   readonly messagesSent: number;
+  /**
+   * Messages that the broker has confirmed without storing them. See `isDuplicate` of `MessageId`. The client always sets
+   * it, but a test's fake can omit it.
+   */
+  readonly duplicates?: number;
   /** Payload size in bytes of the messages in `messagesSent`, before compression. */
   readonly bytesSent: number;
   /** Accepted messages whose `send` has rejected. */
@@ -42,6 +47,7 @@ export class ProducerStatsRecorder {
   #messages = 0;
   #bytes = 0;
   #failed = 0;
+  #duplicates = 0;
 
   constructor(nowMs: number) {
     this.#meter = new RateMeter(nowMs, 2);
@@ -53,6 +59,10 @@ export class ProducerStatsRecorder {
     this.#latency.add(latencyMs, messages);
   }
 
+  onDuplicates(messages: number): void {
+    this.#duplicates += messages;
+  }
+
   onFailed(messages: number): void {
     this.#failed += messages;
   }
@@ -62,6 +72,7 @@ export class ProducerStatsRecorder {
     const latency = this.#latency;
     return {
       messagesSent: this.#messages,
+      duplicates: this.#duplicates,
       bytesSent: this.#bytes,
       sendsFailed: this.#failed,
       pendingMessages,

@@ -9,7 +9,7 @@
  * - `decryption`, `schema`, `codec`: a partition waits for a key, a schema, or the code for a compression type.
  * - `disconnected`: a producer, consumer or reader has had no connection for 5 s.
  * - `subscribe`: a consumer cannot subscribe to a new partition or topic.
- * - `producer`: `client.send` cannot open a producer.
+ * - `producer`: `client.send` cannot open a producer, or a producer waits for exclusive access.
  * - `send`: the broker has not confirmed a message for 10 s.
  * - `inFlight`: `messages$` waits, because the application settles none of its deliveries.
  * - `failingKey`: messages wait behind a failed one of their key.

@@ -1,5 +1,6 @@
-import { nearestName } from "@pulsewire/runtime";
+import { isDate, isRegExp, isThenable, nearestName } from "@pulsewire/runtime";
 import { InvalidConfigurationError } from "../errors/errors.ts";
+import { ownName } from "./foreign-names.ts";
 
 /**
  * Returns a whole number of at least `min`, or the default if `value` is undefined. Throws `InvalidConfigurationError`
@@ -60,12 +61,13 @@ export function textRecord(name: string, value: unknown): Readonly<Record<string
   if (typeof value !== "object" || value === null) {
     throw new InvalidConfigurationError(`${name} must be an object with strings as values, not ${describe(value)}`);
   }
-  for (const [key, entry] of Object.entries(value)) {
+  const record = recordOf(value);
+  for (const [key, entry] of Object.entries(record)) {
     if (typeof entry !== "string") {
       throw new InvalidConfigurationError(`${name}.${key} must be a string, not ${describe(entry)}`);
     }
   }
-  return value as Readonly<Record<string, string>>;
+  return record as Readonly<Record<string, string>>;
 }
 
 /**
@@ -106,67 +108,39 @@ export function knownFunctions(what: string, object: object, names: Readonly<Rec
 }
 
 /**
- * Names of options in other clients, with the corresponding names in this client. The first name that the checked
- * options have is suggested.
- */
-const FOREIGN_NAMES: Readonly<Record<string, readonly string[]>> = {
-  subscriptiontype: ["type"],
-  subscriptionname: ["subscription"],
-  subscriptioninitialposition: ["initialPosition"],
-  listener: ["messageListener", "readerListener"],
-  onmessage: ["messageListener", "readerListener"],
-  partitionkey: ["key"],
-  messagekey: ["key"],
-  content: ["data"],
-  payload: ["data"],
-  body: ["data"],
-  eventtimestamp: ["eventTime"],
-  deliverafter: ["deliverAfterMs"],
-  txn: ["transaction"],
-  timeout: ["timeoutMs", "operationTimeoutMs", "sendTimeoutMs", "handlerTimeoutMs"],
-  timeoutms: ["maxWaitMs", "handlerTimeoutMs"],
-  maxnummessages: ["maxMessages"],
-  batchsize: ["maxMessages"],
-  maxconcurrency: ["concurrency"],
-  parallelism: ["concurrency"],
-  delay: ["delayMs"],
-  abortsignal: ["signal"],
-  operationtimeoutseconds: ["operationTimeoutMs"],
-  url: ["serviceUrl"],
-  brokerurl: ["serviceUrl"],
-  auth: ["authentication"],
-  log: ["logger"],
-  tlstrustcertsfilepath: ["tls"],
-  tlsallowinsecureconnection: ["tls"],
-  tlsvalidatehostname: ["tls"],
-  tlscertificatefilepath: ["tls"],
-  privatekeypath: ["privateKeyPath", "cryptoKeyReader"],
-  publickeypath: ["cryptoKeyReader"],
-  encryptionkey: ["encryptionKeys"],
-  ackgrouptimems: ["acknowledgmentGroupTimeMs"],
-  nackredeliverytimeoutms: ["negativeAckRedeliveryDelayMs"],
-  nackredeliverydelayms: ["negativeAckRedeliveryDelayMs"],
-  unackedmessagestimeoutms: ["ackTimeoutMs"],
-  maxredeliveries: ["maxRedeliverCount"],
-  name: ["consumerName", "producerName", "readerName"],
-};
-
-/**
  * Returns the end of an error message, with a suggestion: the option that corresponds to another client's name, or the
  * most similar name. Returns an empty string if no name is similar.
  */
 export function suggestion(name: string, names: Readonly<Record<string, unknown>>): string {
-  const meant = FOREIGN_NAMES[name.toLowerCase()]?.find((here) => Object.hasOwn(names, here));
-  if (meant !== undefined) return `; did you mean ${meant}?`;
-  const nearest = nearestName(name, Object.keys(names));
-  return nearest === undefined ? "" : `; did you mean ${nearest}?`;
+  const meant = ownName(name, names) ?? nearestName(name, Object.keys(names));
+  return meant === undefined ? "" : `; did you mean ${meant}?`;
 }
 
 /** Returns a description of a value for error messages. */
 export function describe(value: unknown): string {
   if (typeof value === "string") return JSON.stringify(value);
-  if (typeof value === "object" && value !== null) return Array.isArray(value) ? "an array" : "an object";
-  return String(value);
+  if (typeof value === "function") return "a function";
+  if (typeof value !== "object" || value === null) return String(value);
+  if (isThenable(value)) return "a promise (await it first)";
+  if (isDate(value)) return "a Date";
+  if (isRegExp(value)) return "a regular expression";
+  if (Reflect.get(value, "kind") === "TopicDefinition") return "a definition (pass its name)";
+  return Array.isArray(value) ? "an array" : "an object";
+}
+
+/** Returns whether a value is an object literal of any realm, or an object without a prototype. */
+export function isPlainObject(value: unknown): value is Record<string, unknown> {
+  // Each realm, such as a sandbox of Jest, has its own `Object.prototype`.
+  return (
+    typeof value === "object" && value !== null && Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null
+  );
+}
+
+/** Returns the entries of a `Map`, `Headers` or `URLSearchParams` as an object with texts. Returns other objects as they are. */
+export function recordOf<T extends object>(given: T): T | Record<string, string> {
+  if (Array.isArray(given) || !(Symbol.iterator in given) || !("get" in given)) return given;
+  const entries = [...(given as Iterable<[unknown, unknown]>)];
+  return Object.fromEntries(entries.map(([name, value]) => [name, String(value)]));
 }
 
 /** Same as `checkOptions`, for a function whose caller can pass a secret in place of the options. */
@@ -186,10 +160,7 @@ export function describeSecret(value: unknown): string {
  * @param option An option by which instances of classes are recognized as options.
  */
 export function isStrayArgument(argument: unknown, option: string): boolean {
-  if (typeof argument !== "object" || argument === null) return true;
-  const prototype: unknown = Object.getPrototypeOf(argument);
-  // Do not compare with `Object.prototype`, because the object can come from another realm.
-  return prototype !== null && Object.getPrototypeOf(prototype) !== null && !(option in argument);
+  return typeof argument !== "object" || argument === null || !(isPlainObject(argument) || option in argument);
 }
 
 /** Returns the error for an option `signal` that is given and is not an `AbortSignal`. */

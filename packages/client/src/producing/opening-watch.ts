@@ -13,11 +13,11 @@ const COUNTS_MS = { unready: 30_000, listed: 60_000 };
 export class OpeningWatch {
   readonly #context: ClientContext;
   readonly #topic: string;
-  readonly #isStandby: boolean;
+  readonly #isStandby: () => boolean;
   #failure: { readonly error: PulsarError; readonly atMs: number } | undefined;
   #isOpening = false;
 
-  constructor(context: ClientContext, topic: string, isStandby: boolean) {
+  constructor(context: ClientContext, topic: string, isStandby: () => boolean) {
     this.#isStandby = isStandby;
     this.#context = context;
     this.#topic = topic;
@@ -27,7 +27,9 @@ export class OpeningWatch {
   async observe<T>(opening: Promise<T>): Promise<T> {
     const { runtime, stalls, pool } = this.#context;
     if (!this.#failedWithin(COUNTS_MS.listed)) stalls.forget(this);
-    const onSlow = (): void => this.#report(pool.lastError ?? this.#failure?.error, SLOW_MS, false);
+    const onSlow = (): void => {
+      if (!this.#isStandby()) this.#report(pool.lastError ?? this.#failure?.error, SLOW_MS, false);
+    };
     const timer = runtime.clock.setTimer(SLOW_MS, onSlow, { recurring: true });
     this.#isOpening = true;
     try {
@@ -51,10 +53,10 @@ export class OpeningWatch {
     this.#context.stalls.report(this, {
       kind: "producer",
       topic: this.#topic,
-      reason: `client.send ${this.#isStandby && !error ? "waits for exclusive access" : "cannot open a producer"}`,
+      reason: "client.send cannot open a producer",
       error,
       ageMs,
-      lasts: () => this.#isOpening || this.#failedWithin(COUNTS_MS.listed),
+      lasts: () => (this.#isOpening && !this.#isStandby()) || this.#failedWithin(COUNTS_MS.listed),
       isUnready: () => isIncompatible && this.#failedWithin(COUNTS_MS.unready),
     });
   }

@@ -20,6 +20,7 @@ import {
   producerOptionsOf,
   type TopicDefinition,
 } from "./options/topic-definition.ts";
+import { messageOf } from "./send-arguments.ts";
 import { beforeClosing, SendLine } from "./send-line.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 import { ValueWriter } from "./value-writer.ts";
@@ -97,7 +98,7 @@ export class Sender {
         (typeof topic === "string" ? this.#byName.get(topic) : this.#byDefinition.get(topic)) ?? this.#route(topic);
       const { shared } = route;
       const hasSchema = route.definition.schema !== undefined;
-      if (!hasSchema && value !== undefined && typeof value !== "string" && !isBytes(value)) {
+      if (!hasSchema && value !== undefined && value !== null && typeof value !== "string" && !isBytes(value)) {
         const detail = `${shared.options.topic}: without a schema, send takes a string or a Uint8Array, not ${describe(value)}`;
         throw new SchemaError("SchemaEncoding", `${detail}; use defineTopic with jsonSchema`);
       }
@@ -229,7 +230,7 @@ export class Sender {
   #add(name: string, definition: Definition): Shared {
     const { clock, codec } = this.#context.runtime;
     const options = resolveProducerOptions(producerOptionsOf({ topic: definition }), codec.compressions);
-    const watch = new OpeningWatch(this.#context, name, options.accessMode === "WaitForExclusive");
+    const watch = new OpeningWatch(this.#context, name, () => options.queued.size > 0);
     const open = (): Promise<TopicProducer> =>
       watch.observe(
         this.#open(Object.assign(options, { schema: shared.definition.schema, key: shared.definition.key })),
@@ -286,20 +287,6 @@ export class Sender {
   #all(): Shared[] {
     return [...this.#topics.values()].flatMap(({ producers }) => [...producers]);
   }
-}
-
-function messageOf(value: unknown, options: SendOptions | undefined): ProducerMessage<unknown> {
-  if (value === undefined) throw new PulsarError("InvalidMessage", "send needs a value after the topic");
-  if (options === undefined) return { value };
-  if (typeof options !== "object" || options === null || "commit" in options) {
-    throw new InvalidConfigurationError(
-      "the third argument of send must be options such as { key } or { transaction }",
-    );
-  }
-  if ("value" in options || "data" in options || "schema" in options) {
-    throw new InvalidConfigurationError("the options of send cannot have value, data or schema");
-  }
-  return { value, ...options };
 }
 
 function writerOf(route: Route, producer: TopicProducer): ValueWriter {

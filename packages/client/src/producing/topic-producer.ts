@@ -20,6 +20,7 @@ import { isSameSchema } from "./options/topic-definition.ts";
 import { MessageSchemas } from "./partition/message-schemas.ts";
 import { sendLimit } from "./partition/send-limit.ts";
 import type { MessageTarget, ProducerPartitions } from "./producer-partitions.ts";
+import { isComplete, producerMessageOf } from "./send-arguments.ts";
 import { beforeClosing, SendLine } from "./send-line.ts";
 import { ValueWriter } from "./value-writer.ts";
 
@@ -127,7 +128,15 @@ export class TopicProducer implements Producer<unknown> {
     return this.#partitions.count;
   }
 
-  send(message: ProducerMessage<unknown> | Uint8Array | string): Promise<MessageId> {
+  send(first: unknown, second?: unknown, third?: unknown): Promise<MessageId> {
+    let message = first as ProducerMessage<unknown> | Uint8Array | string;
+    try {
+      if (second !== undefined || !isComplete(first)) {
+        message = producerMessageOf(this.#values, this.#context.warnings, [first, second, third]);
+      }
+    } catch (error) {
+      return this.#context.pace.reject(error);
+    }
     // A closure here would cost every call an allocation.
     return (
       this.observer?.step("send", message, this.sendWith.bind(this, this.#values, message, 0)) ??
@@ -263,7 +272,8 @@ export class TopicProducer implements Producer<unknown> {
     await this.#joining.whenLeft();
   }
 
-  flush(): Promise<void> {
+  flush(...surplus: unknown[]): Promise<void> {
+    this.#context.warnings.surplus("producer.flush", surplus);
     return observed(this.observer, "wait", () =>
       this.#context.pace.run(async () => {
         await this.#whenRouted();
@@ -274,7 +284,8 @@ export class TopicProducer implements Producer<unknown> {
     );
   }
 
-  close(): Promise<void> {
+  close(...surplus: unknown[]): Promise<void> {
+    this.#context.warnings.surplus("producer.close", surplus);
     return observed(this.observer, "close", () => {
       this.#closing ??= this.#close();
       return this.#closing;

@@ -1,7 +1,7 @@
 import { isBytes } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, reasonOf, SchemaError, textOf } from "../errors/errors.ts";
 import { copyOfBytes, type Snapshot } from "../kit/snapshot.ts";
-import { textWriterOf } from "../kit/text-codec.ts";
+import { isTextDecoder, textWriterOf } from "../kit/text-codec.ts";
 import {
   copyOfMessage,
   keepData,
@@ -15,6 +15,8 @@ import { inputOf } from "../schema/negotiator.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { KeyOf } from "./options/producer-options.ts";
 import { isSameOption } from "./options/topic-definition.ts";
+
+const REMOVING = "; to remove a key, send null with { key }";
 
 /** How a `ValueWriter` encodes. */
 export interface ValueWriterOptions {
@@ -56,6 +58,8 @@ export class ValueWriter {
     if (message.data !== undefined)
       throw new PulsarError("InvalidMessage", "a message can have either value or data, not both");
     (message as { value?: unknown }).value = undefined;
+    if (value === null && message.key !== undefined && !takesNull(schema))
+      return Object.assign(message, { data: null });
     message.data = schema === undefined ? plainBytes(value, this.#topic) : this.#encode(schema, value);
     const key = this.#key === undefined ? this.#keyOfSchema(schema, value, message) : this.#keyOf(value, message.key);
     if (key !== undefined) message.key = isBytes(key) ? copyOfBytes(key) : key;
@@ -68,6 +72,22 @@ export class ValueWriter {
       return this.write(given);
     } catch {
       return undefined;
+    }
+  }
+
+  /** Whether the schema can have other values than strings and bytes. */
+  get takesValues(): boolean {
+    return this.#schema !== undefined && this.#schema.info?.type !== "STRING";
+  }
+
+  /** Returns whether the schema can encode the value of a message, or decode its data. */
+  fits({ value, data, schema = this.#schema }: ProducerMessage<unknown>): boolean {
+    try {
+      if (value !== undefined) return schema?.encode(value as never) !== undefined;
+      if (data !== null) schema?.decode(payloadOf({ data: data ?? null }));
+      return true;
+    } catch {
+      return false;
     }
   }
 
@@ -86,7 +106,7 @@ export class ValueWriter {
     const taken = restore === undefined ? this.remember(given) : undefined;
     return (bound) => {
       const schema = bound.#schema;
-      if (schema === undefined || schema.encode === this.#schema?.encode) return written;
+      if (schema === undefined || schema.encode === this.#schema?.encode || written.data === null) return written;
       if (taken !== undefined) return taken();
       const value = restore?.(new TextDecoder().decode(payloadOf(written)));
       return Object.assign(written, { data: bound.#encode(schema, value) });
@@ -116,24 +136,23 @@ export class ValueWriter {
     );
   }
 
-  /**
-   * Returns the message for a string or bytes that were passed directly to `send`. They become the value if the schema
-   * accepts their type, and otherwise the payload.
-   */
+  /** Returns the message for a string or bytes. They are its value, or its payload if encoding would change nothing. */
+  messageOfBare(value: string | Uint8Array): ProducerMessage<unknown> {
+    const hasKey = this.#key !== undefined;
+    if (this.#schema === undefined) return hasKey ? { value: payloadOf({ data: value }) } : { data: value };
+    if (this.takesValues) return { value };
+    // Let the schema reject half of a surrogate pair, which UTF-8 cannot store.
+    return typeof value === "string" && (hasKey || /\p{Surrogate}/u.test(value)) ? { value } : { data: value };
+  }
+
   #writeBare(value: string | Uint8Array): ProducerMessage {
     const type = this.#schema?.info?.type;
-    if (this.#key !== undefined && (type === "STRING" ? typeof value === "string" : this.#schema === undefined)) {
-      return this.write({ value: type === "STRING" ? value : payloadOf({ data: value }) });
-    }
-    if (type === undefined && this.#schema === undefined) return { data: value };
     if (typeof value === "string" && type !== undefined && type !== "STRING") {
       const detail = `${this.#topic}: the producer has a schema of type ${type}; send({ value }), or { data } for raw bytes`;
       throw new InvalidConfigurationError(detail);
     }
-    // Let the schema reject half of a surrogate pair, which UTF-8 cannot store.
-    if (type === "STRING" && (typeof value !== "string" || !/\p{Surrogate}/u.test(value)))
-      return this.#writeRaw({ data: value });
-    return this.write({ value });
+    const message = this.messageOfBare(value) as ProducerMessage;
+    return message.data === undefined ? this.write(message) : this.#writeRaw(message);
   }
 
   /** Returns a message without a value unchanged. Throws a `PulsarError` if it lacks the key that the topic needs. */
@@ -168,14 +187,25 @@ export class ValueWriter {
       return write && this.#keepsText ? write(value as never) : schema.encode(value as never);
     } catch (error) {
       if (error instanceof SchemaError) throw error;
-      const type = schema.info?.type ?? "BYTES";
-      const detail = `${this.#topic}: the value does not match the ${type} schema: ${reasonOf(error)}`;
+      const type = schema.info?.type ?? (isTextDecoder(schema.decode) ? "JSON" : "BYTES");
+      const advice = value === null ? REMOVING : "";
+      const detail = `${this.#topic}: the value does not match the ${type} schema: ${reasonOf(error)}${advice}`;
       throw new SchemaError("SchemaEncoding", detail, { cause: error });
     }
   }
 }
 
+/** Returns whether `null` is a value with a payload. Otherwise, it removes its key. */
+function takesNull(schema: Schema<never, unknown> | undefined): boolean {
+  try {
+    return isBytes(schema?.encode(null as never));
+  } catch {
+    return false;
+  }
+}
+
 function plainBytes(value: unknown, topic: string): Uint8Array {
   if (isBytes(value)) return value;
-  throw new SchemaError("SchemaEncoding", `${topic}: without a schema, the value must be a Uint8Array`);
+  const advice = value === null ? REMOVING : "; add a schema such as jsonSchema(), or send text as { data }";
+  throw new SchemaError("SchemaEncoding", `${topic}: without a schema, the value must be a Uint8Array${advice}`);
 }

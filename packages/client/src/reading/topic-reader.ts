@@ -108,7 +108,8 @@ export class TopicReader implements Reader<unknown> {
     });
   }
 
-  close(): Promise<void> {
+  close(...surplus: unknown[]): Promise<void> {
+    this.#consumer.warnings.surplus("reader.close", surplus);
     return observed(this.observer, "close", () => this.#consumer.close());
   }
 

@@ -1,3 +1,4 @@
+import { isThenable } from "@pulsewire/runtime";
 import type { StandardValidator } from "@pulsewire/schemas";
 import {
   type AvroType,
@@ -69,6 +70,14 @@ const JSON_SCHEMA_OPTIONS: Readonly<Record<keyof JsonSchemaOptions, true>> = {
 };
 
 /**
+ * Sends values as plain JSON, with `JSON.stringify` and `JSON.parse`. It checks nothing: the type is your own claim, a `Date`
+ * arrives as a string, and the topic gets no schema. To check values, pass a validator.
+ *
+ * @example
+ * const orders = defineTopic("orders", { schema: jsonSchema<Order>() });
+ */
+export function jsonSchema<T = unknown>(): Schema<T>;
+/**
  * Sends values as JSON. A Standard Schema validator, such as one from zod, valibot or arktype, checks sent and received
  * values. Dates, bigints, bytes, sets and maps arrive as they were sent. Throws `InvalidConfigurationError` for an
  * invalid option.
@@ -91,13 +100,23 @@ export function jsonSchema<Input, Output>(
  * const order = jsonSchema<{ id: bigint }>({ definition });
  */
 export function jsonSchema<T, R = T>(options: JsonDefinitionOptions): Schema<T, R>;
-export function jsonSchema(source: unknown, options?: JsonSchemaOptions): Schema<unknown> {
+export function jsonSchema(...given: [source?: unknown, options?: JsonSchemaOptions]): Schema<unknown> {
+  // An argument that is `undefined` is a mistake, such as a validator from a circular import.
+  if (given.length === 0) return { info: undefined, encode: encodePlain, decode: decodePlain };
+  const [source, options] = given;
   if (isValidator(source)) return withValidator(source, options);
   if (isObject(source) && "definition" in source && options === undefined) return withDefinition(source as never);
   throw new InvalidConfigurationError(
-    `jsonSchema needs a Standard Schema validator or { definition }, not ${describe(source)}`,
+    `jsonSchema needs a Standard Schema validator, { definition } or no argument, not ${describe(source)}`,
   );
 }
+
+const encodePlain = /* @__PURE__ */ textEncoder((value: unknown) => {
+  const json = value === null ? undefined : JSON.stringify(value);
+  if (json === undefined || isThenable(value)) throw new TypeError(`cannot send ${describe(value)}`);
+  return json;
+});
+const decodePlain = /* @__PURE__ */ textDecoder((json): unknown => JSON.parse(json));
 
 function withValidator(validator: StandardValidator, options: JsonSchemaOptions = {}): Schema<unknown> {
   checkOptions("jsonSchema", options, JSON_SCHEMA_OPTIONS);

@@ -1,6 +1,7 @@
 import { isBytes } from "@pulsewire/runtime";
 import { isFloat, isUnicode } from "@pulsewire/schemas";
 import { describe } from "../options/check-options.ts";
+import { withoutClient } from "../options/warnings.ts";
 import { fixedSize, primitive, rangedNumber } from "./primitive-schema.ts";
 import type { Schema } from "./schema.ts";
 
@@ -20,7 +21,9 @@ export function bytesSchema(): Schema<Uint8Array> {
 }
 
 /** Sends strings as UTF-8. */
-export function stringSchema(): Schema<string> {
+export function stringSchema(): Schema<string>;
+export function stringSchema(given?: unknown): Schema<string> {
+  withoutClient.encoding("stringSchema", given, "it always uses UTF-8, and jsonSchema takes a validator");
   return primitive("STRING", "String", {
     encode(value: string): Uint8Array {
       if (typeof value !== "string") throw new TypeError(`STRING must be a string, not ${describe(value)}`);

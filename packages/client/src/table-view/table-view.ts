@@ -16,6 +16,7 @@ import {
 import { ErrorReport } from "../kit/error-report.ts";
 import type { Message } from "../messages/message.ts";
 import { optionalFunction } from "../options/check-options.ts";
+import type { Warnings } from "../options/warnings.ts";
 import type { TopicToRead } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
 import type { ReaderOptions } from "../reading/reader-options.ts";
@@ -36,6 +37,7 @@ type Load<T> = Map<string, Write<T>>;
 
 /** Time in ms between attempts to read the topic again. */
 const RELOAD_AGAIN_MS = 1000;
+const TO_STOP = "call the function that it returns to stop listening";
 
 /**
  * A view of a topic with the last value of each key. It is updated when messages arrive. A message without a payload
@@ -104,6 +106,10 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
     return this.#ended as PulsarError;
   }
 
+  get #warnings(): Warnings {
+    return this.#reader.consumer.warnings;
+  }
+
   get #isStored(): boolean {
     return !this.topic.startsWith("non-persistent://");
   }
@@ -119,7 +125,9 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
   }
 
   /** Returns the value of a key, or `undefined` if the key does not exist. */
-  get(key: string): T | undefined {
+  get(key: string): T | undefined;
+  get(key: string, second?: unknown, third?: unknown): T | undefined {
+    if (second !== undefined) this.#warnings.second("view.get", second, third, "write view.get(key) ?? fallback");
     return this.#values.get(key);
   }
 
@@ -148,15 +156,18 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
   }
 
   /** Calls a function with each key and value. */
-  forEach(action: (key: string, value: T) => void): void {
-    for (const [key, value] of this.#values) action(key, value);
+  forEach(action: (key: string, value: T) => void): void;
+  forEach(action: (key: string, value: T) => void, self?: unknown): void {
+    for (const [key, value] of this.#values) action.call(self, key, value);
   }
 
   /**
    * Calls a function for each later change. Returns a function that removes the listener. Errors of the listener are
    * logged.
    */
-  listen(listener: TableViewListener<T>): () => void {
+  listen(listener: TableViewListener<T>): () => void;
+  listen(listener: TableViewListener<T>, ...surplus: unknown[]): () => void {
+    this.#warnings.surplus("view.listen", surplus, TO_STOP);
     if (optionalFunction("listener", listener) === undefined) {
       throw new InvalidConfigurationError("listen needs a function with the parameters key and value");
     }
@@ -171,7 +182,9 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
    * Calls a function with each existing value and for each later change, without missing any change in between. Returns
    * a function that removes the listener.
    */
-  forEachAndListen(listener: TableViewListener<T>): () => void {
+  forEachAndListen(listener: TableViewListener<T>): () => void;
+  forEachAndListen(listener: TableViewListener<T>, ...surplus: unknown[]): () => void {
+    this.#warnings.surplus("view.forEachAndListen", surplus, TO_STOP);
     const end = this.listen(listener);
     for (const [key, value] of this.#values) this.#notify(listener, key, value);
     return end;
@@ -181,7 +194,9 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
    * Resolves once the view contains all messages that were in the topic at the time of the call. Rejects if the view is
    * closed.
    */
-  async refresh(): Promise<void> {
+  refresh(): Promise<void>;
+  async refresh(...surplus: unknown[]): Promise<void> {
+    this.#warnings.surplus("view.refresh", surplus);
     if (this.#ended !== undefined) throw this.#ended;
     await this.#reader.consumer.partitions.cover();
     if (this.#isStored) await this.#catchUp();
@@ -227,7 +242,9 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
   }
 
   /** Closes the view. Its values stay available. Can be called more than once. */
-  async close(): Promise<void> {
+  close(): Promise<void>;
+  async close(...surplus: unknown[]): Promise<void> {
+    this.#warnings.surplus("view.close", surplus);
     this.#ended ??= new AlreadyClosedError(`the table view of ${this.topic} is closed`);
     await this.#reader.close();
     await this.#reading;

@@ -1,7 +1,8 @@
 import type { Network } from "@pulsewire/runtime";
 import { WebService } from "@pulsewire/runtime/web-service";
 import { PulsarError, toPulsarError } from "../../errors/errors.ts";
-import { checkOptions, signalError, text, trueOrFalse, wholeNumber } from "../../options/check-options.ts";
+import { checkOptions, recordOf, signalError, text, trueOrFalse, wholeNumber } from "../../options/check-options.ts";
+import { withoutClient } from "../../options/warnings.ts";
 import { adminErrorOf } from "./admin-error.ts";
 import type { ResolvedAdminOptions } from "./admin-options.ts";
 
@@ -87,7 +88,7 @@ export class AdminHttp {
         method,
         path: target,
         headers,
-        body: JSON.stringify(body),
+        body: JSON.stringify(body, (_, part) => (typeof part === "object" && part !== null ? recordOf(part) : part)),
         signal,
         timeoutMs,
       });
@@ -108,6 +109,13 @@ function checkRequest(method: Method, path: string, request: AdminRequest): void
   if (request.contentType !== undefined) text("contentType", request.contentType);
   const error = signalError(request.signal);
   if (error !== undefined) throw error;
+}
+
+/** Returns the options of a call that adds to them. Reports another argument in their place, which spreading would hide. */
+export function optionsOf<Options extends object>(options: Options | undefined): Options | undefined {
+  const advice = "pass options such as { timeoutMs }; topics.createPartitioned takes a number of partitions";
+  if (typeof options !== "object") withoutClient.second("the admin client", options, undefined, advice);
+  return options;
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { AdminHttp, RequestOptions } from "../http/admin-http.ts";
+import { type AdminHttp, optionsOf, type RequestOptions } from "../http/admin-http.ts";
 import { segment } from "../http/paths.ts";
 import { type Check, choice, listOf } from "./value-checks.ts";
 
@@ -18,5 +18,5 @@ export function grantAt(
   options: RequestOptions | undefined,
 ): Promise<void> {
   checkActions("actions", actions);
-  return http.done("POST", `${path}/permissions/${segment("role", role)}`, { ...options, body: actions });
+  return http.done("POST", `${path}/permissions/${segment("role", role)}`, { ...optionsOf(options), body: actions });
 }

@@ -1,5 +1,5 @@
 import { trueOrFalse } from "../../options/check-options.ts";
-import type { AdminHttp, AdminRequest, Method, RequestOptions } from "../http/admin-http.ts";
+import { type AdminHttp, type AdminRequest, type Method, optionsOf, type RequestOptions } from "../http/admin-http.ts";
 import { type PolicyScope, ruleOf } from "./policy-table.ts";
 
 /** Options of the calls for the policies of topics and subscriptions. */
@@ -33,7 +33,7 @@ export function policyChange(scope: PolicyScope, policy: string, value: unknown)
 
 /** Returns a request that has the option `isGlobal` in its query. */
 export function withLevel(options: PolicyOptions | undefined, query: AdminRequest["query"] = {}): AdminRequest {
-  const { isGlobal, ...request } = { ...options };
+  const { isGlobal, ...request } = { ...optionsOf(options) };
   return { query: { ...query, isGlobal: trueOrFalse("isGlobal", isGlobal, false) || undefined }, ...request };
 }
 

@@ -1,4 +1,4 @@
-import type { AdminHttp, RequestOptions } from "../http/admin-http.ts";
+import { type AdminHttp, optionsOf, type RequestOptions } from "../http/admin-http.ts";
 import { segment } from "../http/paths.ts";
 
 /** The addresses of a cluster, for geo-replication. */
@@ -35,12 +35,12 @@ export class Clusters {
 
   /** Registers a cluster. */
   async create(cluster: string, data: ClusterData, options?: RequestOptions): Promise<void> {
-    return this.#http.done("PUT", pathOf(cluster), { ...options, body: data });
+    return this.#http.done("PUT", pathOf(cluster), { ...optionsOf(options), body: data });
   }
 
   /** Changes the addresses of a cluster. */
   async update(cluster: string, data: ClusterData, options?: RequestOptions): Promise<void> {
-    return this.#http.done("POST", pathOf(cluster), { ...options, body: data });
+    return this.#http.done("POST", pathOf(cluster), { ...optionsOf(options), body: data });
   }
 
   /** Removes a cluster from the list of known clusters. */

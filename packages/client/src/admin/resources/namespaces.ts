@@ -1,5 +1,5 @@
 import { text } from "../../options/check-options.ts";
-import { type AdminHttp, flagged, type RequestOptions } from "../http/admin-http.ts";
+import { type AdminHttp, flagged, optionsOf, type RequestOptions } from "../http/admin-http.ts";
 import { namespacePath, segment } from "../http/paths.ts";
 import { type BacklogQuotas, removeQuotaAt, setQuotaAt } from "../policies/backlog-quotas.ts";
 import { type AuthAction, grantAt } from "../policies/permissions.ts";
@@ -51,7 +51,7 @@ export class Namespaces {
       ...(numBundles === undefined ? {} : { bundles: { numBundles } }),
       ...(replicationClusters === undefined ? {} : { replication_clusters: replicationClusters }),
     };
-    return this.#http.done("PUT", pathOf(namespace), { ...options, body });
+    return this.#http.done("PUT", pathOf(namespace), { ...optionsOf(options), body });
   }
 
   /** Deletes a namespace. Rejects with status 409 if it has topics, unless `force` is set. */
@@ -130,7 +130,7 @@ export class Namespaces {
   ): Promise<void> {
     checkRoles("roles", roles);
     const path = `${pathOf(namespace)}/permissions/subscription/${segment("subscription", subscription)}`;
-    return this.#http.done("POST", path, { ...options, body: roles });
+    return this.#http.done("POST", path, { ...optionsOf(options), body: roles });
   }
 
   /** Removes a role from a subscription. Without any roles, the subscription is open to all consumers again. */

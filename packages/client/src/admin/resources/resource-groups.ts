@@ -1,4 +1,4 @@
-import type { AdminHttp, RequestOptions } from "../http/admin-http.ts";
+import { type AdminHttp, optionsOf, type RequestOptions } from "../http/admin-http.ts";
 import { segment } from "../http/paths.ts";
 import { type Check, fields, limit, optional } from "../policies/value-checks.ts";
 
@@ -46,7 +46,7 @@ export class ResourceGroups {
   /** Creates a resource group, or changes the given limits of an existing one. */
   async set(group: string, limits: Partial<ResourceGroupLimits>, options?: RequestOptions): Promise<void> {
     checkLimits("limits", limits);
-    return this.#http.done("PUT", pathOf(group), { ...options, body: limits });
+    return this.#http.done("PUT", pathOf(group), { ...optionsOf(options), body: limits });
   }
 
   /** Deletes a resource group. Rejects with status 412 if a namespace belongs to it. */

@@ -1,6 +1,6 @@
 import { wholeNumber } from "../../options/check-options.ts";
 import { AdminError } from "../http/admin-error.ts";
-import { type AdminHttp, flagged, type RequestOptions } from "../http/admin-http.ts";
+import { type AdminHttp, flagged, optionsOf, type RequestOptions } from "../http/admin-http.ts";
 import { topicPathWithoutDomain } from "../http/paths.ts";
 
 /** Pulsar answers the test of an incompatible schema with status 500 and one of these reasons. */
@@ -63,7 +63,7 @@ export class Schemas {
    */
   async post(topic: string, schema: SchemaPayload, options?: RequestOptions): Promise<number> {
     const body = { properties: {}, ...schema };
-    const answer = await this.#http.json<unknown>("POST", `${pathOf(topic)}/schema`, { ...options, body });
+    const answer = await this.#http.json<unknown>("POST", `${pathOf(topic)}/schema`, { ...optionsOf(options), body });
     return versionIn(answer);
   }
 
@@ -72,7 +72,7 @@ export class Schemas {
     const body = { properties: {}, ...schema };
     const path = `${pathOf(topic)}/compatibility`;
     try {
-      const answer = await this.#http.json<Record<string, unknown>>("POST", path, { ...options, body });
+      const answer = await this.#http.json<Record<string, unknown>>("POST", path, { ...optionsOf(options), body });
       return answer.compatibility === true || answer.isCompatibility === true;
     } catch (error) {
       if (error instanceof AdminError && error.status === 500 && INCOMPATIBLE.test(error.reason)) return false;

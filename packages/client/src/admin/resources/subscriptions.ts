@@ -3,7 +3,7 @@ import { isDate } from "@pulsewire/runtime";
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { MessageId } from "../../messages/message-id.ts";
 import { wholeNumber } from "../../options/check-options.ts";
-import { type AdminHttp, type AdminRequest, flagged, type RequestOptions } from "../http/admin-http.ts";
+import { type AdminHttp, type AdminRequest, flagged, optionsOf, type RequestOptions } from "../http/admin-http.ts";
 import { scalablePath, segment, subscriptionPath, subscriptionSegment, topicPath } from "../http/paths.ts";
 import type { SubscriptionPolicy, SubscriptionPolicyValues } from "../policies/policies.ts";
 import { type PolicyOptions, PolicyRequests } from "../policies/policy-requests.ts";
@@ -48,7 +48,7 @@ export class Subscriptions {
     position: SubscriptionPosition = "latest",
     options?: RequestOptions,
   ): Promise<void> {
-    return this.#http.done("PUT", pathOf(topic, subscription), { ...options, body: positionJson(position) });
+    return this.#http.done("PUT", pathOf(topic, subscription), { ...optionsOf(options), body: positionJson(position) });
   }
 
   /** Resolves with a policy of a subscription, or with `undefined` if it is not set. The topic's policy then applies. */
@@ -121,7 +121,7 @@ export class Subscriptions {
     if (typeof to === "number" || isDate(to)) {
       return this.#http.done("POST", `${path}/${wholeNumber("time", timeOf(to), 0)}`, options);
     }
-    return this.#http.done("POST", path, { ...options, body: positionJson(to) });
+    return this.#http.done("POST", path, { ...optionsOf(options), body: positionJson(to) });
   }
 
   /** Acknowledges all messages that are older than `seconds`. */
@@ -167,7 +167,7 @@ export class Subscriptions {
   ): Promise<StoredMessage[]> {
     const query = { initialPosition: from, messagePosition: wholeNumber("nth", nth, 1, 1) };
     const path = `/admin/v2/${topicPath(topic)}/examinemessage`;
-    return this.#messages(topic, path, { ...options, query });
+    return this.#messages(topic, path, { ...optionsOf(options), query });
   }
 
   async #messages(topic: string, path: string, request: AdminRequest | undefined): Promise<StoredMessage[]> {

@@ -1,5 +1,5 @@
 import { text } from "../../options/check-options.ts";
-import { type AdminHttp, flagged, type RequestOptions } from "../http/admin-http.ts";
+import { type AdminHttp, flagged, optionsOf, type RequestOptions } from "../http/admin-http.ts";
 import { segment } from "../http/paths.ts";
 import { type Check, fields, listOf, optional } from "../policies/value-checks.ts";
 
@@ -44,13 +44,13 @@ export class Tenants {
   /** Creates a tenant. */
   async create(tenant: string, info: Partial<TenantInfo>, options?: RequestOptions): Promise<void> {
     checkInfo("tenant", info);
-    return this.#http.done("PUT", pathOf(tenant), { ...options, body: info });
+    return this.#http.done("PUT", pathOf(tenant), { ...optionsOf(options), body: info });
   }
 
   /** Replaces the settings of a tenant. */
   async update(tenant: string, info: Partial<TenantInfo>, options?: RequestOptions): Promise<void> {
     checkInfo("tenant", info);
-    return this.#http.done("POST", pathOf(tenant), { ...options, body: info });
+    return this.#http.done("POST", pathOf(tenant), { ...optionsOf(options), body: info });
   }
 
   /** Deletes a tenant. Rejects with status 409 if it has namespaces, unless `force` is set. */

@@ -2,7 +2,7 @@ import { decodeName } from "@pulsewire/protocol";
 import { isDate } from "@pulsewire/runtime";
 import type { MessageId } from "../../messages/message-id.ts";
 import { textRecord, wholeNumber } from "../../options/check-options.ts";
-import { type AdminHttp, flagged, type RequestOptions } from "../http/admin-http.ts";
+import { type AdminHttp, flagged, optionsOf, type RequestOptions } from "../http/admin-http.ts";
 import { namespacePath, scalablePath, segment, topicPath } from "../http/paths.ts";
 import { type BacklogQuotas, removeQuotaAt, setQuotaAt } from "../policies/backlog-quotas.ts";
 import { type AuthAction, grantAt } from "../policies/permissions.ts";
@@ -68,14 +68,14 @@ export class Topics {
 
   /** Creates a topic without partitions. Rejects with status 409 if the topic exists. */
   async create(topic: string, options?: CreateTopicOptions): Promise<void> {
-    const { properties, ...request } = { ...options };
+    const { properties, ...request } = { ...optionsOf(options) };
     const body = textRecord("properties", properties);
     return this.#http.done("PUT", pathOf(topic), body === undefined ? request : { ...request, body });
   }
 
   /** Creates a topic with partitions. Rejects with status 409 if the topic exists. */
   async createPartitioned(topic: string, partitions: number, options?: CreateTopicOptions): Promise<void> {
-    const { properties, ...request } = { ...options };
+    const { properties, ...request } = { ...optionsOf(options) };
     const count = wholeNumber("partitions", partitions, 0, 1);
     const own = textRecord("properties", properties);
     const path = `${pathOf(topic)}/partitions`;
@@ -87,7 +87,7 @@ export class Topics {
   /** Increases the number of partitions. The number cannot be decreased. */
   async updatePartitions(topic: string, partitions: number, options?: RequestOptions): Promise<void> {
     const body = wholeNumber("partitions", partitions, 0, 1);
-    return this.#http.done("POST", `${pathOf(topic)}/partitions`, { ...options, body });
+    return this.#http.done("POST", `${pathOf(topic)}/partitions`, { ...optionsOf(options), body });
   }
 
   /** Resolves with the number of partitions, or 0 for a topic without partitions. */
@@ -190,7 +190,7 @@ export class Topics {
 
   /** Starts to offload all messages before the message with the id `before`. */
   async offload(topic: string, before: MessageId, options?: RequestOptions): Promise<void> {
-    return this.#http.done("PUT", `${pathOf(topic)}/offload`, { ...options, body: messageIdJson(before) });
+    return this.#http.done("PUT", `${pathOf(topic)}/offload`, { ...optionsOf(options), body: messageIdJson(before) });
   }
 
   /** Resolves with the state of the last offload. Partitions have their own, for example `prices-partition-0`. */

@@ -81,7 +81,7 @@ export class FailedMessages {
     const delayMs = waits ? Math.min(negativeAckDelayMs(options, failuresOf(loan)), delayMsMax) : 0;
     loans.endAttempt(loan, counts ? cause : "returned");
     if (counts) loan.failures++;
-    loan.failure = { cause, keeper, dueMs: this.#nowMs() + delayMs, verdict };
+    loan.failure = { cause, keeper, dueMs: this.#nowMs() + delayMs, delayMs, verdict };
     loan.verdict = undefined;
     if (cause === "timeout" && loan.attempt !== undefined) {
       this.overdue.set(loan.attempt, place);

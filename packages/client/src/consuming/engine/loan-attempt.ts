@@ -1,12 +1,19 @@
 import { type PulsarError, TimeoutError } from "../../errors/errors.ts";
 import { findInCauses, type Trouble, troubleOf } from "../../errors/trouble.ts";
-import type { AttemptObserver } from "../../observability/attempt-observer.ts";
+import type { AttemptObserver, Wait } from "../../observability/attempt-observer.ts";
 import { resolveReconsume } from "../options/reconsume-options.ts";
 import { ackTimeoutMsOf } from "../options/redelivery-backoff.ts";
 import { UNCONFIRMED } from "../partition/acknowledging/ack-tracker.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { retriesOf } from "../subscription/letters/letter.ts";
-import { type Choice, choiceOf, consequenceOf, type FailedAttempt, isFinalFor } from "./failure-policy.ts";
+import {
+  type Choice,
+  type Consequence,
+  choiceOf,
+  consequenceOf,
+  type FailedAttempt,
+  isFinalFor,
+} from "./failure-policy.ts";
 import type { Excuse, Loan } from "./loan.ts";
 import { type MessageStates, statesOf } from "./message-states.ts";
 import type { Outage } from "./outage.ts";
@@ -30,6 +37,12 @@ interface Thrown {
   readonly error: unknown;
   readonly isExpired: boolean;
   readonly trouble: Trouble | undefined;
+}
+
+/** What the failure policy and the circuit breaker say about a failed call. */
+interface Decision {
+  readonly next: Consequence;
+  readonly excuse: Excuse | undefined;
 }
 
 /** Turns the verbs of an attempt into changes of its loan. */
@@ -170,8 +183,31 @@ export class LoanAttempt implements Attempt {
     if (this.awaitsTransaction === true) return this.#settle(thrown, undefined);
     if (this.canFail && trouble === undefined) this.#states.failures.onError(this.#loan, this.message, error);
     const isOfOutage = trouble !== undefined || (outage.isSuspected && !isFinalFor(this.message, error));
-    this.observer.threw(this, way === "listener", error, reportsErrors || onError !== undefined || isOfOutage);
-    return onError === undefined ? this.#settle(thrown, undefined) : this.#ask(onError, thrown);
+    const report = this.observer.threw(this, error);
+    if (onError !== undefined) return this.#ask(onError, thrown);
+    const decision = this.#decide(thrown, undefined);
+    const settled = this.#apply(decision, error);
+    if (report !== undefined && !reportsErrors && !isOfOutage) {
+      this.observer.logFailure(this, way === "listener", report, this.#waitAfter(decision.next));
+    }
+    return settled;
+  }
+
+  /** Reads the delay from the loan, because a backoff of the application can return another one in each call. */
+  #waitAfter(next: Consequence): Wait | undefined {
+    const { failures, partition } = this.#states;
+    const hasBackoff = partition.options.negativeAckRedeliveryBackoff !== undefined;
+    const option = hasBackoff ? "negativeAckRedeliveryBackoff" : "negativeAckRedeliveryDelayMs";
+    if (next.action === "reconsumeLater") {
+      const isLast = this.attempt > (partition.options.retryPolicy?.maxRedeliverCount ?? 0);
+      return isLast ? undefined : { what: "next attempt", delayMs: next.reconsume.delayMs ?? 0, option };
+    }
+    const loan = this.#loan;
+    const delayMs = loan.failure?.delayMs;
+    if (!loan.awaitsDelay || delayMs === undefined || loan.failure?.cause !== "negative") return undefined;
+    const isCapped = next.action === "negativeAcknowledge" && delayMs === next.delayMsMax;
+    const what = failures.isExhausted(loan) ? "dead letter" : "next attempt";
+    return { what, delayMs, option: isCapped ? "ackTimeoutMs" : option };
   }
 
   settleThrough(settler: Settler): void {
@@ -199,10 +235,13 @@ export class LoanAttempt implements Attempt {
   }
 
   /** Does what the failure policy says. */
-  #settle({ error, isExpired, trouble: reported }: Thrown, choice: Choice | undefined): Promise<void> | undefined {
-    const states = this.#states;
+  #settle(thrown: Thrown, choice: Choice | undefined): Promise<void> | undefined {
+    return this.#apply(this.#decide(thrown, choice), thrown.error);
+  }
+
+  #decide({ error, isExpired, trouble: reported }: Thrown, choice: Choice | undefined): Decision {
     const { work } = this.#owner;
-    const { message, attempt, failures } = this;
+    const { attempt, failures } = this;
     const { verdict } = this.#loan;
     const isAckTimeout = isExpired && work.handlerTimeoutMs === undefined && this.limitMs === this.#ackTimeoutMs();
     const retries =
@@ -219,7 +258,13 @@ export class LoanAttempt implements Attempt {
       choice,
       trouble,
     };
-    const next = consequenceOf(failed, work, states.partition.options);
+    return { next: consequenceOf(failed, work, this.#states.partition.options), excuse };
+  }
+
+  #apply({ next, excuse }: Decision, error: unknown): Promise<void> | undefined {
+    const states = this.#states;
+    const { message } = this;
+    const { verdict } = this.#loan;
     switch (next.action) {
       case "nothing":
         return undefined;

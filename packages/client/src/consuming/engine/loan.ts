@@ -57,6 +57,8 @@ export interface Failure {
   cause: FailureCause;
   /** The monotonic time at which the next attempt can start. */
   dueMs: number;
+  /** The delay in ms that the consumer's options have given the failure. */
+  readonly delayMs?: number;
   /** The processor that retries the message itself, if any. */
   readonly keeper: Processor | undefined;
   /** Set after an outage, or if the application's code has thrown an error and the consumer has a dead-letter topic. */

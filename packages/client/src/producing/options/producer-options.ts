@@ -210,6 +210,8 @@ export interface ResolvedProducerOptions extends ResolvedProducerPayloadOptions 
   readonly schema: Schema<never, unknown> | undefined;
   /** Returns the key of a value. Only for a topic's definition. */
   readonly key?: KeyOf | undefined;
+  /** The partitions that wait for exclusive access in the queue of their broker. */
+  readonly queued: Set<object>;
 }
 
 export type KeyOf = (value: never) => string | Uint8Array;
@@ -260,6 +262,7 @@ export function resolveProducerOptions<T>(
     autoUpdatePartitionsIntervalMs: resolveUpdates(o),
     lazyStartPartitionedProducers: trueOrFalse("lazyStartPartitionedProducers", o.lazyStartPartitionedProducers, false),
     schema: checkSchema(o.schema),
+    queued: new Set(),
   };
 }
 

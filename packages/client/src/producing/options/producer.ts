@@ -1,5 +1,5 @@
 import type { MessageId } from "../../messages/message-id.ts";
-import type { BareMessage, ProducerMessage } from "../../messages/producer-message.ts";
+import type { BareMessage, ProducerMessage, SendOptions } from "../../messages/producer-message.ts";
 import type { ProducerStats } from "../../observability/producer-stats.ts";
 
 /**
@@ -26,6 +26,16 @@ export interface Producer<T = Uint8Array> extends AsyncDisposable {
   readonly numberOfPartitions: number;
   /** Returns totals since the producer was created, and rates since the previous call. */
   stats(): ProducerStats;
+  /**
+   * Sends a value with options such as `{ key }` or `{ transaction }`, like `client.send`. `null` with a key removes that
+   * key from tables and compacted topics, unless it is a value of the schema.
+   *
+   * @example
+   * await producer.send({ customer: "c-7", amount: 3 }, { key: "c-7" });
+   */
+  send(value: T | BareMessage<T> | ProducerMessage<T> | null, options: SendOptions | undefined): Promise<MessageId>;
+  /** Sends a value. One that has a field `value` or `data` needs options, or has to be the `value` of a message. */
+  send(value: T extends { value: unknown } | { data: unknown } ? never : T | ProducerMessage<T>): Promise<MessageId>;
   /**
    * Sends a message and resolves with its id once the broker has stored it. Messages to one partition are stored in the
    * order of the calls. The message is sent as it is during the call, so you can reuse its objects and bytes at once.

@@ -2,8 +2,9 @@ import { isBytes } from "@pulsewire/runtime";
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { parseTopic } from "../../messages/parse-topic.ts";
 import type { BareMessage } from "../../messages/producer-message.ts";
-import { describe, knownOptions, optionalFunction } from "../../options/check-options.ts";
+import { describe, isPlainObject, knownOptions, optionalFunction } from "../../options/check-options.ts";
 import { DEFAULTS } from "../../options/defaults.ts";
+import { withoutClient } from "../../options/warnings.ts";
 import { checkSchema } from "../../schema/check-schema.ts";
 import type { Schema } from "../../schema/schema.ts";
 import { COMPRESSIONS } from "./payload-options.ts";
@@ -58,6 +59,21 @@ export type TopicToRead<T> = string | TopicDefinition<never, T>;
 export type ValueToSend<T> = [T | Extract<BareMessage<T>, string>][T extends unknown ? 0 : never];
 
 /**
+ * The parameters of an overload that applies only to a call with a type argument and no schema, so that an editor can mark
+ * that call. Any other call has too few arguments for it, which keeps it out of the compiler's messages.
+ */
+export type WithoutSchema<T, Parameters extends unknown[]> = Uint8Array extends T
+  ? [never, never, never, never]
+  : [Parameters][T extends unknown ? 0 : never];
+
+/** Options without a schema. */
+export type Schemaless<Options> = Options & { schema?: undefined };
+
+/** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
+export function defineTopic<T = Uint8Array, R = T>(
+  ...call: WithoutSchema<T, [name: string, options?: Schemaless<TopicDefinitionOptions<T, R>>]>
+): TopicDefinition<T, R>;
+/**
  * Defines a topic once for all its producers, consumers, readers and table views. Does not connect, and does not create
  * the topic. Throws a `PulsarError` for an invalid name or option.
  *
@@ -71,9 +87,15 @@ export type ValueToSend<T> = [T | Extract<BareMessage<T>, string>][T extends unk
  */
 export function defineTopic<T = Uint8Array, R = T>(
   name: string,
+  options?: TopicDefinitionOptions<T, R>,
+): TopicDefinition<T, R>;
+export function defineTopic<T, R>(
+  name: string,
   options: TopicDefinitionOptions<T, R> = {},
+  ...surplus: unknown[]
 ): TopicDefinition<T, R> {
   parseTopic(name);
+  withoutClient.surplus("defineTopic", surplus, "put all options into one object");
   if (typeof options !== "object" || options === null || "decode" in options) {
     const given = "decode" in Object(options) ? "the schema itself" : describe(options);
     throw new InvalidConfigurationError(`defineTopic accepts options such as { schema, key }, not ${given}`);
@@ -156,9 +178,7 @@ export function isSameOption(a: unknown, b: unknown): boolean {
 }
 
 function isData(value: unknown): value is Record<string, unknown> {
-  if (typeof value !== "object" || value === null) return false;
-  // Each realm, such as a sandbox of Jest, has its own `Object.prototype`.
-  return Array.isArray(value) || Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null;
+  return Array.isArray(value) || isPlainObject(value);
 }
 
 function contradiction({ name }: TopicDefinition<never, unknown>, option: string): InvalidConfigurationError {

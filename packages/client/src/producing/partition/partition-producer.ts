@@ -108,6 +108,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
   readonly #payloads: PayloadPool;
   #state: State = { kind: "live" };
   #opened = false;
+  /** Whether a sequence id of the application still needs a warning. */
+  #needsName: boolean;
   /** Whether the topic was migrated to another cluster. */
   #migrated = false;
   readonly #findStored: PartitionProducerOptions["findStored"];
@@ -132,6 +134,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     this.#context = context;
     this.#options = options;
     this.#stats = stats;
+    this.#needsName = options.producerName === undefined;
     this.#telemetry = context.telemetry?.producer({ topic, pending: () => this.#admission.pending });
     this.#findStored = own.findStored;
     this.#onEnded = own.onEnded;
@@ -307,7 +310,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     } catch (error) {
       return this.#context.pace.reject(error);
     }
-    const { compressionType, chunkingEnabled } = this.#options;
+    const { compressionType, chunkingEnabled, initialSequenceId } = this.#options;
+    if (this.#needsName && (message.sequenceId ?? initialSequenceId) !== undefined) this.#warnOfMissingName();
     if (payload.length > this.#wire.maxMessageSize && compressionType === "NONE" && !chunkingEnabled) {
       return this.#context.pace.reject(this.#encoder.tooBig(payload.length));
     }
@@ -439,6 +443,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     const latencyMs = this.#context.runtime.clock.monotonicMs() - send.createdMs;
     if (stored) this.#stats.onStored(send.count, send.payload.length, latencyMs);
     else this.#stats.onFailed(send.count);
+    if (send.isDuplicate) this.#onDuplicate(send);
     this.#telemetry?.entrySettled(latencyMs / 1000, stored);
     if (stored) this.#sequenceIds.onStored(send.highestSequenceId);
     if (stored) this.#context.memoryLimit.storedEntries++;
@@ -449,6 +454,24 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     if (!stored || send.inLimbo || !this.#wire.connection?.copiesBytes) return;
     if (send.single === undefined) this.#context.spareBuffers?.add(send.payload.buffer);
     if (send.first !== undefined) this.#payloads.release(send.first);
+  }
+
+  #onDuplicate({ count, inLimbo, order, sequenceId }: PendingSend): void {
+    this.#stats.onDuplicates(count);
+    // Its first copy can be the one that the broker has stored.
+    if (inLimbo && order === "rising") return;
+    const { topic } = this.#options;
+    this.#context.warnings.once(
+      `${topic}: the broker has dropped the message with sequenceId ${sequenceId} as a duplicate, because ${this.name} had already used that id or a higher one; give new messages ids above the producer's lastSequenceId, and check isDuplicate in the result of send`,
+      `duplicate ${topic}`,
+    );
+  }
+
+  #warnOfMissingName(): void {
+    this.#needsName = false;
+    this.#context.warnings.once(
+      `${this.#options.topic}: own sequence ids prevent no duplicates after a restart, because the producer gets a new name; set producerName`,
+    );
   }
 
   onSchemaMissing(send: PendingSend, schema: OwnSchema): void {

@@ -30,6 +30,8 @@ export class PendingSend {
   order: SequenceOrder = "rising";
   /** Whether the broker can have stored the entry, because the producer was detached between sending it and its answer. */
   inLimbo = false;
+  /** Whether the broker has answered that it already has the sequence id. */
+  isDuplicate = false;
   /** Set if the entry holds a single message. */
   single: ProducerMessage | undefined;
   /** The first message of a batch. The entry's metadata repeats its keys. */
@@ -82,7 +84,7 @@ export class PendingSend {
   readonly #nextId = (): MessageId => {
     const batched = this.single === undefined;
     const batchIndex = batched ? this.#given++ : -1;
-    return new MessageId(
+    const id = new MessageId(
       this.#ledgerId,
       this.#entryId,
       this.#partition,
@@ -91,5 +93,7 @@ export class PendingSend {
       this.#topic,
       this.chunks?.places,
     );
+    if (this.isDuplicate) id.markAsDuplicate();
+    return id;
   };
 }

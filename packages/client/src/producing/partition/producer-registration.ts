@@ -142,9 +142,13 @@ export class ProducerRegistration {
       void this.withdraw(connection);
       left.reject(connectionLost(`${topic}: the producer is no longer in the broker's queue`));
     };
+    const { stalls } = this.#context;
+    const { queued } = this.#options;
     let watch: Timer | undefined;
     const onQueued = (): void => {
       this.#leaveQueue = leave;
+      queued.add(this);
+      stalls.report(this, { kind: "producer", topic, reason: "a producer waits for exclusive access" });
       watch ??= watchQueue(this.#context, connection, { topic, schema: body.schema, encrypted: body.encrypted }, leave);
       handler.onQueued?.();
     };
@@ -157,8 +161,11 @@ export class ProducerRegistration {
     try {
       const success = await Promise.race([answer, left.promise]);
       this.#definition = info;
+      stalls.resolve(this);
       return success;
     } finally {
+      queued.delete(this);
+      stalls.forget(this);
       this.#leaveQueue = undefined;
       watch?.cancel();
     }

@@ -282,8 +282,11 @@ export class SendQueue {
   }
 
   #resolve(send: PendingSend, receipt: CommandSendReceipt): void {
+    const { ledgerId = -1, entryId = -1 } = receipt.messageId ?? {};
+    // A non-persistent topic gives the same answer for a message that it drops under load.
+    send.isDuplicate = ledgerId < 0 && entryId < 0 && !this.#options.topic.startsWith("non-persistent:");
     this.#owner.onSettled(send, true);
-    send.resolve(receipt.messageId?.ledgerId ?? -1, receipt.messageId?.entryId ?? -1);
+    send.resolve(ledgerId, entryId);
     // Later entries can have been rejected before this receipt.
     this.#trim();
   }

@@ -14,6 +14,7 @@ import { type EncryptionContext, encryptionContextOf } from "../../../messages/e
 import type { Message } from "../../../messages/message.ts";
 import { type ChunkPlace, MessageId } from "../../../messages/message-id.ts";
 import type { AttemptObserver } from "../../../observability/attempt-observer.ts";
+import { withoutClient } from "../../../options/warnings.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
 import { fingerprintOf } from "./fingerprint.ts";
 import type { AckPlace } from "./places.ts";
@@ -209,7 +210,8 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
     return asJson(this);
   }
 
-  text(): string {
+  text(encoding?: unknown): string {
+    if (encoding !== undefined) withoutClient.encoding("message.text", encoding, "decode message.data yourself");
     return utf8.decode(this.#data ?? this.payload);
   }
 

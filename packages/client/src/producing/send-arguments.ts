@@ -1,0 +1,94 @@
+// Turns the arguments of `client.send` and `producer.send` into one message.
+import { isBytes } from "@pulsewire/runtime";
+import { InvalidConfigurationError, PulsarError, reasonOf } from "../errors/errors.ts";
+import {
+  checkMessage,
+  copyOfMessage,
+  hasOnlyMessageFields,
+  type ProducerMessage,
+  type SendOptions,
+} from "../messages/producer-message.ts";
+import { isCollection, type Warnings } from "../options/warnings.ts";
+import type { ValueWriter } from "./value-writer.ts";
+
+type Message = ProducerMessage<unknown>;
+
+const CALL = "producer.send";
+const OPTIONS = "options such as { key } or { transaction }";
+
+/** Returns the message for a value and its options. Throws a `PulsarError` if one of them is not what it should be. */
+export function messageOf(value: unknown, options: SendOptions | undefined): Message {
+  if (value === undefined) throw new PulsarError("InvalidMessage", "send needs a value");
+  if (options === undefined) return { value };
+  if (!isOptions(options)) throw new InvalidConfigurationError(`the third argument of send must be ${OPTIONS}`);
+  if ("value" in options || "data" in options || "schema" in options) {
+    throw new InvalidConfigurationError("the options of send cannot have value, data or schema");
+  }
+  return { value, ...options };
+}
+
+/** Returns whether the only argument of `producer.send` needs no call of `producerMessageOf`. */
+export function isComplete(given: unknown): boolean {
+  if (typeof given === "string" || isBytes(given)) return true;
+  return (given as Message | undefined)?.value !== undefined || (given as Message | undefined)?.data !== undefined;
+}
+
+/**
+ * Returns the message for the arguments of `producer.send`, whose first one is a message or a value. Without options, an
+ * object with `value` or `data` is always a message, so that a misspelled field is reported.
+ */
+export function producerMessageOf(
+  writer: ValueWriter,
+  warnings: Warnings,
+  [first, second, third]: readonly [first: unknown, second: unknown, third: unknown],
+): Message | Uint8Array | string {
+  const isBare = typeof first === "string" || isBytes(first);
+  if (!isOptions(second) || isCollection(second) || isCollection(third)) {
+    const advice = typeof second === "function" ? "await its result" : `pass ${OPTIONS}`;
+    warnings.second(CALL, second, third, advice);
+    const isMessage = isObject(first) && (hasPayload(first) || hasOnlyMessageFields(first));
+    const isValue = writer.takesValues && !isBare && !isMessage && first !== undefined && first !== null;
+    return isValue ? { value: first } : (first as Message);
+  }
+  warnings.surplus(CALL, [third]);
+  if (isBare) return withOptions(writer.messageOfBare(first), second, warnings);
+  if (!isObject(first) || !hasOnlyMessageFields(first)) return messageOf(first, second);
+  if (writer.takesValues && !hasPayload(first)) return messageOf(first, second);
+  // A value such as `{ key, value }` looks like a message. The schema tells which of the two it can be.
+  if (writer.fits({ value: first })) {
+    if (!writer.fits(first)) return messageOf(first, second);
+    warnings.once(
+      `${CALL} takes an object with only the fields of a message for one; write send({ value, ...options })`,
+    );
+  }
+  return withOptions(copyOfMessage(first), second, warnings);
+}
+
+function isOptions(options: unknown): options is SendOptions {
+  return typeof options === "object" && options !== null && !Array.isArray(options) && !("commit" in options);
+}
+
+function isObject(given: unknown): given is Message {
+  return Object.prototype.toString.call(given) === "[object Object]";
+}
+
+function hasPayload(given: object): boolean {
+  return "value" in given || "data" in given;
+}
+
+/** Adds the valid options to a message. The others get a warning, because programs with them have been working. */
+function withOptions(message: Message, options: SendOptions, warnings: Warnings): Message {
+  for (const [name, option] of Object.entries(options)) {
+    if (option === undefined || option === null) continue;
+    try {
+      const own: unknown = Reflect.get(message, name);
+      const isTaken = name === "value" || name === "data" || (own !== undefined && own !== option);
+      if (isTaken) throw new InvalidConfigurationError("the first argument has one");
+      checkMessage({ data: "", [name]: option });
+      Reflect.set(message, name, option);
+    } catch (error) {
+      warnings.once(`${CALL} ignores the option ${name}: ${reasonOf(error)}`, `${CALL} ${name}`);
+    }
+  }
+  return message;
+}

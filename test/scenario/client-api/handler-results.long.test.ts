@@ -1,0 +1,122 @@
+import { multiplierRedeliveryBackoff } from "@pulsewire/client";
+import { defer, NEVER, Observable, of, Subject, throwError } from "rxjs";
+import { describe, expect, it } from "vitest";
+import { startLogged } from "./logged-client.ts";
+
+async function start(options = {}) {
+  const logged = await startLogged();
+  await logged.client.send("t", "a");
+  const subscription = { topic: "t", subscription: "s", initialPosition: "Earliest", type: "Shared" };
+  const consumer = await logged.client.subscribe({ ...subscription, ...options });
+  const backlog = async () => {
+    await logged.t.time.advance(500);
+    return (await logged.t.admin.topics.stats("t")).subscriptions.s.msgBacklog;
+  };
+  return { ...logged, consumer, backlog };
+}
+
+const failing = () => Promise.reject(new Error("on purpose"));
+
+describe.each([
+  ["run", (consumer, work, options) => consumer.run(() => work, options)],
+  ["run with an async handler", (consumer, work, options) => consumer.run(async () => work, options)],
+  ["run in a transaction", (consumer, work, options) => consumer.run(() => work, { ...options, transaction: true })],
+  ["runBatches", (consumer, work, options) => consumer.runBatches(() => work, options)],
+  ["runBatches with an async handler", (consumer, work, options) => consumer.runBatches(async () => work, options)],
+])("%s", (_, run) => {
+  it("acknowledges a message when its observable completes", async () => {
+    await using s = await start();
+    const work = new Subject();
+    void run(s.consumer, work);
+    await expect.poll(() => work.observed || s.t.time.advance(100)).toBe(true);
+    work.next(1);
+    expect(s.consumer.stats().acknowledged).toBe(0);
+    work.complete();
+    expect([await s.backlog(), s.lines]).toEqual([0, []]);
+  });
+
+  it("retries a message whose observable fails", async () => {
+    await using s = await start({ negativeAckRedeliveryDelayMs: 5000 });
+    let calls = 0;
+    void run(
+      s.consumer,
+      defer(() => (calls++ === 0 ? throwError(() => new Error("on purpose")) : of(1))),
+    );
+    expect([await s.backlog(), calls]).toEqual([1, 1]);
+    await s.t.time.advance(6000);
+    expect([await s.backlog(), calls]).toEqual([0, 2]);
+  });
+
+  it("unsubscribes at the time limit", async () => {
+    await using s = await start();
+    let ended = 0;
+    void run(s.consumer, new Observable(() => () => ended++), { handlerTimeoutMs: 1000 });
+    await s.t.time.advance(3000);
+    expect([ended, await s.backlog()]).toEqual([1, 1]);
+  });
+});
+
+it("a listener's observable runs", async () => {
+  await using s = await start({ messageListener: (message, consumer) => defer(() => consumer.acknowledge(message)) });
+  expect(await s.backlog()).toBe(0);
+});
+
+it("leaves alone a result that only has a method subscribe", async () => {
+  await using s = await start();
+  void s.consumer.run(() => ({ subscribe: () => expect.unreachable(), source: NEVER }));
+  expect([await s.backlog(), s.lines]).toEqual([0, []]);
+});
+
+it.each([
+  ["promises", (messages) => messages.map(async () => undefined), "Promise.all"],
+  ["observables", async (messages) => messages.map(of), "forkJoin"],
+  [
+    "a generator",
+    async function* () {
+      yield 1;
+    },
+    "return a promise",
+  ],
+])("warns of a handler that returns %s", async (_, handler, advice) => {
+  await using s = await start();
+  void s.consumer.runBatches(handler);
+  await s.backlog();
+  expect(s.lines).toEqual([expect.stringContaining(advice)]);
+});
+
+it.each([
+  [{}, "next attempt in 60 s, as set by negativeAckRedeliveryDelayMs"],
+  [
+    { type: "Exclusive", negativeAckRedeliveryDelayMs: 2500 },
+    "next attempt in 2.5 s, as set by negativeAckRedeliveryDelayMs",
+  ],
+  [
+    { negativeAckRedeliveryBackoff: multiplierRedeliveryBackoff() },
+    "next attempt in 1 s, as set by negativeAckRedeliveryBackoff",
+  ],
+  [
+    { retryEnable: true, negativeAckRedeliveryDelayMs: 7000 },
+    "next attempt in 7 s, as set by negativeAckRedeliveryDelayMs",
+  ],
+  [{ messageListener: failing, ackTimeoutMs: 3000 }, "next attempt in 3 s, as set by ackTimeoutMs"],
+])("the log of a failure says when the next attempt comes: %o", async (options, next) => {
+  await using s = await start(options);
+  if (options.messageListener === undefined) void s.consumer.run(failing);
+  await s.backlog();
+  expect(s.lines[0].split("\n")[0]).toMatch(new RegExp(`subscription s\\); ${next}$`));
+});
+
+it.each([{}, { retryEnable: true }, { type: "Key_Shared" }])(
+  "the log of the last failure promises no attempt: %o",
+  async (options) => {
+    await using s = await start({
+      ...options,
+      negativeAckRedeliveryDelayMs: 1000,
+      deadLetterPolicy: { maxRedeliverCount: 1 },
+    });
+    void s.consumer.run(failing);
+    await s.t.time.advance(10_000);
+    const failures = s.lines.filter((line) => line.includes("the handler failed"));
+    expect(failures.map((line) => line.includes("next attempt"))).toEqual([true, false]);
+  },
+);
