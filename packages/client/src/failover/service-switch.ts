@@ -5,7 +5,7 @@ import type { ConnectionPool } from "../connection/connection-pool.ts";
 import type { CurrentService } from "../connection/current-service.ts";
 import { isHttp, parseServiceUrl, type ServiceUrl } from "../connection/service-url.ts";
 import { connectionLost } from "../errors/errors.ts";
-import { requestStatus } from "../lookup/http-requests.ts";
+import { loaded } from "../kit/loaded.ts";
 import { checkTls } from "../options/check-tls.ts";
 import type { ServiceChoice, ServiceUrlControl } from "./service-url-provider.ts";
 
@@ -60,6 +60,7 @@ export class ServiceSwitch implements ServiceUrlControl {
 
   async #answersHttp(url: ServiceUrl, tls: ClientTlsOptions | undefined): Promise<boolean> {
     try {
+      const { requestStatus } = await loaded(this.runtime, import("../lookup/http-lookup.ts"));
       // Ignore the status code, because any response shows that the cluster is reachable.
       await requestStatus(this.runtime.network, { serviceUrl: url, tls, timeoutMs: this.#options.connectionTimeoutMs });
       return true;

@@ -14,6 +14,8 @@ import { isSchemaTypeName, type SchemaInfo } from "../schema/schema-info.ts";
 import { HttpRequests, type HttpRequestsOptions } from "./http-requests.ts";
 import type { Lookup } from "./lookup.ts";
 
+// Loaded on demand together with this module.
+export { requestStatus } from "./http-requests.ts";
 export { PacedFetch } from "./paced-fetch.ts";
 
 export interface HttpLookupOptions extends HttpRequestsOptions {
