@@ -1,0 +1,98 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import ts from "typescript";
+import { expect, it } from "vitest";
+import { root } from "../bundle.ts";
+import { project } from "./kit.ts";
+
+/** An editor strikes through the lines that end with `// marked`, and shows an error in those with `// error`. */
+const PROGRAM = `import { type Consumer, type ConsumerOptions, defineTopic, jsonSchema, MessageId, type Producer, type ProducerMessage, PulsarClient } from "@pulsewire/client";
+import { messages$, table$, watch$ } from "@pulsewire/client/rxjs";
+interface Order { id: string }
+const client = new PulsarClient({ serviceUrl: "pulsar://x:1" });
+const named = { topic: "t", subscription: "s" };
+const startMessageId = MessageId.earliest;
+const schema = jsonSchema<Order>();
+const orders = defineTopic("t", { schema, key: (order) => order.id });
+
+await client.subscribe<Order>({ topic: "t", subscription: "s", messageListener: (m) => m.value.id }); // marked
+export const claimed: Consumer<Order> = await client.subscribe(named); // marked
+await client.createProducer<Order>({ topic: "t" }); // marked
+await client.createReader<Order>({ topic: "t", startMessageId }); // marked
+await client.createTableView<Order>({ topic: "t" }); // marked
+defineTopic<Order>("t"); // marked
+defineTopic<Order>("t", { key: (order) => order.id }); // marked
+watch$<Order>(client, { topic: "t" }); // marked
+table$<Order>(client, { topic: "t" }); // marked
+messages$<Order>(client, named); // marked
+
+export const bytes: Consumer = await client.subscribe({ ...named, messageListener: (m) => m.value.byteLength });
+await client.subscribe<Uint8Array>(named);
+await client.subscribe<unknown>(named);
+await client.subscribe<Order>({ ...named, schema, messageListener: (m) => m.value.id });
+await client.subscribe({ ...named, schema, messageListener: (m) => m.value.id });
+export const typed: Consumer<Order> = await client.subscribe({ ...named, topic: orders });
+await client.subscribe<Order>({ topics: [orders], subscription: "s" });
+export const open = <T>(options: ConsumerOptions<T>): Promise<Consumer<T>> => client.subscribe(options);
+await Promise.all([named].map((options) => client.subscribe(options)));
+await Promise.all([named].map(client.subscribe.bind(client)));
+export const definitions = ["t"].map((name) => defineTopic(name, { key: (data) => data.subarray(1) }));
+defineTopic<Order>("t", { schema });
+watch$<Order>(client, { topic: orders }).subscribe(({ value }) => value.id);
+table$(client, { topic: "t", schema }).subscribe((table) => table.get("a")?.id);
+messages$<Order>(client, { ...named, topic: orders });
+messages$<Order>(typed, { maxInFlight: 1 });
+
+const producer = await client.createProducer({ topic: orders });
+await producer.send({ id: "a" }, { key: "a" });
+await producer.send({ id: "a" });
+await producer.send(null, { key: "a" });
+await client.send(orders, null, { key: "a" });
+await client.send("t", null, { key: "a" });
+await Promise.all([{ value: { id: "a" } }].map(producer.send.bind(producer)));
+await producer.send({ id: 1 }, { key: "a" }); // error
+await client.send(orders, null); // error
+await client.send(orders, { id: 1 }); // error
+await client.subscribe({ ...named, typ: "Shared" }); // error
+
+export const sent: ProducerMessage<Order>[] = [];
+export const fakeProducer: Pick<Producer<Order>, "send"> = { send: async (message) => (sent.push(message), startMessageId) };
+export const fakeSender: Pick<PulsarClient, "send"> = { send: async (topic, value, options) => (console.log(topic, value, options?.key), startMessageId) };
+export const fakeClient: Pick<PulsarClient, "subscribe"> = { subscribe: async (options) => (console.log(options.subscription), bytes as never) };
+export class Wrapper implements Pick<PulsarClient, "subscribe"> {
+  subscribe<T = Uint8Array>(options: ConsumerOptions<T>): Promise<Consumer<T>> { return client.subscribe(options); }
+}
+export const first: Parameters<PulsarClient["subscribe"]>[0] = named;
+`;
+
+export function testEditor(): void {
+  it("an editor marks a type argument without a schema, and nothing else", () => {
+    const file = join(project, "editor", "program.mts");
+    mkdirSync(join(project, "editor"), { recursive: true });
+    writeFileSync(file, PROGRAM);
+    const service = ts.createLanguageService({
+      ...ts.sys,
+      useCaseSensitiveFileNames: () => true,
+      getScriptFileNames: () => [file],
+      getScriptVersion: () => "1",
+      getScriptSnapshot: (name) => ts.ScriptSnapshot.fromString(ts.sys.readFile(name) ?? ""),
+      getDefaultLibFileName: ts.getDefaultLibFilePath,
+      getCompilationSettings: () => ({
+        strict: true,
+        module: ts.ModuleKind.NodeNext,
+        target: ts.ScriptTarget.ESNext,
+        types: ["node"],
+        typeRoots: [join(root, "node_modules", "@types")],
+      }),
+    });
+    const lines = PROGRAM.split("\n");
+    const lineOf = ({ start }) => lines[PROGRAM.slice(0, start).split("\n").length - 1];
+    const marked = service.getSuggestionDiagnostics(file).filter(({ reportsDeprecated }) => reportsDeprecated);
+    const errors = service.getSemanticDiagnostics(file);
+    const textOf = (error) => ts.flattenDiagnosticMessageText(error.messageText, "\n");
+    expect(errors.map(lineOf), errors.map(textOf).join("\n")).toEqual(lines.filter((line) => line.endsWith("// error")));
+    expect(marked.map(lineOf)).toEqual(lines.filter((line) => line.endsWith("// marked")));
+    // The marked overloads stay out of other messages.
+    expect(textOf(errors.at(-1))).toMatch(/^Object literal .* Did you mean to write 'type'\?$/);
+  });
+}
