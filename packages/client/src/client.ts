@@ -200,6 +200,11 @@ export class CoreClient implements AsyncDisposable {
     return this.#context.runtime;
   }
 
+  /** Not part of `PulsarClient`. The other entry points use it for warnings of their own. */
+  get logger(): ClientContext["logger"] {
+    return this.#context.logger;
+  }
+
   /** Not part of `PulsarClient`. It is the source of `status$`. */
   get statusFeed(): StatusFeed {
     return this.#status;

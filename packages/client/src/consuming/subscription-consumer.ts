@@ -1,7 +1,6 @@
 import { deferred, keepUnwrapped, observed, type ReceiverObserver, warnAloud } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
-import { StreamWatch } from "../context/stream-watch.ts";
 import type { BeginTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
 import {
@@ -45,7 +44,7 @@ import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
 import type { Gap } from "./options/gap.ts";
 import type { ReconsumeOptions } from "./options/reconsume-options.ts";
 import { type RunBatchesOptions, type RunOptions, resolveRunOptions } from "./options/run-options.ts";
-import type { StreamLink } from "./options/stream-link.ts";
+import type { StreamHost, StreamLink } from "./options/stream-link.ts";
 import type { ReceivedMessage } from "./partition/entries/received-message.ts";
 import type { PartitionConsumer, SubscriptionSink } from "./partition/partition-consumer.ts";
 import type { Positions } from "./partition/position/start-position.ts";
@@ -98,11 +97,12 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   readonly #core: ConsumerCore;
   readonly #stats = new ConsumerStatsRecorder();
   readonly #links = new Set<StreamLink>();
+  readonly #endListeners = new Set<() => void>();
   #state: State = { kind: "live" };
   #paused: boolean;
   /** Whether a handler that awaits `close` has left its message unsettled. */
   #hasAbandoned = false;
-  /** Set while the subscription is being deleted. Never rejects. */
+  /** Set while the subscription is being deleted, or a stream finishes before it closes this consumer. Never rejects. */
   #unsubscribing: Promise<unknown> | undefined;
 
   constructor(context: ClientContext, options: ResolvedConsumerOptions, parts: SubscriptionConsumerParts) {
@@ -190,15 +190,17 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     link.signal.addEventListener("abort", () => this.#links.delete(link));
   }
 
-  /** Returns the watch for a stream that pauses when `limit` of its deliveries are in flight. */
-  watchStream(limit: number): StreamWatch {
-    const { subscription, topics, isReader } = this;
-    const stream = { topic: topics[0] ?? "", subscription, isReader, limit };
-    return new StreamWatch(this.#context, {
-      ...stream,
+  get streamHost(): StreamHost {
+    return {
+      consumer: this,
+      context: this.#context,
+      endListeners: this.#endListeners,
       isLive: () => this.#state.kind === "live",
-      isBusy: () => this.handlers.running > 0,
-    });
+      isWaiting: () => this.#inbox.waiting > 0,
+      leaveAfter: (left) => {
+        this.#unsubscribing = left;
+      },
+    };
   }
 
   /** Sends the acknowledgements that wait for their group. */
@@ -526,6 +528,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     this.pause();
     for (const partition of partitions.withOpening()) partition.acks.resendLost();
     this.#core.drain();
+    for (const listener of this.#endListeners) listener();
     this.#inbox.queue.endWhenEmpty(consumerClosed(this.subscription));
     // A batch no longer waits for more messages.
     this.#inbox.workers?.wake();
@@ -563,6 +566,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   /** Ends the consumer. Waits at most `finishMs` for messages that are being processed. */
   #end(finishMs: number, drained: boolean): Promise<CloseResult> {
     this.#core.end(consumerClosed(this.subscription));
+    for (const listener of this.#endListeners) listener();
     const finished = this.handlers.whenSettled(finishMs);
     const partitions = this.#partitions.withOpening();
     const closing = this.#close(finished).then(() => ({
@@ -637,6 +641,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   #fail(error: PulsarError): void {
     if (this.#state.kind === "live") this.#state = { kind: "failed", error };
     this.#core.end(error);
+    for (const listener of this.#endListeners) listener();
     void this.#partitions.stopFollowing();
   }
 

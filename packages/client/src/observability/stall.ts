@@ -11,7 +11,7 @@
  * - `subscribe`: a consumer cannot subscribe to a new partition or topic.
  * - `producer`: `client.send` cannot open a producer.
  * - `send`: the broker has not confirmed a message for 10 s.
- * - `inFlight`: `messages$` waits, because the application settles none of its deliveries.
+ * - `inFlight`: `messages$` waits, because the application settles none of its deliveries, or an operator has dropped some.
  * - `failingKey`: messages wait behind a failed one of their key.
  * - `full`: failed messages and those behind them fill the memory limit, or the broker's limit.
  */

@@ -164,6 +164,10 @@ export class TopicProducer implements Producer<unknown> {
       : this.#sendIntercepted(writer, message, waitedMs, chain);
   }
 
+  get logger(): ClientContext["logger"] {
+    return this.#context.logger;
+  }
+
   /** The maximum number of pending messages of a partition. */
   get maxPendingMessages(): number {
     return this.#partitions.maxPendingMessages;

@@ -34,6 +34,8 @@ const OPTIONS: Readonly<Record<keyof AcknowledgingOptions, true>> = {
   circuitBreaker: true,
 };
 
+const IGNORED = "acknowledging ignores its third argument; write acknowledging(handler, { concurrency, onError })";
+
 /**
  * Processes each delivery with `project` and acknowledges it once `project` has finished: when its promise resolves or
  * its observable completes. If `project` fails, the message is negatively acknowledged and the stream continues. The
@@ -42,13 +44,21 @@ const OPTIONS: Readonly<Record<keyof AcknowledgingOptions, true>> = {
  *
  * When the subscriber unsubscribes or the stream fails, unprocessed messages return to the consumer, in order. A
  * message whose observable was interrupted returns too. A pending promise continues, and its message is acknowledged.
+ * When the source completes, as after `take`, the operator first finishes the deliveries that it has.
+ *
+ * The stream fails with `InvalidConfigurationError` if a value is not a delivery of `messages$`.
  *
  * @example
  * messages$(consumer).pipe(acknowledging((message) => store(message.text()), { concurrency: 8, order: "key" }));
  */
 export function acknowledging<Out, T = Uint8Array>(
   project: (message: Message<T>, delivery: Delivery<T>) => Work<Out>,
+  options?: AcknowledgingOptions<T>,
+): OperatorFunction<Delivery<T>, Out>;
+export function acknowledging<Out, T>(
+  project: (message: Message<T>, delivery: Delivery<T>) => Work<Out>,
   options: AcknowledgingOptions<T> = {},
+  ...surplus: unknown[]
 ): OperatorFunction<Delivery<T>, Out> {
   if (typeof project !== "function") throw new InvalidConfigurationError("acknowledging needs a function");
   checkOptions("acknowledging", options, OPTIONS);
@@ -68,7 +78,14 @@ export function acknowledging<Out, T = Uint8Array>(
     new Observable((subscriber) => {
       const work = new DeliveryWork(processing, subscriber);
       const observer = {
-        next: (delivery: Delivery<T>) => work.add(delivery),
+        next: (delivery: Delivery<T>) => {
+          try {
+            work.add(delivery);
+            if (surplus.length > 0) delivery.source.onSurplus(surplus, IGNORED);
+          } catch (error) {
+            subscriber.error(error);
+          }
+        },
         error: (error: unknown) => subscriber.error(error),
         complete: () => work.complete(),
       };

@@ -4,7 +4,7 @@ import { type Attempt, type Engine, engineOf, type Operator } from "../consuming
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import { describe } from "../options/check-options.ts";
-import { Delivery, type DeliverySource } from "./delivery.ts";
+import { Delivery, type DeliverySource, type Holder } from "./delivery.ts";
 
 /**
  * The result of a function that processes a message: a promise, an observable, or `undefined` if it has finished
@@ -33,19 +33,23 @@ interface Running {
 export class DeliveryWork<Out, T> {
   readonly #processing: Processing<Out, T>;
   readonly #to: Subscriber<Out>;
+  readonly #holder: Holder;
   /** The source of each consumer, because a stream can merge several. */
   readonly #sources = new WeakMap<Engine, DeliverySource<T>>();
   readonly #observed = new Map<Attempt, Running>();
   /** Created for the first delivery, which brings its engine. */
   #operator: Operator | undefined;
-  #isComplete = false;
 
   constructor(processing: Processing<Out, T>, to: Subscriber<Out>) {
     this.#processing = processing;
     this.#to = to;
+    this.#holder = { subscriber: to, acknowledges: true, isComplete: false };
   }
 
+  /** Takes the next value of the source. Throws `InvalidConfigurationError` if it is not a delivery. */
   add(delivery: Delivery<T>): void {
+    if (!(delivery instanceof Delivery)) throw notADelivery(delivery);
+    if (!delivery.source.hold(delivery, this.#holder)) return;
     const engine = engineOf(delivery.message);
     this.#operator ??= this.#start(engine);
     const known = this.#sources.get(engine);
@@ -56,7 +60,7 @@ export class DeliveryWork<Out, T> {
 
   /** Called when the source has no more deliveries. */
   complete(): void {
-    this.#isComplete = true;
+    this.#holder.isComplete = true;
     this.#completeIfDone();
   }
 
@@ -79,7 +83,7 @@ export class DeliveryWork<Out, T> {
   }
 
   #completeIfDone(): void {
-    if (this.#isComplete && this.#operator?.isEmpty !== false) this.#to.complete();
+    if (this.#holder.isComplete && this.#operator?.isEmpty !== false) this.#to.complete();
   }
 
   /** Processes and settles a message. Never rejects. */
@@ -115,6 +119,7 @@ export class DeliveryWork<Out, T> {
   #deliveryOf(message: Message<T>, { reservation }: Attempt): Delivery<T> {
     if (reservation instanceof Delivery && reservation.message === message) return reservation;
     const again = new Delivery(message, this.#sources.get(engineOf(message)) as DeliverySource<T>);
+    again.source.hold(again, this.#holder);
     reservation?.release();
     return again;
   }
@@ -136,6 +141,23 @@ export class DeliveryWork<Out, T> {
       subscription.add(observing);
     });
   }
+}
+
+function notADelivery(value: unknown): InvalidConfigurationError {
+  const needs = "acknowledging needs the deliveries of messages$";
+  if (Array.isArray(value)) {
+    return new InvalidConfigurationError(
+      `${needs}, not an array; process batches with consumer.runBatches, or with concatMap and delivery.acknowledge()`,
+    );
+  }
+  if ("messageId" in Object(value)) {
+    return new InvalidConfigurationError(
+      `${needs}, not a message; pass each delivery on unchanged, or use concatMap after watch$, whose messages need no acknowledgement`,
+    );
+  }
+  return new InvalidConfigurationError(
+    `${needs}, not ${describe(value)}; move operators such as map after it, or do their work in its function`,
+  );
 }
 
 /** Returns a value as an observable. Throws if that is not possible, and for a string, which would emit its letters. */

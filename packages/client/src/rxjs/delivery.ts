@@ -1,14 +1,44 @@
 import { keepUnwrapped, shareIdentity } from "@pulsewire/runtime";
+import type { Subscription } from "rxjs";
 import { engineOf } from "../consuming/engine/way-in.ts";
 import type { Message } from "../messages/message.ts";
 
-/** The consumer or reader of a delivery. */
+/** @internal An operator of this package that works on deliveries, for one subscriber. */
+export interface Holder {
+  readonly subscriber: Subscription;
+  /** Whether the operator settles each delivery that it gets. */
+  readonly acknowledges: boolean;
+  /** Whether its source has completed. */
+  isComplete: boolean;
+}
+
+/** @internal The stream of a delivery. */
 export interface DeliverySource<T> {
+  /** Whether the stream emits no more deliveries. */
+  readonly isEnded: boolean;
   acknowledge(message: Message<T>): Promise<void>;
   negativeAcknowledge(message: Message<T>): void;
-  /** Called when a delivery starts or ends to be in flight. */
-  onFlight(change: 1 | -1): void;
+  /** Counts a new delivery, and returns its serial number. */
+  onCreated(): number;
+  onSettled(delivery: Delivery<T>): void;
+  /** Warns of arguments that a call ignores. */
+  onSurplus(surplus: readonly unknown[], text: string): void;
+  /**
+   * Keeps the stream's own consumer open until the delivery is settled or let go, or its holder ends. Returns false and
+   * releases the delivery if the stream has already closed that consumer.
+   */
+  hold(delivery: Delivery<T>, holder: Holder): boolean;
+  letGo(delivery: Delivery<T>, holder: Holder): void;
 }
+
+const IGNORED = {
+  acknowledge:
+    "delivery.acknowledge ignores its arguments; for a transaction, call consumer.acknowledge(delivery.message, { transaction }) and delivery.release()",
+  negativeAcknowledge:
+    "delivery.negativeAcknowledge ignores its arguments; set the delay with the consumer's option negativeAckRedeliveryDelayMs",
+  putBack: "delivery.putBack ignores its arguments; to delay the message, call delivery.negativeAcknowledge()",
+  release: "delivery.release ignores its arguments; to return the message, call delivery.putBack()",
+};
 
 /**
  * A message emitted by `messages$`. It is in flight until it is acknowledged, negatively acknowledged, returned or
@@ -22,8 +52,12 @@ export class Delivery<T = Uint8Array> {
 
   /** The received message. */
   readonly message: Message<T>;
-  /** @internal The consumer or reader. */
+  /** @internal The stream. */
   readonly source: DeliverySource<T>;
+  /** @internal Its place in the stream, from 1. */
+  readonly serial: number;
+  /** @internal The operator of this package that works on it. */
+  holder: Holder | undefined;
   #settled = false;
 
   /**
@@ -32,7 +66,7 @@ export class Delivery<T = Uint8Array> {
   constructor(message: Message<T>, source: DeliverySource<T>) {
     this.message = message;
     this.source = source;
-    source.onFlight(1);
+    this.serial = source.onCreated();
   }
 
   /** Whether the delivery is no longer in flight. */
@@ -41,13 +75,17 @@ export class Delivery<T = Uint8Array> {
   }
 
   /** Acknowledges the message, like `consumer.acknowledge`. For a reader, only ends the delivery. */
-  acknowledge(): Promise<void> {
+  acknowledge(): Promise<void>;
+  acknowledge(...surplus: unknown[]): Promise<void> {
+    if (surplus.length > 0) this.source.onSurplus(surplus, IGNORED.acknowledge);
     this.release();
     return this.source.acknowledge(this.message);
   }
 
   /** Requests redelivery of the message, like `consumer.negativeAcknowledge`. For a reader, only ends the delivery. */
-  negativeAcknowledge(): void {
+  negativeAcknowledge(): void;
+  negativeAcknowledge(...surplus: unknown[]): void {
+    if (surplus.length > 0) this.source.onSurplus(surplus, IGNORED.negativeAcknowledge);
     this.release();
     this.source.negativeAcknowledge(this.message);
   }
@@ -56,7 +94,9 @@ export class Delivery<T = Uint8Array> {
    * Returns an unprocessed message to the consumer or reader, which then delivers it next. Does nothing if the broker
    * redelivers the message anyway.
    */
-  putBack(): void {
+  putBack(): void;
+  putBack(...surplus: unknown[]): void {
+    if (surplus.length > 0) this.source.onSurplus(surplus, IGNORED.putBack);
     if (this.#settled) return;
     this.release();
     engineOf(this.message).giveBack(this.message);
@@ -66,9 +106,11 @@ export class Delivery<T = Uint8Array> {
    * Ends the delivery without acknowledging the message. Use it if the application acknowledges the message in another
    * way.
    */
-  release(): void {
+  release(): void;
+  release(...surplus: unknown[]): void {
+    if (surplus.length > 0) this.source.onSurplus(surplus, IGNORED.release);
     if (this.#settled) return;
     this.#settled = true;
-    this.source.onFlight(-1);
+    this.source.onSettled(this);
   }
 }

@@ -9,8 +9,9 @@ import {
 import { engineOf } from "../consuming/engine/way-in.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { KeyLanes, type LaneValue } from "../kit/key-lanes.ts";
-import { checkOptions, optionalFunction, wholeNumber } from "../options/check-options.ts";
-import { Delivery } from "./delivery.ts";
+import { checkOptions, describe, optionalFunction, wholeNumber } from "../options/check-options.ts";
+import { Delivery, type Holder } from "./delivery.ts";
+import { warnOfSurplus } from "./surplus-arguments.ts";
 
 /** Options of `mergeMapByKey`. */
 export interface MergeMapByKeyOptions<In> {
@@ -27,17 +28,25 @@ const CONCURRENCY = 16;
 
 /**
  * Like `mergeMap`, but processes values with the same key in order, and values with different keys in parallel. Waiting
- * values stay in memory. If the source is `messages$`, their number is limited by its `maxInFlight`.
+ * values stay in memory. If the source is `messages$`, their number is limited by its `maxInFlight`, and they return
+ * to the consumer if the stream fails or loses its subscriber.
  */
 export function mergeMapByKey<In, Out>(
   project: (value: In) => ObservableInput<Out>,
   options: MergeMapByKeyOptions<In>,
+): OperatorFunction<In, Out>;
+export function mergeMapByKey<In, Out>(
+  project: (value: In) => ObservableInput<Out>,
+  options: MergeMapByKeyOptions<In>,
+  ...surplus: unknown[]
 ): OperatorFunction<In, Out> {
   if (typeof project !== "function") throw new InvalidConfigurationError("mergeMapByKey needs a function");
   checkOptions("mergeMapByKey", options, { keyOf: true, concurrency: true });
   const keyOf = optionalFunction("keyOf", options?.keyOf);
   if (keyOf === undefined) throw new InvalidConfigurationError("mergeMapByKey needs the function keyOf");
   const concurrency = wholeNumber("concurrency", options.concurrency, CONCURRENCY, 1);
+  const text = "mergeMapByKey ignores its third argument; write mergeMapByKey(project, { keyOf, concurrency })";
+  warnOfSurplus(undefined, surplus, text);
   return (source) =>
     new Observable((subscriber) => {
       const work = new KeyedWork(project, keyOf, concurrency, subscriber);
@@ -70,15 +79,32 @@ function dropIfReturned(value: unknown): boolean {
   return value.isSettled;
 }
 
+/** Returns the message of a delivery that has not started, unless another subscriber of its stream can still have it. */
+function putBack(value: unknown): void {
+  if (!(value instanceof Delivery) || !value.source.isEnded) return;
+  if (engineOf(value.message).awaitsSettling(value.message)) value.putBack();
+}
+
+function observableOf<Out>(result: ObservableInput<Out>): Observable<Out> {
+  try {
+    return from(result);
+  } catch (cause) {
+    throw new InvalidConfigurationError(
+      `the function given to mergeMapByKey must return a promise or an observable, not ${describe(result)}; make it async`,
+      { cause },
+    );
+  }
+}
+
 class KeyedWork<In, Out> {
   readonly #project: (value: In) => ObservableInput<Out>;
   readonly #keyOf: (value: In) => unknown;
   readonly #concurrency: number;
   readonly #to: Subscriber<Out>;
   #lanes = new KeyLanes<Item<In>>();
+  readonly #holder: Holder;
   readonly #running = new Set<Subscription>();
   #active = 0;
-  #completed = false;
   #starting = false;
 
   constructor(
@@ -91,28 +117,34 @@ class KeyedWork<In, Out> {
     this.#keyOf = keyOf;
     this.#concurrency = concurrency;
     this.#to = to;
+    this.#holder = { subscriber: to, acknowledges: false, isComplete: false };
   }
 
   push(value: In): void {
     let key: unknown;
     try {
       key = this.#keyOf(value);
+      pauseTimeout(value, true);
     } catch (error) {
       this.#to.error(error);
       return;
     }
-    pauseTimeout(value, true);
+    if (value instanceof Delivery && !value.source.hold(value, this.#holder)) return;
     this.#lanes.add(key, { value, waitsAt: undefined, runsIn: undefined });
     this.#start();
   }
 
   sourceCompleted(): void {
-    this.#completed = true;
+    this.#holder.isComplete = true;
     this.#completeIfDone();
   }
 
   stop(): void {
-    for (const { value } of this.#lanes.waiting()) pauseTimeout(value, false);
+    for (const { value } of this.#lanes.waiting()) {
+      pauseTimeout(value, false);
+      putBack(value);
+      this.#letGo(value);
+    }
     this.#lanes = new KeyLanes();
     for (const subscription of this.#running) subscription.unsubscribe();
     this.#running.clear();
@@ -140,8 +172,9 @@ class KeyedWork<In, Out> {
     pauseTimeout(value, false);
     let result: Observable<Out>;
     try {
-      result = from(this.#project(value));
+      result = observableOf(this.#project(value));
     } catch (error) {
+      this.#letGo(value);
       this.#to.error(error);
       return;
     }
@@ -160,10 +193,15 @@ class KeyedWork<In, Out> {
       error: (error: unknown) => this.#to.error(error),
       complete,
     });
+    subscription.add(() => this.#letGo(value));
     if (!done) this.#running.add(subscription);
   }
 
+  #letGo(value: In): void {
+    if (value instanceof Delivery) value.source.letGo(value, this.#holder);
+  }
+
   #completeIfDone(): void {
-    if (this.#completed && this.#active === 0 && this.#lanes.isEmpty) this.#to.complete();
+    if (this.#holder.isComplete && this.#active === 0 && this.#lanes.isEmpty) this.#to.complete();
   }
 }

@@ -1,15 +1,18 @@
+import { deferred, type Logger } from "@pulsewire/runtime";
 import { Observable, type Subscriber } from "rxjs";
 import type { Engine } from "../consuming/engine/way-in.ts";
 import type { Consumer, ReceiveOptions } from "../consuming/options/consumer.ts";
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
-import type { StreamLink } from "../consuming/options/stream-link.ts";
-import type { StreamWatch } from "../context/stream-watch.ts";
+import type { StreamHost, StreamLink } from "../consuming/options/stream-link.ts";
 import { AlreadyClosedError, InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import { checkOptions, describe, wholeNumber } from "../options/check-options.ts";
 import type { TopicToRead } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
-import { Delivery, type DeliverySource } from "./delivery.ts";
+import { Delivery } from "./delivery.ts";
+import { type Settling, StreamDeliveries } from "./stream-deliveries.ts";
+import { PauseWatch } from "./stream-watch.ts";
+import { warnOfSurplus } from "./surplus-arguments.ts";
 
 /** An object that can subscribe, such as a `PulsarClient`. */
 export interface Subscribing {
@@ -24,18 +27,17 @@ export interface MessagesOptions {
 }
 
 const IN_FLIGHT_MAX = 1000;
+const USAGE = "process messages with .pipe(acknowledging(handler)).subscribe()";
 
 /** The source of the messages. The client's consumers have the optional members, which are not public. */
-interface Source<T> {
+interface Source<T> extends Settling<T> {
   receive(options: ReceiveOptions): Promise<Message<T>>;
   poll?(): Message<T> | undefined;
-  acknowledge(message: Message<T>): Promise<void>;
-  negativeAcknowledge(message: Message<T>): void;
   readonly handlers?: Engine;
   /** Set if the consumer is already closing or draining. */
   readonly leaving?: Promise<unknown> | undefined;
   link?(link: StreamLink): void;
-  watchStream?(limit: number): StreamWatch | undefined;
+  readonly streamHost?: StreamHost | undefined;
   close(): Promise<void>;
 }
 
@@ -43,9 +45,10 @@ interface Source<T> {
  * Emits the messages of a consumer or a reader. Completes when the consumer is closed, and fails with the errors of
  * `receive`.
  *
- * Unsubscribing does not close the consumer. Of the messages that were already emitted, `acknowledging` returns those
- * that it has not started to process. Other operators leave all of them unacknowledged. If an observable has several
- * subscribers, each of them receives a part of the messages.
+ * Unsubscribing does not close the consumer. Of the messages that were already emitted, `acknowledging` and
+ * `mergeMapByKey` return those that they have not started to process. Other operators leave them unacknowledged, and the
+ * client warns if they seem to be dropped. If an observable has several subscribers, each of them receives a part of the
+ * messages.
  *
  * @example
  * messages$(consumer).pipe(acknowledging((message) => handle(message), { concurrency: 10 })).subscribe();
@@ -53,7 +56,8 @@ interface Source<T> {
 export function messages$<T>(source: Consumer<T> | Reader<T>, options?: MessagesOptions): Observable<Delivery<T>>;
 /**
  * Subscribes to topics with a new consumer for each subscriber. Closes the consumer when its subscriber unsubscribes or
- * the observable ends. Fails with the error of `client.subscribe` if subscribing fails.
+ * the observable ends, which returns all unacknowledged messages. After an operator such as `take`, `acknowledging` and
+ * `mergeMapByKey` first finish the deliveries that they have. Fails with the error of `client.subscribe` if subscribing fails.
  */
 export function messages$<T = Uint8Array>(
   client: Subscribing,
@@ -63,19 +67,28 @@ export function messages$<T = Uint8Array>(
 export function messages$<T>(
   source: Consumer<T> | Reader<T> | Subscribing,
   second?: ConsumerOptions<T, TopicToRead<T>> | MessagesOptions,
-  third?: MessagesOptions,
+  ...rest: unknown[]
 ): Observable<Delivery<T>> {
   if (typeof source !== "object" || source === null) throw notASource(source);
   if ("subscribe" in source) {
-    const maxInFlight = inFlightOf(third);
-    const client = source as { subscribe(options: unknown, link?: StreamLink): Promise<Source<T>> };
-    // Only a real client knows the second argument.
-    const open = (link: StreamLink): Promise<Source<T>> =>
-      "statusFeed" in source ? client.subscribe(second, link) : client.subscribe(second);
+    const maxInFlight = inFlightOf(rest[0] as MessagesOptions | undefined);
+    const client = source as { logger?: Logger; subscribe(options: unknown, link?: StreamLink): Promise<Source<T>> };
+    const isReal = "statusFeed" in source;
+    warnOfSurplus(isReal ? client.logger : undefined, rest.slice(1), `messages$ ignores its fourth argument; ${USAGE}`);
+    const open = (link: StreamLink): Promise<Source<T>> => {
+      // Only a real client knows the second argument.
+      if (!isReal) return client.subscribe(second);
+      if (!("maxInFlight" in Object(second))) return client.subscribe(second, link);
+      throw new InvalidConfigurationError(
+        "a consumer has no option maxInFlight; write messages$(client, options, { maxInFlight })",
+      );
+    };
     return new Observable((subscriber) => run(open, true, maxInFlight, subscriber));
   }
   const given = sourceOf(source);
   const maxInFlight = inFlightOf(second as MessagesOptions | undefined);
+  const text = `messages$ ignores its third argument after a consumer or reader; write messages$(consumer, { maxInFlight }), and ${USAGE}`;
+  warnOfSurplus(given.streamHost?.context.logger, rest, text);
   return new Observable((subscriber) => run(() => Promise.resolve(given), false, maxInFlight, subscriber));
 }
 
@@ -90,7 +103,7 @@ function sourceOf<T>(source: Consumer<T> | Reader<T>): Source<T> {
   const { consumer } = source as { consumer?: Source<T> };
   return {
     link: (link) => consumer?.link?.(link),
-    watchStream: (limit) => consumer?.watchStream?.(limit),
+    streamHost: consumer?.streamHost,
     receive: (options) => source.readNext(options),
     acknowledge: () => Promise.resolve(),
     negativeAcknowledge: () => undefined,
@@ -111,7 +124,6 @@ function run<T>(
   to: Subscriber<Delivery<T>>,
 ): () => void {
   const abort = new AbortController();
-  const pump = new Pump(to, maxInFlight, abort.signal);
   const link: StreamLink = { signal: abort.signal, onError: (error) => to.error(error) };
   const running = async (): Promise<void> => {
     let source: Source<T>;
@@ -126,9 +138,11 @@ function run<T>(
       return;
     }
     if (owned && source.handlers !== undefined) source.handlers.awaitsOperators = true;
-    const end = await pump.run(source);
-    // Close the consumer first, so that a subscriber that retries can subscribe again. `close` would end a drain.
-    if (owned) await (source.leaving ?? source.close());
+    const host = source.streamHost;
+    const deliveries = new StreamDeliveries(source, host);
+    const end = await new Pump(to, deliveries, maxInFlight, abort.signal).run(source, host);
+    // Close the consumer first, so that a subscriber that retries can subscribe again.
+    if (owned) await (abort.signal.aborted ? closeAfterUse(source, host, deliveries) : close(source));
     if (end.kind === "failed") to.error(end.error);
     else to.complete();
   };
@@ -136,73 +150,92 @@ function run<T>(
   return () => abort.abort();
 }
 
+/** Closes a stream's own consumer, unless it is already leaving. `close` would end a drain. */
+function close<T>(source: Source<T>): Promise<unknown> {
+  return source.leaving ?? source.close();
+}
+
+/** Closes the consumer of a stream without a subscriber, once the operators after a `take` have finished. */
+async function closeAfterUse<T>(
+  source: Source<T>,
+  host: StreamHost | undefined,
+  deliveries: StreamDeliveries<T>,
+): Promise<void> {
+  const left = deferred<void>();
+  try {
+    if (source.leaving === undefined && deliveries.isInUse) {
+      host?.leaveAfter(left.promise);
+      await deliveries.whenUnused();
+    }
+    if (source.leaving !== undefined && source.leaving !== left.promise) return;
+    deliveries.onClosing();
+    await source.close();
+  } finally {
+    left.resolve();
+  }
+}
+
 type End = { kind: "ended" } | { kind: "failed"; error: unknown };
 
 /** Receives messages one after another and emits them, as long as fewer than `maxInFlight` are in flight. */
 class Pump<T> {
   readonly #to: Subscriber<Delivery<T>>;
+  readonly #deliveries: StreamDeliveries<T>;
   readonly #maxInFlight: number;
   readonly #signal: AbortSignal;
   /** Follows the signal, whose getter is slow. */
-  #isAborted = false;
-  #inFlight = 0;
-  #onRoom: (() => void) | undefined;
+  #isAborted: boolean;
 
-  constructor(to: Subscriber<Delivery<T>>, maxInFlight: number, signal: AbortSignal) {
+  constructor(to: Subscriber<Delivery<T>>, deliveries: StreamDeliveries<T>, maxInFlight: number, signal: AbortSignal) {
     this.#to = to;
+    this.#deliveries = deliveries;
     this.#maxInFlight = maxInFlight;
     this.#signal = signal;
+    this.#isAborted = signal.aborted;
     const onAbort = (): void => {
       this.#isAborted = true;
-      this.#wake();
+      deliveries.end();
+      deliveries.wake();
     };
     signal.addEventListener("abort", onAbort, { once: true });
   }
 
-  async run(source: Source<T>): Promise<End> {
+  async run(source: Source<T>, host: StreamHost | undefined): Promise<End> {
     const options = { signal: this.#signal };
-    const deliverySource: DeliverySource<T> = {
-      acknowledge: (message) => source.acknowledge(message),
-      negativeAcknowledge: (message) => source.negativeAcknowledge(message),
-      onFlight: (change) => {
-        this.#inFlight += change;
-        if (change < 0) this.#wake();
-      },
-    };
-    const watch = source.watchStream?.(this.#maxInFlight);
+    const deliveries = this.#deliveries;
+    const watch = host && new PauseWatch(host, this.#maxInFlight);
+    host?.endListeners.add(deliveries.wake);
     try {
       while (!this.#isAborted) {
         let message: Message<T> | undefined;
-        if (this.#inFlight >= this.#maxInFlight) {
+        if (this.#mustPause(host)) {
           watch?.onFull();
-          await this.#room();
-          if (!this.#isAborted) watch?.onRoom();
-          if (this.#isAborted || this.#inFlight >= this.#maxInFlight) continue;
+          await deliveries.whenChanged();
+          if (this.#isAborted || deliveries.inFlight >= this.#maxInFlight) continue;
+          watch?.onRoom();
           // Take a queued message synchronously, because waiting for room has already yielded.
           message = source.poll?.();
         }
-        const delivery = new Delivery(message ?? (await source.receive(options)), deliverySource);
+        const delivery = new Delivery(message ?? (await source.receive(options)), deliveries);
         // Return a message that arrived while the subscriber was unsubscribing, so that the next receiver gets it.
         if (this.#isAborted) delivery.putBack();
         else this.#to.next(delivery);
+        deliveries.onEmitted(delivery);
       }
       return { kind: "ended" };
     } catch (error) {
       if (this.#isAborted || error instanceof AlreadyClosedError) return { kind: "ended" };
       return { kind: "failed", error };
     } finally {
+      host?.endListeners.delete(deliveries.wake);
       watch?.stop();
+      deliveries.end();
     }
   }
 
-  #room(): Promise<void> {
-    return new Promise((resolve) => {
-      this.#onRoom = resolve;
-    });
-  }
-
-  #wake(): void {
-    this.#onRoom?.();
-    this.#onRoom = undefined;
+  /** A consumer that has ended needs no room, because `receive` only reports the reason. */
+  #mustPause(host: StreamHost | undefined): boolean {
+    if (this.#deliveries.inFlight < this.#maxInFlight) return false;
+    return host === undefined || host.isLive() || host.consumer.queuedMessages > 0;
   }
 }

@@ -1,5 +1,5 @@
-import { isBytes, type TimeLimit } from "@pulsewire/runtime";
-import { Observable, type OperatorFunction, type Subscriber, type Subscription } from "rxjs";
+import { isBytes, isThenable, type TimeLimit } from "@pulsewire/runtime";
+import { isObservable, Observable, type OperatorFunction, type Subscriber, type Subscription, throwError } from "rxjs";
 import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
 import { copyOfBytes, type Snapshot } from "../kit/snapshot.ts";
 import type { MessageId } from "../messages/message-id.ts";
@@ -7,6 +7,8 @@ import { type BareMessage, type ProducerMessage, snapshotOfMessage } from "../me
 import { checkOptions, wholeNumber } from "../options/check-options.ts";
 import type { Producer } from "../producing/options/producer.ts";
 import type { TopicProducer } from "../producing/topic-producer.ts";
+import { Delivery } from "./delivery.ts";
+import { warnOfSurplus } from "./surplus-arguments.ts";
 
 /** Options of `sendTo`. */
 export interface SendToOptions {
@@ -30,7 +32,7 @@ export type Sendable<T = Uint8Array> = ProducerMessage<T> | BareMessage<T>;
  * its public interface.
  */
 type Throttling = Partial<
-  Pick<TopicProducer, "maxPendingMessages" | "whenRoom" | "limitWaitForRoom" | "sendLate" | "hold">
+  Pick<TopicProducer, "maxPendingMessages" | "whenRoom" | "limitWaitForRoom" | "sendLate" | "hold" | "logger">
 >;
 
 /**
@@ -47,15 +49,38 @@ type Throttling = Partial<
  */
 export function sendTo<T = Uint8Array>(
   producer: Producer<T>,
+  options?: SendToOptions,
+): OperatorFunction<Sendable<T>, MessageId>;
+export function sendTo<T>(
+  producer: Producer<T>,
   options: SendToOptions = {},
+  ...surplus: unknown[]
 ): OperatorFunction<Sendable<T>, MessageId> {
-  if (typeof producer?.send !== "function") throw new InvalidConfigurationError("sendTo needs a producer");
+  if (typeof producer?.send !== "function") throw notAProducer();
+  if ("statusFeed" in producer) return () => throwError(notAProducer);
+  const text = "sendTo ignores its third argument; map each value to a message such as { value, key } before it";
+  warnOfSurplus((producer as Throttling).logger, surplus, text);
   checkOptions("sendTo", options, { maxInFlight: true, maxBuffered: true });
   const asked = wholeNumber("maxInFlight", options.maxInFlight, 1000, 1);
   const maxInFlight = Math.min(asked, (producer as Throttling).maxPendingMessages ?? asked);
   const maxBuffered = wholeNumber("maxBuffered", options.maxBuffered, 100_000);
   return (source) =>
     new Observable((subscriber) => new Sending(producer, maxInFlight, maxBuffered, subscriber).start(source));
+}
+
+function notAProducer(): InvalidConfigurationError {
+  return new InvalidConfigurationError(
+    "sendTo needs a producer; pass the result of await client.createProducer({ topic })",
+  );
+}
+
+/** Returns what is wrong with a value that a stream often has in place of a message, and how to fix that. */
+function mistakeOf(value: unknown): string | undefined {
+  if (typeof value !== "object" || value === null || value.constructor === Object || isBytes(value)) return undefined;
+  if (Array.isArray(value)) return "an array; put mergeAll() before it to send each element";
+  if (isThenable(value) || isObservable(value)) return "a promise or an observable; use concatMap in place of map";
+  if (!(value instanceof Delivery || "redeliveryCount" in value)) return undefined;
+  return "a received message or its delivery; map it to a message such as { data, key }";
 }
 
 /** The source can change a message as soon as it has emitted it. */
@@ -106,6 +131,11 @@ class Sending<T> {
   }
 
   #push(message: Sendable<T>): void {
+    const mistake = mistakeOf(message);
+    if (mistake !== undefined) {
+      this.#to.error(new PulsarError("InvalidMessage", `sendTo cannot send ${mistake}`));
+      return;
+    }
     if (this.#next === this.#waiting.length && this.#hasRoom()) {
       this.#send(message);
       return;

@@ -1,5 +1,5 @@
 // Streams for views. Readers, table views and the client do the work; these functions only tie them to a subscriber.
-import { type ClientRuntime, inCurrentZone, pause, type Timer } from "@pulsewire/runtime";
+import { type ClientRuntime, inCurrentZone, type Logger, pause, type Timer } from "@pulsewire/runtime";
 import { Observable, type Subscriber } from "rxjs";
 import type { ConnectionStatus, StatusFeed } from "../connection/connection-status.ts";
 import type { StreamLink } from "../consuming/options/stream-link.ts";
@@ -13,6 +13,7 @@ import type { ReaderOptions, ReaderSettings } from "../reading/reader-options.ts
 import type { TopicReader } from "../reading/topic-reader.ts";
 import type { TableView } from "../table-view/table-view.ts";
 import type { TableViewOptions } from "../table-view/table-view-options.ts";
+import { warnOfSurplus } from "./surplus-arguments.ts";
 
 /** A `PulsarClient`. */
 export interface ViewClient {
@@ -38,6 +39,7 @@ export interface WatchedMessage<T = Uint8Array> extends Message<T> {
 /** The members of the client that are not public. */
 interface Client {
   readonly runtime: ClientRuntime;
+  readonly logger: Logger;
   readonly statusFeed: StatusFeed;
   readonly hasConnected: boolean;
   createReader(options: object, link: StreamLink): Promise<TopicReader>;
@@ -54,11 +56,19 @@ const REOPEN_MS = 500;
  * unsubscribes. The stream outlasts outages, and completes when the client closes. It fails with the errors of
  * `createReader` and `readNext`, and if the page cannot load code that a message needs.
  *
+ * Opening takes time: to see your own message, send it after the first call of `onPosition`. `retry` opens a new reader,
+ * which continues where the previous one was only if you pass it a `startPosition`.
+ *
  * @example
  * watch$(client, { topic: chat }).subscribe(({ value }) => show(value));
  */
-export function watch$<T = Uint8Array>(client: ViewClient, options: WatchOptions<T>): Observable<WatchedMessage<T>> {
-  const own = clientOf("watch$", client, options);
+export function watch$<T = Uint8Array>(client: ViewClient, options: WatchOptions<T>): Observable<WatchedMessage<T>>;
+export function watch$<T>(
+  client: ViewClient,
+  options: WatchOptions<T>,
+  ...surplus: unknown[]
+): Observable<WatchedMessage<T>> {
+  const own = clientOf("watch$", client, options, surplus);
   const { onPosition, ...reading } = options;
   optionalFunction("onPosition", onPosition);
   if ("readerListener" in reading)
@@ -90,8 +100,13 @@ export function watch$<T = Uint8Array>(client: ViewClient, options: WatchOptions
 export function table$<T = Uint8Array>(
   client: ViewClient,
   options: TableViewOptions<T, TopicToRead<T>>,
+): Observable<ReadonlyMap<string, T>>;
+export function table$<T>(
+  client: ViewClient,
+  options: TableViewOptions<T, TopicToRead<T>>,
+  ...surplus: unknown[]
 ): Observable<ReadonlyMap<string, T>> {
-  const own = clientOf("table$", client, options);
+  const own = clientOf("table$", client, options, surplus);
   const { clock } = own.runtime;
   return viewOf(
     own,
@@ -127,8 +142,10 @@ export function table$<T = Uint8Array>(
  * @example
  * status$(client).subscribe(({ state }) => showBanner(state === "disconnected"));
  */
-export function status$(client: ViewClient): Observable<ConnectionStatus> {
-  const { statusFeed } = clientOf("status$", client, {});
+export function status$(client: ViewClient): Observable<ConnectionStatus>;
+export function status$(client: ViewClient, ...surplus: unknown[]): Observable<ConnectionStatus> {
+  // `clients.map(status$)` passes an index.
+  const { statusFeed } = clientOf("status$", client, {}, typeof surplus[0] === "number" ? [] : surplus);
   return new Observable((to) =>
     statusFeed.listen(
       inCurrentZone((status) => {
@@ -180,9 +197,16 @@ async function outlasting<S>(client: Client, signal: AbortSignal, open: () => Pr
   }
 }
 
-function clientOf(name: string, client: unknown, options: unknown): Client {
+function clientOf(name: string, client: unknown, options: unknown, surplus: readonly unknown[]): Client {
   if (!("statusFeed" in Object(client)))
     throw new InvalidConfigurationError(`${name} needs a PulsarClient, not ${describe(client)}`);
-  if (typeof options === "object" && options !== null) return client as Client;
-  throw new InvalidConfigurationError(`${name} needs options such as { topic }, not ${describe(options)}`);
+  if (typeof options !== "object" || options === null)
+    throw new InvalidConfigurationError(`${name} needs options such as { topic }, not ${describe(options)}`);
+  const call = name === "status$" ? "status$(client)" : `${name}(client, options)`;
+  warnOfSurplus(
+    (client as Client).logger,
+    surplus,
+    `${call} ignores further arguments; write ${call}.subscribe(listener)`,
+  );
+  return client as Client;
 }

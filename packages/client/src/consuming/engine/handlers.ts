@@ -113,6 +113,10 @@ export class Handlers implements Engine {
     return statesOf(message).mayStart(message);
   }
 
+  awaitsSettling(message: ReceivedMessage): boolean {
+    return statesOf(message).awaitsSettling(message);
+  }
+
   pauseTimeout(message: ReceivedMessage, isPaused: boolean): void {
     statesOf(message).pauseTimeout(message, isPaused);
   }

@@ -258,6 +258,12 @@ export class MessageStates implements MessageSink {
     return false;
   }
 
+  /** See `Engine`. */
+  awaitsSettling(message: ReceivedMessage): boolean {
+    const loans = this.#loans;
+    return !loans.timesOut && !loans.isStale(message.entry) && loans.table.isUnsettled(message);
+  }
+
   /** Returns whether a Shared or Key_Shared broker has taken a delivery back, so that another consumer can have it. */
   mayHaveMoved({ entry }: ReceivedMessage): boolean {
     return this.#loans.isShared && this.#loans.isStale(entry);

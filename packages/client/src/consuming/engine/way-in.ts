@@ -89,6 +89,8 @@ export interface Engine {
   giveBack(message: Message<unknown>): void;
   /** Returns whether a received message may still start. Otherwise, leaves it to the broker. */
   mayStart(message: Message<unknown>): boolean;
+  /** Returns whether a received message stays away from the subscription until the application settles it. */
+  awaitsSettling(message: Message<unknown>): boolean;
   /** Stops the ack timeout of a received message while it waits, or starts it again. */
   pauseTimeout(message: Message<unknown>, isPaused: boolean): void;
 }

@@ -1,3 +1,4 @@
+import type { ClientContext } from "../../context/client-context.ts";
 import type { PulsarError } from "../../errors/errors.ts";
 
 /** Ties a consumer, a reader or a table view to the stream that uses it. Not part of the public interfaces. */
@@ -6,6 +7,25 @@ export interface StreamLink {
   readonly signal: AbortSignal;
   /** Called when no further message can come, if no call of the stream would report that. */
   onError(error: PulsarError): void;
+}
+
+/** What `messages$` knows of a consumer of this client. Not part of the public interfaces. */
+export interface StreamHost {
+  readonly consumer: {
+    readonly subscription: string;
+    readonly topics: readonly string[];
+    readonly isReader: boolean;
+    readonly queuedMessages: number;
+    readonly handlers: { readonly running: number };
+  };
+  readonly context: ClientContext;
+  /** Each is called when the consumer begins to drain, closes or fails. */
+  readonly endListeners: Set<() => void>;
+  isLive(): boolean;
+  /** Returns whether the application waits for a message. */
+  isWaiting(): boolean;
+  /** Lets the client's next consumer of an Exclusive subscription wait for a promise, which must not reject. */
+  leaveAfter(left: Promise<unknown>): void;
 }
 
 /** Ignores a surplus argument of the application, such as the index from `Array.map`. */

@@ -1,0 +1,175 @@
+import { warnAloud } from "@pulsewire/runtime";
+import type { Subscription } from "rxjs";
+import { engineOf } from "../consuming/engine/way-in.ts";
+import type { StreamHost } from "../consuming/options/stream-link.ts";
+import { AlreadyClosedError } from "../errors/errors.ts";
+import type { Message } from "../messages/message.ts";
+import type { Delivery, DeliverySource, Holder } from "./delivery.ts";
+import { DropWatch, type LooseDeliveries } from "./stream-watch.ts";
+import { warnOfSurplus } from "./surplus-arguments.ts";
+
+const CLOSED_EARLY =
+  "messages$ closed its consumer when an operator such as take unsubscribed, so the broker delivers the unfinished messages again; move that operator to the end of the pipe, or pass a consumer to messages$";
+
+/** The consumer or reader of a stream. */
+export interface Settling<T> {
+  acknowledge(message: Message<T>): Promise<void>;
+  negativeAcknowledge(message: Message<T>): void;
+}
+
+/** The deliveries in flight of one subscriber of `messages$`. */
+export class StreamDeliveries<T> implements DeliverySource<T>, LooseDeliveries {
+  inFlight = 0;
+  isEnded = false;
+  passed = 0;
+  readonly #consumer: Settling<T>;
+  readonly #host: StreamHost | undefined;
+  readonly #watch: DropWatch | undefined;
+  /** The deliveries that are with the application or with an operator of RxJS. */
+  readonly #loose = new Set<Delivery<T>>();
+  readonly #holders = new Set<Holder>();
+  #held = 0;
+  #serial = 0;
+  /** Whether the stream has closed its own consumer, because it has lost its subscriber. */
+  #isClosed = false;
+  #hasWarned = false;
+  #onChange: (() => void) | undefined;
+
+  /** `host` is missing if the consumer is the application's own object, such as a mock. */
+  constructor(consumer: Settling<T>, host: StreamHost | undefined) {
+    this.#consumer = consumer;
+    this.#host = host;
+    this.#watch = host && new DropWatch(host, this);
+  }
+
+  acknowledge(message: Message<T>): Promise<void> {
+    const sent = this.#consumer.acknowledge(message);
+    if (!this.#isClosed) return sent;
+    return sent.catch((cause: unknown) => {
+      throw cause instanceof AlreadyClosedError ? new AlreadyClosedError(CLOSED_EARLY, { cause }) : cause;
+    });
+  }
+
+  negativeAcknowledge(message: Message<T>): void {
+    this.#consumer.negativeAcknowledge(message);
+  }
+
+  onSurplus(surplus: readonly unknown[], text: string): void {
+    warnOfSurplus(this.#host?.context.logger, surplus, text);
+  }
+
+  onCreated(): number {
+    this.inFlight++;
+    return ++this.#serial;
+  }
+
+  /** Called when the subscriber has returned from a delivery. Most are settled or held by then. */
+  onEmitted(delivery: Delivery<T>): void {
+    if (!delivery.isSettled && delivery.holder === undefined) this.#loose.add(delivery);
+  }
+
+  onSettled(delivery: Delivery<T>): void {
+    this.inFlight--;
+    if (delivery.holder !== undefined) this.letGo(delivery, delivery.holder);
+    else if (this.#loose.delete(delivery) && (this.isEnded || this.#loose.size === 0)) this.#watchAnew();
+    this.wake();
+  }
+
+  hold(delivery: Delivery<T>, holder: Holder): boolean {
+    if (this.#isClosed) return this.#refuse(delivery);
+    if (!this.#holders.has(holder)) this.#addHolder(holder);
+    if (!delivery.isSettled && delivery.holder?.acknowledges !== true) {
+      if (delivery.holder === undefined) this.#held++;
+      delivery.holder = holder;
+    }
+    if (this.#loose.size > 0) this.#loose.delete(delivery);
+    if (!holder.acknowledges) return true;
+    this.passed = Math.max(this.passed, delivery.serial);
+    if (this.#loose.size > 0) this.#watch?.start();
+    return true;
+  }
+
+  letGo(delivery: Delivery<T>, holder: Holder): void {
+    if (delivery.holder !== holder) return;
+    delivery.holder = undefined;
+    this.#held--;
+    this.onEmitted(delivery);
+    if (this.isEnded) this.#watchAnew();
+    this.wake();
+  }
+
+  get hasLostOperator(): boolean {
+    const operators = [...this.#holders].filter(({ acknowledges }) => acknowledges);
+    return operators.length > 0 && operators.every(({ subscriber }) => subscriber.closed);
+  }
+
+  countBefore(serial: number): number {
+    // The application can also settle a message through its consumer.
+    const isOpen = ({ message }: Delivery<T>): boolean => engineOf(message).awaitsSettling(message);
+    return [...this.#loose].filter((delivery) => delivery.serial < serial && isOpen(delivery)).length;
+  }
+
+  /** Called when the stream emits no more deliveries. */
+  end(): void {
+    this.isEnded = true;
+    this.#watchAnew();
+  }
+
+  /** Called when the stream closes its own consumer, because it has lost its subscriber. */
+  onClosing(): void {
+    this.#isClosed = true;
+  }
+
+  /** Whether an operator of this package still works on deliveries. */
+  get isInUse(): boolean {
+    return this.#user() !== undefined;
+  }
+
+  /** Resolves once `isInUse` is false. */
+  async whenUnused(): Promise<void> {
+    for (let user = this.#user(); user !== undefined; user = this.#user()) {
+      user.add(this.wake);
+      await this.whenChanged();
+      user.remove(this.wake);
+    }
+  }
+
+  /** Resolves when a delivery ends, or `wake` is called. Serves one caller at a time. */
+  whenChanged(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#onChange = resolve;
+    });
+  }
+
+  readonly wake = (): void => {
+    this.#onChange?.();
+    this.#onChange = undefined;
+  };
+
+  /** An operator whose source has completed can still have messages without a delivery, which wait for their key. */
+  #user(): Subscription | undefined {
+    const works = ({ subscriber, isComplete }: Holder): boolean => !subscriber.closed && (isComplete || this.#held > 0);
+    return [...this.#holders].find(works)?.subscriber;
+  }
+
+  #addHolder(holder: Holder): void {
+    // A shared stream can outlive any number of operators.
+    for (const earlier of this.#holders) if (earlier.subscriber.closed) this.#holders.delete(earlier);
+    this.#holders.add(holder);
+  }
+
+  #refuse(delivery: Delivery<T>): false {
+    const host = this.#host;
+    if (host !== undefined && !this.#hasWarned)
+      warnAloud(host.context.logger, `${delivery.message.topic}: ${CLOSED_EARLY}`);
+    this.#hasWarned = true;
+    delivery.release();
+    return false;
+  }
+
+  /** Gives the application the whole time again, because it still settles deliveries. */
+  #watchAnew(): void {
+    this.#watch?.stop();
+    if (this.#loose.size > 0) this.#watch?.start();
+  }
+}

@@ -1,0 +1,130 @@
+import { TimeLimit } from "@pulsewire/runtime";
+import type { StreamHost } from "../consuming/options/stream-link.ts";
+
+/** Time in ms after which a stream that waits for its subscriber is a stall. */
+const STALL_MS = 5000;
+/** Time in ms for which the application can keep a delivery that it seems to have dropped, before that is a stall. */
+const DROPPED_MS = 30_000;
+
+/** Reports a stream that has paused, because its deliveries stay in flight. */
+export class PauseWatch {
+  readonly #host: StreamHost;
+  readonly #limit: number;
+  readonly #nextCheck: TimeLimit;
+  /** `stuck` means that the stream has been full since the previous check. */
+  #state: "flowing" | "full" | "stuck" = "flowing";
+
+  constructor(host: StreamHost, limit: number) {
+    this.#host = host;
+    this.#limit = limit;
+    this.#nextCheck = new TimeLimit(host.context.runtime.clock, STALL_MS, () => this.#check(), { recurring: true });
+  }
+
+  onFull(): void {
+    this.#state = "full";
+    if (!this.#nextCheck.isRunning) this.#check();
+  }
+
+  onRoom(): void {
+    if (this.#state === "stuck") this.#host.context.stalls.resolve(this);
+    this.#state = "flowing";
+  }
+
+  stop(): void {
+    this.#nextCheck.cancel();
+    this.#host.context.stalls.forget(this);
+  }
+
+  #check(): void {
+    const { context, consumer, isLive } = this.#host;
+    const { stalls } = context;
+    const { topics, subscription, isReader } = consumer;
+    if (this.#state === "flowing" || !isLive()) return;
+    // The engine reports a slow handler itself.
+    const isExplained = (): boolean =>
+      consumer.handlers.running > 0 ||
+      stalls.list().some((stall) => stall.subscription === subscription && stall.kind === "outage");
+    if (this.#state === "stuck" && !isExplained()) {
+      const advice = isReader
+        ? "use watch$, or release each delivery"
+        : "acknowledge or release each one, also those that an operator drops";
+      const reason = `messages$ has paused, because ${this.#limit} deliveries are in flight (maxInFlight); ${advice}`;
+      const topic = topics[0] ?? "";
+      stalls.report(this, { kind: "inFlight", topic, subscription, reason, ageMs: STALL_MS, lasts: isLive });
+      return;
+    }
+    this.#state = "stuck";
+    this.#nextCheck.start();
+  }
+}
+
+/** The deliveries of a stream that no operator of this package holds. */
+export interface LooseDeliveries {
+  readonly isEnded: boolean;
+  /** The serial number of the latest delivery that has reached `acknowledging`, or 0. */
+  readonly passed: number;
+  /** Whether the stream has fed `acknowledging`, and that has ended. */
+  readonly hasLostOperator: boolean;
+  /** Returns the number of those before a serial number whose messages wait for the application. */
+  countBefore(serial: number): number;
+}
+
+/**
+ * Reports deliveries that an operator seems to have dropped. RxJS does not tell whether the application still has a
+ * value, so returning their messages could process them twice. There are three signs:
+ *
+ * - A later delivery has reached `acknowledging`, as after `filter`.
+ * - The stream and its `acknowledging` have both ended.
+ * - The stream has ended, and the application waits for other messages of the consumer, as after `retry`.
+ */
+export class DropWatch {
+  readonly #host: StreamHost;
+  readonly #loose: LooseDeliveries;
+  readonly #nextCheck: TimeLimit;
+  /** The value of `passed` when the current wait began. */
+  #passed = 0;
+
+  constructor(host: StreamHost, loose: LooseDeliveries) {
+    this.#host = host;
+    this.#loose = loose;
+    this.#nextCheck = new TimeLimit(host.context.runtime.clock, DROPPED_MS, () => this.#check(), { recurring: true });
+  }
+
+  /** Begins to wait, unless it already does. */
+  start(): void {
+    if (this.#nextCheck.isRunning || !this.#host.isLive()) return;
+    this.#passed = this.#loose.passed;
+    this.#host.endListeners.add(this.stop);
+    this.#nextCheck.start();
+  }
+
+  readonly stop = (): void => {
+    this.#nextCheck.cancel();
+    this.#host.endListeners.delete(this.stop);
+    this.#host.context.stalls.forget(this);
+  };
+
+  #check(): void {
+    const { context, consumer, isWaiting } = this.#host;
+    const loose = this.#loose;
+    const open = loose.countBefore(Number.POSITIVE_INFINITY);
+    const isLeft = loose.isEnded && (loose.hasLostOperator || isWaiting());
+    const count = isLeft ? open : loose.countBefore(this.#passed);
+    if (count > 0) {
+      const deliveries = count === 1 ? "1 delivery" : `${count} deliveries`;
+      const reason = isLeft
+        ? `a stream of messages$ has ended and left ${deliveries} unacknowledged; process messages in acknowledging, acknowledge those that an operator drops, or pass a client and options to messages$, which returns them when the stream ends`
+        : `an operator has kept ${deliveries} of messages$ from acknowledging; skip messages in the function of acknowledging, or acknowledge each delivery that an operator such as filter drops`;
+      const { topics, subscription } = consumer;
+      context.stalls.report(this, {
+        kind: "inFlight",
+        topic: topics[0] ?? "",
+        subscription,
+        reason,
+        ageMs: DROPPED_MS,
+      });
+    } else if (open > 0) context.stalls.forget(this);
+    if (open > 0) this.start();
+    else this.stop();
+  }
+}

@@ -1,0 +1,533 @@
+import { type Consumer, MessageId } from "@pulsewire/client";
+import {
+  acknowledging,
+  type Delivery,
+  mergeMapByKey,
+  messages$,
+  sendTo,
+  status$,
+  table$,
+  type WatchedMessage,
+  watch$,
+} from "@pulsewire/client/rxjs";
+import { type Clock, pause } from "@pulsewire/runtime";
+import { startTestCluster } from "@pulsewire/server/testing";
+import * as rx from "rxjs";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+
+const JOBS = { topic: "jobs", subscription: "s", initialPosition: "Earliest" } as const;
+const ALL = "abcdef";
+/** Time in ms for each message. It is long, because real time also moves the virtual clock. */
+const WORK_MS = 6000;
+/** Time in ms after which the client has reported dropped deliveries. */
+const REPORTED_MS = 50_000;
+
+/** Lets the operators of RxJS use a virtual clock. */
+function schedulerOf(clock: Clock): rx.SchedulerLike {
+  const schedule = <S>(
+    work: (this: rx.SchedulerAction<S>, state: S) => void,
+    delayMs = 0,
+    state?: S,
+  ): rx.Subscription => {
+    const again = (next?: S, ms = 0): rx.Subscription => {
+      const timer = clock.setTimer(ms, () => work.call(action, next as S));
+      action.add(() => timer.cancel());
+      return action;
+    };
+    const action: rx.SchedulerAction<S> = Object.assign(new rx.Subscription(), { schedule: again });
+    return again(state, delayMs);
+  };
+  return { now: () => clock.monotonicMs(), schedule };
+}
+
+/** Starts a cluster whose topic has one message for each letter of `ALL`. */
+async function start() {
+  const t = await startTestCluster({ network: "memory", clock: "virtual" });
+  onTestFinished(() => t.close());
+  const warnings: string[] = [];
+  const warn = (text: string): void => void warnings.push(text);
+  const client = t.createClient({ logger: { debug: () => undefined, info: () => undefined, warn, error: warn } });
+  await t.admin.subscriptions.create("jobs", "s", "earliest");
+  for (const text of ALL) await client.send("jobs", text, { key: "k" });
+  const scheduler = schedulerOf(t.runtime.clock);
+  const sleep = (ms: number): Promise<unknown> => pause(t.runtime.clock, ms);
+  const processed: string[] = [];
+  const work = async (message: { text(): string }): Promise<string> => {
+    await sleep(WORK_MS);
+    processed.push(message.text());
+    return message.text();
+  };
+  /** Processes a delivery without `acknowledging`. */
+  const finish = (delivery: Delivery): Promise<void> => work(delivery.message).then(() => delivery.acknowledge());
+  /** Returns the texts that a consumer still gets. Default: a new consumer, which fails if the previous one is open. */
+  const rest = async (given?: Consumer): Promise<string> => {
+    const consumer = given ?? (await client.subscribe(JOBS));
+    await t.settle();
+    let texts = "";
+    while (consumer.queuedMessages > 0) texts += (await consumer.receive()).text();
+    return texts;
+  };
+  const done = (): string => processed.toSorted().join("");
+  return { t, client, warnings, scheduler, sleep, work, finish, rest, done };
+}
+
+function record<T>(stream: rx.Observable<T>) {
+  const seen: { values: T[]; end?: unknown } = { values: [] };
+  const subscription = stream.subscribe({
+    next: (value) => seen.values.push(value),
+    error: (error: unknown) => Object.assign(seen, { end: error }),
+    complete: () => Object.assign(seen, { end: "complete" }),
+  });
+  return Object.assign(seen, { stop: () => subscription.unsubscribe() });
+}
+
+function failsOnceAt<T>(index: number): rx.MonoTypeOperatorFunction<T> {
+  let seen = 0;
+  return rx.tap(() => {
+    if (seen++ === index) throw new Error("on purpose");
+  });
+}
+
+const without = (texts: string, others: string): string => [...texts].filter((one) => !others.includes(one)).join("");
+
+type Operator = (scheduler: rx.SchedulerLike) => rx.OperatorFunction<unknown, unknown>;
+
+/** What an operator leads to. All messages arrive at once, and each takes `WORK_MS`. */
+interface Cell {
+  readonly processed: string;
+  /** What a consumer of the stream's own processes, if that differs. */
+  readonly owned?: string;
+  /** The deliveries that the operator drops. */
+  readonly dropped?: string;
+  /** The code or name of the stream's error. */
+  readonly error?: string;
+}
+
+const all: Cell = { processed: ALL };
+const keeps = (processed: string): Cell => ({ processed, dropped: without(ALL, processed) });
+const later = (s: rx.SchedulerLike) => (value: unknown) => rx.timer(WORK_MS / 2, s).pipe(rx.map(() => value));
+
+const OPERATORS: readonly (readonly [name: string, operator: Operator, before: Cell, after: Cell])[] = [
+  ["map", () => rx.map((value) => value), all, all],
+  ["filter", () => rx.filter((_, index) => index % 2 === 0), keeps("ace"), all],
+  ["tap", () => rx.tap(() => undefined), all, all],
+  ["take", () => rx.take(3), { processed: "abc" }, { processed: "abc" }],
+  ["takeUntil", (s) => rx.takeUntil(rx.timer(1.5 * WORK_MS, s)), all, { processed: "ab" }],
+  ["takeWhile", () => rx.takeWhile((_, index) => index < 2), { processed: "ab", dropped: "c" }, { processed: "abc" }],
+  ["first", () => rx.first(), { processed: "a" }, { processed: "a" }],
+  ["skip", () => rx.skip(2), keeps("cdef"), all],
+  ["mergeMap", (s) => rx.mergeMap(later(s)), all, all],
+  ["concatMap", (s) => rx.concatMap(later(s)), all, all],
+  ["switchMap", (s) => rx.switchMap(later(s)), keeps("f"), all],
+  ["exhaustMap", (s) => rx.exhaustMap(later(s)), keeps("a"), all],
+  [
+    "catchError",
+    () =>
+      rx.pipe(
+        failsOnceAt(2),
+        rx.catchError(() => rx.EMPTY),
+      ),
+    { processed: "ab", dropped: "c" },
+    { processed: "abc" },
+  ],
+  ["retry", () => rx.pipe(failsOnceAt(2), rx.retry()), { ...keeps("abdef"), owned: ALL }, all],
+  ["debounceTime", (s) => rx.debounceTime(2 * WORK_MS, s), keeps("f"), all],
+  ["throttleTime", (s) => rx.throttleTime(2 * WORK_MS, s), keeps("a"), all],
+  ["distinctUntilChanged", () => rx.distinctUntilChanged(() => true), keeps("a"), all],
+  ["bufferTime", (s) => rx.bufferTime(2 * WORK_MS, s), { ...keeps(""), error: "InvalidConfiguration" }, all],
+  ["bufferCount", () => rx.bufferCount(2), { processed: "", dropped: "ab", error: "InvalidConfiguration" }, all],
+  ["delay", (s) => rx.delay(2 * WORK_MS, s), all, all],
+  [
+    "timeout",
+    (s) => rx.timeout(1.5 * WORK_MS, s),
+    { processed: "ab", error: "TimeoutError" },
+    { ...all, error: "TimeoutError" },
+  ],
+  ["share", () => rx.share(), all, all],
+  [
+    "groupBy",
+    () =>
+      rx.pipe(
+        rx.groupBy((value) => value),
+        rx.mergeAll(),
+      ),
+    all,
+    all,
+  ],
+  ["scan", () => rx.scan((_, value) => value), all, all],
+  ["finalize", () => rx.finalize(() => undefined), all, all],
+];
+
+describe.each(["owned", "given"])("with a consumer that is %s,", (kind) => {
+  describe.each(["before", "after"])("%s acknowledging,", (place) => {
+    test.each(OPERATORS)(
+      "%s leaves each message acknowledged, returned or reported",
+      async (_, create, before, after) => {
+        const { t, client, warnings, scheduler, work, rest, done } = await start();
+        const cell = place === "before" ? before : after;
+        const consumer = kind === "given" ? await client.subscribe(JOBS) : undefined;
+        const source = consumer === undefined ? messages$(client, JOBS) : messages$(consumer);
+        const operator = create(scheduler) as rx.MonoTypeOperatorFunction<never>;
+        const steps = place === "before" ? [operator, acknowledging(work)] : [acknowledging(work), operator];
+        const stream = record(steps.reduce<rx.Observable<unknown>>((from, step) => step(from as never), source));
+        await t.time.advance(10 * WORK_MS);
+        stream.stop();
+        await t.settle();
+
+        const processed = (consumer === undefined ? cell.owned : undefined) ?? cell.processed;
+        const error = stream.end instanceof Error ? (stream.end as Error & { code?: string }) : undefined;
+        expect([done(), error?.code ?? error?.name]).toEqual([processed, cell.error]);
+        if (consumer !== undefined) {
+          // The application may still have a dropped delivery, so only the end of the consumer returns its message.
+          const dropped = cell.dropped ?? "";
+          expect(await rest(consumer)).toBe(without(ALL, processed + dropped));
+          const waiting = record(messages$(consumer));
+          await t.time.advance(REPORTED_MS);
+          const reasons = client.health().stalls?.map(({ reason }) => reason) ?? [];
+          expect(reasons).toEqual(dropped ? [expect.stringContaining(`left ${dropped.length} deliver`)] : []);
+          expect([warnings.length > 0, waiting.values]).toEqual([dropped !== "", []]);
+          await consumer.close();
+        } else if (cell.dropped === undefined) expect(warnings).toEqual([]);
+        expect(await rest()).toBe(without(ALL, processed));
+        expect(client.health().stalls).toBeUndefined();
+      },
+    );
+  });
+});
+
+describe("a stream with its own consumer", () => {
+  test("lets mergeMapByKey finish after take", async () => {
+    const { t, client, finish, rest, done } = await start();
+    const stream = record(messages$(client, JOBS).pipe(rx.take(3), mergeMapByKey(finish, { keyOf: () => 1 })));
+    await t.time.advance(10 * WORK_MS);
+    expect([stream.end, done(), await rest()]).toEqual(["complete", "abc", "def"]);
+  });
+
+  test("finishes the messages that wait for a failed one of their key after take", async () => {
+    const { t, client, work, rest, done } = await start();
+    const failing = vi.fn(work).mockRejectedValueOnce(new Error("on purpose"));
+    const stream = record(messages$(client, JOBS).pipe(rx.take(3), acknowledging(failing, { order: "key" })));
+    await t.time.advance(60_000 + 10 * WORK_MS);
+    expect([stream.end, done(), await rest()]).toEqual(["complete", "abc", "def"]);
+  });
+
+  test("lets its next Exclusive consumer wait for the one that still finishes", async () => {
+    const { t, client, work, done } = await start();
+    const stream = record(messages$(client, JOBS).pipe(rx.take(2), rx.repeat(3), acknowledging(work)));
+    await t.time.advance(10 * WORK_MS);
+    expect([stream.end, done()]).toEqual(["complete", ALL]);
+  });
+
+  test("returns the waiting messages if the subscriber leaves while acknowledging finishes", async () => {
+    const { t, client, work, rest, done } = await start();
+    const stream = record(messages$(client, JOBS).pipe(rx.take(5), acknowledging(work)));
+    await t.time.advance(1.5 * WORK_MS);
+    stream.stop();
+    await t.time.advance(10 * WORK_MS);
+    expect([done(), await rest()]).toEqual(["ab", "cdef"]);
+  });
+
+  test("completes if the client closes while acknowledging finishes", async () => {
+    const { t, client, work } = await start();
+    const stream = record(messages$(client, JOBS).pipe(rx.take(5), acknowledging(work)));
+    await t.time.advance(1.5 * WORK_MS);
+    const [result] = await Promise.all([
+      client.close({ drain: true, timeoutMs: 5 * WORK_MS }),
+      t.time.advance(10 * WORK_MS),
+    ]);
+    expect([result, stream]).toMatchObject([{ drained: true }, { values: ["a", "b"], end: "complete" }]);
+  });
+
+  test("warns once of deliveries that reach acknowledging after the consumer has closed", async () => {
+    const { t, client, warnings, scheduler, work, rest, done } = await start();
+    const stream = record(
+      messages$(client, JOBS).pipe(rx.take(3), rx.delay(2 * WORK_MS, scheduler), acknowledging(work)),
+    );
+    await t.time.advance(10 * WORK_MS);
+    expect([stream.end, done(), await rest()]).toEqual(["complete", "", ALL]);
+    expect(warnings).toEqual([expect.stringContaining("move that operator to the end of the pipe")]);
+  });
+
+  test("names the fix if the application acknowledges after the consumer has closed", async () => {
+    const { t, client, finish, rest } = await start();
+    const stream = record(messages$(client, JOBS).pipe(rx.take(3), rx.concatMap(finish)));
+    await t.time.advance(10 * WORK_MS);
+    expect(stream.end).toMatchObject({ code: "AlreadyClosed", message: expect.stringContaining("or pass a consumer") });
+    expect(await rest()).toBe(ALL);
+  });
+});
+
+describe("a stream of a given consumer", () => {
+  test("reports the deliveries that retry has left in concatMap", async () => {
+    const { t, client, warnings, finish } = await start();
+    const failing = vi
+      .fn(finish)
+      .mockImplementationOnce(finish)
+      .mockImplementationOnce((delivery) => finish(delivery).then(() => Promise.reject(new Error("on purpose"))));
+    record(messages$(await client.subscribe(JOBS)).pipe(rx.concatMap(failing), rx.retry()));
+    await t.time.advance(REPORTED_MS);
+    expect(warnings).toEqual([expect.stringMatching(/left 4 deliveries.*pass a client and options/)]);
+  });
+
+  test("reports dropped deliveries once acknowledging has ended, although nothing receives", async () => {
+    const { t, client, warnings, work } = await start();
+    record(messages$(await client.subscribe(JOBS)).pipe(rx.skip(1), acknowledging(work), rx.take(1)));
+    await t.time.advance(REPORTED_MS);
+    expect(warnings).toEqual([expect.stringContaining("left 1 delivery")]);
+  });
+
+  test("reports dropped deliveries while it runs, until they are acknowledged", async () => {
+    const { t, client, work } = await start();
+    const dropped: Delivery[] = [];
+    const keep = (delivery: Delivery, index: number): boolean => index > 1 || dropped.push(delivery) === 0;
+    record(messages$(await client.subscribe(JOBS)).pipe(rx.filter(keep), acknowledging(work)));
+    await t.time.advance(REPORTED_MS);
+    expect(client.health()).toMatchObject({
+      ready: true,
+      stalls: [{ reason: expect.stringContaining("kept 2 deliveries") }],
+    });
+    for (const delivery of dropped) await delivery.acknowledge();
+    expect(client.health().stalls).toBeUndefined();
+  });
+
+  test("returns the deliveries that wait in mergeMapByKey", async () => {
+    const { t, client, finish, rest, done } = await start();
+    const consumer = await client.subscribe(JOBS);
+    record(messages$(consumer).pipe(mergeMapByKey(finish, { keyOf: () => 1 }), rx.take(2)));
+    await t.time.advance(10 * WORK_MS);
+    expect([done(), await rest(consumer)]).toEqual(["ab", "cdef"]);
+  });
+
+  test("lets the application acknowledge long after it has unsubscribed", async () => {
+    const { t, client, warnings, rest } = await start();
+    const consumer = await client.subscribe(JOBS);
+    const first = await rx.firstValueFrom(messages$(consumer));
+    const batch = await rx.firstValueFrom(messages$(consumer).pipe(rx.bufferCount(2)));
+    await t.time.advance(600_000);
+    for (const delivery of [first, ...batch]) await delivery.acknowledge();
+    expect(await rest(consumer)).toBe("def");
+    await consumer.close();
+    expect([await rest(), warnings]).toEqual(["def", []]);
+  });
+
+  type Parts = Awaited<ReturnType<typeof start>> & { consumer: Consumer };
+  test.each<[string, (parts: Parts) => rx.OperatorFunction<Delivery, unknown>]>([
+    [
+      "the consumer acknowledges",
+      ({ consumer }) =>
+        rx.pipe(
+          rx.take(6),
+          rx.concatMap(({ message }) => consumer.acknowledge(message)),
+        ),
+    ],
+    [
+      "concatMap still works on",
+      ({ sleep }) =>
+        rx.pipe(
+          rx.take(6),
+          rx.concatMap((delivery) => sleep(20_000).then(() => delivery.acknowledge())),
+        ),
+    ],
+    [
+      "wait in a buffer",
+      ({ scheduler, finish }) => rx.pipe(rx.bufferTime(100_000, scheduler), rx.mergeAll(), rx.mergeMap(finish)),
+    ],
+    ["wait in delay", ({ scheduler, work }) => rx.pipe(rx.delay(100_000, scheduler), acknowledging(work))],
+    [
+      "wait in acknowledging",
+      ({ sleep }) =>
+        rx.pipe(
+          rx.take(6),
+          mergeMapByKey(async (delivery) => delivery, { keyOf: () => 1 }),
+          acknowledging(() => sleep(40_000)),
+        ),
+    ],
+  ])("does not report deliveries that %s", async (_, operator) => {
+    const parts = await start();
+    const { t, client, warnings, rest } = parts;
+    const consumer = await client.subscribe(JOBS);
+    record(messages$(consumer).pipe(operator({ ...parts, consumer })));
+    await t.settle();
+    record(messages$(consumer));
+    await t.time.advance(300_000);
+    await consumer.close();
+    expect([warnings.filter((text) => text.includes("messages$")), await rest()]).toEqual([[], ""]);
+  });
+});
+
+describe("a stream that has paused", () => {
+  test("completes when its consumer or reader closes", async () => {
+    const { t, client } = await start();
+    const reader = await client.createReader({ topic: "jobs", startMessageId: MessageId.earliest });
+    const streams = [messages$(reader, { maxInFlight: 2 }), messages$(client, JOBS, { maxInFlight: 2 })].map(record);
+    await t.settle();
+    await client.close();
+    await t.settle();
+    expect(streams.map(({ values, end }) => [values.length, end])).toEqual(Array(2).fill([2, "complete"]));
+  });
+
+  test("completes when its consumer drains, so that a buffer can finish", async () => {
+    const { t, client, finish, done } = await start();
+    const consumer = await client.subscribe(JOBS);
+    record(messages$(consumer, { maxInFlight: 2 }).pipe(rx.bufferCount(50), rx.mergeAll(), rx.concatMap(finish)));
+    await t.settle();
+    const [result] = await Promise.all([
+      consumer.close({ drain: true, timeoutMs: 5 * WORK_MS }),
+      t.time.advance(10 * WORK_MS),
+    ]);
+    expect([result, done()]).toEqual([{ drained: true }, "ab"]);
+  });
+
+  test("fails when the broker ends its consumer", async () => {
+    const { t, client } = await start();
+    const stream = record(messages$(await client.subscribe(JOBS), { maxInFlight: 2 }));
+    await t.settle();
+    await t.admin.request("POST", "/admin/v2/namespaces/public/default/autoTopicCreation", {
+      body: { allowAutoTopicCreation: false },
+    });
+    await t.admin.topics.delete("jobs", { force: true });
+    await t.time.advance(60_000);
+    expect(stream.end).toMatchObject({ code: "TopicNotFound" });
+  });
+});
+
+describe("a wrong value", () => {
+  test.each([
+    [undefined, "move operators such as map after it"],
+    ["text", "move operators such as map after it"],
+    [{ message: {} }, "move operators such as map after it"],
+    [[], "consumer.runBatches"],
+  ])("%j fails the stream of acknowledging", async (value, fix) => {
+    const stream = rx.of(value as never).pipe(acknowledging(async () => 1));
+    await expect(rx.lastValueFrom(stream)).rejects.toMatchObject({
+      code: "InvalidConfiguration",
+      message: expect.stringContaining(fix),
+    });
+  });
+
+  test("from watch$ fails the stream of acknowledging", async () => {
+    const { client, work } = await start();
+    const watched = watch$(client, { topic: "jobs", startMessageId: MessageId.earliest }) as rx.Observable<never>;
+    await expect(rx.lastValueFrom(watched.pipe(acknowledging(work)))).rejects.toThrow("use concatMap after watch$");
+  });
+
+  test.each([undefined, 5, {}])("%j from its function fails the stream of mergeMapByKey", async (value) => {
+    const stream = rx.of(1).pipe(mergeMapByKey(() => value as never, { keyOf: () => 1 }));
+    await expect(rx.lastValueFrom(stream)).rejects.toMatchObject({
+      code: "InvalidConfiguration",
+      message: expect.stringContaining("make it async"),
+    });
+  });
+
+  test("fails the stream of sendTo, whether it waits or not", async () => {
+    const { client } = await start();
+    const producer = await client.createProducer({ topic: "out" });
+    const delivery = await rx.firstValueFrom(messages$(await client.subscribe(JOBS)));
+    const cases = [
+      [undefined, "send accepts a string"],
+      [null, "send accepts a string"],
+      [5, "send accepts a string"],
+      [{ id: 1 }, "JSON.stringify"],
+      [["a"], "mergeAll()"],
+      [Promise.resolve("a"), "concatMap"],
+      [rx.of("a"), "concatMap"],
+      [delivery, "map it to"],
+      [delivery.message, "map it to"],
+    ] as const;
+    for (const [value, fix] of cases) {
+      for (const values of [[value], ["first", value]]) {
+        const stream = rx.from(values as never[]).pipe(sendTo(producer, { maxInFlight: 1 }));
+        await expect(rx.lastValueFrom(stream)).rejects.toMatchObject({
+          code: "InvalidMessage",
+          message: expect.stringContaining(fix),
+        });
+      }
+    }
+  });
+});
+
+describe("an argument without effect", () => {
+  test("gets one warning that says what to write", async () => {
+    const { t, client, warnings, work } = await start();
+    const printed = vi.spyOn(console, "warn").mockImplementation((text: string) => void warnings.push(text));
+    onTestFinished(() => printed.mockRestore());
+    const consumer = await client.subscribe(JOBS);
+    const producer = await client.createProducer({ topic: "out" });
+    const delivery = await rx.firstValueFrom(messages$(consumer));
+    const call = (fn: (...given: never[]) => unknown, ...given: unknown[]): never => fn(...(given as never[])) as never;
+    const calls: [() => unknown, string][] = [
+      [() => call(messages$, consumer, {}, { maxInFlight: 1 }), "messages$(consumer, { maxInFlight })"],
+      [() => call(messages$, client, JOBS, {}, work), "acknowledging(handler)"],
+      [
+        () => rx.firstValueFrom(messages$(consumer).pipe(call(acknowledging, async () => 1, {}, 4))),
+        "{ concurrency, onError }",
+      ],
+      [() => call(mergeMapByKey, work, { keyOf: work }, 4), "{ keyOf, concurrency }"],
+      [() => call(sendTo, producer, {}, { key: "k" }), "{ value, key }"],
+      [() => call(watch$, client, { topic: "jobs" }, work), "watch$(client, options).subscribe(listener)"],
+      [() => call(table$, client, { topic: "jobs" }, work), "table$(client, options).subscribe(listener)"],
+      [() => call(status$, client, work), "status$(client).subscribe(listener)"],
+      [() => call(delivery.putBack.bind(delivery), 1000), "negativeAcknowledge()"],
+      [() => call(delivery.release.bind(delivery), true), "putBack()"],
+      [() => call(delivery.negativeAcknowledge.bind(delivery), { delayMs: 1 }), "negativeAckRedeliveryDelayMs"],
+      [
+        () => call(delivery.acknowledge.bind(delivery), { transaction: {} }),
+        "consumer.acknowledge(delivery.message, { transaction })",
+      ],
+    ];
+    for (const [run, fix] of calls) {
+      await run();
+      await run();
+      await t.settle();
+      expect(warnings.splice(0)).toEqual([expect.stringContaining(fix)]);
+    }
+  });
+
+  test("gets no warning if it is the index of map", async () => {
+    const { client, warnings } = await start();
+    expect([[client].map(status$).length, warnings]).toEqual([1, []]);
+  });
+
+  test("fails the stream with the fix if it never worked", async () => {
+    const { client } = await start();
+    await expect(rx.firstValueFrom(messages$(client, { ...JOBS, maxInFlight: 1 } as never))).rejects.toThrow(
+      "messages$(client, options, { maxInFlight })",
+    );
+    await expect(rx.firstValueFrom(rx.of("a").pipe(sendTo(client as never)))).rejects.toThrow("client.createProducer");
+  });
+});
+
+describe("watch$", () => {
+  test("emits a message that an open producer sends after the first position", async () => {
+    const { t, client } = await start();
+    const opened = new rx.ReplaySubject<string>(1);
+    const stream = record(watch$(client, { topic: "jobs", onPosition: (position) => opened.next(position) }));
+    await rx.firstValueFrom(opened);
+    await client.send("jobs", "mine");
+    await t.settle();
+    expect(stream.values.map((message) => message.text())).toEqual(["mine"]);
+  });
+
+  test("skips nothing under retry if defer passes the latest position", async () => {
+    const { t, client, scheduler } = await start();
+    let startPosition: string | undefined;
+    const onPosition = (position: string): void => {
+      startPosition ??= position;
+    };
+    const stream = record(
+      rx
+        .defer(() => watch$(client, { topic: "jobs", startPosition, onPosition }))
+        .pipe(
+          failsOnceAt<WatchedMessage>(1),
+          rx.tap(({ position }) => {
+            startPosition = position;
+          }),
+          rx.retry({ delay: () => rx.timer(5000, scheduler) }),
+        ),
+    );
+    await t.settle();
+    for (const text of "xyz") await client.send("jobs", text);
+    await t.time.advance(10_000);
+    expect(stream.values.map((message) => message.text())).toEqual(["x", "y", "z"]);
+  });
+});
