@@ -3,7 +3,7 @@ import type { Subscription } from "rxjs";
 import { engineOf } from "../consuming/engine/way-in.ts";
 import type { Message } from "../messages/message.ts";
 
-/** @internal An operator of this package that works on deliveries, for one subscriber. */
+/** An operator of this package that works on deliveries, for one subscriber. */
 export interface Holder {
   readonly subscriber: Subscription;
   /** Whether the operator settles each delivery that it gets. */
@@ -12,7 +12,7 @@ export interface Holder {
   isComplete: boolean;
 }
 
-/** @internal The stream of a delivery. */
+/** The stream of a delivery. */
 export interface DeliverySource<T> {
   /** Whether the stream emits no more deliveries. */
   readonly isEnded: boolean;

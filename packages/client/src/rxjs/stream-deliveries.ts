@@ -45,8 +45,8 @@ export class StreamDeliveries<T> implements DeliverySource<T>, LooseDeliveries {
   acknowledge(message: Message<T>): Promise<void> {
     const sent = this.#consumer.acknowledge(message);
     if (!this.#isClosed) return sent;
-    return sent.catch((cause: unknown) => {
-      throw cause instanceof AlreadyClosedError ? new AlreadyClosedError(CLOSED_EARLY, { cause }) : cause;
+    return sent.catch((error: unknown) => {
+      throw error instanceof AlreadyClosedError ? new AlreadyClosedError(CLOSED_EARLY) : error;
     });
   }
 
