@@ -33,7 +33,7 @@ await client.subscribe<Order>({ ...named, schema, messageListener: (m) => m.valu
 await client.subscribe({ ...named, schema, messageListener: (m) => m.value.id });
 export const typed: Consumer<Order> = await client.subscribe({ ...named, topic: orders });
 await client.subscribe<Order>({ topics: [orders], subscription: "s" });
-export const open = <T>(options: ConsumerOptions<T>): Promise<Consumer<T>> => client.subscribe(options);
+export const open = <T,>(options: ConsumerOptions<T>): Promise<Consumer<T>> => client.subscribe(options);
 await Promise.all([named].map((options) => client.subscribe(options)));
 await Promise.all([named].map(client.subscribe.bind(client)));
 export const definitions = ["t"].map((name) => defineTopic(name, { key: (data) => data.subarray(1) }));
@@ -46,14 +46,18 @@ messages$<Order>(typed, { maxInFlight: 1 });
 const producer = await client.createProducer({ topic: orders });
 await producer.send({ id: "a" }, { key: "a" });
 await producer.send({ id: "a" });
-await producer.send(null, { key: "a" });
+const readings = await client.createProducer({ topic: "t", schema: jsonSchema<{ value: number }>() });
+await readings.send({ value: 1 }, { key: "a" });
+await (await client.createProducer({ topic: "t", schema: jsonSchema<number>() })).send(1);
+await (await client.createProducer({ topic: "t", schema: jsonSchema<string[]>() })).send(["a"], {});
+await readings.send({ value: 1 }); // error
 await client.send(orders, null, { key: "a" });
 await client.send("t", null, { key: "a" });
 await Promise.all([{ value: { id: "a" } }].map(producer.send.bind(producer)));
 await producer.send({ id: 1 }, { key: "a" }); // error
 await client.send(orders, null); // error
 await client.send(orders, { id: 1 }); // error
-await client.subscribe({ ...named, typ: "Shared" }); // error
+await client.subscribe({ /* here */ ...named, typ: "Shared" }); // error
 
 export const sent: ProducerMessage<Order>[] = [];
 export const fakeProducer: Pick<Producer<Order>, "send"> = { send: async (message) => (sent.push(message), startMessageId) };
@@ -90,9 +94,13 @@ export function testEditor(): void {
     const marked = service.getSuggestionDiagnostics(file).filter(({ reportsDeprecated }) => reportsDeprecated);
     const errors = service.getSemanticDiagnostics(file);
     const textOf = (error) => ts.flattenDiagnosticMessageText(error.messageText, "\n");
-    expect(errors.map(lineOf), errors.map(textOf).join("\n")).toEqual(lines.filter((line) => line.endsWith("// error")));
+    expect(errors.map(lineOf), errors.map(textOf).join("\n")).toEqual(
+      lines.filter((line) => line.endsWith("// error")),
+    );
     expect(marked.map(lineOf)).toEqual(lines.filter((line) => line.endsWith("// marked")));
-    // The marked overloads stay out of other messages.
-    expect(textOf(errors.at(-1))).toMatch(/^Object literal .* Did you mean to write 'type'\?$/);
+    // The marked overloads stay out of other messages, and out of completions.
+    expect(textOf(errors.at(-1))).toMatch(/^(?!.*never).*Did you mean to write 'type'\?$/s);
+    const completions = service.getCompletionsAtPosition(file, PROGRAM.indexOf("/* here */"), {});
+    expect(completions.entries.map(({ name }) => name)).toContain("deadLetterPolicy");
   });
 }

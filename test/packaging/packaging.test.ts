@@ -12,6 +12,7 @@ import { testApplications } from "./applications.ts";
 import { servePages, testBundler, testPageSize } from "./bundlers.ts";
 import { testClone } from "./clone.ts";
 import { testDropIn } from "./drop-in.ts";
+import { testEditor } from "./editor.ts";
 import { testErrors } from "./errors.ts";
 import { testGit, testTarballs } from "./installation.ts";
 import { testJest } from "./jest.ts";
@@ -46,6 +47,7 @@ describe("installed with scripts disabled", () => {
     });
     testSize();
     describe("types", testTypes);
+    testEditor();
     testLazyLoading();
     describe("errors", () => testErrors(cluster));
     describe("runtimes", () => testRuntimes(cluster));

@@ -203,8 +203,8 @@ export class CoreClient implements AsyncDisposable {
   }
 
   /** Not part of `PulsarClient`. The other entry points use it for warnings of their own. */
-  get logger(): ClientContext["logger"] {
-    return this.#context.logger;
+  get warnings(): Warnings {
+    return this.#context.warnings;
   }
 
   /** Not part of `PulsarClient`. It is the source of `status$`. */

@@ -23,6 +23,7 @@ import type {
   TopicToWrite,
   ValueToSend,
   WithoutSchema,
+  WithSchema,
 } from "./producing/options/topic-definition.ts";
 import type { Reader } from "./reading/reader.ts";
 import type { ReaderOptions } from "./reading/reader-options.ts";
@@ -44,10 +45,6 @@ export interface PulsarClient extends AsyncDisposable {
   /** Payload bytes of messages that the client's producers have accepted but the brokers have not stored yet. */
   readonly pendingBytes: number;
 
-  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
-  createProducer<T = Uint8Array>(
-    ...call: WithoutSchema<T, [options: Schemaless<ProducerOptions<T>>]>
-  ): Promise<Producer<T>>;
   /**
    * Creates a producer and connects it to its topic. Rejects with a `PulsarError`.
    *
@@ -55,19 +52,14 @@ export interface PulsarClient extends AsyncDisposable {
    * const producer = await client.createProducer({ topic: "orders" });
    * await producer.send("hello");
    */
+  createProducer<T = Uint8Array>(options: WithSchema<T, ProducerOptions<T, TopicToWrite<T>>>): Promise<Producer<T>>;
+  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
+  createProducer<T = Uint8Array>(
+    ...call: WithoutSchema<T, [options: Schemaless<ProducerOptions<T>>]>
+  ): Promise<Producer<T>>;
+  /** The same for options whose type does not tell whether they have a schema. */
   createProducer<T = Uint8Array>(options: ProducerOptions<T, TopicToWrite<T>>): Promise<Producer<T>>;
 
-  /**
-   * Removes a key from the tables and the compacted part of a topic. If `null` is a value of the schema, sends that value.
-   *
-   * @example
-   * await client.send(stock, null, { key: "apple" });
-   */
-  send(
-    topic: TopicToWrite<never>,
-    value: null,
-    options: SendOptions & { key: string | Uint8Array },
-  ): Promise<MessageId>;
   /**
    * Sends a value, and resolves with its id once the broker has stored it. Messages with the same definition and key are
    * stored in the order of the calls. A topic that is only a name takes strings and bytes, with the defaults of a definition.
@@ -78,11 +70,12 @@ export interface PulsarClient extends AsyncDisposable {
    * @example
    * await client.send(orders, { customer: "c-7", amount: 3 });
    * await client.send("greetings", "hello", { properties: { language: "en" } });
+   * await client.send(stock, null, { key: "apple" }); // Removes the key, unless `null` is a value of the schema.
    */
+  send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T> | null, options: SendOptions): Promise<MessageId>;
+  /** Sends a value, and resolves with its id once the broker has stored it. See the overload with options. */
   send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T>, options?: SendOptions): Promise<MessageId>;
 
-  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
-  subscribe<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ConsumerOptions<T>>]>): Promise<Consumer<T>>;
   /**
    * Subscribes to one or more topics. Rejects with a `PulsarError`.
    *
@@ -91,22 +84,24 @@ export interface PulsarClient extends AsyncDisposable {
    * const message = await consumer.receive();
    * await consumer.acknowledge(message);
    */
+  subscribe<T = Uint8Array>(options: WithSchema<T, ConsumerOptions<T, TopicToRead<T>>>): Promise<Consumer<T>>;
+  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
+  subscribe<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ConsumerOptions<T>>]>): Promise<Consumer<T>>;
+  /** The same for options whose type does not tell whether they have a schema. */
   subscribe<T = Uint8Array>(options: ConsumerOptions<T, TopicToRead<T>>): Promise<Consumer<T>>;
 
-  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
-  createReader<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ReaderOptions<T>>]>): Promise<Reader<T>>;
   /**
    * Creates a reader, which reads a topic from any position. Rejects with a `PulsarError`.
    *
    * @example
    * const reader = await client.createReader({ topic: "orders", startMessageId: MessageId.earliest });
    */
+  createReader<T = Uint8Array>(options: WithSchema<T, ReaderOptions<T, TopicToRead<T>>>): Promise<Reader<T>>;
+  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
+  createReader<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ReaderOptions<T>>]>): Promise<Reader<T>>;
+  /** The same for options whose type does not tell whether they have a schema. */
   createReader<T = Uint8Array>(options: ReaderOptions<T, TopicToRead<T>>): Promise<Reader<T>>;
 
-  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
-  createTableView<T = Uint8Array>(
-    ...call: WithoutSchema<T, [options: Schemaless<TableViewOptions<T>>]>
-  ): Promise<TableView<T>>;
   /**
    * Creates a view with the last value of each key of a topic, which follows new messages. Rejects with a
    * `PulsarError`.
@@ -115,6 +110,12 @@ export interface PulsarClient extends AsyncDisposable {
    * const prices = await client.createTableView({ topic: "prices", schema: jsonSchema(priceValidator) });
    * prices.get("apple");
    */
+  createTableView<T = Uint8Array>(options: WithSchema<T, TableViewOptions<T, TopicToRead<T>>>): Promise<TableView<T>>;
+  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
+  createTableView<T = Uint8Array>(
+    ...call: WithoutSchema<T, [options: Schemaless<TableViewOptions<T>>]>
+  ): Promise<TableView<T>>;
+  /** The same for options whose type does not tell whether they have a schema. */
   createTableView<T = Uint8Array>(options: TableViewOptions<T, TopicToRead<T>>): Promise<TableView<T>>;
 
   /**

@@ -1,5 +1,6 @@
 import { defineTopic, int32Schema, jsonSchema, keyValueSchema, stringSchema } from "@pulsewire/client";
 import { avroSchema } from "@pulsewire/client/avro";
+import { sendTo } from "@pulsewire/client/rxjs";
 import { from, lastValueFrom, mergeMap } from "rxjs";
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
@@ -48,6 +49,12 @@ describe("producer.send", () => {
     await using s = await start(schema);
     await s.producer.send(value);
     expect((await s.consumer.receive()).value).toEqual(value);
+  });
+
+  it("sends the values of sendTo, whether they wait or not", async () => {
+    await using s = await start(order);
+    await lastValueFrom(from([{ id: "a" }, { id: "b" }]).pipe(sendTo(s.producer, { maxInFlight: 1 })));
+    expect([(await s.consumer.receive()).value.id, (await s.consumer.receive()).value.id]).toEqual(["a", "b"]);
   });
 
   it("still reports a misspelled field of a message", async () => {

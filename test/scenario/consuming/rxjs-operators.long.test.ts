@@ -178,14 +178,15 @@ describe.each(["owned", "given"])("with a consumer that is %s,", (kind) => {
         const error = stream.end instanceof Error ? (stream.end as Error & { code?: string }) : undefined;
         expect([done(), error?.code ?? error?.name]).toEqual([processed, cell.error]);
         if (consumer !== undefined) {
-          // The application may still have a dropped delivery, so only the end of the consumer returns its message.
-          const dropped = cell.dropped ?? "";
+          // Without a delivery in acknowledging, the client cannot tell whether the application still has them.
+          const dropped = processed === "" ? (cell.dropped ?? "") : "";
           expect(await rest(consumer)).toBe(without(ALL, processed + dropped));
           const waiting = record(messages$(consumer));
           await t.time.advance(REPORTED_MS);
           const reasons = client.health().stalls?.map(({ reason }) => reason) ?? [];
           expect(reasons).toEqual(dropped ? [expect.stringContaining(`left ${dropped.length} deliver`)] : []);
-          expect([warnings.length > 0, waiting.values]).toEqual([dropped !== "", []]);
+          const wasOvertaken = (cell.dropped?.at(0) ?? "z") < (processed.at(-1) ?? "");
+          expect([warnings.length > 0, waiting.values]).toEqual([dropped !== "" || wasOvertaken, []]);
           await consumer.close();
         } else if (cell.dropped === undefined) expect(warnings).toEqual([]);
         expect(await rest()).toBe(without(ALL, processed));
@@ -269,11 +270,13 @@ describe("a stream of a given consumer", () => {
     expect(warnings).toEqual([expect.stringMatching(/left 4 deliveries.*pass a client and options/)]);
   });
 
-  test("reports dropped deliveries once acknowledging has ended, although nothing receives", async () => {
-    const { t, client, warnings, work } = await start();
-    record(messages$(await client.subscribe(JOBS)).pipe(rx.skip(1), acknowledging(work), rx.take(1)));
+  test("returns dropped and waiting deliveries in order once acknowledging has ended", async () => {
+    const { t, client, warnings, work, rest } = await start();
+    const consumer = await client.subscribe(JOBS);
+    const odd = rx.filter<Delivery>((_, index) => index % 2 === 1);
+    record(messages$(consumer).pipe(odd, acknowledging(work), rx.take(1)));
     await t.time.advance(REPORTED_MS);
-    expect(warnings).toEqual([expect.stringContaining("left 1 delivery")]);
+    expect([await rest(consumer), warnings]).toEqual(["acdef", []]);
   });
 
   test("reports dropped deliveries while it runs, until they are acknowledged", async () => {

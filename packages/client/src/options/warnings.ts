@@ -20,6 +20,11 @@ export class Warnings {
     warnAloud(this.#logger, text);
   }
 
+  /** Logs a text once if a call has further arguments, of whatever kind. */
+  anyOf(surplus: readonly unknown[], text: string): void {
+    if (surplus.some((argument) => argument !== undefined)) this.once(text);
+  }
+
   /** Reports an argument that has no effect. */
   ignored(call: string, argument: unknown, advice?: string): void {
     const otherwise = typeof argument === "function" ? "it takes no callback, so await its result" : "remove it";

@@ -132,7 +132,7 @@ export class TopicProducer implements Producer<unknown> {
     let message = first as ProducerMessage<unknown> | Uint8Array | string;
     try {
       if (second !== undefined || !isComplete(first)) {
-        message = producerMessageOf(this.#values, this.#context.warnings, [first, second, third]);
+        message = this.#messageOf(first, second, third);
       }
     } catch (error) {
       return this.#context.pace.reject(error);
@@ -144,13 +144,18 @@ export class TopicProducer implements Producer<unknown> {
     );
   }
 
+  #messageOf(first: unknown, second?: unknown, third?: unknown): ProducerMessage<unknown> | Uint8Array | string {
+    return producerMessageOf(this.#values, this.#context.warnings, [first, second, third]);
+  }
+
   /** Sends a message that has used a part of its send timeout. */
   sendLate(message: ProducerMessage<unknown> | Uint8Array | string, waitedMs: number): Promise<MessageId> {
     return this.sendWith(this.#values, message, waitedMs);
   }
 
   /** Takes a message that waits for `send`. Encodes it now, unless an interceptor needs its value or it is invalid. */
-  hold(message: ProducerMessage<unknown>): Snapshot<ProducerMessage<unknown>> {
+  hold(given: ProducerMessage<unknown>): Snapshot<ProducerMessage<unknown>> {
+    const message = isComplete(given) ? given : (this.#messageOf(given) as ProducerMessage<unknown>);
     const written = this.#interceptors === undefined ? this.#values.tryToWrite(message) : undefined;
     return this.#values.remember(written ?? message);
   }
@@ -173,8 +178,8 @@ export class TopicProducer implements Producer<unknown> {
       : this.#sendIntercepted(writer, message, waitedMs, chain);
   }
 
-  get logger(): ClientContext["logger"] {
-    return this.#context.logger;
+  get warnings(): ClientContext["warnings"] {
+    return this.#context.warnings;
   }
 
   /** The maximum number of pending messages of a partition. */

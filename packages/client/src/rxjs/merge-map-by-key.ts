@@ -10,8 +10,8 @@ import { engineOf } from "../consuming/engine/way-in.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { KeyLanes, type LaneValue } from "../kit/key-lanes.ts";
 import { checkOptions, describe, optionalFunction, wholeNumber } from "../options/check-options.ts";
+import { withoutClient } from "../options/warnings.ts";
 import { Delivery, type Holder } from "./delivery.ts";
-import { warnOfSurplus } from "./surplus-arguments.ts";
 
 /** Options of `mergeMapByKey`. */
 export interface MergeMapByKeyOptions<In> {
@@ -46,7 +46,7 @@ export function mergeMapByKey<In, Out>(
   if (keyOf === undefined) throw new InvalidConfigurationError("mergeMapByKey needs the function keyOf");
   const concurrency = wholeNumber("concurrency", options.concurrency, CONCURRENCY, 1);
   const text = "mergeMapByKey ignores its third argument; write mergeMapByKey(project, { keyOf, concurrency })";
-  warnOfSurplus(undefined, surplus, text);
+  withoutClient.anyOf(surplus, text);
   return (source) =>
     new Observable((subscriber) => {
       const work = new KeyedWork(project, keyOf, concurrency, subscriber);

@@ -1,4 +1,4 @@
-import { deferred, type Logger } from "@pulsewire/runtime";
+import { deferred } from "@pulsewire/runtime";
 import { Observable, type Subscriber } from "rxjs";
 import type { Engine } from "../consuming/engine/way-in.ts";
 import type { Consumer, ReceiveOptions } from "../consuming/options/consumer.ts";
@@ -7,12 +7,12 @@ import type { StreamHost, StreamLink } from "../consuming/options/stream-link.ts
 import { AlreadyClosedError, InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import { checkOptions, describe, wholeNumber } from "../options/check-options.ts";
-import type { TopicToRead } from "../producing/options/topic-definition.ts";
+import { type Warnings, withoutClient } from "../options/warnings.ts";
+import type { Schemaless, TopicToRead, WithoutSchema, WithSchema } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
 import { Delivery } from "./delivery.ts";
 import { type Settling, StreamDeliveries } from "./stream-deliveries.ts";
 import { PauseWatch } from "./stream-watch.ts";
-import { warnOfSurplus } from "./surplus-arguments.ts";
 
 /** An object that can subscribe, such as a `PulsarClient`. */
 export interface Subscribing {
@@ -45,10 +45,9 @@ interface Source<T> extends Settling<T> {
  * Emits the messages of a consumer or a reader. Completes when the consumer is closed, and fails with the errors of
  * `receive`.
  *
- * Unsubscribing does not close the consumer. Of the messages that were already emitted, `acknowledging` and
- * `mergeMapByKey` return those that they have not started to process. Other operators leave them unacknowledged, and the
- * client warns if they seem to be dropped. If an observable has several subscribers, each of them receives a part of the
- * messages.
+ * Unsubscribing does not close the consumer. When a pipe with `acknowledging` ends, its unprocessed messages return to the
+ * consumer. In other pipes, you can still acknowledge a delivery, and the client warns if one seems to be dropped. If an
+ * observable has several subscribers, each of them receives a part of the messages.
  *
  * @example
  * messages$(consumer).pipe(acknowledging((message) => handle(message), { concurrency: 10 })).subscribe();
@@ -59,6 +58,16 @@ export function messages$<T>(source: Consumer<T> | Reader<T>, options?: Messages
  * the observable ends, which returns all unacknowledged messages. After an operator such as `take`, `acknowledging` and
  * `mergeMapByKey` first finish the deliveries that they have. Fails with the error of `client.subscribe` if subscribing fails.
  */
+export function messages$<T = Uint8Array>(
+  client: Subscribing,
+  consumer: WithSchema<T, ConsumerOptions<T, TopicToRead<T>>>,
+  options?: MessagesOptions,
+): Observable<Delivery<T>>;
+/** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
+export function messages$<T = Uint8Array>(
+  ...call: WithoutSchema<T, [client: Subscribing, consumer: Schemaless<ConsumerOptions<T>>, options?: MessagesOptions]>
+): Observable<Delivery<T>>;
+/** The same for options whose type does not tell whether they have a schema. */
 export function messages$<T = Uint8Array>(
   client: Subscribing,
   consumer: ConsumerOptions<T, TopicToRead<T>>,
@@ -72,9 +81,9 @@ export function messages$<T>(
   if (typeof source !== "object" || source === null) throw notASource(source);
   if ("subscribe" in source) {
     const maxInFlight = inFlightOf(rest[0] as MessagesOptions | undefined);
-    const client = source as { logger?: Logger; subscribe(options: unknown, link?: StreamLink): Promise<Source<T>> };
+    const client = source as { warnings: Warnings; subscribe(options: unknown, link?: StreamLink): Promise<Source<T>> };
     const isReal = "statusFeed" in source;
-    warnOfSurplus(isReal ? client.logger : undefined, rest.slice(1), `messages$ ignores its fourth argument; ${USAGE}`);
+    (isReal ? client.warnings : withoutClient).anyOf(rest.slice(1), `messages$ ignores its fourth argument; ${USAGE}`);
     const open = (link: StreamLink): Promise<Source<T>> => {
       // Only a real client knows the second argument.
       if (!isReal) return client.subscribe(second);
@@ -88,7 +97,7 @@ export function messages$<T>(
   const given = sourceOf(source);
   const maxInFlight = inFlightOf(second as MessagesOptions | undefined);
   const text = `messages$ ignores its third argument after a consumer or reader; write messages$(consumer, { maxInFlight }), and ${USAGE}`;
-  warnOfSurplus(given.streamHost?.context.logger, rest, text);
+  (given.streamHost?.context.warnings ?? withoutClient).anyOf(rest, text);
   return new Observable((subscriber) => run(() => Promise.resolve(given), false, maxInFlight, subscriber));
 }
 

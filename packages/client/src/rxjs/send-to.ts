@@ -5,10 +5,10 @@ import { copyOfBytes, type Snapshot } from "../kit/snapshot.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { type BareMessage, type ProducerMessage, snapshotOfMessage } from "../messages/producer-message.ts";
 import { checkOptions, wholeNumber } from "../options/check-options.ts";
+import { withoutClient } from "../options/warnings.ts";
 import type { Producer } from "../producing/options/producer.ts";
 import type { TopicProducer } from "../producing/topic-producer.ts";
 import { Delivery } from "./delivery.ts";
-import { warnOfSurplus } from "./surplus-arguments.ts";
 
 /** Options of `sendTo`. */
 export interface SendToOptions {
@@ -32,7 +32,7 @@ export type Sendable<T = Uint8Array> = ProducerMessage<T> | BareMessage<T>;
  * its public interface.
  */
 type Throttling = Partial<
-  Pick<TopicProducer, "maxPendingMessages" | "whenRoom" | "limitWaitForRoom" | "sendLate" | "hold" | "logger">
+  Pick<TopicProducer, "maxPendingMessages" | "whenRoom" | "limitWaitForRoom" | "sendLate" | "hold" | "warnings">
 >;
 
 /**
@@ -59,7 +59,7 @@ export function sendTo<T>(
   if (typeof producer?.send !== "function") throw notAProducer();
   if ("statusFeed" in producer) return () => throwError(notAProducer);
   const text = "sendTo ignores its third argument; map each value to a message such as { value, key } before it";
-  warnOfSurplus((producer as Throttling).logger, surplus, text);
+  ((producer as Throttling).warnings ?? withoutClient).anyOf(surplus, text);
   checkOptions("sendTo", options, { maxInFlight: true, maxBuffered: true });
   const asked = wholeNumber("maxInFlight", options.maxInFlight, 1000, 1);
   const maxInFlight = Math.min(asked, (producer as Throttling).maxPendingMessages ?? asked);

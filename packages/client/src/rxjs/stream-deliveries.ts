@@ -1,12 +1,11 @@
-import { warnAloud } from "@pulsewire/runtime";
 import type { Subscription } from "rxjs";
 import { engineOf } from "../consuming/engine/way-in.ts";
 import type { StreamHost } from "../consuming/options/stream-link.ts";
 import { AlreadyClosedError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
+import { withoutClient } from "../options/warnings.ts";
 import type { Delivery, DeliverySource, Holder } from "./delivery.ts";
 import { DropWatch, type LooseDeliveries } from "./stream-watch.ts";
-import { warnOfSurplus } from "./surplus-arguments.ts";
 
 const CLOSED_EARLY =
   "messages$ closed its consumer when an operator such as take unsubscribed, so the broker delivers the unfinished messages again; move that operator to the end of the pipe, or pass a consumer to messages$";
@@ -32,7 +31,6 @@ export class StreamDeliveries<T> implements DeliverySource<T>, LooseDeliveries {
   #serial = 0;
   /** Whether the stream has closed its own consumer, because it has lost its subscriber. */
   #isClosed = false;
-  #hasWarned = false;
   #onChange: (() => void) | undefined;
 
   /** `host` is missing if the consumer is the application's own object, such as a mock. */
@@ -55,7 +53,7 @@ export class StreamDeliveries<T> implements DeliverySource<T>, LooseDeliveries {
   }
 
   onSurplus(surplus: readonly unknown[], text: string): void {
-    warnOfSurplus(this.#host?.context.logger, surplus, text);
+    (this.#host?.context.warnings ?? withoutClient).anyOf(surplus, text);
   }
 
   onCreated(): number {
@@ -98,14 +96,13 @@ export class StreamDeliveries<T> implements DeliverySource<T>, LooseDeliveries {
     this.wake();
   }
 
-  get hasLostOperator(): boolean {
+  /** Whether the stream has fed `acknowledging`, and that has ended. */
+  get #hasLostOperator(): boolean {
     const operators = [...this.#holders].filter(({ acknowledges }) => acknowledges);
     return operators.length > 0 && operators.every(({ subscriber }) => subscriber.closed);
   }
 
   countBefore(serial: number): number {
-    // The application can also settle a message through its consumer.
-    const isOpen = ({ message }: Delivery<T>): boolean => engineOf(message).awaitsSettling(message);
     return [...this.#loose].filter((delivery) => delivery.serial < serial && isOpen(delivery)).length;
   }
 
@@ -156,13 +153,11 @@ export class StreamDeliveries<T> implements DeliverySource<T>, LooseDeliveries {
     // A shared stream can outlive any number of operators.
     for (const earlier of this.#holders) if (earlier.subscriber.closed) this.#holders.delete(earlier);
     this.#holders.add(holder);
+    if (holder.acknowledges) holder.subscriber.add(() => this.#returnDropped());
   }
 
   #refuse(delivery: Delivery<T>): false {
-    const host = this.#host;
-    if (host !== undefined && !this.#hasWarned)
-      warnAloud(host.context.logger, `${delivery.message.topic}: ${CLOSED_EARLY}`);
-    this.#hasWarned = true;
+    this.#host?.context.warnings.once(`${delivery.message.topic}: ${CLOSED_EARLY}`);
     delivery.release();
     return false;
   }
@@ -170,6 +165,21 @@ export class StreamDeliveries<T> implements DeliverySource<T>, LooseDeliveries {
   /** Gives the application the whole time again, because it still settles deliveries. */
   #watchAnew(): void {
     this.#watch?.stop();
+    this.#returnDropped();
     if (this.#loose.size > 0) this.#watch?.start();
   }
+
+  /** Returns the deliveries that were on their way to `acknowledging`, once none of them can reach it any more. */
+  #returnDropped(): void {
+    if (!this.isEnded || this.#loose.size === 0 || !this.#hasLostOperator) return;
+    const dropped = [...this.#loose].filter(isOpen);
+    this.#loose.clear();
+    this.#watch?.stop();
+    for (const delivery of dropped) delivery.putBack();
+  }
+}
+
+/** The application can also settle a message through its consumer. */
+function isOpen({ message }: Delivery<unknown>): boolean {
+  return engineOf(message).awaitsSettling(message);
 }

@@ -63,18 +63,15 @@ export interface LooseDeliveries {
   readonly isEnded: boolean;
   /** The serial number of the latest delivery that has reached `acknowledging`, or 0. */
   readonly passed: number;
-  /** Whether the stream has fed `acknowledging`, and that has ended. */
-  readonly hasLostOperator: boolean;
   /** Returns the number of those before a serial number whose messages wait for the application. */
   countBefore(serial: number): number;
 }
 
 /**
  * Reports deliveries that an operator seems to have dropped. RxJS does not tell whether the application still has a
- * value, so returning their messages could process them twice. There are three signs:
+ * value, so returning their messages could process them twice. There are two signs:
  *
  * - A later delivery has reached `acknowledging`, as after `filter`.
- * - The stream and its `acknowledging` have both ended.
  * - The stream has ended, and the application waits for other messages of the consumer, as after `retry`.
  */
 export class DropWatch {
@@ -108,7 +105,7 @@ export class DropWatch {
     const { context, consumer, isWaiting } = this.#host;
     const loose = this.#loose;
     const open = loose.countBefore(Number.POSITIVE_INFINITY);
-    const isLeft = loose.isEnded && (loose.hasLostOperator || isWaiting());
+    const isLeft = loose.isEnded && isWaiting();
     const count = isLeft ? open : loose.countBefore(this.#passed);
     if (count > 0) {
       const deliveries = count === 1 ? "1 delivery" : `${count} deliveries`;

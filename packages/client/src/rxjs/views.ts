@@ -1,5 +1,5 @@
 // Streams for views. Readers, table views and the client do the work; these functions only tie them to a subscriber.
-import { type ClientRuntime, inCurrentZone, type Logger, pause, type Timer } from "@pulsewire/runtime";
+import { type ClientRuntime, inCurrentZone, pause, type Timer } from "@pulsewire/runtime";
 import { Observable, type Subscriber } from "rxjs";
 import type { ConnectionStatus, StatusFeed } from "../connection/connection-status.ts";
 import type { StreamLink } from "../consuming/options/stream-link.ts";
@@ -7,13 +7,13 @@ import { AlreadyClosedError, InvalidConfigurationError, toPulsarError } from "..
 import type { Message } from "../messages/message.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { describe, optionalFunction } from "../options/check-options.ts";
-import type { TopicToRead } from "../producing/options/topic-definition.ts";
+import type { Warnings } from "../options/warnings.ts";
+import type { Schemaless, TopicToRead, WithoutSchema, WithSchema } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
 import type { ReaderOptions, ReaderSettings } from "../reading/reader-options.ts";
 import type { TopicReader } from "../reading/topic-reader.ts";
 import type { TableView } from "../table-view/table-view.ts";
 import type { TableViewOptions } from "../table-view/table-view-options.ts";
-import { warnOfSurplus } from "./surplus-arguments.ts";
 
 /** A `PulsarClient`. */
 export interface ViewClient {
@@ -39,7 +39,7 @@ export interface WatchedMessage<T = Uint8Array> extends Message<T> {
 /** The members of the client that are not public. */
 interface Client {
   readonly runtime: ClientRuntime;
-  readonly logger: Logger;
+  readonly warnings: Warnings;
   readonly statusFeed: StatusFeed;
   readonly hasConnected: boolean;
   createReader(options: object, link: StreamLink): Promise<TopicReader>;
@@ -62,6 +62,15 @@ const REOPEN_MS = 500;
  * @example
  * watch$(client, { topic: chat }).subscribe(({ value }) => show(value));
  */
+export function watch$<T = Uint8Array>(
+  client: ViewClient,
+  options: WithSchema<T, WatchOptions<T>>,
+): Observable<WatchedMessage<T>>;
+/** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
+export function watch$<T = Uint8Array>(
+  ...call: WithoutSchema<T, [client: ViewClient, options: Schemaless<WatchOptions<T> & { topic: string }>]>
+): Observable<WatchedMessage<T>>;
+/** The same for options whose type does not tell whether they have a schema. */
 export function watch$<T = Uint8Array>(client: ViewClient, options: WatchOptions<T>): Observable<WatchedMessage<T>>;
 export function watch$<T>(
   client: ViewClient,
@@ -97,6 +106,15 @@ export function watch$<T>(
  * @example
  * table$(client, { topic: prices }).subscribe((table) => show(table.get("apple")));
  */
+export function table$<T = Uint8Array>(
+  client: ViewClient,
+  options: WithSchema<T, TableViewOptions<T, TopicToRead<T>>>,
+): Observable<ReadonlyMap<string, T>>;
+/** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
+export function table$<T = Uint8Array>(
+  ...call: WithoutSchema<T, [client: ViewClient, options: Schemaless<TableViewOptions<T>>]>
+): Observable<ReadonlyMap<string, T>>;
+/** The same for options whose type does not tell whether they have a schema. */
 export function table$<T = Uint8Array>(
   client: ViewClient,
   options: TableViewOptions<T, TopicToRead<T>>,
@@ -203,10 +221,6 @@ function clientOf(name: string, client: unknown, options: unknown, surplus: read
   if (typeof options !== "object" || options === null)
     throw new InvalidConfigurationError(`${name} needs options such as { topic }, not ${describe(options)}`);
   const call = name === "status$" ? "status$(client)" : `${name}(client, options)`;
-  warnOfSurplus(
-    (client as Client).logger,
-    surplus,
-    `${call} ignores further arguments; write ${call}.subscribe(listener)`,
-  );
+  (client as Client).warnings.anyOf(surplus, `${call} ignores further arguments; write ${call}.subscribe(listener)`);
   return client as Client;
 }

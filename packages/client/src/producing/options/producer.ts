@@ -2,6 +2,9 @@ import type { MessageId } from "../../messages/message-id.ts";
 import type { BareMessage, ProducerMessage, SendOptions } from "../../messages/producer-message.ts";
 import type { ProducerStats } from "../../observability/producer-stats.ts";
 
+/** A value. It also has the type of a message where it can, so that a fake of `send` still compiles if it expects only those. */
+type Value<T> = Pick<T, keyof T & keyof ProducerMessage> extends ProducerMessage<T> ? T & ProducerMessage<T> : T;
+
 /**
  * Sends messages to a topic and its partitions. Created by `client.createProducer`.
  *
@@ -27,15 +30,16 @@ export interface Producer<T = Uint8Array> extends AsyncDisposable {
   /** Returns totals since the producer was created, and rates since the previous call. */
   stats(): ProducerStats;
   /**
-   * Sends a value with options such as `{ key }` or `{ transaction }`, like `client.send`. `null` with a key removes that
-   * key from tables and compacted topics, unless it is a value of the schema.
+   * Sends a value with options such as `{ key }` or `{ transaction }`, like `client.send`.
    *
    * @example
    * await producer.send({ customer: "c-7", amount: 3 }, { key: "c-7" });
    */
-  send(value: T | BareMessage<T> | ProducerMessage<T> | null, options: SendOptions | undefined): Promise<MessageId>;
+  send(value: Value<T> | BareMessage<T> | ProducerMessage<T>, options: SendOptions | undefined): Promise<MessageId>;
   /** Sends a value. One that has a field `value` or `data` needs options, or has to be the `value` of a message. */
-  send(value: T extends { value: unknown } | { data: unknown } ? never : T | ProducerMessage<T>): Promise<MessageId>;
+  send(
+    value: T extends { value: unknown } | { data: unknown } ? never : Value<T> | ProducerMessage<T>,
+  ): Promise<MessageId>;
   /**
    * Sends a message and resolves with its id once the broker has stored it. Messages to one partition are stored in the
    * order of the calls. The message is sent as it is during the call, so you can reuse its objects and bytes at once.
