@@ -293,7 +293,11 @@ export const PRODUCING: readonly Case[] = [
       const consumer = await client.subscribe({ topic: t, subscription: "s" });
       let producer = await client.createProducer({ topic: t, producerName: "dd" });
       const sequence = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 3, 7, 9, 10, 15, 12, 16];
-      for (const s of sequence) await producer.send({ data: String(s), sequenceId: s });
+      const dropped: number[] = [];
+      for (const sequenceId of sequence) {
+        if ((await producer.send(String(sequenceId), { sequenceId })).isDuplicate) dropped.push(sequenceId);
+      }
+      equal([dropped, producer.stats().duplicates], [[3, 7, 9, 12], 4], "duplicates reported");
       equal(texts(await take(consumer, 13)), [...numbers(0, 11), "15", "16"], "duplicates dropped");
       await nothing(consumer);
       await producer.close();
