@@ -22,6 +22,21 @@ export const DEDUPLICATION: readonly Case[] = [
       await nothing(consumer);
     },
   },
+  {
+    name: "standbys with one name take over in turn, and continue its sequence ids",
+    async run({ client, topic, namespace }) {
+      const t = topic("dedup-standby", await namespace("dedup"));
+      const consumer = await client.subscribe({ topic: t, subscription: "s" });
+      const options = { topic: t, producerName: "outbox", accessMode: "WaitForExclusive" } as const;
+      const relay = async (): Promise<void> => {
+        const producer = await client.createProducer(options);
+        for (let i = 0; i < 2; i++) await producer.send(String(producer.lastSequenceId + 1));
+        await producer.close();
+      };
+      await Promise.all([relay(), relay(), relay()]);
+      equal(texts(await take(consumer, 6)), numbers(0, 6), "stored once each");
+    },
+  },
   ...(["Default", "KeyBased"] as const).map(
     (batchingType): Case => ({
       name: `deduplication stores only new messages of a restarted producer, ${batchingType}`,

@@ -245,6 +245,41 @@ describe("a broker with exclusive producers", () => {
     expect(await client.next(CommandType.ERROR)).toMatchObject({ message: "Fenced out" });
   });
 
+  it.each([
+    [Shared, { error: ServerError.ProducerBusy }],
+    [Exclusive, { error: ServerError.ProducerFenced }],
+    [WaitForExclusive, { producerReady: false }],
+    [ExclusiveWithFencing, { producerReady: true, topicEpoch: 1 }],
+  ] as const)("lets the access mode %i decide about a producer with the same name", async (mode, answer) => {
+    await client.producer("t", 1, { producerName: "n", producerAccessMode: Exclusive });
+    const other = await ProtocolClient.connect(runtime, cluster.serviceUrl);
+    const body = { topic: "t", producerId: 1, producerName: "n", producerAccessMode: mode };
+    expect((await other.request(CommandType.PRODUCER, body)).body).toMatchObject(answer);
+  });
+
+  it("does not tell a waiting producer that it has access when it asks again", async () => {
+    await attach(1, Exclusive);
+    await attach(2, WaitForExclusive);
+    expect(await attach(2, WaitForExclusive)).toMatchObject({ error: ServerError.ServiceNotReady });
+  });
+
+  it("tells a standby the last sequence id of its name, including messages that were still being stored", async () => {
+    await using own = await startRunningCluster({
+      runtime: withOwnMessenger(runtime),
+      settings: { brokerDeduplicationEnabled: true },
+    });
+    const [first, second] = [
+      await ProtocolClient.connect(runtime, own.serviceUrl),
+      await ProtocolClient.connect(runtime, own.serviceUrl),
+    ];
+    const options = { producerName: "p", producerAccessMode: WaitForExclusive };
+    await first.producer("t", 1, options);
+    await second.producer("t", 1, options);
+    for (let id = 0; id < 100; id++) first.publish(1, id);
+    first.close();
+    expect(await second.next(CommandType.PRODUCER_SUCCESS)).toMatchObject({ producerReady: true, lastSequenceId: 99 });
+  });
+
   it("skips a producer that closed while it waited", async () => {
     await attach(1, Exclusive);
     await attach(2, WaitForExclusive);

@@ -1,4 +1,4 @@
-import { ServerError, type TopicName } from "@pulsewire/protocol";
+import { type Int64, ServerError, type TopicName } from "@pulsewire/protocol";
 import {
   EARLIEST_POSITION,
   type ManagedLedger,
@@ -190,8 +190,13 @@ export class PersistentTopic implements Topic, FeatureHost {
       this.#checkOpen();
       const producer = new AttachedProducer({ ...request, topic: this, name, connectedSinceMs: clock.now() });
       const { waiting } = await this.#producers.add(producer, request.topicEpoch);
-      const lastSequenceId = isReplicator ? -1 : (this.#publisher.deduplication?.lastSequenceId(name) ?? -1);
-      return { producer, lastSequenceId, schemaVersion, ready: waiting };
+      const lastId = (): Int64 => (isReplicator ? -1 : (this.#publisher.deduplication?.lastSequenceId(name) ?? -1));
+      const ready = waiting?.then(async () => {
+        // The previous producer can have had the same name, and its last messages can still be on their way to storage.
+        if (this.#publisher.deduplication !== undefined) await this.#publisher.whenIdle();
+        return lastId();
+      });
+      return { producer, lastSequenceId: lastId(), schemaVersion, ready };
     });
   }
 

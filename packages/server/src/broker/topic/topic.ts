@@ -34,8 +34,11 @@ export interface ProducerGrant {
   lastSequenceId: Int64;
   /** The version of the producer's schema. Empty if the producer has no schema. */
   schemaVersion: Uint8Array;
-  /** Resolves when a producer with `WaitForExclusive` gets access. Undefined if the producer can publish now. */
-  ready: Promise<void> | undefined;
+  /**
+   * Resolves when a producer with `WaitForExclusive` gets access, with the last sequence id at that time. Undefined if the
+   * producer can publish now.
+   */
+  ready: Promise<Int64> | undefined;
 }
 
 /** The request to add a consumer. */

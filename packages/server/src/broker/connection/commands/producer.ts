@@ -1,7 +1,7 @@
 // PRODUCER, all versions. Answered by PRODUCER_SUCCESS with name, last sequence id, schema version and topic epoch.
 // A producer with WaitForExclusive gets two answers: `producer_ready` is false at first, and true once the producer has
 // access. If the topic was migrated to another cluster, the answer is TOPIC_MIGRATED. A repeated PRODUCER for an open
-// producer gets the same answer again.
+// producer gets the same answer again, or ServiceNotReady while the producer waits.
 // Errors: ProducerBusy, ProducerFenced, TopicTerminatedError, IncompatibleSchema, TopicNotFound, ServiceNotReady if
 // another broker owns the topic, and others.
 // Gaps: ignores `txn_enabled`.
@@ -25,7 +25,7 @@ import { topicArgument } from "../topic-argument.ts";
 export async function handleProducer(connection: BrokerConnection, body: CommandProducer): Promise<void> {
   const { producerId, requestId } = body;
   const existing = connection.producers.get(producerId);
-  if (existing !== undefined) {
+  if (existing !== undefined && existing.state !== "waiting") {
     respond(connection, requestId, existing, true);
     return;
   }
@@ -95,17 +95,19 @@ async function awaitTurn(
   connection: BrokerConnection,
   requestId: Int64,
   grant: ProducerGrant,
-  ready: Promise<void>,
+  ready: Promise<Int64>,
 ): Promise<void> {
   const { producer } = grant;
+  let lastSequenceId: Int64;
   try {
-    await ready;
+    lastSequenceId = await ready;
   } catch (error) {
     if (connection.producers.get(producer.producerId) !== producer) return;
     connection.producers.removeByBroker(producer.producerId, connection.broker.clock.now());
     throw error;
   }
-  if (connection.producers.get(producer.producerId) === producer) respond(connection, requestId, producer, true, grant);
+  if (connection.producers.get(producer.producerId) !== producer) return;
+  respond(connection, requestId, producer, true, { ...grant, lastSequenceId });
 }
 
 function respond(

@@ -101,7 +101,7 @@ export class NonPersistentTopic implements Topic {
       this.#checkOpen();
       const producer = new AttachedProducer({ ...request, topic: this, name, connectedSinceMs: clock.now() });
       const { waiting } = await this.#producers.add(producer, request.topicEpoch);
-      return { producer, lastSequenceId: -1, schemaVersion, ready: waiting };
+      return { producer, lastSequenceId: -1, schemaVersion, ready: waiting?.then(() => -1) };
     } catch (error) {
       throw toBrokerError(error);
     }

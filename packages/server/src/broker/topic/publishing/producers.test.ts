@@ -15,8 +15,8 @@ function producerWith(accessMode: number, isAlive: Promise<boolean>): AttachedPr
 }
 
 describe.each(["Shared", "Exclusive", "WaitForExclusive"] as const)("a producer in mode %s", (mode) => {
-  /** Adds a producer whose name belongs to a silent connection. */
-  async function contested() {
+  /** Adds a producer whose name belongs to a silent connection. By default, it is the same producer that returns. */
+  async function contested(isRival = false) {
     const producers = new Producers({
       topic: TopicName.parse("t"),
       producersMax: () => 0,
@@ -25,9 +25,10 @@ describe.each(["Shared", "Exclusive", "WaitForExclusive"] as const)("a producer 
       topicEpoch: undefined,
     });
     const isAlive = deferred<boolean>();
-    await producers.add(producerWith(ProducerAccessMode[mode], isAlive.promise), undefined);
+    const old = producerWith(ProducerAccessMode[mode], isAlive.promise);
+    await producers.add(old, undefined);
     const next = producerWith(ProducerAccessMode[mode], Promise.resolve(true));
-    return { producers, isAlive, next, adding: producers.add(next, undefined) };
+    return { producers, isAlive, old, next, adding: producers.add(next, isRival ? undefined : old.topicEpoch) };
   }
 
   it("takes the name of a dead one", async () => {
@@ -35,6 +36,16 @@ describe.each(["Shared", "Exclusive", "WaitForExclusive"] as const)("a producer 
     isAlive.resolve(false);
     await adding;
     expect(producers.byName.get("p")).toBe(next);
+  });
+
+  it.runIf(mode !== "Shared")("leaves the access of a silent rival with the same name alone", async () => {
+    const { producers, old, adding } = await contested(true);
+    const outcome = await adding.then(
+      () => producers.waitingCount,
+      ({ code }) => code,
+    );
+    expect(outcome).toBe(mode === "Exclusive" ? ServerError.ProducerFenced : 1);
+    expect(producers.byName.get("p")).toBe(old);
   });
 
   it("gets ServiceNotReady if the topic closes while it waits for that name", async () => {

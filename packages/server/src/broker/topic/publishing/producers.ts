@@ -65,13 +65,19 @@ export class Producers {
   /** Adds a producer. Rejects with `ProducerBusy`, `ProducerFenced` or `ServiceNotReady`. */
   async add(producer: AttachedProducer, topicEpoch: number | undefined): Promise<Admission> {
     const removals = this.#removals;
-    for (let taking = this.#takeName(producer); taking !== undefined; taking = this.#takeName(producer)) {
-      await taking;
+    for (let old = this.#staleHolder(producer, topicEpoch); old; old = this.#staleHolder(producer, topicEpoch)) {
+      const isAlive = await old.session.checkAlive();
       // The topic can have closed during the check. It would then drop the producer's messages without an answer.
       if (this.#removals !== removals) {
         throw new BrokerError(ServerError.ServiceNotReady, `Topic ${this.#options.topic} has closed its producers`);
       }
+      if (isAlive) break;
+      if (this.#byName.get(old.name) === old) this.#replace(old);
     }
+    const old = this.#byName.get(producer.name);
+    if (old !== undefined && producer.succeeds(old)) this.#replace(old);
+    const producersMax = this.#options.producersMax();
+    if (producersMax > 0 && this.#byName.size >= producersMax) throw busy("Topic reached max producers limit");
     // Do not await anything between this line and the addition of the producer. Otherwise, two producers could both
     // find the topic free.
     switch (producer.accessMode) {
@@ -121,23 +127,14 @@ export class Producers {
     return all;
   }
 
-  // Returns undefined once the name is free. Example: client a sends PRODUCER "x" and loses its socket, and client b
-  // sends PRODUCER "x" before the broker notices. So the broker checks whether the old connection is alive before it
-  // rejects client b.
-  #takeName(producer: AttachedProducer): Promise<void> | undefined {
-    const old = this.#holderOf(producer.name);
-    if (old === undefined) {
-      const producersMax = this.#options.producersMax();
-      if (producersMax > 0 && this.#byName.size >= producersMax) throw busy("Topic reached max producers limit");
-      this.#checkAddress(producer);
-      return undefined;
-    }
-    if (producer.succeeds(old)) {
-      this.#replace(old);
-      return this.#takeName(producer);
-    }
-    if (old.session === producer.session) throw nameTaken(producer, this.#options.topic);
-    return this.#takeNameUnlessAlive(producer, old);
+  // Returns the producer with the same name if the new one may be its replacement. Example: a client sends PRODUCER "x",
+  // loses its socket, and sends PRODUCER "x" on a new one before the broker notices. An exclusive producer shows by its
+  // epoch that it has returned. Any other one is a rival, which must not cost the holder its connection.
+  #staleHolder({ name, accessMode, session }: AttachedProducer, topicEpoch?: number): AttachedProducer | undefined {
+    const old = this.#byName.get(name);
+    if (old === undefined || old.session === session) return undefined;
+    if (old !== this.#exclusive) return accessMode === ProducerAccessMode.Shared ? old : undefined;
+    return topicEpoch !== undefined && topicEpoch === old.topicEpoch ? old : undefined;
   }
 
   #checkAddress({ session }: AttachedProducer): void {
@@ -148,15 +145,6 @@ export class Producers {
     if (same.length >= max) throw busy(`Topic '${this.#options.topic}' reached max same address producers limit`);
   }
 
-  async #takeNameUnlessAlive(producer: AttachedProducer, old: AttachedProducer): Promise<void> {
-    if (await old.session.checkAlive()) throw nameTaken(producer, this.#options.topic);
-    if (this.#holderOf(producer.name) === old) this.#replace(old);
-  }
-
-  #holderOf(name: string): AttachedProducer | undefined {
-    return this.#byName.get(name) ?? this.#waiting.find((w) => w.producer.name === name)?.producer;
-  }
-
   #replace(old: AttachedProducer): void {
     this.remove(old);
     old.session.closeProducer(old);
@@ -164,6 +152,9 @@ export class Producers {
 
   #addShared(producer: AttachedProducer): Admission {
     if (this.#exclusive !== undefined || this.#waiting.length > 0) throw busy(this.#hasExclusive());
+    // Only shared producers can compete for a name. In the other modes, a producer is alone once it has access.
+    if (this.#byName.has(producer.name)) throw nameTaken(producer, this.#options.topic);
+    this.#checkAddress(producer);
     this.#attach(producer);
     return AT_ONCE;
   }

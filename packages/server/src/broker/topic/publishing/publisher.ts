@@ -1,5 +1,5 @@
 import { ServerError } from "@pulsewire/protocol";
-import type { Clock } from "@pulsewire/runtime";
+import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
 import type { ManagedLedger, ManagedLedgerError, Position } from "../../../managed-ledger/index.ts";
 import type { AppendListener } from "../../../managed-ledger/managed-ledger.ts";
 import { isPlain } from "../../../managed-ledger/position.ts";
@@ -51,6 +51,7 @@ export class Publisher {
   #deduplication: Deduplication | undefined;
   #underWay = 0;
   #failing = false;
+  #idle: Deferred<void> | undefined;
   /** Acknowledged messages and bytes, including discarded duplicates, as in Pulsar. */
   msgInCounter = 0;
   bytesInCounter = 0;
@@ -68,6 +69,13 @@ export class Publisher {
   /** Number of messages whose result is pending. */
   get underWay(): number {
     return this.#underWay;
+  }
+
+  /** Resolves when no result is pending. */
+  async whenIdle(): Promise<void> {
+    if (this.#underWay === 0) return;
+    this.#idle ??= deferred();
+    await this.#idle.promise;
   }
 
   /** The deduplication state. Undefined while deduplication is disabled. */
@@ -176,7 +184,10 @@ export class Publisher {
   // Reports `drained` once no results are pending after a failed write. Example: message 5 fails while 6 and 7 are
   // pending. Only their results show whether a resent message 6 is a duplicate, so producers cannot publish until then.
   #settle(): void {
-    if (!this.#failing || this.#underWay > 0) return;
+    if (this.#underWay > 0) return;
+    this.#idle?.resolve();
+    this.#idle = undefined;
+    if (!this.#failing) return;
     this.#failing = false;
     this.#deduplication?.forgetPushed();
     this.#events.drained();
