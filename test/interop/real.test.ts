@@ -7,6 +7,7 @@ import { testClient } from "./client/cases.ts";
 import { testDeadLetters } from "./dead-letters/cases.ts";
 import { testExchange } from "./exchange/cases.ts";
 import { testSharedJson } from "./json/cases.ts";
+import { testJsonWebSocket } from "./json-websocket/cases.ts";
 import { testMoving } from "./moving/cases.ts";
 import { testNest } from "./nestjs/cases.ts";
 import { testHarms } from "./pitfalls/harms.ts";
@@ -47,6 +48,7 @@ describe("without transactions", () => {
   describe("the harms of pitfalls", () => testHarms(broker));
   describe("protobuf", () => testProtobuf(broker));
   describe("dead letters", () => testDeadLetters(broker));
+  describe("JSON WebSocket API", () => testJsonWebSocket(broker));
   describe("NestJS", () => testNest(broker));
   describe("registry", () => testRegistry(broker));
   // Before the replication, which registers other clusters.

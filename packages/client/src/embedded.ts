@@ -1,6 +1,8 @@
 // The client as the server contains it, for the JSON WebSocket API. This entry is not published.
 
 import type { MessageMetadata } from "@pulsewire/protocol";
+import type { ConsumerOptions } from "./consuming/options/consumer-options.ts";
+import { TopicsPattern } from "./consuming/options/topics-pattern.ts";
 import type { ProducerMessage } from "./messages/producer-message.ts";
 import { SEALER, type SealedMessage } from "./producing/partition/send-frame.ts";
 
@@ -19,4 +21,16 @@ export function verbatim(message: ProducerMessage, metadata: Partial<MessageMeta
     [SEALER]: { largestSeal: seal, content, seal: (pieces) => pieces.map((bytes) => ({ bytes, seal })) },
     ...message,
   };
+}
+
+/**
+ * Returns the option that subscribes to the persistent topics of a namespace for which `test` returns true. The client's
+ * own matching can backtrack, so a caller's expression could block the server with it.
+ */
+export function topicsWhere(
+  namespace: string,
+  test: (topic: string) => boolean,
+): Pick<ConsumerOptions, "topicsPattern"> {
+  const pattern = new TopicsPattern(namespace, "PersistentOnly", "persistent://.*", { test });
+  return { topicsPattern: pattern as unknown as RegExp };
 }

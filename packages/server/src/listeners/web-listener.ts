@@ -11,7 +11,7 @@ import type { WebAccess } from "./web-access.ts";
 export const WEBSOCKET_PATH = "/ws/binary";
 
 /** The beginning of the paths of Pulsar's JSON API. */
-const JSON_WEBSOCKET_PATH = "/ws/v2/";
+const JSON_WEBSOCKET_PATH = /^\/ws\/v[23]\//;
 
 /** Time that browsers remember that a page can use the server, in seconds. */
 const PREFLIGHT_AGE_S = 600;
@@ -52,7 +52,7 @@ export function listenWeb(options: WebListenerOptions): Promise<Listener> {
         options.onRefused?.(peer[0], refusal);
         return { refusal };
       }
-      if (url.pathname.startsWith(JSON_WEBSOCKET_PATH)) return options.onJsonWebSocket?.(url, headers, ...peer);
+      if (JSON_WEBSOCKET_PATH.test(url.pathname)) return options.onJsonWebSocket?.(url, headers, ...peer);
       return url.pathname === WEBSOCKET_PATH ? { messageBytesMax, accept } : undefined;
     },
   });

@@ -22,9 +22,9 @@ export class TopicsPattern {
   readonly mode: SubscriptionTopicsMode;
   /** The expression for the broker. It can match more topics than this pattern. */
   readonly forBroker: string;
-  readonly #expression: RegExp;
+  readonly #expression: Pick<RegExp, "test">;
 
-  constructor(namespace: string, mode: SubscriptionTopicsMode, forBroker: string, expression: RegExp) {
+  constructor(namespace: string, mode: SubscriptionTopicsMode, forBroker: string, expression: Pick<RegExp, "test">) {
     this.namespace = namespace;
     this.mode = mode;
     this.forBroker = forBroker;
@@ -58,6 +58,7 @@ function isInternal(localName: string): boolean {
 
 /** Parses a RegExp or its text, `[domain://][tenant/namespace/]expression`. Throws `InvalidConfigurationError`. */
 export function resolvePattern(pattern: unknown, mode: SubscriptionTopicsMode): TopicsPattern {
+  if (pattern instanceof TopicsPattern) return pattern;
   const whole = textOf(pattern);
   const domain = DOMAIN.exec(whole)?.[0];
   checkDomain(domain, mode, whole);

@@ -2,7 +2,7 @@ import { count, flag, orUnlimited, positive, type SettingTable } from "../../set
 
 /** Settings of Pulsar's JSON WebSocket API, with Pulsar's names. */
 export interface WebSocketSettings {
-  /** Serves the JSON API at `/ws/v2`. Default: true, as in Pulsar's standalone mode. */
+  /** Serves the JSON API at `/ws/v2` and `/ws/v3`. Default: true, as in Pulsar's standalone mode. */
   webSocketServiceEnabled: boolean;
   /** Maximum size of a received text message, in bytes. Default: 1 MiB. */
   webSocketMaxTextFrameSize: number;

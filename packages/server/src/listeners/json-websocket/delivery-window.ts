@@ -48,6 +48,12 @@ export class DeliveryWindow {
     return place?.id;
   }
 
+  /** Frees the place of the message that has counted for the longest time. */
+  removeOldest(): void {
+    const [oldest] = this.#places.values();
+    if (oldest !== undefined) this.remove(oldest.id);
+  }
+
   /** Removes the messages of a topic or partition. Default: all. */
   clear(topic?: string): void {
     for (const { id } of this.#places.values()) if (topic === undefined || id.topic === topic) this.remove(id);

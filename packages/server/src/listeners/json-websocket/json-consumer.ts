@@ -8,11 +8,12 @@ import type {
   MessageId,
   Reader,
 } from "@pulsewire/client";
-import { type CoreClient, messageIdOf } from "@pulsewire/client/embedded";
-import { EARLIEST, LATEST } from "@pulsewire/protocol";
+import { type CoreClient, messageIdOf, toPulsarError, topicsWhere } from "@pulsewire/client/embedded";
+import { EARLIEST, LATEST, ProtocolError } from "@pulsewire/protocol";
 import { deadLetterTopic } from "@pulsewire/protocol/letters";
+import { compileTopicPattern } from "../../broker/connection/topic-pattern.ts";
 import { DeliveryWindow } from "./delivery-window.ts";
-import { idOf, messageJson } from "./json-message.ts";
+import { idOf, messageJson, objectOf } from "./json-message.ts";
 import { type JsonRequest, UpgradeError } from "./json-request.ts";
 import { JsonSession, type JsonSessionOptions } from "./json-session.ts";
 
@@ -20,6 +21,8 @@ import { JsonSession, type JsonSessionOptions } from "./json-session.ts";
 const QUEUE_MAX = 1000;
 /** Maximum number of waiting calls of `receive`. Each takes memory while the session is idle. */
 const RECEIVES_MAX = 32;
+/** Maximum length of `topicsPattern` with its namespace. It limits the time to compile it. */
+const PATTERN_LENGTH_MAX = 256;
 
 /** Sends the messages of a consumer or a reader to the peer as JSON, and passes its answers on. */
 export class JsonConsumer extends JsonSession {
@@ -42,26 +45,29 @@ export class JsonConsumer extends JsonSession {
 
   constructor(request: JsonRequest, options: JsonSessionOptions) {
     super(options);
-    const { query } = request;
+    const { kind, query } = request;
     this.#request = request;
     this.#batchOptions = { batchIndexAckEnabled: options.broker.settings.acknowledgmentAtBatchIndexLevelEnabled };
-    this.#pullMode = query.flag("pullMode");
+    // Pulsar's readers have no pull mode, so only one spelling turns it on for them.
+    const pullMode = query.text("pullMode");
+    this.#pullMode = (kind === "consumer" ? pullMode?.toLowerCase() : pullMode) === "true";
     this.#windowSize = Math.min(query.integer("receiverQueueSize", QUEUE_MAX), QUEUE_MAX) || 1;
-    this.#window = new DeliveryWindow(options.broker.clock, query.integer("ackTimeoutMillis", 0), () => this.proceed());
+    this.#window = new DeliveryWindow(options.broker.clock, query.positive("ackTimeoutMillis"), () => this.proceed());
   }
 
   protected async attach(client: CoreClient): Promise<void> {
-    const { kind, topic, query } = this.#request;
+    const { kind, topic, topics = [topic], query } = this.#request;
+    const isPersistent = topics === "matching" || topics.every(({ persistent }) => persistent);
+    const action = query.text("cryptoFailureAction");
     // Without a receiver queue, the client fetches a message for each `receive`, and leaves the rest to other consumers.
-    const fetchesOnDemand = topic.persistent && (this.#pullMode || this.#windowSize <= RECEIVES_MAX);
+    const fetchesOnDemand = isPersistent && (this.#pullMode || this.#windowSize <= RECEIVES_MAX);
     const common = {
-      topic: topic.toString(),
       receiverQueueSize: fetchesOnDemand ? 0 : this.#windowSize,
-      cryptoFailureAction: query.choice("cryptoFailureAction", ["FAIL", "DISCARD", "CONSUME"]),
+      cryptoFailureAction: action === "DISCARD" || action === "CONSUME" ? action : "FAIL",
       onGap: ({ reason }: Gap): void => {
         this.#gap = reason;
       },
-    };
+    } as const;
     if (kind === "consumer") {
       const expire = (_: unknown, ids: readonly MessageId[]): void => this.#window.expire(ids);
       const interceptors: ConsumerInterceptor[] = [{ onAckTimeoutSend: expire, onNegativeAcksSend: expire }];
@@ -76,16 +82,21 @@ export class JsonConsumer extends JsonSession {
       return;
     }
     const readerName = query.text("readerName");
-    const start = query.text("messageId") ?? "latest";
+    const start = query.filled("messageId") ?? "latest";
     const startMessageId = startOf(start);
     // The id of one partition would skip or repeat messages of the others.
-    if (start !== "latest" && start !== "earliest" && (await client.getPartitionsForTopic(common.topic)).length > 1) {
+    if (start !== "latest" && start !== "earliest" && (await hasSeveralPartitions(client, topic.toString()))) {
       throw new UpgradeError(
         400,
         "Invalid query params: a messageId needs a topic without partitions, or one partition",
       );
     }
-    this.#reader = await client.createReader({ ...common, startMessageId, ...(readerName && { readerName }) });
+    this.#reader = await client.createReader({
+      ...common,
+      topic: topic.toString(),
+      startMessageId,
+      ...(readerName && { readerName }),
+    });
   }
 
   protected override proceed(): void {
@@ -97,7 +108,12 @@ export class JsonConsumer extends JsonSession {
 
   protected receive(text: string): void {
     try {
-      this.#handle(JSON.parse(text) as Record<string, unknown>);
+      const command = commandOf(text);
+      if (command?.type === "isEndOfTopic") this.#answerEndOfTopic();
+      else if (command?.type === "permit" && this.#pullMode) this.#requested += permitsOf(command.permitMessages);
+      // Any other message is the receipt of a reader, which does not acknowledge anything.
+      else if (this.#consumer === undefined) this.#window.removeOldest();
+      else if (command !== undefined) this.#handle(this.#consumer, command);
       this.proceed();
     } catch (error) {
       this.fail(error);
@@ -141,59 +157,90 @@ export class JsonConsumer extends JsonSession {
     if (!this.#hasUnsubscribed) this.fail(error);
   };
 
-  #handle({ type, messageId, permitMessages }: Record<string, unknown>): void {
-    switch (type) {
-      case "isEndOfTopic": {
-        const source = this.#consumer ?? this.#reader;
-        this.send(JSON.stringify({ endOfTopic: source?.hasReachedEndOfTopic && source.queuedMessages === 0 }));
-        return;
-      }
-      case "permit":
-        this.#requested += permitsOf(permitMessages);
-        return;
-      case "unsubscribe":
-        if (this.#consumer === undefined) throw new TypeError("a reader has no subscription");
-        this.#hasUnsubscribed = true;
-        this.#consumer.unsubscribe().catch((error: unknown) => this.fail(error));
-        return;
-      case "negativeAcknowledge": {
-        const id = this.#window.remove(idOf(messageId));
-        if (id === undefined || this.#consumer === undefined) return;
-        // The message keeps its place, so that a window of 1 keeps the order.
-        this.#window.hold(id, redeliveryDelayMsOf(this.#request.query));
-        this.#consumer.negativeAcknowledge(id);
-        return;
-      }
-      default: {
-        const id = idOf(messageId);
-        const known = this.#window.remove(id);
-        // The API has no answer to an acknowledgement. After a failed one, the message comes again.
-        this.#consumer?.acknowledge(known ?? id).catch(() => undefined);
-      }
+  #answerEndOfTopic(): void {
+    const source = this.#consumer ?? this.#reader;
+    this.send(JSON.stringify({ endOfTopic: source?.hasReachedEndOfTopic && source.queuedMessages === 0 }));
+  }
+
+  #handle(consumer: Consumer, { type, messageId }: Record<string, unknown>): void {
+    if (type === "permit") return;
+    if (type === "unsubscribe") {
+      this.#hasUnsubscribed = true;
+      consumer.unsubscribe().catch((error: unknown) => this.fail(error));
+      return;
+    }
+    const id = readableIdOf(messageId);
+    if (id === undefined) return;
+    const known = this.#window.remove(id);
+    if (type !== "negativeAcknowledge") {
+      // The API has no answer to an acknowledgement. After a failed one, the message comes again.
+      consumer.acknowledge(known ?? id).catch(() => undefined);
+    } else if (known !== undefined) {
+      // The message keeps its place, so that a window of 1 keeps the order.
+      this.#window.hold(known, redeliveryDelayMsOf(this.#request.query));
+      consumer.negativeAcknowledge(known);
     }
   }
 }
 
+/** Returns undefined for a text that is not a JSON object. Pulsar ignores it, so pages can send one as a heartbeat. */
+function commandOf(text: string): Record<string, unknown> | undefined {
+  try {
+    const command = objectOf(text);
+    return Array.isArray(command) ? undefined : command;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns undefined for bytes that are not an id, which Pulsar ignores. Throws if the id is missing or not base64. */
+function readableIdOf(text: unknown): MessageId | undefined {
+  try {
+    return idOf(text);
+  } catch (error) {
+    if (error instanceof ProtocolError) return undefined;
+    throw error;
+  }
+}
+
 function permitsOf(value: unknown): number {
-  const messages = Number(value);
-  if (Number.isSafeInteger(messages) && messages >= 1) return messages;
-  throw new TypeError("permitMessages must be a positive integer");
+  return Math.max(Math.trunc(Number(value)) || 0, 0);
+}
+
+async function hasSeveralPartitions(client: CoreClient, topic: string): Promise<boolean> {
+  try {
+    return (await client.getPartitionsForTopic(topic)).length > 1;
+  } catch (error) {
+    // The reader creates the topic, or reports that it is missing.
+    if (toPulsarError(error).code === "TopicNotFound") return false;
+    throw error;
+  }
+}
+
+function topicsOf({ topic, topics }: JsonRequest): Pick<ConsumerOptions, "topic" | "topics" | "topicsPattern"> {
+  if (topics === undefined) return { topic: topic.toString() };
+  if (topics !== "matching") return { topics: topics.map(String) };
+  const matches = compileTopicPattern(`${topic.namespace}/(?:${topic.localName})`, PATTERN_LENGTH_MAX);
+  if (matches !== undefined) return topicsWhere(topic.namespace, (name) => matches(`persistent://${name}`));
+  throw new UpgradeError(400, "Invalid query params: topicsPattern is not valid RE2, or is too long or too complex");
 }
 
 function redeliveryDelayMsOf(query: JsonRequest["query"]): number {
   return query.integer("negativeAckRedeliveryDelay", 60_000);
 }
 
-function subscriptionOf({ topic, subscription, query }: JsonRequest): ConsumerOptions {
+function subscriptionOf(request: JsonRequest): ConsumerOptions {
+  const { topic, subscription, query } = request;
   const type = query.choice("subscriptionType", ["Exclusive", "Shared", "Failover", "Key_Shared"]);
   const consumerName = query.text("consumerName");
   const ackTimeoutMs = query.integer("ackTimeoutMillis", 0);
   const redeliveries = query.integer("maxRedeliverCount", 0);
-  const letters = query.text("deadLetterTopic") || undefined;
+  const letters = query.filled("deadLetterTopic");
   // The broker counts no redeliveries on the other types, so Pulsar ignores the parameters there.
   const hasLetters = (type === "Shared" || type === "Key_Shared") && (redeliveries > 0 || letters !== undefined);
   const name = letters ?? deadLetterTopic(topic.toString(), subscription);
   return {
+    ...topicsOf(request),
     subscription,
     type,
     subscriptionMode: query.choice("subscriptionMode", ["Durable", "NonDurable"]),

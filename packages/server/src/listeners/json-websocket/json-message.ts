@@ -10,6 +10,35 @@ import {
 import { fromAnyBase64, toBase64 } from "@pulsewire/runtime";
 import { encryptionJson } from "./json-encryption.ts";
 
+/** More than 100,000 years, and still a safe integer when it is added to the present time. */
+const DELAY_MS_MAX = 2 ** 52;
+
+/** Parses a message of the peer. Like Pulsar, ignores the text after the object. Throws a `SyntaxError` without one. */
+export function objectOf(text: string): Record<string, unknown> {
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    value = JSON.parse(firstObjectOf(text));
+  }
+  if (typeof value !== "object" || value === null) throw new SyntaxError("a message must be a JSON object");
+  return value as Record<string, unknown>;
+}
+
+/** Returns a text up to the brace that closes its first object. */
+function firstObjectOf(text: string): string {
+  let depth = 0;
+  let isInString = false;
+  for (let at = 0; at < text.length; at++) {
+    const character = text[at];
+    if (character === "\\") at++;
+    else if (character === '"') isInString = !isInString;
+    else if (!isInString && character === "{") depth++;
+    else if (!isInString && character === "}" && --depth === 0) return text.slice(0, at + 1);
+  }
+  return text;
+}
+
 /** Returns a message id as text, in the format of the JSON API. */
 export function idText({ ledgerId, entryId, partition = -1, batchIndex = -1, batchSize = 0 }: MessageIdData): string {
   const id: MessageIdData = { ledgerId, entryId, batchSize };
@@ -57,26 +86,26 @@ export function messageOf(
   encryption: Partial<MessageMetadata> | undefined,
 ): ProducerMessage {
   const { key, properties, replicationClusters, disableReplication, eventTime } = message;
-  const integer = (name: string): number => {
-    const value = message[name];
-    if (value === undefined || value === null) return -1;
-    if (!Number.isSafeInteger(Number(value))) throw new TypeError(`${name} must be an integer`);
-    return Number(value);
+  const number = (name: string): number => {
+    const value = Number(message[name] === "null" ? -1 : (message[name] ?? -1));
+    if (Number.isNaN(value)) throw new TypeError(`${name} must be an integer`);
+    return value;
   };
-  const sequenceId = integer("sequenceId");
-  const deliverAt = integer("deliverAt");
-  const deliverAfterMs = integer("deliverAfterMs");
+  const sequenceId = number("sequenceId");
+  const deliverAt = Math.min(Math.trunc(number("deliverAt")), DELAY_MS_MAX);
+  const deliverAfterMs = Math.min(Math.trunc(number("deliverAfterMs")), DELAY_MS_MAX);
   const eventTimeMs = eventTime === undefined || eventTime === null ? 0 : timeOf(String(eventTime));
   const sent: ProducerMessage = {
     data,
     properties: Object.fromEntries(Object.entries(properties ?? {}).map(([name, value]) => [name, String(value)])),
   };
   if (key !== undefined && key !== null) sent.key = String(key);
-  if (sequenceId >= 0) sent.sequenceId = sequenceId;
-  if (deliverAt > 0) sent.deliverAt = deliverAt;
-  else if (deliverAfterMs > 0) sent.deliverAfterMs = deliverAfterMs;
+  // Pulsar ignores this field. A rounded id could make the message look like a duplicate.
+  if (Number.isSafeInteger(sequenceId) && sequenceId >= 0) sent.sequenceId = sequenceId;
+  if (deliverAfterMs > 0) sent.deliverAfterMs = deliverAfterMs;
+  else if (deliverAt > 0) sent.deliverAt = deliverAt;
   if (disableReplication === true) sent.disableReplication = true;
-  else if (Array.isArray(replicationClusters)) sent.replicationClusters = replicationClusters;
+  else if (Array.isArray(replicationClusters)) sent.replicationClusters = replicationClusters.map(String);
   if (eventTimeMs > 0) sent.eventTime = eventTimeMs;
   // This API accepts times before 1970, which the client's own field does not.
   const metadata = eventTimeMs < 0 ? { eventTime: eventTimeMs, ...encryption } : encryption;
@@ -84,7 +113,13 @@ export function messageOf(
 }
 
 function timeOf(text: string): number {
-  const ms = Date.parse(text);
+  // Unlike JavaScript, Java accepts the offsets +01 and +01:00:30.
+  const [, time, sign, hours, minutes = "00", seconds = "00"] =
+    /^(.+T[\d:.]+)([+-])(\d\d)(?::(\d\d):(\d\d))?$/i.exec(text) ?? [];
+  const ms =
+    time === undefined
+      ? Date.parse(text)
+      : Date.parse(`${time}${sign}${hours}:${minutes}`) - Number(`${sign}${seconds}`) * 1000;
   if (Number.isNaN(ms)) throw new TypeError(`eventTime must be a time such as 2026-01-01T00:00:00Z, not ${text}`);
   return ms;
 }

@@ -2,7 +2,7 @@ import type { Producer } from "@pulsewire/client";
 import type { CoreClient } from "@pulsewire/client/embedded";
 import { fromAnyBase64 } from "@pulsewire/runtime";
 import { type DataKeys, dataKeysOf, encryptionOf } from "./json-encryption.ts";
-import { idText, messageOf } from "./json-message.ts";
+import { idText, messageOf, objectOf } from "./json-message.ts";
 import type { JsonRequest } from "./json-request.ts";
 import { JsonError, JsonSession, type JsonSessionOptions, reasonOf } from "./json-session.ts";
 
@@ -28,8 +28,9 @@ export class JsonProducer extends JsonSession {
   protected async attach(client: CoreClient): Promise<void> {
     const { query, topic } = this.#request;
     const producerName = query.text("producerName");
-    const initialSequenceId = query.integer("initialSequenceId", -1, -1);
-    const chosenMax = query.integer("maxPendingMessages", 0);
+    const initialSequenceId = query.integer("initialSequenceId", -1, Number.MIN_SAFE_INTEGER);
+    const chosenMax = query.positive("maxPendingMessages");
+    const routing = query.choice("messageRoutingMode", ["RoundRobinPartition", "SinglePartition", "CustomPartition"]);
     this.#pendingMax = chosenMax || PENDING_MAX;
     this.#producer = await client.createProducer({
       topic: topic.toString(),
@@ -40,7 +41,8 @@ export class JsonProducer extends JsonSession {
       maxPendingMessagesAcrossPartitions: 2 ** 31 - 1,
       compressionType: query.choice("compressionType", ["NONE", "LZ4", "ZLIB", "ZSTD", "SNAPPY"]),
       hashingScheme: query.choice("hashingScheme", ["JavaStringHash", "Murmur3_32Hash"]),
-      messageRoutingMode: query.choice("messageRoutingMode", ["RoundRobinPartition", "SinglePartition"]),
+      // A peer cannot pass a router, so `CustomPartition` leaves the default in place.
+      messageRoutingMode: routing === "CustomPartition" ? "RoundRobinPartition" : routing,
       ...(producerName && { producerName }),
       ...(initialSequenceId >= 0 && { initialSequenceId }),
     });
@@ -49,8 +51,7 @@ export class JsonProducer extends JsonSession {
   protected receive(text: string): void {
     let message: Record<string, unknown>;
     try {
-      message = JSON.parse(text) as Record<string, unknown>;
-      if (typeof message !== "object" || message === null) throw new SyntaxError("a message must be a JSON object");
+      message = objectOf(text);
     } catch (error) {
       this.#reject(JsonError.InvalidJson, (error as Error).message, undefined);
       return;
@@ -87,8 +88,9 @@ export class JsonProducer extends JsonSession {
 }
 
 /** Returns the bytes of a payload. Throws an error unless it is valid base64. */
-function payloadOf(text: unknown): Uint8Array {
-  if (typeof text !== "string") throw new TypeError("payload is missing");
+function payloadOf(value: unknown): Uint8Array {
+  if (value === undefined || typeof value === "object") throw new TypeError("payload is missing");
+  const text = String(value);
   const illegal = /[^A-Za-z0-9+/=]/.exec(text)?.[0];
   if (illegal !== undefined) {
     const code = illegal.charCodeAt(0).toString(16);

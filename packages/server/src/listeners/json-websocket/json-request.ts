@@ -11,37 +11,63 @@ export class UpgradeError extends Error {
   }
 }
 
-/** What a client wants to do, from the URL `/ws/v2/<kind>/<domain>/<tenant>/<namespace>/<topic>[/<subscription>]`. */
+/** What a client wants to do, from the URL of its upgrade. */
 export interface JsonRequest {
   readonly kind: "producer" | "consumer" | "reader";
+  /** The only topic, the first one of a list, or a pattern. The default dead-letter topic is named after it. */
   readonly topic: TopicName;
+  /** The topics of a consumer at `/ws/v3`: a list, or those that match `topic`. */
+  readonly topics?: readonly TopicName[] | "matching";
   /** Empty unless `kind` is `consumer`. */
   readonly subscription: string;
   readonly query: QueryOptions;
 }
 
+/** `/ws/v2/<kind>/<domain>/<tenant>/<namespace>/<topic>[/<subscription>]` */
 const PATH = /^\/ws\/v2\/(producer|consumer|reader)\/(.+)$/;
+/** `/ws/v3/consumer/<subscription>` */
+const SEVERAL_PATH = /^\/ws\/v3\/consumer\/([^/]*)/;
 
 /** Parses the URL of an upgrade. Returns undefined for other paths. Throws an `UpgradeError` if it is invalid. */
 export function parseJsonRequest(url: URL): JsonRequest | undefined {
+  const query = new QueryOptions(url.searchParams);
+  const name = SEVERAL_PATH.exec(url.pathname)?.[1];
+  if (name !== undefined) {
+    return { kind: "consumer", ...severalTopicsOf(query), subscription: required(decodeURIComponent(name)), query };
+  }
   const [, kind, rest = ""] = PATH.exec(url.pathname) ?? [];
   if (kind === undefined) return undefined;
-  const parts = rest.split("/").map(decodeURIComponent);
-  const subscription = kind === "consumer" ? parts.splice(4).join("/") : "";
-  const [domain = "", tenant = "", namespace = "", ...topic] = parts;
-  if (domain !== "persistent" && domain !== "non-persistent") {
-    throw new UpgradeError(500, `Invalid domain: ${domain}. Expected persistent or non-persistent`);
-  }
-  if (topic.join("/") === "") throw new UpgradeError(500, "Invalid topic name format");
-  if (kind === "consumer" && subscription === "") {
-    throw new UpgradeError(400, "Invalid query params: the path needs a subscription");
-  }
+  const [domain = "", tenant = "", namespace = "", topic = "", ...after] = rest.split("/").map(decodeURIComponent);
+  checkDomain(domain);
+  if (topic === "") throw new UpgradeError(500, "Invalid topic name format");
   return {
     kind: kind as JsonRequest["kind"],
-    topic: topicOf(`${domain}://${tenant}/${namespace}/${topic.join("/")}`),
-    subscription,
-    query: new QueryOptions(url.searchParams),
+    subscription: kind === "consumer" ? required(after.join("/")) : "",
+    topic: topicOf(`${domain}://${tenant}/${namespace}/${topic}`),
+    query,
   };
+}
+
+function severalTopicsOf(query: QueryOptions): Pick<JsonRequest, "topic" | "topics"> {
+  const list = query.text("topics");
+  const pattern = query.text("topicsPattern");
+  if (pattern !== undefined && list === undefined) return { topic: topicOf(pattern), topics: "matching" };
+  if (pattern !== undefined || !list) throw new UpgradeError(500, "Set exactly one of topics and topicsPattern");
+  const names = list.split(",").map((name) => name.trim());
+  if (names.includes("")) throw new UpgradeError(400, "Invalid query params: topics contains an empty name");
+  const topics = names.map(topicOf);
+  for (const { domain } of topics) checkDomain(domain);
+  return { topic: topics[0] as TopicName, topics };
+}
+
+function checkDomain(domain: string): void {
+  if (domain === "persistent" || domain === "non-persistent") return;
+  throw new UpgradeError(500, `Invalid domain: ${domain}. Expected persistent or non-persistent`);
+}
+
+function required(subscription: string): string {
+  if (subscription !== "") return subscription;
+  throw new UpgradeError(400, "Invalid query params: the path needs a subscription");
 }
 
 /** Throws an `UpgradeError` for the parameters that this server could serve, but that Pulsar rejects. */
@@ -77,8 +103,16 @@ export class QueryOptions {
     return this.#query.get(name) ?? undefined;
   }
 
-  flag(name: string): boolean {
-    return this.#query.get(name) === "true";
+  /** Returns undefined also if the value is blank. */
+  filled(name: string): string | undefined {
+    const text = this.text(name);
+    return text?.trim() ? text : undefined;
+  }
+
+  /** Returns 0 if the parameter is missing or not a positive integer. */
+  positive(name: string): number {
+    const value = Number(this.text(name));
+    return Number.isSafeInteger(value) && value > 0 ? value : 0;
   }
 
   integer(name: string, byDefault: number, min = 0): number {

@@ -24,9 +24,9 @@ export class JsonFixture implements AsyncDisposable {
     return new PulsarAdmin({ serviceUrl: this.cluster.adminUrl });
   }
 
-  /** Opens a WebSocket at `/ws/v2/<path>`. Rejects with the status and body of a rejected upgrade. */
+  /** Opens a WebSocket at `/ws/v2/<path>`, or at an absolute path. Rejects with the status and body of a rejected upgrade. */
   async open(path: string, options?: ClientOptions): Promise<JsonSocket> {
-    const url = `${this.cluster.adminUrl.replace("http", "ws")}/ws/v2/${path}`;
+    const url = new URL(path, `${this.cluster.adminUrl.replace("http", "ws")}/ws/v2/`);
     const socket = await JsonSocket.open(new WebSocket(url, options));
     this.#sockets.push(socket);
     return socket;

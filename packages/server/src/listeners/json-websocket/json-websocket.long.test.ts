@@ -332,9 +332,8 @@ describe("a JSON consumer", () => {
 
   it.each([
     [{ type: "nope" }],
-    [{ messageId: "rubbish" }],
+    [{ messageId: "not base64!" }],
     [{ messageId: idText({ ledgerId: 0, entryId: 0, batchIndex: 0, batchSize: 2 ** 31 - 1 }) }],
-    ["no json"],
   ])("is closed with 1011 after %j", async (message) => {
     await using fixture = await JsonFixture.start();
     const consumer = await fixture.open(`consumer/${TOPIC}/s`);
@@ -364,6 +363,45 @@ describe("a JSON consumer", () => {
       await consumer.next();
     }
     expect(consumer.closed).toBeUndefined();
+  });
+});
+
+describe("a JSON consumer of several topics", () => {
+  const backlogOf = async ({ admin }: JsonFixture, topic: string) =>
+    (await admin.topics.stats(topic)).subscriptions.s?.msgBacklog;
+
+  it.each(["topics=t-a,t-b", "topicsPattern=t-(a|b)"])("acknowledges on the right topic with %s", async (query) => {
+    await using fixture = await JsonFixture.start({}, 2);
+    const producers = [];
+    for (const name of "abc") producers.push(await fixture.open(`producer/${TOPIC}-${name}`));
+    const consumer = await fixture.open(`/ws/v3/consumer/s?${query}&receiverQueueSize=1`);
+    for (const [index, producer] of producers.entries()) await publish(producer, `${index}`);
+    consumer.send({ messageId: (await consumer.next()).messageId });
+    const second = await consumer.next();
+    await consumer.whenHandled();
+    const backlogs = () => Promise.all(["t-a", "t-b", "t-c"].map((topic) => backlogOf(fixture, topic)));
+    await expect.poll(backlogs).toEqual(second.payload === b64("0") ? [1, 0, undefined] : [0, 1, undefined]);
+  });
+
+  it("follows the topics of its pattern as they are created and deleted", async () => {
+    await using fixture = await JsonFixture.start();
+    await fixture.admin.topics.create("t-old");
+    const consumer = await fixture.open("/ws/v3/consumer/s?topicsPattern=t-.*&subscriptionInitialPosition=Earliest");
+    await fixture.admin.topics.delete("t-old", { force: true });
+    await fixture.runtime.clock.advance(5000);
+    await publish(await fixture.open(`producer/${TOPIC}-new`), "new");
+    await fixture.runtime.clock.advance(5000);
+    expect(await receive(consumer, 1)).toEqual(["new"]);
+    expect(await fixture.admin.topics.list("public/default")).toEqual(["persistent://public/default/t-new"]);
+  });
+
+  it("matches a pattern that would make a backtracking engine block the server", async () => {
+    await using fixture = await JsonFixture.start();
+    await fixture.admin.topics.create(`${"a".repeat(60)}c`);
+    const consumer = await fixture.open("/ws/v3/consumer/s?topicsPattern=(a*)*b");
+    await consumer.whenHandled();
+    expect(await backlogOf(fixture, `${"a".repeat(60)}c`)).toBeUndefined();
+    expect(await fixture.refusal("/ws/v3/consumer/s?topicsPattern=(.?){999}")).toMatch(/^400 .*too complex/);
   });
 });
 
@@ -488,6 +526,13 @@ describe("the upgrade", () => {
     expect(topic?.stats().subscriptions.get("s")?.consumers).toMatchObject([
       { clientVersion: "WebSocket", address: expect.stringMatching(/127\.0\.0\.1:\d+$/) },
     ]);
+
+    const grant = { method: "POST", body: '["consume"]', ...as("admin", { "content-type": "application/json" }) };
+    await fetch(`${fixture.cluster.adminUrl}/admin/v2/${TOPIC}/permissions/reader`, grant);
+    await fixture.open("/ws/v3/consumer/own?topics=t", as("reader"));
+    expect(await fixture.refusal("/ws/v3/consumer/list?topics=t")).toMatch(/^401 /);
+    expect(await fixture.refusal("/ws/v3/consumer/list?topics=t,secret", as("reader"))).toMatch(/^403 /);
+    expect(await fixture.refusal("/ws/v3/consumer/pattern?topicsPattern=.*", as("reader"))).toMatch(/^403 /);
   });
 
   it("is not available if webSocketServiceEnabled is false", async () => {
