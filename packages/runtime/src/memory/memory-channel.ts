@@ -1,5 +1,13 @@
 import { microtask } from "../kit/microtask.ts";
-import { type Channel, type ChannelSink, deliverText, type Transport, textUnsupported } from "../network.ts";
+import { isViolation, ViolationError } from "../kit/violation.ts";
+import {
+  type Channel,
+  type ChannelSink,
+  type CloseStatus,
+  deliverText,
+  type Transport,
+  textUnsupported,
+} from "../network.ts";
 
 /** Number of queued bytes above which `write` returns false. */
 const HIGH_WATER_BYTES = 1024 * 1024;
@@ -92,15 +100,18 @@ export class MemoryChannel implements Channel {
     this.#schedule();
   }
 
-  close(): void {
-    this.#end(undefined);
+  close(status?: CloseStatus): void {
+    this.#end(
+      undefined,
+      status && isViolation(status.code) ? new ViolationError(status.code, status.reason) : undefined,
+    );
   }
 
   destroy(error?: Error): void {
     this.#end(error);
   }
 
-  #end(error: Error | undefined): void {
+  #end(error: Error | undefined, peerError?: Error): void {
     if (this.#closed) return;
     this.#closed = true;
     this.#ending = { error };
@@ -108,7 +119,7 @@ export class MemoryChannel implements Channel {
     this.#inboxBytes = 0;
     this.#schedule();
     // Mark the other side as ending. It first receives the data that was written before the end.
-    this.#peer.#ending ??= { error: undefined };
+    this.#peer.#ending ??= { error: peerError };
     this.#peer.#schedule();
   }
 

@@ -4,6 +4,7 @@ import type { getRequestListener } from "@hono/node-server";
 import type { WebSocketServer } from "ws";
 import { brokenResponses } from "../kit/fake-microtasks.ts";
 import type { HttpHandlers, Listener, ListenOptions } from "../network.ts";
+import { acceptedWebSocket } from "./accepted-websocket.ts";
 import { listenWeb } from "./node-listeners.ts";
 import { peerCertificateOf } from "./peer-certificate.ts";
 import { RequestTurns } from "./request-turns.ts";
@@ -126,6 +127,7 @@ export async function listenHttp(options: ListenOptions, handlers: HttpHandlers)
         noServer: true,
         perMessageDeflate: false,
         maxPayload: acceptor.messageBytesMax,
+        WebSocket: acceptedWebSocket(loadWs().WebSocket, acceptor.messageBytesMax),
       });
       servers.set(acceptor.messageBytesMax, server);
     }

@@ -1,6 +1,7 @@
 import type { Socket } from "node:net";
 import type { WebSocket } from "ws";
 import { microtask } from "../kit/microtask.ts";
+import { isViolation, ViolationError } from "../kit/violation.ts";
 import { type Channel, type ChannelSink, type CloseStatus, deliverText } from "../network.ts";
 import { MaskedFrames } from "./masked-frames.ts";
 import { ReadPace, type Side } from "./read-pace.ts";
@@ -52,7 +53,8 @@ export class WebSocketChannel implements Channel {
     socket.on("error", (error) => {
       this.#error = error;
     });
-    socket.on("close", () => {
+    socket.on("close", (code, reason) => {
+      if (side === "client" && isViolation(code)) this.#error ??= new ViolationError(code, String(reason));
       this.#closed = true;
       this.#frames?.close();
       this.#report();

@@ -7,14 +7,17 @@ import {
   SlowTransfer,
   type Timer,
   takesPieces,
+  ViolationError,
   writeInPieces,
 } from "@pulsewire/runtime";
+import { againstPolicy, beforeConnect, incompleteFrame, invalidBytes } from "../broker/connection/violations.ts";
 import { type AllowedBrokers, notAllowed, type Route } from "./allowed-brokers.ts";
 import type { BrokerAddress } from "./broker-address.ts";
 import { commandOf, DELIVERY_BYTES_MAX, FrameSplitter } from "./frame-splitter.ts";
 import { LookupRelay } from "./lookup-relay.ts";
 import { PageGuard } from "./page-guard.ts";
 import type { PageRules } from "./page-rules.ts";
+import { ViolationWatch } from "./violation-watch.ts";
 
 /** Time that a client has to send CONNECT, in ms. */
 const CONNECT_MS = 10_000;
@@ -27,6 +30,7 @@ const PAGE_CONNECT_BYTES_MAX = 64 * 1024;
 const EARLY_READS_MAX = 16;
 /** The request id in an ERROR that answers CONNECT, which has no request id. */
 const CONNECT_REQUEST = -1;
+const NO_CONNECT = "the client did not send CONNECT in time; send it right after opening the connection";
 
 export interface GatewayConnectionOptions {
   network: Network;
@@ -72,7 +76,7 @@ export class GatewayConnection {
     const { rules } = options;
     this.#earlyReads = rules && 0;
     this.#timer = options.clock.setTimer(rules?.authenticateMs ?? CONNECT_MS, () => {
-      if (rules === undefined) this.close(new Error("the client did not send CONNECT"));
+      if (rules === undefined) this.close(this.#first.isEmpty ? againstPolicy(NO_CONNECT) : incompleteFrame());
       else this.reject(`the page has not authenticated within ${rules.authenticateMs} ms`, ServerError.ServiceNotReady);
     });
     const upload = new SlowTransfer(options.clock, () => this.#pingBroker());
@@ -150,13 +154,14 @@ export class GatewayConnection {
     this.#broker.write(encodeFrame({ type: CommandType.PING, body: {} }));
   }
 
-  #checked(work: () => void): void {
+  /** Closes the connection if `work` finds invalid bytes. */
+  #checked(work: () => void, sender: "client" | "broker" = "client"): void {
     try {
       work();
     } catch (error) {
-      if (!(error instanceof ProtocolError)) throw error;
+      if (!(error instanceof ProtocolError || error instanceof ViolationError)) throw error;
       this.#log(error.message);
-      this.close(error);
+      this.close(error instanceof ProtocolError && sender === "client" ? invalidBytes(error) : error);
     }
   }
 
@@ -168,7 +173,8 @@ export class GatewayConnection {
     if (frame === undefined) return;
     const command = commandOf(frame);
     if (command.type !== CommandType.CONNECT) {
-      this.#drop("the first command was not CONNECT");
+      this.#log("the first command was not CONNECT");
+      this.close(beforeConnect(command.type));
       return;
     }
     if (rules === undefined) this.#timer.cancel();
@@ -245,18 +251,23 @@ export class GatewayConnection {
     };
     const { rules } = this.#options;
     const { fromClient, fromBroker } = rules === undefined ? relay : this.#guard(rules, relay, toClient);
-    this.#fromClient = fromClient;
+    // A client with the extension is ours. It makes no such mistakes, so its frames need no decoding.
+    const watch = needsFrames ? new ViolationWatch(this.#options.frameBytesMax) : undefined;
+    this.#fromClient = (chunk) => {
+      fromClient(chunk);
+      watch?.push(chunk);
+    };
     broker.setSink({
-      onData: (chunk) => this.#checked(() => fromBroker(chunk)),
+      onData: (chunk) => this.#checked(() => fromBroker(chunk), "broker"),
       onDrain: () => {
         this.#isBrokerFull = false;
         this.#resumeClient();
       },
-      onClose: (error) => this.close(error),
+      onClose: (error) => this.close(watch?.violation ?? error),
     });
     broker.write(encodeFrame({ type: CommandType.CONNECT, body: connect }));
     this.#checked(() => {
-      for (const chunk of waiting) if (chunk.length > 0) fromClient(chunk);
+      for (const chunk of waiting) if (chunk.length > 0) this.#fromClient(chunk);
     });
     this.#resumeClient();
   }

@@ -9,6 +9,7 @@ import {
   ServerError,
 } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/runtime";
+import { againstPolicy } from "../broker/connection/violations.ts";
 import { TokenBucket } from "../broker/limits/token-bucket.ts";
 import { commandOf, DELIVERY_BYTES_MAX, FrameSplitter, typeOf } from "./frame-splitter.ts";
 import { confined, forbiddenIn, type PageRules } from "./page-rules.ts";
@@ -89,7 +90,7 @@ export class PageGuard {
     };
   }
 
-  /** Throws a `ProtocolError` for what has no answer with an error. */
+  /** Throws a `ProtocolError` or a `ViolationError` for what has no answer with an error. */
   readonly fromClient = (message: Uint8Array): void => {
     const isLarge = message.length > COMMAND_BYTES_MAX;
     if (isLarge && (!this.#client.isEmpty || sizeAt(message, 0) + 4 !== message.length)) {
@@ -240,7 +241,7 @@ export class PageGuard {
       );
     } else if (requestId !== undefined)
       answer(encodeFrame({ type: CommandType.ERROR, body: { requestId, error, message } }));
-    else throw new ProtocolError("UnknownCommand", message);
+    else throw againstPolicy(message);
     this.#log(message);
   }
 

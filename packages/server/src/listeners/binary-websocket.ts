@@ -15,11 +15,14 @@ import {
   FrameJoiner,
   type FrameOutput,
   microtask,
+  ViolationError,
 } from "@pulsewire/runtime";
+import { textMessage } from "../broker/connection/violations.ts";
 
 /**
  * An accepted WebSocket of the binary protocol. If the client offers Pulsewire's extension, this class joins the written
  * frames and makes the early requests. The sink receives those like any frames of the client, so all its checks apply.
+ * `destroy` with a `ViolationError` tells the client the reason. Any other error cuts the connection.
  */
 export class BinaryWebSocket implements Channel {
   readonly transport = "websocket" as const;
@@ -28,6 +31,7 @@ export class BinaryWebSocket implements Channel {
   readonly peerCertificate: Uint8Array | undefined;
   readonly #socket: Channel;
   #sink: ChannelSink | undefined;
+  #isRejected = false;
   #joiner: FrameJoiner | undefined;
   /** Reads the written frames as long as early requests can follow them. */
   #answers: FrameDecoder<Command> | undefined;
@@ -56,20 +60,25 @@ export class BinaryWebSocket implements Channel {
     let isFirst = true;
     this.#socket.setSink({
       onData: (message) => {
+        if (this.#isRejected) return;
         if (isFirst) this.#negotiate(message);
         isFirst = false;
         sink.onData(message);
       },
-      onProgress: () => sink.onProgress?.(),
+      onText: () => this.destroy(textMessage()),
+      onProgress: () => this.#sink?.onProgress?.(),
       onDrain: () => {
         this.#joiner?.onDrain();
-        sink.onDrain();
+        this.#sink?.onDrain();
       },
-      onClose: (error) => {
-        this.#sink = undefined;
-        sink.onClose(error);
-      },
+      onClose: (error) => this.#report(error),
     });
+  }
+
+  #report(error: Error | undefined): void {
+    const sink = this.#sink;
+    this.#sink = undefined;
+    sink?.onClose(error);
   }
 
   write(head: Uint8Array, body?: Uint8Array): boolean {
@@ -89,7 +98,7 @@ export class BinaryWebSocket implements Channel {
   }
 
   pause(): void {
-    this.#socket.pause();
+    if (!this.#isRejected) this.#socket.pause();
   }
 
   resume(): void {
@@ -101,7 +110,16 @@ export class BinaryWebSocket implements Channel {
   }
 
   destroy(error?: Error): void {
-    this.#output.destroy(error);
+    if (this.#isRejected) return;
+    if (!(error instanceof ViolationError)) {
+      this.#output.destroy(error);
+      return;
+    }
+    this.#isRejected = true;
+    this.#output.close(error.status);
+    // The socket reads the client's answer. The sink does not wait for it, so that it releases its resources at once.
+    this.#socket.resume();
+    microtask(() => this.#report(error));
   }
 
   #negotiate(message: Uint8Array): void {

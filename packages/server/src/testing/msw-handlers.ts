@@ -1,4 +1,4 @@
-import type { Channel } from "@pulsewire/runtime";
+import { type Channel, ViolationError } from "@pulsewire/runtime";
 import { type HttpHandler, HttpResponse, http, passthrough, type WebSocketHandler, ws } from "msw";
 import { checkNames } from "../check-names.ts";
 import { urlsIn } from "../cluster/url-list.ts";
@@ -130,13 +130,13 @@ export function socketSpellings(url: string): string[] {
 
 /** Connects an intercepted WebSocket to a broker, and passes on frames in both directions. */
 async function serve(cluster: TestCluster, url: string, client: InterceptedClient): Promise<void> {
-  const early: Uint8Array[] = [];
+  const early: (Uint8Array | string)[] = [];
   let channel: Channel | undefined;
   let left = false;
   client.addEventListener("message", ({ data }) => {
-    void bytesOf(data).then((bytes) => {
-      if (channel === undefined) early.push(bytes);
-      else channel.write(bytes);
+    void messageOf(data).then((message) => {
+      if (channel === undefined) early.push(message);
+      else write(channel, message);
     });
   });
   client.addEventListener("close", () => {
@@ -153,19 +153,27 @@ async function serve(cluster: TestCluster, url: string, client: InterceptedClien
       // Copy the data. msw keeps it until the application reads it, but the cluster may reuse the buffer.
       onData: (chunk) => client.send(new Uint8Array(chunk).buffer),
       onDrain: () => undefined,
-      onClose: (error) => client.close(error === undefined ? 1000 : INTERNAL_ERROR),
+      onClose: (error) => {
+        if (error instanceof ViolationError) client.close(error.status.code, error.status.reason);
+        else client.close(error === undefined ? 1000 : INTERNAL_ERROR);
+      },
     });
     if (left) opened.close();
-    for (const bytes of early) opened.write(bytes);
+    for (const message of early) write(opened, message);
     channel = opened;
   } catch (error) {
     client.close(INTERNAL_ERROR, String(error).slice(0, 100));
   }
 }
 
-async function bytesOf(data: unknown): Promise<Uint8Array> {
+function write(channel: Channel, message: Uint8Array | string): void {
+  if (typeof message === "string") channel.writeText(message);
+  else channel.write(message);
+}
+
+async function messageOf(data: unknown): Promise<Uint8Array | string> {
   if (data instanceof Blob) return new Uint8Array(await data.arrayBuffer());
   if (data instanceof ArrayBuffer) return new Uint8Array(data);
   if (ArrayBuffer.isView(data)) return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
-  return new TextEncoder().encode(String(data));
+  return String(data);
 }

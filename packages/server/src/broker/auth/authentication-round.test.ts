@@ -12,7 +12,7 @@ it.each<[string, AuthenticationOutcome]>([
     channel: {},
     client: undefined,
     send: () => events.push("send"),
-    fail: () => events.push("fail"),
+    reject: () => events.push("fail"),
   } as unknown as AuthenticatedConnection;
   const clock = new ManualClock();
   const outcome = deferred<AuthenticationOutcome>();

@@ -1,6 +1,7 @@
 import { type Command, CommandType, type FeatureFlags, PROTOCOL_VERSION } from "@pulsewire/protocol";
-import type { Channel, Clock, Timer } from "@pulsewire/runtime";
+import type { Channel, Clock, Timer, ViolationError } from "@pulsewire/runtime";
 import { VERSION } from "../../version.ts";
+import { againstPolicy } from "../connection/violations.ts";
 import { setDateTimer } from "../turns/date-timer.ts";
 import type { Authentication, AuthenticationOutcome, Authenticator } from "./authenticator.ts";
 
@@ -15,7 +16,7 @@ export interface AuthenticatedConnection {
   /** Undefined until the handshake is complete. */
   readonly client: { readonly features: FeatureFlags } | undefined;
   send(command: Command): void;
-  fail(reason: string): void;
+  reject(violation: ViolationError): void;
 }
 
 /** Credentials from CONNECT or AUTH_RESPONSE. */
@@ -86,7 +87,8 @@ export class AuthenticationRound {
 
   /** Closes the connection when the credentials of a proxy's client expire, because the proxy cannot refresh them. */
   endAt(expiresAtMs: number): void {
-    const end = (): void => this.#connection.fail("the credentials of the proxy's client have expired");
+    const end = (): void =>
+      this.#connection.reject(againstPolicy("the credentials of the proxy's client have expired"));
     this.#originalExpiry = setDateTimer(this.#clock, expiresAtMs, end);
   }
 
@@ -104,7 +106,9 @@ export class AuthenticationRound {
 
   #expired(): void {
     if (this.#connection.client?.features.supportsAuthRefresh !== true) {
-      this.#connection.fail("the client's credentials have expired, and the client cannot refresh them");
+      this.#connection.reject(
+        againstPolicy("the client's credentials have expired, and the client cannot refresh them"),
+      );
     } else this.#challenge(REFRESH_CHALLENGE);
   }
 
@@ -119,7 +123,7 @@ export class AuthenticationRound {
     });
     this.#unanswered?.cancel();
     this.#unanswered = this.#clock.setTimer(this.#answerTimeoutMs, () =>
-      this.#connection.fail("the client did not answer an authentication challenge in time"),
+      this.#connection.reject(againstPolicy("the client did not answer an authentication challenge in time")),
     );
   }
 }

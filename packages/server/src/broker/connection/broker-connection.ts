@@ -1,5 +1,4 @@
 import {
-  COMMAND_NAMES,
   type Command,
   type CommandConnect,
   CommandType,
@@ -17,6 +16,7 @@ import {
   PIECE_BYTES,
   SlowTransfer,
   takesPieces,
+  type ViolationError,
   writeInPieces,
 } from "@pulsewire/runtime";
 import { AuthenticationRound } from "../auth/authentication-round.ts";
@@ -40,6 +40,14 @@ import { SessionTable } from "./session-table.ts";
 import { SlotTable } from "./slot-table.ts";
 import { ThrottledCommands } from "./throttled-commands.ts";
 import type { TopicListWatcher } from "./topic-list-watcher.ts";
+import {
+  againstPolicy,
+  beforeConnect,
+  commandName,
+  incompleteFrame,
+  invalidBytes,
+  notForBrokers,
+} from "./violations.ts";
 
 /** Bytes of output that deliveries can queue. Must exceed the 1 MiB at which a channel reports that it is full. */
 const DELIVERY_HIGH_WATER_BYTES = 2 * 1024 * 1024;
@@ -134,7 +142,7 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
     this.keepAlive = new KeepAlive(clock, settings.keepAliveIntervalSeconds * 1000, {
       sendPing: () => this.send({ type: CommandType.PING, body: {} }),
       isPaused: () => this.readPauses.byBroker,
-      onSilence: (reason) => this.fail(reason),
+      onSilence: (reason) => this.reject(this.#decoder.bufferedBytes > 0 ? incompleteFrame() : againstPolicy(reason)),
     });
   }
 
@@ -257,9 +265,14 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
     this.channel.close();
   }
 
-  /** Closes the connection at once. Called after an error that the client has made. */
+  /** Cuts the connection at once. The client learns no reason. */
   fail(reason: string): void {
     if (this.#state.kind !== "closed") this.channel.destroy(new Error(reason));
+  }
+
+  /** Closes the connection at once, because of an error of the client. A WebSocket tells the client the reason. */
+  reject(violation: ViolationError): void {
+    if (this.#state.kind !== "closed") this.channel.destroy(violation);
   }
 
   onData(chunk: Uint8Array): void {
@@ -270,7 +283,7 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
     } catch (error) {
       // Close the connection after an invalid frame, because the position in the stream is unknown.
       if (!(error instanceof ProtocolError)) throw error;
-      this.fail(error.message);
+      this.reject(invalidBytes(error));
     }
     this.#upload.onRead();
     if (this.#commandsThisTurn > COMMANDS_PER_TURN) this.#endTurn();
@@ -321,7 +334,7 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
     const { kind } = this.#state;
     if (kind === "closed" || kind === "closing") return;
     if (kind !== "connected" && command.type !== CommandType.CONNECT && !this.#answersChallenge(command)) {
-      this.fail(`the client sent ${nameOf(command)} before CONNECT`);
+      this.reject(beforeConnect(command.type));
       return;
     }
     if (this.#broker.interceptor?.active && this.#interceptsIncoming(command, entry)) return;
@@ -358,24 +371,22 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
   #rejectUnsupported(command: Command): void {
     const requestId = requestIdOf(command);
     if (requestId === undefined) {
-      this.fail(`the client sent ${nameOf(command)}, which is not a command for brokers`);
+      this.reject(notForBrokers(command.type));
       return;
     }
-    const message = `${nameOf(command)} is not supported`;
+    const message = `${commandName(command.type)} is not supported`;
     this.answerError(requestId, new BrokerError(ServerError.NotAllowedError, message));
   }
 
   #handlerFailed(command: Command, error: unknown): void {
     const requestId = requestIdOf(command);
+    const reason = `${commandName(command.type)}: ${error instanceof Error ? error.message : String(error)}`;
     if (requestId !== undefined) this.answerError(requestId, error);
-    else this.fail(`${nameOf(command)}: ${error instanceof Error ? error.message : String(error)}`);
+    else if (error instanceof BrokerError) this.reject(againstPolicy(reason));
+    else this.fail(reason);
   }
 }
 
 function requestIdOf(command: Command): Int64 | undefined {
   return (command.body as { requestId?: Int64 }).requestId;
-}
-
-function nameOf(command: Command): string {
-  return COMMAND_NAMES[command.type] ?? `command ${command.type}`;
 }

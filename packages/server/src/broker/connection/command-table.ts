@@ -1,4 +1,4 @@
-import { COMMAND_NAMES, type CommandBodies, CommandType } from "@pulsewire/protocol";
+import { type CommandBodies, CommandType } from "@pulsewire/protocol";
 import type { Profile } from "../settings/profiles.ts";
 import type { BrokerConnection } from "./broker-connection.ts";
 import type { CommandHandler, CommandTable } from "./command-handler.ts";
@@ -32,6 +32,7 @@ import { handleWatchScalableTopics, handleWatchScalableTopicsClose } from "./com
 import { handleWatchTcAssignments, handleWatchTcAssignmentsClose } from "./commands/watch-tc-assignments.ts";
 import { handleWatchTopicList } from "./commands/watch-topic-list.ts";
 import { handleWatchTopicListClose } from "./commands/watch-topic-list-close.ts";
+import { wrongCommand } from "./violations.ts";
 
 /** The handlers of all commands that clients send. */
 export const COMMANDS: CommandTable<BrokerConnection> = {
@@ -73,8 +74,10 @@ export const COMMANDS: CommandTable<BrokerConnection> = {
 export function commandsOf({ missingCommands, release }: Profile): CommandTable<BrokerConnection> {
   const commands: CommandTable<BrokerConnection> = { ...COMMANDS };
   for (const type of missingCommands) {
-    const reason = `the client sent ${COMMAND_NAMES[type]}, which Pulsar ${release} does not have`;
-    Object.assign(commands, { [type]: (connection: BrokerConnection) => connection.fail(reason) });
+    const detail = `to Pulsar ${release}, which does not have this command`;
+    Object.assign(commands, {
+      [type]: (connection: BrokerConnection) => connection.reject(wrongCommand(type, detail)),
+    });
   }
   return commands;
 }

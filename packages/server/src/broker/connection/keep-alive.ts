@@ -5,6 +5,7 @@ import type { Clock, Timer } from "@pulsewire/runtime";
  * (`connectionLivenessCheckTimeoutMillis`).
  */
 const LIVENESS_TIMEOUT_MS = 5000;
+const NO_PONG = "the client did not answer a ping; answer each PING with PONG";
 
 export interface KeepAliveEvents {
   sendPing(): void;
@@ -67,11 +68,12 @@ export class KeepAlive {
   }
 
   #tick(): void {
-    if (!this.#connected) this.#events.onSilence("the client did not send CONNECT in time");
+    if (!this.#connected)
+      this.#events.onSilence("the client did not send CONNECT in time; send it right after opening the connection");
     else if (this.#waiting) {
       // Send another ping during a pause, because the client would otherwise close the silent connection.
       if (this.#events.isPaused()) this.#events.sendPing();
-      else this.#events.onSilence("the client did not answer a ping");
+      else this.#events.onSilence(NO_PONG);
     } else {
       this.#waiting = true;
       this.#events.sendPing();
@@ -82,7 +84,7 @@ export class KeepAlive {
     if (checks !== this.#checks) return;
     const alive = this.#events.isPaused();
     this.#answerChecks(alive);
-    if (!alive) this.#events.onSilence("the client did not answer a liveness check");
+    if (!alive) this.#events.onSilence(NO_PONG);
   }
 
   #answerChecks(alive: boolean): void {

@@ -1,6 +1,15 @@
 import type { ConnectionChange, Logger, PulsarClientOptions, PulsarError } from "@pulsewire/client";
 import { CoreClient, toPulsarError } from "@pulsewire/client/embedded";
-import { type Channel, type ClientRuntime, type Clock, type Deferred, deferred, type Timer } from "@pulsewire/runtime";
+import {
+  type Channel,
+  type ClientRuntime,
+  type Clock,
+  CloseCode,
+  closeStatus,
+  type Deferred,
+  deferred,
+  type Timer,
+} from "@pulsewire/runtime";
 import type { Broker } from "../../broker/broker.ts";
 import type { Credentials } from "../http-authentication.ts";
 import { SessionNetwork, type WebSocketPeer } from "./session-network.ts";
@@ -10,8 +19,7 @@ export const JsonError = { Unknown: 1, InvalidJson: 3, InvalidPayload: 7 } as co
 
 const CLOSE_NORMAL_IDLE = 1001;
 const CLOSE_SERVER_ERROR = 1011;
-/** Maximum size of the reason in a close frame, in bytes. */
-const REASON_BYTES_MAX = 123;
+const BINARY_MESSAGE = "This WebSocket accepts only text messages with JSON; the binary protocol is at /ws/binary";
 /** How long a closed session waits for the brokers to store its last messages, in ms. */
 const CLOSING_MS = 1000;
 
@@ -81,7 +89,7 @@ export abstract class JsonSession {
     this.#watchIdle();
     this.#planPing();
     channel.setSink({
-      onData: () => this.fail("This WebSocket accepts only text messages"),
+      onData: () => this.#close(CloseCode.UnsupportedData, BINARY_MESSAGE),
       onText: (text) => {
         this.#lastActiveMs = this.#clock.monotonicMs();
         this.receive(text);
@@ -169,7 +177,7 @@ export abstract class JsonSession {
     const channel = this.#channel;
     if (channel === undefined) return;
     this.abandon();
-    channel.close({ code, reason: shortened(reason) });
+    channel.close(closeStatus(code, reason));
   }
 
   /** Sends the next ping only after the previous one was answered, so that pings do not accumulate. */
@@ -199,11 +207,4 @@ export function reasonOf(error: unknown): string {
   const { code, message } = toPulsarError(error);
   if (code === "ProducerQueueIsFull") return "Producer send queue is full";
   return message.replace(/^\w+: (?:[a-z][^:]*:\/\/[^:]*: )?/, "");
-}
-
-/** Returns the beginning of a text that fits into a close frame. */
-function shortened(text: string): string {
-  const bytes = new TextEncoder().encode(text);
-  if (bytes.length <= REASON_BYTES_MAX) return text;
-  return new TextDecoder().decode(bytes.subarray(0, REASON_BYTES_MAX - 3)).replace(/\ufffd$/, "");
 }

@@ -528,7 +528,9 @@ describe("the upgrade", () => {
     ]);
 
     const grant = { method: "POST", body: '["consume"]', ...as("admin", { "content-type": "application/json" }) };
-    await fetch(`${fixture.cluster.adminUrl}/admin/v2/${TOPIC}/permissions/reader`, grant);
+    await fixture.runtime.network.fetch(
+      new Request(`${fixture.cluster.adminUrl}/admin/v2/${TOPIC}/permissions/reader`, grant),
+    );
     await fixture.open("/ws/v3/consumer/own?topics=t", as("reader"));
     expect(await fixture.refusal("/ws/v3/consumer/list?topics=t")).toMatch(/^401 /);
     expect(await fixture.refusal("/ws/v3/consumer/list?topics=t,secret", as("reader"))).toMatch(/^403 /);

@@ -11,6 +11,7 @@ import { clientRoles } from "../../auth/original-role.ts";
 import { BrokerError } from "../../broker-error.ts";
 import { profileOf } from "../../settings/profiles.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
+import { secondConnect } from "../violations.ts";
 
 /** The request id in an ERROR that answers CONNECT, which has no request id. */
 const CONNECT_REQUEST = -1;
@@ -18,7 +19,7 @@ const NO_SCALABLE_TOPICS = { supportsScalableTopics: false, supportsTcMetadataDi
 
 export function handleConnect(connection: BrokerConnection, body: CommandConnect): void | Promise<void> {
   if (connection.state.kind !== "awaiting-connect") {
-    connection.fail("the client sent CONNECT twice");
+    connection.reject(secondConnect());
     return;
   }
   // Clients of Pulsar 5 send an empty address if they need no certain broker.

@@ -30,17 +30,17 @@ import {
 } from "../../subscription/transaction-id.ts";
 import type { AttachedProducer, ProducerTopic } from "../../topic/publishing/producer.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
+import { missingEntry, unknownProducer } from "../violations.ts";
 
 export function handleSend(connection: BrokerConnection, body: CommandSend, entry: Uint8Array | undefined): void {
   const { producerId } = body;
   const producer = connection.producers.get(producerId);
   if (producer === undefined) {
-    if (!connection.producers.wasClosedByBroker(producerId))
-      connection.fail(`the client sent SEND for producer ${producerId}, which does not exist`);
+    if (!connection.producers.wasClosedByBroker(producerId)) connection.reject(unknownProducer(producerId));
     return;
   }
   if (entry === undefined) {
-    connection.fail("the client sent SEND without a message");
+    connection.reject(missingEntry());
     return;
   }
   // Otherwise, a producer could choose the broker's time and the index of its message.
