@@ -13,6 +13,7 @@ import { testNest } from "./nestjs/cases.ts";
 import { testHarms } from "./pitfalls/harms.ts";
 import { startGateway } from "./process.ts";
 import { testProtobuf } from "./protobuf/cases.ts";
+import { testProtocolExample } from "./protocol-example.ts";
 import { testPublicGateway } from "./public-gateway.ts";
 import { NO_TRANSACTIONS, startRealBroker } from "./real-broker.ts";
 import { testRegistry } from "./registry/cases.ts";
@@ -49,6 +50,10 @@ describe("without transactions", () => {
   describe("protobuf", () => testProtobuf(broker));
   describe("dead letters", () => testDeadLetters(broker));
   describe("JSON WebSocket API", () => testJsonWebSocket(broker));
+  describe("the protocol's example", () => {
+    const gateway = forSuite(() => startGateway(broker()));
+    testProtocolExample(gateway);
+  });
   describe("NestJS", () => testNest(broker));
   describe("registry", () => testRegistry(broker));
   // Before the replication, which registers other clusters.

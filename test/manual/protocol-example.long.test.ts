@@ -1,6 +1,9 @@
+import { startCluster } from "@pulsewire/server";
 import { startTestCluster } from "@pulsewire/server/testing";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { open } from "../../protocol/example/client.mjs";
+import { testProtocolExample } from "../interop/protocol-example.ts";
+import { forSuite } from "../suite.ts";
 
 it("the client in the protocol's example sends, receives batches and acknowledges", async () => {
   await using t = await startTestCluster({ brokers: 2 });
@@ -18,4 +21,12 @@ it("the client in the protocol's example sends, receives batches and acknowledge
   await t.settle();
   expect((await t.admin.topics.stats(topic)).subscriptions.s?.msgBacklog).toBe(0);
   await expect(open(url, "persistent://no/such/topic", "s", String)).rejects.toThrow(/no\/such|not found/i);
+});
+
+describe("the features of the protocol's page", () => {
+  const server = forSuite(async () => {
+    const cluster = await startCluster();
+    return { webSocketUrl: cluster.webSocketUrl, adminUrl: cluster.adminUrl, stop: () => cluster.close() };
+  });
+  testProtocolExample(server);
 });
