@@ -10,7 +10,7 @@ import {
   ViolationError,
   writeInPieces,
 } from "@pulsewire/runtime";
-import { againstPolicy, beforeConnect, incompleteFrame, invalidBytes } from "../broker/connection/violations.ts";
+import { againstPolicy, beforeConnect, incompleteFrame, invalidBytes } from "../broker/violations.ts";
 import { type AllowedBrokers, notAllowed, type Route } from "./allowed-brokers.ts";
 import type { BrokerAddress } from "./broker-address.ts";
 import { commandOf, DELIVERY_BYTES_MAX, FrameSplitter } from "./frame-splitter.ts";

@@ -9,8 +9,8 @@ import {
   ServerError,
 } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/runtime";
-import { againstPolicy } from "../broker/connection/violations.ts";
 import { TokenBucket } from "../broker/limits/token-bucket.ts";
+import { againstPolicy } from "../broker/violations.ts";
 import { commandOf, DELIVERY_BYTES_MAX, FrameSplitter, typeOf } from "./frame-splitter.ts";
 import { confined, forbiddenIn, type PageRules } from "./page-rules.ts";
 

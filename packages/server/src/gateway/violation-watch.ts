@@ -7,7 +7,7 @@ import {
   notForBrokers,
   secondConnect,
   unknownProducer,
-} from "../broker/connection/violations.ts";
+} from "../broker/violations.ts";
 
 /** Commands of brokers without a request id, which a broker cannot answer with an error. */
 const OF_BROKERS: ReadonlySet<number> = new Set([

@@ -17,7 +17,7 @@ import {
   microtask,
   ViolationError,
 } from "@pulsewire/runtime";
-import { textMessage } from "../broker/connection/violations.ts";
+import { textMessage } from "../broker/violations.ts";
 
 /**
  * An accepted WebSocket of the binary protocol. If the client offers Pulsewire's extension, this class joins the written

@@ -1,8 +1,8 @@
 import { type Command, CommandType, type FeatureFlags, PROTOCOL_VERSION } from "@pulsewire/protocol";
 import type { Channel, Clock, Timer, ViolationError } from "@pulsewire/runtime";
 import { VERSION } from "../../version.ts";
-import { againstPolicy } from "../connection/violations.ts";
 import { setDateTimer } from "../turns/date-timer.ts";
+import { againstPolicy } from "../violations.ts";
 import type { Authentication, AuthenticationOutcome, Authenticator } from "./authenticator.ts";
 
 /** The challenge by which a broker requests new credentials (Pulsar's `AuthData.REFRESH_AUTH_DATA`). */

@@ -24,6 +24,14 @@ import { type Action, authorized, type Resource } from "../auth/authorizer.ts";
 import { BrokerError } from "../broker-error.ts";
 import { READ_BATCH_BYTES } from "../subscription/dispatch/dispatcher.ts";
 import type { AttachedProducer } from "../topic/publishing/producer.ts";
+import {
+  againstPolicy,
+  beforeConnect,
+  commandName,
+  incompleteFrame,
+  invalidBytes,
+  notForBrokers,
+} from "../violations.ts";
 import type { BrokerContext, ClientConnection } from "./broker-context.ts";
 import type { CommandHandler, CommandTable } from "./command-handler.ts";
 import { CommandWriter } from "./command-writer.ts";
@@ -40,14 +48,6 @@ import { SessionTable } from "./session-table.ts";
 import { SlotTable } from "./slot-table.ts";
 import { ThrottledCommands } from "./throttled-commands.ts";
 import type { TopicListWatcher } from "./topic-list-watcher.ts";
-import {
-  againstPolicy,
-  beforeConnect,
-  commandName,
-  incompleteFrame,
-  invalidBytes,
-  notForBrokers,
-} from "./violations.ts";
 
 /** Bytes of output that deliveries can queue. Must exceed the 1 MiB at which a channel reports that it is full. */
 const DELIVERY_HIGH_WATER_BYTES = 2 * 1024 * 1024;

@@ -1,5 +1,6 @@
 import { type CommandBodies, CommandType } from "@pulsewire/protocol";
 import type { Profile } from "../settings/profiles.ts";
+import { wrongCommand } from "../violations.ts";
 import type { BrokerConnection } from "./broker-connection.ts";
 import type { CommandHandler, CommandTable } from "./command-handler.ts";
 import { handleAck } from "./commands/ack.ts";
@@ -32,7 +33,6 @@ import { handleWatchScalableTopics, handleWatchScalableTopicsClose } from "./com
 import { handleWatchTcAssignments, handleWatchTcAssignmentsClose } from "./commands/watch-tc-assignments.ts";
 import { handleWatchTopicList } from "./commands/watch-topic-list.ts";
 import { handleWatchTopicListClose } from "./commands/watch-topic-list-close.ts";
-import { wrongCommand } from "./violations.ts";
 
 /** The handlers of all commands that clients send. */
 export const COMMANDS: CommandTable<BrokerConnection> = {

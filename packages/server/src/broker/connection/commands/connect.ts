@@ -10,8 +10,8 @@ import type { ClientRoles } from "../../auth/authorizer.ts";
 import { clientRoles } from "../../auth/original-role.ts";
 import { BrokerError } from "../../broker-error.ts";
 import { profileOf } from "../../settings/profiles.ts";
+import { secondConnect } from "../../violations.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
-import { secondConnect } from "../violations.ts";
 
 /** The request id in an ERROR that answers CONNECT, which has no request id. */
 const CONNECT_REQUEST = -1;

@@ -29,8 +29,8 @@ import {
   transactionIdOf,
 } from "../../subscription/transaction-id.ts";
 import type { AttachedProducer, ProducerTopic } from "../../topic/publishing/producer.ts";
+import { missingEntry, unknownProducer } from "../../violations.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
-import { missingEntry, unknownProducer } from "../violations.ts";
 
 export function handleSend(connection: BrokerConnection, body: CommandSend, entry: Uint8Array | undefined): void {
   const { producerId } = body;
