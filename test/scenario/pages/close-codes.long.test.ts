@@ -5,9 +5,12 @@ import { ManualClock } from "@pulsewire/runtime";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { pulsarHandlers, startTestCluster, type TestCluster } from "@pulsewire/server/msw";
 import { setupServer } from "msw/node";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { WebSocket } from "ws";
 import { Gateway } from "../../../packages/server/src/gateway/gateway.ts";
+
+// msw keeps a listener on one channel for each connection that it has ever intercepted.
+await vi.hoisted(async () => (await import("node:events")).setMaxListeners(100));
 
 const frame = (type: number, body: object = {}): Uint8Array => encodeFrame({ type, body } as never);
 const CONNECT = frame(CommandType.CONNECT, { clientVersion: "test", protocolVersion: 21 });
