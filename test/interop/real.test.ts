@@ -7,11 +7,13 @@ import { testClient } from "./client/cases.ts";
 import { testDeadLetters } from "./dead-letters/cases.ts";
 import { testExchange } from "./exchange/cases.ts";
 import { testSharedJson } from "./json/cases.ts";
+import { testJsonWebSocket } from "./json-websocket/cases.ts";
 import { testMoving } from "./moving/cases.ts";
 import { testNest } from "./nestjs/cases.ts";
 import { testHarms } from "./pitfalls/harms.ts";
 import { startGateway } from "./process.ts";
 import { testProtobuf } from "./protobuf/cases.ts";
+import { testProtocolExample } from "./protocol-example.ts";
 import { testPublicGateway } from "./public-gateway.ts";
 import { NO_TRANSACTIONS, startRealBroker } from "./real-broker.ts";
 import { testRegistry } from "./registry/cases.ts";
@@ -47,6 +49,11 @@ describe("without transactions", () => {
   describe("the harms of pitfalls", () => testHarms(broker));
   describe("protobuf", () => testProtobuf(broker));
   describe("dead letters", () => testDeadLetters(broker));
+  describe("JSON WebSocket API", () => testJsonWebSocket(broker));
+  describe("the protocol's example", () => {
+    const gateway = forSuite(() => startGateway(broker()));
+    testProtocolExample(gateway);
+  });
   describe("NestJS", () => testNest(broker));
   describe("registry", () => testRegistry(broker));
   // Before the replication, which registers other clusters.

@@ -1,5 +1,6 @@
-import { COMMAND_NAMES, type CommandBodies, CommandType } from "@pulsewire/protocol";
+import { type CommandBodies, CommandType } from "@pulsewire/protocol";
 import type { Profile } from "../settings/profiles.ts";
+import { wrongCommand } from "../violations.ts";
 import type { BrokerConnection } from "./broker-connection.ts";
 import type { CommandHandler, CommandTable } from "./command-handler.ts";
 import { handleAck } from "./commands/ack.ts";
@@ -73,8 +74,10 @@ export const COMMANDS: CommandTable<BrokerConnection> = {
 export function commandsOf({ missingCommands, release }: Profile): CommandTable<BrokerConnection> {
   const commands: CommandTable<BrokerConnection> = { ...COMMANDS };
   for (const type of missingCommands) {
-    const reason = `the client sent ${COMMAND_NAMES[type]}, which Pulsar ${release} does not have`;
-    Object.assign(commands, { [type]: (connection: BrokerConnection) => connection.fail(reason) });
+    const detail = `to Pulsar ${release}, which does not have this command`;
+    Object.assign(commands, {
+      [type]: (connection: BrokerConnection) => connection.reject(wrongCommand(type, detail)),
+    });
   }
   return commands;
 }
