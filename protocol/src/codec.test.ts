@@ -228,8 +228,8 @@ describe("a topic name", () => {
 });
 
 describe("server errors", () => {
-  it("have a description for every code of the schema", () => {
-    for (const code of Object.values(ServerError)) expect(SERVER_ERRORS.get(code)?.meaning).not.toBe("");
+  it("have a name for every code of the schema", () => {
+    for (const [name, code] of Object.entries(ServerError)) expect(SERVER_ERRORS.get(code)?.name).toBe(name);
     expect(serverErrorName(5)).toBe("ConsumerBusy");
     expect(serverErrorName(999)).toBe("ServerError 999");
   });

@@ -21,7 +21,7 @@ function moduleOf(blocks: readonly string[]): string {
   const lines = blocks.join("\n").split("\n");
   const imports = lines.filter((line) => line.startsWith("import "));
   const body = lines.filter((line) => !line.startsWith("import "));
-  return `${[...new Set(imports)].join("\n")}\nexport async function run(serviceUrl: string): Promise<void> {\nvoid serviceUrl;\n${body.join("\n")}\n}\n`;
+  return `${[...new Set(imports)].join("\n")}\nexport async function run(serviceUrl: string, adminUrl: string): Promise<void> {\nvoid [serviceUrl, adminUrl];\n${body.join("\n")}\n}\n`;
 }
 
 const MANUAL = ["docs", "docs/concepts", "docs/guides", "docs/labs", "docs/reference"].flatMap((folder) =>
@@ -56,10 +56,13 @@ async function runBlocks(name: string, blocks: readonly string[], cluster: Clust
   const text = moduleOf(blocks)
     .replace(/"\.\/(data(-\w+)?)"/g, (_, name: string) => JSON.stringify(join(data, name)))
     .replaceAll('"pulsar://localhost:6650"', "serviceUrl")
+    .replaceAll('serviceUrl: "http://localhost:8080"', "serviceUrl: adminUrl")
     .replace(/\b(startClusters?)\((\{|(?=\)))/g, (_, start, brace) => `${start}({ pitfalls: true,${brace ? "" : " }"}`);
   writeFileSync(file, text);
-  const { run } = (await import(/* @vite-ignore */ pathToFileURL(file).href)) as { run(url: string): Promise<void> };
-  await run(cluster.serviceUrl);
+  const { run } = (await import(/* @vite-ignore */ pathToFileURL(file).href)) as {
+    run(...urls: string[]): Promise<void>;
+  };
+  await run(cluster.serviceUrl, cluster.adminUrl);
   return printed;
 }
 

@@ -70,16 +70,10 @@ export {
   type WebSocketRefusal,
 } from "./network.ts";
 export type { Random } from "./random.ts";
-export {
-  authorizationHeaders,
-  type Credentials,
-  isHeaderValue,
-  refreshChallenge,
-} from "./reach/authorization-headers.ts";
+export { type Credentials, isHeaderValue, refreshChallenge } from "./reach/credentials.ts";
 export { HostRotation } from "./reach/host-rotation.ts";
 export { ReachError } from "./reach/reach-error.ts";
 export { dropsTls, REDIRECTS_MAX } from "./reach/redirects.ts";
-export { isFromPulsar, isOutage, type Rejection, rejectionOf } from "./reach/rejection.ts";
 export { hostAndPort, portOf, readServiceUrl, type ServiceHost, type ServiceUrl } from "./reach/service-url.ts";
 export type { ClientRuntime, Page, ServerRuntime, SpareBuffers, UnsettledMessage } from "./runtime.ts";
 export type { ScratchFile } from "./scratch-file.ts";

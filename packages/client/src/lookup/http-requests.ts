@@ -1,13 +1,11 @@
+import type { ClientTlsOptions, Clock, Network, ServiceUrl } from "@pulsewire/runtime";
 import {
-  type ClientTlsOptions,
-  type Clock,
   isFromPulsar,
   isOutage,
-  type Network,
   rejectionOf,
-  type ServiceUrl,
-} from "@pulsewire/runtime";
-import { WebService, type WebServiceOptions } from "@pulsewire/runtime/web-service";
+  WebService,
+  type WebServiceOptions,
+} from "@pulsewire/runtime/web-service";
 import type { BoundAuthentication } from "../auth/authentication.ts";
 import { DIAL_MS_MAX } from "../connection/dialer.ts";
 import { hedged } from "../connection/hedged.ts";

@@ -1,4 +1,5 @@
-import { type Clock, type FetchOptions, isFromPulsar, isOutage, type Network } from "@pulsewire/runtime";
+import type { Clock, FetchOptions, Network } from "@pulsewire/runtime";
+import { isFromPulsar, isOutage } from "@pulsewire/runtime/web-service";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
 import { DIAL_MS_MAX } from "../connection/dialer.ts";
 import { hedged } from "../connection/hedged.ts";

@@ -1,13 +1,6 @@
 import { toBase64 } from "../kit/base64.ts";
-import type { ClientTlsOptions } from "../network.ts";
+import { type Credentials, isHeaderValue } from "./credentials.ts";
 import { ReachError } from "./reach-error.ts";
-
-/** A source of credentials, as the binary protocol uses them. */
-export interface Credentials {
-  readonly methodName: string;
-  authData(challenge?: Uint8Array): Uint8Array | string | Promise<Uint8Array | string>;
-  readonly certificate?: (() => ClientTlsOptions | undefined | Promise<ClientTlsOptions | undefined>) | undefined;
-}
 
 /**
  * Returns the HTTP headers with the credentials, or no headers for a certificate. `challenge` asks for new credentials.
@@ -27,14 +20,4 @@ export async function authorizationHeaders(
     throw new ReachError("AuthenticationError", "the token contains a line break or another invalid character");
   }
   return { ...method, authorization: `Bearer ${text.trim()}` };
-}
-
-/** Returns whether a header can have this value. Check a secret first, because the platform's error quotes the value. */
-export function isHeaderValue(value: string): boolean {
-  return !/[^\t -\xff]/.test(value.trim());
-}
-
-/** Returns the challenge with which a broker asks for new credentials in the binary protocol. */
-export function refreshChallenge(): Uint8Array {
-  return new TextEncoder().encode("PulsarAuthRefresh");
 }

@@ -1,11 +1,15 @@
 // Not exported by the index, so that a page loads it only if it sends HTTP requests.
 import { type ClientTlsOptions, type Network, NetworkError } from "../network.ts";
-import { authorizationHeaders, type Credentials, refreshChallenge } from "./authorization-headers.ts";
+import { authorizationHeaders } from "./authorization-headers.ts";
+import { type Credentials, refreshChallenge } from "./credentials.ts";
 import { HostRotation } from "./host-rotation.ts";
 import { ReachError } from "./reach-error.ts";
 import { dropsTls, isHarmlessHeader, REDIRECTS_MAX, redirectOf } from "./redirects.ts";
 import { isFromPulsar, isOutage, rejectionOf } from "./rejection.ts";
 import { hostAndPort, type ServiceHost, type ServiceUrl } from "./service-url.ts";
+
+export type { Rejection } from "./rejection.ts";
+export { authorizationHeaders, isFromPulsar, isOutage, rejectionOf };
 
 export interface WebServiceOptions {
   readonly serviceUrl: ServiceUrl;

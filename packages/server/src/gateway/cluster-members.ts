@@ -1,5 +1,6 @@
-import { isFromPulsar, NetworkError, ReachError } from "@pulsewire/runtime";
+import { NetworkError, ReachError } from "@pulsewire/runtime";
 import type { WebService } from "@pulsewire/runtime/web-service";
+import { isFromPulsar } from "@pulsewire/runtime/web-service";
 
 const TIMEOUT_MS = 10_000;
 

@@ -9,14 +9,8 @@ import {
   CommandLookupTopicResponseLookupType as LookupType,
   ServerError,
 } from "@pulsewire/protocol";
-import {
-  authorizationHeaders,
-  type Channel,
-  hostAndPort,
-  type Network,
-  REDIRECTS_MAX,
-  ReachError,
-} from "@pulsewire/runtime";
+import { type Channel, hostAndPort, type Network, REDIRECTS_MAX, ReachError } from "@pulsewire/runtime";
+import { authorizationHeaders } from "@pulsewire/runtime/web-service";
 import { type AllowedBrokers, notAllowed, type Route } from "./allowed-brokers.ts";
 import type { BrokerAddress } from "./broker-address.ts";
 import { commandOf, DELIVERY_BYTES_MAX, FrameSplitter, typeOf } from "./frame-splitter.ts";

@@ -3,12 +3,10 @@ import {
   type Credentials,
   NetworkError,
   ReachError,
-  type Rejection,
   readServiceUrl,
-  rejectionOf,
   type ServerRuntime,
 } from "@pulsewire/runtime";
-import { WebService } from "@pulsewire/runtime/web-service";
+import { type Rejection, rejectionOf, WebService } from "@pulsewire/runtime/web-service";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { loadClient } from "../load-client.ts";
 import { line, noAnswer, notAuthenticated, notAuthorized, notPulsar } from "./remedies.ts";

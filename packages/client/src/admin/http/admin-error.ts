@@ -1,4 +1,5 @@
-import { rejectionOf, shareIdentity } from "@pulsewire/runtime";
+import { shareIdentity } from "@pulsewire/runtime";
+import { rejectionOf } from "@pulsewire/runtime/web-service";
 import { PulsarError, type PulsarErrorCode } from "../../errors/errors.ts";
 
 /** HTTP statuses after which the same request can succeed later. The cluster is busy, starting, or moving the topic. */
