@@ -141,7 +141,16 @@ export class CoreClient implements AsyncDisposable {
     const first = serviceUrlProvider?.initial.authentication ?? o.authentication;
     const service = new CurrentService(o.serviceUrl, bind(first), checkTls(serviceUrlProvider?.initial.tls) ?? o.tls);
     this.#status = new StatusFeed(() => this.#currentStatus(), clock);
-    const pool = new ConnectionPool({ ...o, service, clock, network, random, identity, onChange: this.#status.check });
+    const pool = new ConnectionPool({
+      ...o,
+      service,
+      clock,
+      network,
+      random,
+      identity,
+      owner: this,
+      onChange: this.#status.check,
+    });
     serviceUrlProvider?.start(new ServiceSwitch({ ...o, runtime, logger, pool, service, bind }));
     this.#serviceUrlProvider = serviceUrlProvider;
     const memoryLimit = new MemoryLimit(o.memoryLimitBytes);

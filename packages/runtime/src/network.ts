@@ -183,6 +183,8 @@ export interface ConnectOptions {
   signal?: AbortSignal;
   /** Whether the open connection keeps the process running. Default true. */
   keepAlive?: boolean;
+  /** @internal The client that connects. A test cluster behind msw adopts it. */
+  owner?: object | undefined;
 }
 
 /** An open listener. */

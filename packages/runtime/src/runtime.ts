@@ -77,6 +77,13 @@ export interface ClientRuntime {
       timeoutMs: number;
     }): Promise<void>;
   }): void;
+  /**
+   * @internal The open consumers and readers, for a test cluster behind msw. Such a cluster meets a client only when it
+   * connects, and then replaces the methods of `clock`. So a runtime with this set must have a clock object of its own.
+   */
+  readonly consumers?:
+    | Set<{ readonly handlers: { isBusy(withOperators?: boolean): boolean }; listUnsettled(): UnsettledMessage[] }>
+    | undefined;
   /** @internal Returns the observer of a new client. Only `explore` has this method. */
   observeCalls?(client: object): ClientObserver;
   /** Returns whether a message begins a new batch although the open one has room. Only `explore` has this function. */

@@ -8,6 +8,8 @@ import type { ServiceHost } from "./service-url.ts";
 
 export interface OpenOptions extends ConnectionOptions {
   readonly network: Network;
+  /** The client that connects. */
+  readonly owner?: object;
   /** A proxy for connections to brokers, which routes by server name. */
   readonly proxy?: ServiceHost | undefined;
   /** Time limit for connecting. The handshake has the same limit again. */
@@ -70,6 +72,7 @@ async function connect(target: Target, options: OpenOptions, credentials: AuthDa
     const address = await withCertificate(throughProxy(target.address, options.proxy), authentication);
     const channel = await network.connect(address, {
       timeoutMs: connectionTimeoutMs,
+      owner: options.owner,
       ...(signal === undefined ? {} : { signal }),
     });
     const ready = deferred<void>();

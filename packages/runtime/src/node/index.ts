@@ -11,6 +11,7 @@ import { createNodeCodec } from "./node-codec.ts";
 import { connect } from "./node-connect.ts";
 import { nodeFetch } from "./node-fetch.ts";
 import { listenHttp } from "./node-http.ts";
+import { loadHttp } from "./node-libraries.cjs";
 import { listenStream } from "./node-listeners.ts";
 import { nodeRandom } from "./node-random.ts";
 import { openNodeScratchFile } from "./node-scratch-file.ts";
@@ -61,6 +62,11 @@ export function isWebSocketIntercepted(): boolean {
   return types.isProxy(globalThis.WebSocket);
 }
 
+/** Returns whether a library such as msw intercepts HTTP requests at present. */
+export function isHttpIntercepted(): boolean {
+  return types.isProxy(loadHttp().request);
+}
+
 /** Creates a store whose value follows the asynchronous calls of a function. */
 export function createContextStore<T>(): Pick<AsyncLocalStorage<T>, "run" | "getStore" | "disable"> {
   return new AsyncLocalStorage<T>();
@@ -100,7 +106,8 @@ export function createNodeClientRuntime(): ClientRuntime {
   checkSystemTimers();
   const network: Network = { ...outgoing(), listen: noListening, listenHttp: noListening };
   return {
-    clock: nodeClock,
+    clock: { ...nodeClock },
+    consumers: new Set(),
     random: nodeRandom,
     network,
     codec: createNodeCodec(),

@@ -16,5 +16,12 @@ const webRandom: Random = {
 
 /** Creates the runtime for browser pages and workers. Only workerd can connect without WebSocket. */
 export function createWebRuntime(): ClientRuntime {
-  return { clock: webClock, random: webRandom, network: webNetwork, codec: createWebCodec(), page: webPage() };
+  return {
+    clock: { ...webClock },
+    consumers: new Set(),
+    random: webRandom,
+    network: webNetwork,
+    codec: createWebCodec(),
+    page: webPage(),
+  };
 }

@@ -28,15 +28,16 @@ function connect(address: Address, options: ConnectOptions = {}): Promise<Channe
   }
   const { url } = address;
   const timeoutMs = options.timeoutMs ?? 10_000;
-  const { signal } = options;
+  const { signal, owner } = options;
   return new Promise((resolve, reject) => {
-    const socket = new WebSocket(url);
+    // The handlers for msw find the client on its socket.
+    const socket = Object.assign(new WebSocket(url), { owner });
     socket.binaryType = "arraybuffer";
     const end = (error: NetworkError): void => {
       clearTimeout(timer);
       signal?.removeEventListener("abort", onAbort);
       socket.onopen = null;
-      socket.onclose = null;
+      socket.onclose = socket.onerror = null;
       socket.close();
       reject(error);
     };
@@ -46,11 +47,13 @@ function connect(address: Address, options: ConnectOptions = {}): Promise<Channe
       platformDelay(timeoutMs),
     );
     signal?.addEventListener("abort", onAbort);
-    // Use a general message, because browsers do not report the reason for a failed connection.
-    socket.onclose = () => end(new NetworkError("ConnectFailed", `cannot connect to ${url}`));
+    // Use a general message, because browsers do not report the reason for a failed connection. msw reports
+    // an unhandled connection with an error alone.
+    socket.onclose = socket.onerror = () => end(new NetworkError("ConnectFailed", `cannot connect to ${url}`));
     socket.onopen = () => {
       clearTimeout(timer);
       signal?.removeEventListener("abort", onAbort);
+      socket.onerror = null;
       resolve(new WebChannel(socket, url));
     };
   });

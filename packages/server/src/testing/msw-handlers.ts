@@ -1,9 +1,11 @@
-import type { Channel } from "@pulsewire/runtime";
+import type { Channel, ConnectOptions } from "@pulsewire/runtime";
 import { type HttpHandler, HttpResponse, http, passthrough, type WebSocketHandler, ws } from "msw";
 import { checkNames } from "../check-names.ts";
 import { urlsIn } from "../cluster/url-list.ts";
+import { adopt, offerAdoption } from "./adopted-clients.ts";
+import { bypassingMsw } from "./msw-bypass.ts";
 import { serveToPages } from "./page-runtime.ts";
-import type { TestCluster } from "./test-cluster.ts";
+import { type TestCluster, urlsOf } from "./test-cluster.ts";
 
 /** Options of `pulsarHandlers`. */
 export interface PulsarHandlersOptions {
@@ -25,6 +27,7 @@ function checkUrl(name: string, url: unknown, scheme: RegExp, schemes: string): 
 
 /** The members of an intercepted WebSocket that this module uses. */
 interface InterceptedClient {
+  readonly socket?: Pick<ConnectOptions, "owner">;
   send(data: ArrayBuffer): void;
   close(code?: number, reason?: string): void;
   addEventListener(type: "message", listener: (event: MessageEvent<unknown>) => void): void;
@@ -33,8 +36,15 @@ interface InterceptedClient {
 
 const INTERNAL_ERROR = 1011;
 
-/** Marks the connections from the handlers to their cluster, whose own URL can be the mocked one. */
-export const RELAY_HEADER = "x-pulsewire-msw";
+/** A URL of the application, and the broker that serves it. */
+export interface Route {
+  readonly url: string;
+  readonly cluster: TestCluster;
+  readonly brokerUrl: string;
+}
+
+/** msw passes a WebSocket to all handlers that match. The first one serves it, which is that of the latest `use`. */
+const taken = new WeakSet<object>();
 
 /**
  * Returns msw handlers that serve an application's WebSocket and REST URLs from a cluster. With `network: "memory"`,
@@ -42,7 +52,7 @@ export const RELAY_HEADER = "x-pulsewire-msw";
  *
  * @example
  * const t = await startTestCluster({ network: "memory" });
- * const server = setupServer(...pulsarHandlers(t, { webSocketUrl: "wss://pulsar.example.com/ws/binary" }));
+ * worker.use(...pulsarHandlers(t, { webSocketUrl: "wss://pulsar.example.com/ws/binary" }));
  */
 export function pulsarHandlers(
   cluster: TestCluster,
@@ -55,29 +65,48 @@ export function pulsarHandlers(
   const { webSocketUrl = cluster.webSocketUrl, adminUrl = cluster.adminUrl } = options;
   checkUrl("webSocketUrl", webSocketUrl, /^wss?:\/\//, "ws:// or wss://");
   checkUrl("adminUrl", adminUrl, /^https?:\/\//, "http:// or https://");
+  const routes = routesOf(cluster, webSocketUrl);
+  const urls = routes.map(({ url }) => url);
   serveToPages(cluster);
+  offerAdoption(cluster, urls);
   const answer = async ({ request }: { request: Request }): Promise<Response> => {
     const { pathname, search } = new URL(request.url);
     // Requests in Firefox have no `body` to test.
     const bytes = await request.arrayBuffer();
     const body = bytes.byteLength === 0 ? null : bytes;
     const init: RequestInit = { method: request.method, headers: withoutPage(request.headers), body };
-    return cluster.runtime.network.fetch(new Request(new URL(pathname + search, cluster.adminUrl), init));
+    return bypassingMsw(cluster.runtime.network).fetch(new Request(new URL(pathname + search, cluster.adminUrl), init));
   };
-  const brokers = urlsIn(cluster.webSocketUrl);
-  const webSocketUrls = urlsIn(webSocketUrl);
-  const links = webSocketUrls.flatMap((given, i) =>
-    socketSpellings(given).map((url) =>
-      ws.link(url).addEventListener("connection", ({ client }) => {
-        void serve(cluster, brokers[i] ?? (brokers[0] as string), client as unknown as InterceptedClient);
-      }),
-    ),
+  const links = routes.map((route) =>
+    ws.link(route.url).addEventListener("connection", ({ client }) => {
+      if (taken.has(client)) return;
+      taken.add(client);
+      void serve(route, client as unknown as InterceptedClient);
+    }),
   );
   const rest = spellings(adminUrl.replace(/\/$/, "")).flatMap((origin) => [
     http.all(`${origin}/admin/*`, answer),
     http.all(`${origin}/lookup/*`, answer),
   ]);
-  return [...refuseUpgrades(webSocketUrls.flatMap(socketSpellings)), ...links, ...rest];
+  const ownUrls = cluster.hasPorts ? urlsOf(cluster.cluster).filter((url) => url?.startsWith("http")) : [];
+  return [...refuseUpgrades(urls), ...links, ...rest, ...ownUrls.map((url) => http.all(`${url}/*`, passthrough))];
+}
+
+/** Returns a route for each form of each host in an application's service URL. */
+export function routesOf(cluster: TestCluster, webSocketUrl: string = cluster.webSocketUrl): Route[] {
+  const brokers = urlsIn(cluster.webSocketUrl);
+  return urlsIn(webSocketUrl).flatMap((given, i) =>
+    socketSpellings(given).map((url) => ({ url, cluster, brokerUrl: brokers[i] ?? (brokers[0] as string) })),
+  );
+}
+
+/** Connects to the broker of a route on behalf of a client, which the cluster adopts. */
+export function connectOver({ url, cluster, brokerUrl }: Route, options: ConnectOptions): Promise<Channel> {
+  const { runtime } = cluster;
+  adopt(options.owner, cluster, url);
+  const connecting = bypassingMsw(runtime.network).connect({ transport: "websocket", url: brokerUrl }, options);
+  // The handshake on a port takes real time.
+  return cluster.hasPorts ? (runtime.load?.(connecting) ?? connecting) : connecting;
 }
 
 /**
@@ -91,19 +120,17 @@ function withoutPage(given: Headers): Headers {
 }
 
 /**
- * Rejects an upgrade request, which would otherwise reach the network. It comes from an older client in Node, or if msw
- * found no global `WebSocket` to intercept. The remedy is also printed, because the client's error shows only the status.
+ * Rejects an upgrade request, which would otherwise reach the network. It comes from an older client in Node. The
+ * remedy is also printed, because the client's error shows only the status.
  */
 function refuseUpgrades(webSocketUrls: readonly string[]): HttpHandler[] {
   let isExplained = false;
   const refuse = ({ request }: { request: Request }): Response | undefined => {
     const { headers } = request;
-    if (headers.has(RELAY_HEADER)) return passthrough();
     // happy-dom removes the headers of an upgrade.
     if (headers.get("upgrade")?.toLowerCase() !== "websocket" && headers.get("user-agent") !== "Pulsewire")
       return undefined;
-    const statusText =
-      "Call pulsarHandlers before server.listen(). An older client also needs runtime: pageRuntime() from @pulsewire/server/msw";
+    const statusText = "Update @pulsewire/client, or give the client runtime: pageRuntime() from @pulsewire/server/msw";
     if (!isExplained) console.error(`msw cannot serve this WebSocket. ${statusText}`);
     isExplained = true;
     return new HttpResponse(statusText, { status: 426, statusText });
@@ -123,13 +150,13 @@ function spellings(url: string): string[] {
 }
 
 /** Same as `spellings`, for a WebSocket. A client adds the default path, and a URL loses the port of its scheme. */
-export function socketSpellings(url: string): string[] {
+function socketSpellings(url: string): string[] {
   const withPath = url.replace(/^(wss?:\/\/[^/?*]+)\/?$/, "$1/ws/binary");
   return spellings(withPath).map((one) => one.replace(/^(ws:\/\/[^/]+):80(?=\/)|^(wss:\/\/[^/]+):443(?=\/)/, "$1$2"));
 }
 
 /** Connects an intercepted WebSocket to a broker, and passes on frames in both directions. */
-async function serve(cluster: TestCluster, url: string, client: InterceptedClient): Promise<void> {
+async function serve(route: Route, client: InterceptedClient): Promise<void> {
   const early: Uint8Array[] = [];
   let channel: Channel | undefined;
   let left = false;
@@ -144,11 +171,7 @@ async function serve(cluster: TestCluster, url: string, client: InterceptedClien
     channel?.close();
   });
   try {
-    const opened = await cluster.runtime.network.connect({
-      transport: "websocket",
-      url,
-      headers: { [RELAY_HEADER]: "1" },
-    });
+    const opened = await connectOver(route, { owner: client.socket?.owner });
     opened.setSink({
       // Copy the data. msw keeps it until the application reads it, but the cluster may reuse the buffer.
       onData: (chunk) => client.send(new Uint8Array(chunk).buffer),

@@ -1,8 +1,10 @@
+import { once } from "node:events";
 import { PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { deferred } from "@pulsewire/runtime";
 import { setupServer } from "msw/node";
 import { afterEach, expect, it, vi } from "vitest";
+import { WebSocket as NodeWebSocket } from "ws";
 import { explore } from "./explore/explore.ts";
 import { pageRuntime, pulsarHandlers, startTestCluster, type TestCluster } from "./msw.ts";
 
@@ -185,14 +187,12 @@ it("keeps a client from a running server only while msw mocks its URL", async ()
   expect((await real.messages("orders")).map((message) => message.text())).toEqual(["relayed", "afterwards"]);
 });
 
-it("rejects a client with an explanation if msw does not intercept the global WebSocket", async () => {
+it("rejects the upgrade of an older client with an explanation", async () => {
   await using t = await startTestCluster({ network: "memory" });
   using _ = listen(t, URL_OF_THE_APP);
   const printed = vi.spyOn(console, "error");
-  await using client = new PulsarClient({ serviceUrl: URL_OF_THE_APP, operationTimeoutMs: 300, logger: SILENT });
-  vi.stubGlobal("WebSocket", undefined);
-  await expect(client.createProducer({ topic: "orders" }).finally(vi.unstubAllGlobals)).rejects.toThrow(/426/);
-  expect(printed.mock.calls).toEqual([[expect.stringContaining("before server.listen()")]]);
+  await expect(once(new NodeWebSocket(URL_OF_THE_APP), "open")).rejects.toThrow(/426/);
+  expect(printed.mock.calls).toEqual([[expect.stringContaining("pageRuntime()")]]);
 });
 
 it("pulsarHandlers rejects unknown options, and a first argument that is not a cluster", async () => {

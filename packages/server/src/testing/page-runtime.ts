@@ -42,7 +42,7 @@ export function pageRuntime(cluster?: TestCluster): NonNullable<PulsarClientOpti
     throw new TypeError("pageRuntime needs a cluster returned by startTestCluster, or no argument");
   }
   const web = createWebRuntime();
-  const runtime = { ...web, clock: cluster?.runtime.clock ?? latestClock ?? followLatest() };
+  const runtime = { ...web, consumers: undefined, clock: cluster?.runtime.clock ?? latestClock ?? followLatest() };
   // An application can get its runtime before the test has started a cluster, and keep it for several tests.
   const current = (): TestCluster | undefined => cluster ?? served.at(-1);
   for (const name of SHARED)

@@ -23,6 +23,7 @@ import type { ClusterSnapshot } from "../cluster/snapshot/cluster-snapshot.ts";
 import { ClusterTime } from "../control/cluster-time.ts";
 import { openControl } from "../control/open-control.ts";
 import type { Pitfall } from "../pitfalls/pitfall.ts";
+import { bypassingMsw } from "./msw-bypass.ts";
 import { pitfallsWhenStill } from "./pitfall-check.ts";
 import { type MessagesOptions, messagesOf, type TopicMessage } from "./topic-message.ts";
 
@@ -108,6 +109,11 @@ export class TestCluster implements AsyncDisposable {
     return this.#closed;
   }
 
+  /** @internal */
+  get hasPorts(): boolean {
+    return this.#parts.sharing !== undefined;
+  }
+
   /** @internal Resolves when `close` is called. */
   get closing(): Promise<void> {
     return this.#closing.promise;
@@ -154,7 +160,9 @@ export class TestCluster implements AsyncDisposable {
   get admin(): PulsarAdmin {
     if (this.#admin === undefined) {
       this.#checkOpen("admin");
-      this.#admin = new PulsarAdmin({ serviceUrl: this.adminUrl, runtime: this.runtime });
+      const { network } = this.runtime;
+      const runtime = { ...this.runtime, network: this.hasPorts ? bypassingMsw(network) : network };
+      this.#admin = new PulsarAdmin({ serviceUrl: this.adminUrl, runtime });
     }
     return this.#admin;
   }

@@ -1,3 +1,4 @@
+import type { UnsettledMessage } from "@pulsewire/runtime";
 import type { PulsarError } from "../../errors/errors.ts";
 import type { BlockedKey } from "../../observability/blocked-key.ts";
 import type { MessageSink } from "../partition/entries/received-message.ts";
@@ -33,11 +34,12 @@ export class ConsumerCore {
     inbox.report = report;
     this.acknowledger = new ConsumerAcknowledger({ options, hooks, report, pace: context.pace, statesOf });
     this.#endObservation =
-      report &&
-      context.runtime.observeUnsettled?.(
-        () => report.marked(this.#states().flatMap((states) => states.listUnsettled())),
-        options.subscription,
-      );
+      report && context.runtime.observeUnsettled?.(() => report.marked(this.listUnsettled()), options.subscription);
+    context.runtime.consumers?.add(this);
+  }
+
+  listUnsettled(): UnsettledMessage[] {
+    return this.#states().flatMap((states) => states.listUnsettled());
   }
 
   /** The number of messages that the application has received but not settled. */
@@ -76,6 +78,7 @@ export class ConsumerCore {
     this.#parts.inbox.end(error);
     this.handlers.end(error);
     this.#endObservation?.();
+    this.#parts.context.runtime.consumers?.delete(this);
   }
 
   #states(): MessageStates[] {

@@ -40,11 +40,15 @@ export class Handlers implements Engine {
     const { context } = parts;
     this.#parts = parts;
     this.lateCalls = new LateCalls(context);
-    this.#endObservation = context.runtime.observeWork?.(
-      (withOperators = false) =>
-        this.running + this.#busyLoops > 0 ||
-        context.turn.isOver ||
-        (withOperators && [...this.#operators].some((workers) => workers.running().length > 0)),
+    this.#endObservation = context.runtime.observeWork?.((withOperators) => this.isBusy(withOperators));
+  }
+
+  /** Returns whether the application's code is processing a message. */
+  isBusy(withOperators = false): boolean {
+    return (
+      this.running + this.#busyLoops > 0 ||
+      this.#parts.context.turn.isOver ||
+      (withOperators && [...this.#operators].some((workers) => workers.running().length > 0))
     );
   }
 
