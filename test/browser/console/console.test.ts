@@ -219,7 +219,8 @@ async function checkCauses(view: ConsolePage, client: PulsarClient): Promise<voi
     const properties = { ...origin, DEAD_LETTER_ERROR: "Error", DEAD_LETTER_MESSAGE: text };
     await client.send(defineTopic("causes-DLQ", { initialSubscriptionName: "kept" }), `letter ${i}`, { properties });
   }
-  await view.open("topic/letters?topic=public/default/causes-DLQ");
+  await view.open("topic/subscriptions?topic=public/default/causes-DLQ");
+  await view.page.getByRole("link", { name: "Show the dead letters" }).click();
   await view.shows("2 causes", "counts the causes");
   await view.shows(HOSTILE, "shows an error as text");
   await view.isAccessible("the causes of dead letters");
@@ -244,6 +245,7 @@ async function checkFaults(view: ConsolePage, cluster: Cluster): Promise<void> {
   const { page } = view;
   await view.open("topic/storage?topic=public/default/orders");
   await view.shows(/Bookies from left to right/, "draws the ledgers");
+  await view.shows(/Ledger \d+ · open/, "names a ledger and its state");
   await view.isAccessible("the storage");
   await view.open("brokers");
   await view.shows(/coordinates the others/, "shows the owners of bundles");

@@ -70,9 +70,9 @@ function LedgerText({ ledger }: { ledger: StoredLedger }): ReactNode {
   const state = ledger.isOffloaded ? "offloaded" : ledger.isOpen ? "open" : "closed";
   return (
     <p>
-      <b className="mono">{ledger.ledgerId}</b>{" "}
+      <b>Ledger {ledger.ledgerId}</b>{" "}
       <span className="soft">
-        {state} · {ledger.entries === 1 ? "1 entry" : `${count(ledger.entries)} entries`} · {bytes(ledger.sizeBytes)}
+        · {state} · {ledger.entries === 1 ? "1 entry" : `${count(ledger.entries)} entries`} · {bytes(ledger.sizeBytes)}
       </span>
       {ledger.isUnderReplicated && <span className="bad"> · copies are missing</span>}
     </p>

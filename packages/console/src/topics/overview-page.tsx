@@ -84,8 +84,8 @@ function NoTopics(): ReactNode {
     'import { PulsarClient } from "@pulsewire/client";',
     "",
     `const client = new PulsarClient({ serviceUrl: "${webSocketUrl(url)}" });`,
-    'const producer = await client.createProducer({ topic: "orders" });',
-    'await producer.send("Hello");',
+    'await client.send("orders", "Hello");',
+    "await client.close();",
   ].join("\n");
   return (
     <Notice title="There are no topics yet">

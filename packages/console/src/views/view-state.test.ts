@@ -1,5 +1,6 @@
+import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { expect, test } from "vitest";
-import { parseSearch, stringifySearch } from "./view-state.tsx";
+import { parseSearch, stringifySearch, topicView } from "./view-state.tsx";
 
 test("returns a readable query that parses to the same state", () => {
   const state = { topic: "public/default/a&b=c#d?", filter: "key = 'x' and size > 3 %", other: "+ ü" };
@@ -8,4 +9,11 @@ test("returns a readable query that parses to the same state", () => {
     "?topic=public/default/orders",
   );
   expect(stringifySearch({})).toBe("");
+});
+
+test.each([
+  ["orders", "/topic/subscriptions"],
+  ["orders-billing-DLQ", "/topic/letters"],
+])("opens the topic %s at %s", (name, path) => {
+  expect(topicView(parseTopic(name) as TopicRef).path).toBe(path);
 });

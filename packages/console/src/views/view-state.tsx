@@ -1,4 +1,4 @@
-import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { isLetterTopic, shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { Link, useNavigate, useSearch } from "@tanstack/react-router";
 import type { ReactNode } from "react";
 
@@ -50,9 +50,10 @@ export interface View {
   readonly state?: ViewState;
 }
 
-/** Returns the view of a topic. */
-export function topicView(topic: TopicRef, panel = "subscriptions", state: ViewState = {}): View {
-  return { path: `/topic/${panel}`, state: { topic: shortName(topic), ...state } };
+/** Returns the view of a topic. By default, it shows the subscriptions, or the letters of a dead-letter topic. */
+export function topicView(topic: TopicRef, panel?: string, state: ViewState = {}): View {
+  const shown = panel ?? (isLetterTopic(topic) ? "letters" : "subscriptions");
+  return { path: `/topic/${shown}`, state: { topic: shortName(topic), ...state } };
 }
 
 /** Returns the view of a namespace's settings. */
