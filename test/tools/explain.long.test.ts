@@ -135,6 +135,16 @@ it.runIf(runsAll)("finds messages that the bookies cannot return", async () => {
   await expect.poll(async () => (await explain()).reason, { timeout: 20_000 }).toBe("Unreadable");
 });
 
+it("names the redelivery delay before it suggests a restart", async () => {
+  const consumer = await join();
+  await publish(1);
+  consumer.negativeAcknowledge(await consumer.receive());
+  expect(await explain()).toMatchObject({
+    reason: "Unacknowledged",
+    remedy: expect.stringMatching(/^The statistics cannot tell .* negativeAckRedeliveryDelayMs.* restart it/),
+  });
+});
+
 it("does not report a problem if all messages are acknowledged or being delivered", async () => {
   const consumer = await join();
   await publish(1);

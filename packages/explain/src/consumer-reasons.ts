@@ -20,6 +20,11 @@ function mostUnacknowledged(consumers: readonly ConsumerStatistics[]): ConsumerS
   return consumers.reduce((most, c) => (c.unackedMessages > most.unackedMessages ? c : most));
 }
 
+/** A negative acknowledgement reaches the broker only when its delay has passed. */
+export const MAY_AWAIT_RETRY =
+  "The statistics cannot tell a message in progress from a failed one that waits for its next attempt. " +
+  "That comes after the consumer's negativeAckRedeliveryDelayMs, by default one minute.";
+
 /** Describes when a consumer last acknowledged a message. */
 function lastAcknowledgement({ lastAckedTimestamp = 0 }: ConsumerStatistics, nowMs: number): string {
   if (lastAckedTimestamp === 0) return "and has not acknowledged any yet";
@@ -91,7 +96,7 @@ function tooManyUnacknowledged(
     summary:
       `Delivery is paused because too many messages are unacknowledged. ` +
       `The consumer ${name} holds ${count(most.unackedMessages, "message")} ${lastAcknowledgement(most, nowMs)}.${others}${which}`,
-    remedy: `Find out why ${name} does not acknowledge its messages. If it hangs, restart it: its messages go to other consumers.`,
+    remedy: `Find out why ${name} does not acknowledge its messages. ${MAY_AWAIT_RETRY} If ${name} hangs, restart it: its messages go to other consumers.`,
     client: clientOf(most),
     evidence: {
       blockedSubscriptionOnUnackedMsgs: stats.blockedSubscriptionOnUnackedMsgs === true,
@@ -158,7 +163,7 @@ export const unacknowledged: Rule = (look) => {
   return {
     reason: "Unacknowledged",
     summary: `All messages${(stats.msgDelayed ?? 0) > 0 ? " that are due" : ""} are delivered. The consumer ${name} holds ${held} ${lastAcknowledgement(most, nowMs)}.`,
-    remedy: `If ${name} hangs, restart it: its messages are delivered again. An ack timeout does this automatically.`,
+    remedy: `${MAY_AWAIT_RETRY} If ${name} holds its messages for longer and hangs, restart it: they are delivered again. An ack timeout does this automatically.`,
     client: clientOf(most),
     evidence: {
       unackedMessages,

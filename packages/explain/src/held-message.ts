@@ -1,5 +1,5 @@
 import { hasProgress } from "./broker-reasons.ts";
-import { clientOf, receivers } from "./consumer-reasons.ts";
+import { clientOf, MAY_AWAIT_RETRY, receivers } from "./consumer-reasons.ts";
 import type { Rule } from "./rule.ts";
 import type { ConsumerStatistics, Evidence, SubscriptionStatistics } from "./statistics.ts";
 import { duration } from "./text.ts";
@@ -41,7 +41,7 @@ export const heldMessage: Rule = (evidence) => {
     summary:
       `The message after ${cursor.markDeletePosition} has been unacknowledged for ${duration(heldMs)}, although later ` +
       `ones are acknowledged.${known === undefined ? "" : ` The consumer ${known.name} holds it.`}`,
-    remedy: `If ${who} hangs, restart it. Until the message is acknowledged, the cluster stores all messages after it.`,
+    remedy: `${MAY_AWAIT_RETRY} If ${who} hangs, restart it. Until the message is acknowledged, the cluster stores all messages after it.`,
     ...(known === undefined ? {} : { client: known }),
     evidence: { markDeletePosition: cursor.markDeletePosition, unackedMessages: stats.unackedMessages ?? 0 },
   };

@@ -1,4 +1,4 @@
-import { clientOf } from "./consumer-reasons.ts";
+import { clientOf, MAY_AWAIT_RETRY } from "./consumer-reasons.ts";
 import type { Rule } from "./rule.ts";
 import type { ConsumerStatistics } from "./statistics.ts";
 import { count, entries, waiting } from "./text.ts";
@@ -30,7 +30,7 @@ export const drainingKeys: Rule = ({ stats, later }) => {
     summary:
       `Delivery is blocked for ${count(blocking.length, "key")}. Later messages wait until the consumer ${name} has ` +
       `acknowledged ${entries(held)} that it received before another consumer joined.`,
-    remedy: `Let ${name} acknowledge its messages. If it hangs, restart it: its messages go to the other consumers.`,
+    remedy: `Let ${name} acknowledge its messages. ${MAY_AWAIT_RETRY} If ${name} hangs, restart it: its messages go to the other consumers.`,
     client: clientOf(consumer),
     evidence: { hash: hash.hash, unackMsgs: hash.unackMsgs, blockedAttempts: hash.blockedAttempts },
   };
