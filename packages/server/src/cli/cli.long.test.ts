@@ -25,7 +25,8 @@ describe("the help text", () => {
   });
 
   it("is mentioned if a command does not exist, unless a similar command does", async () => {
-    expect(await runCli("start")).toEqual([1, 'Unknown command "start". `pulsewire --help` lists the commands']);
+    expect(await runCli("invent")).toEqual([1, 'Unknown command "invent". `pulsewire --help` lists the commands']);
+    expect(await runCli("start")).toEqual([1, 'Unknown command "start". Did you mean serve?']);
     expect(await runCli("bakcup", "x")).toEqual([1, 'Unknown command "bakcup". Did you mean backup?']);
   });
 });

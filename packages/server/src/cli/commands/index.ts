@@ -66,6 +66,7 @@ export const COMMANDS: Readonly<Record<string, Entry>> = {
 
 /** What other tools call our commands. */
 const OTHER_NAMES: readonly (readonly [RegExp, string])[] = [
+  [/^(start|run|up)$/, "serve"],
   [/^(produce|pub|publish|write)$/, "send"],
   [/^(consume|sub|subscribe|read|peek)$/, "tail"],
   [/^(seek|reset-cursor)$/, "admin topics reset-cursor"],
