@@ -31,7 +31,7 @@ export function serveToPages(cluster: TestCluster): void {
 
 /**
  * Returns a runtime that uses the global `WebSocket` and `fetch`, for a client whose connections msw intercepts. The
- * client uses the cluster's clock, and `settle` waits for its handlers.
+ * client uses the cluster's clock from its creation on, and `explore` controls it. Other tests do not need this function.
  * @param cluster Needed by tests that run at the same time. Default: the latest open cluster of `pulsarHandlers`.
  *
  * @example
