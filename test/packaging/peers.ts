@@ -111,12 +111,15 @@ await (await client.createProducer({ topic: "t" })).send("x");
 assert.equal((await consumer.receive()).text(), "x");
 await client.close();
 assert.deepEqual(await new PulsarAdmin({ serviceUrl: urls.adminUrl }).topics.list("public/default"), ["persistent://public/default/t"]);
-const printed = [];
-console.error = (text) => printed.push(text);
-const plain = new PulsarClient({ serviceUrl: urls.webSocketUrl, operationTimeoutMs: 900 });
-await assert.rejects(plain.createProducer({ topic: "t" }));
+server.resetHandlers();
+const later = "ws://127.0.0.1:2/ws/binary";
+server.use(...pulsarHandlers(t, { webSocketUrl: later }));
+const plain = new PulsarClient({ serviceUrl: later });
+const unchanged = await plain.subscribe({ topic: "u", subscription: "s" });
+await plain.send("u", "x");
+await unchanged.receive();
+await assert.rejects(t.settle({ untilAcknowledged: true, timeoutMs: 0 }), /not acknowledged/);
 await plain.close();
-assert.match(printed.join(), /pageRuntime/);
 server.close();`,
     '{ network: "memory" }',
   ),

@@ -1,5 +1,5 @@
 import type { Channel, ConnectOptions } from "@pulsewire/runtime";
-import { type HttpHandler, HttpResponse, http, passthrough, type WebSocketHandler, ws } from "msw";
+import { type HttpHandler, HttpResponse, http, passthrough, type WebSocketHandler, type WebSocketLink, ws } from "msw";
 import { checkNames } from "../check-names.ts";
 import { urlsIn } from "../cluster/url-list.ts";
 import { adopt, offerAdoption } from "./adopted-clients.ts";
@@ -46,6 +46,15 @@ export interface Route {
 /** msw passes a WebSocket to all handlers that match. The first one serves it, which is that of the latest `use`. */
 const taken = new WeakSet<object>();
 
+/** msw never releases a link, and Node warns of a leak at the eleventh. So all tests share the link of a URL. */
+const linksByUrl = new Map<string, WebSocketLink>();
+
+function linkTo(url: string): WebSocketLink {
+  const link = linksByUrl.get(url) ?? ws.link(url);
+  linksByUrl.set(url, link);
+  return link;
+}
+
 /**
  * Returns msw handlers that serve an application's WebSocket and REST URLs from a cluster. With `network: "memory"`,
  * the cluster opens no ports.
@@ -78,7 +87,7 @@ export function pulsarHandlers(
     return bypassingMsw(cluster.runtime.network).fetch(new Request(new URL(pathname + search, cluster.adminUrl), init));
   };
   const links = routes.map((route) =>
-    ws.link(route.url).addEventListener("connection", ({ client }) => {
+    linkTo(route.url).addEventListener("connection", ({ client }) => {
       if (taken.has(client)) return;
       taken.add(client);
       void serve(route, client as unknown as InterceptedClient);

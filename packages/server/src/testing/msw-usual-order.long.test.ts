@@ -2,6 +2,7 @@ import { PulsarClient, type PulsarClientOptions } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import Pulsar from "@pulsewire/client/compat";
 import { deferred } from "@pulsewire/runtime";
+import { ws } from "msw";
 import { setupServer } from "msw/node";
 import { afterAll, afterEach, beforeAll, describe, expect, vi } from "vitest";
 import { WebSocket as NodeWebSocket } from "ws";
@@ -242,6 +243,13 @@ describe.each([
       { runs: 8 },
     );
     expect(summary.runs).toBe(runs);
+  });
+
+  it("creates no further links for a URL that it has served", async ({ pulsar }) => {
+    serve(pulsar);
+    using link = vi.spyOn(ws, "link");
+    serve(pulsar);
+    expect(link).not.toHaveBeenCalled();
   });
 
   it("defines no global while msw listens", async ({ pulsar }) => {
