@@ -21,7 +21,7 @@ function mostUnacknowledged(consumers: readonly ConsumerStatistics[]): ConsumerS
 }
 
 /** A negative acknowledgement reaches the broker only when its delay has passed. */
-export const MAY_AWAIT_RETRY =
+export const MAY_AWAIT_RETRY: string =
   "The statistics cannot tell a message in progress from a failed one that waits for its next attempt. " +
   "That comes after the consumer's negativeAckRedeliveryDelayMs, by default one minute.";
 

@@ -103,7 +103,7 @@ async function connectByQuestion(address: SocketAddress, options: ConnectOptions
   try {
     const init: RequestInit = { headers, redirect: "manual", signal: options.signal ?? null };
     const request = new Request(address.url.replace(/^ws/, "http"), init);
-    await network.fetch(request, { ...options, tls: address.tls });
+    await network.fetch(request, { ...options, ...(address.tls && { tls: address.tls }) });
     const route = questions.get(id);
     if (route !== undefined) return await connectOver(route, options);
     // No cluster serves the URL, so msw decides what happens to the upgrade.
