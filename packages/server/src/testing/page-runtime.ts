@@ -31,7 +31,7 @@ export function serveToPages(cluster: TestCluster): void {
 
 /**
  * Returns a runtime that uses the global `WebSocket` and `fetch`, for a client whose connections msw intercepts. The
- * client uses the cluster's clock, and `settle` waits for its handlers.
+ * client uses the cluster's clock from its creation on, and `explore` controls it. Other tests do not need this function.
  * @param cluster Needed by tests that run at the same time. Default: the latest open cluster of `pulsarHandlers`.
  *
  * @example
@@ -42,7 +42,7 @@ export function pageRuntime(cluster?: TestCluster): NonNullable<PulsarClientOpti
     throw new TypeError("pageRuntime needs a cluster returned by startTestCluster, or no argument");
   }
   const web = createWebRuntime();
-  const runtime = { ...web, clock: cluster?.runtime.clock ?? latestClock ?? followLatest() };
+  const runtime = { ...web, consumers: undefined, clock: cluster?.runtime.clock ?? latestClock ?? followLatest() };
   // An application can get its runtime before the test has started a cluster, and keep it for several tests.
   const current = (): TestCluster | undefined => cluster ?? served.at(-1);
   for (const name of SHARED)
