@@ -4,8 +4,8 @@ import { C as ConnectionSubject, S as ServiceUrlProvider, P as PulsarClientOptio
 export { a as ConnectionChange, L as Logger, b as ServiceChoice, c as ServiceUrlControl } from './types-client-options.d.js';
 import { S as Stall } from './types-telemetry.d.js';
 export { A as Amount, C as ConsumerTelemetry, L as LookupType, M as MessagePlace, P as ProducerTelemetry, a as SendTelemetry, b as StallKind, T as Telemetry } from './types-telemetry.d.js';
-import { c as ProducerOptions, d as TopicToWrite, P as Producer, V as ValueToSend, a as ConsumerOptions, e as TopicToRead, C as Consumer, f as ReaderOptions, R as Reader, g as TableViewOptions, D as DrainOptions, h as CloseResult, i as CloseOptions } from './types-table-view-options.d.js';
-export { A as AcknowledgeOptions, j as AutoSplitPolicy, B as BatchContext, k as BatchHandler, l as BatchReceivePolicy, m as ConsumerCryptoFailureAction, n as ConsumerEventListener, o as ConsumerInterceptor, p as ConsumerStats, q as CryptoKeyReader, r as DeadLetterPolicy, E as EncryptionKeyInfo, F as FailureAction, s as FailureDecision, t as FixedKeys, G as Gap, H as HandlerContext, u as HashingScheme, I as InitialPosition, K as KeySharedPolicy, M as MessageHandler, v as MessageListener, w as MessageRouter, x as MessageRoutingMode, y as MultiplierBackoffOptions, z as PauseOptions, J as ProducerAccessModeName, L as ProducerCryptoFailureAction, N as ProducerInterceptor, O as ProducerStats, Q as ReaderSettings, S as ReaderStart, U as ReceiveOptions, W as ReconsumeOptions, X as RedeliveryBackoff, Y as RunBatchesOptions, b as RunOptions, Z as SeekFunction, _ as SeekOptions, $ as SeekPosition, a0 as StickyPolicy, a1 as SubscriptionMode, a2 as SubscriptionTopicsMode, a3 as SubscriptionType, a4 as TopicDefinition, a5 as TopicDefinitionOptions, a6 as TopicProducerOptions, T as TransactionContext, a7 as TransactionalOptions, a8 as UnsubscribeOptions, a9 as defineTopic, aa as fixedKeys, ab as multiplierRedeliveryBackoff } from './types-table-view-options.d.js';
+import { W as WithSchema, c as ProducerOptions, d as TopicToWrite, P as Producer, e as WithoutSchema, S as Schemaless, V as ValueToSend, a as ConsumerOptions, f as TopicToRead, C as Consumer, g as ReaderOptions, R as Reader, h as TableViewOptions, D as DrainOptions, i as CloseResult, j as CloseOptions } from './types-table-view-options.d.js';
+export { A as AcknowledgeOptions, k as AutoSplitPolicy, B as BatchContext, l as BatchHandler, m as BatchReceivePolicy, n as ConsumerCryptoFailureAction, o as ConsumerEventListener, p as ConsumerInterceptor, q as ConsumerStats, r as CryptoKeyReader, s as DeadLetterPolicy, E as EncryptionKeyInfo, F as FailureAction, t as FailureDecision, u as FixedKeys, G as Gap, H as HandlerContext, v as HashingScheme, I as InitialPosition, K as KeySharedPolicy, M as MessageHandler, w as MessageListener, x as MessageRouter, y as MessageRoutingMode, z as MultiplierBackoffOptions, J as PauseOptions, L as ProducerAccessModeName, N as ProducerCryptoFailureAction, O as ProducerInterceptor, Q as ProducerStats, U as ReaderSettings, X as ReaderStart, Y as ReceiveOptions, Z as ReconsumeOptions, _ as RedeliveryBackoff, $ as RunBatchesOptions, b as RunOptions, a0 as SeekFunction, a1 as SeekOptions, a2 as SeekPosition, a3 as StickyPolicy, a4 as SubscriptionMode, a5 as SubscriptionTopicsMode, a6 as SubscriptionType, a7 as TopicDefinition, a8 as TopicDefinitionOptions, a9 as TopicProducerOptions, T as TransactionContext, aa as TransactionalOptions, ab as UnsubscribeOptions, ac as defineTopic, ad as fixedKeys, ae as multiplierRedeliveryBackoff } from './types-table-view-options.d.js';
 import { M as MessageId } from './types-message-id.d.js';
 export { C as ChunkPlace, a as CompressionName, b as MessageIdFields } from './types-message-id.d.js';
 import { S as SendOptions, a as TransactionOptions, T as Transaction } from './types-producer-message.d.js';
@@ -150,6 +150,7 @@ interface JsonDefinitionOptions {
     properties?: Readonly<Record<string, string>> | undefined;
     dialect?: "java" | "python" | "plain" | undefined;
 }
+declare function jsonSchema<T = unknown>(): Schema<T>;
 declare function jsonSchema<Input, Output>(validator: StandardValidator<Input, Output>, options?: JsonSchemaOptions): Schema<Input, Output>;
 declare function jsonSchema<T, R = T>(options: JsonDefinitionOptions): Schema<T, R>;
 interface KeyValue<K, V> {
@@ -178,10 +179,19 @@ declare function localDateTimeSchema(): Schema<string>;
 declare function instantSchema(): Schema<string>;
 interface PulsarClient extends AsyncDisposable {
     readonly pendingBytes: number;
+    createProducer<T = Uint8Array>(options: WithSchema<T, ProducerOptions<T, TopicToWrite<T>>>): Promise<Producer<T>>;
+    createProducer<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ProducerOptions<T>>]>): Promise<Producer<T>>;
     createProducer<T = Uint8Array>(options: ProducerOptions<T, TopicToWrite<T>>): Promise<Producer<T>>;
+    send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T> | null, options: SendOptions): Promise<MessageId>;
     send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T>, options?: SendOptions): Promise<MessageId>;
+    subscribe<T = Uint8Array>(options: WithSchema<T, ConsumerOptions<T, TopicToRead<T>>>): Promise<Consumer<T>>;
+    subscribe<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ConsumerOptions<T>>]>): Promise<Consumer<T>>;
     subscribe<T = Uint8Array>(options: ConsumerOptions<T, TopicToRead<T>>): Promise<Consumer<T>>;
+    createReader<T = Uint8Array>(options: WithSchema<T, ReaderOptions<T, TopicToRead<T>>>): Promise<Reader<T>>;
+    createReader<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ReaderOptions<T>>]>): Promise<Reader<T>>;
     createReader<T = Uint8Array>(options: ReaderOptions<T, TopicToRead<T>>): Promise<Reader<T>>;
+    createTableView<T = Uint8Array>(options: WithSchema<T, TableViewOptions<T, TopicToRead<T>>>): Promise<TableView<T>>;
+    createTableView<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<TableViewOptions<T>>]>): Promise<TableView<T>>;
     createTableView<T = Uint8Array>(options: TableViewOptions<T, TopicToRead<T>>): Promise<TableView<T>>;
     getPartitionsForTopic(topic: TopicToRead<unknown>, options?: {
         metadataAutoCreationEnabled?: boolean | undefined;

@@ -39,6 +39,7 @@ declare class MessageId {
     get batchSize(): number;
     get topic(): string | undefined;
     get chunks(): readonly ChunkPlace[] | undefined;
+    get isDuplicate(): boolean;
     static of(fields: MessageIdFields): MessageId;
     toBytes(): Uint8Array;
     static fromBytes(bytes: Uint8Array): MessageId;

@@ -1,4 +1,4 @@
-import { T as Transaction, M as Message, a as TransactionOptions, P as ProducerMessage, B as BareMessage } from './types-producer-message.d.js';
+import { T as Transaction, M as Message, a as TransactionOptions, P as ProducerMessage, B as BareMessage, S as SendOptions } from './types-producer-message.d.js';
 import { S as Schema } from './types-schema.d.js';
 import { M as MessageId, a as CompressionName } from './types-message-id.d.js';
 import { P as PulsarError } from './types-errors.d.js';
@@ -236,6 +236,7 @@ interface ConsumerOptions<T = Uint8Array, Topic = string> extends ConsumerPayloa
 }
 interface ProducerStats {
     readonly messagesSent: number;
+    readonly duplicates?: number | undefined;
     readonly bytesSent: number;
     readonly sendsFailed: number;
     readonly pendingMessages: number;
@@ -250,6 +251,7 @@ interface ProducerStats {
         readonly max: number;
     };
 }
+type Value<T> = Pick<T, keyof T & keyof ProducerMessage> extends ProducerMessage<T> ? T & ProducerMessage<T> : T;
 interface Producer<T = Uint8Array> extends AsyncDisposable {
     readonly topic: string;
     readonly producerName: string;
@@ -257,6 +259,12 @@ interface Producer<T = Uint8Array> extends AsyncDisposable {
     readonly isConnected: boolean;
     readonly numberOfPartitions: number;
     stats(): ProducerStats;
+    send(value: Value<T> | BareMessage<T> | ProducerMessage<T>, options: SendOptions | undefined): Promise<MessageId>;
+    send(value: T extends {
+        value: unknown;
+    } | {
+        data: unknown;
+    } ? never : Value<T> | ProducerMessage<T>): Promise<MessageId>;
     send(message: ProducerMessage<T> | BareMessage<T>): Promise<MessageId>;
     flush(): Promise<void>;
     close(): Promise<void>;
@@ -324,6 +332,19 @@ interface TopicDefinition<T = Uint8Array, R = T> {
 type TopicToWrite<T> = string | TopicDefinition<T, unknown>;
 type TopicToRead<T> = string | TopicDefinition<never, T>;
 type ValueToSend<T> = [T | Extract<BareMessage<T>, string>][T extends unknown ? 0 : never];
+type WithSchema<T, Options> = Options & (Uint8Array extends T ? unknown : {
+    schema: object;
+} | {
+    topic: object;
+} | {
+    topics: readonly object[];
+});
+type WithoutSchema<T, Parameters extends unknown[]> = Uint8Array extends T ? [never, never, never, never] : [Parameters][T extends unknown ? 0 : never];
+type Schemaless<Options> = Options & {
+    schema?: undefined;
+};
+declare function defineTopic<T = Uint8Array, R = T>(name: string, options: WithSchema<T, TopicDefinitionOptions<T, R>>): TopicDefinition<T, R>;
+declare function defineTopic<T = Uint8Array, R = T>(...call: WithoutSchema<T, [name: string, options?: Schemaless<TopicDefinitionOptions<T, R>>]>): TopicDefinition<T, R>;
 declare function defineTopic<T = Uint8Array, R = T>(name: string, options?: TopicDefinitionOptions<T, R>): TopicDefinition<T, R>;
 interface Reader<T = Uint8Array> extends AsyncDisposable, AsyncIterable<Message<T>> {
     readonly topic: string;
@@ -373,5 +394,5 @@ interface TableViewOptions<T = Uint8Array, Topic = string> extends ConsumerPaylo
     readCompacted?: boolean | undefined;
     autoUpdatePartitionsIntervalMs?: number | undefined;
 }
-export { defineTopic as a9, fixedKeys as aa, multiplierRedeliveryBackoff as ab };
-export type { SeekPosition as $, AcknowledgeOptions as A, BatchContext as B, Consumer as C, DrainOptions as D, EncryptionKeyInfo as E, FailureAction as F, Gap as G, HandlerContext as H, InitialPosition as I, ProducerAccessModeName as J, KeySharedPolicy as K, ProducerCryptoFailureAction as L, MessageHandler as M, ProducerInterceptor as N, ProducerStats as O, Producer as P, ReaderSettings as Q, Reader as R, ReaderStart as S, TransactionContext as T, ReceiveOptions as U, ValueToSend as V, ReconsumeOptions as W, RedeliveryBackoff as X, RunBatchesOptions as Y, SeekFunction as Z, SeekOptions as _, ConsumerOptions as a, StickyPolicy as a0, SubscriptionMode as a1, SubscriptionTopicsMode as a2, SubscriptionType as a3, TopicDefinition as a4, TopicDefinitionOptions as a5, TopicProducerOptions as a6, TransactionalOptions as a7, UnsubscribeOptions as a8, RunOptions as b, ProducerOptions as c, TopicToWrite as d, TopicToRead as e, ReaderOptions as f, TableViewOptions as g, CloseResult as h, CloseOptions as i, AutoSplitPolicy as j, BatchHandler as k, BatchReceivePolicy as l, ConsumerCryptoFailureAction as m, ConsumerEventListener as n, ConsumerInterceptor as o, ConsumerStats as p, CryptoKeyReader as q, DeadLetterPolicy as r, FailureDecision as s, FixedKeys as t, HashingScheme as u, MessageListener as v, MessageRouter as w, MessageRoutingMode as x, MultiplierBackoffOptions as y, PauseOptions as z };
+export { defineTopic as ac, fixedKeys as ad, multiplierRedeliveryBackoff as ae };
+export type { RunBatchesOptions as $, AcknowledgeOptions as A, BatchContext as B, Consumer as C, DrainOptions as D, EncryptionKeyInfo as E, FailureAction as F, Gap as G, HandlerContext as H, InitialPosition as I, PauseOptions as J, KeySharedPolicy as K, ProducerAccessModeName as L, MessageHandler as M, ProducerCryptoFailureAction as N, ProducerInterceptor as O, Producer as P, ProducerStats as Q, Reader as R, Schemaless as S, TransactionContext as T, ReaderSettings as U, ValueToSend as V, WithSchema as W, ReaderStart as X, ReceiveOptions as Y, ReconsumeOptions as Z, RedeliveryBackoff as _, ConsumerOptions as a, SeekFunction as a0, SeekOptions as a1, SeekPosition as a2, StickyPolicy as a3, SubscriptionMode as a4, SubscriptionTopicsMode as a5, SubscriptionType as a6, TopicDefinition as a7, TopicDefinitionOptions as a8, TopicProducerOptions as a9, TransactionalOptions as aa, UnsubscribeOptions as ab, RunOptions as b, ProducerOptions as c, TopicToWrite as d, WithoutSchema as e, TopicToRead as f, ReaderOptions as g, TableViewOptions as h, CloseResult as i, CloseOptions as j, AutoSplitPolicy as k, BatchHandler as l, BatchReceivePolicy as m, ConsumerCryptoFailureAction as n, ConsumerEventListener as o, ConsumerInterceptor as p, ConsumerStats as q, CryptoKeyReader as r, DeadLetterPolicy as s, FailureDecision as t, FixedKeys as u, HashingScheme as v, MessageListener as w, MessageRouter as x, MessageRoutingMode as y, MultiplierBackoffOptions as z };

@@ -81,9 +81,15 @@ export function messages$<T>(
   if (typeof source !== "object" || source === null) throw notASource(source);
   if ("subscribe" in source) {
     const maxInFlight = inFlightOf(rest[0] as MessagesOptions | undefined);
-    const client = source as { warnings: Warnings; subscribe(options: unknown, link?: StreamLink): Promise<Source<T>> };
+    const client = source as {
+      warnings?: Warnings;
+      subscribe(options: unknown, link?: StreamLink): Promise<Source<T>>;
+    };
     const isReal = "statusFeed" in source;
-    (isReal ? client.warnings : withoutClient).anyOf(rest.slice(1), `messages$ ignores its fourth argument; ${USAGE}`);
+    ((isReal && client.warnings) || withoutClient).anyOf(
+      rest.slice(1),
+      `messages$ ignores its fourth argument; ${USAGE}`,
+    );
     const open = (link: StreamLink): Promise<Source<T>> => {
       // Only a real client knows the second argument.
       if (!isReal) return client.subscribe(second);

@@ -34,7 +34,10 @@ export class Cluster {
 
   async #connect(): Promise<PulsarClient> {
     const { PulsarClient } = await import("@pulsewire/client");
-    return new PulsarClient({ serviceUrl: webSocketUrl(this.url), ...this.#authentication });
+    // The client's warnings are about the code that calls it, which a user of the console cannot change.
+    const ignore = (): void => undefined;
+    const logger = { debug: ignore, info: ignore, warn: ignore, error: (text: string): void => console.error(text) };
+    return new PulsarClient({ serviceUrl: webSocketUrl(this.url), logger, ...this.#authentication });
   }
 
   async close(): Promise<void> {
