@@ -69,6 +69,7 @@ it("leaves alone a result that only has a method subscribe", async () => {
 
 it.each([
   ["promises", (messages) => messages.map(async () => undefined), "Promise.all"],
+  ["a subscription", () => NEVER.subscribe(), "return the observable"],
   ["observables", async (messages) => messages.map(of), "forkJoin"],
   [
     "a generator",

@@ -82,6 +82,13 @@ it.each([
   await expect(s.client[call]({ topic: "t", ...options })).rejects.toThrow(`did you mean ${own}?`);
 });
 
+it("names topicsPattern for a pattern in place of a topic", async () => {
+  await using s = await startLogged();
+  await expect(s.client.subscribe({ topic: /t-.*/, subscription: "s" })).rejects.toThrow("topicsPattern");
+  await s.client.subscribe({ topic: "t-.*", subscription: "s" });
+  expect(s.lines).toEqual([expect.stringContaining("topicsPattern")]);
+});
+
 it("says what to write in place of a promise, a date or a definition", async () => {
   await using s = await startLogged();
   await expect(s.client.send("t", Promise.resolve("a"))).rejects.toThrow("a promise (await it first)");

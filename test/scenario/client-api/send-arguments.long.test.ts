@@ -30,6 +30,7 @@ describe("producer.send", () => {
     ["a value with the field value", jsonSchema(z.object({ value: z.number() })), { value: 3 }, { value: 3 }],
     ["a value with the field data", jsonSchema(z.object({ data: z.string() })), { data: "a" }, { data: "a" }],
     ["an unchecked value with data", jsonSchema(), { type: "x", data: "a" }, { type: "x", data: "a" }],
+    ["an unchecked pair", jsonSchema(), { key: "a", value: "b" }, { key: "a", value: "b" }],
     ["a pair", keyValueSchema(stringSchema(), int32Schema()), { key: "a", value: 1 }, { key: "a", value: 1 }],
   ])("applies options to %s", async (_, schema, given, value) => {
     await using s = await start(schema);
@@ -60,11 +61,11 @@ describe("producer.send", () => {
   it("still reports a misspelled field of a message", async () => {
     await using s = await start(jsonSchema());
     await expect(s.producer.send({ value: 1, keey: "k" })).rejects.toThrow("did you mean key?");
-    await expect(s.producer.send({ value: 1, sensor: "k" })).rejects.toThrow("use { value }");
+    await expect(s.producer.send({ value: 1, sensor: "k" })).rejects.toThrow("write send({ value: object })");
   });
 
   it("takes an object that can be both for a message, and says so", async () => {
-    await using s = await start(jsonSchema());
+    await using s = await start(jsonSchema(z.unknown(), { definition: false }));
     await s.producer.send({ value: 3 }, { key: "k" });
     expect((await s.consumer.receive()).value).toBe(3);
     expect(s.lines).toEqual([expect.stringContaining("write send({ value, ...options })")]);

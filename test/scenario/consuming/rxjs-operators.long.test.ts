@@ -160,39 +160,86 @@ const OPERATORS: readonly (readonly [name: string, operator: Operator, before: C
 
 describe.each(["owned", "given"])("with a consumer that is %s,", (kind) => {
   describe.each(["before", "after"])("%s acknowledging,", (place) => {
-    test.each(OPERATORS)(
-      "%s leaves each message acknowledged, returned or reported",
-      async (_, create, before, after) => {
-        const { t, client, warnings, scheduler, work, rest, done } = await start();
-        const cell = place === "before" ? before : after;
-        const consumer = kind === "given" ? await client.subscribe(JOBS) : undefined;
-        const source = consumer === undefined ? messages$(client, JOBS) : messages$(consumer);
-        const operator = create(scheduler) as rx.MonoTypeOperatorFunction<never>;
-        const steps = place === "before" ? [operator, acknowledging(work)] : [acknowledging(work), operator];
-        const stream = record(steps.reduce<rx.Observable<unknown>>((from, step) => step(from as never), source));
-        await t.time.advance(10 * WORK_MS);
-        stream.stop();
-        await t.settle();
+    test.each(OPERATORS)("%s leaves each message acknowledged or returned", async (_, create, before, after) => {
+      const { t, client, warnings, scheduler, work, rest, done } = await start();
+      const cell = place === "before" ? before : after;
+      const consumer = kind === "given" ? await client.subscribe(JOBS) : undefined;
+      const source = consumer === undefined ? messages$(client, JOBS) : messages$(consumer);
+      const operator = create(scheduler) as rx.MonoTypeOperatorFunction<never>;
+      const steps = place === "before" ? [operator, acknowledging(work)] : [acknowledging(work), operator];
+      const stream = record(steps.reduce<rx.Observable<unknown>>((from, step) => step(from as never), source));
+      await t.time.advance(10 * WORK_MS);
+      stream.stop();
+      await t.settle();
 
-        const processed = (consumer === undefined ? cell.owned : undefined) ?? cell.processed;
-        const error = stream.end instanceof Error ? (stream.end as Error & { code?: string }) : undefined;
-        expect([done(), error?.code ?? error?.name]).toEqual([processed, cell.error]);
-        if (consumer !== undefined) {
-          // Without a delivery in acknowledging, the client cannot tell whether the application still has them.
-          const dropped = processed === "" ? (cell.dropped ?? "") : "";
-          expect(await rest(consumer)).toBe(without(ALL, processed + dropped));
-          const waiting = record(messages$(consumer));
-          await t.time.advance(REPORTED_MS);
-          const reasons = client.health().stalls?.map(({ reason }) => reason) ?? [];
-          expect(reasons).toEqual(dropped ? [expect.stringContaining(`left ${dropped.length} deliver`)] : []);
-          const wasOvertaken = (cell.dropped?.at(0) ?? "z") < (processed.at(-1) ?? "");
-          expect([warnings.length > 0, waiting.values]).toEqual([dropped !== "" || wasOvertaken, []]);
-          await consumer.close();
-        } else if (cell.dropped === undefined) expect(warnings).toEqual([]);
-        expect(await rest()).toBe(without(ALL, processed));
-        expect(client.health().stalls).toBeUndefined();
-      },
+      const processed = (consumer === undefined ? cell.owned : undefined) ?? cell.processed;
+      const error = stream.end instanceof Error ? (stream.end as Error & { code?: string }) : undefined;
+      expect([done(), error?.code ?? error?.name]).toEqual([processed, cell.error]);
+      if (consumer !== undefined) {
+        expect(await rest(consumer)).toBe(without(ALL, processed));
+        const waiting = record(messages$(consumer));
+        await t.time.advance(REPORTED_MS);
+        const wasOvertaken = (cell.dropped?.at(0) ?? "z") < (processed.at(-1) ?? "");
+        expect([warnings.length > 0, waiting.values, client.health().stalls]).toEqual([wasOvertaken, [], undefined]);
+        await consumer.close();
+      } else if (cell.dropped === undefined) expect(warnings).toEqual([]);
+      expect(await rest()).toBe(without(ALL, processed));
+      expect(client.health().stalls).toBeUndefined();
+    });
+  });
+});
+
+describe.each(["owned", "given"])("an observable of acknowledging, with a consumer that is %s,", (kind) => {
+  async function open() {
+    const parts = await start();
+    const consumer = kind === "given" ? await parts.client.subscribe(JOBS) : undefined;
+    const source = consumer === undefined ? messages$(parts.client, JOBS) : messages$(consumer);
+    return { ...parts, source, rest: () => parts.rest(consumer) };
+  }
+
+  test("has succeeded if it completes right after the last value of take", async () => {
+    const { t, source, work, rest, done } = await open();
+    record(
+      source.pipe(
+        acknowledging((message) => rx.defer(() => work(message))),
+        rx.take(2),
+      ),
     );
+    await t.time.advance(10 * WORK_MS);
+    expect([done(), await rest()]).toEqual(["ab", "cdef"]);
+  });
+
+  test("returns its message if it goes on after the last value of take", async () => {
+    const { t, source, work, rest } = await open();
+    record(
+      source.pipe(
+        acknowledging((message) => rx.concat(work(message), rx.NEVER)),
+        rx.take(1),
+      ),
+    );
+    await t.time.advance(10 * WORK_MS);
+    expect(await rest()).toBe(ALL);
+  });
+
+  test("runs before the acknowledgement if an async function returns it", async () => {
+    const { t, source, work, rest, done } = await open();
+    const stream = record(
+      source.pipe(
+        acknowledging(async (message) => rx.defer(() => work(message))),
+        rx.mergeAll(),
+      ),
+    );
+    await t.time.advance(2.5 * WORK_MS);
+    stream.stop();
+    await t.settle();
+    expect([stream.values, done(), await rest()]).toEqual([["a", "b"], "ab", "cdef"]);
+  });
+
+  test("gets the first message again after retry, although an earlier operator has thrown", async () => {
+    const { t, source, work, done } = await open();
+    record(source.pipe(failsOnceAt(0), acknowledging(work), rx.retry(1)));
+    await t.time.advance(10 * WORK_MS);
+    expect(done()).toBe(ALL);
   });
 });
 

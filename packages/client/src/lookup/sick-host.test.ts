@@ -1,5 +1,5 @@
 import { CommandType, ServerError } from "@pulsewire/protocol";
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { CoreClient } from "../client.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { memoryRuntime, outcome } from "../testing/fixture.ts";
@@ -39,7 +39,6 @@ it.each([429, 500, 503])("leaves a web service that answers lookups with status 
     { ...runtime, network: { ...network, fetch } },
   );
   const first = client.getPartitionsForTopic("t");
-  await vi.dynamicImportSettled();
   await clock.advance(3200);
   await first;
   await client.getPartitionsForTopic("t");

@@ -164,7 +164,9 @@ function checkFields(message: ProducerMessage): void {
   for (const field in message) {
     if (field in FIELDS || !Object.hasOwn(message, field)) continue;
     const how = "; to send an object, use { value } with a schema, or { data: JSON.stringify(object) }";
-    throw new PulsarError("InvalidMessage", `a message has no field ${field}${suggestion(field, FIELDS) || how}`);
+    const whole = "; to send the whole object, write send({ value: object })";
+    const hint = suggestion(field, FIELDS) || ((message.data ?? message.value) === undefined ? how : whole);
+    throw new PulsarError("InvalidMessage", `a message has no field ${field}${hint}`);
   }
 }
 

@@ -120,6 +120,7 @@ export function suggestion(name: string, names: Readonly<Record<string, unknown>
 export function describe(value: unknown): string {
   if (typeof value === "string") return JSON.stringify(value);
   if (typeof value === "function") return "a function";
+  if (typeof value === "bigint") return `${value}n`;
   if (typeof value !== "object" || value === null) return String(value);
   if (isThenable(value)) return "a promise (await it first)";
   if (isDate(value)) return "a Date";

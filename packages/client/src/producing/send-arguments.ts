@@ -56,7 +56,7 @@ export function producerMessageOf(
   if (writer.takesValues && !hasPayload(first)) return messageOf(first, second);
   // A value such as `{ key, value }` looks like a message. The schema tells which of the two it can be.
   if (writer.fits({ value: first })) {
-    if (!writer.fits(first)) return messageOf(first, second);
+    if (writer.fitsAnything || !writer.fits(first)) return messageOf(first, second);
     warnings.once(
       `${CALL} takes an object with only the fields of a message for one; write send({ value, ...options })`,
     );

@@ -100,7 +100,8 @@ export class Sender {
       const hasSchema = route.definition.schema !== undefined;
       if (!hasSchema && value !== undefined && value !== null && typeof value !== "string" && !isBytes(value)) {
         const detail = `${shared.options.topic}: without a schema, send takes a string or a Uint8Array, not ${describe(value)}`;
-        throw new SchemaError("SchemaEncoding", `${detail}; use defineTopic with jsonSchema`);
+        const each = Array.isArray(value) ? "call send for each message, or " : "";
+        throw new SchemaError("SchemaEncoding", `${detail}; ${each}use defineTopic with jsonSchema`);
       }
       const given = messageOf(hasSchema || typeof value !== "string" ? value : payloadOf({ data: value }), options);
       shared.idleChecks = 0;

@@ -80,6 +80,11 @@ export class ValueWriter {
     return this.#schema !== undefined && this.#schema.info?.type !== "STRING";
   }
 
+  /** Whether the schema checks nothing, so that `fits` tells nothing. */
+  get fitsAnything(): boolean {
+    return this.#schema !== undefined && "isUnchecked" in this.#schema;
+  }
+
   /** Returns whether the schema can encode the value of a message, or decode its data. */
   fits({ value, data, schema = this.#schema }: ProducerMessage<unknown>): boolean {
     try {

@@ -2,7 +2,7 @@ import { Observable, type OperatorFunction } from "rxjs";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import { checkOptions, oneOf, optionalFunction, trueOrFalse, wholeNumber } from "../options/check-options.ts";
-import type { Delivery } from "./delivery.ts";
+import { type Delivery, subscribeFor } from "./delivery.ts";
 import { DeliveryWork, type Processing, type Work } from "./delivery-work.ts";
 
 /** Options of `acknowledging`. */
@@ -40,7 +40,7 @@ const IGNORED = "acknowledging ignores its third argument; write acknowledging(h
  * Processes each delivery with `project` and acknowledges it once `project` has finished: when its promise resolves or
  * its observable completes. If `project` fails, the message is negatively acknowledged and the stream continues. The
  * stream emits the values of `project`: the value of a promise after the acknowledgement, and the values of an
- * observable immediately.
+ * observable immediately. If a promise resolves with an observable, that has to complete too, and the stream emits a replay of it.
  *
  * When the subscriber unsubscribes or the stream fails, unprocessed messages return to the consumer, in order. A
  * message whose observable was interrupted returns too. A pending promise continues, and its message is acknowledged.
@@ -52,7 +52,8 @@ const IGNORED = "acknowledging ignores its third argument; write acknowledging(h
  * messages$(consumer).pipe(acknowledging((message) => store(message.text()), { concurrency: 8, order: "key" }));
  */
 export function acknowledging<Out, T = Uint8Array>(
-  project: (message: Message<T>, delivery: Delivery<T>) => Work<Out>,
+  // biome-ignore lint/suspicious/noConfusingVoidType: A function without `return` has this type, and not `undefined`.
+  project: (message: Message<T>, delivery: Delivery<T>) => Work<Out> | void,
   options?: AcknowledgingOptions<T>,
 ): OperatorFunction<Delivery<T>, Out>;
 export function acknowledging<Out, T>(
@@ -90,7 +91,7 @@ export function acknowledging<Out, T>(
         complete: () => work.complete(),
       };
       // Unsubscribe from the source first, so that it does not receive the returned messages.
-      subscriber.add(source.subscribe(observer));
+      subscriber.add(subscribeFor(work.holder, () => source.subscribe(observer)));
       return () => work.stop();
     });
 }

@@ -1,5 +1,5 @@
-import { isThenable } from "@pulsewire/runtime";
-import { from, type Observable, type ObservableInput, type Subscriber, Subscription } from "rxjs";
+import { isThenable, microtask } from "@pulsewire/runtime";
+import { from, isObservable, type Observable, type ObservableInput, type Subscriber, Subscription } from "rxjs";
 import { type Attempt, type Engine, engineOf, type Operator } from "../consuming/engine/way-in.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
@@ -26,14 +26,16 @@ export interface Processing<Out, T> {
 
 /** An observable of `project` that has not ended. */
 interface Running {
+  /** Whether the subscriber is getting one of its values at this moment. */
+  isEmitting: boolean;
   interrupt(): void;
 }
 
 /** Processes and acknowledges the deliveries of one subscriber, with the workers of `consumer.run`. */
 export class DeliveryWork<Out, T> {
+  readonly holder: Holder;
   readonly #processing: Processing<Out, T>;
   readonly #to: Subscriber<Out>;
-  readonly #holder: Holder;
   /** The source of each consumer, because a stream can merge several. */
   readonly #sources = new WeakMap<Engine, DeliverySource<T>>();
   readonly #observed = new Map<Attempt, Running>();
@@ -43,13 +45,13 @@ export class DeliveryWork<Out, T> {
   constructor(processing: Processing<Out, T>, to: Subscriber<Out>) {
     this.#processing = processing;
     this.#to = to;
-    this.#holder = { subscriber: to, acknowledges: true, isComplete: false };
+    this.holder = { subscriber: to, acknowledges: true, isComplete: false };
   }
 
   /** Takes the next value of the source. Throws `InvalidConfigurationError` if it is not a delivery. */
   add(delivery: Delivery<T>): void {
     if (!(delivery instanceof Delivery)) throw notADelivery(delivery);
-    if (!delivery.source.hold(delivery, this.#holder)) return;
+    if (!delivery.source.hold(delivery, this.holder)) return;
     const engine = engineOf(delivery.message);
     this.#operator ??= this.#start(engine);
     const known = this.#sources.get(engine);
@@ -60,15 +62,15 @@ export class DeliveryWork<Out, T> {
 
   /** Called when the source has no more deliveries. */
   complete(): void {
-    this.#holder.isComplete = true;
+    this.holder.isComplete = true;
     this.#completeIfDone();
   }
 
   /** Returns the unprocessed messages to their consumers. A pending promise continues. */
   stop(): void {
-    const interrupted = [...this.#observed.keys()];
-    for (const running of [...this.#observed.values()]) running.interrupt();
-    this.#operator?.stop(interrupted);
+    const interrupted = [...this.#observed].filter(([, { isEmitting }]) => !isEmitting);
+    for (const [, running] of interrupted) running.interrupt();
+    this.#operator?.stop(interrupted.map(([attempt]) => attempt));
   }
 
   #start(engine: Engine): Operator {
@@ -83,7 +85,7 @@ export class DeliveryWork<Out, T> {
   }
 
   #completeIfDone(): void {
-    if (this.#holder.isComplete && this.#operator?.isEmpty !== false) this.#to.complete();
+    if (this.holder.isComplete && this.#operator?.isEmpty !== false) this.#to.complete();
   }
 
   /** Processes and settles a message. Never rejects. */
@@ -92,8 +94,14 @@ export class DeliveryWork<Out, T> {
     try {
       const result = this.#processing.project(delivery.message, delivery);
       const isPromise = isThenable(result);
-      const out = isPromise ? await result : undefined;
-      if (!isPromise && result !== undefined && !(await this.#observe(attempt, delivery, result))) return;
+      let out: unknown = isPromise ? await result : undefined;
+      if (isObservable(out)) {
+        const values: Out[] = [];
+        if (!(await this.#observe(attempt, delivery, out as Observable<Out>, (value) => values.push(value)))) return;
+        out = from(values);
+      } else if (!isPromise && result !== undefined) {
+        if (!(await this.#observe(attempt, delivery, result, (value) => this.#to.next(value)))) return;
+      }
       const confirmed = attempt.succeed();
       if (confirmed !== undefined) await confirmed;
       // Emit after the acknowledgement, so that a subscriber can unsubscribe as soon as it gets the value.
@@ -119,13 +127,18 @@ export class DeliveryWork<Out, T> {
   #deliveryOf(message: Message<T>, { reservation }: Attempt): Delivery<T> {
     if (reservation instanceof Delivery && reservation.message === message) return reservation;
     const again = new Delivery(message, this.#sources.get(engineOf(message)) as DeliverySource<T>);
-    again.source.hold(again, this.#holder);
+    again.source.hold(again, this.holder);
     reservation?.release();
     return again;
   }
 
-  /** Emits the values of an observable immediately. Resolves with false if the subscriber interrupts it. */
-  #observe(attempt: Attempt, delivery: Delivery<T>, result: ObservableInput<Out>): Promise<boolean> {
+  /** Subscribes to an observable of `project`. Resolves with false if the subscriber interrupts it. */
+  #observe(
+    attempt: Attempt,
+    delivery: Delivery<T>,
+    result: ObservableInput<Out>,
+    emit: (value: Out) => void,
+  ): Promise<boolean> {
     const values = observableOf(result);
     return new Promise<boolean>((resolve, reject) => {
       const subscription = new Subscription(() => this.#observed.delete(attempt));
@@ -134,9 +147,23 @@ export class DeliveryWork<Out, T> {
         delivery.release();
         resolve(false);
       };
-      this.#observed.set(attempt, { interrupt });
-      const observer = { next: (out: Out) => this.#to.next(out), error: reject, complete: () => resolve(true) };
-      const observing = values.subscribe(observer);
+      const running: Running = { isEmitting: false, interrupt };
+      // An operator such as `take` unsubscribes during a value. A request completes right after it, and has then succeeded.
+      const giveUp = (): void => {
+        if (subscription.closed) return;
+        delivery.putBack();
+        interrupt();
+      };
+      const next = (value: Out): void => {
+        running.isEmitting = true;
+        emit(value);
+        running.isEmitting = false;
+        if (this.#to.closed) microtask(giveUp);
+      };
+      this.#observed.set(attempt, running);
+      // The subscriber has left while the promise of this observable was pending.
+      if (this.#to.closed) return giveUp();
+      const observing = values.subscribe({ next, error: reject, complete: () => resolve(true) });
       observing.add(subscription);
       subscription.add(observing);
     });

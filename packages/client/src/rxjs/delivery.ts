@@ -12,6 +12,25 @@ export interface Holder {
   isComplete: boolean;
 }
 
+/** The `acknowledging` that subscribes to its source at this moment. */
+let subscribing: Holder | undefined;
+
+/** Subscribes for an operator. RxJS passes nothing upstream, but it subscribes to a whole pipe within this call. */
+export function subscribeFor<S>(holder: Holder, subscribe: () => S): S {
+  const outer = subscribing;
+  subscribing = holder;
+  try {
+    return subscribe();
+  } finally {
+    subscribing = outer;
+  }
+}
+
+/** Returns the operator for which a stream is being subscribed to, if any. */
+export function subscribingHolder(): Holder | undefined {
+  return subscribing;
+}
+
 /** The stream of a delivery. */
 export interface DeliverySource<T> {
   /** Whether the stream emits no more deliveries. */

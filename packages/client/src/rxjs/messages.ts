@@ -10,7 +10,7 @@ import { checkOptions, describe, wholeNumber } from "../options/check-options.ts
 import { type Warnings, withoutClient } from "../options/warnings.ts";
 import type { Schemaless, TopicToRead, WithoutSchema, WithSchema } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
-import { Delivery } from "./delivery.ts";
+import { Delivery, subscribingHolder } from "./delivery.ts";
 import { type Settling, StreamDeliveries } from "./stream-deliveries.ts";
 import { PauseWatch } from "./stream-watch.ts";
 
@@ -138,6 +138,7 @@ function run<T>(
   maxInFlight: number,
   to: Subscriber<Delivery<T>>,
 ): () => void {
+  const holder = subscribingHolder();
   const abort = new AbortController();
   const link: StreamLink = { signal: abort.signal, onError: (error) => to.error(error) };
   const running = async (): Promise<void> => {
@@ -154,7 +155,7 @@ function run<T>(
     }
     if (owned && source.handlers !== undefined) source.handlers.awaitsOperators = true;
     const host = source.streamHost;
-    const deliveries = new StreamDeliveries(source, host);
+    const deliveries = new StreamDeliveries(source, host, holder);
     const end = await new Pump(to, deliveries, maxInFlight, abort.signal).run(source, host);
     // Close the consumer first, so that a subscriber that retries can subscribe again.
     if (owned) await (abort.signal.aborted ? closeAfterUse(source, host, deliveries) : close(source));

@@ -33,11 +33,15 @@ export class StreamDeliveries<T> implements DeliverySource<T>, LooseDeliveries {
   #isClosed = false;
   #onChange: (() => void) | undefined;
 
-  /** `host` is missing if the consumer is the application's own object, such as a mock. */
-  constructor(consumer: Settling<T>, host: StreamHost | undefined) {
+  /**
+   * @param host Missing if the consumer is the application's own object, such as a mock.
+   * @param holder The operator at the end of the pipe, if it is known before the first delivery.
+   */
+  constructor(consumer: Settling<T>, host: StreamHost | undefined, holder: Holder | undefined) {
     this.#consumer = consumer;
     this.#host = host;
     this.#watch = host && new DropWatch(host, this);
+    if (host !== undefined && holder !== undefined) this.#addHolder(holder);
   }
 
   acknowledge(message: Message<T>): Promise<void> {
@@ -96,7 +100,7 @@ export class StreamDeliveries<T> implements DeliverySource<T>, LooseDeliveries {
     this.wake();
   }
 
-  /** Whether the stream has fed `acknowledging`, and that has ended. */
+  /** Whether the stream feeds `acknowledging`, and that has ended. */
   get #hasLostOperator(): boolean {
     const operators = [...this.#holders].filter(({ acknowledges }) => acknowledges);
     return operators.length > 0 && operators.every(({ subscriber }) => subscriber.closed);

@@ -68,7 +68,7 @@ export function watch$<T = Uint8Array>(
 ): Observable<WatchedMessage<T>>;
 /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
 export function watch$<T = Uint8Array>(
-  ...call: WithoutSchema<T, [client: ViewClient, options: Schemaless<WatchOptions<T> & { topic: string }>]>
+  ...call: WithoutSchema<T, [client: ViewClient, options: Schemaless<WatchOptions<T> & Record<"topic", string>>]>
 ): Observable<WatchedMessage<T>>;
 /** The same for options whose type does not tell whether they have a schema. */
 export function watch$<T = Uint8Array>(client: ViewClient, options: WatchOptions<T>): Observable<WatchedMessage<T>>;

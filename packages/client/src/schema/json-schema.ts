@@ -1,4 +1,3 @@
-import { isThenable } from "@pulsewire/runtime";
 import type { StandardValidator } from "@pulsewire/schemas";
 import {
   type AvroType,
@@ -26,6 +25,7 @@ import {
 } from "../options/check-options.ts";
 import { definedType, definitionText, jsonInfo, typeOf } from "./definition.ts";
 import { adapting, dialectOf, withDialect } from "./json-dialect.ts";
+import { plainJsonSchema } from "./plain-json.ts";
 import type { Schema, SchemaReader } from "./schema.ts";
 import type { SchemaInfo } from "./schema-info.ts";
 import { validatorSchema } from "./validator-schema.ts";
@@ -102,7 +102,7 @@ export function jsonSchema<Input, Output>(
 export function jsonSchema<T, R = T>(options: JsonDefinitionOptions): Schema<T, R>;
 export function jsonSchema(...given: [source?: unknown, options?: JsonSchemaOptions]): Schema<unknown> {
   // An argument that is `undefined` is a mistake, such as a validator from a circular import.
-  if (given.length === 0) return { info: undefined, encode: encodePlain, decode: decodePlain };
+  if (given.length === 0) return plainJsonSchema();
   const [source, options] = given;
   if (isValidator(source)) return withValidator(source, options);
   if (isObject(source) && "definition" in source && options === undefined) return withDefinition(source as never);
@@ -110,13 +110,6 @@ export function jsonSchema(...given: [source?: unknown, options?: JsonSchemaOpti
     `jsonSchema needs a Standard Schema validator, { definition } or no argument, not ${describe(source)}`,
   );
 }
-
-const encodePlain = /* @__PURE__ */ textEncoder((value: unknown) => {
-  const json = value === null ? undefined : JSON.stringify(value);
-  if (json === undefined || isThenable(value)) throw new TypeError(`cannot send ${describe(value)}`);
-  return json;
-});
-const decodePlain = /* @__PURE__ */ textDecoder((json): unknown => JSON.parse(json));
 
 function withValidator(validator: StandardValidator, options: JsonSchemaOptions = {}): Schema<unknown> {
   checkOptions("jsonSchema", options, JSON_SCHEMA_OPTIONS);

@@ -21,28 +21,34 @@ export interface Fixture {
   settle(): Promise<void>;
 }
 
+const MICROTASK_TURNS = 100;
+
+/** Returns a runtime whose clock waits for code that is loaded on demand, because that takes real time. */
 export function memoryRuntime(): { clock: ManualClock; network: MemoryNetwork; runtime: ClientRuntime } {
-  const clock = new ManualClock();
+  const loading: Promise<unknown>[] = [];
+  const load = <T>(module: Promise<T>): Promise<T> => {
+    loading.push(module);
+    return module;
+  };
+  const drain = async (): Promise<void> => {
+    do {
+      if (loading.length > 0) await Promise.allSettled(loading.splice(0));
+      for (let i = 0; i < MICROTASK_TURNS; i++) await undefined;
+    } while (loading.length > 0);
+  };
+  const clock = new ManualClock({ drain });
   const network = createMemoryNetwork();
   const { codec } = createNodeClientRuntime();
-  return { clock, network, runtime: { clock, network, random: createSeededRandom(1), codec } };
+  return { clock, network, runtime: { clock, network, random: createSeededRandom(1), codec, load } };
 }
 
 /** Starts a client and a fake broker with a simulated clock, which only tests advance. */
 export async function startFixture(options: Partial<PulsarClientOptions> = {}): Promise<Fixture> {
   const { clock, network, runtime } = memoryRuntime();
   const broker = await FakeBroker.start(network);
-  const loading: Promise<unknown>[] = [];
-  const load = <T>(module: Promise<T>): Promise<T> => {
-    loading.push(module);
-    return module;
-  };
-  const client = new CoreClient({ serviceUrl: broker.url, ...options }, { ...runtime, load });
+  const client = new CoreClient({ serviceUrl: broker.url, ...options }, runtime);
   const settle = async (): Promise<void> => {
-    do {
-      await Promise.all(loading.splice(0));
-      for (let i = 0; i < 5; i++) await clock.settle();
-    } while (loading.length > 0);
+    for (let i = 0; i < 5; i++) await clock.settle();
   };
   return { clock, network, runtime, broker, client, settle };
 }

@@ -16,15 +16,16 @@ export function awaitingObservables<In, C extends Context>(
   handler: (input: In, context: C) => unknown,
   warnings: Warnings,
 ): (input: In, context: C) => unknown {
+  const warn = (what: string, advice: string): void =>
+    warnings.once(`a handler has returned ${what}, whose work the consumer does not wait for; return ${advice}`);
   const rest = (result: unknown, context: C): Promise<void> | undefined => {
     if (typeof result !== "object" || result === null) return undefined;
     const observable = observableOf(result);
     if (observable !== undefined) return completion(observable, context.signal);
-    const isList = Array.isArray(result) && (isThenable(result[0]) || observableOf(result[0]) !== undefined);
-    if (isList || String(Reflect.get(result, Symbol.toStringTag)).endsWith("Generator")) {
-      const [what, advice] = isList ? ["an array", "Promise.all or forkJoin of it"] : ["a generator", "a promise"];
-      warnings.once(`a handler has returned ${what}, whose work the consumer does not wait for; return ${advice}`);
-    }
+    if (Reflect.get(result, "closed") === false && "unsubscribe" in result) warn("a subscription", "the observable");
+    if (Array.isArray(result) && (isThenable(result[0]) || observableOf(result[0])))
+      warn("an array", "Promise.all or forkJoin of it");
+    if (String(Reflect.get(result, Symbol.toStringTag)).endsWith("Generator")) warn("a generator", "a promise");
     return undefined;
   };
   // Unlike `then`, an `async` function keeps the stack that `awaitingCalls` reads, also for promises of other libraries.

@@ -127,7 +127,8 @@ export interface Consumer<T = Uint8Array> extends AsyncDisposable, AsyncIterable
   ): Promise<void>;
   /**
    * Processes messages with a handler, up to `concurrency` at the same time. Acknowledges each message whose handler
-   * succeeds. If a handler throws or its promise rejects, the message is processed again later, or as `onError` decides.
+   * succeeds: it returns, its promise resolves, or its observable completes. If a handler fails, the message is processed
+   * again later, or as `onError` decides.
    *
    * Resolves when `signal` is aborted or the consumer is closed, after the running handlers have finished and their
    * messages are acknowledged. Messages that have not been started stay in the receiver queue. Rejects with the broker's

@@ -1,3 +1,4 @@
+import { isRegExp } from "@pulsewire/runtime";
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { checkInterceptors } from "../../kit/interceptor-chain.ts";
 import { isScalable, parseTopic } from "../../messages/parse-topic.ts";
@@ -147,6 +148,7 @@ function resolveTopics(o: ConsumerOptions<unknown>): readonly string[] {
   if (o.topics !== undefined && (!Array.isArray(o.topics) || o.topics.length === 0)) {
     throw new InvalidConfigurationError("topics must be an array with at least one topic");
   }
+  if (isRegExp(o.topic)) throw new InvalidConfigurationError("topic must be a name; pass a pattern as topicsPattern");
   const names = (o.topics ?? [o.topic]).map((topic) => parseTopic(nameOf(topic)).toString());
   return [...new Set(names)];
 }

@@ -28,8 +28,8 @@ export interface HandlerContext {
 }
 
 /**
- * Processes one message for `consumer.run`. The message is acknowledged once the handler returns or its promise
- * resolves. If the handler throws or its promise rejects, `onError` decides what happens to the message.
+ * Processes one message for `consumer.run`. The message is acknowledged once the handler returns, its promise
+ * resolves, or its observable completes. If one of them fails, `onError` decides what happens to the message.
  */
 export type MessageHandler<T = Uint8Array> = (message: Message<T>, context: HandlerContext) => unknown;
 
@@ -48,7 +48,7 @@ export interface BatchContext {
 }
 
 /**
- * Processes at least one message for `consumer.runBatches`. Once the handler returns or its promise resolves, the messages
+ * Processes at least one message for `consumer.runBatches`. Once the handler has succeeded like a `MessageHandler`, the messages
  * are acknowledged, except for those that it has passed to `fail`.
  */
 export type BatchHandler<T = Uint8Array> = (messages: Message<T>[], context: BatchContext) => unknown;

@@ -35,10 +35,10 @@ export interface Producer<T = Uint8Array> extends AsyncDisposable {
    * @example
    * await producer.send({ customer: "c-7", amount: 3 }, { key: "c-7" });
    */
-  send(value: Value<T> | BareMessage<T> | ProducerMessage<T>, options: SendOptions | undefined): Promise<MessageId>;
+  send(value: Value<T> | BareMessage<T>, options: SendOptions | undefined): Promise<MessageId>;
   /** Sends a value. One that has a field `value` or `data` needs options, or has to be the `value` of a message. */
   send(
-    value: T extends { value: unknown } | { data: unknown } ? never : Value<T> | ProducerMessage<T>,
+    value: T extends Record<"value", unknown> | Record<"data", unknown> ? never : Value<T> | ProducerMessage<T>,
   ): Promise<MessageId>;
   /**
    * Sends a message and resolves with its id once the broker has stored it. Messages to one partition are stored in the

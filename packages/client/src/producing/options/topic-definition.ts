@@ -64,7 +64,9 @@ export type ValueToSend<T> = [T | Extract<BareMessage<T>, string>][T extends unk
 
 /** Options that have a schema or a definition, unless the values are bytes. */
 export type WithSchema<T, Options> = Options &
-  (Uint8Array extends T ? unknown : { schema: object } | { topic: object } | { topics: readonly object[] });
+  (Uint8Array extends T
+    ? unknown
+    : Record<"schema", object> | Record<"topic", object> | Record<"topics", readonly object[]>);
 
 /**
  * The parameters of a call whose values are not bytes, although nothing infers their type. Other calls have too few arguments
@@ -75,7 +77,7 @@ export type WithoutSchema<T, Parameters extends unknown[]> = Uint8Array extends 
   : [Parameters][T extends unknown ? 0 : never];
 
 /** Options without a schema. */
-export type Schemaless<Options> = Options & { schema?: undefined };
+export type Schemaless<Options> = Options & Partial<Record<"schema", undefined>>;
 
 /**
  * Defines a topic once for all its producers, consumers, readers and table views. Does not connect, and does not create
