@@ -47,7 +47,7 @@ const producer = await client.createProducer({ topic: orders });
 await producer.send({ id: "a" }, { key: "a" });
 await producer.send({ id: "a" });
 const readings = await client.createProducer({ topic: "t", schema: jsonSchema<{ value: number }>() });
-await readings.send({ value: 1 }, { key: "a" });
+await readings.send({ value: { value: 1 }, key: "a" });
 await (await client.createProducer({ topic: "t", schema: jsonSchema<number>() })).send(1);
 await (await client.createProducer({ topic: "t", schema: jsonSchema<string[]>() })).send(["a"], {});
 await readings.send({ value: 1 }); // error
@@ -55,7 +55,6 @@ await client.send(orders, null, { key: "a" });
 await client.send("t", null, { key: "a" });
 await Promise.all([{ value: { id: "a" } }].map(producer.send.bind(producer)));
 await producer.send({ id: 1 }, { key: "a" }); // error
-await client.send(orders, null); // error
 await client.send(orders, { id: 1 }); // error
 await client.subscribe({ /* here */ ...named, typ: "Shared" }); // error
 
@@ -66,6 +65,10 @@ export const fakeClient: Pick<PulsarClient, "subscribe"> = { subscribe: async (o
 export class Wrapper implements Pick<PulsarClient, "subscribe"> {
   subscribe<T = Uint8Array>(options: ConsumerOptions<T>): Promise<Consumer<T>> { return client.subscribe(options); }
 }
+export const forward: Pick<PulsarClient, "send"> = { send: (topic, value, options) => client.send(topic, value, options) };
+export const wrap = <T,>(inner: Producer<T>): Pick<Producer<T>, "send"> => ({ send: (message) => inner.send(message) });
+export const either = (one: Producer<Order> | Producer<string>) => one.send({ data: "a" });
+new Set(["a"]).forEach((await client.createProducer({ topic: "t" })).send);
 export const first: Parameters<PulsarClient["subscribe"]>[0] = named;
 `;
 

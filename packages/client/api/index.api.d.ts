@@ -182,8 +182,7 @@ interface PulsarClient extends AsyncDisposable {
     createProducer<T = Uint8Array>(options: WithSchema<T, ProducerOptions<T, TopicToWrite<T>>>): Promise<Producer<T>>;
     createProducer<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ProducerOptions<T>>]>): Promise<Producer<T>>;
     createProducer<T = Uint8Array>(options: ProducerOptions<T, TopicToWrite<T>>): Promise<Producer<T>>;
-    send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T> | null, options: SendOptions): Promise<MessageId>;
-    send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T>, options?: SendOptions): Promise<MessageId>;
+    send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T> | null, options?: SendOptions): Promise<MessageId>;
     subscribe<T = Uint8Array>(options: WithSchema<T, ConsumerOptions<T, TopicToRead<T>>>): Promise<Consumer<T>>;
     subscribe<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ConsumerOptions<T>>]>): Promise<Consumer<T>>;
     subscribe<T = Uint8Array>(options: ConsumerOptions<T, TopicToRead<T>>): Promise<Consumer<T>>;

@@ -26,7 +26,7 @@ interface AcknowledgingOptions<T = Uint8Array> {
     stopOnError?: boolean | undefined;
     circuitBreaker?: boolean | undefined;
 }
-declare function acknowledging<Out, T = Uint8Array>(project: (message: Message<T>, delivery: Delivery<T>) => Work<Out>, options?: AcknowledgingOptions<T>): OperatorFunction<Delivery<T>, Out>;
+declare function acknowledging<Out, T = Uint8Array>(project: (message: Message<T>, delivery: Delivery<T>) => Work<Out> | void, options?: AcknowledgingOptions<T>): OperatorFunction<Delivery<T>, Out>;
 interface MergeMapByKeyOptions<In> {
     keyOf: (value: In) => unknown;
     concurrency?: number | undefined;
@@ -58,9 +58,7 @@ interface WatchedMessage<T = Uint8Array> extends Message<T> {
     readonly position: string;
 }
 declare function watch$<T = Uint8Array>(client: ViewClient, options: WithSchema<T, WatchOptions<T>>): Observable<WatchedMessage<T>>;
-declare function watch$<T = Uint8Array>(...call: WithoutSchema<T, [client: ViewClient, options: Schemaless<WatchOptions<T> & {
-    topic: string;
-}>]>): Observable<WatchedMessage<T>>;
+declare function watch$<T = Uint8Array>(...call: WithoutSchema<T, [client: ViewClient, options: Schemaless<WatchOptions<T> & Record<"topic", string>>]>): Observable<WatchedMessage<T>>;
 declare function watch$<T = Uint8Array>(client: ViewClient, options: WatchOptions<T>): Observable<WatchedMessage<T>>;
 declare function table$<T = Uint8Array>(client: ViewClient, options: WithSchema<T, TableViewOptions<T, TopicToRead<T>>>): Observable<ReadonlyMap<string, T>>;
 declare function table$<T = Uint8Array>(...call: WithoutSchema<T, [client: ViewClient, options: Schemaless<TableViewOptions<T>>]>): Observable<ReadonlyMap<string, T>>;

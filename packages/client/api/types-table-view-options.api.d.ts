@@ -251,7 +251,7 @@ interface ProducerStats {
         readonly max: number;
     };
 }
-type Value<T> = Pick<T, keyof T & keyof ProducerMessage> extends ProducerMessage<T> ? T & ProducerMessage<T> : T;
+type CallbackArgument = number | string | boolean;
 interface Producer<T = Uint8Array> extends AsyncDisposable {
     readonly topic: string;
     readonly producerName: string;
@@ -259,13 +259,7 @@ interface Producer<T = Uint8Array> extends AsyncDisposable {
     readonly isConnected: boolean;
     readonly numberOfPartitions: number;
     stats(): ProducerStats;
-    send(value: Value<T> | BareMessage<T> | ProducerMessage<T>, options: SendOptions | undefined): Promise<MessageId>;
-    send(value: T extends {
-        value: unknown;
-    } | {
-        data: unknown;
-    } ? never : Value<T> | ProducerMessage<T>): Promise<MessageId>;
-    send(message: ProducerMessage<T> | BareMessage<T>): Promise<MessageId>;
+    send(message: ProducerMessage<T> | BareMessage<T> | (T & ProducerMessage<T>), options?: SendOptions | CallbackArgument): Promise<MessageId>;
     flush(): Promise<void>;
     close(): Promise<void>;
     [Symbol.asyncDispose](): Promise<void>;
@@ -332,17 +326,9 @@ interface TopicDefinition<T = Uint8Array, R = T> {
 type TopicToWrite<T> = string | TopicDefinition<T, unknown>;
 type TopicToRead<T> = string | TopicDefinition<never, T>;
 type ValueToSend<T> = [T | Extract<BareMessage<T>, string>][T extends unknown ? 0 : never];
-type WithSchema<T, Options> = Options & (Uint8Array extends T ? unknown : {
-    schema: object;
-} | {
-    topic: object;
-} | {
-    topics: readonly object[];
-});
+type WithSchema<T, Options> = Options & (Uint8Array extends T ? unknown : Record<"schema", object> | Record<"topic", object> | Record<"topics", readonly object[]>);
 type WithoutSchema<T, Parameters extends unknown[]> = Uint8Array extends T ? [never, never, never, never] : [Parameters][T extends unknown ? 0 : never];
-type Schemaless<Options> = Options & {
-    schema?: undefined;
-};
+type Schemaless<Options> = Options & Partial<Record<"schema", undefined>>;
 declare function defineTopic<T = Uint8Array, R = T>(name: string, options: WithSchema<T, TopicDefinitionOptions<T, R>>): TopicDefinition<T, R>;
 declare function defineTopic<T = Uint8Array, R = T>(...call: WithoutSchema<T, [name: string, options?: Schemaless<TopicDefinitionOptions<T, R>>]>): TopicDefinition<T, R>;
 declare function defineTopic<T = Uint8Array, R = T>(name: string, options?: TopicDefinitionOptions<T, R>): TopicDefinition<T, R>;

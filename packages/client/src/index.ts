@@ -72,9 +72,7 @@ export interface PulsarClient extends AsyncDisposable {
    * await client.send("greetings", "hello", { properties: { language: "en" } });
    * await client.send(stock, null, { key: "apple" }); // Removes the key, unless `null` is a value of the schema.
    */
-  send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T> | null, options: SendOptions): Promise<MessageId>;
-  /** Sends a value, and resolves with its id once the broker has stored it. See the overload with options. */
-  send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T>, options?: SendOptions): Promise<MessageId>;
+  send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T> | null, options?: SendOptions): Promise<MessageId>;
 
   /**
    * Subscribes to one or more topics. Rejects with a `PulsarError`.

@@ -30,7 +30,6 @@ describe("producer.send", () => {
     ["a value with the field value", jsonSchema(z.object({ value: z.number() })), { value: 3 }, { value: 3 }],
     ["a value with the field data", jsonSchema(z.object({ data: z.string() })), { data: "a" }, { data: "a" }],
     ["an unchecked value with data", jsonSchema(), { type: "x", data: "a" }, { type: "x", data: "a" }],
-    ["an unchecked pair", jsonSchema(), { key: "a", value: "b" }, { key: "a", value: "b" }],
     ["a pair", keyValueSchema(stringSchema(), int32Schema()), { key: "a", value: 1 }, { key: "a", value: 1 }],
   ])("applies options to %s", async (_, schema, given, value) => {
     await using s = await start(schema);
@@ -64,10 +63,13 @@ describe("producer.send", () => {
     await expect(s.producer.send({ value: 1, sensor: "k" })).rejects.toThrow("write send({ value: object })");
   });
 
-  it("takes an object that can be both for a message, and says so", async () => {
-    await using s = await start(jsonSchema(z.unknown(), { definition: false }));
+  it.each([
+    [jsonSchema(z.unknown(), { definition: false }), 3],
+    [jsonSchema(), { value: 3 }],
+  ])("warns of an object that can be a message or a value", async (schema, value) => {
+    await using s = await start(schema);
     await s.producer.send({ value: 3 }, { key: "k" });
-    expect((await s.consumer.receive()).value).toBe(3);
+    expect((await s.consumer.receive()).value).toEqual(value);
     expect(s.lines).toEqual([expect.stringContaining("write send({ value, ...options })")]);
   });
 
@@ -126,7 +128,8 @@ describe("null with a key", () => {
     await s.client.send(s.topic, null, { key: "b" });
     await s.producer.send(null, { key: "c" });
     expect([...(await s.client.createTableView({ topic: s.topic })).keys()]).toEqual(["d"]);
-    await expect(s.client.send(s.topic, null)).rejects.toThrow("to remove a key, send null with { key }");
+    await expect(s.client.send(s.topic, null)).rejects.toThrow("client.send(topic, null, { key })");
+    await expect(s.producer.send({ value: null, key: "d" })).rejects.toMatchObject({ code: "SchemaEncoding" });
   });
 
   it("removes the key of a definition that computes keys", async () => {

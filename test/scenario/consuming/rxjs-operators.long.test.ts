@@ -112,7 +112,7 @@ const OPERATORS: readonly (readonly [name: string, operator: Operator, before: C
   ["filter", () => rx.filter((_, index) => index % 2 === 0), keeps("ace"), all],
   ["tap", () => rx.tap(() => undefined), all, all],
   ["take", () => rx.take(3), { processed: "abc" }, { processed: "abc" }],
-  ["takeUntil", (s) => rx.takeUntil(rx.timer(1.5 * WORK_MS, s)), all, { processed: "ab" }],
+  ["takeUntil", (s) => rx.takeUntil(rx.timer(1.5 * WORK_MS, s)), { ...all, owned: "ab" }, { processed: "ab" }],
   ["takeWhile", () => rx.takeWhile((_, index) => index < 2), { processed: "ab", dropped: "c" }, { processed: "abc" }],
   ["first", () => rx.first(), { processed: "a" }, { processed: "a" }],
   ["skip", () => rx.skip(2), keeps("cdef"), all],
@@ -176,11 +176,9 @@ describe.each(["owned", "given"])("with a consumer that is %s,", (kind) => {
       const error = stream.end instanceof Error ? (stream.end as Error & { code?: string }) : undefined;
       expect([done(), error?.code ?? error?.name]).toEqual([processed, cell.error]);
       if (consumer !== undefined) {
+        if (cell.dropped !== undefined) await t.time.advance(REPORTED_MS);
         expect(await rest(consumer)).toBe(without(ALL, processed));
-        const waiting = record(messages$(consumer));
-        await t.time.advance(REPORTED_MS);
-        const wasOvertaken = (cell.dropped?.at(0) ?? "z") < (processed.at(-1) ?? "");
-        expect([warnings.length > 0, waiting.values, client.health().stalls]).toEqual([wasOvertaken, [], undefined]);
+        expect([warnings.length > 0, client.health().stalls]).toEqual([cell.dropped !== undefined, undefined]);
         await consumer.close();
       } else if (cell.dropped === undefined) expect(warnings).toEqual([]);
       expect(await rest()).toBe(without(ALL, processed));
@@ -251,12 +249,27 @@ describe("a stream with its own consumer", () => {
     expect([stream.end, done(), await rest()]).toEqual(["complete", "abc", "def"]);
   });
 
-  test("finishes the messages that wait for a failed one of their key after take", async () => {
+  test("returns a failed message after take, with the later ones of its key", async () => {
     const { t, client, work, rest, done } = await start();
     const failing = vi.fn(work).mockRejectedValueOnce(new Error("on purpose"));
     const stream = record(messages$(client, JOBS).pipe(rx.take(3), acknowledging(failing, { order: "key" })));
-    await t.time.advance(60_000 + 10 * WORK_MS);
-    expect([stream.end, done(), await rest()]).toEqual(["complete", "abc", "def"]);
+    await t.time.advance(2 * WORK_MS);
+    expect([stream.end, done(), await rest()]).toEqual(["complete", "", ALL]);
+  });
+
+  test("finishes what take has passed on after another operator", async () => {
+    const { t, client, scheduler, work, done } = await start();
+    const stream = record(messages$(client, JOBS).pipe(rx.delay(100, scheduler), rx.take(3), acknowledging(work)));
+    await t.time.advance(10 * WORK_MS);
+    expect([stream.end, done()]).toEqual(["complete", "abc"]);
+  });
+
+  test("finishes only the running call after takeUntil", async () => {
+    const { t, client, scheduler, work, rest } = await start();
+    const stop = rx.timer(1.5 * WORK_MS, scheduler);
+    const stream = record(messages$(client, JOBS).pipe(rx.takeUntil(stop), acknowledging(work)));
+    await t.time.advance(3 * WORK_MS);
+    expect([stream.end, stream.values, await rest()]).toEqual(["complete", ["a", "b"], "cdef"]);
   });
 
   test("lets its next Exclusive consumer wait for the one that still finishes", async () => {
@@ -323,7 +336,20 @@ describe("a stream of a given consumer", () => {
     const odd = rx.filter<Delivery>((_, index) => index % 2 === 1);
     record(messages$(consumer).pipe(odd, acknowledging(work), rx.take(1)));
     await t.time.advance(REPORTED_MS);
-    expect([await rest(consumer), warnings]).toEqual(["acdef", []]);
+    expect([await rest(consumer), warnings]).toEqual(["acdef", [expect.stringContaining("has returned deliveries")]]);
+  });
+
+  test("leaves a delivery with another branch of a shared stream that has ended", async () => {
+    const { t, client, warnings, work, finish, done } = await start();
+    const consumer = await client.subscribe(JOBS);
+    const shared = messages$(consumer).pipe(rx.take(6), rx.share());
+    const [odd, even] = rx.partition(shared, (_, index) => index % 2 === 1);
+    record(even.pipe(acknowledging(work, { concurrency: 3 })));
+    record(odd.pipe(rx.concatMap(finish)));
+    await t.settle();
+    record(messages$(consumer).pipe(acknowledging(work)));
+    await t.time.advance(2 * REPORTED_MS);
+    expect([done(), warnings]).toEqual([ALL, []]);
   });
 
   test("reports dropped deliveries while it runs, until they are acknowledged", async () => {

@@ -38,6 +38,8 @@ describe("an unresponsive key reader", () => {
 it("closes a client while it loads the code for keys", async () => {
   const { client, clock, runtime } = await startFixture();
   const loading = deferred<void>();
+  // The clock must not wait for this code.
+  Object.assign(runtime, { load: undefined });
   Object.assign(runtime.codec, { encryption: { ...runtime.codec.encryption, load: () => loading.promise } });
   const options = { topic: "t", cryptoKeyReader: { getPublicKey: never, getPrivateKey: never } };
   const producer = outcome(client.createProducer({ ...options, encryptionKeys: ["a"] }));

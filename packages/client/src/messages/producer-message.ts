@@ -101,6 +101,11 @@ const FIELDS: Readonly<Record<keyof VersionedMessage, true>> = {
   schemaVersion: true,
 };
 
+/** Returns the end of a text about an unknown field of a message. See `suggestion`. */
+export function fieldSuggestion(field: string): string {
+  return suggestion(field, FIELDS);
+}
+
 /** Returns whether each own field of an object is one of a message. */
 export function hasOnlyMessageFields(object: object): boolean {
   return Object.keys(object).every((field) => field in FIELDS);
@@ -165,7 +170,7 @@ function checkFields(message: ProducerMessage): void {
     if (field in FIELDS || !Object.hasOwn(message, field)) continue;
     const how = "; to send an object, use { value } with a schema, or { data: JSON.stringify(object) }";
     const whole = "; to send the whole object, write send({ value: object })";
-    const hint = suggestion(field, FIELDS) || ((message.data ?? message.value) === undefined ? how : whole);
+    const hint = fieldSuggestion(field) || ((message.data ?? message.value) === undefined ? how : whole);
     throw new PulsarError("InvalidMessage", `a message has no field ${field}${hint}`);
   }
 }

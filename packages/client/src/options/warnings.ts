@@ -37,7 +37,8 @@ export class Warnings {
    */
   surplus(call: string, surplus: readonly unknown[], advice?: string): void {
     const [first] = surplus;
-    const isMeant = typeof first === "function" || Array.isArray(first) || isPlainObject(first);
+    const isMeant =
+      typeof first === "function" || (Array.isArray(first) && advice !== undefined) || isPlainObject(first);
     if (isMeant && !isCollection(surplus[1]) && !isCollection(surplus[2])) this.ignored(call, first, advice);
   }
 

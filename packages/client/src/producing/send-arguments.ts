@@ -4,6 +4,7 @@ import { InvalidConfigurationError, PulsarError, reasonOf } from "../errors/erro
 import {
   checkMessage,
   copyOfMessage,
+  fieldSuggestion,
   hasOnlyMessageFields,
   type ProducerMessage,
   type SendOptions,
@@ -17,14 +18,16 @@ const CALL = "producer.send";
 const OPTIONS = "options such as { key } or { transaction }";
 
 /** Returns the message for a value and its options. Throws a `PulsarError` if one of them is not what it should be. */
-export function messageOf(value: unknown, options: SendOptions | undefined): Message {
+export function messageOf(writer: ValueWriter, value: unknown, options: SendOptions | undefined): Message {
   if (value === undefined) throw new PulsarError("InvalidMessage", "send needs a value");
   if (options === undefined) return { value };
   if (!isOptions(options)) throw new InvalidConfigurationError(`the third argument of send must be ${OPTIONS}`);
   if ("value" in options || "data" in options || "schema" in options) {
     throw new InvalidConfigurationError("the options of send cannot have value, data or schema");
   }
-  return { value, ...options };
+  return value === null && options.key !== undefined && !writer.takesNull
+    ? { data: null, ...options }
+    : { value, ...options };
 }
 
 /** Returns whether the only argument of `producer.send` needs no call of `producerMessageOf`. */
@@ -52,14 +55,15 @@ export function producerMessageOf(
   }
   warnings.surplus(CALL, [third]);
   if (isBare) return withOptions(writer.messageOfBare(first), second, warnings);
-  if (!isObject(first) || !hasOnlyMessageFields(first)) return messageOf(first, second);
-  if (writer.takesValues && !hasPayload(first)) return messageOf(first, second);
+  if (!isObject(first) || !hasOnlyMessageFields(first)) return messageOf(writer, first, second);
+  if (writer.takesValues && !hasPayload(first)) return messageOf(writer, first, second);
   // A value such as `{ key, value }` looks like a message. The schema tells which of the two it can be.
   if (writer.fits({ value: first })) {
-    if (writer.fitsAnything || !writer.fits(first)) return messageOf(first, second);
+    if (!writer.fits(first)) return messageOf(writer, first, second);
     warnings.once(
-      `${CALL} takes an object with only the fields of a message for one; write send({ value, ...options })`,
+      `${CALL} cannot tell whether its first argument is a message or a value; write send({ value, ...options })`,
     );
+    if (writer.fitsAnything) return messageOf(writer, first, second);
   }
   return withOptions(copyOfMessage(first), second, warnings);
 }
@@ -80,6 +84,10 @@ function hasPayload(given: object): boolean {
 function withOptions(message: Message, options: SendOptions, warnings: Warnings): Message {
   for (const [name, option] of Object.entries(options)) {
     if (option === undefined || option === null) continue;
+    if (!hasOnlyMessageFields({ [name]: option })) {
+      warnings.once(`${CALL} ignores the unknown option ${name}${fieldSuggestion(name)}`, `${CALL} unknown`);
+      continue;
+    }
     try {
       const own: unknown = Reflect.get(message, name);
       const isTaken = name === "value" || name === "data" || (own !== undefined && own !== option);

@@ -103,7 +103,11 @@ export class Sender {
         const each = Array.isArray(value) ? "call send for each message, or " : "";
         throw new SchemaError("SchemaEncoding", `${detail}; ${each}use defineTopic with jsonSchema`);
       }
-      const given = messageOf(hasSchema || typeof value !== "string" ? value : payloadOf({ data: value }), options);
+      const given = messageOf(
+        route.writer,
+        hasSchema || typeof value !== "string" ? value : payloadOf({ data: value }),
+        options,
+      );
       shared.idleChecks = 0;
       const { ready } = shared.producer;
       const isNext = ready !== undefined && shared.waiting === 0 && shared.topic.producers.size === 1;

@@ -16,7 +16,7 @@ import type { Schema } from "../schema/schema.ts";
 import type { KeyOf } from "./options/producer-options.ts";
 import { isSameOption } from "./options/topic-definition.ts";
 
-const REMOVING = "; to remove a key, send null with { key }";
+const REMOVING = "; to remove a key, write client.send(topic, null, { key })";
 
 /** How a `ValueWriter` encodes. */
 export interface ValueWriterOptions {
@@ -58,8 +58,6 @@ export class ValueWriter {
     if (message.data !== undefined)
       throw new PulsarError("InvalidMessage", "a message can have either value or data, not both");
     (message as { value?: unknown }).value = undefined;
-    if (value === null && message.key !== undefined && !takesNull(schema))
-      return Object.assign(message, { data: null });
     message.data = schema === undefined ? plainBytes(value, this.#topic) : this.#encode(schema, value);
     const key = this.#key === undefined ? this.#keyOfSchema(schema, value, message) : this.#keyOf(value, message.key);
     if (key !== undefined) message.key = isBytes(key) ? copyOfBytes(key) : key;
@@ -78,6 +76,15 @@ export class ValueWriter {
   /** Whether the schema can have other values than strings and bytes. */
   get takesValues(): boolean {
     return this.#schema !== undefined && this.#schema.info?.type !== "STRING";
+  }
+
+  /** Whether `null` is a value with a payload. Otherwise, it removes its key. */
+  get takesNull(): boolean {
+    try {
+      return isBytes(this.#schema?.encode(null as never));
+    } catch {
+      return false;
+    }
   }
 
   /** Whether the schema checks nothing, so that `fits` tells nothing. */
@@ -197,15 +204,6 @@ export class ValueWriter {
       const detail = `${this.#topic}: the value does not match the ${type} schema: ${reasonOf(error)}${advice}`;
       throw new SchemaError("SchemaEncoding", detail, { cause: error });
     }
-  }
-}
-
-/** Returns whether `null` is a value with a payload. Otherwise, it removes its key. */
-function takesNull(schema: Schema<never, unknown> | undefined): boolean {
-  try {
-    return isBytes(schema?.encode(null as never));
-  } catch {
-    return false;
   }
 }
 

@@ -24,6 +24,8 @@ export interface Processing<Out, T> {
   readonly circuitBreaker: boolean | undefined;
 }
 
+const RESOLVED = Promise.resolve();
+
 /** An observable of `project` that has not ended. */
 interface Running {
   /** Whether the subscriber is getting one of its values at this moment. */
@@ -41,17 +43,24 @@ export class DeliveryWork<Out, T> {
   readonly #observed = new Map<Attempt, Running>();
   /** Created for the first delivery, which brings its engine. */
   #operator: Operator | undefined;
+  /** Whether the source has emitted a delivery in this tick. `take` completes with its last value, but `takeUntil` later. */
+  #hasJustAdded = false;
+  /** `stopped`: the source has completed apart from a value. `leaving`: only the running calls finish. */
+  #state: "flowing" | "stopped" | "leaving" = "flowing";
+  #running = 0;
 
   constructor(processing: Processing<Out, T>, to: Subscriber<Out>) {
     this.#processing = processing;
     this.#to = to;
-    this.holder = { subscriber: to, acknowledges: true, isComplete: false };
+    this.holder = { subscriber: to, acknowledges: true, isComplete: false, onLeaving: () => this.#onLeaving() };
   }
 
   /** Takes the next value of the source. Throws `InvalidConfigurationError` if it is not a delivery. */
   add(delivery: Delivery<T>): void {
     if (!(delivery instanceof Delivery)) throw notADelivery(delivery);
     if (!delivery.source.hold(delivery, this.holder)) return;
+    if (!this.#hasJustAdded) void RESOLVED.then(this.#onTickEnded);
+    this.#hasJustAdded = true;
     const engine = engineOf(delivery.message);
     this.#operator ??= this.#start(engine);
     const known = this.#sources.get(engine);
@@ -63,6 +72,19 @@ export class DeliveryWork<Out, T> {
   /** Called when the source has no more deliveries. */
   complete(): void {
     this.holder.isComplete = true;
+    if (!this.#hasJustAdded) this.#state = "stopped";
+    this.#completeIfDone();
+  }
+
+  readonly #onTickEnded = (): void => {
+    this.#hasJustAdded = false;
+  };
+
+  /** A signal to stop must not wait for a backlog of `maxInFlight` messages. */
+  #onLeaving(): void {
+    if (this.#state !== "stopped") return;
+    this.#state = "leaving";
+    this.#operator?.stop([]);
     this.#completeIfDone();
   }
 
@@ -85,12 +107,14 @@ export class DeliveryWork<Out, T> {
   }
 
   #completeIfDone(): void {
-    if (this.holder.isComplete && this.#operator?.isEmpty !== false) this.#to.complete();
+    const isDone = this.#state === "leaving" ? this.#running === 0 : this.#operator?.isEmpty !== false;
+    if (this.holder.isComplete && isDone) this.#to.complete();
   }
 
   /** Processes and settles a message. Never rejects. */
   async #process(attempt: Attempt, delivery: Delivery<T>): Promise<void> {
     attempt.settleThrough(delivery);
+    this.#running++;
     try {
       const result = this.#processing.project(delivery.message, delivery);
       const isPromise = isThenable(result);
@@ -112,6 +136,7 @@ export class DeliveryWork<Out, T> {
       this.#report(error, delivery.message);
     } finally {
       delivery.release();
+      if (--this.#running === 0 && this.#state === "leaving") this.#completeIfDone();
     }
   }
 

@@ -10,6 +10,8 @@ export interface Holder {
   readonly acknowledges: boolean;
   /** Whether its source has completed. */
   isComplete: boolean;
+  /** Called when a consumer that the stream has created stays open only for this operator. */
+  onLeaving?(): void;
 }
 
 /** The `acknowledging` that subscribes to its source at this moment. */

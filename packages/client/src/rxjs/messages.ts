@@ -55,8 +55,8 @@ interface Source<T> extends Settling<T> {
 export function messages$<T>(source: Consumer<T> | Reader<T>, options?: MessagesOptions): Observable<Delivery<T>>;
 /**
  * Subscribes to topics with a new consumer for each subscriber. Closes the consumer when its subscriber unsubscribes or
- * the observable ends, which returns all unacknowledged messages. After an operator such as `take`, `acknowledging` and
- * `mergeMapByKey` first finish the deliveries that they have. Fails with the error of `client.subscribe` if subscribing fails.
+ * the observable ends, which returns all unacknowledged messages. After `take`, `acknowledging` and `mergeMapByKey` first
+ * finish the deliveries that they have. After `takeUntil`, `acknowledging` finishes only the running ones. Fails with the error of `client.subscribe` if subscribing fails.
  */
 export function messages$<T = Uint8Array>(
   client: Subscribing,
@@ -158,7 +158,7 @@ function run<T>(
     const deliveries = new StreamDeliveries(source, host, holder);
     const end = await new Pump(to, deliveries, maxInFlight, abort.signal).run(source, host);
     // Close the consumer first, so that a subscriber that retries can subscribe again.
-    if (owned) await (abort.signal.aborted ? closeAfterUse(source, host, deliveries) : close(source));
+    if (owned) await (abort.signal.aborted ? closeAfterUse(source, host, deliveries, end) : close(source));
     if (end.kind === "failed") to.error(end.error);
     else to.complete();
   };
@@ -176,10 +176,12 @@ async function closeAfterUse<T>(
   source: Source<T>,
   host: StreamHost | undefined,
   deliveries: StreamDeliveries<T>,
+  end: End,
 ): Promise<void> {
   const left = deferred<void>();
   try {
     if (source.leaving === undefined && deliveries.isInUse) {
+      if (end.kind !== "satisfied") deliveries.onLeaving();
       host?.leaveAfter(left.promise);
       await deliveries.whenUnused();
     }
@@ -191,7 +193,8 @@ async function closeAfterUse<T>(
   }
 }
 
-type End = { kind: "ended" } | { kind: "failed"; error: unknown };
+/** `satisfied`: the subscriber has left because of a delivery, as with `takeWhile`, and not because of a signal to stop. */
+type End = { kind: "ended" | "satisfied" } | { kind: "failed"; error: unknown };
 
 /** Receives messages one after another and emits them, as long as fewer than `maxInFlight` are in flight. */
 class Pump<T> {
@@ -234,9 +237,13 @@ class Pump<T> {
         }
         const delivery = new Delivery(message ?? (await source.receive(options)), deliveries);
         // Return a message that arrived while the subscriber was unsubscribing, so that the next receiver gets it.
-        if (this.#isAborted) delivery.putBack();
-        else this.#to.next(delivery);
+        if (this.#isAborted) {
+          delivery.putBack();
+          break;
+        }
+        this.#to.next(delivery);
         deliveries.onEmitted(delivery);
+        if (this.#isAborted) return { kind: "satisfied" };
       }
       return { kind: "ended" };
     } catch (error) {

@@ -116,6 +116,11 @@ export class StreamDeliveries<T> implements DeliverySource<T>, LooseDeliveries {
     this.#watchAnew();
   }
 
+  /** Called before the stream waits for its operators, in order to close its own consumer. */
+  onLeaving(): void {
+    for (const holder of this.#holders) holder.onLeaving?.();
+  }
+
   /** Called when the stream closes its own consumer, because it has lost its subscriber. */
   onClosing(): void {
     this.#isClosed = true;
@@ -147,17 +152,16 @@ export class StreamDeliveries<T> implements DeliverySource<T>, LooseDeliveries {
     this.#onChange = undefined;
   };
 
-  /** An operator whose source has completed can still have messages without a delivery, which wait for their key. */
+  /** Messages that wait for another attempt have no delivery. They return with the consumer, because they may never succeed. */
   #user(): Subscription | undefined {
-    const works = ({ subscriber, isComplete }: Holder): boolean => !subscriber.closed && (isComplete || this.#held > 0);
-    return [...this.#holders].find(works)?.subscriber;
+    return this.#held > 0 ? [...this.#holders].find(({ subscriber }) => !subscriber.closed)?.subscriber : undefined;
   }
 
   #addHolder(holder: Holder): void {
     // A shared stream can outlive any number of operators.
     for (const earlier of this.#holders) if (earlier.subscriber.closed) this.#holders.delete(earlier);
     this.#holders.add(holder);
-    if (holder.acknowledges) holder.subscriber.add(() => this.#returnDropped());
+    if (holder.acknowledges) holder.subscriber.add(() => this.isEnded && this.#watchAnew());
   }
 
   #refuse(delivery: Delivery<T>): false {
@@ -169,17 +173,15 @@ export class StreamDeliveries<T> implements DeliverySource<T>, LooseDeliveries {
   /** Gives the application the whole time again, because it still settles deliveries. */
   #watchAnew(): void {
     this.#watch?.stop();
-    this.#returnDropped();
     if (this.#loose.size > 0) this.#watch?.start();
   }
 
-  /** Returns the deliveries that were on their way to `acknowledging`, once none of them can reach it any more. */
-  #returnDropped(): void {
-    if (!this.isEnded || this.#loose.size === 0 || !this.#hasLostOperator) return;
+  returnDropped(): number {
+    if (!this.isEnded || !this.#hasLostOperator) return 0;
     const dropped = [...this.#loose].filter(isOpen);
     this.#loose.clear();
-    this.#watch?.stop();
     for (const delivery of dropped) delivery.putBack();
+    return dropped.length;
   }
 }
 

@@ -65,11 +65,14 @@ export interface LooseDeliveries {
   readonly passed: number;
   /** Returns the number of those before a serial number whose messages wait for the application. */
   countBefore(serial: number): number;
+  /** Returns them to the consumer if the stream and its `acknowledging` have both ended. Returns their number. */
+  returnDropped(): number;
 }
 
 /**
  * Reports deliveries that an operator seems to have dropped. RxJS does not tell whether the application still has a
- * value, so returning their messages could process them twice. There are two signs:
+ * value, so returning their messages could process them twice. Only a pipe with `acknowledging` that has ended returns them, if
+ * the application has settled none in all this time. Elsewhere, there are two signs:
  *
  * - A later delivery has reached `acknowledging`, as after `filter`.
  * - The stream has ended, and the application waits for other messages of the consumer, as after `retry`.
@@ -104,6 +107,12 @@ export class DropWatch {
   #check(): void {
     const { context, consumer, isWaiting } = this.#host;
     const loose = this.#loose;
+    const topic = consumer.topics[0] ?? "";
+    if (loose.returnDropped() > 0) {
+      context.warnings.once(
+        `${topic}: messages$ has returned deliveries that an operator had dropped before acknowledging; skip messages in the function of acknowledging, or acknowledge each dropped delivery`,
+      );
+    }
     const open = loose.countBefore(Number.POSITIVE_INFINITY);
     const isLeft = loose.isEnded && isWaiting();
     const count = isLeft ? open : loose.countBefore(this.#passed);
@@ -112,10 +121,10 @@ export class DropWatch {
       const reason = isLeft
         ? `a stream of messages$ has ended and left ${deliveries} unacknowledged; process messages in acknowledging, acknowledge those that an operator drops, or pass a client and options to messages$, which returns them when the stream ends`
         : `an operator has kept ${deliveries} of messages$ from acknowledging; skip messages in the function of acknowledging, or acknowledge each delivery that an operator such as filter drops`;
-      const { topics, subscription } = consumer;
+      const { subscription } = consumer;
       context.stalls.report(this, {
         kind: "inFlight",
-        topic: topics[0] ?? "",
+        topic,
         subscription,
         reason,
         ageMs: DROPPED_MS,

@@ -22,7 +22,7 @@ export function awaitingObservables<In, C extends Context>(
     if (typeof result !== "object" || result === null) return undefined;
     const observable = observableOf(result);
     if (observable !== undefined) return completion(observable, context.signal);
-    if (Reflect.get(result, "closed") === false && "unsubscribe" in result) warn("a subscription", "the observable");
+    if ("unsubscribe" in result && Reflect.get(result, "closed") === false) warn("a subscription", "the observable");
     if (Array.isArray(result) && (isThenable(result[0]) || observableOf(result[0])))
       warn("an array", "Promise.all or forkJoin of it");
     if (String(Reflect.get(result, Symbol.toStringTag)).endsWith("Generator")) warn("a generator", "a promise");
@@ -41,8 +41,9 @@ export function awaitingObservables<In, C extends Context>(
 
 /** A method `subscribe` proves nothing, because stores and the clients of brokers have one too. */
 function observableOf(value: unknown): Subscribable | undefined {
-  const methods = value as Record<PropertyKey, unknown> | null | undefined;
-  const method = methods?.[Reflect.get(Symbol, "observable") ?? "@@observable"] ?? methods?.["@@observable"];
+  if (typeof value !== "object" || value === null) return undefined;
+  const name = "@@observable" in value ? "@@observable" : (Reflect.get(Symbol, "observable") as symbol | undefined);
+  const method: unknown = name && Reflect.get(value, name);
   return typeof method === "function" ? method.call(value) : undefined;
 }
 

@@ -2,8 +2,8 @@ import type { MessageId } from "../../messages/message-id.ts";
 import type { BareMessage, ProducerMessage, SendOptions } from "../../messages/producer-message.ts";
 import type { ProducerStats } from "../../observability/producer-stats.ts";
 
-/** A value. It also has the type of a message where it can, so that a fake of `send` still compiles if it expects only those. */
-type Value<T> = Pick<T, keyof T & keyof ProducerMessage> extends ProducerMessage<T> ? T & ProducerMessage<T> : T;
+/** What `map`, `forEach` and emitters pass to a callback after a value. */
+type CallbackArgument = number | string | boolean;
 
 /**
  * Sends messages to a topic and its partitions. Created by `client.createProducer`.
@@ -11,7 +11,7 @@ type Value<T> = Pick<T, keyof T & keyof ProducerMessage> extends ProducerMessage
  * @typeParam T - the type of `value` in messages, from the producer's schema
  * @example
  * await using producer = await client.createProducer({ topic: "orders" });
- * const id = await producer.send({ data: "42", key: "customer-7" });
+ * const id = await producer.send("42", { key: "customer-7" });
  */
 export interface Producer<T = Uint8Array> extends AsyncDisposable {
   /** The full name of the topic. */
@@ -30,24 +30,23 @@ export interface Producer<T = Uint8Array> extends AsyncDisposable {
   /** Returns totals since the producer was created, and rates since the previous call. */
   stats(): ProducerStats;
   /**
-   * Sends a value with options such as `{ key }` or `{ transaction }`, like `client.send`.
+   * Sends a value or a message, and resolves with its id once the broker has stored it. Messages to one partition are stored in the
+   * order of the calls. The message is sent as it is during the call, so you can reuse its objects and bytes at once.
+   *
+   * Like `client.send`, it takes options such as `{ key }` or `{ transaction }`. If a value has a field of a message, such as
+   * `value` or `data`, write `send({ value: object, ...options })`.
+   *
+   * Rejects with a `PulsarError`. Its code is `Timeout`, `MessageTooBig`, `ProducerQueueIsFull`, `MemoryBufferIsFull`,
+   * `AlreadyClosed`, or the broker's error.
    *
    * @example
    * await producer.send({ customer: "c-7", amount: 3 }, { key: "c-7" });
    */
-  send(value: Value<T> | BareMessage<T>, options: SendOptions | undefined): Promise<MessageId>;
-  /** Sends a value. One that has a field `value` or `data` needs options, or has to be the `value` of a message. */
   send(
-    value: T extends Record<"value", unknown> | Record<"data", unknown> ? never : Value<T> | ProducerMessage<T>,
+    // A value also has the type of a message, so that fakes and wrappers that expect only messages compile.
+    message: ProducerMessage<T> | BareMessage<T> | (T & ProducerMessage<T>),
+    options?: SendOptions | CallbackArgument,
   ): Promise<MessageId>;
-  /**
-   * Sends a message and resolves with its id once the broker has stored it. Messages to one partition are stored in the
-   * order of the calls. The message is sent as it is during the call, so you can reuse its objects and bytes at once.
-   *
-   * Rejects with a `PulsarError`. Its code is `Timeout`, `MessageTooBig`, `ProducerQueueIsFull`, `MemoryBufferIsFull`,
-   * `AlreadyClosed`, or the broker's error.
-   */
-  send(message: ProducerMessage<T> | BareMessage<T>): Promise<MessageId>;
   /**
    * Sends open batches and resolves once all earlier messages are stored. Rejects with the first error if any of them
    * fails.
