@@ -177,10 +177,11 @@ class Comparison {
   }
 
   #compareSignatures(olds: readonly ts.Signature[], nows: readonly ts.Signature[], role: Role, place: string) {
+    // Of overloads with equally few breaks, the last one counts, because it is the most general.
     return olds.flatMap((old) =>
       nows.length === 0
         ? [`${place} cannot be called`]
-        : fewest(nows.map((now) => this.#compareSignature(old, now, role, place))),
+        : fewest(nows.toReversed().map((now) => this.#compareSignature(old, now, role, place))),
     );
   }
 

@@ -76,7 +76,7 @@ it.each([
   ["subscribe", { enableRetry: true }, "retryEnable"],
   ["createReader", { initialPosition: "Earliest" }, "startMessageId: MessageId.earliest"],
   ["createProducer", { enableBatching: false }, "batchingEnabled"],
-  ["createProducer", { idempotent: true }, "producerName, with deduplication on the topic"],
+  ["createProducer", { idempotent: true }, "producerName, and the broker's policy deduplication"],
 ])("%s names its own option for %o", async (call, options, own) => {
   await using s = await startLogged();
   await expect(s.client[call]({ topic: "t", ...options })).rejects.toThrow(`did you mean ${own}?`);

@@ -20,7 +20,7 @@ const FOREIGN_NAMES: Readonly<Record<string, string>> = {
   chunkingEnabled: "chunking enablechunking",
   compressionType: "compression",
   messageRouter: "partitioner createpartitioner",
-  "producerName, with deduplication on the topic": "idempotent deduplication",
+  "producerName, and the broker's policy deduplication": "idempotent deduplication",
   encryptionKeys: "encryptionkey",
   key: "partitionkey messagekey keybytes",
   data: "content payload body",

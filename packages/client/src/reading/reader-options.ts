@@ -199,7 +199,7 @@ function startOf<T>(o: ReaderOptions<T, unknown>, nowMs: number): StartPosition 
     throw new InvalidConfigurationError(
       startMessageId === undefined
         ? "a reader needs startMessageId, such as MessageId.earliest, or startMessageFromRollbackDurationMs, or startPosition"
-        : `startMessageId must be a MessageId, such as MessageId.earliest, not ${describe(startMessageId)}`,
+        : `startMessageId must be a MessageId, such as MessageId.earliest or MessageId.of(json), not ${describe(startMessageId)}`,
     );
   }
   if (startMessageId !== undefined) {
