@@ -10,6 +10,7 @@ import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { build } from "esbuild";
 import { declarations } from "./declarations.mjs";
 import { lineMap } from "./line-map.mjs";
+import { withoutDocstrings } from "./member-comments.mjs";
 import { notices } from "./notices.mjs";
 import { folderOf } from "./packages.mjs";
 import {
@@ -267,7 +268,10 @@ if (Object.keys(browser).length > 0) {
   const plugins = [pageStubs(settings.pageStubs ?? []), importedLibraries];
   if (settings.fewChunks) plugins.push(fewChunks(folder, browser.index));
   const pages = await bundle(browser, { outdir: "dist/browser", plugins });
-  for (const { name, text, map } of pages.files) writeModule(join(dist, "browser", name), text, map);
+  // Only bundlers read these modules, and the copies of the sources have the docstrings.
+  for (const { name, text, map } of pages.files) {
+    writeModule(join(dist, "browser", name), map === undefined ? text : withoutDocstrings(text), map);
+  }
   for (const input of pages.inputs) inputs.add(input);
 }
 for (const file of sourcesUsed) cpSync(file, copyOf(file));

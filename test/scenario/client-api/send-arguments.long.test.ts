@@ -73,6 +73,11 @@ describe("producer.send", () => {
     expect(s.lines).toEqual([expect.stringContaining("write send({ value, ...options })")]);
   });
 
+  it("rejects a value whose transaction is not in options", async () => {
+    await using s = await start(order);
+    await expect(s.producer.send({ id: "a" }, await s.client.newTransaction())).rejects.toThrow("{ transaction }");
+  });
+
   it("keeps a message in its transaction, and delays another", async () => {
     await using s = await start();
     const transaction = await s.client.newTransaction();

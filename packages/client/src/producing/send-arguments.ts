@@ -51,7 +51,10 @@ export function producerMessageOf(
     warnings.second(CALL, second, third, advice);
     const isMessage = isObject(first) && (hasPayload(first) || hasOnlyMessageFields(first));
     const isValue = writer.takesValues && !isBare && !isMessage && first !== undefined && first !== null;
-    return isValue ? { value: first } : (first as Message);
+    if (!isValue) return first as Message;
+    // The value would be sent outside this transaction.
+    if ("commit" in Object(second)) throw new InvalidConfigurationError(`${CALL} takes ${OPTIONS}`);
+    return { value: first };
   }
   warnings.surplus(CALL, [third]);
   if (isBare) return withOptions(writer.messageOfBare(first), second, warnings);

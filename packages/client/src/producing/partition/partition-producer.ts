@@ -471,6 +471,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     this.#needsName = false;
     this.#context.warnings.once(
       `${this.#options.topic}: own sequence ids prevent no duplicates after a restart, because the producer gets a new name; set producerName`,
+      "producerName",
     );
   }
 
