@@ -287,7 +287,8 @@ export class CoreClient implements AsyncDisposable {
       const resolved = resolveConsumerOptions(options);
       if (this.#draining !== undefined) throw new AlreadyClosedError("the client is draining");
       const starred = resolved.topics.find((topic) => topic.includes("*"));
-      if (starred) this.#context.warnings.once(`${starred} is the name of one topic; pass a pattern as topicsPattern`, "*");
+      if (starred)
+        this.#context.warnings.once(`${starred} is the name of one topic; pass a pattern as topicsPattern`, "*");
       const opening = this.#subscriptions.open(resolved, (onClosed) =>
         openConsumer(this.#context, resolved, {
           link,

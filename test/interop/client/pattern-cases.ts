@@ -1,4 +1,17 @@
-import { adminPath, type Case, check, equal, nothing, numbers, sendAll, sorted, take, texts, until } from "./kit.ts";
+import {
+  adminPath,
+  type Case,
+  check,
+  equal,
+  nothing,
+  numbers,
+  sendAll,
+  sleep,
+  sorted,
+  take,
+  texts,
+  until,
+} from "./kit.ts";
 
 /** Creates a namespace, so that a pattern matches only topics of the case. */
 async function ownNamespace(admin: (m: string, p: string, b?: unknown) => Promise<unknown>, topic: string) {
@@ -9,6 +22,9 @@ async function ownNamespace(admin: (m: string, p: string, b?: unknown) => Promis
 }
 
 const local = (topics: readonly string[]): string[] => topics.map((t) => t.slice(t.lastIndexOf("/") + 1)).sort();
+
+/** Pulsar can miss a topic that is created just as a watch starts, and these cases turn off the checks that would find it. */
+const watchStarted = () => sleep(500);
 
 export const PATTERNS: readonly Case[] = [
   {
@@ -39,6 +55,7 @@ export const PATTERNS: readonly Case[] = [
         patternAutoDiscoveryPeriodMs: limits.reportsTopics ? 0 : 300,
       });
       equal(local(consumer.topics), ["a-one", "a-parts-partition-0", "a-parts-partition-1"], "at first");
+      await watchStarted();
       const producer = await client.createProducer({ topic: `persistent://${ns}/a-two` });
       await sendAll(producer, numbers(0, 5));
       equal(texts(await take(consumer, 5)), numbers(0, 5), "messages of a new topic");
@@ -67,6 +84,7 @@ export const PATTERNS: readonly Case[] = [
         patternAutoDiscoveryPeriodMs: limits.reportsTopics ? 0 : 300,
       });
       equal(local(consumer.topics), ["old-eu-partition-0"], "at first");
+      await watchStarted();
       // The first new topic can be found by the start of the watch, but the second one only by a notification.
       for (const name of ["a-eu", "b-eu"]) {
         await admin("PUT", `/admin/v2/persistent/${ns}/${name}/partitions`, 1);
