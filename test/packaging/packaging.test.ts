@@ -32,7 +32,9 @@ afterAll(removeProjects);
 
 describe("installed with scripts disabled", () => {
   beforeAll(() => installProject([...PEERS, "@types/node@20", "@bufbuild/protobuf@2", "zod@4", "vite"]));
-  const cluster = forSuite(() => startCluster({ http: servePages }));
+  // The compiler blocks this process, on a busy machine for longer than a broker's session lasts by default.
+  const settings = { metadataStoreSessionTimeoutMillis: 600_000 };
+  const cluster = forSuite(() => startCluster({ http: servePages, settings }));
 
   // `.ci/run` selects these by name, so they must not download anything without a fixed version.
   describe("with locked tools", () => {

@@ -57,11 +57,12 @@ export function acknowledging<Out, T = Uint8Array>(
   options?: AcknowledgingOptions<T>,
 ): OperatorFunction<Delivery<T>, Out>;
 export function acknowledging<Out, T>(
-  project: (message: Message<T>, delivery: Delivery<T>) => Work<Out>,
+  given: (message: Message<T>, delivery: Delivery<T>) => unknown,
   options: AcknowledgingOptions<T> = {},
   ...surplus: unknown[]
 ): OperatorFunction<Delivery<T>, Out> {
-  if (typeof project !== "function") throw new InvalidConfigurationError("acknowledging needs a function");
+  if (typeof given !== "function") throw new InvalidConfigurationError("acknowledging needs a function");
+  const project = given as Processing<Out, T>["project"];
   checkOptions("acknowledging", options, OPTIONS);
   const concurrency = wholeNumber("concurrency", options.concurrency, 1, 1);
   const onError = optionalFunction("onError", options.onError);
