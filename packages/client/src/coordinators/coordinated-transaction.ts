@@ -1,6 +1,6 @@
 import { type CallObserver, type Clock, keepUnwrapped, observed, shareIdentity, type Timer } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, switchedError, toPulsarError } from "../errors/errors.ts";
-import { ownTrouble, troubleOf } from "../errors/trouble.ts";
+import { asOutage, outageOf } from "../errors/outage.ts";
 import { checkOptions, wholeNumber } from "../options/check-options.ts";
 import type { Transaction, TransactionOptions, TransactionState } from "../transactions/transaction.ts";
 import type { TransactionId } from "../transactions/transaction-id.ts";
@@ -47,7 +47,7 @@ export class CoordinatedTransaction implements Transaction {
   #requests = 0;
   #waitedMs: number;
   #waitsSinceMs = 0;
-  #hasTrouble = false;
+  #hasOutage = false;
 
   /** `requestedMs` is the monotonic time at which the transaction was requested. */
   constructor(
@@ -75,8 +75,8 @@ export class CoordinatedTransaction implements Transaction {
   }
 
   /** Whether the cluster has failed a request of this transaction, or is late with one. */
-  get isTroubled(): boolean {
-    return this.#hasTrouble || this.#waitingMs >= LATE_MS;
+  get isInOutage(): boolean {
+    return this.#hasOutage || this.#waitingMs >= LATE_MS;
   }
 
   /** Whether the coordinator's timer may have ended. It starts before the client's own. */
@@ -230,7 +230,7 @@ export class CoordinatedTransaction implements Transaction {
     };
     request.then(ended, (error: unknown) => {
       ended();
-      if (toPulsarError(error).retryable || troubleOf(error) !== undefined) this.#hasTrouble = true;
+      if (toPulsarError(error).retryable || outageOf(error) !== undefined) this.#hasOutage = true;
     });
     return request;
   }
@@ -297,5 +297,5 @@ export function checkTransaction(value: unknown): CoordinatedTransaction | undef
  */
 export function migratedError(topic: string): PulsarError {
   const detail = `${topic} was migrated to another cluster, which has its own transactions; change the serviceUrl to that cluster`;
-  return ownTrouble(new PulsarError("InvalidTxnStatus", detail), { isPermanent: true });
+  return asOutage(new PulsarError("InvalidTxnStatus", detail), { isPermanent: true });
 }

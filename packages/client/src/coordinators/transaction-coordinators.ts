@@ -3,7 +3,7 @@ import type { Connection } from "../connection/connection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { retrying } from "../context/retry.ts";
 import { PulsarError, switchedError, toPulsarError } from "../errors/errors.ts";
-import { ownTrouble } from "../errors/trouble.ts";
+import { asOutage } from "../errors/outage.ts";
 import { bits, TransactionId } from "../transactions/transaction-id.ts";
 
 /**
@@ -144,7 +144,7 @@ export class TransactionCoordinators {
 
 /** Marks the error of a coordinator that cannot work now. Other errors are about the transaction, such as its timeout. */
 function blamed(error: PulsarError): PulsarError {
-  return error.retryable || error.code === "UnknownError" ? ownTrouble(error) : error;
+  return error.retryable || error.code === "UnknownError" ? asOutage(error) : error;
 }
 
 function unexpected(answer: Command): PulsarError {

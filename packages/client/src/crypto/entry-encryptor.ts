@@ -3,7 +3,7 @@ import type { Logger } from "@pulsewire/runtime";
 import { type Clock, type DataKey, type Encryption, isThenable } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
 import { AlreadyClosedError, PulsarError, reasonOf, TimeoutError } from "../errors/errors.ts";
-import { ownTrouble } from "../errors/trouble.ts";
+import { asOutage } from "../errors/outage.ts";
 import { loadEncryption } from "../kit/loaded.ts";
 import type { Waits } from "../kit/waits.ts";
 import { type CryptoKeyReader, checkKeyInfo } from "./crypto-key-reader.ts";
@@ -143,7 +143,7 @@ function keyInTime(options: EntryEncryptorOptions): Promise<CurrentKey> {
   const { topic, keyNames, waits, timeoutMs } = options;
   return waits.bounded(makeKey(options), timeoutMs, () => {
     const keys = keyNames.map((name) => JSON.stringify(name)).join(", ");
-    return ownTrouble(
+    return asOutage(
       new TimeoutError(`${topic}: the cryptoKeyReader returned no key for ${keys} within ${timeoutMs} ms`),
     );
   });
@@ -168,7 +168,7 @@ async function wrapFor(options: EntryEncryptorOptions, name: string, dataKey: Ui
   } catch (error) {
     const detail = `${topic}: cannot use the public key ${JSON.stringify(name)}: ${reasonOf(error)}`;
     const failure = new PulsarError("CryptoError", detail, { cause: error });
-    throw keyStoreFailureOf(error, name) === "unavailable" ? ownTrouble(failure) : failure;
+    throw keyStoreFailureOf(error, name) === "unavailable" ? asOutage(failure) : failure;
   }
 }
 

@@ -1,6 +1,6 @@
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { FinalError } from "../errors/final-error.ts";
-import { findInCauses, isConnectionFailure, suggestsOutage, troubleOf, wordsOf } from "../errors/trouble.ts";
+import { findInCauses, isConnectionFailure, outageOf, suggestsOutage, wordsOf } from "../errors/outage.ts";
 
 const MISSING =
   /\b(404|ENOENT)\b|not.?found|not exist|\b(no|unknown|missing)( such| private| public)? key(?![ -]?(store|serv|vault|manag))|\bkey\b[^:,;]{0,80}(deleted|destroyed|revoked)/i;
@@ -12,7 +12,7 @@ export type KeyStoreFailure = "unavailable" | "unclear" | "missing";
 export function keyStoreFailureOf(thrown: unknown, keyName: string): KeyStoreFailure {
   const read = (error: object): KeyStoreFailure | undefined => {
     if (error instanceof FinalError || error instanceof InvalidConfigurationError) return "missing";
-    if (troubleOf(error) !== undefined || isConnectionFailure(error)) return "unavailable";
+    if (outageOf(error) !== undefined || isConnectionFailure(error)) return "unavailable";
     const whole = wordsOf(error);
     const text = suggestsOutage(keyName) || MISSING.test(keyName) ? whole.replaceAll(keyName, "") : whole;
     if (suggestsOutage(text)) return "unavailable";

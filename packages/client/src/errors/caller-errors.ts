@@ -1,5 +1,5 @@
 import { PulsarError } from "./errors.ts";
-import { ownTrouble, troubleOf } from "./trouble.ts";
+import { asOutage, outageOf } from "./outage.ts";
 
 /**
  * The number of calls that get their own copy of an error. A disconnected producer can reject thousands of messages at
@@ -20,8 +20,8 @@ export function forCaller(error: unknown): unknown {
   if (count >= COPIES_MAX) return error;
   copies.set(error, count + 1);
   const copy = new Error(error.message, "cause" in error ? { cause: error.cause } : undefined);
-  const trouble = troubleOf(error);
-  if (trouble !== undefined) ownTrouble(copy, trouble);
+  const outage = outageOf(error);
+  if (outage !== undefined) asOutage(copy, outage);
   return Object.assign(Object.setPrototypeOf(copy, Object.getPrototypeOf(error)), error);
 }
 

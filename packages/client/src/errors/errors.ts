@@ -1,7 +1,7 @@
 import { ProtocolError, SERVER_ERRORS, serverErrorName } from "@pulsewire/protocol";
 import { NetworkError, ReachError, shareIdentity } from "@pulsewire/runtime";
 import type { ClientErrorCode, ServerErrorName } from "./error-codes.ts";
-import { ownTrouble } from "./trouble.ts";
+import { asOutage } from "./outage.ts";
 
 /** Every code of a `PulsarError`: the client's own codes, and the names of the broker's errors. */
 export type PulsarErrorCode = ClientErrorCode | ServerErrorName;
@@ -207,7 +207,7 @@ export function consumerClosed(name: string): AlreadyClosedError {
 
 /** Returns the error for a transaction, or a message in one, that belongs to the cluster that the client has left. */
 export function switchedError(): PulsarError {
-  return ownTrouble(
+  return asOutage(
     new PulsarError(
       "InvalidTxnStatus",
       "the client has switched to another cluster, which has its own transactions and message ids",

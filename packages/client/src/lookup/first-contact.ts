@@ -3,7 +3,7 @@ import { type Clock, TimeLimit } from "@pulsewire/runtime";
 import type { CurrentService } from "../connection/current-service.ts";
 import { hostAndPort } from "../connection/service-url.ts";
 import { type PulsarErrorCode, toPulsarError } from "../errors/errors.ts";
-import { findInCauses } from "../errors/trouble.ts";
+import { findInCauses } from "../errors/outage.ts";
 
 /** Failures in this time are not reported, because the cluster may have been started together with the client. */
 const FAILING_MS = 1000;

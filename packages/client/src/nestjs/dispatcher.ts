@@ -6,7 +6,7 @@ import type { Consumer } from "../consuming/options/consumer.ts";
 import type { HandlerContext } from "../consuming/options/run-options.ts";
 import { PulsarError, reasonOf, TimeoutError, textOf } from "../errors/errors.ts";
 import { FinalError } from "../errors/final-error.ts";
-import { troubleOf } from "../errors/trouble.ts";
+import { outageOf } from "../errors/outage.ts";
 import type { PulsarClient } from "../index.ts";
 import { ErrorReport } from "../kit/error-report.ts";
 import type { Message } from "../messages/message.ts";
@@ -97,7 +97,7 @@ export class Dispatcher {
     const errors = ended.flatMap((result) => (result.status === "rejected" ? [explained(result.reason)] : []));
     if (errors.length === 0) return;
     // A handler that waits out an outage must not lose the event because of another one.
-    const error = errors.find(troubleOf) ?? errors[0];
+    const error = errors.find(outageOf) ?? errors[0];
     const canGiveUp = route.consumer.deadLetterPolicy || route.consumer.retryEnable || route.run.onError;
     if (error instanceof FinalError && !canGiveUp) this.#adviseOnce("final");
     throw error;
@@ -134,7 +134,7 @@ export class Dispatcher {
       if (attempt.signal.aborted) throw error;
       if (!signal.aborted && isRetryable(error)) {
         // Trouble with the topic of one caller must not pause the requests of all others, so the error has no cause.
-        throw troubleOf(error) === undefined ? error : new Error(`cannot send the reply: ${textOf(error)}`);
+        throw outageOf(error) === undefined ? error : new Error(`cannot send the reply: ${textOf(error)}`);
       }
       this.#log("warn", "request", message, "is dropped without its reply", error);
     } finally {

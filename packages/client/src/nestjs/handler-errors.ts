@@ -6,7 +6,7 @@ import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-excep
 import { catchError, concatWith, from, mergeMap, type Observable, throwError } from "rxjs";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { FinalError } from "../errors/final-error.ts";
-import { troubleOf } from "../errors/trouble.ts";
+import { outageOf } from "../errors/outage.ts";
 import { ErrorReport } from "../kit/error-report.ts";
 import { explained } from "./explained-error.ts";
 import { flattened } from "./flattened.ts";
@@ -84,5 +84,5 @@ function failureAfter(results: Observable<unknown>, error: unknown): Observable<
 /** Returns whether an error tells the consumer what to do with the event. */
 function isVerdict(thrown: unknown): boolean {
   const error = explained(thrown);
-  return error instanceof FinalError || troubleOf(error) !== undefined;
+  return error instanceof FinalError || outageOf(error) !== undefined;
 }

@@ -22,7 +22,7 @@ interface Batch {
   /** Created when the first message does not succeed. */
   successors?: Map<LoanAttempt, LoanAttempt>;
   /** Whether the handler waits for the consumer to close, so that closing must not wait for it. */
-  isExcused: boolean;
+  awaitsClose: boolean;
 }
 
 /** An error of a call. */
@@ -73,7 +73,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
   }
 
   running(): LoanAttempt[] {
-    return [...this.#batches].flatMap(({ attempts, isExcused }) => (isExcused ? [] : attempts));
+    return [...this.#batches].flatMap(({ attempts, awaitsClose }) => (awaitsClose ? [] : attempts));
   }
 
   get calling(): readonly LoanAttempt[] {
@@ -82,7 +82,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
 
   stopWaitingFor(calls: string): LoanAttempt[] {
     const waiting = [...this.#batches].filter(({ name }) => calls.includes(name));
-    for (const batch of waiting) batch.isExcused = true;
+    for (const batch of waiting) batch.awaitsClose = true;
     return waiting.flatMap(({ attempts }) => attempts);
   }
 
@@ -151,7 +151,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
       this.orderedByKey && this.work.concurrency > 1 ? attempts.map(({ message }) => orderKeyOf(message)) : [];
     const release = this.lanes.hold(keys);
     const name = `batch_${this.#id}_${this.#started++}_`;
-    const batch: Batch = { name, attempts, blocked: new Set(), isExcused: false };
+    const batch: Batch = { name, attempts, blocked: new Set(), awaitsClose: false };
     this.#batches.add(batch);
     void named(name, async () => {
       await this.#process(batch, attempts);
@@ -170,7 +170,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     const failures = call.end();
     // The first message stands for all in an outage, and the others return without another call.
     const first = thrown?.isAlone === false ? attempts.find(({ canSucceed }) => canSucceed) : undefined;
-    if (first?.troubleOf(thrown?.error) !== undefined) failures.set(first, thrown?.error);
+    if (first?.outageOf(thrown?.error) !== undefined) failures.set(first, thrown?.error);
     // After an error, or if the transaction was not committed, the other messages need another call.
     const repeats = thrown === undefined ? this.transactions !== undefined : !thrown.isAlone;
     const isOpen = (attempt: LoanAttempt): boolean => attempt.canSucceed && !failures.has(attempt);
@@ -220,7 +220,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
       return undefined;
     } catch (error) {
       const isAlone = call.attempts.length === 1;
-      if (!isExpired || batch.isExcused || first.awaitsTransaction) return { error, isExpired, isAlone };
+      if (!isExpired || batch.awaitsClose || first.awaitsTransaction) return { error, isExpired, isAlone };
       const waitMs = Math.max(LATE_MS_MAX, negativeAckDelayMs(this.parts.options, first.failures));
       const returned = this.followLate(first, result, waitMs);
       // A timeout is no rollback, so the halves wait for the call. If it knew nothing of its limit, its return is a success.

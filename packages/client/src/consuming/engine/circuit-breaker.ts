@@ -1,4 +1,4 @@
-import { findInCauses, isConnectionFailure, suggestsOutage, wordsOf } from "../../errors/trouble.ts";
+import { findInCauses, isConnectionFailure, suggestsOutage, wordsOf } from "../../errors/outage.ts";
 import { orderKeyOf } from "../../messages/message.ts";
 import { RecentMap } from "../partition/acknowledging/recent-map.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";

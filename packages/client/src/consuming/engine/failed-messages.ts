@@ -6,7 +6,7 @@ import { type Reason, reasonFor, saysWhy } from "../subscription/letters/letter-
 import { isFinalFor } from "./failure-policy.ts";
 import type { Excuse, Failure, FailureCause, Loan } from "./loan.ts";
 import type { Loans } from "./loans.ts";
-import { PROBE_MS_MAX } from "./outage.ts";
+import { PROBE_MS_MAX } from "./outage-gate.ts";
 import type { SubscriptionWatch } from "./subscription-watch.ts";
 
 /** Time in ms until the client checks again whether a due message can go on. */

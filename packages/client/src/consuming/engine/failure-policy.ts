@@ -1,6 +1,6 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { FinalError } from "../../errors/final-error.ts";
-import { findInCauses, type Trouble } from "../../errors/trouble.ts";
+import { findInCauses, type Outage } from "../../errors/outage.ts";
 import { describe } from "../../options/check-options.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { type ReconsumeOptions, resolveReconsume, retriesDisabled } from "../options/reconsume-options.ts";
@@ -98,7 +98,7 @@ export interface FailedAttempt {
   readonly isAckTimeout: boolean;
   readonly choice: Choice | undefined;
   /** Set if nothing can work now, so that the message is not to blame. */
-  readonly trouble: Trouble | undefined;
+  readonly trouble: Outage | undefined;
 }
 
 /** What happens to the message. `negativeAcknowledge` and `timeOut` lead to the dead-letter topic after the last attempt. */

@@ -1,5 +1,5 @@
 import { type PulsarError, TimeoutError } from "../../errors/errors.ts";
-import { findInCauses, type Trouble, troubleOf } from "../../errors/trouble.ts";
+import { findInCauses, type Outage, outageOf } from "../../errors/outage.ts";
 import type { AttemptObserver, Wait } from "../../observability/attempt-observer.ts";
 import { resolveReconsume } from "../options/reconsume-options.ts";
 import { ackTimeoutMsOf } from "../options/redelivery-backoff.ts";
@@ -16,13 +16,13 @@ import {
 } from "./failure-policy.ts";
 import type { Excuse, Loan } from "./loan.ts";
 import { type MessageStates, statesOf } from "./message-states.ts";
-import type { Outage } from "./outage.ts";
+import type { OutageGate } from "./outage-gate.ts";
 import type { Attempt, Reservation, Settler, Work, WorkFailure } from "./way-in.ts";
 
 /** The workers of an attempt. */
 export interface AttemptOwner {
   readonly work: Work;
-  readonly outage: Outage;
+  readonly outage: OutageGate;
   /** Whether a message that an outage has failed returns to the receiver queue. */
   readonly requeues: boolean;
   /** Returns why the circuit breaker keeps a failure from counting, if it does. It can begin an outage. */
@@ -36,7 +36,7 @@ export interface AttemptOwner {
 interface Thrown {
   readonly error: unknown;
   readonly isExpired: boolean;
-  readonly trouble: Trouble | undefined;
+  readonly trouble: Outage | undefined;
 }
 
 /** What the failure policy and the circuit breaker say about a failed call. */
@@ -101,7 +101,7 @@ export class LoanAttempt implements Attempt {
   }
 
   /** Returns why nothing can work now, if an error or the transaction of this attempt shows that. */
-  troubleOf(error: unknown): Trouble | undefined {
+  outageOf(error: unknown): Outage | undefined {
     const { managed, pending, failure } = this.#loan;
     // A transaction that could not be ended keeps the message until its timeout.
     const isOwnConflict =
@@ -114,8 +114,8 @@ export class LoanAttempt implements Attempt {
       findInCauses(error, (cause) => cause instanceof TimeoutError || undefined) ||
       transaction?.mayHaveExpired;
     const isDelayed = isOutOfTime && transaction?.hasWaitedHalfOf(this.limitMs);
-    const isTroubled = this.awaitsTransaction || isOwnConflict || transaction?.isTroubled || isDelayed;
-    return troubleOf(error) ?? (isTroubled && !isFinalFor(this.message, error) ? {} : undefined);
+    const isInOutage = this.awaitsTransaction || isOwnConflict || transaction?.isInOutage || isDelayed;
+    return outageOf(error) ?? (isInOutage && !isFinalFor(this.message, error) ? {} : undefined);
   }
 
   get reservation(): Reservation | undefined {
@@ -160,7 +160,7 @@ export class LoanAttempt implements Attempt {
   /** Returns the error for a call that has exceeded its time limit. */
   timeoutError(limitMs: number): TimeoutError {
     const { topic, messageId } = this.message;
-    if (this.troubleOf(undefined) !== undefined) {
+    if (this.outageOf(undefined) !== undefined) {
       return new TimeoutError(`the cluster did not answer the requests of a transaction within ${limitMs} ms`);
     }
     return new TimeoutError(`the handler did not finish ${messageId} of ${topic} within ${limitMs} ms`);
@@ -176,7 +176,7 @@ export class LoanAttempt implements Attempt {
   fail(error: unknown, isExpired = false): Promise<void> | undefined {
     const { work, outage } = this.#owner;
     const { way, onError, reportsErrors = false } = work;
-    const trouble = this.troubleOf(error) ?? (isExpired && outage.explainsTimeouts ? {} : undefined);
+    const trouble = this.outageOf(error) ?? (isExpired && outage.explainsTimeouts ? {} : undefined);
     const thrown = { error, isExpired, trouble };
     this.#blame = "message";
     if (trouble !== undefined) outage.onFailure(this, error, trouble);

@@ -15,7 +15,7 @@ import { HandlerTransactions } from "./handler-transactions.ts";
 import type { Excuse, Loan, Pending, Processor } from "./loan.ts";
 import { type AttemptOwner, LoanAttempt } from "./loan-attempt.ts";
 import { putBack, statesOf } from "./message-states.ts";
-import { Outage } from "./outage.ts";
+import { OutageGate } from "./outage-gate.ts";
 import { type Call, type LateCalls, SlowCalls } from "./slow-calls.ts";
 import type { Work, WorkFailure } from "./way-in.ts";
 
@@ -54,7 +54,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   readonly unconfirmed: Set<Promise<void>> = new Set();
   /** Each is called when an attempt has ended or settled its message. */
   readonly progressListeners: (() => void)[] = [];
-  readonly outage: Outage;
+  readonly outage: OutageGate;
   readonly slowCalls: SlowCalls;
   protected readonly parts: WorkerParts;
   /** Set if each call has a transaction. */
@@ -86,7 +86,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     this.#inContext = parts.context.runtime.captureContext?.() ?? ((run) => run());
     this.breaker = hasCircuitBreaker(work, parts.options) ? new CircuitBreaker(work.concurrency) : undefined;
     const hasWork = (): boolean => this.waiting > 0 || this.calls().length > 0;
-    this.outage = new Outage({ context: parts.context, wake: this.#onAllowed, hasWork });
+    this.outage = new OutageGate({ context: parts.context, wake: this.#onAllowed, hasWork });
     this.streak = new FailureStreak(parts.context, () => !this.outage.isOn && !this.isStopped && hasWork());
     this.slowCalls = new SlowCalls(parts.context, this.#checkCalls);
     const { transactionTimeoutMs } = work;

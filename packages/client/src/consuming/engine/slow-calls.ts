@@ -60,7 +60,7 @@ export class SlowCalls {
     const { subscription } = entry.owner.options;
     const what = call.length === 1 ? `${messageId}` : `${call.length} messages from ${messageId} on`;
     const { managed } = first.loan;
-    const awaitsCluster = first.awaitsTransaction || managed?.isTroubled || managed?.hasWaitedHalfOf(ageMs) === true;
+    const awaitsCluster = first.awaitsTransaction || managed?.isInOutage || managed?.hasWaitedHalfOf(ageMs) === true;
     const reason = `the handler of ${subscription} ${awaitsCluster ? "waits for the transaction coordinator with" : "has not finished"} ${what}`;
     const about = { topic, subscription, ...(call.length === 1 && key !== undefined && { key }) };
     this.#context.stalls.report(first, { kind: "slowHandler", ...about, reason, ageMs });

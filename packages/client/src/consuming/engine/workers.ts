@@ -20,7 +20,7 @@ interface Worker {
   timer: Timer | undefined;
   isExpired: boolean;
   /** Whether the attempt waits for the consumer to close, so that closing must not wait for it. */
-  isExcused: boolean;
+  awaitsClose: boolean;
 }
 
 /**
@@ -54,7 +54,9 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
   }
 
   running(): LoanAttempt[] {
-    const attempts = [...this.#workers].flatMap(({ attempt, isExcused }) => (attempt && !isExcused ? [attempt] : []));
+    const attempts = [...this.#workers].flatMap(({ attempt, awaitsClose }) =>
+      attempt && !awaitsClose ? [attempt] : [],
+    );
     return [...attempts, ...this.calling];
   }
 
@@ -66,14 +68,14 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
     if (this.limitsTime) return undefined;
     const worker = [...this.#workers].find((one) => one.attempt === attempt);
     // A drain waits for the calls of an operator only while they have their messages.
-    if (this.parts.queue === undefined && worker?.isExcused === false) void this.parts.lateCalls.add(worker.result);
+    if (this.parts.queue === undefined && worker?.awaitsClose === false) void this.parts.lateCalls.add(worker.result);
     const excuse = this.excuseOf(attempt, attempt.timeoutError(attempt.limitMs as number));
     return this.outage.isOn ? "outage" : excuse;
   }
 
   stopWaitingFor(calls: string): LoanAttempt[] {
     const waiting = [...this.#workers].filter(({ attempt, name }) => attempt !== undefined && calls.includes(name));
-    for (const worker of waiting) worker.isExcused = true;
+    for (const worker of waiting) worker.awaitsClose = true;
     return waiting.map(({ attempt }) => attempt as LoanAttempt);
   }
 
@@ -140,7 +142,7 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
       // The worker still waits for the handler, and ignores its result.
       worker.attempt = undefined;
       this.#workers.delete(worker);
-      if (!worker.isExcused && !attempt.awaitsTransaction) void this.followLate(attempt, result);
+      if (!worker.awaitsClose && !attempt.awaitsTransaction) void this.followLate(attempt, result);
       attempt.abort(error);
       this.#launch(attempt, Promise.reject(error), true);
     });
@@ -160,7 +162,7 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
         worker.timer?.cancel();
         if (failure !== undefined) await attempt.fail(failure.error, worker.isExpired);
         worker.attempt = worker.result = worker.timer = undefined;
-        worker.isExpired = worker.isExcused = false;
+        worker.isExpired = worker.awaitsClose = false;
         this.isFilling = true;
         if (failure === undefined) this.#succeeded(attempt);
         else this.#finish(attempt);
@@ -168,7 +170,7 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
       }
       this.#free.push(worker);
     };
-    const idle = { attempt: undefined, result: undefined, timer: undefined, isExpired: false, isExcused: false };
+    const idle = { attempt: undefined, result: undefined, timer: undefined, isExpired: false, awaitsClose: false };
     const worker: Worker = { name, loop: named(name, loop), ...idle };
     this.#workers.add(worker);
     return worker;

@@ -3,7 +3,7 @@ import type { ClientContext } from "../../../context/client-context.ts";
 import { type LatestSchema, unlessRetryable } from "../../../context/latest-schema.ts";
 import { fetchSchema } from "../../../context/retry.ts";
 import { PulsarError, reasonOf, SchemaError, switchedError, toPulsarError } from "../../../errors/errors.ts";
-import { findInCauses, ownTrouble, troubleOf } from "../../../errors/trouble.ts";
+import { asOutage, findInCauses, outageOf } from "../../../errors/outage.ts";
 import { isTextDecoder } from "../../../kit/text-codec.ts";
 import type { Message } from "../../../messages/message.ts";
 import { wholeTopic } from "../../../messages/parse-topic.ts";
@@ -133,13 +133,13 @@ export class ValueReader {
     }
     if (this.#schema.readerFor === undefined) return this.#schema;
     const origin = schemaOrigin(metadata, this.#topic);
-    const isRefused = known?.kind === "failed" && troubleOf(known.error) !== undefined;
+    const isRefused = known?.kind === "failed" && outageOf(known.error) !== undefined;
     // The next attempt can use a copy of this message, for which no entry arrives.
     if (isRefused && origin !== undefined) void this.#reload(origin);
     const why = known?.kind === "failed" ? `: ${known.error.message}` : "";
     const detail = `${this.#where(message)}: cannot load the schema it was written with${why}`;
     if (known?.kind === "failed") throw new SchemaError("SchemaUnavailable", detail, { cause: known.error });
-    throw ownTrouble(new SchemaError("SchemaUnavailable", detail));
+    throw asOutage(new SchemaError("SchemaUnavailable", detail));
   }
 
   /** Asks for a refused schema for a while, so that the next try of a paused consumer finds it. Never rejects. */
@@ -173,7 +173,7 @@ export class ValueReader {
       const error = toPulsarError(thrown);
       // A message can name a version that is none, or a topic that this client may not read.
       const isOwn = origin.version.length === VERSION_BYTES && wholeTopic(origin.topic) === wholeTopic(this.#topic);
-      if (isOwn || error.retryable) ownTrouble(error);
+      if (isOwn || error.retryable) asOutage(error);
       if (error.retryable || isRepeated) this.#known.set(key, { kind: "failed", error, isIncompatible: false });
       else this.#fail(key, error, false);
       if (error.retryable) throw error;

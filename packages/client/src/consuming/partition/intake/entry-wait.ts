@@ -1,5 +1,5 @@
 import { Backoff, pause, type Timer } from "@pulsewire/runtime";
-import { troubleOf } from "../../../errors/trouble.ts";
+import { outageOf } from "../../../errors/outage.ts";
 import { codeMissing } from "../../../kit/loaded.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 
@@ -64,7 +64,7 @@ export class EntryWait {
           slow.cancel();
           stalls.report(need, { ...about, error });
           if (kind === "codec" && tries >= CODE_TRIES) this.#scope.sink.onCodeMissing(codeMissing(error));
-          await pause(runtime.clock, troubleOf(error)?.retryAfterMs ?? backoff.nextMs());
+          await pause(runtime.clock, outageOf(error)?.retryAfterMs ?? backoff.nextMs());
           if (this.#need !== need) throw error;
         }
       }

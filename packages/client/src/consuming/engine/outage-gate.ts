@@ -1,7 +1,7 @@
 import type { Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../../context/client-context.ts";
 import { textOf } from "../../errors/errors.ts";
-import { type Trouble, troubleOf } from "../../errors/trouble.ts";
+import { type Outage, outageOf } from "../../errors/outage.ts";
 import type { NumberedCall } from "./circuit-breaker.ts";
 
 /** The limits of the time between two probes, in ms. */
@@ -38,7 +38,7 @@ interface Pause {
 }
 
 /** Pauses some workers while no message can succeed, and lets them try one from time to time. */
-export class Outage {
+export class OutageGate {
   /** The number of messages that can start now. */
   allowed: number = Number.POSITIVE_INFINITY;
   /** The serial number of the latest call. */
@@ -68,7 +68,7 @@ export class Outage {
 
   /** Called with the error of a call that has already failed by its time limit. */
   onLateFailure(call: NumberedCall, error: unknown): void {
-    const trouble = troubleOf(error);
+    const trouble = outageOf(error);
     if (trouble === undefined) return;
     this.#lateReportMs = this.#parts.context.runtime.clock.monotonicMs();
     this.onFailure(call, error, trouble);
@@ -87,7 +87,7 @@ export class Outage {
   }
 
   /** Begins or continues the outage. Without `trouble`, it is the conclusion of the circuit breaker. */
-  onFailure({ message, serial }: NumberedCall, error: unknown, trouble: Trouble | undefined): void {
+  onFailure({ message, serial }: NumberedCall, error: unknown, trouble: Outage | undefined): void {
     const { runtime, stalls } = this.#parts.context;
     const nowMs = runtime.clock.monotonicMs();
     const isSuspected = trouble === undefined;

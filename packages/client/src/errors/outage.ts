@@ -12,17 +12,17 @@ const OUTAGE_WORDS =
   /\b(50[0234]|429|down|ENOTFOUND)\b|unavailable|unreachable|connect|timed? ?out|deadline|throttl|fetch failed/i;
 
 /** Why nothing can work now. */
-export interface Trouble {
+export interface Outage {
   /** Whether waiting cannot help. */
   readonly isPermanent?: boolean;
   readonly retryAfterMs?: number;
 }
 
 /** Not a property, because applications compare and print errors. */
-const own = new WeakMap<object, Trouble>();
+const own = new WeakMap<object, Outage>();
 
 /** Marks an error as the client's own trouble, so that it uses no attempt if a handler passes it on. */
-export function ownTrouble<E extends object>(error: E, trouble: Trouble = {}): E {
+export function asOutage<E extends object>(error: E, trouble: Outage = {}): E {
   own.set(error, trouble);
   return error;
 }
@@ -43,8 +43,8 @@ export function findInCauses<T>(thrown: unknown, read: (error: object) => T | un
 }
 
 /** Returns the trouble that an error or one of its causes reports. A `FinalError` overrules its causes. */
-export function troubleOf(thrown: unknown): Trouble | undefined {
-  const read = (error: object): Trouble | null | undefined => {
+export function outageOf(thrown: unknown): Outage | undefined {
+  const read = (error: object): Outage | null | undefined => {
     if (error instanceof FinalError) return null;
     // `Promise.any` rejects with the errors of all replicas.
     const members: unknown[] = error instanceof AggregateError && error.errors.length > 0 ? error.errors : [error];
