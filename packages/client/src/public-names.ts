@@ -20,6 +20,7 @@ export type { ClientHealth } from "./client-health.ts";
 export type { PulsarClientOptions } from "./client-options.ts";
 export type { ConnectionChange, ConnectionSubject } from "./connection/connection-change.ts";
 export type { Disconnection } from "./connection/disconnection.ts";
+export type { CircuitBreakerOptions } from "./consuming/options/circuit-breaker-options.ts";
 export type { CloseOptions, CloseResult, DrainOptions } from "./consuming/options/close-options.ts";
 export type {
   AcknowledgeOptions,

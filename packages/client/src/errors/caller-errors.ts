@@ -20,7 +20,7 @@ export function forCaller(error: unknown): unknown {
   if (count >= COPIES_MAX) return error;
   copies.set(error, count + 1);
   const copy = new Error(error.message, "cause" in error ? { cause: error.cause } : undefined);
-  const outage = outageOf(error);
+  const outage = outageOf(error, true);
   if (outage !== undefined) asOutage(copy, outage);
   return Object.assign(Object.setPrototypeOf(copy, Object.getPrototypeOf(error)), error);
 }

@@ -1,4 +1,4 @@
-// Tells the errors that no message is to blame for from all others.
+// Tells the errors of an outage from those that a message has caused.
 import { FinalError } from "./final-error.ts";
 import { UnavailableError } from "./unavailable-error.ts";
 
@@ -16,15 +16,24 @@ export interface Outage {
   /** Whether waiting cannot help. */
   readonly isPermanent?: boolean;
   readonly retryAfterMs?: number;
+  /** Set for a send that has timed out or met a full quota. */
+  readonly isOfSend?: boolean;
 }
+
+const OF_SEND: Outage = { isOfSend: true };
 
 /** Not a property, because applications compare and print errors. */
 const own = new WeakMap<object, Outage>();
 
-/** Marks an error as the client's own trouble, so that it uses no attempt if a handler passes it on. */
-export function asOutage<E extends object>(error: E, trouble: Outage = {}): E {
-  own.set(error, trouble);
+/** Marks an error as an outage of the client's own, so that it uses no attempt if a handler passes it on. */
+export function asOutage<E extends object>(error: E, outage: Outage = {}): E {
+  own.set(error, outage);
   return error;
+}
+
+/** Marks the error of a send that has timed out. */
+export function asLateSend<E extends object>(error: E): E {
+  return asOutage(error, OF_SEND);
 }
 
 /** Returns the first result of `read` for anything thrown and its causes. Never throws. */
@@ -42,13 +51,20 @@ export function findInCauses<T>(thrown: unknown, read: (error: object) => T | un
   return undefined;
 }
 
-/** Returns the trouble that an error or one of its causes reports. A `FinalError` overrules its causes. */
-export function outageOf(thrown: unknown): Outage | undefined {
+/**
+ * Returns the outage that an error or one of its causes reports. A `FinalError` overrules its causes. Failed sends count
+ * only `withSends`, because programs without a circuit breaker rely on their dead letters.
+ */
+export function outageOf(thrown: unknown, withSends = false): Outage | undefined {
   const read = (error: object): Outage | null | undefined => {
     if (error instanceof FinalError) return null;
     // `Promise.any` rejects with the errors of all replicas.
     const members: unknown[] = error instanceof AggregateError && error.errors.length > 0 ? error.errors : [error];
-    if (!members.every((member) => member instanceof UnavailableError)) return own.get(error);
+    if (!members.every((member) => member instanceof UnavailableError)) {
+      const { code } = error as { code?: unknown };
+      const outage = typeof code === "string" && code.startsWith("ProducerBlockedQuota") ? OF_SEND : own.get(error);
+      return outage?.isOfSend && !withSends ? undefined : outage;
+    }
     const retryAfterMs = members[0]?.retryAfterMs;
     return typeof retryAfterMs === "number" && retryAfterMs > 0 && retryAfterMs <= RETRY_AFTER_MS_MAX
       ? { retryAfterMs }

@@ -49,6 +49,8 @@ export class KeyLanes<T extends LaneValue<T>> {
   /** The lanes that may have a value to start. Most are listed oldest first, and need no heap. */
   readonly #listedInOrder = new Ring<Listing<T>>();
   readonly #listedLate = new Heap<Listing<T>>((a, b) => a.order < b.order);
+  /** The listed lanes whose values `next` has passed over. */
+  readonly #passed = new Ring<Listing<T>>();
   #newest: LaneNode<T> | undefined;
   #added = 0;
   #addedAtMark = 0;
@@ -74,17 +76,6 @@ export class KeyLanes<T extends LaneValue<T>> {
     const values: T[] = [];
     for (let place = this.#newest; place !== undefined; place = place.older) values.push(place.value);
     return values.reverse();
-  }
-
-  has(key: unknown): boolean {
-    return this.#byKey.has(key);
-  }
-
-  /** Yields the values that could start now, newest first. */
-  *startable(): Generator<T> {
-    for (let place = this.#newest; place !== undefined; place = place.older) {
-      if (place.previous === undefined && this.#isReady(place.lane)) yield place.value;
-    }
   }
 
   /** Returns the value in progress with the key of a waiting value, or otherwise the first one that waits. */
@@ -147,9 +138,12 @@ export class KeyLanes<T extends LaneValue<T>> {
     return lane !== undefined;
   }
 
-  /** Removes and returns the oldest value that can start, if any. The caller later calls `finished`. */
-  next(): T | undefined {
-    for (let listing = this.#nextListed(); listing !== undefined; listing = this.#nextListed()) {
+  /**
+   * Removes and returns the oldest value that can start, if any. The caller later calls `finished`. The values that
+   * `accepts` has rejected keep their order, and wait until it accepts the first of them.
+   */
+  next(accepts?: (value: T) => boolean): T | undefined {
+    for (let listing = this.#nextListed(accepts); listing !== undefined; listing = this.#nextListed(accepts)) {
       const { lane, order } = listing;
       lane.isListed = false;
       if (!this.#isReady(lane)) continue;
@@ -157,6 +151,11 @@ export class KeyLanes<T extends LaneValue<T>> {
       // A value that has returned to the head of its key must not keep taking the turn of the one behind it.
       if (place.order > order) {
         this.#review(lane);
+        continue;
+      }
+      if (accepts?.(place.value) === false) {
+        lane.isListed = true;
+        this.#passed.push(listing);
         continue;
       }
       lane.current = place.value;
@@ -209,7 +208,9 @@ export class KeyLanes<T extends LaneValue<T>> {
     this.#review(lane);
   }
 
-  #nextListed(): Listing<T> | undefined {
+  #nextListed(accepts?: (value: T) => boolean): Listing<T> | undefined {
+    const passed = this.#passed.at(0)?.lane;
+    if (passed !== undefined && (!passed.first || accepts?.(passed.first.value) !== false)) return this.#passed.shift();
     const late = this.#listedLate.peek();
     const inOrder = this.#listedInOrder.at(0);
     const isLate = late !== undefined && (inOrder === undefined || late.order < inOrder.order);

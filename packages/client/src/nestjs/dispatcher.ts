@@ -97,7 +97,7 @@ export class Dispatcher {
     const errors = ended.flatMap((result) => (result.status === "rejected" ? [explained(result.reason)] : []));
     if (errors.length === 0) return;
     // A handler that waits out an outage must not lose the event because of another one.
-    const error = errors.find(outageOf) ?? errors[0];
+    const error = errors.find((one) => outageOf(one, Boolean(route.consumer.circuitBreaker))) ?? errors[0];
     const canGiveUp = route.consumer.deadLetterPolicy || route.consumer.retryEnable || route.run.onError;
     if (error instanceof FinalError && !canGiveUp) this.#adviseOnce("final");
     throw error;

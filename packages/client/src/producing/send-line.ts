@@ -2,6 +2,7 @@ import type { TopicName } from "@pulsewire/protocol";
 import { type Clock, type Deferred, deferred, Ring, TimeLimit } from "@pulsewire/runtime";
 import { timedOut } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
+import { asLateSend } from "../errors/outage.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { sendLimit } from "./partition/send-limit.ts";
 
@@ -52,7 +53,7 @@ export class SendLine {
       const detail = `messages to ${topic} waited ${sendTimeoutMs} ms for ${awaited}, and were not sent`;
       if (!this.#limit.endsWaitOf(this.#oldestMs)) return;
       context.pool.testAwaited();
-      this.#rejectAll(timedOut(detail, context.pool.lastError));
+      this.#rejectAll(asLateSend(timedOut(detail, context.pool.lastError)));
     });
   }
 

@@ -5,6 +5,7 @@ import type { ClientContext } from "../context/client-context.ts";
 import { checkTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
 import { AlreadyClosedError, type PulsarError, TimeoutError, toPulsarError } from "../errors/errors.ts";
+import { asLateSend } from "../errors/outage.ts";
 import { chainOf, type InterceptorChain } from "../kit/interceptor-chain.ts";
 import type { Snapshot } from "../kit/snapshot.ts";
 import type { MessageId } from "../messages/message-id.ts";
@@ -195,7 +196,9 @@ export class TopicProducer implements Producer<unknown> {
   /** Returns the time limit for messages that wait with `whenRoom`. */
   limitWaitForRoom(onTimeout: (error: PulsarError) => void): TimeLimit {
     const detail = `messages to ${this.topic} waited ${this.#sendTimeoutMs} ms for room, and were not sent`;
-    return sendLimit(this.#context.runtime.clock, this.#sendTimeoutMs, () => onTimeout(new TimeoutError(detail)));
+    return sendLimit(this.#context.runtime.clock, this.#sendTimeoutMs, () =>
+      onTimeout(asLateSend(new TimeoutError(detail))),
+    );
   }
 
   #send(

@@ -1,4 +1,5 @@
 import { Observable, type OperatorFunction } from "rxjs";
+import { type CircuitBreakerOptions, resolveCircuitBreaker } from "../consuming/options/circuit-breaker-options.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import { checkOptions, oneOf, optionalFunction, trueOrFalse, wholeNumber } from "../options/check-options.ts";
@@ -22,8 +23,8 @@ export interface AcknowledgingOptions<T = Uint8Array> {
   onError?: (error: unknown, message: Message<T>) => void;
   /** Whether the first error ends the stream, after the negative acknowledgement. Default false. */
   stopOnError?: boolean;
-  /** Pauses when different messages keep failing and none succeeds, as in `consumer.run`. Default: the consumer's option. */
-  circuitBreaker?: boolean;
+  /** Pauses in an outage that a `probe` finds or that `true` guesses, as in `consumer.run`. Default: the consumer's option. */
+  circuitBreaker?: boolean | CircuitBreakerOptions;
 }
 
 const OPTIONS: Readonly<Record<keyof AcknowledgingOptions, true>> = {
@@ -73,8 +74,7 @@ export function acknowledging<Out, T>(
   };
   const orderedByKey = oneOf("order", options.order, ["none", "key"] as const, "none") === "key";
   const reportsErrors = stopOnError || onError !== undefined;
-  const circuitBreaker =
-    options.circuitBreaker === undefined ? undefined : trueOrFalse("circuitBreaker", options.circuitBreaker, false);
+  const circuitBreaker = resolveCircuitBreaker(options.circuitBreaker);
   const processing = { project, failed, reportsErrors, concurrency, orderedByKey, circuitBreaker };
   return (source) =>
     new Observable((subscriber) => {

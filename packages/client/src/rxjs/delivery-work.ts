@@ -1,6 +1,7 @@
 import { isThenable, microtask } from "@pulsewire/runtime";
 import { from, isObservable, type Observable, type ObservableInput, type Subscriber, Subscription } from "rxjs";
 import { type Attempt, type Engine, engineOf, type Operator } from "../consuming/engine/way-in.ts";
+import type { ResolvedCircuitBreaker } from "../consuming/options/circuit-breaker-options.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import { describe } from "../options/check-options.ts";
@@ -21,7 +22,7 @@ export interface Processing<Out, T> {
   readonly reportsErrors: boolean;
   readonly concurrency: number;
   readonly orderedByKey: boolean;
-  readonly circuitBreaker: boolean | undefined;
+  readonly circuitBreaker: ResolvedCircuitBreaker | undefined;
 }
 
 const RESOLVED = Promise.resolve();

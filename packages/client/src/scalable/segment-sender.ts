@@ -1,6 +1,7 @@
 import { type Deferred, deferred, type TimeLimit } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
 import { type PulsarError, type PulsarErrorCode, TimeoutError, toPulsarError } from "../errors/errors.ts";
+import { asLateSend } from "../errors/outage.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { ProducerMessage } from "../messages/producer-message.ts";
 import type { ProducerStatsRecorder } from "../observability/producer-stats.ts";
@@ -233,7 +234,9 @@ export class SegmentSender {
 
   #lateError(): PulsarError {
     const { topic, sendTimeoutMs } = this.#options.options;
-    return new TimeoutError(`the successors of a sealed segment of ${topic} were not known within ${sendTimeoutMs} ms`);
+    return asLateSend(
+      new TimeoutError(`the successors of a sealed segment of ${topic} were not known within ${sendTimeoutMs} ms`),
+    );
   }
 
   #take(): HeldMessage[] {

@@ -4,7 +4,6 @@ import { negativeAckDelayMs } from "../options/redelivery-backoff.ts";
 import type { ReceiveQueue } from "../subscription/receive-queue.ts";
 import { named } from "./awaiting-calls.ts";
 import { BatchCall } from "./batch-call.ts";
-import { OUTAGE_MESSAGES } from "./circuit-breaker.ts";
 import type { LoanAttempt } from "./loan-attempt.ts";
 import { putBack, statesOf } from "./message-states.ts";
 import { Scheduler, type WorkerParts } from "./scheduler.ts";
@@ -63,9 +62,12 @@ export class BatchWorkers extends Scheduler<BatchWork> {
 
   /** The number of messages that the next batch lacks, but at least 1 while a worker is free. */
   get idle(): number {
-    const { concurrency, batches } = this.work;
-    if (!this.isOpen || this.#batches.size >= concurrency) return 0;
-    return this.outage.isOn ? 1 : Math.max(1, batches.maxMessages - this.#queue.length);
+    if (!this.isOpen || this.#batches.size >= this.work.concurrency) return 0;
+    return Math.max(1, this.#messagesMax - this.#queue.length);
+  }
+
+  get #messagesMax(): number {
+    return Math.min(this.work.batches.maxMessages, this.outage.room);
   }
 
   protected calls(): Call[] {
@@ -117,11 +119,10 @@ export class BatchWorkers extends Scheduler<BatchWork> {
   /** Returns whether a batch should start now. Otherwise, starts the wait for more messages. */
   #isReady(): boolean {
     const queue = this.#queue;
-    const { maxMessages, maxBytes, maxWaitMs } = this.work.batches;
+    const { maxBytes, maxWaitMs } = this.work.batches;
     const { waiting } = this;
     if (waiting === 0) return false;
-    if (this.outage.isOn) return true;
-    if (this.#isDue || maxWaitMs === 0 || waiting >= maxMessages || queue.bytes >= maxBytes || queue.isEnding)
+    if (this.#isDue || maxWaitMs === 0 || waiting >= this.#messagesMax || queue.bytes >= maxBytes || queue.isEnding)
       return true;
     this.#timer ??= this.parts.context.runtime.clock.setTimer(maxWaitMs, this.#onDue, { collects: true });
     return false;
@@ -135,12 +136,13 @@ export class BatchWorkers extends Scheduler<BatchWork> {
 
   /** Starts a batch. Returns false if all messages have to wait for their keys or their delays. */
   #start(): boolean {
-    const { maxMessages, maxBytes } = this.work.batches;
+    const { maxBytes } = this.work.batches;
+    const maxMessages = this.#messagesMax;
     this.#timer?.cancel();
     this.#timer = undefined;
     this.#isDue = false;
     const attempts: LoanAttempt[] = [];
-    for (let bytes = 0; attempts.length < maxMessages && bytes < maxBytes && this.outage.allowed > 0; ) {
+    for (let bytes = 0; attempts.length < maxMessages && bytes < maxBytes; ) {
       const attempt = this.startNext(true);
       if (attempt === undefined) break;
       bytes += attempt.message.size;
@@ -170,7 +172,8 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     const failures = call.end();
     // The first message stands for all in an outage, and the others return without another call.
     const first = thrown?.isAlone === false ? attempts.find(({ canSucceed }) => canSucceed) : undefined;
-    if (first?.outageOf(thrown?.error) !== undefined) failures.set(first, thrown?.error);
+    const outage = first && (await this.outage.onFailure(first, thrown?.error, false, failures));
+    if (outage !== undefined && this.outage.isOn) failures.set(first as LoanAttempt, thrown?.error);
     // After an error, or if the transaction was not committed, the other messages need another call.
     const repeats = thrown === undefined ? this.transactions !== undefined : !thrown.isAlone;
     const isOpen = (attempt: LoanAttempt): boolean => attempt.canSucceed && !failures.has(attempt);
@@ -184,10 +187,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     if (splits && open[0] !== undefined) this.streak.onFailure(open[0].message, thrown.error);
     if (splits && attempts === batch.attempts && !this.outage.isOn)
       open[0]?.observer.split(open[0].message, open.length, thrown.error);
-    // If each call takes its whole time limit, halving would need very long to show a circuit breaker an outage.
-    const singles =
-      thrown?.isExpired && this.breaker !== undefined && attempts === batch.attempts ? OUTAGE_MESSAGES : 0;
-    for (const part of (splits ? partsOf(open, singles) : [open]).filter(({ length }) => length > 0)) {
+    for (const part of (splits ? halvesOf(open) : [open]).filter(({ length }) => length > 0)) {
       // A handler that fails without any I/O would otherwise block the event loop.
       await this.parts.context.pace.wait();
       const wanted = this.#stillWanted(batch, part);
@@ -260,18 +260,18 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     for (const attempt of attempts) {
       const isNamed = failures.size > 0 && failures.has(attempt);
       // An error is that of a message if it was alone, or if its transaction has failed.
-      const isBlamed = thrown !== undefined && attempt.canFail && (thrown.isAlone || !attempt.canSucceed);
+      const hasThrown = thrown !== undefined && attempt.canFail && (thrown.isAlone || !attempt.canSucceed);
       const wasOpen = attempt.canSucceed;
       if (wasOpen && batch.blocked.has(attempt)) {
         returned.push(attempt);
         continue;
       }
-      if (isNamed) await attempt.fail(failures.get(attempt));
-      else if (isBlamed) await attempt.fail(thrown.error, thrown.isExpired);
+      if (isNamed) await attempt.fail(failures.get(attempt), false, failures);
+      else if (hasThrown) await attempt.fail(thrown.error, thrown.isExpired, failures);
       else if (this.transactions === undefined) this.awaitReceipt(attempt.message, attempt.succeed());
       this.finish(attempt, batch);
       const { stage } = attempt.loan;
-      const isDone = (wasOpen && !isBlamed) || stage === "acknowledged" || stage === "transaction";
+      const isDone = (wasOpen && !hasThrown) || stage === "acknowledged" || stage === "transaction";
       // The handler can have skipped the later messages of a failed key, whatever becomes of the failed one.
       if (isNamed || !isDone) this.#blockAfter(batch, attempt);
     }
@@ -313,11 +313,9 @@ export class BatchWorkers extends Scheduler<BatchWork> {
   }
 }
 
-/** Returns some single attempts, and the halves of the rest. */
-function partsOf(attempts: readonly LoanAttempt[], singles: number): LoanAttempt[][] {
-  const rest = attempts.slice(singles);
-  const middle = rest.length >> 1;
-  return [...attempts.slice(0, singles).map((one) => [one]), rest.slice(0, middle), rest.slice(middle)];
+function halvesOf(attempts: readonly LoanAttempt[]): LoanAttempt[][] {
+  const middle = attempts.length >> 1;
+  return [attempts.slice(0, middle), attempts.slice(middle)];
 }
 
 /** Returns the next attempt with the same key for each attempt that has one. */

@@ -4,9 +4,8 @@ import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { retriesOf } from "../subscription/letters/letter.ts";
 import { type Reason, reasonFor, saysWhy } from "../subscription/letters/letter-reason.ts";
 import { isFinalFor } from "./failure-policy.ts";
-import type { Excuse, Failure, FailureCause, Loan } from "./loan.ts";
+import type { Failure, FailureCause, Loan } from "./loan.ts";
 import type { Loans } from "./loans.ts";
-import { PROBE_MS_MAX } from "./outage-gate.ts";
 import type { SubscriptionWatch } from "./subscription-watch.ts";
 
 /** Time in ms until the client checks again whether a due message can go on. */
@@ -15,6 +14,8 @@ const AGAIN_MS = 100;
 const WAIT_MS_MAX = 60_000;
 /** Time in ms after which the message of an aborted transaction has probably gone to another consumer. */
 const ABORTED_MS_MAX = 5000;
+/** Maximum time in ms until a dead letter that could not be stored is tried again. */
+const LETTER_MS_MAX = 15_000;
 /** The part of a partition's memory for copies that the broker could provide again. */
 const SPARE_COPIES = 1 / 4;
 
@@ -44,25 +45,24 @@ export class FailedMessages {
     const policy = retryPolicy ?? deadLetterPolicy;
     if (policy === undefined) return;
     const reason = saysWhy(policy, message) ? reasonFor(error, policy.reason ?? true) : undefined;
-    loan.verdict = { isFinal: isFinalFor(message, error), reason };
+    loan.detail = { isFinal: isFinalFor(message, error), reason };
   }
 
   /**
-   * Ends an attempt without counting it. An undecided message has its usual delay. In an outage, the message returns to
-   * its place in the receiver queue with `requeues`. Otherwise, it waits in its processor, and takes no other's place.
+   * Ends an attempt without counting it. With `requeues`, the message returns to its place in the receiver queue.
+   * Otherwise, it waits in its processor, and takes no other's place.
    */
-  postpone(loan: Loan, excuse: Excuse, requeues: boolean): void {
+  postpone(loan: Loan, requeues: boolean): void {
     const loans = this.#loans;
     const { message, stage, processor } = loan;
-    loan.verdict = { isFinal: false, excuse, reason: undefined };
+    loan.detail = { isFinal: false, isOutage: true, reason: undefined };
     // The end of its transaction decides where the message goes, in `fail`.
     if (stage !== "application") return;
-    if (excuse === "undecided") return void this.retry(this.fail(loan, "negative"));
     loans.endAttempt(loan, "returned");
     // The handler can have changed the value, and can still try to settle it.
     loan.message = message?.again(message.redeliveryCount);
-    if (requeues || loan.message === undefined || loans.isStale(loan) || processor?.isStopped !== false)
-      loans.requeue([loan]);
+    const isLeaving = loans.isDraining || processor?.isStopped !== false;
+    if (requeues || loan.message === undefined || loans.isStale(loan) || isLeaving) loans.requeue([loan]);
     else this.#keep(loan);
     this.#watch.onWaiting(loan);
   }
@@ -71,18 +71,16 @@ export class FailedMessages {
   fail(loan: Loan, cause: FailureCause, delayMsMax: number = Number.POSITIVE_INFINITY): Loan[] {
     const loans = this.#loans;
     const { options } = loans.partition;
-    const { processor, message, place, verdict } = loan;
+    const { processor, message, place, detail } = loan;
     const keeper = processor?.keepsFailed === true ? processor : undefined;
-    const counts = verdict?.excuse === undefined;
+    const counts = !detail?.isOutage;
     const waits =
-      verdict?.excuse !== "outage" &&
-      verdict?.isFinal !== true &&
-      (cause === "negative" || (cause === "aborted" && options.delaysAborted));
+      counts && detail?.isFinal !== true && (cause === "negative" || (cause === "aborted" && options.delaysAborted));
     const delayMs = waits ? Math.min(negativeAckDelayMs(options, failuresOf(loan)), delayMsMax) : 0;
     loans.endAttempt(loan, counts ? cause : "returned");
     if (counts) loan.failures++;
-    loan.failure = { cause, keeper, dueMs: this.#nowMs() + delayMs, delayMs, verdict };
-    loan.verdict = undefined;
+    loan.failure = { cause, keeper, dueMs: this.#nowMs() + delayMs, delayMs, detail };
+    loan.detail = undefined;
     if (cause === "timeout" && loan.attempt !== undefined) {
       this.overdue.set(loan.attempt, place);
       loan.attempt = undefined;
@@ -147,9 +145,19 @@ export class FailedMessages {
   }
 
   #timeOut(loan: Loan): Loan[] {
-    const excuse = loan.attempt && loan.processor?.onAckTimeout?.(loan.attempt);
-    if (excuse !== undefined) loan.verdict = { isFinal: false, excuse, reason: undefined };
-    return this.fail(loan, "timeout");
+    const { attempt, place, processor } = loan;
+    const fail = (isOutage: boolean): Loan[] => {
+      if (isOutage) loan.detail = { isFinal: false, isOutage, reason: undefined };
+      return this.fail(loan, "timeout");
+    };
+    const answer = (attempt && processor?.onAckTimeout?.(attempt)) ?? false;
+    if (typeof answer === "boolean") return fail(answer);
+    // Without a timer, a call that returns before the probe would leave its message to the application.
+    this.#loans.timers.add(loan, WAIT_MS_MAX, loan);
+    void answer.then((isOutage) => {
+      if (loan.isWithApplication && loan.place === place) this.retry(fail(isOutage));
+    });
+    return [];
   }
 
   /** Starts the next attempt of failed messages whose delays have passed, or sends them to the dead-letter topic. */
@@ -192,8 +200,8 @@ export class FailedMessages {
   }
 
   isExhausted(loan: Loan): boolean {
-    if (loan.message === undefined || loan.failure === undefined || loan.failure.verdict?.excuse) return false;
-    return loan.failure.verdict?.isFinal === true || failuresOf(loan) > this.#loans.failuresMax;
+    if (loan.message === undefined || loan.failure === undefined || loan.failure.detail?.isOutage) return false;
+    return loan.failure.detail?.isFinal === true || failuresOf(loan) > this.#loans.failuresMax;
   }
 
   /** Holds a key until the broker delivers the message of an aborted transaction again, or has given it to another consumer. */
@@ -226,11 +234,11 @@ export class FailedMessages {
   async #deadLetter(loan: Loan): Promise<void> {
     const loans = this.#loans;
     const message = loan.message as ReceivedMessage;
-    const { cause, verdict } = loan.failure as Failure;
+    const { cause, detail } = loan.failure as Failure;
     try {
       this.forward(loan);
       await loans.parts.letters.sendDead(message, {
-        reason: verdict?.reason ?? REASONS[cause],
+        reason: detail?.reason ?? REASONS[cause],
         attempts: loan.failures,
       });
       if (loan.stage === "forwarding") await loans.acknowledge(message);
@@ -242,9 +250,9 @@ export class FailedMessages {
       this.wait(
         loan,
         "waiting",
-        Math.min(PROBE_MS_MAX, negativeAckDelayMs(loans.partition.options, loan.failures - 1)),
+        Math.min(LETTER_MS_MAX, negativeAckDelayMs(loans.partition.options, loan.failures - 1)),
       );
-      if (loan.failure?.keeper !== undefined || verdict?.isFinal === true) return;
+      if (loan.failure?.keeper !== undefined || detail?.isFinal === true) return;
       // Let the application try again, because the dead-letter topic may stay unavailable.
       Object.assign(loan, { failures: loans.failuresMax, message: undefined });
       this.#request([loan]);

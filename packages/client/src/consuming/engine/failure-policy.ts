@@ -2,6 +2,7 @@ import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { FinalError } from "../../errors/final-error.ts";
 import { findInCauses, type Outage } from "../../errors/outage.ts";
 import { describe } from "../../options/check-options.ts";
+import type { ResolvedCircuitBreaker } from "../options/circuit-breaker-options.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { type ReconsumeOptions, resolveReconsume, retriesDisabled } from "../options/reconsume-options.ts";
 import { ackTimeoutMsOf, negativeAckDelayMs } from "../options/redelivery-backoff.ts";
@@ -54,7 +55,7 @@ export const WAYS: Readonly<Record<Way, WayRules>> = {
   },
 };
 
-export function hasCircuitBreaker(work: Work, options: ResolvedConsumerOptions): boolean {
+export function circuitBreakerOf(work: Work, options: ResolvedConsumerOptions): ResolvedCircuitBreaker {
   return work.circuitBreaker ?? options.circuitBreaker;
 }
 
@@ -69,7 +70,7 @@ export function keepsFailed(work: Work, options: ResolvedConsumerOptions): boole
   const { way, orderedByKey } = work;
   const { type, durable } = options;
   // The circuit breaker of another consumer would not know what has happened since the message first failed.
-  if (hasCircuitBreaker(work, options) && isShared(type)) return true;
+  if (circuitBreakerOf(work, options) && isShared(type)) return true;
   // On Exclusive and Failover subscriptions, the broker would also redeliver all other unacknowledged messages.
   return orderedByKey || (WAYS[way].prefersCopies && !(isShared(type) && durable));
 }
@@ -97,8 +98,8 @@ export interface FailedAttempt {
   /** Whether the call has exceeded the ack timeout. */
   readonly isAckTimeout: boolean;
   readonly choice: Choice | undefined;
-  /** Set if nothing can work now, so that the message is not to blame. */
-  readonly trouble: Outage | undefined;
+  /** Set if nothing can work now, so that the attempt does not count. */
+  readonly outage: Outage | undefined;
 }
 
 /** What happens to the message. `negativeAcknowledge` and `timeOut` lead to the dead-letter topic after the last attempt. */
@@ -109,11 +110,11 @@ export type Consequence =
 
 /** Decides what a failed attempt means, for every way of consuming. */
 export function consequenceOf(failed: FailedAttempt, work: Work, options: ResolvedConsumerOptions): Consequence {
-  const { state, choice, trouble } = failed;
+  const { state, choice, outage } = failed;
   const way = WAYS[work.way];
-  if (choice?.action === "stop" || (trouble?.isPermanent && way.canEnd)) return { action: "stop" };
+  if (choice?.action === "stop" || (outage?.isPermanent && way.canEnd)) return { action: "stop" };
   if (state === "settled") return { action: "nothing" };
-  if (trouble !== undefined) return { action: "postpone" };
+  if (outage !== undefined) return { action: "postpone" };
   // After an abort, a Shared broker redelivers the message by itself. A retry letter would be a second copy.
   const isRedelivered = state === "aborted" && isShared(options.type);
   const hasRetryTopic = way.usesRetryTopic && options.retryPolicy !== undefined && !work.orderedByKey;

@@ -47,8 +47,10 @@ export class Handlers implements Engine {
   isBusy(withOperators = false): boolean {
     return (
       this.running + this.#busyLoops > 0 ||
+      this.#workers?.outage.isProbing === true ||
       this.#parts.context.turn.isOver ||
-      (withOperators && [...this.#operators].some((workers) => workers.running().length > 0))
+      (withOperators &&
+        [...this.#operators].some((workers) => workers.running().length > 0 || workers.outage.isProbing))
     );
   }
 
@@ -151,15 +153,19 @@ export class Handlers implements Engine {
     this.#busyLoops += isBusy ? 1 : -1;
   }
 
-  /** Ends the probes of an outage. A drain gives their messages up, so later ones of their keys would pass them. */
+  /** Ends the turns of an outage. A drain gives their messages up, so later ones of their keys would pass them. */
   onDraining(): void {
     this.#workers?.outage.stop();
+    for (const { outage } of this.#operators) outage.onLeaving();
   }
 
   /** Starts no more messages. A closed consumer ends a run normally. */
   end(error: PulsarError): void {
     this.#workers?.stop([], error.code === "AlreadyClosed" ? undefined : { error });
-    for (const workers of this.#operators) workers.slowCalls.close();
+    for (const { slowCalls, outage } of this.#operators) {
+      slowCalls.close();
+      outage.onLeaving();
+    }
     this.#endObservation?.();
   }
 

@@ -1,22 +1,17 @@
-import { type PulsarError, TimeoutError } from "../../errors/errors.ts";
-import { findInCauses, type Outage, outageOf } from "../../errors/outage.ts";
+import { TimeoutError } from "../../errors/errors.ts";
+import type { Outage } from "../../errors/outage.ts";
 import type { AttemptObserver, Wait } from "../../observability/attempt-observer.ts";
 import { resolveReconsume } from "../options/reconsume-options.ts";
 import { ackTimeoutMsOf } from "../options/redelivery-backoff.ts";
 import { UNCONFIRMED } from "../partition/acknowledging/ack-tracker.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { retriesOf } from "../subscription/letters/letter.ts";
-import {
-  type Choice,
-  type Consequence,
-  choiceOf,
-  consequenceOf,
-  type FailedAttempt,
-  isFinalFor,
-} from "./failure-policy.ts";
-import type { Excuse, Loan } from "./loan.ts";
+import { type Choice, type Consequence, choiceOf, consequenceOf, type FailedAttempt } from "./failure-policy.ts";
+import type { FailureStreak } from "./failure-streak.ts";
+import type { Loan } from "./loan.ts";
 import { type MessageStates, statesOf } from "./message-states.ts";
 import type { OutageGate } from "./outage-gate.ts";
+import { reportedOutage } from "./outage-report.ts";
 import type { Attempt, Reservation, Settler, Work, WorkFailure } from "./way-in.ts";
 
 /** The workers of an attempt. */
@@ -25,8 +20,7 @@ export interface AttemptOwner {
   readonly outage: OutageGate;
   /** Whether a message that an outage has failed returns to the receiver queue. */
   readonly requeues: boolean;
-  /** Returns why the circuit breaker keeps a failure from counting, if it does. It can begin an outage. */
-  excuseOf(attempt: LoanAttempt, error: unknown): Excuse | undefined;
+  readonly streak: FailureStreak;
   stop(interrupted: readonly LoanAttempt[], failure: WorkFailure): void;
   /** Makes the end of the work wait for the broker to confirm an acknowledgement. */
   awaitReceipt(message: ReceivedMessage, sent: Promise<void> | undefined): void;
@@ -36,13 +30,7 @@ export interface AttemptOwner {
 interface Thrown {
   readonly error: unknown;
   readonly isExpired: boolean;
-  readonly trouble: Outage | undefined;
-}
-
-/** What the failure policy and the circuit breaker say about a failed call. */
-interface Decision {
-  readonly next: Consequence;
-  readonly excuse: Excuse | undefined;
+  readonly outage: Outage | undefined;
 }
 
 /** Turns the verbs of an attempt into changes of its loan. */
@@ -57,11 +45,13 @@ export class LoanAttempt implements Attempt {
   readonly #reservation: Reservation | undefined;
   #controller: AbortController | undefined;
   #settler: Settler | undefined;
-  readonly #wasPostponed: boolean;
+  readonly #hadFailed: boolean;
   #serial: number;
-  #blame: "message" | "outage" | undefined;
+  #outcome: "failed" | "outage" | undefined;
   /** Set while the handler has not been called, because its transaction has yet to begin. */
   declare awaitsTransaction?: boolean;
+  /** Set between the failure of the call and the answer of the probe. */
+  declare awaitsProbe?: boolean;
 
   /** Starts an attempt for a message that waits for a worker. */
   constructor(loan: Loan, owner: AttemptOwner) {
@@ -70,8 +60,8 @@ export class LoanAttempt implements Attempt {
     this.#states = statesOf(loan.message as ReceivedMessage);
     this.#reservation = loan.takeReservation();
     this.failures = loan.failures;
-    this.#wasPostponed = (loan.verdict ?? loan.failure) !== undefined;
-    this.#serial = owner.outage.onStarted();
+    this.#hadFailed = loan.hasFailed;
+    this.#serial = owner.outage.onStarted(loan);
     this.message = this.#states.start(loan, this);
   }
 
@@ -80,7 +70,7 @@ export class LoanAttempt implements Attempt {
   }
 
   get isRetry(): boolean {
-    return this.#wasPostponed || this.attempt > 1;
+    return this.#hadFailed || this.attempt > 1;
   }
 
   get serial(): number {
@@ -90,32 +80,14 @@ export class LoanAttempt implements Attempt {
   /** What an attempt that has ended says about an outage. */
   get outcome(): "succeeded" | "failed" | "outage" | "unknown" {
     const { stage, failures } = this.#loan;
-    if (this.#blame === "outage") return "outage";
-    if (this.#blame === "message" || failures > this.failures) return "failed";
+    if (this.#outcome !== undefined) return this.#outcome;
+    if (failures > this.failures) return "failed";
     return stage === "acknowledged" || stage === "application" || stage === "transaction" ? "succeeded" : "unknown";
   }
 
   /** Called before the message of a failed batch gets another call. */
   onRepeated(): void {
-    this.#serial = this.#owner.outage.onStarted();
-  }
-
-  /** Returns why nothing can work now, if an error or the transaction of this attempt shows that. */
-  outageOf(error: unknown): Outage | undefined {
-    const { managed, pending, failure } = this.#loan;
-    // A transaction that could not be ended keeps the message until its timeout.
-    const isOwnConflict =
-      failure?.verdict?.excuse === "outage" &&
-      findInCauses(error, (cause) => (cause as PulsarError).code === "TransactionConflict" || undefined);
-    const transaction = managed ?? pending?.transaction;
-    // Blame a slow cluster only if the time has run out. `timeoutError` asks before an error exists.
-    const isOutOfTime =
-      error === undefined ||
-      findInCauses(error, (cause) => cause instanceof TimeoutError || undefined) ||
-      transaction?.mayHaveExpired;
-    const isDelayed = isOutOfTime && transaction?.hasWaitedHalfOf(this.limitMs);
-    const isInOutage = this.awaitsTransaction || isOwnConflict || transaction?.isInOutage || isDelayed;
-    return outageOf(error) ?? (isInOutage && !isFinalFor(this.message, error) ? {} : undefined);
+    this.#serial = this.#owner.outage.onStarted(this.#loan);
   }
 
   get reservation(): Reservation | undefined {
@@ -160,7 +132,7 @@ export class LoanAttempt implements Attempt {
   /** Returns the error for a call that has exceeded its time limit. */
   timeoutError(limitMs: number): TimeoutError {
     const { topic, messageId } = this.message;
-    if (this.outageOf(undefined) !== undefined) {
+    if (reportedOutage(this) !== undefined) {
       return new TimeoutError(`the cluster did not answer the requests of a transaction within ${limitMs} ms`);
     }
     return new TimeoutError(`the handler did not finish ${messageId} of ${topic} within ${limitMs} ms`);
@@ -172,25 +144,46 @@ export class LoanAttempt implements Attempt {
     return isOpen && this.#settler?.isSettled !== true ? this.#acknowledge() : undefined;
   }
 
-  /** `isExpired` tells whether the call has exceeded its time limit. */
-  fail(error: unknown, isExpired = false): Promise<void> | undefined {
-    const { work, outage } = this.#owner;
+  /** `isExpired` tells whether the call has exceeded its time limit. `batch` stands for a call with several attempts. */
+  fail(error: unknown, isExpired = false, batch?: object): Promise<void> | undefined {
+    const { work, outage: gate } = this.#owner;
     const { way, onError, reportsErrors = false } = work;
-    const trouble = this.outageOf(error) ?? (isExpired && outage.explainsTimeouts ? {} : undefined);
-    const thrown = { error, isExpired, trouble };
-    this.#blame = "message";
-    if (trouble !== undefined) outage.onFailure(this, error, trouble);
-    if (this.awaitsTransaction === true) return this.#settle(thrown, undefined);
-    if (this.canFail && trouble === undefined) this.#states.failures.onError(this.#loan, this.message, error);
-    const isOfOutage = trouble !== undefined || (outage.isSuspected && !isFinalFor(this.message, error));
-    const report = this.observer.threw(this, error);
-    if (onError !== undefined) return this.#ask(onError, thrown);
-    const decision = this.#decide(thrown, undefined);
-    const settled = this.#apply(decision, error);
-    if (report !== undefined && !reportsErrors && !isOfOutage) {
-      this.observer.logFailure(this, way === "listener", report, this.#waitAfter(decision.next));
-    }
-    return settled;
+    const found = gate.onFailure(this, error, isExpired, batch);
+    this.#outcome = "failed";
+    const report = this.awaitsTransaction ? undefined : this.observer.threw(this, error);
+    // The stall of an outage has the error of the handler, unless it has that of the probe.
+    const settle = (outage: Outage | undefined, isInStall: boolean): Promise<void> | undefined => {
+      const thrown = { error, isExpired, outage };
+      if (this.canFail && outage === undefined) this.#states.failures.onError(this.#loan, this.message, error);
+      if (onError !== undefined && !this.awaitsTransaction) return this.#ask(onError, thrown);
+      const next = this.#decide(thrown, undefined);
+      const settled = this.#apply(next, error);
+      if (report !== undefined && !reportsErrors && !(isInStall && this.#outcome === "outage")) {
+        this.observer.logFailure(this, way === "listener", report, this.#waitAfter(next));
+      }
+      return settled;
+    };
+    if (!(found instanceof Promise)) return settle(found, gate.isOn);
+    this.awaitsProbe = true;
+    return found.then((outage) => {
+      this.awaitsProbe = false;
+      return settle(outage, false);
+    });
+  }
+
+  /** Returns whether an outage has kept a call that goes on from settling its message within the ack timeout. */
+  onAckTimeout(): boolean | Promise<boolean> {
+    const { outage: gate } = this.#owner;
+    const error = this.timeoutError(this.limitMs as number);
+    const isOutage = (outage: Outage | undefined): boolean => (outage ?? this.#guess(error)) !== undefined || gate.isOn;
+    const found = gate.onFailure(this, error, true);
+    return found instanceof Promise ? found.then(isOutage) : isOutage(found);
+  }
+
+  #guess(error: unknown): Outage | undefined {
+    const { outage: gate, streak } = this.#owner;
+    if (!gate.isOn) streak.onFailure(this.message, error);
+    return gate.guess(this, error);
   }
 
   /** Reads the delay from the loan, because a backoff of the application can return another one in each call. */
@@ -231,45 +224,39 @@ export class LoanAttempt implements Attempt {
     } catch (failure) {
       this.observer.onErrorThrew(this, failure);
     }
-    await this.#settle(thrown, choice);
+    await this.#apply(this.#decide(thrown, choice), thrown.error);
   }
 
-  /** Does what the failure policy says. */
-  #settle(thrown: Thrown, choice: Choice | undefined): Promise<void> | undefined {
-    return this.#apply(this.#decide(thrown, choice), thrown.error);
-  }
-
-  #decide({ error, isExpired, trouble: reported }: Thrown, choice: Choice | undefined): Decision {
+  #decide({ error, isExpired, outage: found }: Thrown, choice: Choice | undefined): Consequence {
     const { work } = this.#owner;
     const { attempt, failures } = this;
-    const { verdict } = this.#loan;
+    const { detail } = this.#loan;
     const isAckTimeout = isExpired && work.handlerTimeoutMs === undefined && this.limitMs === this.#ackTimeoutMs();
     const retries =
       choice === undefined || choice.action === "negativeAcknowledge" || choice.action === "reconsumeLater";
-    const excuse = reported === undefined && retries ? this.#owner.excuseOf(this, error) : undefined;
-    const trouble = reported ?? (excuse && {});
-    if (trouble !== undefined) this.#blame = "outage";
+    const outage = found ?? (retries ? this.#guess(error) : undefined);
+    if (outage !== undefined) this.#outcome = "outage";
     const failed = {
       state: this.#state(),
       attempt,
       failures,
-      isFinal: verdict?.isFinal === true,
+      isFinal: detail?.isFinal === true,
       isAckTimeout,
       choice,
-      trouble,
+      outage,
     };
-    return { next: consequenceOf(failed, work, this.#states.partition.options), excuse };
+    return consequenceOf(failed, work, this.#states.partition.options);
   }
 
-  #apply({ next, excuse }: Decision, error: unknown): Promise<void> | undefined {
+  #apply(next: Consequence, error: unknown): Promise<void> | undefined {
     const states = this.#states;
     const { message } = this;
-    const { verdict } = this.#loan;
+    const { detail } = this.#loan;
     switch (next.action) {
       case "nothing":
         return undefined;
       case "postpone":
-        return void states.failures.postpone(this.#loan, excuse ?? "outage", this.#owner.requeues);
+        return void states.failures.postpone(this.#loan, this.#owner.requeues);
       case "stop":
         return void this.#owner.stop([this], { error });
       case "acknowledge":
@@ -278,7 +265,7 @@ export class LoanAttempt implements Attempt {
       case "timeOut":
         return void states.failures.onDue([this.#loan]);
       case "negativeAcknowledge":
-        if (verdict !== undefined) verdict.isFinal = next.isFinal;
+        if (detail !== undefined) detail.isFinal = next.isFinal;
         if (this.#settler !== undefined) return void this.#settler.negativeAcknowledge();
         return void states.negativeAcknowledge(message, next.delayMsMax);
       case "deadLetter":

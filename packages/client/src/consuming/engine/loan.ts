@@ -62,18 +62,15 @@ export interface Failure {
   /** The processor that retries the message itself, if any. */
   readonly keeper: Processor | undefined;
   /** Set after an outage, or if the application's code has thrown an error and the consumer has a dead-letter topic. */
-  readonly verdict?: Verdict | undefined;
+  readonly detail?: FailureDetail | undefined;
 }
 
-/** Why an attempt does not count. `undecided` means that other messages have to show first whether there is an outage. */
-export type Excuse = "outage" | "undecided";
-
 /** What an error of the application's code means for its message. */
-export interface Verdict {
+export interface FailureDetail {
   /** Whether another attempt is useless. */
   isFinal: boolean;
   /** Set if the attempt does not count. */
-  readonly excuse?: Excuse;
+  readonly isOutage?: true;
   /** Set if dead letters say why they have failed. */
   readonly reason: Reason | undefined;
 }
@@ -99,8 +96,8 @@ export interface Processor {
   readonly isStopped: boolean;
   readonly isBusyWithRetries: boolean;
   readonly outage: { readonly isOn: boolean };
-  /** Called when the ack timeout fails a call that goes on. */
-  onAckTimeout?(attempt: object): Excuse | undefined;
+  /** Called when the ack timeout fails a call that goes on. Returns whether an outage is the cause. */
+  onAckTimeout?(attempt: object): boolean | Promise<boolean>;
   /** Called when the stage of one of its messages has changed, or its attempt has ended. */
   onChanged(loan: Loan): void;
 }
@@ -127,7 +124,7 @@ export class Loan {
   /** The latest failure in this consumer. */
   failure: Failure | undefined;
   /** Set once the current attempt has thrown an error. */
-  verdict: Verdict | undefined;
+  detail: FailureDetail | undefined;
   /** The broker's count of redeliveries at its latest delivery, or -1. */
   redeliveries = -1;
   /** The bytes that the loan uses of the memory limit. */
@@ -161,6 +158,11 @@ export class Loan {
   /** Whether work on the message has begun that cannot be recalled. */
   get isInProgress(): boolean {
     return this.isWithApplication || this.stage === "transaction" || this.stage === "forwarding";
+  }
+
+  /** Whether a message that waits has failed in this consumer, also in an outage. */
+  get hasFailed(): boolean {
+    return (this.detail ?? this.failure) !== undefined;
   }
 
   get awaitsWorker(): boolean {

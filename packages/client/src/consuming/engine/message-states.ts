@@ -286,7 +286,7 @@ export class MessageStates implements MessageSink {
     const message = loan.message as ReceivedMessage;
     this.#processor = loan.processor;
     loan.attempt = attempt;
-    loan.verdict = loan.managed = undefined;
+    loan.detail = loan.managed = undefined;
     if (stage === "queued" || stage === "claimed") return inbox.queue.takeClaimed(message);
     message.entry.started.count++;
     loan.pending = undefined;
@@ -461,7 +461,7 @@ export class MessageStates implements MessageSink {
     const loan = this.#loans.find(message) ?? this.#loans.open(message, "application");
     try {
       this.failures.forward(loan);
-      await store({ reason: loan.verdict?.reason ?? REASONS.negative, attempts: loan.failures + 1 });
+      await store({ reason: loan.detail?.reason ?? REASONS.negative, attempts: loan.failures + 1 });
     } catch (error) {
       if (loan.stage === "forwarding") this.failures.retry(this.failures.fail(loan, "negative"));
       throw error;

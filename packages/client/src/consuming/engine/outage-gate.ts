@@ -2,176 +2,305 @@ import type { Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../../context/client-context.ts";
 import { textOf } from "../../errors/errors.ts";
 import { type Outage, outageOf } from "../../errors/outage.ts";
-import type { NumberedCall } from "./circuit-breaker.ts";
+import type { ResolvedCircuitBreaker } from "../options/circuit-breaker-options.ts";
+import type { ReceivedMessage } from "../partition/entries/received-message.ts";
+import { isFinalFor } from "./failure-policy.ts";
+import type { Loan } from "./loan.ts";
+import { statesOf } from "./message-states.ts";
+import { OutageGuess } from "./outage-guess.ts";
+import { OutageProbe, type ProbeFailure } from "./outage-probe.ts";
+import { type GatedCall, reportedOutage } from "./outage-report.ts";
 
-/** The limits of the time between two probes, in ms. */
-const PROBE_MS_MIN = 100;
-export const PROBE_MS_MAX = 15_000;
-/**
- * The time between two probes of the circuit breaker, as a part of the outage so far. It grows slowly, so that a row of
- * poison messages is soon passed. After a reported outage, the time doubles.
- */
-const SUSPECTED_PACE = 1 / 10;
-/** How many kinds of errors count as new in one outage, and for how many probes. */
-const NEW_ERRORS = { kinds: 10, probes: 6 };
+/** The limits of the time between two turns, in ms. */
+const TURN_MS = { min: 100, max: 15_000 };
+/** The part of a suspicion in which the client is unready. It ends, because an unready service may get no good message. */
+const UNREADY_MS = { from: 5000, until: 30_000 };
+/** Maximum number of different errors that restart the backoff of one suspicion. */
+const CAUSES_MAX = 5;
 /** Time in ms for which an outage that a call has reported after its time limit explains other timeouts. */
 const LATE_REPORT_MS = 120_000;
 
-export interface OutageParts {
+/** What says that there is an outage: an error, the application's probe, or the guess of `circuitBreaker: true`. */
+type Source = "report" | "probe" | "guess";
+
+const REASONS: Readonly<Record<Source, string>> = {
+  report: " and tries one message at a time, because the handler failed for something that is unavailable",
+  probe: ", because its probe fails",
+  guess: " and tries one message at a time, because messages keep failing and none succeeds",
+};
+
+export interface OutageGateParts {
   readonly context: ClientContext;
-  /** Called when a probe can start, and when the outage has ended. */
+  readonly breaker: ResolvedCircuitBreaker;
+  readonly concurrency: number;
+  /** Calls the application's code outside the async context of any message. */
+  isolated(call: () => unknown): unknown;
+  /** Called when more messages may start. */
   wake(): void;
+  /** Returns the number of messages that wait. */
+  waiting(): number;
   /** Returns whether any message waits or is in progress. */
   hasWork(): boolean;
 }
 
 interface Pause {
+  source: Source;
   readonly sinceMs: number;
-  /** Whether the circuit breaker has inferred the outage. Otherwise, an error has reported it. */
-  isSuspected: boolean;
-  /** The serial number above which a success ends the outage. */
+  /** The wait for a turn is as long as the time since then, so it doubles. */
+  backoffFromMs: number;
+  /** The serial number above which a call can end the outage. */
   endsAfter: number;
   /** The time before which an error has asked for no further call. */
   requestedMs: number;
-  /** How often each of the first kinds of errors has occurred. */
-  readonly errors: Map<string, number>;
+  /** Whether one message may start, to see whether the outage is over. */
+  isTurn: boolean;
+  /** In a suspicion, the serial number of the running call for an untried message. Otherwise 0. */
+  untried: number;
+  /** The errors of a suspicion, without their numbers. */
+  readonly causes: Set<string>;
 }
 
-/** Pauses some workers while no message can succeed, and lets them try one from time to time. */
+/**
+ * Decides for some workers whether a failure is an outage, and which messages start during one. A pause has turns, ever
+ * further apart. Each turn calls the probe if that has found the outage, and otherwise starts one message. A suspicion,
+ * which is a guessed outage, also starts untried messages between its turns.
+ */
 export class OutageGate {
-  /** The number of messages that can start now. */
-  allowed: number = Number.POSITIVE_INFINITY;
-  /** The serial number of the latest call. */
-  started = 0;
-  readonly #parts: OutageParts;
+  readonly #parts: OutageGateParts;
+  readonly #probe: OutageProbe | undefined;
+  readonly #guess: OutageGuess | undefined;
+  /** The answers of the probe for calls with several messages. */
+  readonly #answers = new WeakMap<object, Promise<Outage | undefined>>();
+  /** The partition of the latest failure. */
+  #partition: ReceivedMessage["entry"]["owner"] | undefined;
   #pause: Pause | undefined;
   #timer: Timer | undefined;
-  #isStopped = false;
+  /** The serial number of the latest call. */
+  #started = 0;
+  /** `left`: one of the consumers of an operator has drained or closed. */
+  #state: "working" | "left" | "stopped" = "working";
   #lateReportMs = Number.NEGATIVE_INFINITY;
 
-  constructor(parts: OutageParts) {
+  constructor(parts: OutageGateParts) {
+    const { breaker, context, concurrency, isolated } = parts;
     this.#parts = parts;
+    if (breaker === true) this.#guess = new OutageGuess(concurrency);
+    else if (breaker !== false) {
+      const probe: typeof breaker.probe = (call) => isolated(() => breaker.probe(call));
+      this.#probe = new OutageProbe(context.runtime.clock, { ...breaker, probe }, this.#onAnswer);
+    }
   }
 
   get isOn(): boolean {
     return this.#pause !== undefined;
   }
 
+  /** Whether failed messages have to make way for untried ones. */
   get isSuspected(): boolean {
-    return this.#pause?.isSuspected === true;
+    return this.#pause?.source === "guess";
   }
 
-  /** Whether calls have recently reported this outage only after their time limit. */
-  get explainsTimeouts(): boolean {
-    return this.isOn && this.#parts.context.runtime.clock.monotonicMs() - this.#lateReportMs < LATE_REPORT_MS;
+  get isProbing(): boolean {
+    return this.#probe?.isRunning === true;
+  }
+
+  /** The number of messages that may start now. */
+  get room(): number {
+    const pause = this.#pause;
+    if (pause === undefined) return Number.POSITIVE_INFINITY;
+    return this.#state !== "stopped" && (pause.isTurn || (this.isSuspected && pause.untried === 0)) ? 1 : 0;
+  }
+
+  /** Whether a due retry starts before the messages of the receiver queue. `undefined` means that they take turns. */
+  get prefersRetry(): boolean | undefined {
+    // The guess needs different messages before the first ones have used up their attempts.
+    return this.isOn || this.#guess?.isInDoubt ? this.isSuspected : undefined;
+  }
+
+  /** Returns whether a message may take the `room`. */
+  readonly mayStart = (loan: Loan): boolean => !this.isSuspected || this.#pause?.isTurn === true || !loan.hasFailed;
+
+  /** Records the start of a call, and returns its serial number. */
+  onStarted(loan: Loan): number {
+    const pause = this.#pause;
+    const serial = ++this.#started;
+    if (pause === undefined) return serial;
+    if (this.isSuspected && !loan.hasFailed && pause.untried === 0) pause.untried = serial;
+    // A call that hangs must not be the last one.
+    else this.#nextTurnIn(TURN_MS.max, pause);
+    return serial;
+  }
+
+  onSuccess(call: GatedCall): void {
+    const pause = this.#pause;
+    if (pause !== undefined && call.serial <= pause.endsAfter) return;
+    this.#guess?.onSuccess(call);
+    if (pause !== undefined) this.#resume();
+  }
+
+  /**
+   * Returns the outage that has failed a call, if its error or the probe shows one. The promise never rejects. The
+   * failures of one `batch` share an answer.
+   */
+  onFailure(
+    call: GatedCall,
+    error: unknown,
+    isExpired: boolean,
+    batch?: object,
+  ): Outage | undefined | Promise<Outage | undefined> {
+    const { message } = call;
+    this.#partition = message.entry.owner;
+    const isExplained = isExpired && this.isOn && this.#nowMs() - this.#lateReportMs < LATE_REPORT_MS;
+    const reported = reportedOutage(call, error, this.#parts.breaker !== false) ?? (isExplained ? {} : undefined);
+    if (reported !== undefined) this.#pauseFor("report", error, call);
+    if (reported !== undefined || this.#probe === undefined || isFinalFor(message, error)) return reported;
+    const known = batch && this.#answers.get(batch);
+    if (known !== undefined) return known;
+    if (this.#pause?.source === "probe") return {};
+    // A probe could hold the drain, and the application may have closed what it needs.
+    const isEnding = this.#state === "stopped" || statesOf(message).isDraining;
+    const answer = isEnding ? Promise.resolve({}) : this.#probe.ask();
+    if (batch !== undefined) this.#answers.set(batch, answer);
+    return answer;
+  }
+
+  /** Returns the outage that the guess sees behind a failure. Called after `onFailure`, unless `onError` gives the message up. */
+  guess(call: GatedCall, error: unknown): Outage | undefined {
+    if (this.#guess === undefined || isFinalFor(call.message, error)) return undefined;
+    const { isSuspected } = this;
+    const pause = this.#pause;
+    const isOutage = this.#guess.onFailure(call, error, {
+      started: this.#started,
+      waiting: this.#parts.waiting(),
+      isSuspected,
+    });
+    // A reported outage explains the failures of the calls that were running at that time.
+    if (pause?.source === "report" && call.serial <= pause.endsAfter) return {};
+    if (isOutage) this.#pauseFor("guess", error, call);
+    else if (isSuspected) this.#resume();
+    return isOutage ? {} : undefined;
   }
 
   /** Called with the error of a call that has already failed by its time limit. */
-  onLateFailure(call: NumberedCall, error: unknown): void {
-    const trouble = outageOf(error);
-    if (trouble === undefined) return;
-    this.#lateReportMs = this.#parts.context.runtime.clock.monotonicMs();
-    this.onFailure(call, error, trouble);
+  onLateFailure(call: GatedCall, error: unknown): void {
+    if (outageOf(error, this.#parts.breaker !== false) === undefined) return;
+    this.#lateReportMs = this.#nowMs();
+    this.#pauseFor("report", error, call);
   }
 
-  /** Returns whether the outage explains an ordinary error. A reported one does not for a probe, which would report it again. */
-  explains({ serial }: NumberedCall): boolean {
-    return this.#pause !== undefined && (this.#pause.isSuspected || serial <= this.#pause.endsAfter);
-  }
-
-  /** Records the start of a call, and returns its serial number. */
-  onStarted(): number {
-    // A probe that hangs must not be the last one.
-    if (this.#pause !== undefined) this.#probeIn(PROBE_MS_MAX);
-    return ++this.started;
-  }
-
-  /** Begins or continues the outage. Without `trouble`, it is the conclusion of the circuit breaker. */
-  onFailure({ message, serial }: NumberedCall, error: unknown, trouble: Outage | undefined): void {
-    const { runtime, stalls } = this.#parts.context;
-    const nowMs = runtime.clock.monotonicMs();
-    const isSuspected = trouble === undefined;
-    const isProbe = this.#pause === undefined || serial > this.#pause.endsAfter;
-    const pause = this.#pause ?? {
-      sinceMs: nowMs,
-      isSuspected,
-      endsAfter: serial,
-      requestedMs: nowMs,
-      errors: new Map(),
-    };
-    this.#pause = pause;
-    if (isProbe || !isSuspected) pause.isSuspected = isSuspected;
-    // Under a rate limit, the calls in progress can still succeed.
-    if (!isSuspected) pause.endsAfter = this.started;
-    pause.requestedMs = Math.max(pause.requestedMs, nowMs + (trouble?.retryAfterMs ?? 0));
-    // A new kind of error can mean that the outage is over, and that the probe was poison.
-    const paceMs =
-      isSuspected && isNew(error, pause.errors) ? 0 : (nowMs - pause.sinceMs) * (isSuspected ? SUSPECTED_PACE : 1);
-    const backoffMs = Math.max(PROBE_MS_MIN, Math.min(PROBE_MS_MAX, paceMs) * (1 - runtime.random.float() / 10));
-    this.#probeIn(pause.requestedMs > nowMs ? pause.requestedMs - nowMs : backoffMs);
-    if (this.#isStopped) return;
-    const { base: topic, options } = message.entry.owner;
-    const { subscription } = options;
-    const why = pause.isSuspected
-      ? "messages keep failing and none succeeds"
-      : "the handler failed for something that is unavailable";
-    const wait = pause.requestedMs > nowMs ? ` for ${Math.round(pause.requestedMs - nowMs)} ms` : "";
-    const reason = `the consumer of ${subscription} pauses${wait} and tries one message at a time, because ${why}`;
-    stalls.report(this, { kind: "outage", topic, subscription, reason, error, payload: message.payload });
-  }
-
-  /** Records a call that the outage has not failed. `failed` means that its message has got the blame. */
-  onEnded({ serial }: NumberedCall, outcome: "succeeded" | "failed" | "unknown"): void {
+  /** Records a call that has neither succeeded nor met an outage. `counts` tells whether it has used an attempt. */
+  onEnded({ serial }: GatedCall, counts: boolean): void {
     const pause = this.#pause;
-    if (pause === undefined || serial <= pause.endsAfter || this.#isStopped) return;
-    if (outcome === "succeeded" || (outcome === "failed" && !pause.isSuspected)) {
-      this.#resume();
-    } else this.#probeIn(PROBE_MS_MIN);
+    if (pause === undefined || serial <= pause.endsAfter) return;
+    if (serial === pause.untried) pause.untried = 0;
+    else if (counts && !this.isSuspected) this.#resume();
+    else this.#nextTurnIn(TURN_MS.min, pause);
+  }
+
+  /** Ends the wait for the probe, because a consumer drains or closes. The workers may have other consumers. */
+  onLeaving(): void {
+    if (this.#state === "working") this.#state = "left";
+    this.#probe?.cancel();
+    if (this.#pause?.source === "probe") this.#nextTurnIn(TURN_MS.min, this.#pause);
   }
 
   /** Makes this outage, or a later one, last until the workers end. */
   stop(): void {
-    this.#isStopped = true;
+    this.#state = "stopped";
     this.#timer?.cancel();
-    if (this.#pause !== undefined) this.allowed = 0;
+    this.#probe?.cancel();
     this.#parts.context.stalls.forget(this);
   }
 
-  #probeIn(delayMs: number): void {
-    this.allowed = 0;
-    this.#setTimer(delayMs);
-  }
-
-  #setTimer(delayMs: number): void {
-    this.#timer?.cancel();
-    if (!this.#isStopped) this.#timer = this.#parts.context.runtime.clock.setTimer(delayMs, this.#onDue);
-  }
-
-  readonly #onDue = (): void => {
-    // The messages have gone to another consumer, or were skipped, so no probe can tell how things are.
-    if (this.allowed > 0 && !this.#parts.hasWork()) {
-      this.#resume();
-      return;
-    }
-    this.allowed = 1;
-    this.#setTimer(PROBE_MS_MAX);
-    this.#parts.wake();
+  readonly #onAnswer = (failure: ProbeFailure): void => {
+    const pause = this.#pause;
+    if (failure !== undefined) this.#pauseFor("probe", failure.error);
+    // A call can have asked for a wait while the probe ran.
+    else if (pause?.source === "probe" && pause.requestedMs <= this.#nowMs() + TURN_MS.min) this.#resume();
   };
 
+  /** Begins or continues a pause. */
+  #pauseFor(source: Source, error: unknown, call?: GatedCall): void {
+    const nowMs = this.#nowMs();
+    this.#pause ??= {
+      source,
+      sinceMs: nowMs,
+      backoffFromMs: nowMs,
+      endsAfter: call?.serial ?? 0,
+      requestedMs: nowMs,
+      isTurn: false,
+      untried: 0,
+      causes: new Set(),
+    };
+    const pause = this.#pause;
+    if (pause.source !== "probe") pause.source = source;
+    // Under a rate limit, the calls in progress can still succeed.
+    if (source !== "guess") pause.endsAfter = this.#started;
+    // Another error can mean that the outage is over, and that this message is bad.
+    else if (isNewCause(error, pause.causes)) pause.backoffFromMs = nowMs;
+    pause.requestedMs = Math.max(pause.requestedMs, nowMs + (outageOf(error)?.retryAfterMs ?? 0));
+    const requestedMs = pause.requestedMs - nowMs;
+    const jitter = 1 - this.#parts.context.runtime.random.float() / 10;
+    const backoffMs = Math.max(TURN_MS.min, Math.min(TURN_MS.max, nowMs - pause.backoffFromMs) * jitter);
+    if (source === "guess" && call?.serial === pause.untried) pause.untried = 0;
+    else if (source === pause.source || requestedMs > 0) this.#nextTurnIn(requestedMs || backoffMs, pause);
+    if (source === pause.source && this.#state !== "stopped") this.#report(pause, requestedMs, error, call?.message);
+  }
+
+  #report({ source, sinceMs }: Pause, requestedMs: number, error: unknown, message: ReceivedMessage | undefined): void {
+    const { base: topic, options } = (message?.entry.owner ?? this.#partition) as ReceivedMessage["entry"]["owner"];
+    const { subscription } = options;
+    const wait = requestedMs > 0 ? ` for ${Math.round(requestedMs)} ms` : "";
+    const isUnready = (): boolean => {
+      const ageMs = this.#nowMs() - sinceMs;
+      return ageMs >= UNREADY_MS.from && ageMs < UNREADY_MS.until;
+    };
+    this.#parts.context.stalls.report(this, {
+      kind: "outage",
+      topic,
+      subscription,
+      reason: `the consumer of ${subscription} pauses${wait}${REASONS[source]}`,
+      error,
+      ...(message && { payload: message.payload }),
+      ...(source === "guess" && { isUnready }),
+    });
+  }
+
+  #nextTurnIn(delayMs: number, pause: Pause): void {
+    pause.isTurn = false;
+    this.#timer?.cancel();
+    if (this.#state === "stopped") return;
+    this.#timer = this.#parts.context.runtime.clock.setTimer(delayMs, () => this.#onTurn(pause));
+  }
+
+  #onTurn(pause: Pause): void {
+    // The messages have gone to another consumer, or were skipped, so no call can tell how things are.
+    if ((pause.isTurn || this.#state === "left") && !this.#parts.hasWork()) this.#resume();
+    else if (pause.source === "probe") void this.#probe?.ask();
+    else {
+      this.#nextTurnIn(TURN_MS.max, pause);
+      pause.isTurn = true;
+      // An untried message that hangs must not hold back the others.
+      pause.untried = 0;
+      this.#parts.wake();
+    }
+  }
+
   #resume(): void {
+    if (this.#state === "stopped") return;
     this.#parts.context.stalls.resolve(this);
     this.#timer?.cancel();
     this.#pause = undefined;
-    this.allowed = Number.POSITIVE_INFINITY;
     void Promise.resolve().then(this.#parts.wake);
+  }
+
+  #nowMs(): number {
+    return this.#parts.context.runtime.clock.monotonicMs();
   }
 }
 
-/** Counts an error by its text without numbers, and returns whether its kind is new. */
-function isNew(error: unknown, counts: Map<string, number>): boolean {
-  const kind = textOf(error).slice(0, 100).replace(/\d+/g, "");
-  const count = counts.get(kind) ?? 0;
-  if (count === 0 && counts.size >= NEW_ERRORS.kinds) return false;
-  counts.set(kind, count + 1);
-  return count < NEW_ERRORS.probes;
+/** Adds an error to the known causes, and returns whether it was missing. */
+function isNewCause(error: unknown, causes: Set<string>): boolean {
+  const { size } = causes;
+  return size < CAUSES_MAX && causes.add(textOf(error).slice(0, 100).replace(/\d+/g, "")).size > size;
 }

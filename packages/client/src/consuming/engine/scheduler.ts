@@ -8,11 +8,10 @@ import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { comparePlaces } from "../partition/entries/places.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { ReceiveQueue } from "../subscription/receive-queue.ts";
-import { CircuitBreaker } from "./circuit-breaker.ts";
-import { hasCircuitBreaker, isFinalFor, keepsFailed, WAYS } from "./failure-policy.ts";
+import { circuitBreakerOf, keepsFailed, WAYS } from "./failure-policy.ts";
 import { FailureStreak } from "./failure-streak.ts";
 import { HandlerTransactions } from "./handler-transactions.ts";
-import type { Excuse, Loan, Pending, Processor } from "./loan.ts";
+import type { Loan, Pending, Processor } from "./loan.ts";
 import { type AttemptOwner, LoanAttempt } from "./loan-attempt.ts";
 import { putBack, statesOf } from "./message-states.ts";
 import { OutageGate } from "./outage-gate.ts";
@@ -24,9 +23,6 @@ import type { Work, WorkFailure } from "./way-in.ts";
  * application may want to add them to this transaction before it commits.
  */
 const OPEN_TRANSACTION_MS_MAX = 5000;
-
-/** Number of waiting messages up to which a circuit breaker fetches more, to find one of another key. */
-const SEARCHED_MAX = 1000;
 
 /** What workers need of their consumer. */
 export interface WorkerParts {
@@ -55,14 +51,13 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   /** Each is called when an attempt has ended or settled its message. */
   readonly progressListeners: (() => void)[] = [];
   readonly outage: OutageGate;
+  readonly streak: FailureStreak;
   readonly slowCalls: SlowCalls;
   protected readonly parts: WorkerParts;
   /** Set if each call has a transaction. */
   protected readonly transactions: HandlerTransactions | undefined;
   /** The messages that wait for a worker, or that hold back their key. */
   protected readonly lanes: KeyLanes<Loan> = new KeyLanes((loan) => loan.awaitsWorker && loan.attempt === undefined);
-  protected readonly breaker: CircuitBreaker | undefined;
-  protected readonly streak: FailureStreak;
   protected isFilling = false;
   /** Runs a function in the async context in which the workers were started. */
   readonly #inContext: (run: () => void) => void;
@@ -84,9 +79,16 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     this.orderedByKey = work.orderedByKey;
     this.limitsTime = WAYS[work.way].limitsTime;
     this.#inContext = parts.context.runtime.captureContext?.() ?? ((run) => run());
-    this.breaker = hasCircuitBreaker(work, parts.options) ? new CircuitBreaker(work.concurrency) : undefined;
-    const hasWork = (): boolean => this.waiting > 0 || this.calls().length > 0;
-    this.outage = new OutageGate({ context: parts.context, wake: this.#onAllowed, hasWork });
+    const hasWork = (): boolean => this.waiting > 0 || this.running().length > 0;
+    this.outage = new OutageGate({
+      context: parts.context,
+      breaker: circuitBreakerOf(work, parts.options),
+      concurrency: work.concurrency,
+      isolated: (call) => this.isolated(call),
+      wake: this.wake,
+      waiting: () => this.waiting,
+      hasWork,
+    });
     this.streak = new FailureStreak(parts.context, () => !this.outage.isOn && !this.isStopped && hasWork());
     this.slowCalls = new SlowCalls(parts.context, this.#checkCalls);
     const { transactionTimeoutMs } = work;
@@ -109,7 +111,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
 
   /** Whether more messages may start. */
   protected get isOpen(): boolean {
-    return !this.isStopped && !this.isPaused && this.outage.allowed > 0;
+    return !this.isStopped && !this.isPaused && this.outage.room > 0;
   }
 
   /** The number of messages that wait. Claimed ones are in the lanes, and also count as part of the queue. */
@@ -121,50 +123,11 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     return this.parts.queue !== undefined && !this.outage.isSuspected;
   }
 
-  excuseOf(attempt: LoanAttempt, error: unknown): Excuse | undefined {
-    const { outage, waiting } = this;
-    if (!outage.isOn) this.streak.onFailure(attempt.message, error);
-    if (this.breaker === undefined || isFinalFor(attempt.message, error)) return undefined;
-    const excuse = this.breaker.onFailure(attempt, error, {
-      started: outage.started,
-      waiting,
-      isInOutage: outage.isOn,
-      isEnding: this.isStopped || statesOf(attempt.message).isDraining,
-      others: (withRunning) => this.#othersThan(attempt, withRunning),
-    });
-    if (excuse !== "outage" && !outage.explains(attempt)) return excuse;
-    outage.onFailure(attempt, error, undefined);
-    return "outage";
-  }
-
-  /** Yields the messages that need not wait for their key, or for that of a failed attempt. */
-  *#othersThan(failed: LoanAttempt, withRunning: boolean): Generator<ReceivedMessage> {
-    const keyOf = (message: ReceivedMessage): string | undefined =>
-      this.orderedByKey ? orderKeyOf(message) : undefined;
-    const isOther = (key: string | undefined): boolean => key === undefined || key !== keyOf(failed.message);
-    const isFree = (key: string | undefined): boolean => isOther(key) && !this.lanes.has(key);
-    for (const message of this.parts.queue?.messages ?? []) if (isFree(keyOf(message))) yield message;
-    for (const { message } of this.lanes.startable()) if (message && isOther(keyOf(message))) yield message;
-    // Of the messages of a batch, only the first of each key is sure to get a call of its own.
-    const keys = new Set<string | undefined>();
-    for (const { message, decides, loan } of withRunning ? this.running() : []) {
-      const key = keyOf(message);
-      if (decides && isOther(key) && !keys.has(key)) yield message;
-      if (key !== undefined && !loan.isOver) keys.add(key);
-    }
-  }
-
   /** Follows a call beyond its time limit, which can still report an outage. Resolves as `LateCalls.add` does. */
   protected followLate(attempt: LoanAttempt, result: unknown, waitMs?: number): Promise<boolean> {
     void Promise.resolve(result).catch((error: unknown) => this.outage.onLateFailure(attempt, error));
     return this.parts.lateCalls.add(result, waitMs);
   }
-
-  readonly #onAllowed = (): void => {
-    // The messages that are here may all be poison.
-    if (this.outage.isSuspected && this.idle > 0) this.parts.onIdle();
-    this.wake();
-  };
 
   /** Makes room for other keys if workers are idle while messages wait for a slow one. */
   readonly #checkCalls = (): Call[] => {
@@ -244,27 +207,18 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     const { lanes, outage } = this;
     if (!lanes.review(loan)) {
       const key = this.orderedByKey ? orderKeyOf(loan.message as ReceivedMessage) : undefined;
-      lanes.add(key, loan, precedes, outage.isOn && this.#probesFirst(loan, key));
+      // In an outage, keys take turns, and a message without one stays first.
+      lanes.add(key, loan, precedes, key === undefined && loan.detail?.isOutage && !outage.isSuspected);
     }
-    if (this.orderedByKey && (outage.isOn ? this.#searchesPast(loan) : this.#waitsLong(loan)))
-      this.#holdBackKeyOf(loan);
+    if (this.#waitsLong(loan)) this.#holdBackKeyOf(loan);
   }
 
-  /** A circuit breaker tries new messages first. In other outages, keys take turns, and a message without one stays first. */
-  #probesFirst({ verdict, failure }: Loan, key: string | undefined): boolean {
-    const isPostponed = verdict?.excuse !== undefined;
-    return this.outage.isSuspected ? !isPostponed && failure === undefined : isPostponed && key === undefined;
-  }
-
+  /** Returns whether the messages of a key have to make room for those of other keys. */
   #waitsLong(loan: Loan): boolean {
-    return loan.stage !== "ready" && (this.lanes.isSlow(loan) || this.lanes.headOf(loan)?.failure !== undefined);
-  }
-
-  /** Returns whether the circuit breaker looks for other messages than those with this key, which has failed. */
-  #searchesPast(loan: Loan): boolean {
-    const head = this.lanes.headOf(loan);
-    if (!this.outage.isSuspected || this.lanes.waitingCount >= SEARCHED_MAX) return false;
-    return (loan.stage !== "ready" || loan === head) && (head?.failure ?? head?.verdict) !== undefined;
+    const { lanes, outage } = this;
+    if (outage.isOn) return outage.isSuspected && lanes.headOf(loan)?.hasFailed === true;
+    if (!this.orderedByKey || loan.stage === "ready") return false;
+    return lanes.isSlow(loan) || lanes.headOf(loan)?.failure !== undefined;
   }
 
   #holdBackKeyOf(loan: Loan): void {
@@ -288,17 +242,20 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   /** Starts the next message, if any. With `sharesKeys`, it does not hold back later ones of its key. */
   protected startNext(sharesKeys = false): LoanAttempt | undefined {
     const { queue } = this.parts;
-    this.#prefersRetry = !this.#prefersRetry && !this.orderedByKey && !this.outage.isOn;
-    let loan = this.#prefersRetry ? this.lanes.next() : undefined;
+    const { mayStart, prefersRetry = !this.#prefersRetry } = this.outage;
+    this.#prefersRetry = prefersRetry && !this.orderedByKey;
+    let loan = this.#prefersRetry ? this.lanes.next(mayStart) : undefined;
     // A batch can take its messages straight from the queue, unless keys have to take turns in an outage.
     const skipsLanes = sharesKeys && !this.outage.isOn;
     // With order by key, this claims all messages. They still count as part of the queue, so that no more are fetched.
     for (let message = loan ? undefined : queue?.claim(); message !== undefined; message = queue?.claim()) {
-      loan = statesOf(message).claim(message, this, this.orderedByKey && !(skipsLanes && this.lanes.isEmpty));
+      const awaitsKey = this.orderedByKey && !(skipsLanes && this.lanes.isEmpty);
+      const awaitsTurn = message.note !== undefined && !mayStart(message.note as Loan);
+      loan = statesOf(message).claim(message, this, awaitsKey || awaitsTurn);
       if (loan.stage === "queued") break;
       loan = undefined;
     }
-    loan ??= this.lanes.next();
+    loan ??= this.lanes.next(mayStart);
     if (loan === undefined) return undefined;
     if (sharesKeys) this.lanes.finished(loan);
     return new LoanAttempt(loan, this);
@@ -306,18 +263,14 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
 
   /** `call` stands for the call of the application's code, if that had several attempts. */
   protected finish(attempt: LoanAttempt, call: object = attempt): void {
-    const { loan, message } = attempt;
-    if (this.breaker !== undefined || this.outage.isOn || this.streak.isOn) this.#judge(attempt);
+    const { loan, message, outcome } = attempt;
+    if (outcome === "succeeded") {
+      this.outage.onSuccess(attempt);
+      if (this.streak.isOn) this.streak.end();
+    } else if (outcome !== "outage") this.outage.onEnded(attempt, outcome === "failed");
     if (this.orderedByKey && loan.stage === "transaction" && loan.attempt === attempt) this.#holdKey(loan, call);
     statesOf(message).finish(loan, attempt);
     this.onProgress();
-  }
-
-  #judge(attempt: LoanAttempt): void {
-    const { outcome } = attempt;
-    if (outcome === "succeeded") this.breaker?.onSuccess(attempt);
-    if (outcome === "succeeded") this.streak.end();
-    if (outcome !== "outage") this.outage.onEnded(attempt, outcome);
   }
 
   /**

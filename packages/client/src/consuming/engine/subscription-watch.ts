@@ -84,7 +84,7 @@ export class SubscriptionWatch {
       if (key === undefined) continue;
       counts.set(key, (counts.get(key) ?? 0) + 1);
       // After an outage, a message can wait for a worker for some time.
-      if (failure !== undefined && loan.verdict?.excuse === undefined && !failing.has(key)) failing.set(key, loan);
+      if (failure !== undefined && !loan.detail?.isOutage && !failing.has(key)) failing.set(key, loan);
     }
     const keys = Array.from(failing, ([key, loan]) => ({ key, loan, messages: counts.get(key) ?? 0 }));
     return keys.sort((a, b) => b.messages - a.messages).slice(0, KEYS_MAX);

@@ -1,5 +1,7 @@
 // All that a way of consuming knows of the engine. It starts work, and then succeeds, fails or gives back each attempt.
+
 import type { Message } from "../../messages/message.ts";
+import type { ResolvedCircuitBreaker } from "../options/circuit-breaker-options.ts";
 import type { BatchHandler, BatchLimits, HandlerContext, RunOptions } from "../options/run-options.ts";
 import type { MessageSink, ReceivedMessage } from "../partition/entries/received-message.ts";
 
@@ -31,7 +33,7 @@ export interface Work {
   readonly concurrency: number;
   readonly orderedByKey: boolean;
   /** `undefined` stands for the consumer's option. */
-  readonly circuitBreaker?: boolean | undefined;
+  readonly circuitBreaker?: ResolvedCircuitBreaker | undefined;
   /** Lets the application choose what happens to a failed message. */
   readonly onError?: RunOptions<unknown>["onError"];
   /** Whether the application learns of errors in another way, so that they are not logged. */

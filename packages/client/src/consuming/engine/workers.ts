@@ -4,7 +4,6 @@ import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { named } from "./awaiting-calls.ts";
 import { WAYS } from "./failure-policy.ts";
 import type { HandlerTransactions } from "./handler-transactions.ts";
-import type { Excuse } from "./loan.ts";
 import type { LoanAttempt } from "./loan-attempt.ts";
 import { putBack, statesOf } from "./message-states.ts";
 import { Scheduler } from "./scheduler.ts";
@@ -35,8 +34,7 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
   #calling: LoanAttempt | undefined;
 
   get idle(): number {
-    const free = this.isOpen ? this.work.concurrency - this.#busy : 0;
-    return this.outage.isOn ? Math.min(free, 1) : free;
+    return this.isOpen ? Math.min(this.work.concurrency - this.#busy, this.outage.room) : 0;
   }
 
   get calling(): readonly LoanAttempt[] {
@@ -61,16 +59,17 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
   }
 
   protected calls(): Call[] {
-    return [...this.#workers].flatMap(({ attempt }) => (attempt === undefined ? [] : [[attempt]]));
+    return [...this.#workers].flatMap(({ attempt }) =>
+      attempt === undefined || attempt.awaitsProbe ? [] : [[attempt]],
+    );
   }
 
-  onAckTimeout(attempt: LoanAttempt): Excuse | undefined {
-    if (this.limitsTime) return undefined;
+  onAckTimeout(attempt: LoanAttempt): boolean | Promise<boolean> {
+    if (this.limitsTime) return false;
     const worker = [...this.#workers].find((one) => one.attempt === attempt);
     // A drain waits for the calls of an operator only while they have their messages.
     if (this.parts.queue === undefined && worker?.awaitsClose === false) void this.parts.lateCalls.add(worker.result);
-    const excuse = this.excuseOf(attempt, attempt.timeoutError(attempt.limitMs as number));
-    return this.outage.isOn ? "outage" : excuse;
+    return attempt.onAckTimeout();
   }
 
   stopWaitingFor(calls: string): LoanAttempt[] {

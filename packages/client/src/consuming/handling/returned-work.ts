@@ -1,10 +1,6 @@
 import { isThenable } from "@pulsewire/runtime";
+import { completion, observableOf } from "../../kit/observables.ts";
 import type { Warnings } from "../../options/warnings.ts";
-
-/** An observable of RxJS, or of another library with its protocol. */
-interface Subscribable {
-  subscribe(observer: { next(): void; error(error: unknown): void; complete(): void }): { unsubscribe(): void };
-}
 
 /** What the engine passes to a handler. Reading `signal` creates one. */
 interface Context {
@@ -18,7 +14,7 @@ export function awaitingObservables<In, C extends Context>(
 ): (input: In, context: C) => unknown {
   const warn = (what: string, advice: string): void =>
     warnings.once(`a handler has returned ${what}, whose work the consumer does not wait for; return ${advice}`);
-  const rest = (result: unknown, context: C): Promise<void> | undefined => {
+  const rest = (result: unknown, context: C): Promise<unknown> | undefined => {
     if (typeof result !== "object" || result === null) return undefined;
     const observable = observableOf(result);
     if (observable !== undefined) return completion(observable, context.signal);
@@ -37,25 +33,4 @@ export function awaitingObservables<In, C extends Context>(
     const result = handler(input, context);
     return isThenable(result) ? later(result, context) : rest(result, context);
   };
-}
-
-/** A method `subscribe` proves nothing, because stores and the clients of brokers have one too. */
-function observableOf(value: unknown): Subscribable | undefined {
-  if (typeof value !== "object" || value === null) return undefined;
-  const name = "@@observable" in value ? "@@observable" : (Reflect.get(Symbol, "observable") as symbol | undefined);
-  const method: unknown = name && Reflect.get(value, name);
-  return typeof method === "function" ? method.call(value) : undefined;
-}
-
-/** Resolves when an observable completes. Unsubscribes and rejects when the signal is aborted. */
-function completion(observable: Subscribable, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve, reject) => {
-    signal.throwIfAborted();
-    const subscription = observable.subscribe({ next: () => undefined, error: reject, complete: resolve });
-    const onAbort = (): void => {
-      reject(signal.reason);
-      subscription.unsubscribe();
-    };
-    signal.addEventListener("abort", onAbort);
-  });
 }

@@ -1,6 +1,7 @@
 import type { Message } from "../../messages/message.ts";
 import type { Schema } from "../../schema/schema.ts";
 import type { ResolvedBatchPolicy } from "./batch-receive-policy.ts";
+import type { CircuitBreakerOptions, ResolvedCircuitBreaker } from "./circuit-breaker-options.ts";
 import type { BatchReceivePolicy, Consumer } from "./consumer.ts";
 import type { ConsumerInterceptor } from "./consumer-interceptor.ts";
 import type { DeadLetterPolicy, RetryPolicy } from "./dead-letter-policy.ts";
@@ -191,10 +192,10 @@ export interface ConsumerOptions<T = Uint8Array, Topic = string> extends Consume
    */
   messageListenerConcurrency?: number;
   /**
-   * Pauses `messageListener`, `run`, `runBatches` and `acknowledging` when they keep throwing for different messages and
-   * none succeeds, so that an outage makes no dead letters. Default false. Pulsewire only.
+   * Pauses `messageListener`, `run`, `runBatches` and `acknowledging` in an outage, so that it makes no dead letters.
+   * A `probe` tells whether there is one. `true` makes a rough guess from the failures. Default false. Pulsewire only.
    */
-  circuitBreaker?: boolean;
+  circuitBreaker?: boolean | CircuitBreakerOptions;
   /** The schema that decodes `message.value`. Without a schema, `message.value` is the payload. */
   schema?: Schema<never, T>;
   /** Called when this consumer becomes active or inactive for a partition of a Failover subscription. */
@@ -251,7 +252,7 @@ export interface ResolvedConsumerOptions extends ResolvedConsumerPayloadOptions,
   readonly messageListenerConcurrency: number;
   /** Whether the listener gets the messages of a key in order, even after a failure. */
   readonly messageListenerOrdered: boolean;
-  readonly circuitBreaker: boolean;
+  readonly circuitBreaker: ResolvedCircuitBreaker;
   readonly schema: Schema<never, unknown> | undefined;
   /** The schemas of the topics that have definitions, by their full names. They replace `schema`. */
   readonly schemas: ReadonlyMap<string, Schema<never, unknown> | undefined>;

@@ -23,6 +23,7 @@ import {
   type TopicToRead,
 } from "../../producing/options/topic-definition.ts";
 import { resolveBatchPolicy } from "./batch-receive-policy.ts";
+import { resolveCircuitBreaker } from "./circuit-breaker-options.ts";
 import { CONSUMER_HOOKS } from "./consumer-interceptor.ts";
 import type { ConsumerEventListener, ConsumerOptions, ResolvedConsumerOptions } from "./consumer-options.ts";
 import { checkKeyShared } from "./key-shared-policy.ts";
@@ -124,7 +125,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T, TopicToRea
     messageListener: optionalFunction("messageListener", o.messageListener),
     messageListenerConcurrency: resolveListenerConcurrency(o),
     messageListenerOrdered: type === "Key_Shared" && o.messageListenerConcurrency !== undefined,
-    circuitBreaker: trueOrFalse("circuitBreaker", o.circuitBreaker, false),
+    circuitBreaker: resolveCircuitBreaker(o.circuitBreaker) ?? false,
     ...resolveSchemas(o, definitions),
     onActiveConsumerChange: optionalFunction("onActiveConsumerChange", o.onActiveConsumerChange),
     consumerEventListener: checkEventListener(o.consumerEventListener),

@@ -10,6 +10,11 @@ import {
   wholeNumber,
 } from "../../options/check-options.ts";
 import type { Transaction, TransactionOptions } from "../../transactions/transaction.ts";
+import {
+  type CircuitBreakerOptions,
+  type ResolvedCircuitBreaker,
+  resolveCircuitBreaker,
+} from "./circuit-breaker-options.ts";
 import type { ReconsumeOptions } from "./reconsume-options.ts";
 import type { SubscriptionType } from "./subscription-type.ts";
 
@@ -105,7 +110,7 @@ export interface RunOptions<T = Uint8Array> {
    * Decides what happens to a message whose handler has failed. Default: `reconsumeLater` if the consumer has
    * `retryEnable` and messages are not ordered by key, and otherwise `negativeAcknowledge`. A `FinalError`
    * and a value that cannot be decoded go to the dead-letter topic, if there is one. Without this function, the client
-   * logs each failure. After an `UnavailableError`, only `stop` has an effect.
+   * logs each failure. After an `UnavailableError` or a failed probe, only `stop` has an effect.
    */
   onError?: (
     error: unknown,
@@ -119,10 +124,10 @@ export interface RunOptions<T = Uint8Array> {
    */
   handlerTimeoutMs?: number;
   /**
-   * Pauses the consumer when different messages keep failing and none succeeds, as if the handler had thrown an
-   * `UnavailableError`. A few bad messages among good ones still become dead letters. Default: the consumer's option.
+   * Pauses the consumer in an outage, so that it makes no dead letters. A `probe` tells whether there is one. `true`
+   * makes a rough guess from the failures. Default: the consumer's option.
    */
-  circuitBreaker?: boolean;
+  circuitBreaker?: boolean | CircuitBreakerOptions;
   /** Ends `run` when it is aborted: no more messages start, and `run` resolves once the running handlers are done. */
   signal?: AbortSignal;
 }
@@ -146,7 +151,8 @@ export type BatchLimits = Required<Pick<RunBatchesOptions, "maxMessages" | "maxB
 export interface ResolvedRunOptions {
   readonly concurrency: number;
   readonly orderedByKey: boolean;
-  readonly circuitBreaker: boolean;
+  /** `undefined` stands for the consumer's option. */
+  readonly circuitBreaker: ResolvedCircuitBreaker | undefined;
   readonly onError: RunOptions<unknown>["onError"];
   /** `undefined` stands for the ack timeout. */
   readonly handlerTimeoutMs: number | undefined;
@@ -174,7 +180,7 @@ export function resolveRunOptions(
   call: "run" | "runBatches",
   handler: unknown,
   options: RunBatchesOptions<unknown> & { transaction?: unknown },
-  consumer: { readonly type: SubscriptionType; readonly circuitBreaker?: boolean },
+  consumer: { readonly type: SubscriptionType },
 ): ResolvedRunOptions {
   if (typeof handler !== "function") {
     throw new InvalidConfigurationError(
@@ -188,7 +194,7 @@ export function resolveRunOptions(
   return {
     concurrency: wholeNumber("concurrency", options.concurrency, 1, 1),
     orderedByKey: trueOrFalse("orderedByKey", options.orderedByKey, consumer.type === "Key_Shared"),
-    circuitBreaker: trueOrFalse("circuitBreaker", options.circuitBreaker, consumer.circuitBreaker === true),
+    circuitBreaker: resolveCircuitBreaker(options.circuitBreaker),
     onError: optionalFunction("onError", options.onError),
     handlerTimeoutMs:
       options.handlerTimeoutMs === undefined ? undefined : wholeNumber("handlerTimeoutMs", options.handlerTimeoutMs, 0),

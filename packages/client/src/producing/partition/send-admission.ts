@@ -3,6 +3,7 @@ import type { FailurePace } from "../../context/failure-pace.ts";
 import type { MemoryLimit, MemoryWaiter } from "../../context/memory-limit.ts";
 import { failure } from "../../errors/caller-errors.ts";
 import { PulsarError } from "../../errors/errors.ts";
+import { asLateSend } from "../../errors/outage.ts";
 import type { MessageId } from "../../messages/message-id.ts";
 import type { ProducerMessage } from "../../messages/producer-message.ts";
 import type { Amount } from "../../observability/telemetry.ts";
@@ -136,7 +137,7 @@ export class SendAdmission implements MemoryWaiter {
     this.#burst?.stop();
     this.#reportRoom();
     // These sends waited only because the outage was not known yet.
-    const ofSends = this.#burst !== undefined && error.code === "Timeout" ? this.#refusalError() : error;
+    const ofSends = this.#burst !== undefined && error.code === "Timeout" ? asLateSend(this.#refusalError()) : error;
     return () => {
       for (const w of waiting) {
         if (w.kind === "send") w.id.resolve(failure(ofSends));

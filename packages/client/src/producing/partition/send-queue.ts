@@ -5,6 +5,7 @@ import { timedOut } from "../../connection/disconnection.ts";
 import type { FailurePace } from "../../context/failure-pace.ts";
 import { checkTransaction } from "../../coordinators/coordinated-transaction.ts";
 import type { PulsarError } from "../../errors/errors.ts";
+import { asLateSend } from "../../errors/outage.ts";
 import { type ChunkedEntry, droppedChunkError } from "./chunked-entry.ts";
 import { LateAnswers } from "./late-answers.ts";
 import type { OwnSchema } from "./message-schemas.ts";
@@ -342,7 +343,7 @@ export class SendQueue {
     const reason = this.#owner.connectionError;
     // The timeout can expire before the next attempt of a blocked producer has ended.
     const isBlocked = reason?.code === "ProducerBlockedQuotaExceededException";
-    this.#owner.rejectPending(isBlocked ? reason : timedOut(detail, reason));
+    this.#owner.rejectPending(isBlocked ? reason : asLateSend(timedOut(detail, reason)));
     if (heldBack) this.#owner.reconnect("the broker did not confirm earlier messages");
   }
 }

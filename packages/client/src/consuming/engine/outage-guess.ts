@@ -1,0 +1,96 @@
+import { findInCauses, isConnectionFailure, suggestsOutage, wordsOf } from "../../errors/outage.ts";
+import { orderKeyOf } from "../../messages/message.ts";
+import { RecentMap } from "../partition/acknowledging/recent-map.ts";
+import { originOf } from "../subscription/letters/letter.ts";
+import type { GatedCall } from "./outage-report.ts";
+
+/** The number of different messages whose failures in a row are an outage. */
+const OUTAGE_MESSAGES = 10;
+/** The number that is enough once one of them has failed again. */
+const REPEATING_MESSAGES = 6;
+/** The number of keys that is then enough, if `OUTAGE_MESSAGES` more wait. */
+const REPEATING_KEYS = 3;
+const REMEMBERED_MAX = 10_000;
+
+/** The state of the workers at a failure. */
+interface Workload {
+  /** The serial number of the latest call. */
+  readonly started: number;
+  readonly waiting: number;
+  readonly isSuspected: boolean;
+}
+
+/**
+ * Guesses an outage from the pattern of failures, for `circuitBreaker: true`. A message counts as bad once a later call
+ * has succeeded. Its retries then say nothing about an outage, even if no other message is left.
+ */
+export class OutageGuess {
+  readonly #concurrency: number;
+  /** For the first and the latest failure of each message, the serial number above which a success is a later one. */
+  #failed = new RecentMap<{ readonly first: number; readonly latest: number }>(REMEMBERED_MAX);
+  /** The keys of the messages that have failed since the latest success, without the bad ones. */
+  readonly #failing = new Map<string, string>();
+  /** The serial numbers of the latest calls in which a message has failed for the first time. */
+  readonly #firstFailures: number[] = [];
+  /** The number of failures since the latest connection error, and since the latest error that sounds like an outage. */
+  readonly #since = { connection: Number.POSITIVE_INFINITY, words: Number.POSITIVE_INFINITY };
+  #succeeded = 0;
+  /** The serial number at the latest failure in a suspicion, until a retry succeeds. Otherwise 0. */
+  #suspectedAt = 0;
+
+  constructor(concurrency: number) {
+    this.#concurrency = concurrency;
+  }
+
+  /** Whether messages have failed that may be the first of an outage. */
+  get isInDoubt(): boolean {
+    return this.#failing.size > 0;
+  }
+
+  onSuccess(call: GatedCall): void {
+    // The outage was real, so its failures prove nothing against their messages if it returns.
+    if (this.#suspectedAt > 0 && call.isRetry) {
+      this.#suspectedAt = 0;
+      this.#failed = new RecentMap(REMEMBERED_MAX);
+    }
+    if (call.serial > this.#succeeded) this.#succeeded = call.serial;
+    if (this.isInDoubt) this.#failing.clear();
+  }
+
+  /** Records a failure. Returns whether the latest failures look like an outage. */
+  onFailure({ message, serial, attempt }: GatedCall, error: unknown, workload: Workload): boolean {
+    const { started, waiting, isSuspected } = workload;
+    const failing = this.#failing;
+    const since = this.#since;
+    const id = originOf(message);
+    const known = this.#failed.get(id);
+    // A call beside this one can have succeeded just before an outage. Many such calls mean that this one hung alone.
+    const latest = Math.min(started, serial + 2 * this.#concurrency);
+    const first = known?.first ?? latest;
+    this.#failed.set(id, { first, latest });
+    if (known === undefined && this.#firstFailures.push(serial) > REPEATING_MESSAGES) this.#firstFailures.shift();
+    since.connection = isConnectionFailure(error) ? 0 : since.connection + 1;
+    since.words = findInCauses(error, (cause) => suggestsOutage(wordsOf(cause)) || undefined) ? 0 : since.words + 1;
+    // A message that needs no database can have ended the suspicion too early.
+    const isRelapse = first <= this.#suspectedAt && since.connection === 0;
+    const isBad = this.#succeeded > first && !isRelapse;
+    if (!isBad && failing.size < OUTAGE_MESSAGES) failing.set(id, orderKeyOf(message) ?? id);
+
+    const { size } = failing;
+    const isRepeat = isSuspected || known !== undefined || attempt > 1;
+    // A call from before an outage can succeed in it and empty `failing`, so the order of the starts counts too.
+    const inRow = this.#firstFailures.filter((one) => one > this.#succeeded).length;
+    const isAmongSuccesses = this.#succeeded > (known?.latest ?? latest);
+    // The number of latest errors that count. In a suspicion the retries take turns, so these are one of each message.
+    const errors = isSuspected ? size : isAmongSuccesses ? 0 : Math.min(size, 1);
+    const holdsBacklog =
+      new Set(failing.values()).size >= REPEATING_KEYS && (isSuspected || waiting - size >= OUTAGE_MESSAGES);
+    const isOutage =
+      size >= OUTAGE_MESSAGES ||
+      (isRepeat && Math.max(size, inRow) >= REPEATING_MESSAGES) ||
+      (isRepeat && since.words < errors && holdsBacklog) ||
+      (isRepeat && since.connection < errors);
+    if (isOutage) this.#suspectedAt = started;
+    return isOutage;
+  }
+}

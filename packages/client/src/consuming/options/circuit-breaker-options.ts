@@ -1,0 +1,39 @@
+import { InvalidConfigurationError } from "../../errors/errors.ts";
+import { checkOptions, describe, wholeNumber } from "../../options/check-options.ts";
+
+/**
+ * Lets the application tell an outage from a bad message.
+ *
+ * @example
+ * await consumer.run(handle, { circuitBreaker: { probe: () => pool.query("UPDATE heartbeat SET at = now()") } });
+ */
+export interface CircuitBreakerOptions {
+  /**
+   * Checks what the handler needs, after the handler has failed. If the probe throws, rejects, returns `false` or exceeds
+   * its time limit, the message uses no attempt, and the consumer pauses until a probe succeeds. Otherwise, the attempt
+   * counts. If the handler writes, so should the probe: `SELECT 1` misses a read-only database.
+   */
+  probe: (context: {
+    /** Aborted at the time limit, and when the consumer drains or stops. */
+    readonly signal: AbortSignal;
+  }) => unknown;
+  /** Time limit in ms for each call of `probe`. Default 10,000. */
+  probeTimeoutMs?: number;
+}
+
+/** `true` stands for the guess. */
+export type ResolvedCircuitBreaker = boolean | Required<CircuitBreakerOptions>;
+
+/** Returns the option with its defaults. Throws `InvalidConfigurationError` if it is invalid. */
+export function resolveCircuitBreaker(
+  option: boolean | CircuitBreakerOptions | undefined,
+): ResolvedCircuitBreaker | undefined {
+  if (option === undefined || typeof option === "boolean") return option;
+  if (typeof option !== "object" || option === null)
+    throw new InvalidConfigurationError(`circuitBreaker must be true or false, or { probe }, not ${describe(option)}`);
+  checkOptions("circuitBreaker", option, { probe: true, probeTimeoutMs: true });
+  const { probe, probeTimeoutMs } = option;
+  if (typeof probe !== "function")
+    throw new InvalidConfigurationError(`circuitBreaker.probe must be a function, not ${describe(probe)}`);
+  return { probe: probe.bind(option), probeTimeoutMs: wholeNumber("probeTimeoutMs", probeTimeoutMs, 10_000, 1) };
+}
