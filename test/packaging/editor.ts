@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { root } from "../bundle.ts";
 import { project } from "./kit.ts";
 
-/** An editor strikes through the lines that end with `// marked`, and shows an error in those with `// error`. */
+/** An editor shows an error in the lines that end with `// error`. */
 const PROGRAM = `import { type Consumer, type ConsumerOptions, defineTopic, jsonSchema, MessageId, type Producer, type ProducerMessage, PulsarClient } from "@pulsewire/client";
 import { messages$, table$, watch$ } from "@pulsewire/client/rxjs";
 interface Order { id: string }
@@ -15,16 +15,16 @@ const startMessageId = MessageId.earliest;
 const schema = jsonSchema<Order>();
 const orders = defineTopic("t", { schema, key: (order) => order.id });
 
-await client.subscribe<Order>({ topic: "t", subscription: "s", messageListener: (m) => m.value.id }); // marked
-export const claimed: Consumer<Order> = await client.subscribe(named); // marked
-await client.createProducer<Order>({ topic: "t" }); // marked
-await client.createReader<Order>({ topic: "t", startMessageId }); // marked
-await client.createTableView<Order>({ topic: "t" }); // marked
-defineTopic<Order>("t"); // marked
-defineTopic<Order>("t", { key: (order) => order.id }); // marked
-watch$<Order>(client, { topic: "t" }); // marked
-table$<Order>(client, { topic: "t" }); // marked
-messages$<Order>(client, named); // marked
+await client.subscribe<Order>({ topic: "t", subscription: "s", messageListener: (m) => m.value.id });
+export const claimed: Consumer<Order> = await client.subscribe(named);
+await client.createProducer<Order>({ topic: "t" });
+await client.createReader<Order>({ topic: "t", startMessageId });
+await client.createTableView<Order>({ topic: "t" });
+defineTopic<Order>("t");
+defineTopic<Order>("t", { key: (order) => order.id });
+watch$<Order>(client, { topic: "t" });
+table$<Order>(client, { topic: "t" });
+messages$<Order>(client, named);
 
 export const bytes: Consumer = await client.subscribe({ ...named, messageListener: (m) => m.value.byteLength });
 await client.subscribe<Uint8Array>(named);
@@ -70,10 +70,22 @@ export const wrap = <T,>(inner: Producer<T>): Pick<Producer<T>, "send"> => ({ se
 export const either = (one: Producer<Order> | Producer<string>) => one.send({ data: "a" });
 new Set(["a"]).forEach((await client.createProducer({ topic: "t" })).send);
 export const first: Parameters<PulsarClient["subscribe"]>[0] = named;
+
+// Overloads would break these: a generic wrapper keeps the type parameters only of a function with one signature.
+declare function traced<A extends unknown[], R>(call: (...args: A) => R): (...args: A) => R;
+(await (await traced(client.subscribe)({ ...named, schema })).receive()).value.id;
+(await (await traced(client.createReader)({ topic: orders, startMessageId })).readNext()).value.id;
+(await traced(client.createTableView)({ topic: orders })).get("a")?.id;
+await (await traced(client.createProducer)({ topic: orders })).send({ value: { id: 1 } }); // error
+traced(defineTopic)("t", { schema, key: (order) => order.id });
+traced(watch$)(client, { topic: orders }).subscribe(({ value }) => value.id);
+traced(table$)(client, { topic: orders }).subscribe((table) => table.get("a")?.id);
+export const reading: Pick<PulsarClient, "createReader"> = { createReader: (...args) => client.createReader(...args) };
+export const read = (...args: Parameters<PulsarClient["createReader"]>) => client.createReader(...args);
 `;
 
 export function testEditor(): void {
-  it("an editor marks a type argument without a schema, and nothing else", () => {
+  it("an editor accepts typed calls, wrappers and fakes, and reports wrong values and options", () => {
     const file = join(project, "editor", "program.mts");
     mkdirSync(join(project, "editor"), { recursive: true });
     writeFileSync(file, PROGRAM);
@@ -94,15 +106,12 @@ export function testEditor(): void {
     });
     const lines = PROGRAM.split("\n");
     const lineOf = ({ start }) => lines[PROGRAM.slice(0, start).split("\n").length - 1];
-    const marked = service.getSuggestionDiagnostics(file).filter(({ reportsDeprecated }) => reportsDeprecated);
     const errors = service.getSemanticDiagnostics(file);
     const textOf = (error) => ts.flattenDiagnosticMessageText(error.messageText, "\n");
     expect(errors.map(lineOf), errors.map(textOf).join("\n")).toEqual(
       lines.filter((line) => line.endsWith("// error")),
     );
-    expect(marked.map(lineOf)).toEqual(lines.filter((line) => line.endsWith("// marked")));
-    // The marked overloads stay out of other messages, and out of completions.
-    expect(textOf(errors.at(-1))).toMatch(/^(?!.*never).*Did you mean to write 'type'\?$/s);
+    expect(errors.map(textOf).join("\n")).toContain("Did you mean to write 'type'?");
     const completions = service.getCompletionsAtPosition(file, PROGRAM.indexOf("/* here */"), {});
     expect(completions.entries.map(({ name }) => name)).toContain("deadLetterPolicy");
   });

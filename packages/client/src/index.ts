@@ -17,14 +17,7 @@ import type { SendOptions } from "./messages/producer-message.ts";
 import { withoutClient } from "./options/warnings.ts";
 import type { Producer } from "./producing/options/producer.ts";
 import type { ProducerOptions } from "./producing/options/producer-options.ts";
-import type {
-  Schemaless,
-  TopicToRead,
-  TopicToWrite,
-  ValueToSend,
-  WithoutSchema,
-  WithSchema,
-} from "./producing/options/topic-definition.ts";
+import type { TopicToRead, TopicToWrite, ValueToSend } from "./producing/options/topic-definition.ts";
 import type { Reader } from "./reading/reader.ts";
 import type { ReaderOptions } from "./reading/reader-options.ts";
 import type { TableView } from "./table-view/table-view.ts";
@@ -52,12 +45,6 @@ export interface PulsarClient extends AsyncDisposable {
    * const producer = await client.createProducer({ topic: "orders" });
    * await producer.send("hello");
    */
-  createProducer<T = Uint8Array>(options: WithSchema<T, ProducerOptions<T, TopicToWrite<T>>>): Promise<Producer<T>>;
-  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
-  createProducer<T = Uint8Array>(
-    ...call: WithoutSchema<T, [options: Schemaless<ProducerOptions<T>>]>
-  ): Promise<Producer<T>>;
-  /** The same for options whose type does not tell whether they have a schema. */
   createProducer<T = Uint8Array>(options: ProducerOptions<T, TopicToWrite<T>>): Promise<Producer<T>>;
 
   /**
@@ -82,10 +69,6 @@ export interface PulsarClient extends AsyncDisposable {
    * const message = await consumer.receive();
    * await consumer.acknowledge(message);
    */
-  subscribe<T = Uint8Array>(options: WithSchema<T, ConsumerOptions<T, TopicToRead<T>>>): Promise<Consumer<T>>;
-  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
-  subscribe<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ConsumerOptions<T>>]>): Promise<Consumer<T>>;
-  /** The same for options whose type does not tell whether they have a schema. */
   subscribe<T = Uint8Array>(options: ConsumerOptions<T, TopicToRead<T>>): Promise<Consumer<T>>;
 
   /**
@@ -94,10 +77,6 @@ export interface PulsarClient extends AsyncDisposable {
    * @example
    * const reader = await client.createReader({ topic: "orders", startMessageId: MessageId.earliest });
    */
-  createReader<T = Uint8Array>(options: WithSchema<T, ReaderOptions<T, TopicToRead<T>>>): Promise<Reader<T>>;
-  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
-  createReader<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ReaderOptions<T>>]>): Promise<Reader<T>>;
-  /** The same for options whose type does not tell whether they have a schema. */
   createReader<T = Uint8Array>(options: ReaderOptions<T, TopicToRead<T>>): Promise<Reader<T>>;
 
   /**
@@ -108,12 +87,6 @@ export interface PulsarClient extends AsyncDisposable {
    * const prices = await client.createTableView({ topic: "prices", schema: jsonSchema(priceValidator) });
    * prices.get("apple");
    */
-  createTableView<T = Uint8Array>(options: WithSchema<T, TableViewOptions<T, TopicToRead<T>>>): Promise<TableView<T>>;
-  /** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
-  createTableView<T = Uint8Array>(
-    ...call: WithoutSchema<T, [options: Schemaless<TableViewOptions<T>>]>
-  ): Promise<TableView<T>>;
-  /** The same for options whose type does not tell whether they have a schema. */
   createTableView<T = Uint8Array>(options: TableViewOptions<T, TopicToRead<T>>): Promise<TableView<T>>;
 
   /**

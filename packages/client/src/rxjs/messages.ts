@@ -8,7 +8,7 @@ import { AlreadyClosedError, InvalidConfigurationError } from "../errors/errors.
 import type { Message } from "../messages/message.ts";
 import { checkOptions, describe, wholeNumber } from "../options/check-options.ts";
 import { type Warnings, withoutClient } from "../options/warnings.ts";
-import type { Schemaless, TopicToRead, WithoutSchema, WithSchema } from "../producing/options/topic-definition.ts";
+import type { TopicToRead } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
 import { Delivery, subscribingHolder } from "./delivery.ts";
 import { type Settling, StreamDeliveries } from "./stream-deliveries.ts";
@@ -58,16 +58,6 @@ export function messages$<T>(source: Consumer<T> | Reader<T>, options?: Messages
  * the observable ends, which returns all unacknowledged messages. After `take`, `acknowledging` and `mergeMapByKey` first
  * finish the deliveries that they have. After `takeUntil`, `acknowledging` finishes only the running ones. Fails with the error of `client.subscribe` if subscribing fails.
  */
-export function messages$<T = Uint8Array>(
-  client: Subscribing,
-  consumer: WithSchema<T, ConsumerOptions<T, TopicToRead<T>>>,
-  options?: MessagesOptions,
-): Observable<Delivery<T>>;
-/** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
-export function messages$<T = Uint8Array>(
-  ...call: WithoutSchema<T, [client: Subscribing, consumer: Schemaless<ConsumerOptions<T>>, options?: MessagesOptions]>
-): Observable<Delivery<T>>;
-/** The same for options whose type does not tell whether they have a schema. */
 export function messages$<T = Uint8Array>(
   client: Subscribing,
   consumer: ConsumerOptions<T, TopicToRead<T>>,

@@ -8,7 +8,7 @@ import type { Message } from "../messages/message.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { describe, optionalFunction } from "../options/check-options.ts";
 import type { Warnings } from "../options/warnings.ts";
-import type { Schemaless, TopicToRead, WithoutSchema, WithSchema } from "../producing/options/topic-definition.ts";
+import type { TopicToRead } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
 import type { ReaderOptions, ReaderSettings } from "../reading/reader-options.ts";
 import type { TopicReader } from "../reading/topic-reader.ts";
@@ -62,15 +62,6 @@ const REOPEN_MS = 500;
  * @example
  * watch$(client, { topic: chat }).subscribe(({ value }) => show(value));
  */
-export function watch$<T = Uint8Array>(
-  client: ViewClient,
-  options: WithSchema<T, WatchOptions<T>>,
-): Observable<WatchedMessage<T>>;
-/** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
-export function watch$<T = Uint8Array>(
-  ...call: WithoutSchema<T, [client: ViewClient, options: Schemaless<WatchOptions<T> & Record<"topic", string>>]>
-): Observable<WatchedMessage<T>>;
-/** The same for options whose type does not tell whether they have a schema. */
 export function watch$<T = Uint8Array>(client: ViewClient, options: WatchOptions<T>): Observable<WatchedMessage<T>>;
 export function watch$<T>(
   client: ViewClient,
@@ -106,15 +97,6 @@ export function watch$<T>(
  * @example
  * table$(client, { topic: prices }).subscribe((table) => show(table.get("apple")));
  */
-export function table$<T = Uint8Array>(
-  client: ViewClient,
-  options: WithSchema<T, TableViewOptions<T, TopicToRead<T>>>,
-): Observable<ReadonlyMap<string, T>>;
-/** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
-export function table$<T = Uint8Array>(
-  ...call: WithoutSchema<T, [client: ViewClient, options: Schemaless<TableViewOptions<T>>]>
-): Observable<ReadonlyMap<string, T>>;
-/** The same for options whose type does not tell whether they have a schema. */
 export function table$<T = Uint8Array>(
   client: ViewClient,
   options: TableViewOptions<T, TopicToRead<T>>,

@@ -58,27 +58,6 @@ export type TopicToRead<T> = string | TopicDefinition<never, T>;
 /** A value for a topic whose values have type `T`. The conditional type keeps a wrong value from widening `T`. */
 export type ValueToSend<T> = [T | Extract<BareMessage<T>, string>][T extends unknown ? 0 : never];
 
-// An editor marks a type argument that nothing decodes, and such a call still compiles. This takes three overloads: the first
-// has `WithSchema`, the second is deprecated and has `WithoutSchema`, and the third takes options whose type does not tell.
-// Editors complete a call by the first overload, and `bind` and `Parameters` use the last.
-
-/** Options that have a schema or a definition, unless the values are bytes. */
-export type WithSchema<T, Options> = Options &
-  (Uint8Array extends T
-    ? unknown
-    : Record<"schema", object> | Record<"topic", object> | Record<"topics", readonly object[]>);
-
-/**
- * The parameters of a call whose values are not bytes, although nothing infers their type. Other calls have too few arguments
- * for it, which keeps it out of the compiler's messages.
- */
-export type WithoutSchema<T, Parameters extends unknown[]> = Uint8Array extends T
-  ? [never, never, never, never]
-  : [Parameters][T extends unknown ? 0 : never];
-
-/** Options without a schema. */
-export type Schemaless<Options> = Options & Partial<Record<"schema", undefined>>;
-
 /**
  * Defines a topic once for all its producers, consumers, readers and table views. Does not connect, and does not create
  * the topic. Throws a `PulsarError` for an invalid name or option.
@@ -91,15 +70,6 @@ export type Schemaless<Options> = Options & Partial<Record<"schema", undefined>>
  * await client.send(orders, { customer: "c-7", amount: 3 });
  * const consumer = await client.subscribe({ topic: orders, subscription: "billing", type: "Key_Shared" });
  */
-export function defineTopic<T = Uint8Array, R = T>(
-  name: string,
-  options: WithSchema<T, TopicDefinitionOptions<T, R>>,
-): TopicDefinition<T, R>;
-/** @deprecated A type argument decodes nothing, so the values are bytes. Add `schema: jsonSchema<Order>()`. */
-export function defineTopic<T = Uint8Array, R = T>(
-  ...call: WithoutSchema<T, [name: string, options?: Schemaless<TopicDefinitionOptions<T, R>>]>
-): TopicDefinition<T, R>;
-/** Defines a topic of bytes, or one with options whose type does not tell whether they have a schema. */
 export function defineTopic<T = Uint8Array, R = T>(
   name: string,
   options?: TopicDefinitionOptions<T, R>,
