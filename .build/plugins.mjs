@@ -26,6 +26,29 @@ exports.writeFloatLE = (value, bytes, at) => view(bytes).setFloat32(at, value, t
 exports.writeDoubleLE = (value, bytes, at) => view(bytes).setFloat64(at, value, true);
 `;
 
+/** Replaces the utilities of protobufjs, which mostly serve reflection, by those that its readers and writers use. */
+const UTILITIES = `
+exports.float = require("./float");
+exports.utf8 = require("./utf8");
+exports.pool = require("./pool");
+exports.LongBits = require("./longbits");
+exports.Buffer = globalThis.Buffer?.prototype?.utf8Write || globalThis.process?.versions?.node ? globalThis.Buffer : null;
+exports.isString = (value) => typeof value === "string" || value instanceof String;
+exports.merge = Object.assign;
+exports.recursionLimit = 100;
+exports.Long = exports.base64 = null;
+`;
+
+/** Returns `UTILITIES`. Throws if the version of protobufjs in a folder needs more. */
+function utilitiesFor(folder) {
+  for (const file of ["index-minimal.js", "reader.js", "reader_buffer.js", "writer.js", "writer_buffer.js"]) {
+    for (const [, name] of readFileSync(join(folder, file), "utf8").matchAll(/\butil\.(\w+)/g)) {
+      if (!UTILITIES.includes(`exports.${name} =`)) throw new Error(`Add ${name} to UTILITIES: ${file} uses it`);
+    }
+  }
+  return UTILITIES;
+}
+
 /**
  * Bundles the part of protobufjs that the protocol needs, even if the package lists protobufjs as a peer dependency.
  * Leaves out the package `long`, which protobufjs uses for 64-bit numbers, because the protocol code reads them itself.
@@ -36,11 +59,14 @@ export const smallProtobufjs = {
   setup(setup) {
     const require = createRequire(import.meta.url);
     setup.onResolve({ filter: /^protobufjs\/minimal\.js$/ }, ({ path }) => ({ path: require.resolve(path) }));
-    setup.onResolve({ filter: /^(?:long|\.\/(?:rpc|aspromise|eventemitter|base64))$/ }, ({ importer }) =>
+    setup.onResolve({ filter: /^\.\/(?:rpc|roots)$/ }, ({ importer }) =>
       importer.includes("protobufjs") ? { path: "unused", namespace: "nothing" } : undefined,
     );
     setup.onLoad({ filter: /.*/, namespace: "nothing" }, () => ({ contents: "module.exports = null;" }));
     setup.onLoad({ filter: /[\\/]protobufjs[\\/]src[\\/]util[\\/]float\.js$/ }, () => ({ contents: FLOAT }));
+    setup.onLoad({ filter: /[\\/]protobufjs[\\/]src[\\/]util[\\/]minimal\.js$/ }, ({ path }) => ({
+      contents: utilitiesFor(join(path, "../..")),
+    }));
   },
 };
 

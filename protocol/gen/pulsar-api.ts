@@ -6837,223 +6837,223 @@ export const COMMAND_NAMES: Readonly<Record<number, string>> = {
 
 /** Writes a BaseCommand. */
 export function encodeCommand(c: Command, w: Writer): Writer {
-  w.uint32(8).int32(c.type);
+  w.uint32(8).int32(c.type).uint32((c.type << 3) | 2).fork();
   switch (c.type) {
     case 2:
-      encodeCommandConnect(c.body, w.uint32(18).fork()).ldelim();
+      encodeCommandConnect(c.body, w);
       break;
     case 3:
-      encodeCommandConnected(c.body, w.uint32(26).fork()).ldelim();
+      encodeCommandConnected(c.body, w);
       break;
     case 4:
-      encodeCommandSubscribe(c.body, w.uint32(34).fork()).ldelim();
+      encodeCommandSubscribe(c.body, w);
       break;
     case 5:
-      encodeCommandProducer(c.body, w.uint32(42).fork()).ldelim();
+      encodeCommandProducer(c.body, w);
       break;
     case 6:
-      encodeCommandSend(c.body, w.uint32(50).fork()).ldelim();
+      encodeCommandSend(c.body, w);
       break;
     case 7:
-      encodeCommandSendReceipt(c.body, w.uint32(58).fork()).ldelim();
+      encodeCommandSendReceipt(c.body, w);
       break;
     case 8:
-      encodeCommandSendError(c.body, w.uint32(66).fork()).ldelim();
+      encodeCommandSendError(c.body, w);
       break;
     case 9:
-      encodeCommandMessage(c.body, w.uint32(74).fork()).ldelim();
+      encodeCommandMessage(c.body, w);
       break;
     case 10:
-      encodeCommandAck(c.body, w.uint32(82).fork()).ldelim();
+      encodeCommandAck(c.body, w);
       break;
     case 11:
-      encodeCommandFlow(c.body, w.uint32(90).fork()).ldelim();
+      encodeCommandFlow(c.body, w);
       break;
     case 12:
-      encodeCommandUnsubscribe(c.body, w.uint32(98).fork()).ldelim();
+      encodeCommandUnsubscribe(c.body, w);
       break;
     case 13:
-      encodeCommandSuccess(c.body, w.uint32(106).fork()).ldelim();
+      encodeCommandSuccess(c.body, w);
       break;
     case 14:
-      encodeCommandError(c.body, w.uint32(114).fork()).ldelim();
+      encodeCommandError(c.body, w);
       break;
     case 15:
-      encodeCommandCloseProducer(c.body, w.uint32(122).fork()).ldelim();
+      encodeCommandCloseProducer(c.body, w);
       break;
     case 16:
-      encodeCommandCloseConsumer(c.body, w.uint32(130).fork()).ldelim();
+      encodeCommandCloseConsumer(c.body, w);
       break;
     case 17:
-      encodeCommandProducerSuccess(c.body, w.uint32(138).fork()).ldelim();
+      encodeCommandProducerSuccess(c.body, w);
       break;
     case 18:
-      encodeCommandPing(c.body, w.uint32(146).fork()).ldelim();
+      encodeCommandPing(c.body, w);
       break;
     case 19:
-      encodeCommandPong(c.body, w.uint32(154).fork()).ldelim();
+      encodeCommandPong(c.body, w);
       break;
     case 20:
-      encodeCommandRedeliverUnacknowledgedMessages(c.body, w.uint32(162).fork()).ldelim();
+      encodeCommandRedeliverUnacknowledgedMessages(c.body, w);
       break;
     case 21:
-      encodeCommandPartitionedTopicMetadata(c.body, w.uint32(170).fork()).ldelim();
+      encodeCommandPartitionedTopicMetadata(c.body, w);
       break;
     case 22:
-      encodeCommandPartitionedTopicMetadataResponse(c.body, w.uint32(178).fork()).ldelim();
+      encodeCommandPartitionedTopicMetadataResponse(c.body, w);
       break;
     case 23:
-      encodeCommandLookupTopic(c.body, w.uint32(186).fork()).ldelim();
+      encodeCommandLookupTopic(c.body, w);
       break;
     case 24:
-      encodeCommandLookupTopicResponse(c.body, w.uint32(194).fork()).ldelim();
+      encodeCommandLookupTopicResponse(c.body, w);
       break;
     case 25:
-      encodeCommandConsumerStats(c.body, w.uint32(202).fork()).ldelim();
+      encodeCommandConsumerStats(c.body, w);
       break;
     case 26:
-      encodeCommandConsumerStatsResponse(c.body, w.uint32(210).fork()).ldelim();
+      encodeCommandConsumerStatsResponse(c.body, w);
       break;
     case 27:
-      encodeCommandReachedEndOfTopic(c.body, w.uint32(218).fork()).ldelim();
+      encodeCommandReachedEndOfTopic(c.body, w);
       break;
     case 28:
-      encodeCommandSeek(c.body, w.uint32(226).fork()).ldelim();
+      encodeCommandSeek(c.body, w);
       break;
     case 29:
-      encodeCommandGetLastMessageId(c.body, w.uint32(234).fork()).ldelim();
+      encodeCommandGetLastMessageId(c.body, w);
       break;
     case 30:
-      encodeCommandGetLastMessageIdResponse(c.body, w.uint32(242).fork()).ldelim();
+      encodeCommandGetLastMessageIdResponse(c.body, w);
       break;
     case 31:
-      encodeCommandActiveConsumerChange(c.body, w.uint32(250).fork()).ldelim();
+      encodeCommandActiveConsumerChange(c.body, w);
       break;
     case 32:
-      encodeCommandGetTopicsOfNamespace(c.body, w.uint32(258).fork()).ldelim();
+      encodeCommandGetTopicsOfNamespace(c.body, w);
       break;
     case 33:
-      encodeCommandGetTopicsOfNamespaceResponse(c.body, w.uint32(266).fork()).ldelim();
+      encodeCommandGetTopicsOfNamespaceResponse(c.body, w);
       break;
     case 34:
-      encodeCommandGetSchema(c.body, w.uint32(274).fork()).ldelim();
+      encodeCommandGetSchema(c.body, w);
       break;
     case 35:
-      encodeCommandGetSchemaResponse(c.body, w.uint32(282).fork()).ldelim();
+      encodeCommandGetSchemaResponse(c.body, w);
       break;
     case 36:
-      encodeCommandAuthChallenge(c.body, w.uint32(290).fork()).ldelim();
+      encodeCommandAuthChallenge(c.body, w);
       break;
     case 37:
-      encodeCommandAuthResponse(c.body, w.uint32(298).fork()).ldelim();
+      encodeCommandAuthResponse(c.body, w);
       break;
     case 38:
-      encodeCommandAckResponse(c.body, w.uint32(306).fork()).ldelim();
+      encodeCommandAckResponse(c.body, w);
       break;
     case 39:
-      encodeCommandGetOrCreateSchema(c.body, w.uint32(314).fork()).ldelim();
+      encodeCommandGetOrCreateSchema(c.body, w);
       break;
     case 40:
-      encodeCommandGetOrCreateSchemaResponse(c.body, w.uint32(322).fork()).ldelim();
+      encodeCommandGetOrCreateSchemaResponse(c.body, w);
       break;
     case 50:
-      encodeCommandNewTxn(c.body, w.uint32(402).fork()).ldelim();
+      encodeCommandNewTxn(c.body, w);
       break;
     case 51:
-      encodeCommandNewTxnResponse(c.body, w.uint32(410).fork()).ldelim();
+      encodeCommandNewTxnResponse(c.body, w);
       break;
     case 52:
-      encodeCommandAddPartitionToTxn(c.body, w.uint32(418).fork()).ldelim();
+      encodeCommandAddPartitionToTxn(c.body, w);
       break;
     case 53:
-      encodeCommandAddPartitionToTxnResponse(c.body, w.uint32(426).fork()).ldelim();
+      encodeCommandAddPartitionToTxnResponse(c.body, w);
       break;
     case 54:
-      encodeCommandAddSubscriptionToTxn(c.body, w.uint32(434).fork()).ldelim();
+      encodeCommandAddSubscriptionToTxn(c.body, w);
       break;
     case 55:
-      encodeCommandAddSubscriptionToTxnResponse(c.body, w.uint32(442).fork()).ldelim();
+      encodeCommandAddSubscriptionToTxnResponse(c.body, w);
       break;
     case 56:
-      encodeCommandEndTxn(c.body, w.uint32(450).fork()).ldelim();
+      encodeCommandEndTxn(c.body, w);
       break;
     case 57:
-      encodeCommandEndTxnResponse(c.body, w.uint32(458).fork()).ldelim();
+      encodeCommandEndTxnResponse(c.body, w);
       break;
     case 58:
-      encodeCommandEndTxnOnPartition(c.body, w.uint32(466).fork()).ldelim();
+      encodeCommandEndTxnOnPartition(c.body, w);
       break;
     case 59:
-      encodeCommandEndTxnOnPartitionResponse(c.body, w.uint32(474).fork()).ldelim();
+      encodeCommandEndTxnOnPartitionResponse(c.body, w);
       break;
     case 60:
-      encodeCommandEndTxnOnSubscription(c.body, w.uint32(482).fork()).ldelim();
+      encodeCommandEndTxnOnSubscription(c.body, w);
       break;
     case 61:
-      encodeCommandEndTxnOnSubscriptionResponse(c.body, w.uint32(490).fork()).ldelim();
+      encodeCommandEndTxnOnSubscriptionResponse(c.body, w);
       break;
     case 62:
-      encodeCommandTcClientConnectRequest(c.body, w.uint32(498).fork()).ldelim();
+      encodeCommandTcClientConnectRequest(c.body, w);
       break;
     case 63:
-      encodeCommandTcClientConnectResponse(c.body, w.uint32(506).fork()).ldelim();
+      encodeCommandTcClientConnectResponse(c.body, w);
       break;
     case 64:
-      encodeCommandWatchTopicList(c.body, w.uint32(514).fork()).ldelim();
+      encodeCommandWatchTopicList(c.body, w);
       break;
     case 65:
-      encodeCommandWatchTopicListSuccess(c.body, w.uint32(522).fork()).ldelim();
+      encodeCommandWatchTopicListSuccess(c.body, w);
       break;
     case 66:
-      encodeCommandWatchTopicUpdate(c.body, w.uint32(530).fork()).ldelim();
+      encodeCommandWatchTopicUpdate(c.body, w);
       break;
     case 67:
-      encodeCommandWatchTopicListClose(c.body, w.uint32(538).fork()).ldelim();
+      encodeCommandWatchTopicListClose(c.body, w);
       break;
     case 68:
-      encodeCommandTopicMigrated(c.body, w.uint32(546).fork()).ldelim();
+      encodeCommandTopicMigrated(c.body, w);
       break;
     case 70:
-      encodeCommandScalableTopicLookup(c.body, w.uint32(562).fork()).ldelim();
+      encodeCommandScalableTopicLookup(c.body, w);
       break;
     case 71:
-      encodeCommandScalableTopicUpdate(c.body, w.uint32(570).fork()).ldelim();
+      encodeCommandScalableTopicUpdate(c.body, w);
       break;
     case 72:
-      encodeCommandScalableTopicClose(c.body, w.uint32(578).fork()).ldelim();
+      encodeCommandScalableTopicClose(c.body, w);
       break;
     case 73:
-      encodeCommandScalableTopicSubscribe(c.body, w.uint32(586).fork()).ldelim();
+      encodeCommandScalableTopicSubscribe(c.body, w);
       break;
     case 74:
-      encodeCommandScalableTopicSubscribeResponse(c.body, w.uint32(594).fork()).ldelim();
+      encodeCommandScalableTopicSubscribeResponse(c.body, w);
       break;
     case 75:
-      encodeCommandScalableTopicAssignmentUpdate(c.body, w.uint32(602).fork()).ldelim();
+      encodeCommandScalableTopicAssignmentUpdate(c.body, w);
       break;
     case 76:
-      encodeCommandWatchScalableTopics(c.body, w.uint32(610).fork()).ldelim();
+      encodeCommandWatchScalableTopics(c.body, w);
       break;
     case 77:
-      encodeCommandWatchScalableTopicsUpdate(c.body, w.uint32(618).fork()).ldelim();
+      encodeCommandWatchScalableTopicsUpdate(c.body, w);
       break;
     case 78:
-      encodeCommandWatchScalableTopicsClose(c.body, w.uint32(626).fork()).ldelim();
+      encodeCommandWatchScalableTopicsClose(c.body, w);
       break;
     case 79:
-      encodeCommandWatchTcAssignments(c.body, w.uint32(634).fork()).ldelim();
+      encodeCommandWatchTcAssignments(c.body, w);
       break;
     case 80:
-      encodeCommandWatchTcAssignmentsUpdate(c.body, w.uint32(642).fork()).ldelim();
+      encodeCommandWatchTcAssignmentsUpdate(c.body, w);
       break;
     case 81:
-      encodeCommandWatchTcAssignmentsClose(c.body, w.uint32(650).fork()).ldelim();
+      encodeCommandWatchTcAssignmentsClose(c.body, w);
       break;
     case 82:
-      encodeCommandScalableTopicUnsubscribe(c.body, w.uint32(658).fork()).ldelim();
+      encodeCommandScalableTopicUnsubscribe(c.body, w);
       break;
   }
-  return w;
+  return w.ldelim();
 }
 
 /** Reads a BaseCommand. Throws on an unknown type, a missing body or a truncated message. */
@@ -7371,103 +7371,103 @@ export type ClientCommand = Extract<Command, { type: 2 | 5 | 6 | 4 | 10 | 11 | 1
 
 /** Writes a command of the client. */
 export function encodeClientCommand(c: ClientCommand, w: Writer): Writer {
-  w.uint32(8).int32(c.type);
+  w.uint32(8).int32(c.type).uint32((c.type << 3) | 2).fork();
   switch (c.type) {
     case 2:
-      encodeCommandConnect(c.body, w.uint32(18).fork()).ldelim();
+      encodeCommandConnect(c.body, w);
       break;
     case 5:
-      encodeCommandProducer(c.body, w.uint32(42).fork()).ldelim();
+      encodeCommandProducer(c.body, w);
       break;
     case 6:
-      encodeCommandSend(c.body, w.uint32(50).fork()).ldelim();
+      encodeCommandSend(c.body, w);
       break;
     case 4:
-      encodeCommandSubscribe(c.body, w.uint32(34).fork()).ldelim();
+      encodeCommandSubscribe(c.body, w);
       break;
     case 10:
-      encodeCommandAck(c.body, w.uint32(82).fork()).ldelim();
+      encodeCommandAck(c.body, w);
       break;
     case 11:
-      encodeCommandFlow(c.body, w.uint32(90).fork()).ldelim();
+      encodeCommandFlow(c.body, w);
       break;
     case 12:
-      encodeCommandUnsubscribe(c.body, w.uint32(98).fork()).ldelim();
+      encodeCommandUnsubscribe(c.body, w);
       break;
     case 15:
-      encodeCommandCloseProducer(c.body, w.uint32(122).fork()).ldelim();
+      encodeCommandCloseProducer(c.body, w);
       break;
     case 16:
-      encodeCommandCloseConsumer(c.body, w.uint32(130).fork()).ldelim();
+      encodeCommandCloseConsumer(c.body, w);
       break;
     case 18:
-      encodeCommandPing(c.body, w.uint32(146).fork()).ldelim();
+      encodeCommandPing(c.body, w);
       break;
     case 19:
-      encodeCommandPong(c.body, w.uint32(154).fork()).ldelim();
+      encodeCommandPong(c.body, w);
       break;
     case 20:
-      encodeCommandRedeliverUnacknowledgedMessages(c.body, w.uint32(162).fork()).ldelim();
+      encodeCommandRedeliverUnacknowledgedMessages(c.body, w);
       break;
     case 21:
-      encodeCommandPartitionedTopicMetadata(c.body, w.uint32(170).fork()).ldelim();
+      encodeCommandPartitionedTopicMetadata(c.body, w);
       break;
     case 23:
-      encodeCommandLookupTopic(c.body, w.uint32(186).fork()).ldelim();
+      encodeCommandLookupTopic(c.body, w);
       break;
     case 28:
-      encodeCommandSeek(c.body, w.uint32(226).fork()).ldelim();
+      encodeCommandSeek(c.body, w);
       break;
     case 29:
-      encodeCommandGetLastMessageId(c.body, w.uint32(234).fork()).ldelim();
+      encodeCommandGetLastMessageId(c.body, w);
       break;
     case 32:
-      encodeCommandGetTopicsOfNamespace(c.body, w.uint32(258).fork()).ldelim();
+      encodeCommandGetTopicsOfNamespace(c.body, w);
       break;
     case 34:
-      encodeCommandGetSchema(c.body, w.uint32(274).fork()).ldelim();
+      encodeCommandGetSchema(c.body, w);
       break;
     case 39:
-      encodeCommandGetOrCreateSchema(c.body, w.uint32(314).fork()).ldelim();
+      encodeCommandGetOrCreateSchema(c.body, w);
       break;
     case 37:
-      encodeCommandAuthResponse(c.body, w.uint32(298).fork()).ldelim();
+      encodeCommandAuthResponse(c.body, w);
       break;
     case 50:
-      encodeCommandNewTxn(c.body, w.uint32(402).fork()).ldelim();
+      encodeCommandNewTxn(c.body, w);
       break;
     case 52:
-      encodeCommandAddPartitionToTxn(c.body, w.uint32(418).fork()).ldelim();
+      encodeCommandAddPartitionToTxn(c.body, w);
       break;
     case 54:
-      encodeCommandAddSubscriptionToTxn(c.body, w.uint32(434).fork()).ldelim();
+      encodeCommandAddSubscriptionToTxn(c.body, w);
       break;
     case 56:
-      encodeCommandEndTxn(c.body, w.uint32(450).fork()).ldelim();
+      encodeCommandEndTxn(c.body, w);
       break;
     case 62:
-      encodeCommandTcClientConnectRequest(c.body, w.uint32(498).fork()).ldelim();
+      encodeCommandTcClientConnectRequest(c.body, w);
       break;
     case 64:
-      encodeCommandWatchTopicList(c.body, w.uint32(514).fork()).ldelim();
+      encodeCommandWatchTopicList(c.body, w);
       break;
     case 67:
-      encodeCommandWatchTopicListClose(c.body, w.uint32(538).fork()).ldelim();
+      encodeCommandWatchTopicListClose(c.body, w);
       break;
     case 70:
-      encodeCommandScalableTopicLookup(c.body, w.uint32(562).fork()).ldelim();
+      encodeCommandScalableTopicLookup(c.body, w);
       break;
     case 72:
-      encodeCommandScalableTopicClose(c.body, w.uint32(578).fork()).ldelim();
+      encodeCommandScalableTopicClose(c.body, w);
       break;
     case 73:
-      encodeCommandScalableTopicSubscribe(c.body, w.uint32(586).fork()).ldelim();
+      encodeCommandScalableTopicSubscribe(c.body, w);
       break;
     case 82:
-      encodeCommandScalableTopicUnsubscribe(c.body, w.uint32(658).fork()).ldelim();
+      encodeCommandScalableTopicUnsubscribe(c.body, w);
       break;
   }
-  return w;
+  return w.ldelim();
 }
 
 /** A command that Pulsewire's client receives. */

@@ -245,16 +245,11 @@ function emitCommandUnion(name, pairs) {
 function emitEncodeCommand(name, pairs) {
   out.push(
     `export function encode${name}(c: ${name}, w: Writer): Writer {`,
-    "  w.uint32(8).int32(c.type);",
+    "  w.uint32(8).int32(c.type).uint32((c.type << 3) | 2).fork();",
     "  switch (c.type) {",
   );
-  for (const p of pairs)
-    out.push(
-      `    case ${p.value}:`,
-      `      encode${p.body}(c.body, w.uint32(${((p.value << 3) | 2) >>> 0}).fork()).ldelim();`,
-      "      break;",
-    );
-  out.push("  }", "  return w;", "}", "");
+  for (const p of pairs) out.push(`    case ${p.value}:`, `      encode${p.body}(c.body, w);`, "      break;");
+  out.push("  }", "  return w.ldelim();", "}", "");
 }
 
 function emitDecodeCommand(name, pairs) {

@@ -1,20 +1,7 @@
-import { NetworkError } from "../network.ts";
-import { isFromPulsar, isOutage } from "./rejection.ts";
 import type { ServiceHost } from "./service-url.ts";
 
 /** The fields of an error that decide which host comes next. `serverError` shows that a broker has answered. */
 type Failure = { readonly code?: string; readonly serverError?: string };
-
-/** The response of a reverse proxy whose brokers are down. It shows that the port is the right one. */
-class Outage extends Error {
-  readonly serverError = "ServiceNotReady";
-  readonly response: Response;
-
-  constructor(response: Response) {
-    super();
-    this.response = response;
-  }
-}
 
 /**
  * The order in which to try the hosts of a service URL. A host that fails moves to the end. Each call has its own copy
@@ -29,12 +16,12 @@ export class HostRotation {
 
   /** Whether the next host has no port in the URL, and has not responded at either of its possible ports yet. */
   get isGuessing(): boolean {
-    return this.#otherPortOf(this.#hosts[0] as ServiceHost) !== undefined;
+    return this.otherPortOf(this.#hosts[0] as ServiceHost) !== undefined;
   }
 
   /** Whether there are several hosts, and all their ports are known. */
   get hasChoice(): boolean {
-    return this.#hosts.length > 1 && this.#hosts.every((host) => this.#otherPortOf(host) === undefined);
+    return this.#hosts.length > 1 && this.#hosts.every((host) => this.otherPortOf(host) === undefined);
   }
 
   /**
@@ -47,11 +34,11 @@ export class HostRotation {
       if (!this.#hosts.includes(host)) continue;
       try {
         const result = await attempt(host);
-        this.#keepPort(host);
+        this.keepPort(host);
         return result;
       } catch (error) {
         const failure = (error ?? {}) as Failure;
-        if (failure.serverError !== undefined) this.#keepPort(host);
+        if (failure.serverError !== undefined) this.keepPort(host);
         if (failure.code !== "Aborted") this.leave(host);
         if (!mayRepeat(error)) throw error;
         failures.push(failure);
@@ -70,54 +57,20 @@ export class HostRotation {
     return result;
   }
 
-  /**
-   * Same as `first`, for a GET request. If the standard port of a host serves a web site, Pulsar's port is tried too.
-   * A reverse proxy's report of an outage is the result only if no other host responds.
-   */
-  get(attempt: (host: ServiceHost) => Promise<Response>): Promise<Response> {
-    const ask = async (host: ServiceHost): Promise<Response> => {
-      const response = await attempt(host);
-      if (isOutage(response.status) && !(await isFromPulsar(response))) throw new Outage(response);
-      const other = host.guess === "standard" && isWebSite(response) ? this.#otherPortOf(host) : undefined;
-      if (other === undefined) return response;
-      try {
-        const second = await attempt(other);
-        this.#keepPort(other);
-        return second;
-      } catch (error) {
-        if (isUnreachable(error)) return response;
-        throw error;
-      }
-    };
-    return this.first(ask, (error) => error instanceof Outage || isUnreachable(error)).catch((error: unknown) =>
-      error instanceof Outage ? error.response : Promise.reject(error),
-    );
-  }
-
   /** Moves a host to the end. Returns whether another one comes first. */
   leave(host: ServiceHost): boolean {
     if (this.#hosts.includes(host)) this.#hosts = [...this.#hosts.filter((one) => one !== host), host];
     return this.#hosts[0] !== host;
   }
 
-  #otherPortOf({ host, guess }: ServiceHost): ServiceHost | undefined {
+  protected otherPortOf({ host, guess }: ServiceHost): ServiceHost | undefined {
     if (guess === undefined) return undefined;
     return this.#hosts.find((other) => other.host === host && other.guess !== undefined && other.guess !== guess);
   }
 
   /** Forgets the other possible port of a host that has responded. */
-  #keepPort(host: ServiceHost): void {
-    const other = this.#hosts.includes(host) ? this.#otherPortOf(host) : undefined;
+  protected keepPort(host: ServiceHost): void {
+    const other = this.#hosts.includes(host) ? this.otherPortOf(host) : undefined;
     if (other !== undefined) this.#hosts = this.#hosts.filter((one) => one !== other);
   }
-}
-
-function isUnreachable(error: unknown): boolean {
-  return error instanceof NetworkError && ["ConnectFailed", "ConnectTimeout", "TlsFailed"].includes(error.code);
-}
-
-/** Returns whether a response is a page or a "not found" that lacks the JSON of Pulsar's web service. */
-function isWebSite({ status, headers }: Response): boolean {
-  const type = headers.get("content-type") ?? "";
-  return status === 404 ? !type.includes("json") : status === 200 && type.startsWith("text/html");
 }

@@ -2,11 +2,11 @@
 import { type ClientTlsOptions, type Network, NetworkError } from "../network.ts";
 import { authorizationHeaders } from "./authorization-headers.ts";
 import { type Credentials, refreshChallenge } from "./credentials.ts";
-import { HostRotation } from "./host-rotation.ts";
 import { ReachError } from "./reach-error.ts";
 import { dropsTls, isHarmlessHeader, REDIRECTS_MAX, redirectOf } from "./redirects.ts";
 import { isFromPulsar, isOutage, rejectionOf } from "./rejection.ts";
 import { hostAndPort, type ServiceHost, type ServiceUrl } from "./service-url.ts";
+import { WebHosts } from "./web-hosts.ts";
 
 export type { Rejection } from "./rejection.ts";
 export { authorizationHeaders, isFromPulsar, isOutage, rejectionOf };
@@ -46,12 +46,12 @@ export interface WebRequest {
 export class WebService {
   readonly #network: Pick<Network, "fetch">;
   readonly #options: WebServiceOptions;
-  readonly #hosts: HostRotation;
+  readonly #hosts: WebHosts;
 
   constructor(network: Pick<Network, "fetch">, options: WebServiceOptions) {
     this.#network = network;
     this.#options = options;
-    this.#hosts = new HostRotation(options.serviceUrl.hosts);
+    this.#hosts = new WebHosts(options.serviceUrl.hosts);
   }
 
   /**
