@@ -535,7 +535,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
         clock: this.#context.runtime.clock,
         whenFinished: () => this.handlers.whenFinished(),
         isIdle: () => this.handlers.running === 0 && this.#core.unsettled === 0,
-        remaining: () => this.#core.reserved + (this.handlers.isReceiving ? this.queuedMessages : 0),
+        remaining: () => (this.handlers.isReceiving ? this.#core.waiting + this.queuedMessages : 0),
         confirm: () => partitions.confirmAcknowledgements(),
         whenLateEnded: () => this.handlers.lateCalls.whenEnded(),
         onSlow: () => this.#warnOfSlowHandlers(),

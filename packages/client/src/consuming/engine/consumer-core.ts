@@ -47,9 +47,9 @@ export class ConsumerCore {
     return this.#states().reduce((sum, { unsettled }) => sum + unsettled, 0);
   }
 
-  /** The number of messages that wait in RxJS operators. */
-  get reserved(): number {
-    return this.#states().reduce((sum, { reserved }) => sum + reserved, 0);
+  /** The number of messages that wait for a worker, such as that of an RxJS operator. */
+  get waiting(): number {
+    return this.#states().reduce((sum, { waiting }) => sum + waiting, 0);
   }
 
   /** Returns the receiver of the messages of a new partition. */

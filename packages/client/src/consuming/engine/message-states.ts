@@ -85,9 +85,9 @@ export class MessageStates implements MessageSink {
     return table.unsettledPlaces().map((place) => ({ ...place, topic, subscription: options.subscription, timesOut }));
   }
 
-  /** The number of messages that wait in RxJS operators. */
-  get reserved(): number {
-    return this.#loans.table.all().filter(({ stage }) => stage === "reserved").length;
+  /** The number of messages that wait for a worker. */
+  get waiting(): number {
+    return this.#loans.table.all().filter((loan) => loan.awaitsWorker).length;
   }
 
   // ---- from the broker
