@@ -158,11 +158,11 @@ export class ClientWorker extends Worker {
     }
   }
 
-  #resultsOf(context: object): Results | undefined {
+  #resultsOf(context: { readonly signal: AbortSignal }): Results | undefined {
     const { transaction } = context as Partial<TransactionContext>;
-    return (
-      transaction && { transaction, send: ({ id }) => this.#client.send(RESULT_TOPIC, String(id), { transaction }) }
-    );
+    if (transaction === undefined) return undefined;
+    const send: Results["send"] = ({ id }) => this.#client.send(RESULT_TOPIC, String(id), { transaction });
+    return { transaction, signal: context.signal, send };
   }
 
   #pipeOwn(options: Options): Promise<void> {

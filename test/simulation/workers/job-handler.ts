@@ -4,8 +4,8 @@ import type { Clock } from "@pulsewire/runtime";
 import type { CoordinatedTransaction } from "../../../packages/client/src/coordinators/coordinated-transaction.ts";
 import { sleep } from "../producing.ts";
 import type { Trouble } from "./trouble.ts";
-import { type Attempt, entryName, type Job, NEVER, type WorkerRecord } from "./worker-history.ts";
-import { ALWAYS, type FailureKind, settlesItself } from "./worker-plan.ts";
+import { type Attempt, type Call, entryName, type Job, NEVER, type WorkerRecord } from "./worker-history.ts";
+import { ALWAYS, type FailureKind, settlesItself, timeLimitMs } from "./worker-plan.ts";
 import type { WorkerWorld } from "./worker-world.ts";
 
 /** A message and the calls that settle it, for any API. */
@@ -21,6 +21,7 @@ export interface Task {
 /** The transaction of a handler's call, and how to send a result in it. */
 export interface Results {
   readonly transaction: Transaction;
+  readonly signal: AbortSignal;
   send(job: Job): Promise<unknown>;
 }
 
@@ -57,21 +58,28 @@ export class JobHandler {
   }
 
   handle(task: Task, results?: Results): Promise<void> {
-    return this.#call([task], (workMs) => this.#handle(task, workMs, results));
+    return this.#call([task], results, (workMs) => this.#handle(task, workMs, results));
   }
 
   handleBatch(tasks: readonly Task[], batch: BatchCall): Promise<void> {
-    return this.#call(tasks, (workMs) => this.#handleBatch(tasks, workMs, batch));
+    return this.#call(tasks, batch.results, (workMs) => this.#handleBatch(tasks, workMs, batch));
   }
 
   /** Records a call, and applies the trouble of the plan to it. */
-  async #call(tasks: readonly Task[], work: (workMs: number) => Promise<void>): Promise<void> {
-    const { history, nowMs, simulation } = this.#world;
+  async #call(
+    tasks: readonly Task[],
+    results: Results | undefined,
+    work: (workMs: number) => Promise<void>,
+  ): Promise<void> {
+    const { history, plan, nowMs, simulation } = this.#world;
     const worker = this.#worker;
     const jobs = tasks.flatMap(({ text }) => history.jobs[Number.parseInt(text, 10)] ?? []);
     const entries = tasks.map(({ messageId }) => entryName(messageId));
     const fate = this.#trouble.fateOfCall();
-    const call = { worker, jobs, entries, fate, startMs: nowMs, endMs: NEVER };
+    const call = { worker, jobs, entries, fate, startMs: nowMs, endMs: NEVER, expiresMs: nowMs + timeLimitMs(plan) };
+    results?.signal.addEventListener("abort", () => {
+      call.expiresMs = Math.min(call.expiresMs, this.#world.nowMs);
+    });
     for (const { calls } of [worker, ...jobs]) calls.push(call);
     if (fate !== "works") simulation.trace.note(worker.name, `call with job ${jobs.map(({ id }) => id)}: ${fate}`);
     const hangMs = fate === "hangs" ? (history.trouble?.untilMs ?? 0) - nowMs : 0;
@@ -168,6 +176,7 @@ export class JobHandler {
     }
     const attempt: Attempt = {
       job,
+      call: job.calls.at(-1) as Call,
       worker,
       entry,
       copy,
@@ -204,8 +213,12 @@ export class JobHandler {
       await sleep(this.#clock, ackTimeoutMs + 10);
       throw new Error("too late");
     }
+    const expiresMs = this.#world.nowMs + 500;
     const transaction = await task.newTransaction(500);
-    await task.acknowledge({ transaction });
+    await task.acknowledge({ transaction }).catch((error: unknown) => {
+      if (this.#world.nowMs >= expiresMs) attempt.outcome = "interrupted";
+      throw error;
+    });
     if (kind === "open transaction") return;
     if (kind === "conflict") {
       await using other = await task.newTransaction(500);

@@ -59,6 +59,8 @@ export interface Call {
   readonly fate: "works" | "refused" | "hangs";
   readonly startMs: number;
   endMs: number;
+  /** When its time limit ends. With a transaction, the limit includes the wait for the coordinator before the call. */
+  expiresMs: number;
 }
 
 export interface Drain {
@@ -71,6 +73,7 @@ export interface Drain {
 /** The work of a handler on one job. */
 export interface Attempt {
   readonly job: Job;
+  readonly call: Call;
   readonly worker: WorkerRecord;
   readonly entry: string;
   /** The latest arrival of the entry before the call. */
@@ -82,8 +85,11 @@ export interface Attempt {
   endMs: number;
   /** When it wrote to the database. */
   writtenMs: number;
-  /** `unconfirmed` means that the write has succeeded, but the acknowledgement or the commit has not. */
-  outcome: "running" | "success" | "unconfirmed" | FailureKind;
+  /**
+   * `unconfirmed` means that the write has succeeded, but the acknowledgement or the commit has not. `interrupted` means
+   * that a slow cluster has let the transaction expire before the planned failure.
+   */
+  outcome: "running" | "success" | "unconfirmed" | "interrupted" | FailureKind;
 }
 
 export interface Job extends JobPlan {

@@ -157,6 +157,8 @@ export const isCalm = ({ workers, faults }: WorkerPlan): boolean => workers === 
 /** Returns whether the client must conclude by itself that the database is down. */
 export const needsBreaker = ({ trouble }: Pick<WorkerPlan, "trouble">): boolean =>
   trouble === "errors" || trouble === "timeouts";
+export const timeLimitMs = ({ ackTimeoutMs = Number.POSITIVE_INFINITY, transactional }: WorkerPlan): number =>
+  transactional ? Math.min(ackTimeoutMs, TRANSACTION_MS) : ackTimeoutMs;
 export const delayMsMin = ({ delayMs }: WorkerPlan): number => delayMs ?? 60_000;
 export const delayMsMax = (plan: WorkerPlan): number => delayMsMin(plan) * (plan.backsOff ? 4 : 1);
 /** Returns the number of failed attempts after which a message is a dead letter. */

@@ -53,7 +53,7 @@ export function mayRepeat(history: WorkerHistory, { job, startMs }: Attempt): bo
 }
 
 export function hasFailed({ outcome }: Attempt): boolean {
-  return outcome !== "success" && outcome !== "running" && outcome !== "unconfirmed";
+  return outcome !== "success" && outcome !== "running" && outcome !== "unconfirmed" && outcome !== "interrupted";
 }
 
 export function hasTimedOut({ ackTimeoutMs }: WorkerPlan, { startMs, endMs, outcome }: Attempt): boolean {
@@ -65,7 +65,11 @@ export function hasSucceeded(plan: WorkerPlan, attempt: Attempt): boolean {
 }
 
 export function isTransactional({ outcome, job }: Attempt): boolean {
-  return usesTransaction(outcome) || (job.commits && (outcome === "success" || outcome === "unconfirmed"));
+  return (
+    usesTransaction(outcome) ||
+    outcome === "interrupted" ||
+    (job.commits && (outcome === "success" || outcome === "unconfirmed"))
+  );
 }
 
 /** Returns whether an attempt has thrown a `FinalError`. */

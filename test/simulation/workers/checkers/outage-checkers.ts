@@ -13,8 +13,8 @@ import {
   attemptsMax,
   hasHandler,
   needsBreaker,
-  TRANSACTION_MS,
   type TroubleKind,
+  timeLimitMs,
   type WorkerPlan,
 } from "../worker-plan.ts";
 import { failuresUntil, groups, hasFailed, isFinal, isQuiet, pairs, type Violation } from "./evidence.ts";
@@ -26,8 +26,6 @@ const STALL_MS = 65_000;
 const RESUME_MS = 30_000;
 /** The average time in ms between two calls that gives 500 calls in an hour. */
 const PROBE_MS = 7_200;
-/** Time in ms that the beginning of a transaction can take from the time limit of its call. */
-const BEGINNING_MS = 250;
 /** Number of failing messages that a circuit breaker may still take for poison. */
 const FEW = 5;
 
@@ -75,10 +73,6 @@ function mayBeRetryLetter({ plan, workers }: WorkerHistory, job: Job, atMs: numb
 
 function refusalsOf({ calls }: Job | WorkerRecord, untilMs = NEVER): Call[] {
   return calls.filter(({ fate, startMs }) => fate === "refused" && startMs <= untilMs);
-}
-
-function timeLimitMs({ ackTimeoutMs = NEVER, transactional }: WorkerPlan): number {
-  return Math.min(ackTimeoutMs, transactional ? TRANSACTION_MS : NEVER);
 }
 
 /** Returns the wait that the application asks for, or 0 if its value is not usable. */
@@ -289,17 +283,13 @@ export function* hangingCallHoldsOnlyItsKeys(history: WorkerHistory, allows: All
 }
 
 /** A message is in two calls of one worker only if the first has timed out. A batch then gets another minute. */
-export function* callsDoNotOverlap({ plan, jobs }: WorkerHistory, allows: Allows): Iterable<Violation> {
+export function* callsDoNotOverlap({ jobs }: WorkerHistory, allows: Allows): Iterable<Violation> {
   for (const job of jobs) {
     // A retry letter is another message.
     const ofMessage = groups(job.calls, (call) => `${call.worker.name} ${call.entries[call.jobs.indexOf(job)]}`);
     for (const [one, { worker, startMs }] of ofMessage.flatMap(pairs)) {
-      const givenUpMs = one.startMs + timeLimitMs(plan) + (one.jobs.length > 1 ? 60_000 : 0);
-      if (
-        !hasHandler(worker.way) ||
-        one.endMs <= startMs ||
-        (givenUpMs <= startMs + (plan.transactional ? BEGINNING_MS : 1) && allows("timedOutCall"))
-      )
+      const givenUpMs = one.expiresMs + (one.jobs.length > 1 ? 60_000 : 0);
+      if (!hasHandler(worker.way) || one.endMs <= startMs || (givenUpMs <= startMs + 1 && allows("timedOutCall")))
         continue;
       yield {
         text: `job ${job.id} is in two calls of ${worker.name} at ${startMs.toFixed(0)} ms`,

@@ -140,6 +140,11 @@ function lacksLetterTopic({ plan, trouble }: WorkerHistory, { startMs }: Attempt
   return plan.trouble === "dead-letter topic" && startMs < (trouble?.untilMs ?? 0);
 }
 
+/** Returns whether a call with several jobs has timed out, and has not named its failures before the next attempt. */
+function isInAbandonedBatch({ call }: Attempt, { startMs }: Attempt): boolean {
+  return call.jobs.length > 1 && call.expiresMs < startMs && call.endMs > startMs;
+}
+
 /** A consumer gives up a message after its last permitted attempt, unless the acknowledgement is lost. */
 export function* attemptsAreBounded(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   for (const attempts of history.jobs.flatMap((job) => groups(job.attempts, ({ worker }) => worker))) {
@@ -159,7 +164,8 @@ function surplusOf(history: WorkerHistory, attempts: readonly Attempt[], allows:
     const isCutOff = previous.outcome === "silence" && previous.copy.attachment !== next.copy.attachment;
     const isRewound = mayBeRewound(plan, previous) && allows("rewind");
     const isExcused = mayBeExcused(history, previous, next) && allows("breakerExcusesFailure");
-    if (hasFailed(previous) && !isCutOff && !isRewound && !isExcused) failures++;
+    const isUnreported = isInAbandonedBatch(previous, next) && allows("timedOutCall");
+    if (hasFailed(previous) && !isCutOff && !isRewound && !isExcused && !isUnreported) failures++;
     // A retry letter counts only the attempts that went through the retry topic.
     if (next.retries > previous.retries && allows("separateRetryCounts")) failures = Math.min(failures, next.retries);
     // As in Java, the redeliveries of one retry letter can have a count of their own.

@@ -68,7 +68,9 @@ class Story {
     const { entry } = job;
     const copy = worker.copies.get(entry)?.at(-1) as Attempt["copy"];
     const times = { startMs, endMs: startMs, writtenMs: outcome === "success" ? startMs : NEVER };
+    const call = { worker, jobs: [job], entries: [entry], fate: "works" as const, expiresMs: NEVER, ...times };
     const attempt = {
+      call,
       job,
       worker,
       entry,
@@ -79,8 +81,7 @@ class Story {
       ...times,
     };
     for (const { attempts } of [job, this.history]) attempts.push(attempt);
-    for (const { calls } of [job, worker])
-      calls.push({ worker, jobs: [job], entries: [entry], fate: "works", ...times });
+    for (const { calls } of [job, worker]) calls.push(call);
   }
 
   /** Returns the last job of each reported violation, and what the allowances have excused. */
