@@ -17,6 +17,7 @@ import {
 import { acknowledging, type Delivery, messages$ } from "@pulsewire/client/rxjs";
 import { type Observable, retry, type Subscription } from "rxjs";
 import { sleep } from "../producing.ts";
+import { databaseProbe } from "./database-probe.ts";
 import type { Results, Task } from "./job-handler.ts";
 import { definitionOf } from "./job-source.ts";
 import { SUBSCRIBE_AGAIN_MS, Worker } from "./worker.ts";
@@ -49,10 +50,11 @@ export class ClientWorker extends Worker {
   sample(): void {
     const { nowMs, epochMs } = this.world;
     if (nowMs >= this.record.stoppedMs) return;
-    const { stalls = [], disconnected } = this.health;
+    const { stalls = [], disconnected, ready } = this.health;
     this.record.samples.push({
       atMs: nowMs,
       stalls: stalls.map(({ kind, since }) => ({ kind, sinceMs: since - epochMs })),
+      isReady: ready,
       isConnected: disconnected.length === 0,
     });
   }
@@ -100,8 +102,10 @@ export class ClientWorker extends Worker {
     return this.world.during(`${this.record.name} closes`, "disruption", () => this.#client.close());
   }
 
-  get #breaker(): { circuitBreaker?: true } {
-    return this.world.plan.circuitBreaker ? { circuitBreaker: true } : {};
+  get #breaker(): Pick<Options, "circuitBreaker"> {
+    const { world, record, runtime, trouble } = this;
+    if (record.hasProbe) return { circuitBreaker: databaseProbe(world, record, runtime.clock, trouble) };
+    return world.plan.circuitBreaker ? { circuitBreaker: true } : {};
   }
 
   async #process(consumer: Consumer): Promise<void> {

@@ -76,7 +76,16 @@ export class JobHandler {
     const jobs = tasks.flatMap(({ text }) => history.jobs[Number.parseInt(text, 10)] ?? []);
     const entries = tasks.map(({ messageId }) => entryName(messageId));
     const fate = this.#trouble.fateOfCall();
-    const call = { worker, jobs, entries, fate, startMs: nowMs, endMs: NEVER, expiresMs: nowMs + timeLimitMs(plan) };
+    const call = {
+      worker,
+      jobs,
+      entries,
+      fate,
+      startMs: nowMs,
+      endMs: NEVER,
+      expiresMs: nowMs + timeLimitMs(plan),
+      hasThrown: false,
+    };
     results?.signal.addEventListener("abort", () => {
       call.expiresMs = Math.min(call.expiresMs, this.#world.nowMs);
     });
@@ -86,6 +95,9 @@ export class JobHandler {
     const workMs = Math.max(hangMs, ...jobs.map((job) => job.workMs));
     try {
       await (fate === "refused" ? this.#trouble.refuse(this.#clock, workMs) : work(workMs));
+    } catch (error) {
+      call.hasThrown = true;
+      throw error;
     } finally {
       call.endMs = this.#world.nowMs;
     }

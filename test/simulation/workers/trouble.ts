@@ -19,9 +19,14 @@ export class Trouble {
     this.#worker = worker;
   }
 
+  /** Returns whether a query that starts now finds the database down. */
+  meetsOutage(): boolean {
+    return DATABASE_TROUBLES.some((kind) => this.#meets(kind));
+  }
+
   /** Returns what happens to a call that starts now. Only one call of a run hangs. */
   fateOfCall(): Call["fate"] {
-    if (DATABASE_TROUBLES.some((kind) => this.#meets(kind))) return "refused";
+    if (this.meetsOutage()) return "refused";
     const isFirst = this.#world.history.workers.every(({ troubledMs }) => troubledMs === NEVER);
     return isFirst && this.#meets("hanging call") ? "hangs" : "works";
   }

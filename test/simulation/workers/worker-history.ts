@@ -37,16 +37,26 @@ export interface WorkerRecord {
   /** When it first met the trouble of the plan. */
   troubledMs: number;
   readonly calls: Call[];
+  readonly hasProbe: boolean;
+  readonly probes: Probe[];
   /** The times at which `run` rejected at its start, and was called again. */
   readonly restartsMs: number[];
   /** Only if the plan has a trouble. */
   readonly samples: HealthSample[];
 }
 
+/** One call of the application's probe, until it answers or its signal is aborted. */
+export interface Probe {
+  readonly startMs: number;
+  endMs: number;
+  answer: "none" | "up" | "down" | "aborted";
+}
+
 /** What `health()` has returned. */
 export interface HealthSample {
   readonly atMs: number;
   readonly isConnected: boolean;
+  readonly isReady: boolean;
   readonly stalls: readonly { readonly kind: StallKind; readonly sinceMs: number }[];
 }
 
@@ -61,6 +71,7 @@ export interface Call {
   endMs: number;
   /** When its time limit ends. With a transaction, the limit includes the wait for the coordinator before the call. */
   expiresMs: number;
+  hasThrown: boolean;
 }
 
 export interface Drain {

@@ -117,7 +117,13 @@ export interface WorkerPlan {
   retryAfterMs?: unknown;
   /** Whether the errors of the key store or the registry do not say that it is down. */
   isUnclear?: boolean;
+  /** Whether the workers have `circuitBreaker: true`. It is never set together with `probe`. */
   circuitBreaker?: boolean;
+  /** What the workers' probe does while the database is down. */
+  probe?: "throws" | "returns false" | "hangs";
+  /** The duration of a probe. With 0, it is synchronous. */
+  probeMs?: number;
+  probeTimeoutMs?: number | undefined;
 }
 
 /** A message, and what its handler does. */
@@ -154,9 +160,12 @@ export const hasHandler = (way: Way): boolean => settlesItself(way) || way.endsW
 export const usesTransaction = (kind: string): boolean => TRANSACTION_FAILURES.some((other) => other === kind);
 /** Returns whether a single worker runs without faults. */
 export const isCalm = ({ workers, faults }: WorkerPlan): boolean => workers === 1 && faults.length === 0;
-/** Returns whether the client must conclude by itself that the database is down. */
+/** Returns whether the errors of the handler do not say that the database is down. */
 export const needsBreaker = ({ trouble }: Pick<WorkerPlan, "trouble">): boolean =>
   trouble === "errors" || trouble === "timeouts";
+/** Returns whether the client must conclude by itself that the database is down. */
+export const needsGuess = (plan: WorkerPlan): boolean => needsBreaker(plan) && plan.probe === undefined;
+export const takesBreaker = (way: Way): boolean => hasHandler(way) && !isCompat(way);
 export const timeLimitMs = ({ ackTimeoutMs = Number.POSITIVE_INFINITY, transactional }: WorkerPlan): number =>
   transactional ? Math.min(ackTimeoutMs, TRANSACTION_MS) : ackTimeoutMs;
 export const delayMsMin = ({ delayMs }: WorkerPlan): number => delayMs ?? 60_000;
@@ -267,8 +276,25 @@ const VERSION_SHARE = 1 / 3;
 /** The share of the plans of the profiles `fleet` and `deployment` that `withTrouble` changes. */
 const TROUBLE_SHARE = 0.55;
 
+/** The share of the plans that get a probe, among those with a circuit breaker and among the others. */
+const PROBE_SHARE = { ofBreakers: 0.5, ofOthers: 0.2 };
+
 /** Draws a plan. The same random numbers give the same plan. */
 export function drawWorkerPlan(random: Random): WorkerPlan {
+  const plan = drawWorkload(random);
+  const probing = random.fork("probe");
+  const share = plan.circuitBreaker ? PROBE_SHARE.ofBreakers : PROBE_SHARE.ofOthers;
+  if (probing.float() >= share || !plan.ways.some(takesBreaker)) return plan;
+  return {
+    ...plan,
+    circuitBreaker: false,
+    probe: pick(probing, ["throws", "returns false", "hangs"] as const),
+    probeMs: pick(probing, [0, 5, 5, 150, 1_500]),
+    probeTimeoutMs: pick(probing, [undefined, 2_000]),
+  };
+}
+
+function drawWorkload(random: Random): WorkerPlan {
   const weighted = Object.entries(PROFILE_PERCENT).flatMap(([name, percent]) => Array<string>(percent).fill(name));
   const profile = pick(random, weighted) as WorkerPlan["profile"];
   const choices = reconciled({ ...drawChoices(random.fork("choices")), ...PROFILES[profile](random.fork("profile")) });

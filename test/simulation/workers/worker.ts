@@ -4,7 +4,7 @@ import { watchedRuntime } from "./arrival-watch.ts";
 import { JobHandler, type Task } from "./job-handler.ts";
 import { Trouble } from "./trouble.ts";
 import { NEVER, type WorkerRecord } from "./worker-history.ts";
-import type { Way } from "./worker-plan.ts";
+import { takesBreaker, type Way } from "./worker-plan.ts";
 import type { WorkerWorld } from "./worker-world.ts";
 
 /** Number of errors without a turn of the event loop after which a loop counts as frozen. */
@@ -33,6 +33,8 @@ export abstract class Worker {
       stoppedMs: NEVER,
       troubledMs: NEVER,
       calls: [],
+      hasProbe: world.plan.probe !== undefined && takesBreaker(way),
+      probes: [],
       restartsMs: [],
       samples: [],
     };

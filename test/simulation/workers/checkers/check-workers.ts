@@ -8,8 +8,9 @@ import {
   everyStallIsNamed,
   hangingCallHoldsOnlyItsKeys,
   outageMakesNoDeadLetter,
-  probesAreRare,
+  pausesAreQuiet,
   stallsAreTrue,
+  suspicionsDoNoHarm,
   workResumes,
 } from "./outage-checkers.ts";
 import {
@@ -20,6 +21,7 @@ import {
   removedIsNotRetried,
   repeatsIncludeLaterJobs,
 } from "./ownership-checkers.ts";
+import { drainEndsProbes, failedProbePauses, probesDoNotOverlap, probesNeedAFailure } from "./probe-checkers.ts";
 import {
   everyJobEnds,
   loopsDoNotFreeze,
@@ -60,7 +62,12 @@ const AT_ANY_TIME: Readonly<Record<string, Checker>> = {
   everyStallIsNamed,
   stallsAreTrue,
   workResumes,
-  probesAreRare,
+  pausesAreQuiet,
+  suspicionsDoNoHarm,
+  probesNeedAFailure,
+  probesDoNotOverlap,
+  failedProbePauses,
+  drainEndsProbes,
   hangingCallHoldsOnlyItsKeys,
   callsDoNotOverlap,
 };

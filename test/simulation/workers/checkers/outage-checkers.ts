@@ -13,11 +13,13 @@ import {
   attemptsMax,
   hasHandler,
   needsBreaker,
+  needsGuess,
   type TroubleKind,
   timeLimitMs,
   type WorkerPlan,
 } from "../worker-plan.ts";
-import { failuresUntil, groups, hasFailed, isFinal, isQuiet, pairs, type Violation } from "./evidence.ts";
+import { copiesAt, failuresUntil, groups, hasFailed, isFinal, isQuiet, pairs, type Violation } from "./evidence.ts";
+import { attemptsUsed } from "./probe-answers.ts";
 import { attemptsLostByLeaving, waitsForJoiner } from "./version-limits.ts";
 
 /** Time in ms without progress after which `health()` must name the cause. */
@@ -25,7 +27,11 @@ const STALL_MS = 65_000;
 /** Time in ms from the end of an outage in which work must go on. */
 const RESUME_MS = 30_000;
 /** The average time in ms between two calls that gives 500 calls in an hour. */
-const PROBE_MS = 7_200;
+const TURN_MS = 7_200;
+/** Maximum time in ms from the start of a suspicion to the end of its unreadiness. */
+const UNREADY_MS = 30_000;
+/** Time in ms without a call after which a worker counts as idle. */
+const IDLE_MS = 1_000;
 /** Number of failing messages that a circuit breaker may still take for poison. */
 const FEW = 5;
 
@@ -67,7 +73,7 @@ function waitingJobs(history: WorkerHistory, worker: WorkerRecord, fromMs: numbe
 
 /** Returns whether a job can have moved on to the retry topic, from which any worker can get it. */
 function mayBeRetryLetter({ plan, workers }: WorkerHistory, job: Job, atMs: number): boolean {
-  const failures = failuresUntil(plan, job, atMs) + (needsBreaker(plan) ? refusalsOf(job, atMs).length : 0);
+  const failures = attemptsUsed(plan, job, atMs) + (needsGuess(plan) ? refusalsOf(job, atMs).length : 0);
   return plan.retryEnable && workers.length > 1 && failures > 0;
 }
 
@@ -87,13 +93,13 @@ export function* outageMakesNoDeadLetter(history: WorkerHistory, allows: Allows)
   for (const job of jobs) {
     const atMs = job.letters[0]?.atMs;
     if (atMs === undefined || job.attempts.some(isFinal)) continue;
-    const failures = failuresUntil(plan, job, atMs);
+    const failures = attemptsUsed(plan, job, atMs);
     if (failures >= attemptsMax(plan)) continue;
-    if (needsBreaker(plan) && mayLookLikePoison(history, job, atMs) && allows("outageLooksLikePoison")) continue;
+    if (needsGuess(plan) && mayLookLikePoison(history, job, atMs) && allows("outageLooksLikePoison")) continue;
     const lost = attemptsLostByLeaving(history, job, atMs);
     if (failures + lost >= attemptsMax(plan) && allows("leavingCounts")) continue;
     // Neither the leaving consumers nor the failures before the breaker opens suffice alone.
-    const isSum = needsBreaker(plan) && lost > 0 && failures + lost + refusalsOf(job, atMs).length >= attemptsMax(plan);
+    const isSum = needsGuess(plan) && lost > 0 && failures + lost + refusalsOf(job, atMs).length >= attemptsMax(plan);
     if (isSum && allows("leavingCounts") && allows("outageLooksLikePoison")) continue;
     const text = `job ${job.id} is a dead letter after ${failures} of ${attemptsMax(plan)} failures of its own`;
     yield { text, jobs: [job], atMs };
@@ -129,7 +135,7 @@ export function* everyStallIsNamed(history: WorkerHistory, allows: Allows): Iter
   if (trouble === undefined || plan.trouble === undefined) return;
   const kind = stallKindOf(plan.trouble, plan);
   // Slow failures take long to open a circuit breaker.
-  const kinds = needsBreaker(plan) && allows("breakerOpensLate") ? [kind, "failingHandler"] : [kind];
+  const kinds = needsGuess(plan) && allows("breakerOpensLate") ? [kind, "failingHandler"] : [kind];
   for (const worker of workers) {
     for (const { atMs, stalls, isConnected } of worker.samples) {
       const isNamed = atMs < trouble.untilMs ? stalls.some((one) => kinds.includes(one.kind)) : stalls.length > 0;
@@ -162,7 +168,7 @@ function stalledJob(history: WorkerHistory, worker: WorkerRecord, atMs: number, 
     ({ fate, startMs, endMs }) => fate !== "refused" && [startMs, endMs].some((ms) => ms > fromMs && ms <= atMs),
   );
   if (progresses) return undefined;
-  return needsBreaker(plan) && waiting.length <= FEW && allows("breakerMissesOutage") ? undefined : waiting[0];
+  return needsGuess(plan) && waiting.length <= FEW && allows("breakerMissesOutage") ? undefined : waiting[0];
 }
 
 function isExhausted(plan: WorkerPlan, worker: WorkerRecord, { attempts }: Job, atMs: number): boolean {
@@ -184,7 +190,7 @@ export function* stallsAreTrue(history: WorkerHistory, allows: Allows): Iterable
       const [earliestMs, latestMs] = beginningOf(history, worker, during[0] as HealthSample, allows);
       const sinceMs = sinceOf(sample);
       // A pause ends if the operator removes its messages, and the next message begins another one.
-      const previous = worker.calls.findLast(({ endMs }) => endMs < sinceMs - PROBE_MS);
+      const previous = worker.calls.findLast(({ endMs }) => endMs < sinceMs - TURN_MS);
       const mayHaveEnded = previous?.fate === "refused" && previous.jobs.every((job) => mayBeRemoved(history, job));
       const isUndisturbed =
         !mayHaveEnded &&
@@ -210,7 +216,7 @@ function beginningOf(
   // The series of failures that opens a circuit breaker can begin with those of single messages.
   if (plan.circuitBreaker && plan.trouble !== "hanging call" && allows("breakerOpensLate")) {
     const refused = calls.filter(({ fate }) => fate === "refused");
-    return [0, Math.max(first.atMs, refused[0]?.endMs ?? 0, ...(needsBreaker(plan) ? [] : [troubledMs + STALL_MS]))];
+    return [0, Math.max(first.atMs, refused[0]?.endMs ?? 0, ...(needsGuess(plan) ? [] : [troubledMs + STALL_MS]))];
   }
   if (plan.trouble === "hanging call") return [troubledMs - 1_000, troubledMs + (plan.ackTimeoutMs ?? 0) + 1_000];
   return [troubledMs - 1_000, plan.trouble === "unavailable" ? troubledMs + 1_000 : first.atMs];
@@ -242,8 +248,11 @@ export function* workResumes(history: WorkerHistory, allows: Allows): Iterable<V
   }
 }
 
-/** A paused worker waits as long as the application asks. Otherwise it slows down to fewer than 500 calls in an hour. */
-export function* probesAreRare(history: WorkerHistory): Iterable<Violation> {
+/**
+ * A paused worker waits as long as the application asks. Otherwise it slows down to fewer than 500 calls in an hour. In a
+ * suspicion of `circuitBreaker: true`, only retries do.
+ */
+export function* pausesAreQuiet(history: WorkerHistory): Iterable<Violation> {
   const untilMs = history.trouble?.untilMs ?? 0;
   const waitMs = requestedWaitMs(history.plan);
   for (const worker of history.workers) {
@@ -252,14 +261,57 @@ export function* probesAreRare(history: WorkerHistory): Iterable<Violation> {
     const sinceMs = stalls.findLast(({ kind }) => kind === "outage")?.sinceMs ?? NEVER;
     // A lost connection can begin the pause long before the handler's first error, which gets a few quick probes.
     const pausedMs = Math.max(sinceMs, refusalsOf(worker).find(({ endMs }) => endMs >= sinceMs - 1)?.startMs ?? 0);
-    const probes = refusalsOf(worker).filter(({ startMs }) => startMs > pausedMs + RESUME_MS);
-    const early = pairs(probes).find(([one, next]) => next.startMs < one.startMs + waitMs - 2)?.[1];
+    const calls = refusalsOf(worker).filter((call) => !needsGuess(history.plan) || isRetry(call));
+    const probes = needsBreaker(history.plan) ? worker.probes.filter(({ startMs }) => startMs < untilMs) : [];
+    const turns = [...calls, ...probes].filter(({ startMs }) => startMs > pausedMs + RESUME_MS);
+    const early = pairs(turns).find(([one, next]) => next.startMs < one.startMs + waitMs - 2)?.[1];
     const spanMs = untilMs - pausedMs - RESUME_MS;
-    const surplus = waitMs > 0 ? early : probes[Math.ceil(spanMs / PROBE_MS) + FEW];
+    const surplus = waitMs > 0 ? early : turns[Math.ceil(spanMs / TURN_MS) + FEW];
     if (surplus === undefined) continue;
-    const text = `${worker.name} calls its handler ${probes.length} times in ${spanMs.toFixed(0)} ms of an outage`;
-    yield { text, jobs: surplus.jobs.slice(0, 1), atMs: surplus.startMs };
+    const text = `${worker.name} calls its database ${turns.length} times in ${spanMs.toFixed(0)} ms of an outage`;
+    yield { text, jobs: "jobs" in surplus ? surplus.jobs.slice(0, 1) : [], atMs: surplus.startMs };
   }
+}
+
+/** Returns whether a worker has had the same copy of a message alone in an earlier call. */
+function isRetry(call: Call): boolean {
+  const { worker, jobs, entries, startMs } = call;
+  const arrivedMs = copiesAt(worker, entries[0] as string, startMs).at(-1)?.arrivedMs ?? 0;
+  return (jobs[0] as Job).calls.some(
+    (one) => one.worker === worker && one.jobs.length === 1 && one.startMs >= arrivedMs && one.startMs < startMs,
+  );
+}
+
+/** Returns when the suspicion of a sample has begun, if `health()` names no other stall. */
+function suspectedMs({ stalls, isConnected }: HealthSample): number {
+  return isConnected && stalls.length === 1 && stalls[0]?.kind === "outage" ? stalls[0].sinceMs : NEVER;
+}
+
+/** In a suspicion, a worker is not idle while it has an untried message, and it is unready for 30 seconds at most. */
+export function* suspicionsDoNoHarm(history: WorkerHistory): Iterable<Violation> {
+  if (!needsGuess(history.plan)) return;
+  for (const worker of history.workers) {
+    for (const sample of worker.samples) {
+      const { atMs, isReady } = sample;
+      const fromMs = atMs - IDLE_MS;
+      if (suspectedMs(sample) > fromMs || !isQuiet(history, fromMs, atMs)) continue;
+      if (!isReady && atMs > suspectedMs(sample) + UNREADY_MS + 2)
+        yield { text: `${worker.name} is still unready at ${atMs.toFixed(0)} ms`, jobs: [], atMs };
+      if (worker.calls.some(({ startMs, endMs }) => startMs <= atMs && endMs >= fromMs)) continue;
+      const isUntried = ({ calls }: Job): boolean => calls.every(({ startMs }) => startMs > atMs);
+      const job = waitingJobs(history, worker, fromMs, atMs).find(
+        (one) => isUntried(one) && !isGivenBack(worker, one, atMs),
+      );
+      if (job === undefined) continue;
+      yield { text: `${worker.name} does not try job ${job.id} at ${atMs.toFixed(0)} ms`, jobs: [job], atMs };
+    }
+  }
+}
+
+/** Returns whether a worker has rewound its partition since the latest copy of a job. */
+function isGivenBack(worker: WorkerRecord, { entry }: Job, atMs: number): boolean {
+  const copy = copiesAt(worker, entry, atMs).at(-1);
+  return copy?.attachment.rewindsMs.some((ms) => ms > copy.arrivedMs && ms <= atMs) === true;
 }
 
 /** The other keys go on beside a hanging call, if its worker may run a second one. */

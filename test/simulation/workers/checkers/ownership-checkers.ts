@@ -1,7 +1,7 @@
 import type { Allows } from "../../allowance-counter.ts";
 import { mayBeRemoved, removedMs } from "../job-states.ts";
 import { type Attempt, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
-import { attemptsMax, delayMsMax, needsBreaker } from "../worker-plan.ts";
+import { attemptsMax, delayMsMax, needsGuess } from "../worker-plan.ts";
 import {
   ACKNOWLEDGING_MS,
   groups,
@@ -15,6 +15,7 @@ import {
   type Violation,
   violationBy,
 } from "./evidence.ts";
+import { countedRefusals } from "./probe-answers.ts";
 import { overtakesHeldJob, repeatsMixedBatch, waitsForJoiner } from "./version-limits.ts";
 
 /** Time in ms in which the client notices a removal, besides the retry delay: five seconds, and one for the network. */
@@ -52,13 +53,14 @@ function mayOvertake(history: WorkerHistory, attempt: Attempt, earlier: Job, all
   if (mayBeRemoved(history, earlier) || before.some(({ writtenMs }) => writtenMs <= attempt.startMs)) return true;
   // `deadLettersAreDeserved` reports a dead letter that came too early.
   const isDead = earlier.letters.some(({ atMs }) => atMs <= attempt.startMs);
-  if (before.length >= attemptsMax(plan) || before.some(isFinal) || isDead) return true;
+  const failures = before.length + countedRefusals(plan, earlier, attempt.startMs).length;
+  if (failures >= attemptsMax(plan) || before.some(isFinal) || isDead) return true;
   const isFormer = (other: Attempt): boolean => other.worker !== attempt.worker || hasTimedOut(plan, other);
   if (before.some((other) => isTransactional(other) && isFormer(other)) && allows("openTransaction")) return true;
   if (overtakesHeldJob(history, attempt, earlier) && allows("classicKeyOvertakes")) return true;
   // A letter is seen a moment after it is stored.
   const hasHadAllCalls = earlier.calls.every(({ startMs }) => startMs <= attempt.startMs);
-  return needsBreaker(plan) && earlier.letters.length > 0 && hasHadAllCalls && allows("breakerLetterFreesKey");
+  return needsGuess(plan) && earlier.letters.length > 0 && hasHadAllCalls && allows("breakerLetterFreesKey");
 }
 
 /** The database ends with the newest version of each key that a handler has written. */

@@ -1,6 +1,6 @@
 import type { Allows } from "../../allowance-counter.ts";
 import { mayBeRemoved } from "../job-states.ts";
-import type { Attempt, Call, Job, WorkerHistory } from "../worker-history.ts";
+import { type Attempt, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
 import { attemptsMax, delayMsMin, hasHandler, isCalm, usesTransaction, type WorkerPlan } from "../worker-plan.ts";
 import {
   failuresUntil,
@@ -17,6 +17,7 @@ import {
   type Violation,
   violationBy,
 } from "./evidence.ts";
+import { attemptsUsed, countedRefusals, isOutageByProbe } from "./probe-answers.ts";
 import { attemptsLostByLeaving, isInRepeatedBatch } from "./version-limits.ts";
 
 /** A message is a dead letter only after all of its own attempts have failed. */
@@ -27,7 +28,7 @@ export function* deadLettersAreDeserved(history: WorkerHistory, allows: Allows):
   for (const job of jobs) {
     const [letter] = job.letters;
     if (letter === undefined) continue;
-    const failures = failuresUntil(plan, job, letter.atMs);
+    const failures = attemptsUsed(plan, job, letter.atMs);
     if (failures >= attemptsMax(plan) || job.attempts.some(isFinal)) continue;
     const lost = attemptsLostByLeaving(history, job, letter.atMs);
     if (failures + lost >= attemptsMax(plan) && allows("leavingCounts")) continue;
@@ -78,9 +79,11 @@ export function* calmCountsAreExact(history: WorkerHistory, allows: Allows): Ite
       if (!isOnce) yield { text: `job ${job.id} does not end with its final error`, jobs: [job] };
       continue;
     }
-    const dies = plan.maxRedeliverCount !== undefined && failures > plan.maxRedeliverCount;
+    const limit =
+      attemptsMax(plan) + attempts.filter(isOutageByProbe).length - countedRefusals(plan, job, NEVER).length;
+    const dies = plan.maxRedeliverCount !== undefined && failures >= limit;
     const successes = attempts.filter(({ outcome }) => outcome === "success").length;
-    const expected = Math.min(failures + 1, attemptsMax(plan));
+    const expected = Math.min(failures + 1, limit);
     // A retry letter counts only the attempts that went through the retry topic.
     const isMixed = attempts.some(
       ({ retries, outcome }, i) =>
@@ -125,12 +128,6 @@ function mayBeRestored(history: WorkerHistory, job: Job): boolean {
 /** Returns whether a circuit breaker has taken a failure for part of an outage. It then has neither a count nor a delay. */
 function mayBeExcused({ plan }: WorkerHistory, failed: Attempt, next: Attempt): boolean {
   if (!plan.circuitBreaker) return false;
-  // It also repeats a last attempt once it has tried another message.
-  const { job, worker, startMs, endMs } = failed;
-  const isLast = job.calls.filter((call) => call.startMs <= startMs).length >= attemptsMax(plan);
-  const isOther = (call: Call): boolean =>
-    !call.jobs.includes(job) && call.endMs >= endMs && call.startMs <= next.startMs;
-  if (isLast && worker.calls.some(isOther)) return true;
   const between = failed.worker.samples.filter(({ atMs }) => atMs >= failed.startMs && atMs <= next.startMs);
   return between.some(({ stalls }) => stalls.some(({ kind }) => kind === "outage"));
 }
@@ -163,7 +160,8 @@ function surplusOf(history: WorkerHistory, attempts: readonly Attempt[], allows:
     // A reconnection ends the ack timeout of a message that a loop has left unsettled.
     const isCutOff = previous.outcome === "silence" && previous.copy.attachment !== next.copy.attachment;
     const isRewound = mayBeRewound(plan, previous) && allows("rewind");
-    const isExcused = mayBeExcused(history, previous, next) && allows("breakerExcusesFailure");
+    const isExcused =
+      isOutageByProbe(previous) || (mayBeExcused(history, previous, next) && allows("breakerExcusesFailure"));
     const isUnreported = isInAbandonedBatch(previous, next) && allows("timedOutCall");
     if (hasFailed(previous) && !isCutOff && !isRewound && !isExcused && !isUnreported) failures++;
     // A retry letter counts only the attempts that went through the retry topic.
@@ -221,6 +219,7 @@ function mayHaveMoved(history: WorkerHistory, failed: Attempt, next: Attempt, al
 function mayComeEarly(history: WorkerHistory, failed: Attempt, next: Attempt, allows: Allows): boolean {
   const { plan } = history;
   const { job } = failed;
+  if (isOutageByProbe(failed)) return true;
   if (mayBeExcused(history, failed, next) && allows("breakerExcusesFailure")) return true;
   const isUnsettled = failed.outcome === "silence" || next.startMs < failed.endMs;
   if (mayBeRewound(plan, failed) && isUnsettled && allows("rewind")) return true;

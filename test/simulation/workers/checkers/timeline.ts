@@ -1,5 +1,6 @@
 import { formatTimeline, type Line, timeOf } from "../../timeline-lines.ts";
 import { type Attempt, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
+import { failedMs } from "./probe-answers.ts";
 
 /** Returns the arrivals, attempts and dead letters of some jobs, and the incidents between them. */
 export function timelineOf(history: WorkerHistory, jobs: readonly Job[], untilMs: number = NEVER): string[] {
@@ -9,7 +10,18 @@ export function timelineOf(history: WorkerHistory, jobs: readonly Job[], untilMs
     .map(
       (one): Line => [one.fromMs, `* ${one.what}${one.untilMs > one.fromMs ? `, until ${timeOf(one.untilMs)}` : ""}`],
     );
-  return formatTimeline([...incidents, ...arrivalsOf(history, jobs), ...jobs.flatMap(linesOf)], untilMs);
+  return formatTimeline(
+    [...incidents, ...arrivalsOf(history, jobs), ...jobs.flatMap(linesOf), ...probesAfter(jobs)],
+    untilMs,
+  );
+}
+
+/** Returns the first probe after each failed call. */
+function* probesAfter(jobs: readonly Job[]): Iterable<Line> {
+  for (const call of jobs.flatMap(({ calls }) => calls).filter(({ hasThrown }) => hasThrown)) {
+    const probe = call.worker.probes.find(({ startMs }) => startMs >= failedMs(call));
+    if (probe) yield [probe.startMs, `${call.worker.name} probes: ${probe.answer}, ends ${timeOf(probe.endMs)}`];
+  }
 }
 
 function* arrivalsOf({ workers }: WorkerHistory, jobs: readonly Job[]): Iterable<Line> {

@@ -68,7 +68,15 @@ class Story {
     const { entry } = job;
     const copy = worker.copies.get(entry)?.at(-1) as Attempt["copy"];
     const times = { startMs, endMs: startMs, writtenMs: outcome === "success" ? startMs : NEVER };
-    const call = { worker, jobs: [job], entries: [entry], fate: "works" as const, expiresMs: NEVER, ...times };
+    const call = {
+      worker,
+      jobs: [job],
+      entries: [entry],
+      fate: "works" as const,
+      expiresMs: NEVER,
+      hasThrown: false,
+      ...times,
+    };
     const attempt = {
       call,
       job,

@@ -1,0 +1,44 @@
+// Derives from the recorded answers of the probe which failures count. This needs no allowance.
+import type { Attempt, Call, Job, WorkerRecord } from "../worker-history.ts";
+import type { WorkerPlan } from "../worker-plan.ts";
+import { hasSucceeded, isFinal } from "./evidence.ts";
+
+/** Returns when the client has learned that a call has failed. */
+export function failedMs({ endMs, expiresMs }: Call): number {
+  return Math.min(endMs, expiresMs);
+}
+
+/** Returns whether the latest probe before a time has failed. */
+export function isPaused({ probes }: WorkerRecord, atMs: number): boolean {
+  const latest = probes.findLast(({ endMs, answer }) => (answer === "up" ? endMs <= atMs : endMs < atMs));
+  return latest !== undefined && latest.answer !== "up";
+}
+
+/** Returns whether the first probe after the failure of a call has succeeded, and no other one has failed meanwhile. */
+function isConfirmed(call: Call): boolean {
+  const atMs = failedMs(call);
+  // A timer can be half a millisecond early.
+  const probe = call.worker.probes.find(({ startMs }) => startMs >= atMs - (call.endMs > atMs ? 0.5 : 0));
+  return probe?.answer === "up" && !isPaused(call.worker, probe.startMs);
+}
+
+/** Returns whether the probe has had to decide about a failure, and has not confirmed it. */
+export function isOutageByProbe(attempt: Attempt): boolean {
+  const { worker, call, outcome } = attempt;
+  const hasThrown = outcome === "throw" ? !isFinal(attempt) : outcome !== "negative" && call.hasThrown;
+  return worker.hasProbe && hasThrown && !isConfirmed(call);
+}
+
+/** Returns the refused calls that use an attempt, because the database was back before their probes. */
+export function countedRefusals({ trouble }: WorkerPlan, { calls }: Job, untilMs: number): Call[] {
+  if (trouble === "unavailable") return [];
+  return calls.filter(
+    (call) => call.fate === "refused" && call.jobs.length === 1 && call.startMs <= untilMs && isConfirmed(call),
+  );
+}
+
+/** Returns the number of attempts that a job may have used up to a time. */
+export function attemptsUsed(plan: WorkerPlan, job: Job, untilMs: number): number {
+  const own = job.attempts.filter((one) => one.startMs <= untilMs && !hasSucceeded(plan, one) && !isOutageByProbe(one));
+  return own.length + countedRefusals(plan, job, untilMs).length;
+}
