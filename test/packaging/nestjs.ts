@@ -35,11 +35,13 @@ async function main(): Promise<void> {
   const t = await startTestCluster();
   const client = { serviceUrl: t.serviceUrl };
   const words = defineTopic("words", { schema: stringSchema(), key: (word) => word });
-  const strategy = new ServerPulsar({ client, subscription: "s", circuitBreaker: true, deadLetterPolicy: { maxRedeliverCount: 3 } });
+  const useFactory = (database: Database): ServerPulsar =>
+    new ServerPulsar({ client, subscription: "s", circuitBreaker: { probe: () => database.probe() }, deadLetterPolicy: { maxRedeliverCount: 3 } });
   const steps: string[] = [];
 
   @Injectable()
   class Database {
+    probe(): boolean { return steps.push("probed") > 1; }
     onModuleDestroy(): void { steps.push("destroyed"); }
     async beforeApplicationShutdown(): Promise<void> {
       console.log(steps.join(), (await t.messages("invoices")).length, (await t.admin.topics.stats("last")).subscriptions.s?.msgBacklog);
@@ -59,6 +61,7 @@ async function main(): Promise<void> {
       throw new FinalError("bad " + context.getMessage().key);
     }
     @EventPattern("last") async last(@Payload() _value: unknown): Promise<void> {
+      if (steps.length === 0) throw new Error("read-only");
       process.kill(process.pid, "SIGTERM");
       while (strategy.unwrap().health().state === "open") await new Promise(setImmediate);
       await lastValueFrom(this.pulsar.send({ cmd: "list" }, [1]));
@@ -70,11 +73,13 @@ async function main(): Promise<void> {
   @Module({
     imports: [PulsarModule, ClientsModule.register([{ name: "PULSAR", customClass: ClientPulsar, options: { client } }])],
     controllers: [Handlers],
-    providers: [Database, ...(process.argv[2] === "10" ? [{ provide: ServerPulsar, useValue: strategy }] : [])],
+    providers: [Database, ...(process.argv[2] === "10" ? [{ provide: ServerPulsar, inject: [Database], useFactory }] : [])],
   })
   class AppModule {}
 
   const app = await NestFactory.create(AppModule, { logger: false });
+  // Later versions of Nest also find a server that is no provider.
+  const strategy = process.argv[2] === "10" ? app.get(ServerPulsar) : useFactory(app.get(Database));
   app.useGlobalPipes(new ValidationPipe());
   app.useGlobalFilters(new HttpFilter());
   app.connectMicroservice({ strategy }, { inheritAppConfig: true });
@@ -127,7 +132,9 @@ export function testNest(): void {
     for (const file of ["program.cts", "program.mts"]) writeFileSync(join(folder, file), PROGRAM);
     await outputOf(process.execPath, [join(root, "node_modules", "typescript", "bin", "tsc")], folder);
     for (const file of ["program.cjs", "program.mjs"]) {
-      expect(await outputOf(process.execPath, [file, major], folder)).toContain("handled,destroyed 1 0\n");
+      expect(await outputOf(process.execPath, [file, major], folder)).toContain(
+        "probed,probed,handled,destroyed 1 0\n",
+      );
     }
   });
 }

@@ -70,11 +70,13 @@ export class Dispatcher {
 
   async #handleEvent(message: Message<unknown>, attempt: HandlerContext): Promise<void> {
     const { route, consumer, withHooks } = this.#parts;
+    const { circuitBreaker } = route.consumer;
     if (route.ignoresKeysByDefault && message.key !== undefined) this.#adviseOnce("keys");
     const calls = route.handlers.map(async (handler) => {
       // Each handler gets a value of its own, because pipes and handlers can change it.
       const data = await this.#dataOf(message);
       const call = new EventContext([message, consumer, handler.pattern, attempt]);
+      call.hasBreaker = Boolean(circuitBreaker);
       if (route.handlers.length > 1 || route.run.onError !== undefined) {
         call.logFailure = (error) => this.#log("error", "event", message, "failed", error);
       }
@@ -97,7 +99,8 @@ export class Dispatcher {
     const errors = ended.flatMap((result) => (result.status === "rejected" ? [explained(result.reason)] : []));
     if (errors.length === 0) return;
     // A handler that waits out an outage must not lose the event because of another one.
-    const error = errors.find((one) => outageOf(one, Boolean(route.consumer.circuitBreaker))) ?? errors[0];
+    const toProbe = typeof circuitBreaker === "object" ? errors.filter((one) => !(one instanceof FinalError)) : [];
+    const error = errors.find((one) => outageOf(one, Boolean(circuitBreaker))) ?? toProbe[0] ?? errors[0];
     const canGiveUp = route.consumer.deadLetterPolicy || route.consumer.retryEnable || route.run.onError;
     if (error instanceof FinalError && !canGiveUp) this.#adviseOnce("final");
     throw error;

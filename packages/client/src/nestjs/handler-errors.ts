@@ -42,7 +42,7 @@ export function keepHandlerErrors(): void {
     if (!(call instanceof CallContext)) return handle.apply(this, args);
     // The filter starts at once, so that it keeps the asynchronous context of the call.
     const filtered = new Promise((resolve) => resolve(handle.apply(this, args))).catch((thrown: unknown) => {
-      if (thrown !== error && !isVerdict(thrown) && !reported.has(call.getConsumer())) {
+      if (thrown !== error && !isDecisive(thrown) && !reported.has(call.getConsumer())) {
         reported.add(call.getConsumer());
         new Logger("ServerPulsar").warn(
           `${call.getTopic()}: an exception filter has thrown ${new ErrorReport(thrown).summary}. The handler's own error is used instead. A filter for HTTP has to check host.getType()`,
@@ -51,7 +51,7 @@ export function keepHandlerErrors(): void {
       return call instanceof EventContext ? throwError(() => thrown) : new BaseRpcExceptionFilter().catch(error, host);
     });
     const results = from(filtered).pipe(mergeMap(flattened));
-    return call instanceof EventContext ? failureAfter(results, error) : results;
+    return call instanceof EventContext ? failureAfter(results, error, call) : results;
   };
 }
 
@@ -74,15 +74,16 @@ function redirectDefaultLog(): void {
 }
 
 /** Waits for a filter, and fails with the handler's error. The filter can only classify an ordinary error. */
-function failureAfter(results: Observable<unknown>, error: unknown): Observable<unknown> {
+function failureAfter(results: Observable<unknown>, error: unknown, call: EventContext): Observable<unknown> {
+  const isOrdinary = !isDecisive(error, call.hasBreaker);
   return results.pipe(
-    catchError((chosen: unknown) => throwError(() => (isVerdict(chosen) && !isVerdict(error) ? chosen : error))),
+    catchError((chosen: unknown) => throwError(() => (isOrdinary && isDecisive(chosen) ? chosen : error))),
     concatWith(throwError(() => error)),
   );
 }
 
 /** Returns whether an error tells the consumer what to do with the event. */
-function isVerdict(thrown: unknown): boolean {
+function isDecisive(thrown: unknown, withSends = false): boolean {
   const error = explained(thrown);
-  return error instanceof FinalError || outageOf(error) !== undefined;
+  return error instanceof FinalError || outageOf(error, withSends) !== undefined;
 }

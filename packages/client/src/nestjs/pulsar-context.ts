@@ -71,7 +71,10 @@ export class CallContext extends PulsarContext {
 }
 
 /** The context of a message for which no caller waits. */
-export class EventContext extends CallContext {}
+export class EventContext extends CallContext {
+  /** Whether the consumer has a circuit breaker. */
+  hasBreaker = false;
+}
 
 /** The context of a message whose caller waits for a reply. */
 export class RequestContext extends CallContext {}
