@@ -6,3 +6,6 @@ CREATE TABLE charges (
   paid_at timestamptz,
   cancel_reason text
 );
+
+-- The service updates this row to learn whether the database accepts writes.
+CREATE TABLE heartbeat AS SELECT now() AS at;

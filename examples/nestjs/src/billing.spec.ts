@@ -17,9 +17,10 @@ beforeEach(async () => {
   const module = await Test.createTestingModule({ imports: [AppModule] })
     .overrideProvider("PULSAR")
     .useValue(pulsar)
+    .overrideProvider("PULSAR_OPTIONS")
+    .useValue(t.clientOptions)
     .compile();
-  const strategy = new ServerPulsar({ client: t.clientOptions, subscription: "billing", circuitBreaker: true });
-  app = module.createNestMicroservice({ strategy, logger: false });
+  app = module.createNestMicroservice({ strategy: module.get(ServerPulsar), logger: false });
   await app.listen();
 });
 
@@ -40,14 +41,29 @@ test("bills an order and answers with the total", async () => {
   });
 });
 
-test("bills an order a minute later if the database is down", async () => {
-  jest.spyOn(app.get(Ledger), "book").mockRejectedValueOnce(new Error("no connection"));
+test("bills an order a minute later if it fails once", async () => {
+  jest.spyOn(app.get(Ledger), "book").mockRejectedValueOnce(new Error("deadlock"));
   await t.client.send(orders, { id: "o-1", customer: "c-7", amount: 3 });
   await t.settle();
   expect(await app.get(Ledger).totalOf("c-7")).toBe(0);
   await t.time.advance(61_000);
   await t.settle();
   expect(await app.get(Ledger).totalOf("c-7")).toBe(3);
+});
+
+test("keeps an order for as long as the database is down", async () => {
+  const ledger = app.get(Ledger);
+  const book = jest.spyOn(ledger, "book").mockRejectedValue(new Error("read-only"));
+  jest.spyOn(ledger, "probe").mockRejectedValue(new Error("read-only"));
+  await t.client.send(orders, { id: "o-1", customer: "c-7", amount: 3 });
+  await t.settle();
+  await t.time.advance(600_000);
+  expect(book).toHaveBeenCalledTimes(1);
+
+  jest.restoreAllMocks();
+  await t.time.advance(30_000);
+  await t.settle();
+  expect(await ledger.totalOf("c-7")).toBe(3);
 });
 
 test("moves an order without an amount to the dead-letter topic", async () => {

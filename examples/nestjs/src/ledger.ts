@@ -10,6 +10,11 @@ export class Ledger {
     this.#orders.set(order.id, order);
   }
 
+  /** Rejects unless the database accepts writes. */
+  async probe(): Promise<void> {
+    // With SQL, run `UPDATE heartbeat SET at = now()`. `SELECT 1` would miss a read-only database.
+  }
+
   async totalOf(customer: string): Promise<number> {
     const orders = [...this.#orders.values()].filter((order) => order.customer === customer);
     return orders.reduce((sum, { amount }) => sum + amount, 0);

@@ -1,5 +1,5 @@
 import { multiplierRedeliveryBackoff, type PulsarClient } from "@pulsewire/client";
-import { storeCancellation, storeCharge, storePayment } from "./database.ts";
+import { probeDatabase, storeCancellation, storeCharge, storePayment } from "./database.ts";
 import { invoices, type OrderEvent, orders } from "./topics.ts";
 
 const PRICE = 2;
@@ -20,8 +20,8 @@ export async function startBilling(client: PulsarClient): Promise<void> {
   // This runs until the client is closed. If the consumer fails, the rejection ends the process.
   void consumer.run(
     ({ value }) => apply(client, value),
-    // If all events fail, the database is down. The circuit breaker then pauses the work, and the events keep their attempts.
-    { concurrency: 10, circuitBreaker: true },
+    // The probe runs after a failure. If it fails too, the work pauses, and the events keep their attempts.
+    { concurrency: 10, circuitBreaker: { probe: probeDatabase } },
   );
 }
 

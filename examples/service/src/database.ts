@@ -1,9 +1,9 @@
 import { Pool } from "pg";
 
-/** The URL of a PostgreSQL database with the table of schema.sql. Without it, the example only prints what it would store. */
+/** The URL of a PostgreSQL database with the tables of schema.sql. Without it, the example only prints what it would store. */
 const { DATABASE_URL } = process.env;
 
-// The time limits turn a silent database into errors, which the circuit breaker can count.
+// The time limits turn a silent database into errors, so that no handler waits for ever.
 const pool = new Pool({ connectionString: DATABASE_URL, connectionTimeoutMillis: 5_000, query_timeout: 10_000 });
 // Without a listener, the loss of an idle connection ends the process. The next query connects again, or reports the outage.
 pool.on("error", () => undefined);
@@ -26,6 +26,13 @@ export async function storePayment(orderId: string, paidAt: Date): Promise<void>
 export async function storeCancellation(orderId: string, reason: string): Promise<void> {
   if (DATABASE_URL === undefined) return console.log("cancellation", orderId, reason);
   await pool.query("UPDATE charges SET cancel_reason = $2 WHERE order_id = $1", [orderId, reason]);
+}
+
+/** Rejects unless the database can store charges. `SELECT 1` would miss a read-only database. */
+export async function probeDatabase(): Promise<void> {
+  if (DATABASE_URL === undefined) return;
+  // The first statement changes nothing, but fails if the table is locked or missing.
+  await pool.query("UPDATE charges SET total = total WHERE false; UPDATE heartbeat SET at = now()");
 }
 
 export function closeDatabase(): Promise<void> {

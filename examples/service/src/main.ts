@@ -17,9 +17,11 @@ function respond(response: ServerResponse, status: number, body: unknown): void 
 }
 
 const server = createServer(async (request, response) => {
-  if (request.url === "/ready") {
+  if (request.url === "/ready" || request.url === "/health") {
     const health = client.health();
-    return respond(response, health.ready ? 200 : 503, health);
+    // The API accepts orders while billing waits for its database. So route requests by /ready, and alert on /health.
+    const ok = request.url === "/ready" ? health.state === "open" : health.ready;
+    return respond(response, ok ? 200 : 503, health);
   }
   if (request.method !== "POST" || request.url !== "/orders") return respond(response, 404, { error: "unknown path" });
   try {

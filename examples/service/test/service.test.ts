@@ -3,8 +3,10 @@ import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { request } from "node:http";
+import { type AddressInfo, createServer } from "node:net";
 import { createInterface } from "node:readline";
 import { after, before, test } from "node:test";
+import { setTimeout } from "node:timers/promises";
 import { promisify } from "node:util";
 import { useTestCluster } from "@pulsewire/server/testing";
 import { invoices } from "../src/topics.ts";
@@ -17,8 +19,8 @@ interface Service {
 }
 
 /** Starts the service as its own process, as in production. */
-async function startService(): Promise<Service> {
-  const env = { ...process.env, PULSAR_URL: cluster().serviceUrl, PORT: "0", DATABASE_URL: undefined };
+async function startService(databaseUrl?: string): Promise<Service> {
+  const env = { ...process.env, PULSAR_URL: cluster().serviceUrl, PORT: "0", DATABASE_URL: databaseUrl };
   const child = spawn(process.execPath, ["--import", "tsx", "src/main.ts"], {
     env,
     stdio: ["ignore", "pipe", "inherit"],
@@ -104,6 +106,21 @@ test("an order that Pulsar cannot store can be sent again", async () => {
   assert.equal((await order(service, "customer-1", 1)).status, 503);
   assert.equal((await order(service, "customer-1", 1)).status, 201);
   await stopService(service);
+});
+
+test("orders are accepted while the database is down", { timeout: 60_000 }, async (t) => {
+  const database = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
+  t.after(() => database.close());
+  await once(database, "listening");
+  const service = await startService(`postgres://billing@127.0.0.1:${(database.address() as AddressInfo).port}`);
+  t.after(() => stopService(service));
+  await order(service, "customer-1", 1);
+
+  const health = async () => (await fetch(`${service.url}/health`)).text();
+  while (!/"ready":false.*"outage"/.test(await health())) await setTimeout(100);
+  assert.equal((await fetch(`${service.url}/health`)).status, 503);
+  assert.equal((await fetch(`${service.url}/ready`)).status, 200);
+  assert.equal((await order(service, "customer-1", 2)).status, 201);
 });
 
 test("an invalid order is rejected", async () => {

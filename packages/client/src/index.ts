@@ -108,11 +108,11 @@ export interface PulsarClient extends AsyncDisposable {
   newTransaction(options?: TransactionOptions): Promise<Transaction>;
 
   /**
-   * Returns whether all producers, consumers and readers of this client are connected. Use it in a readiness probe. A
-   * client without any of them is ready.
+   * Returns whether all producers, consumers and readers of this client are connected, and what stops their progress. A
+   * client without any of them is ready. A consumer's outage clears `ready`, so route HTTP requests by `state`.
    *
    * @example
-   * app.get("/ready", (_request, response) => response.status(client.health().ready ? 200 : 503).end());
+   * app.get("/health", (_request, response) => response.status(client.health().ready ? 200 : 503).end());
    */
   health(): ClientHealth;
 
