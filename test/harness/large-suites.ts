@@ -144,8 +144,10 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
   },
   {
     script: "test:production",
-    checks: "The commands, the console and a live page work behind TLS, nginx and Pulsar's proxy.",
-    needs: "Java 17, Maven, nginx, Chromium",
+    checks:
+      "The commands, the console and a live page work behind TLS, nginx and Pulsar's proxy. The example service outlasts outages.",
+    minutes: 6,
+    needs: "Java 17, Maven, nginx, Chromium, PostgreSQL",
     one: '-t "return a dead letter"',
   },
   {

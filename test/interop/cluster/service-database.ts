@@ -46,6 +46,12 @@ export class ServiceDatabase {
     await this.#query(ids.map((id) => `CREATE SEQUENCE ${escapeIdentifier(id)} MINVALUE ${1 - times};`).join(""));
   }
 
+  /** Makes all sessions read-only, as on a standby, or writable again. */
+  async setReadOnly(isReadOnly: boolean): Promise<void> {
+    await this.#query(`ALTER SYSTEM SET default_transaction_read_only = ${isReadOnly}`);
+    await this.#query("SELECT pg_reload_conf()");
+  }
+
   /** Returns how often the service has tried to write an order that was passed to `reject`. */
   async attemptsOf(id: string): Promise<number> {
     const sql = "SELECT last_value - start_value + 1 AS count FROM pg_sequences WHERE sequencename = $1";

@@ -42,8 +42,14 @@ export class ServiceFleet implements Disposable {
 
   health(): Promise<ClientHealth[]> {
     return Promise.all(
-      this.#services.map(async ({ url }) => (await (await fetch(`${url}/ready`)).json()) as ClientHealth),
+      this.#services.map(async ({ url }) => (await (await fetch(`${url}/health`)).json()) as ClientHealth),
     );
+  }
+
+  /** Returns whether a load balancer would send requests to all processes. */
+  async isReady(): Promise<boolean> {
+    const responses = await Promise.all(this.#services.map(({ url }) => fetch(`${url}/ready`, { method: "HEAD" })));
+    return responses.every(({ ok }) => ok);
   }
 
   /** Starts a process. Resolves when it accepts orders. */
