@@ -33,7 +33,7 @@ export function asOutage<E extends object>(error: E, outage: Outage = {}): E {
 
 /** Marks the error of a send that has timed out. */
 export function asLateSend<E extends object>(error: E): E {
-  return asOutage(error, OF_SEND);
+  return asOutage(error, own.get(error) ?? OF_SEND);
 }
 
 /** Returns the first result of `read` for anything thrown and its causes. Never throws. */

@@ -1,7 +1,9 @@
 import type { ClientContext } from "../context/client-context.ts";
-import { AlreadyClosedError } from "../errors/errors.ts";
+import { AlreadyClosedError, type PulsarError } from "../errors/errors.ts";
+import { asLateSend } from "../errors/outage.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { ProducerMessage } from "../messages/producer-message.ts";
+import { isUnanswered } from "./key-turns.ts";
 import { SendLine, type SendLineOptions } from "./send-line.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 
@@ -95,6 +97,9 @@ export class KeptProducer {
       await this.release();
       if (!this.#isClosed) this.#producer = await this.#open();
       if (this.#isClosed) await this.release();
+    } catch (error) {
+      // The operation timeout can expire before the send timeout.
+      throw isUnanswered(error as PulsarError) ? asLateSend(error as PulsarError) : error;
     } finally {
       this.#opening = undefined;
     }

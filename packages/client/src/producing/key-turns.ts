@@ -48,7 +48,7 @@ export class KeyTurns {
     const leave = (error?: PulsarError): void => {
       if (--turn.pending > 0) return;
       if (this.#latest.get(text) === turn) this.#latest.delete(text);
-      turn.end.resolve(isOutage(error) ? error : undefined);
+      turn.end.resolve(isUnanswered(error) ? error : undefined);
     };
     if (turn !== before && turn.start !== undefined) {
       // The messages of a turn can time out before it starts. Later ones must still wait for the turn before.
@@ -61,6 +61,7 @@ export class KeyTurns {
   }
 }
 
-function isOutage(error: PulsarError | undefined): boolean {
+/** Returns whether a send has failed without an answer of a broker. */
+export function isUnanswered(error: PulsarError | undefined): boolean {
   return error?.code === "Timeout" || error?.name === "ConnectionError";
 }
