@@ -1,5 +1,5 @@
 // Prints how a worker gets through an hour without its database. Its clock is virtual, and the broker is another process.
-// node --expose-gc billing-outage.js SERVICE_URL WAY UnavailableError|circuitBreaker
+// node --expose-gc billing-outage.js SERVICE_URL WAY UnavailableError|probe|guess
 import { PulsarClient, UnavailableError } from "@pulsewire/client";
 import { ManualClock } from "@pulsewire/runtime";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
@@ -21,11 +21,13 @@ const consumer = await subscribe(client, `outage-${process.pid}`);
 let storedMax = AT_WORK;
 let stored = 0;
 let calls = 0;
-void bill(consumer, way, signal === "circuitBreaker", async ({ length }) => {
-  if (stored >= storedMax) {
-    calls++;
-    throw new (signal === "circuitBreaker" ? Error : UnavailableError)("the database is down");
-  }
+function query(): void {
+  if (stored < storedMax) return;
+  calls++;
+  throw new (signal === "UnavailableError" ? UnavailableError : Error)("the database is down");
+}
+void bill(consumer, way, signal === "probe" ? { probe: query } : signal === "guess", async ({ length }) => {
+  query();
   stored += length;
 });
 

@@ -1,5 +1,12 @@
 // The service of the suite `handler-outages`, with the options of the guide.
-import { type Consumer, defineTopic, jsonSchema, type PulsarClient, type TopicDefinition } from "@pulsewire/client";
+import {
+  type Consumer,
+  defineTopic,
+  jsonSchema,
+  type PulsarClient,
+  type RunOptions,
+  type TopicDefinition,
+} from "@pulsewire/client";
 import { z } from "zod";
 
 export interface Order {
@@ -28,7 +35,7 @@ export function subscribe(client: PulsarClient, subscription: string): Promise<C
 export function bill(
   consumer: Consumer<Order>,
   way: string,
-  circuitBreaker: boolean,
+  circuitBreaker: RunOptions["circuitBreaker"],
   store: (orders: Order[]) => Promise<void>,
 ): Promise<void> {
   // An older client rejects the name of the option.

@@ -25,7 +25,7 @@ export interface WorkerOptions {
   readonly retryMs: number;
   readonly maxRedeliverCount?: number;
   readonly retryEnable?: boolean;
-  readonly circuitBreaker?: true;
+  readonly circuitBreaker?: true | { probe(): unknown };
   /** Ways without such an option look for new partitions once a minute. */
   readonly partitionsCheckMs?: number;
   /** Options of `run`. */
@@ -63,7 +63,7 @@ export function consumerOptionsOf(options: WorkerOptions): Omit<ConsumerOptions,
     subscription: SUBSCRIPTION,
     type,
     retryEnable,
-    ...(options.circuitBreaker && { circuitBreaker: true }),
+    ...(options.circuitBreaker && { circuitBreaker: options.circuitBreaker }),
     negativeAckRedeliveryDelayMs: retryMs,
     autoUpdatePartitionsIntervalMs: partitionsCheckMs,
     ...(maxRedeliverCount !== undefined && { deadLetterPolicy: { maxRedeliverCount } }),

@@ -29,6 +29,21 @@ export const OUTAGES: readonly Scenario[] = [
     },
   },
   {
+    name: "uses no attempt while the probe fails, and counts the failures after that",
+    applies: ({ has }) => has("pauses"),
+    async play(scene) {
+      const dead = await scene.create("-s-DLQ");
+      let probes = 0;
+      // Each outage ends with its second probe, and three follow each other.
+      const probe = () => ++probes > 6 || probes % 2 === 0;
+      await scene.send("1");
+      await scene.start({ type: "Shared", maxRedeliverCount: 1, circuitBreaker: { probe } }, () => failIf(true));
+      await scene.until(async () => (await scene.backlog(dead)) > 0);
+      expect(await scene.take(dead)).toHaveLength(1);
+      expect([scene.attempts.length, probes]).toEqual([5, 8]);
+    },
+  },
+  {
     name: "names a missing dead-letter topic, and goes on once it exists",
     namespace: "manual",
     applies: ({ has }) => has("holdsKey"),

@@ -80,6 +80,16 @@ export async function startJobs(clientOptions = {}, clusterOptions = {}) {
   };
 }
 
+/** The same with a clock that only the test moves, for claims about what has not happened yet. */
+export async function startTimedJobs() {
+  const started = await startJobs({}, { network: "memory" });
+  started.t.time.pause(true);
+  return started;
+}
+
+export const failIf = (condition, error: unknown = new Error("failed")) =>
+  condition ? Promise.reject(error) : undefined;
+
 export const sorted = (numbers) => [...numbers].sort((a, b) => a - b);
 
 /** Groups jobs by their key, and keeps the order within each. */

@@ -1,9 +1,7 @@
 import { FinalError, MessageId, UnavailableError } from "@pulsewire/client";
 import { describe, expect, it } from "vitest";
 import { range } from "../service-fixture.ts";
-import { byKey, jobs, sorted, startJobs, WAYS } from "./outage-fixture.ts";
-
-const failIf = (condition, error: unknown = new Error("failed")) => (condition ? Promise.reject(error) : undefined);
+import { byKey, failIf, jobs, sorted, startJobs, WAYS } from "./outage-fixture.ts";
 
 describe.each(Object.keys(WAYS))("%s", (way) => {
   it.each([
