@@ -68,6 +68,30 @@ describe("a key store", () => {
     },
   );
 
+  it("whose error only sounds like an outage holds the other keys for five minutes", async () => {
+    const { t, start, stored, stalls } = await startEncrypted("abab");
+    const getPrivateKey = async (name) =>
+      name === "a" ? Promise.reject(new Error("not for this connector")) : { key: privateKey };
+    await start("run", { cryptoKeyReader: { getPrivateKey }, cryptoFailureAction: "DISCARD" }, () => undefined);
+    while (stalls().length === 0) await t.time.advance(100);
+    await t.time.advance(290_000);
+    expect(stored).toEqual([]);
+    while (stored.length < 2) await t.time.advance(5000);
+    expect([stored, stalls()]).toEqual([[1, 3], []]);
+  });
+
+  it("whose error only sounds like an outage pauses a sending handler for five minutes", async () => {
+    const { t, client, send, start, dead } = await startJobs();
+    const getPublicKey = () => Promise.reject(new Error("not for this connector"));
+    const secrets = defineTopic("secrets", { encryptionKeys: ["a"], cryptoKeyReader: { getPublicKey } });
+    await send(2, 1);
+    await start("run", {}, () => client.send(secrets, "x"));
+    await t.time.advance(290_000);
+    expect(dead).toEqual([]);
+    await t.time.advance(90_000);
+    expect(dead).toEqual([0, 1]);
+  });
+
   it("leaves no stall behind a closed reader", async () => {
     const { t, client, stalls } = await startEncrypted("a");
     const cryptoKeyReader = { getPrivateKey: () => Promise.reject(new Error("status 503")) };

@@ -1,9 +1,9 @@
 import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
-import { type DataKey, type Encryption, isThenable } from "@pulsewire/runtime";
+import { type Clock, type DataKey, type Encryption, isThenable } from "@pulsewire/runtime";
 import { PulsarError, reasonOf, TimeoutError } from "../errors/errors.ts";
 import type { Waits } from "../kit/waits.ts";
 import { type CryptoKeyReader, checkKeyInfo, type EncryptionKeyInfo } from "./crypto-key-reader.ts";
-import { type KeyStoreFailure, keyStoreFailureOf } from "./key-store-failure.ts";
+import { type KeyStoreFailure, KeyStoreFailures } from "./key-store-failure.ts";
 
 /**
  * Maximum number of cached data keys. Without the cache, decrypting each entry would need a call of the key reader and
@@ -21,6 +21,7 @@ export interface EntryDecryptorOptions {
   readonly keyReader: CryptoKeyReader;
   /** Undefined if the platform does not support encryption. */
   readonly encryption: Encryption | undefined;
+  readonly clock: Clock;
   readonly waits: Waits;
   /** Whether the subscription promises the order of each key. */
   readonly keepsKeyOrder?: boolean;
@@ -31,6 +32,7 @@ export interface EntryDecryptorOptions {
 /** Decrypts the entries of one partition. */
 export class EntryDecryptor {
   readonly #options: EntryDecryptorOptions;
+  readonly #store: KeyStoreFailures;
   /** Data keys by their encrypted form, from the least to the most recently used. */
   readonly #dataKeys = new Map<string, DataKey>();
   /** What the key reader's errors have said about its store. */
@@ -42,6 +44,7 @@ export class EntryDecryptor {
 
   constructor(options: EntryDecryptorOptions) {
     this.#options = options;
+    this.#store = new KeyStoreFailures(options.clock);
   }
 
   /**
@@ -112,6 +115,7 @@ export class EntryDecryptor {
     const failures: unknown[] = [];
     const kinds = new Set<KeyStoreFailure>();
     for (const { key: name, value, metadata: pairs = [] } of metadata.encryptionKeys) {
+      const id = JSON.stringify([name, pairs]);
       let step: "other" | "calling" | "awaiting" = "other";
       try {
         if (keyReader.getPrivateKey === undefined)
@@ -122,6 +126,7 @@ export class EntryDecryptor {
         step = "awaiting";
         const info = checkKeyInfo(await this.#ask(answer), name);
         step = "other";
+        this.#store.onSuccess(id);
         this.#served = metadata;
         this.#missing.delete(namesOf(metadata));
         const dataKey = encryption.dataKey(await encryption.unwrap(info.key, value, info.passphrase));
@@ -129,7 +134,7 @@ export class EntryDecryptor {
         return dataKey;
       } catch (error) {
         failures.push(error);
-        const kind = step === "other" ? "missing" : keyStoreFailureOf(error, name);
+        const kind = step === "other" ? "missing" : this.#store.onFailure(id, name, error);
         // A reader that throws at once has asked no other machine.
         if (kind !== "unclear" || step === "awaiting" || this.#options.keepsKeyOrder) kinds.add(kind);
       }

@@ -7,7 +7,7 @@ import { asOutage } from "../errors/outage.ts";
 import { loadEncryption } from "../kit/loaded.ts";
 import type { Waits } from "../kit/waits.ts";
 import { type CryptoKeyReader, checkKeyInfo } from "./crypto-key-reader.ts";
-import { keyStoreFailureOf } from "./key-store-failure.ts";
+import { KeyStoreFailures } from "./key-store-failure.ts";
 
 /** Time in ms after which a data key is replaced, as in Pulsar's own clients. */
 const DATA_KEY_AGE_MS_MAX = 4 * 60 * 60 * 1000;
@@ -18,6 +18,9 @@ const DATA_KEY_AGE_MS_MAX = 4 * 60 * 60 * 1000;
 const RENEW_AGAIN_MS = 60_000;
 const DATA_KEY_BYTES = 32;
 const IV_BYTES = 12;
+
+/** Kept for each client, because a failure ends its producer. */
+const failuresOfClient = new WeakMap<Waits, KeyStoreFailures>();
 
 /** The metadata of an entry's encryption. */
 export interface Seal {
@@ -158,17 +161,21 @@ async function makeKey(options: EntryEncryptorOptions): Promise<CurrentKey> {
 }
 
 async function wrapFor(options: EntryEncryptorOptions, name: string, dataKey: Uint8Array): Promise<EncryptionKeys> {
-  const { topic, keyReader, encryption } = options;
+  const { topic, keyReader, encryption, waits, clock } = options;
+  const store = failuresOfClient.get(waits) ?? new KeyStoreFailures(clock);
+  failuresOfClient.set(waits, store);
+  const id = `${topic} ${name}`;
   try {
     if (keyReader.getPublicKey === undefined) throw new Error("the cryptoKeyReader lacks the method getPublicKey");
     const info = checkKeyInfo(await keyReader.getPublicKey(name, {}), name);
+    store.onSuccess(id);
     const value = await encryption.wrap(info.key, dataKey);
     const metadata = Object.entries(info.metadata ?? {}).map(([key, text]) => ({ key, value: text }));
     return { key: name, value, metadata };
   } catch (error) {
     const detail = `${topic}: cannot use the public key ${JSON.stringify(name)}: ${reasonOf(error)}`;
     const failure = new PulsarError("CryptoError", detail, { cause: error });
-    throw keyStoreFailureOf(error, name) === "unavailable" ? asOutage(failure) : failure;
+    throw store.onFailure(id, name, error) === "unavailable" ? asOutage(failure) : failure;
   }
 }
 

@@ -1,22 +1,69 @@
+import type { Clock } from "@pulsewire/runtime";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { FinalError } from "../errors/final-error.ts";
 import { findInCauses, isConnectionFailure, outageOf, suggestsOutage, wordsOf } from "../errors/outage.ts";
 
 const MISSING =
-  /\b(404|ENOENT)\b|not.?found|not exist|\b(no|unknown|missing)( such| private| public)? key(?![ -]?(store|serv|vault|manag))|\bkey\b[^:,;]{0,80}(deleted|destroyed|revoked)/i;
+  /\b(404|ENOENT)\b|(?<!\bE)not.?found|not exist|\b(no|unknown|missing)( such| private| public)? key(?![ -]?(store|serv|vault|manag))|\bkey\b[^:,;]{0,80}(deleted|destroyed|revoked)/i;
+/** Time in ms for which the message of an error is enough to wait for a key. */
+const SUSPECTED_MS_MAX = 300_000;
 
 /** What an error of a key reader says about its store. */
 export type KeyStoreFailure = "unavailable" | "unclear" | "missing";
 
-/** Key readers throw both for a key that they lack and for a store that is down, so the words of the error count too. */
-export function keyStoreFailureOf(thrown: unknown, keyName: string): KeyStoreFailure {
-  const read = (error: object): KeyStoreFailure | undefined => {
-    if (error instanceof FinalError || error instanceof InvalidConfigurationError) return "missing";
-    if (outageOf(error) !== undefined || isConnectionFailure(error)) return "unavailable";
-    const whole = wordsOf(error);
-    const text = suggestsOutage(keyName) || MISSING.test(keyName) ? whole.replaceAll(keyName, "") : whole;
-    if (suggestsOutage(text)) return "unavailable";
-    return MISSING.test(text) ? "missing" : undefined;
-  };
-  return findInCauses(thrown, read) ?? "unclear";
+/** Classifies the errors of key readers, which throw both for a key that they lack and for a store that is down. */
+export class KeyStoreFailures {
+  readonly #clock: Clock;
+  /** The keys whose errors have suggested an outage, from the least to the most recent. */
+  readonly #suspected = new Map<string, { readonly sinceMs: number; readonly latestMs: number }>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** Classifies an error. Its message counts only if class, code and status say nothing. `id` identifies the key. */
+  onFailure(id: string, keyName: string, thrown: unknown): KeyStoreFailure {
+    const guess = (error: object): KeyStoreFailure | undefined => {
+      const message = messageOf(error, keyName);
+      const isSuspected = suggestsOutage(message) || isConnectionFailure({ message });
+      if (isSuspected && this.#suspectedMs(id) < SUSPECTED_MS_MAX) return "unavailable";
+      return MISSING.test(message) ? "missing" : undefined;
+    };
+    return findInCauses(thrown, statedBy) ?? findInCauses(thrown, guess) ?? "unclear";
+  }
+
+  onSuccess(id: string): void {
+    this.#suspected.delete(id);
+  }
+
+  /** Records a suspicion, and returns how long it has lasted. */
+  #suspectedMs(id: string): number {
+    const nowMs = this.#clock.monotonicMs();
+    for (const [other, { latestMs }] of this.#suspected) {
+      if (nowMs - latestMs < SUSPECTED_MS_MAX) break;
+      this.#suspected.delete(other);
+    }
+    const sinceMs = this.#suspected.get(id)?.sinceMs ?? nowMs;
+    this.#suspected.delete(id);
+    this.#suspected.set(id, { sinceMs, latestMs: nowMs });
+    return nowMs - sinceMs;
+  }
+}
+
+/** Returns what the class, the code or the status of an error says. */
+function statedBy(error: object): KeyStoreFailure | undefined {
+  if (error instanceof FinalError || error instanceof InvalidConfigurationError) return "missing";
+  const { code, syscall, message } = error as Record<string, unknown>;
+  // The Unix socket of a stopped store fails with ENOENT.
+  if (outageOf(error) !== undefined || isConnectionFailure({ code }) || syscall === "connect") return "unavailable";
+  const facts = wordsOf(error).slice(0, -` ${message ?? ""}`.length);
+  if (MISSING.test(facts)) return "missing";
+  // A class such as `ConnectError` is named after its library.
+  return suggestsOutage(facts.replace(/connect(?!ion)/gi, "")) ? "unavailable" : undefined;
+}
+
+/** Returns the text of an error without paths, URLs and the name of the key. */
+function messageOf(error: object, keyName: string): string {
+  const text = wordsOf(error).replace(/[^\s"',]+/g, (word) => (/[/\\]/.test(word) ? "" : word));
+  return suggestsOutage(keyName) || MISSING.test(keyName) ? text.replaceAll(keyName, "") : text;
 }

@@ -76,11 +76,20 @@ export class EntryOpener {
   async decryptWith(keyReader: CryptoKeyReader): Promise<void> {
     const { context, topic } = this.#scope;
     const { runtime, waits, operationTimeoutMs: timeoutMs } = context;
+    const { clock } = runtime;
     const loading = loaded(runtime, import("../../../crypto/entry-decryptor.ts"));
     const [{ EntryDecryptor }] = await Promise.all([loading, loadEncryption(runtime)]);
     const { encryption } = this.#codec;
     const keepsKeyOrder = this.#scope.options.type === "Key_Shared";
-    this.#loadedDecryptor = new EntryDecryptor({ topic, keyReader, encryption, waits, timeoutMs, keepsKeyOrder });
+    this.#loadedDecryptor = new EntryDecryptor({
+      topic,
+      keyReader,
+      encryption,
+      clock,
+      waits,
+      timeoutMs,
+      keepsKeyOrder,
+    });
   }
 
   /** Throws with code `CryptoError` if the consumer has no key reader. */
