@@ -7367,7 +7367,7 @@ export function decodeCommand(r: Reader, length?: number): Command {
 }
 
 /** A command that Pulsewire's client sends. */
-export type ClientCommand = Extract<Command, { type: 2 | 5 | 6 | 4 | 10 | 11 | 12 | 15 | 16 | 18 | 19 | 20 | 21 | 23 | 28 | 29 | 32 | 34 | 39 | 37 | 50 | 52 | 54 | 56 | 62 | 64 | 67 | 70 | 72 | 73 | 82 }>;
+export type ClientCommand = Extract<Command, { type: 2 | 5 | 6 | 4 | 10 | 11 | 12 | 15 | 16 | 18 | 19 | 20 | 21 | 23 | 28 | 29 | 32 | 34 | 39 | 37 | 50 | 52 | 54 | 56 | 62 | 64 | 67 | 70 | 72 | 73 | 82 | 25 }>;
 
 /** Writes a command of the client. */
 export function encodeClientCommand(c: ClientCommand, w: Writer): Writer {
@@ -7466,12 +7466,15 @@ export function encodeClientCommand(c: ClientCommand, w: Writer): Writer {
     case 82:
       encodeCommandScalableTopicUnsubscribe(c.body, w);
       break;
+    case 25:
+      encodeCommandConsumerStats(c.body, w.uint32(202).fork()).ldelim();
+      break;
   }
   return w.ldelim();
 }
 
 /** A command that Pulsewire's client receives. */
-export type BrokerCommand = Extract<Command, { type: 3 | 7 | 8 | 9 | 13 | 14 | 15 | 16 | 17 | 18 | 19 | 22 | 24 | 27 | 30 | 31 | 33 | 35 | 40 | 36 | 38 | 51 | 53 | 55 | 57 | 63 | 65 | 66 | 68 | 71 | 74 | 75 }>;
+export type BrokerCommand = Extract<Command, { type: 3 | 7 | 8 | 9 | 13 | 14 | 15 | 16 | 17 | 18 | 19 | 22 | 24 | 27 | 30 | 31 | 33 | 35 | 40 | 36 | 38 | 51 | 53 | 55 | 57 | 63 | 65 | 66 | 68 | 71 | 74 | 75 | 26 }>;
 
 /** Reads a command of the broker. Skips the body of a command that the client does not use, and returns it as `{}`. Throws on a missing body or a truncated message. */
 export function decodeBrokerCommand(r: Reader, length?: number): BrokerCommand {
@@ -7615,6 +7618,10 @@ export function decodeBrokerCommand(r: Reader, length?: number): BrokerCommand {
       case 75:
         expectWireType(tag, 2);
         body = decodeCommandScalableTopicAssignmentUpdate(r, r.uint32());
+        break;
+      case 26:
+        expectWireType(tag, 2);
+        body = decodeCommandConsumerStatsResponse(r, r.uint32());
         break;
       default:
         r.skipType(tag & 7);

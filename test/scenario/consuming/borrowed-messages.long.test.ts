@@ -278,6 +278,32 @@ it("a failing key is not reported as blocked because another worker has the late
   expect([client.health().blockedKeys, warnings]).toEqual([undefined, []]);
 });
 
+it("a consumer is not full because the latest message is delayed", async () => {
+  const { t, client, send, subscribe, warnings } = await start();
+  void (await subscribe({ type: "Key_Shared" })).run(fail);
+  await send([...range(50).map(() => ({ key: "k", data: "x" })), { key: "k", data: "x", deliverAfterMs: 600_000 }]);
+  await t.time.advance(10_000);
+  expect([client.health().blockedKeys, warnings]).toEqual([undefined, []]);
+});
+
+it.each([
+  [{ memoryLimitBytes: 256 * KIB }, 0],
+  [{}, 30],
+])("a failing key is not blamed for the backlog of a slow one: %j, %d", async (options, unacked) => {
+  const { t, client, send, subscribe } = await start(options);
+  await t.admin.namespaces.setPolicy("public/default", "maxUnackedMessagesPerConsumer", unacked);
+  let release = () => undefined;
+  const slow = new Promise((resolve) => {
+    release = resolve;
+  });
+  void (await subscribe({ type: "Key_Shared" })).run(({ key }) => (key === "bad" ? fail() : slow), { concurrency: 2 });
+  await send(range(100).map((n) => ({ key: n === 0 ? "bad" : "slow", data: new Uint8Array(16 * KIB) })));
+  await t.time.advance(8000);
+  const { stalls } = client.health();
+  release();
+  expect(stalls).toBeUndefined();
+});
+
 it("the ack timeout of an earlier delivery does not hide a negative acknowledgement", async () => {
   const { t, send, subscribe } = await start();
   const consumer = await subscribe({ ackTimeoutMs: 2000, negativeAckRedeliveryDelayMs: 500 });

@@ -78,6 +78,11 @@ export class MemoryShare {
     limit.shares++;
   }
 
+  /** The bytes of this user. */
+  get usedBytes(): number {
+    return this.#usedBytes;
+  }
+
   /** The limit, divided evenly. */
   get fairBytes(): number {
     return (this.#limit.limitBytes || Number.POSITIVE_INFINITY) / Math.max(1, this.#limit.shares);

@@ -9,7 +9,7 @@ import type { Loans } from "./loans.ts";
 const INTERVAL_MS = 2000;
 /** Maximum number of blocked keys to report for a partition. */
 const KEYS_MAX = 10;
-/** Number of open messages from which the broker's limit can explain a silence. Other consumers can also explain it. */
+/** Number of open messages from which the consumer asks whether the broker's limit explains a silence. */
 const SUSPECT_MESSAGES = 20;
 /** Number of remembered failures from which the consumer asks which of them other consumers have finished. */
 const HISTORY_CHECKED = 1000;
@@ -31,7 +31,7 @@ export class SubscriptionWatch {
   #timer: Timer | undefined;
   /** The subscription no longer has the entries after `after`, up to and including `upTo`. */
   #removed: { readonly after: ChunkPlace | undefined; readonly upTo: ChunkPlace } | undefined;
-  /** What the broker has done since the previous check. `stopped`: no message arrived, although the topic has later ones. */
+  /** What the broker has done since the previous check. `stopped`: it holds back messages because of its limit. */
   #flow: "delivered" | "quiet" | "stopped" = "quiet";
   /** The failed messages whose keys are reported as stalls. */
   #reported: Loan[] = [];
@@ -47,7 +47,7 @@ export class SubscriptionWatch {
   onWaiting({ message }: Loan): void {
     const { history, partition } = this.#loans;
     const needsStart = partition.options.readCompacted && this.#removed === undefined;
-    const isMany = history.failedCount >= HISTORY_CHECKED || this.#fillsMemory;
+    const isMany = history.failedCount >= HISTORY_CHECKED || partition.memory.roomBytes <= 0;
     if (message !== undefined || isMany) this.#checkIn(needsStart ? 0 : INTERVAL_MS);
   }
 
@@ -66,8 +66,8 @@ export class SubscriptionWatch {
 
   /** Returns the failing keys with the most waiting messages, if the partition receives no more messages. */
   blockedKeys(): BlockedKey[] {
-    const { topic, options, memory } = this.#loans.partition;
-    if (this.#loans.heldBytes === 0 || (this.#flow !== "stopped" && memory.roomBytes > 0)) return [];
+    const { topic, options } = this.#loans.partition;
+    if (!this.#isFull) return [];
     const { subscription } = options;
     return this.#failingKeys().map(({ key, messages }) => ({ topic, subscription, key, messages }));
   }
@@ -77,10 +77,10 @@ export class SubscriptionWatch {
     const counts = new Map<string, number>();
     const failing = new Map<string, Loan>();
     for (const loan of this.#loans.table.all()) {
-      const { message, processor, failure } = loan;
+      const { processor, failure } = loan;
       // In an outage, no key is to blame.
       if (processor?.orderedByKey !== true || processor.outage.isOn) continue;
-      const key = message?.orderingKey ? new TextDecoder().decode(message.orderingKey) : message?.key;
+      const key = keyOf(loan);
       if (key === undefined) continue;
       counts.set(key, (counts.get(key) ?? 0) + 1);
       // After an outage, a message can wait for a worker for some time.
@@ -90,9 +90,19 @@ export class SubscriptionWatch {
     return keys.sort((a, b) => b.messages - a.messages).slice(0, KEYS_MAX);
   }
 
-  get #fillsMemory(): boolean {
-    const { heldBytes, partition } = this.#loans;
-    return partition.memory.roomBytes <= 0 && heldBytes > partition.memory.fairBytes / 2;
+  /** Whether a limit is reached, and mostly by failed messages and those behind them. A backlog also reaches limits. */
+  get #isFull(): boolean {
+    const { table, partition, heldBytes } = this.#loans;
+    const { roomBytes, usedBytes } = partition.memory;
+    if (heldBytes === 0 || (this.#flow !== "stopped" && roomBytes > 0)) return false;
+    const all = table.all();
+    if (all.some(({ processor }) => processor?.outage.isOn)) return false;
+    const hasFailed = (loan: Loan): boolean => loan.failures > 0 || loan.awaitsDelay;
+    const keys = new Set(all.filter(hasFailed).flatMap((loan) => keyOf(loan) ?? []));
+    const stuck = all.filter((loan) => hasFailed(loan) || keys.has(keyOf(loan) as string));
+    return roomBytes > 0
+      ? stuck.length > all.length / 2
+      : stuck.reduce((sum, { bytes }) => sum + bytes, 0) > usedBytes / 2;
   }
 
   #checkIn(delayMs: number): void {
@@ -103,12 +113,12 @@ export class SubscriptionWatch {
     const { partition, table, comesAgain } = this.#loans;
     const timer = this.#timer;
     const position = comesAgain ? await partition.position() : undefined;
+    const isSilent = this.#flow !== "delivered" && position?.hasMore === true && table.all().length >= SUSPECT_MESSAGES;
+    // The later messages can also be delayed, or belong to other consumers.
+    const isBlocked = isSilent && this.#timer === timer && (await partition.isBlocked());
     if (this.#timer !== timer) return;
     this.#timer = undefined;
-    this.#flow =
-      this.#flow !== "delivered" && position?.hasMore === true && table.all().length >= SUSPECT_MESSAGES
-        ? "stopped"
-        : "quiet";
+    this.#flow = isBlocked ? "stopped" : "quiet";
     if (position?.markDelete !== undefined) this.#release(position.markDelete);
     this.#reportKeys();
     this.#reportFull();
@@ -132,18 +142,17 @@ export class SubscriptionWatch {
     const failing = this.#failingKeys().filter(({ messages }) => messages > 1);
     const before = this.#reported;
     this.#reported = failing.map(({ loan }) => loan);
-    for (const loan of before) if (!this.#reported.includes(loan)) stalls.forget(loan);
     for (const { key, loan, messages } of failing) {
-      const reason = `${loan.message?.messageId} has failed in attempt ${loan.failures}, and holds back ${messages - 1} more of its key`;
+      const reason = `${loan.message?.messageId} has failed in attempt ${loan.failures}, and holds back ${messages - 1} more of its key ${keyText(key)}`;
       const lasts = (): boolean => !loan.isOver && loan.processor?.outage.isOn !== true;
       stalls.report(loan, { kind: "failingKey", topic, subscription: options.subscription, key, reason, lasts });
     }
+    for (const loan of before) if (!this.#reported.includes(loan)) stalls.forget(loan);
   }
 
   #reportFull(): void {
     const { stalls } = this.#loans.parts.context;
-    const isPaused = (): boolean => this.#loans.table.all().some(({ processor }) => processor?.outage.isOn);
-    const lasts = (): boolean => (this.#fillsMemory && !isPaused()) || this.blockedKeys().length > 0;
+    const lasts = (): boolean => this.#isFull;
     if (!lasts()) return void stalls.forget(this);
     const blocked = this.blockedKeys();
     const keys = blocked.map(({ key, messages }) => `${keyText(key)} (${messages})`);
@@ -163,4 +172,8 @@ export class SubscriptionWatch {
       lasts,
     });
   }
+}
+
+function keyOf({ message }: Loan): string | undefined {
+  return message?.orderingKey ? new TextDecoder().decode(message.orderingKey) : message?.key;
 }

@@ -345,6 +345,11 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     );
   }
 
+  /** Resolves with whether the broker says that it leaves permits unused because of unacknowledged messages. */
+  async isBlocked(): Promise<boolean> {
+    return !this.permits.exhausted && this.#wire.isBlocked().catch(() => false);
+  }
+
   /** Deletes the subscription and ends the consumer. */
   async unsubscribe(force: boolean): Promise<void> {
     this.#throwIfEnded();

@@ -117,6 +117,16 @@ export class ConsumerWire {
     return { last, markDelete: consumerMarkDeletePosition };
   }
 
+  /** Resolves with whether the consumer has reached the broker's limit of unacknowledged messages. */
+  async isBlocked(): Promise<boolean> {
+    const { consumerId } = this.#scope;
+    const answer = await this.request("the consumer's statistics of", (requestId) => ({
+      type: CommandType.CONSUMER_STATS,
+      body: { consumerId, requestId },
+    }));
+    return answer.type === CommandType.CONSUMER_STATS_RESPONSE && answer.body.blockedConsumerOnUnackedMsgs === true;
+  }
+
   async unsubscribe(force: boolean): Promise<void> {
     const { consumerId } = this.#scope;
     await this.request("unsubscribing from", (requestId) => ({
