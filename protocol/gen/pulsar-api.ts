@@ -7467,7 +7467,7 @@ export function encodeClientCommand(c: ClientCommand, w: Writer): Writer {
       encodeCommandScalableTopicUnsubscribe(c.body, w);
       break;
     case 25:
-      encodeCommandConsumerStats(c.body, w.uint32(202).fork()).ldelim();
+      encodeCommandConsumerStats(c.body, w);
       break;
   }
   return w.ldelim();

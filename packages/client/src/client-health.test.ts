@@ -37,6 +37,16 @@ describe("health and the default log", () => {
     expect([client.health(), printed]).toEqual([HEALTHY, [reason, expect.stringContaining("has ended after")]]);
   });
 
+  it("name a disconnection after 5 s, also between two periodic checks", async () => {
+    const { client, broker, clock, printed } = await start();
+    await client.subscribe({ topic, subscription: "s" });
+    await clock.advance(500);
+    broker.on(CommandType.CONNECT, () => true);
+    broker.connection.drop();
+    await clock.advance(5200);
+    expect(printed).toEqual([expect.stringContaining("has no connection")]);
+  });
+
   it.each([
     ["IncompatibleSchema", false],
     ["AuthorizationError", true],

@@ -498,7 +498,6 @@ export class CoreClient implements AsyncDisposable {
     this.#serviceUrlProvider?.close();
     this.#leavePage?.();
     this.#status.check();
-    this.#watch.stop();
     this.#context.stalls.close();
     const error = new AlreadyClosedError("the client was closed in the meantime");
     for (const refuse of [...this.#refusals]) refuse(error);

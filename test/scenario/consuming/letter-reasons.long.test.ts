@@ -49,6 +49,8 @@ describe("a dead letter", () => {
     ["an object with a code", { code: "E_BUSY" }, {}, "E_BUSY"],
     ["a list of errors", new AggregateError([new Error("refused")]), {}, "refused"],
     ["a redacted text", new Error("card 4242"), { reason: (text: string) => text.replace(/\d/g, "*") }, "card ****"],
+    ["a credential", new Error("no pg://a:hunter2@db\nx"), {}, "no pg://[redacted]@db\nx"],
+    ["a credential after a redaction", new Error("password=hunter2"), { reason: String }, "password=[redacted]"],
     ["a failing redaction", new Error("card 4242"), { reason: thrower(1) }, ""],
     ["no reason", new Error("card 4242"), { reason: false }, undefined],
   ])("has the message for %s", async (_, error, policy, text) => {

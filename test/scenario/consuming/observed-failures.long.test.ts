@@ -7,6 +7,7 @@ import { MeterProvider, MetricReader } from "@opentelemetry/sdk-metrics";
 import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from "@opentelemetry/sdk-trace-base";
 import * as conventions from "@opentelemetry/semantic-conventions/incubating";
 import { FinalError, jsonSchema, MessageId, UnavailableError } from "@pulsewire/client";
+import { avroSchema } from "@pulsewire/client/avro";
 import { openTelemetry } from "@pulsewire/client/opentelemetry";
 import { acknowledging, messages$ } from "@pulsewire/client/rxjs";
 import { pause } from "@pulsewire/runtime";
@@ -49,7 +50,13 @@ async function start() {
     meterProvider: new MeterProvider({ readers: [reader] }),
   });
   const errors = [];
-  const logger = { debug: ignore, info: ignore, warn: ignore, error: (line) => errors.push(line) };
+  const traces = [];
+  const warnings = [];
+  const error = (line) => {
+    errors.push(line);
+    traces.push(trace.getActiveSpan()?.spanContext().traceId);
+  };
+  const logger = { debug: ignore, info: ignore, warn: (line) => warnings.push(line), error };
   const client = t.createClient({ telemetry, logger });
   const producer = await t.client.createProducer({ topic: "jobs", batchingEnabled: false });
   const metrics = async () => (await reader.collect()).resourceMetrics.scopeMetrics[0].metrics;
@@ -59,6 +66,8 @@ async function start() {
     client,
     telemetry,
     errors,
+    traces,
+    warnings,
     spans,
     metrics,
     attempts: () =>
@@ -89,7 +98,7 @@ describe.each(Object.keys(WAYS))("with %s", (way) => {
   it.each([TRACED, {}])(
     "logs, counts and traces a message with the properties %j to its letter",
     async (properties) => {
-      const { t, subscribe, send, errors, attempts, spans, points } = await start();
+      const { t, subscribe, send, errors, traces, attempts, spans, points } = await start();
       const active = [];
       async function charge() {
         await pause(t.runtime.clock, 200);
@@ -107,6 +116,7 @@ describe.each(Object.keys(WAYS))("with %s", (way) => {
 
       const about = ["attempt 1", "attempt 2", "attempt 3", "dead letter in .*jobs-s-DLQ.*attempt 3"];
       expect(errors).toEqual(about.map((text) => expect.stringMatching(`/jobs.*${text}.*\n +at .*charge[^]*no funds`)));
+      expect(traces).toEqual(Array(4).fill(traceId));
       expect(active).toEqual([true, true, true]);
       expect(new Set(spans().map((span) => span.spanContext().traceId))).toEqual(new Set([traceId]));
       expect(traceId === TRACE_ID).toBe(properties === TRACED);
@@ -127,6 +137,40 @@ describe.each(Object.keys(WAYS))("with %s", (way) => {
 });
 
 describe("the log", () => {
+  it.each([
+    ["an outage", UnavailableError, {}],
+    ["a failing onError", Error, { onError: () => Promise.reject(new Error("too")) }],
+    ["a probe that succeeds", Error, { circuitBreaker: { probe: async () => true } }],
+    ["a probe that fails", Error, { circuitBreaker: { probe: async () => false } }],
+  ])("is in the trace of the message with %s", async (_, Failure, options) => {
+    const { subscribe, send, traces } = await start();
+    void (await subscribe()).run(() => Promise.reject(new Failure("no")), options);
+    await send(["job"], TRACED);
+    expect(new Set(traces)).toEqual(new Set([TRACE_ID]));
+  });
+
+  it.each([
+    ["an error", (text) => Promise.reject(new Error(text))],
+    ["an outage", (text) => Promise.reject(new UnavailableError(text))],
+    ["fail", (text, fail) => fail(new FinalError(text))],
+  ])("hides the Avro values of a whole batch after %s", async (_, end) => {
+    const { t, client, subscribe, errors, warnings, spans } = await start();
+    const fields = [
+      { name: "email", type: "string" },
+      { name: "card", type: "int" },
+    ];
+    const users = { topic: "users", schema: avroSchema({ type: "record", name: "User", fields }) };
+    const producer = await t.client.createProducer(users);
+    void (await subscribe(users)).runBatches((all, { fail }) =>
+      end(`params: ${all.map(({ value }) => [value.email, value.card])}`, (error) => fail(all[0], error)),
+    );
+    for (const n of [1, 2, 3]) void producer.send({ value: { email: `user${n}@example.com`, card: 41114110 + n } });
+    await t.time.advance(3000);
+    const shown = JSON.stringify([errors, warnings, client.health(), spans().map(({ status }) => status)]);
+    expect(shown).toContain(`params: ${Array(6).fill("[redacted]")}`);
+    expect(shown).not.toMatch(/example\.com|4111411/);
+  });
+
   it("counts mass failures, and still shows a new error", async () => {
     const { client, subscribe, send, errors } = await start();
     void (await subscribe()).run((message) => Promise.reject(new FinalError(`cannot do ${message.text()}`)));

@@ -162,8 +162,9 @@ export class Listening {
     }
   }
 
-  #report(thrown: unknown, { topic, messageId, redeliveryCount, data }: Message<unknown>): void {
-    const error = new ErrorReport(thrown, data);
+  #report(thrown: unknown, message: Message<unknown>): void {
+    const { topic, messageId, redeliveryCount } = message;
+    const error = new ErrorReport(thrown, message);
     const about = `${messageId} of ${topic}, attempt ${redeliveryCount + 1}`;
     const text = `${this.#name} listener error in processing message: ${error.headline} (${about})`;
     this.#log.write({ ...FAILURE_LINES, series: error.origin, variant: error.summary, text, error });

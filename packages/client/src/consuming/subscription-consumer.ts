@@ -15,6 +15,7 @@ import type { Message } from "../messages/message.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { BlockedKey } from "../observability/blocked-key.ts";
 import { type ConsumerStats, ConsumerStatsRecorder } from "../observability/consumer-stats.ts";
+import { LASTING_MS } from "../observability/stalls.ts";
 import { checkOptions, isStrayArgument, trueOrFalse } from "../options/check-options.ts";
 import { Draining, within } from "./draining.ts";
 import { awaitingCalls } from "./engine/awaiting-calls.ts";
@@ -55,9 +56,6 @@ import { Inbox } from "./subscription/inbox.ts";
 import type { Letters } from "./subscription/letters/letters.ts";
 import { NO_OPTIONS } from "./subscription/receive-queue.ts";
 import { ConsumerPartitions, type PartitionSource } from "./subscription/topics/consumer-partitions.ts";
-
-/** Time in ms after which the wait for the first transaction of `run` is reported. */
-const COORDINATOR_MS = 5000;
 
 const ONE_OBJECT = "put all options into one object, and await the result";
 
@@ -311,18 +309,18 @@ export class SubscriptionConsumer implements Consumer<unknown> {
         `transaction needs persistent topics, and ${lossy} keeps no acknowledgements`,
       );
     }
-    const { stalls, runtime } = this.#context;
+    const { stalls } = this.#context;
     const { subscription, topics } = this;
     const reason = `the consumer of ${subscription} waits for a transaction coordinator before it starts`;
-    const stall = { kind: "outage", topic: topics[0] ?? "", subscription, reason, ageMs: COORDINATOR_MS } as const;
-    const slow = runtime.clock.setTimer(COORDINATOR_MS, () => stalls.report(stall, stall));
+    const lasts = (): boolean => this.#state.kind === "live";
+    const stall = { kind: "outage", topic: topics[0] ?? "", subscription, reason, ageMs: LASTING_MS, lasts } as const;
+    stalls.after(LASTING_MS, stall, () => lasts() && stalls.report(stall, stall));
     try {
       await (await this.#parts.beginTransaction?.(timeoutMs))?.abort();
       stalls.resolve(stall);
     } catch (error) {
       if (this.#state.kind === "live") throw forCaller(error);
     } finally {
-      slow.cancel();
       stalls.forget(stall);
     }
   }
@@ -403,7 +401,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     const { stalls } = this.#context;
     const { subscription, topics } = this;
     const reason = `the application has paused the consumer of ${subscription}`;
-    if (!this.#paused || this.#state.kind !== "live") stalls.forget(this);
+    if (this.#state.kind !== "live") stalls.forget(this);
+    else if (!this.#paused) stalls.resolve(this);
     else stalls.report(this, { kind: "paused", topic: topics[0] ?? "", subscription, reason });
   }
 

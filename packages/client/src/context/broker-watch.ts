@@ -1,4 +1,4 @@
-import type { Clock, Timer } from "@pulsewire/runtime";
+import type { Clock } from "@pulsewire/runtime";
 import type { ConnectionChange, ConnectionSubject } from "../connection/connection-change.ts";
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { PulsarError } from "../errors/errors.ts";
@@ -36,7 +36,7 @@ export class BrokerWatch {
   readonly #watched: Watched;
   readonly #down = new Map<string, Down>();
   #blocked = new Set<WatchedSends>();
-  #ticker: Timer | undefined;
+  #isChecking = false;
 
   constructor(clock: Clock, stalls: Stalls, watched: Watched) {
     this.#clock = clock;
@@ -46,12 +46,13 @@ export class BrokerWatch {
 
   /** Checks for as long as the client has a producer or a consumer. */
   start(): void {
-    this.#ticker ??= this.#clock.setTicker(CHECK_MS, () => this.check());
-  }
-
-  stop(): void {
-    this.#ticker?.cancel();
-    this.#ticker = undefined;
+    if (this.#isChecking) return;
+    this.#isChecking = true;
+    this.#stalls.after(CHECK_MS, this, () => {
+      this.#isChecking = false;
+      this.check();
+      if (!this.#watched.isEmpty()) this.start();
+    });
   }
 
   onChange(change: ConnectionChange): void {
@@ -66,7 +67,6 @@ export class BrokerWatch {
   check(): void {
     this.#checkConnections();
     this.#checkSends();
-    if (this.#watched.isEmpty()) this.stop();
   }
 
   #checkConnections(): void {
@@ -108,8 +108,12 @@ export class BrokerWatch {
   }
 
   #downOf(id: string): Down {
-    const down = this.#down.get(id) ?? { sinceMs: this.#clock.monotonicMs() };
+    const known = this.#down.get(id);
+    if (known !== undefined) return known;
+    const down = { sinceMs: this.#clock.monotonicMs() };
     this.#down.set(id, down);
+    // It can end before the next periodic check. The margin lets one check report all that have lost the same broker.
+    this.#stalls.after(STALL_MS.disconnected + 100, down, () => this.#checkConnections());
     return down;
   }
 }

@@ -1,8 +1,9 @@
 import { guardedLogger } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { ErrorReport } from "./error-report.ts";
+import { MessageValues } from "./message-values.ts";
 
-const text = (error: unknown, payload = ""): string => String(new ErrorReport(error, Buffer.from(payload)));
+const text = (error: unknown, payload = ""): string => String(new ErrorReport(error, { data: Buffer.from(payload) }));
 
 describe("an error report", () => {
   it("has the stack, the causes and the members of an AggregateError", function charge() {
@@ -79,6 +80,37 @@ describe("an error report", () => {
   it("does not redact its own replacements", () => {
     const payload = JSON.stringify(Array(100).fill(["reda", "cted", "(a+["]));
     expect(text("cannot be decoded: reda cted (a+", payload)).toBe("cannot be decoded: [redacted] [redacted] (a+");
+  });
+
+  it.each([
+    ["params: ada@example.com,4111.25,alice,7", "params: [redacted],[redacted],[redacted],7"],
+    ["Duplicate entry 'alice-Müller' for key 'name'", "Duplicate entry '[redacted]-[redacted]' for key 'name'"],
+    ["values ('O\\'Brien', 'O''Brien', 'one\\ntwo')", "values ('[redacted]', '[redacted]', '[redacted]')"],
+    ["id 9007199254740993 at 1970-01-01T00:00:00.000Z", "id [redacted] at [redacted]"],
+    ["row (the connection to my bank is ...)", "row ([redacted] ...)"],
+    ["Error: the connection failed with password=hunter2", "Error: the connection failed with [redacted]=[redacted]"],
+  ])("hides the decoded values in %j", (error, expected) => {
+    const value = {
+      texts: ["ada@example.com", "alice", "O'Brien", "one\ntwo", "the connection to my bank is slow"],
+      words: ["failed", "Error", "password"],
+      others: [4111.25, 7, 9007199254740993n, new Date(0), new Map([["k", "Müller"]])],
+    };
+    expect(new ErrorReport(error, { data: new Uint8Array(), value }).summary).toBe(expected);
+  });
+
+  it("reads a large call once and only in part, but always the failed message", () => {
+    let reads = 0;
+    const messages = Array.from({ length: 1000 }, (_, i) => ({
+      data: new Uint8Array(),
+      get value() {
+        reads++;
+        return [`user${i}`, " ".repeat(4000)];
+      },
+    }));
+    const call = new MessageValues(messages);
+    for (const i of [998, 999])
+      expect(new ErrorReport(`user1 user${i}`, messages[i], call).summary).toBe("[redacted] [redacted]");
+    expect(reads).toBeLessThan(300);
   });
 
   it("hides a payload and its quoted values", () => {

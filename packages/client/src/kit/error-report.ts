@@ -1,5 +1,6 @@
 import { isBytes, logText } from "@pulsewire/runtime";
 import { textOf } from "../errors/errors.ts";
+import { MessageValues, payloadText, type Quotable, valuesOfCall } from "./message-values.ts";
 import { withoutPayload } from "./redaction.ts";
 
 /** Maximum number of errors in a report, and of the members of one `AggregateError`. */
@@ -9,7 +10,6 @@ const MEMBERS_MAX = 3;
 const FRAMES_MAX = { own: 10, cause: 3 };
 /** Maximum lengths in characters. `read` applies before the redaction. */
 const LENGTH_MAX = { name: 100, frame: 300, text: 1000, read: 4000 };
-const PAYLOAD_BYTES_MAX = 16 * 1024;
 /** The only other fields whose values are shown. The rest can hold a request with its headers, or a message. */
 const FIELDS: readonly string[] = ["code", "status", "statusCode", "reason", "error"];
 /** A line of a stack, in V8 or in other engines. */
@@ -23,8 +23,8 @@ interface Part {
 }
 
 /**
- * Describes anything that was thrown, for logs, `health()` and spans. Its texts have a limited size, and contain no
- * credentials, payloads or control characters. Never throws, and keeps no reference to the error.
+ * Describes anything that was thrown, for logs, `health()` and spans. Its texts have a limited size, and no
+ * control characters. Hiding credentials and payloads is best effort. Never throws, and keeps no reference to the error.
  */
 export class ErrorReport {
   /** The class of the error, or the code of a `PulsarError`. `undefined` for other values. */
@@ -33,14 +33,23 @@ export class ErrorReport {
   readonly message: string;
   readonly #parts: Part[] = [];
 
-  /** @param payload The payload of the message that has failed, which the error may quote. */
-  constructor(error: unknown, payload?: Uint8Array) {
-    const quotable = payload?.length ? new TextDecoder().decode(payload.slice(0, PAYLOAD_BYTES_MAX)) : "";
+  /** The error may quote `message`, and the other messages of its `call`. */
+  constructor(
+    error: unknown,
+    message?: Quotable,
+    call: MessageValues | undefined = message && valuesOfCall.get(message),
+  ) {
+    const payload = message ? payloadText(message) : "";
+    // A large call is not read to its end.
+    const values = [call ?? [], message ? new MessageValues([message]) : []].flat();
     const seen = new Set<unknown>();
     const add = (value: unknown, relation: Part["relation"]): void => {
       if (seen.has(value) || seen.size >= ERRORS_MAX) return;
       seen.add(value);
-      const text = logText(withoutPayload(headlineOf(value).slice(0, LENGTH_MAX.read), quotable), LENGTH_MAX.text);
+      const headline = headlineOf(value).slice(0, LENGTH_MAX.read);
+      // The class stays, even if a message has the same word.
+      const name = /^\w*(Error|Exception): /.exec(headline)?.[0] ?? "";
+      const text = logText(name + withoutPayload(headline.slice(name.length), payload, values), LENGTH_MAX.text);
       this.#parts.push({ relation, text, frames: framesOf(value, relation ? FRAMES_MAX.cause : FRAMES_MAX.own) });
       // Such an error repeats the text of its cause, which can quote the payload.
       if (/^Schema(De|En)coding$/.test(textField(value, "code"))) return;

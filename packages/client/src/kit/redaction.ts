@@ -1,4 +1,5 @@
-import { HIDDEN, logText } from "@pulsewire/runtime";
+import { HIDDEN, logText, withoutCredentials } from "@pulsewire/runtime";
+import type { MessageValues } from "./message-values.ts";
 
 /** The excerpts in the errors of `JSON.parse`, in V8 and JavaScriptCore. */
 const JSON_EXCERPT = /(?:'.{1,2}', )?(?:\.\.\.)?".{0,80}"(?:\.\.\.)?(?= is not valid JSON)|(?<=JSON Parse error: ).*/gs;
@@ -7,32 +8,20 @@ const SCHEMA_REASON = /(?<=(?:cannot be decoded|does not match the \w{1,20} sche
 /** The rest of such a reason, from where it can quote a value. */
 const QUOTATION =
   /(?:["`{]|(?<!\w)(?:'|\[(?!redacted))|(?<=(?:received|was|got|actual|, not|the key):? )(?!(?:an? )?(?:string|number|boolean|object|array|null|undefined|missing|written)\b)).*/is;
-/** A string or a number of JSON. The name of a field has the second group. */
-const JSON_TOKEN = /"((?:[^"\\]|\\.)*)"?(\s*:)?|[\d.]+/g;
-/** Minimum lengths at which a match with a payload, or with one of its values, is no coincidence. */
+/** Minimum length at which a match with a payload is no coincidence. */
 const PAYLOAD_LENGTH_MIN = 12;
-const VALUE_LENGTH_MIN = 4;
 
-/** Returns the text of an error without what it quotes of a payload. `payload` is empty if it is unknown. */
-export function withoutPayload(text: string, payload: string): string {
+/** Returns the text of an error without what it quotes of messages. `payload` is empty if it is unknown. */
+export function withoutPayload(text: string, payload: string, values: readonly MessageValues[]): string {
   const copies = [payload, JSON.stringify(payload).slice(1, -1)];
   const rest = copies
     .reduce(withoutCopies, text.replace(JSON_EXCERPT, HIDDEN))
-    .replace(SCHEMA_REASON, (reason) => withoutValues(reason.replace(QUOTATION, HIDDEN), payload, ""));
-  return /["']/.test(rest) ? withoutValues(rest, payload, `["']`) : rest;
-}
-
-/** Removes the values of a JSON payload that stand between two matches of `quote`. */
-function withoutValues(text: string, payload: string, quote: string): string {
-  const values = Array.from(payload.matchAll(JSON_TOKEN), ([all, inner, colon]) => (colon ? "" : (inner ?? all)));
-  const patterns = [...new Set(values)]
-    .filter((value) => value.length >= VALUE_LENGTH_MIN && text.includes(value))
-    .sort((a, b) => b.length - a.length)
-    .map((value) => value.replace(/\W/g, "\\$&"));
-  // Replace all in one pass. Values that are a part of the replacement would otherwise make the text grow exponentially.
-  return patterns.length === 0
-    ? text
-    : text.replace(new RegExp(`${quote}(?:${patterns.join("|")})${quote}`, "g"), HIDDEN);
+    .replace(SCHEMA_REASON, (reason) => reason.replace(QUOTATION, HIDDEN));
+  // Credentials go first, because a value such as "password" can be what reveals one.
+  return values.reduce(
+    (left, some) => some.hide(left, SCHEMA_REASON.exec(left)?.index ?? left.length),
+    withoutCredentials(rest),
+  );
 }
 
 /** Removes the copies of a payload, also those that are cut short. */

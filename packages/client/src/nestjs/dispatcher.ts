@@ -1,7 +1,6 @@
 import type { ConsumerDeserializer, ConsumerSerializer, WritePacket } from "@nestjs/microservices";
 import type { Clock } from "@pulsewire/runtime";
 import { catchError, defer, mergeMap, type Observable, type Subscription, throwError } from "rxjs";
-import { sharedPayloadOf } from "../consuming/engine/way-in.ts";
 import type { Consumer } from "../consuming/options/consumer.ts";
 import type { HandlerContext } from "../consuming/options/run-options.ts";
 import { PulsarError, reasonOf, TimeoutError, textOf } from "../errors/errors.ts";
@@ -204,7 +203,7 @@ export class Dispatcher {
     error?: unknown,
   ): void {
     const { log, route } = this.#parts;
-    const report = error === undefined ? undefined : new ErrorReport(error, sharedPayloadOf(message));
+    const report = error === undefined ? undefined : new ErrorReport(error, message);
     log.write(
       level,
       `${route.topic.name} ${what}`,

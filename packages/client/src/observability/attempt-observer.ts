@@ -2,8 +2,8 @@ import { type ClientObserver, deferred } from "@pulsewire/runtime";
 import { ErrorReport } from "../kit/error-report.ts";
 import type { Message } from "../messages/message.ts";
 import type { ConsumerStatsRecorder } from "./consumer-stats.ts";
-import type { FailureLog } from "./failure-log.ts";
-import type { AttemptOutcome, ConsumerTelemetry, MessagePlace } from "./telemetry.ts";
+import type { FailureLog, Subject } from "./failure-log.ts";
+import type { AttemptOutcome, ConsumerTelemetry, InTrace, MessagePlace } from "./telemetry.ts";
 
 /** A call of the application's code. */
 interface Call {
@@ -90,6 +90,11 @@ export class AttemptObserver {
     return traced === undefined ? processingEach(calls, run) : traced(run);
   }
 
+  /** Returns a function that runs code in the trace of a message, also after its attempt has ended. */
+  traceOf(message: Message<unknown>): InTrace {
+    return this.#telemetry?.traceOf?.(message) ?? ((run) => run());
+  }
+
   /** Returns the properties that keep a retry or a dead letter in the trace of its message. */
   letterProperties(message: Message<unknown>): Record<string, string> | undefined {
     return this.#telemetry?.letterProperties?.(message);
@@ -98,29 +103,29 @@ export class AttemptObserver {
   /** Stores a message in the retry or dead-letter topic by calling `store`. */
   async forwarding(message: Message<unknown>, letter: Letter, store: () => Promise<void>): Promise<void> {
     const { kind, topic, attempts, reason } = letter;
-    const subject = { message, subscription: this.#subscription, attempt: attempts };
+    const subject = this.#subject(message, attempts);
     const thrown = this.#log.recall(subject);
     await store();
     this.#telemetry?.forwarded?.(message, kind);
     this.#stats[kind === "retry" ? "retryLetters" : "deadLetters"]++;
     if (kind === "retry") return;
-    const error = thrown ?? new ErrorReport({ name: reason.name, message: reason.text ?? "" }, message.data);
+    const error = thrown ?? new ErrorReport({ name: reason.name, message: reason.text ?? "" }, message);
     const what = `${message.topic}: ${message.messageId} is now a dead letter in ${topic}`;
     this.#log.write("deadLetter", what, error, subject);
   }
 
   /** Called when the application's code has thrown. Returns the error for `logFailure`, unless a test reports it. */
   threw({ message, attempt }: Call, thrown: unknown): ErrorReport | undefined {
-    const error = new ErrorReport(thrown, message.data);
+    const error = new ErrorReport(thrown, message);
     this.#telemetry?.failed?.(message, thrown);
-    this.#log.remember({ message, subscription: this.#subscription, attempt }, error);
+    this.#log.remember(this.#subject(message, attempt), error);
     return this.#ofClient?.onThrown(this.#subscription, thrown, attempt) ? undefined : error;
   }
 
   /** Logs an error that the application does not get itself. */
   logFailure(call: Call, isListener: boolean, error: ErrorReport, wait: Wait | undefined): void {
     const { message, attempt } = call;
-    const subject = { message, subscription: this.#subscription };
+    const subject = this.#subject(message);
     const next = wait && `; ${wait.what} in ${Math.round(wait.delayMs) / 1000} s, as set by ${wait.option}`;
     if (isListener) {
       const what = `${message.topic}: the message listener failed for ${message.messageId}`;
@@ -129,8 +134,8 @@ export class AttemptObserver {
   }
 
   onErrorThrew(call: Call, thrown: unknown): void {
-    const subject = { message: call.message, subscription: this.#subscription };
-    const error = new ErrorReport(thrown, call.message.data);
+    const subject = this.#subject(call.message);
+    const error = new ErrorReport(thrown, call.message);
     this.#log.write("failure", `${handlerFailure(call)}, and so did onError`, error, subject);
   }
 
@@ -160,9 +165,13 @@ export class AttemptObserver {
     this.#telemetry?.negativelyAcknowledged(place);
   }
 
+  #subject(message: Message<unknown>, attempt?: number): Subject {
+    return { message, subscription: this.#subscription, attempt, inTrace: this.traceOf(message) };
+  }
+
   #warn(message: Message<unknown>, what: string, error: unknown): void {
-    const subject = { message, subscription: this.#subscription };
-    this.#log.write("warning", `${message.topic}: ${what}`, new ErrorReport(error, message.data), subject);
+    const subject = this.#subject(message);
+    this.#log.write("warning", `${message.topic}: ${what}`, new ErrorReport(error, message), subject);
   }
 }
 

@@ -18,10 +18,11 @@ const EVENTS: Readonly<Record<FailureEvent, Limit>> = {
 };
 
 /** The message that a line is about. */
-interface Subject {
+export interface Subject {
   readonly message: Message<unknown>;
-  readonly subscription?: string;
-  readonly attempt?: number;
+  readonly subscription: string;
+  readonly attempt: number | undefined;
+  readonly inTrace: LogLine["inTrace"];
 }
 
 /** Logs the failed messages of one client. */
@@ -35,7 +36,7 @@ export class FailureLog {
 
   /** Logs `what` has happened, followed by the error, the subject, what happens `next`, and the stack. */
   write(event: FailureEvent, what: string, error: ErrorReport, subject: Subject, next = ""): void {
-    const { message, subscription, attempt } = subject;
+    const { message, subscription, attempt, inTrace } = subject;
     // A binary key can be a part of the value.
     const key = message.hasBase64EncodedKey ? undefined : message.key;
     const facts = [
@@ -49,17 +50,18 @@ export class FailureLog {
       variant: `${message.topic} ${error.summary}`,
       text: `${what}: ${error.headline} (${facts.filter(Boolean).join(", ")})${next}`,
       error,
+      inTrace,
       name: event === "deadLetter" ? message.messageId.toString() : undefined,
     });
   }
 
-  remember(subject: Required<Subject>, error: ErrorReport): void {
+  remember(subject: Subject, error: ErrorReport): void {
     this.#latest.set(idOf(subject), error);
     if (this.#latest.size > REMEMBERED_MAX) this.#latest.delete(this.#latest.keys().next().value as string);
   }
 
   /** Returns the error of a recent attempt. */
-  recall(subject: Required<Subject>): ErrorReport | undefined {
+  recall(subject: Subject): ErrorReport | undefined {
     return this.#latest.get(idOf(subject));
   }
 }

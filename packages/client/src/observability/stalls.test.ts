@@ -8,7 +8,7 @@ function start() {
   const clock = new ManualClock();
   const lines: string[] = [];
   const log = (level: string) => (text: string) => lines.push(`${level} ${text}`);
-  const limiter = new LogLimiter(clock, { ...console, warn: log("warn"), error: log("error") });
+  const limiter = new LogLimiter(clock, { ...console, info: log("info"), warn: log("warn"), error: log("error") });
   return { clock, lines, stalls: new Stalls(clock, limiter) };
 }
 
@@ -41,6 +41,56 @@ describe("a stall", () => {
     expect(lines).toHaveLength(10);
   });
 
+  it.each(["outage", "disconnected", "slowHandler", "failingKey", "paused"] as const)(
+    "of the kind %s logs each start and end after 5 s, however it ends",
+    async (kind) => {
+      const { clock, lines, stalls } = start();
+      for (let i = 0; i < 18; i++) {
+        let lasts = true;
+        stalls.report(OUTAGE, { ...OUTAGE, kind, reason: `cause ${i}`, lasts: () => lasts });
+        await clock.advance(5000);
+        expect(lines.filter((line) => line.endsWith(`t: cause ${i}`) && !line.includes("more like"))).toHaveLength(1);
+        if (i % 3 === 0) stalls.resolve(OUTAGE);
+        if (i % 3 === 1) stalls.forget(OUTAGE);
+        lasts = false;
+        await clock.advance(1000);
+        expect(lines.filter((line) => line.includes("has ended after"))).toHaveLength(i + 1);
+      }
+    },
+  );
+
+  it("is not logged if it is a short pause, or ends before its report is due", async () => {
+    const { clock, lines, stalls } = start();
+    stalls.report(lines, { ...OUTAGE, kind: "paused" });
+    stalls.after(5000, OUTAGE, () => stalls.report(OUTAGE, OUTAGE));
+    await clock.advance(4000);
+    stalls.resolve(lines);
+    stalls.resolve(OUTAGE);
+    expect([lines, clock.pendingTimers]).toEqual([[], 0]);
+  });
+
+  it("of 1,000 topics gives few lines, and does not hide a later one", async () => {
+    const { clock, lines, stalls } = start();
+    const all = Array.from({ length: 1000 }, (_, i) => ({ ...OUTAGE, topic: `t${i}` }));
+    for (const one of all) stalls.report(one, one);
+    await clock.advance(30_000);
+    for (const one of all) stalls.resolve(one);
+    stalls.report({}, { ...OUTAGE, topic: "t1000" });
+    await clock.advance(10_000);
+    expect(lines).toContain("error t1000: s pauses");
+    expect(lines.length).toBeLessThan(50);
+  });
+
+  it("gives few lines for a handler whose every call is slow", async () => {
+    const { clock, lines, stalls } = start();
+    for (let i = 0; i < 240; i++) {
+      stalls.report(OUTAGE, { ...OUTAGE, kind: "slowHandler", ageMs: 10_000 });
+      await clock.advance(15_000);
+      stalls.resolve(OUTAGE);
+    }
+    expect(lines.length).toBeLessThan(70);
+  });
+
   it("of 1,000 partitions gives a few lines, and does not hide another one", async () => {
     const { clock, lines, stalls } = start();
     for (let i = 0; i < 1000; i++) stalls.report({}, { ...OUTAGE, topic: `t-partition-${i}` });
@@ -54,7 +104,7 @@ describe("a stall", () => {
     ["outage", true, ["error"]],
     ["deadLetterTopic", false, ["error"]],
     ["slowHandler", false, ["warn"]],
-    ["paused", false, []],
+    ["paused", false, ["info"]],
   ] as const)("of the kind %s makes the client unready after 5 s: %s", async (kind, isUnready, levels) => {
     const { clock, lines, stalls } = start();
     stalls.report({}, { ...OUTAGE, kind });

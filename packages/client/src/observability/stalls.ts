@@ -3,24 +3,31 @@ import type { Clock, LogLimiter, LogLine, Timer } from "@pulsewire/runtime";
 import { logText } from "@pulsewire/runtime";
 import { PulsarError } from "../errors/errors.ts";
 import { ErrorReport } from "../kit/error-report.ts";
+import type { Quotable } from "../kit/message-values.ts";
 import { keyText } from "../kit/redaction.ts";
 import type { Stall, StallKind } from "./stall.ts";
 import type { Telemetry } from "./telemetry.ts";
 
-/** Time in ms after which a stall of a whole consumer or partition makes the client unready. */
-const UNREADY_MS = 5000;
+/** Time in ms after which a stall is lasting: it is logged, and that of a whole consumer or partition makes the client unready. */
+export const LASTING_MS = 5000;
+/** Time in ms between two checks whether a stall has ended unnoticed. */
+const CHECK_MS = 1000;
 /** Time in ms until the log repeats that a stall goes on. */
 const REMINDER_MS = { first: 60_000, factor: 4, max: 1_800_000 };
 /** Maximum number of stalls in `health()`. */
 const LISTED_MAX = { group: 20, all: 100 };
 const LENGTH_MAX = { key: 200, reason: 2000 };
 const BURST = 3;
+/** How many lasting groups of one kind are logged in a period regardless of `BURST`. */
+const QUOTA = { groups: 20, periodMs: 30_000, routinePeriodMs: 3_600_000 };
 
 interface KindRules {
-  /** The level of its lines, and what the last one calls it. Missing if the kind is not logged. */
-  readonly log?: readonly [level: LogLine["level"], name: string];
+  /** The level of its lines, and what the last one calls it. With `info`, only a lasting stall is logged. */
+  readonly log: readonly [level: LogLine["level"], name: string];
   readonly stopsAll?: true;
   readonly isOfBroker?: true;
+  /** Whether a healthy application can have one for each message. */
+  readonly isRoutine?: true;
 }
 
 const KINDS: Readonly<Record<StallKind, KindRules>> = {
@@ -30,28 +37,29 @@ const KINDS: Readonly<Record<StallKind, KindRules>> = {
   codec: { log: ["error", "the wait for a codec"], stopsAll: true },
   deadLetterTopic: { log: ["error", "the wait for the dead-letter topic"] },
   retryTopic: { log: ["error", "the wait for the retry topic"] },
-  slowHandler: { log: ["aloud", "the wait for slow calls"] },
+  slowHandler: { log: ["aloud", "the wait for slow calls"], isRoutine: true },
   disconnected: { log: ["aloud", "the disconnection"], isOfBroker: true },
   subscribe: { log: ["aloud", "the wait for new topics and partitions"], isOfBroker: true },
   producer: { log: ["aloud", "the wait for a producer"], isOfBroker: true },
   send: { log: ["aloud", "the wait for receipts"], isOfBroker: true },
   full: { log: ["aloud", "the wait for failed messages"] },
-  inFlight: { log: ["aloud", "the wait for deliveries in flight"] },
-  // The log already has the failures.
-  failingKey: {},
-  failingHandler: {},
-  paused: {},
+  inFlight: { log: ["aloud", "the wait for deliveries in flight"], isRoutine: true },
+  // The application already knows of its failures and pauses.
+  failingKey: { log: ["info", "the wait for failing keys"] },
+  failingHandler: { log: ["info", "the series of failures"] },
+  paused: { log: ["info", "the pause"] },
 };
 
 /** What a part of the client knows about its stall. */
 export interface StallReport extends Omit<Stall, "since"> {
   /** The latest error. `reason` does not repeat it. */
   readonly error?: unknown;
-  /** The payload of the message that has failed, which the error may quote. */
-  readonly payload?: Uint8Array;
+  /** The message that has failed, which the error may quote. */
+  readonly message?: Quotable;
+  readonly inTrace?: LogLine["inTrace"];
   /** Time in ms for which it had lasted before the first report. */
   readonly ageMs?: number;
-  /** For a stall that can end unnoticed. It is forgotten once this returns false. */
+  /** For a stall that can end unnoticed. It ends once this returns false. */
   readonly lasts?: () => boolean;
   /** Replaces the rule of its kind for whether it makes the client unready. */
   readonly isUnready?: () => boolean;
@@ -62,8 +70,12 @@ interface OpenStall {
   readonly sinceMs: number;
   readonly group: Group;
   readonly errorType: string | undefined;
+  /** Its first line, with the latest error. */
+  readonly line: LogLine;
   readonly lasts: StallReport["lasts"];
   readonly isUnready: StallReport["isUnready"];
+  /** The owner of the timer for its next check. */
+  readonly check: { hasRun?: true };
   readonly onEnded: ((seconds: number) => void) | undefined;
 }
 
@@ -72,7 +84,10 @@ interface Group {
   readonly id: string;
   readonly sinceMs: number;
   readonly members: Map<object, OpenStall>;
-  reminder?: Timer;
+  /** Whether the log has its start. */
+  isLogged?: boolean;
+  /** Whether it has got a part of the quota. Missing until one of its stalls is lasting. */
+  hasQuota?: boolean;
 }
 
 /** Whatever stops progress in one client. The log, `health()` and the metrics all learn of it here. */
@@ -82,6 +97,8 @@ export class Stalls {
   readonly #telemetry: Telemetry | undefined;
   readonly #open = new Map<object, OpenStall>();
   readonly #groups = new Map<string, Group>();
+  readonly #timers = new Map<object, Timer>();
+  readonly #quotas = new Map<StallKind, { readonly untilMs: number; left: number }>();
   #isClosed = false;
 
   constructor(clock: Clock, log: LogLimiter, telemetry?: Telemetry) {
@@ -90,12 +107,24 @@ export class Stalls {
     this.#telemetry = telemetry;
   }
 
+  /** Calls `onDue` after a delay, unless another call with this `owner` comes first. */
+  after(delayMs: number, owner: object, onDue: () => void): void {
+    this.#cancel(owner);
+    if (this.#isClosed) return;
+    const fire = (): void => {
+      this.#timers.delete(owner);
+      onDue();
+    };
+    this.#timers.set(owner, this.#clock.setTimer(delayMs, fire, { recurring: true }));
+  }
+
   /** Begins or updates the stall of `owner`, which can be any object. */
-  report(owner: object, { error: thrown, payload, ageMs = 0, lasts, isUnready, ...about }: StallReport): void {
+  report(owner: object, { error: thrown, message, inTrace, ageMs = 0, lasts, isUnready, ...about }: StallReport): void {
     if (this.#isClosed) return;
     if (this.#open.get(owner)?.stall.kind !== about.kind) this.forget(owner);
+    this.#cancel(owner);
     const known = this.#open.get(owner);
-    const error = thrown === undefined ? undefined : new ErrorReport(thrown, payload);
+    const error = thrown === undefined ? undefined : new ErrorReport(thrown, message);
     const reason = logText(about.reason, LENGTH_MAX.reason);
     const stall: Stall = {
       ...about,
@@ -106,38 +135,29 @@ export class Stalls {
     const sinceMs = known?.sinceMs ?? this.#clock.monotonicMs() - ageMs;
     const group = known?.group ?? this.#groupOf(stall, sinceMs);
     const onEnded = known === undefined ? this.#telemetry?.stalled?.(stall) : known.onEnded;
-    const open = { stall, sinceMs, group, errorType: error?.type, lasts, isUnready, onEnded };
+    // The stack of such an error shows only the client's own code.
+    const hasStack = error !== undefined && !(thrown instanceof PulsarError && KINDS[stall.kind].isOfBroker);
+    const began = hasStack
+      ? lineOf("began", stall, `${reason}: ${error.headline}`, error)
+      : lineOf("began", stall, stall.reason);
+    const line = { inTrace, ...began };
+    const check = known?.check ?? {};
+    const open = { stall, sinceMs, group, errorType: error?.type, line, lasts, isUnready, check, onEnded };
     this.#open.set(owner, open);
     group.members.set(owner, open);
-    if (known !== undefined && known.errorType === open.errorType && known.stall.key === stall.key) return;
-    // The stack of such an error shows only the client's own code.
-    if (thrown instanceof PulsarError && KINDS[stall.kind].isOfBroker) this.#write("began", stall, stall.reason);
-    else this.#write("began", stall, error === undefined ? reason : `${reason}: ${error.headline}`, error);
+    if (!this.#timers.has(check)) this.after(Math.max(CHECK_MS, LASTING_MS - ageMs), check, () => this.#check(owner));
+    if (line.level === "info" || (known && known.errorType === open.errorType && known.stall.key === stall.key)) return;
+    if ((ageMs >= LASTING_MS && this.#onLasting(open)) || this.#log.write(line)) group.isLogged = true;
   }
 
   /** Ends the stall of `owner`, if it has one, because work goes on. */
   resolve(owner: object): void {
-    const open = this.#open.get(owner);
-    if (open === undefined) return;
-    this.forget(owner);
-    const { stall, group } = open;
-    if (group.members.size > 0) return;
-    const work = stall.subscription === undefined ? "sending" : `subscription ${stall.subscription}`;
-    const name = KINDS[stall.kind].log?.[1];
-    this.#write("ended", stall, `${name} has ended after ${this.#age(group.sinceMs)}, and ${work} resumes`);
+    this.#end(owner, true);
   }
 
-  /** Removes the stall of `owner`, if it has one, because the work has been closed or stopped. */
+  /** Ends the stall of `owner`, if it has one, because the work has been closed or stopped. */
   forget(owner: object): void {
-    const open = this.#open.get(owner);
-    if (open === undefined) return;
-    const { group, sinceMs, onEnded } = open;
-    this.#open.delete(owner);
-    group.members.delete(owner);
-    onEnded?.((this.#clock.monotonicMs() - sinceMs) / 1000);
-    if (group.members.size > 0) return;
-    group.reminder?.cancel();
-    this.#groups.delete(group.id);
+    this.#end(owner, false);
   }
 
   /** Whether one of the stalls makes the client unready. */
@@ -148,7 +168,7 @@ export class Stalls {
   /** Returns the stalls. If there are too many, prefers the first of each group, and those that make the client unready. */
   list(): Stall[] {
     const ranked = [...this.#groups.values()].flatMap((group) =>
-      this.#lasting(group)
+      this.#current(group)
         .slice(0, LISTED_MAX.group)
         .map((open, index) => ({ stall: open.stall, rank: 2 * index + (this.#makesUnready(open) ? 0 : 1) })),
     );
@@ -160,14 +180,67 @@ export class Stalls {
 
   close(): void {
     this.#isClosed = true;
-    for (const owner of this.#open.keys()) this.forget(owner);
+    for (const owner of [...this.#open.keys(), ...this.#timers.keys()]) this.forget(owner);
+  }
+
+  #cancel(owner: object): void {
+    this.#timers.get(owner)?.cancel();
+    this.#timers.delete(owner);
+  }
+
+  #check(owner: object): void {
+    const open = this.#open.get(owner) as OpenStall;
+    if (open.lasts?.() === false) return void this.forget(owner);
+    if (open.lasts) this.after(CHECK_MS, open.check, () => this.#check(owner));
+    if (open.check.hasRun) return;
+    open.check.hasRun = true;
+    if (!this.#onLasting(open) && open.line.level === "info") this.#log.write(open.line);
+  }
+
+  /** Logs the start of a group if the log lacks it and the quota allows. Returns whether it has. */
+  #onLasting({ stall: { kind }, group, line }: OpenStall): boolean {
+    if (group.hasQuota !== undefined) return false;
+    const nowMs = this.#clock.monotonicMs();
+    let quota = this.#quotas.get(kind);
+    if (quota === undefined || quota.untilMs <= nowMs) {
+      quota = { untilMs: nowMs + (KINDS[kind].isRoutine ? QUOTA.routinePeriodMs : QUOTA.periodMs), left: QUOTA.groups };
+      this.#quotas.set(kind, quota);
+    }
+    group.hasQuota = quota.left-- > 0;
+    if (!group.hasQuota || group.isLogged) return false;
+    this.#log.writeAlways(line);
+    return true;
+  }
+
+  #end(owner: object, resumes: boolean): void {
+    this.#cancel(owner);
+    const open = this.#open.get(owner);
+    if (open === undefined) return;
+    const { stall, group, sinceMs, onEnded } = open;
+    this.#cancel(open.check);
+    this.#open.delete(owner);
+    group.members.delete(owner);
+    onEnded?.((this.#clock.monotonicMs() - sinceMs) / 1000);
+    if (group.members.size > 0) return;
+    this.#cancel(group);
+    this.#groups.delete(group.id);
+    const [level, name] = KINDS[stall.kind].log;
+    const work = stall.subscription === undefined ? "sending" : `subscription ${stall.subscription}`;
+    const result = resumes
+      ? `, and ${work} resumes`
+      : open.lasts?.() === false
+        ? ` for ${work}`
+        : `, but ${work} has not resumed`;
+    const line = lineOf("ended", stall, `${name} has ended after ${this.#age(group.sinceMs)}${result}`);
+    if (group.hasQuota) this.#log.writeAlways(line);
+    else if (group.hasQuota === false || (resumes && level !== "info")) this.#log.write(line);
   }
 
   #makesUnready({ stall, sinceMs, isUnready }: OpenStall): boolean {
-    return isUnready?.() ?? (KINDS[stall.kind].stopsAll === true && this.#clock.monotonicMs() - sinceMs >= UNREADY_MS);
+    return isUnready?.() ?? (KINDS[stall.kind].stopsAll === true && this.#clock.monotonicMs() - sinceMs >= LASTING_MS);
   }
 
-  #lasting({ members }: Group): OpenStall[] {
+  #current({ members }: Group): OpenStall[] {
     for (const [owner, { lasts }] of members) if (lasts?.() === false) this.forget(owner);
     return [...members.values()];
   }
@@ -176,41 +249,37 @@ export class Stalls {
     const id = `${kind} ${withoutPartition(topic)} ${subscription}`;
     const group: Group = this.#groups.get(id) ?? { id, sinceMs, members: new Map() };
     this.#groups.set(id, group);
-    if (group.reminder === undefined) this.#remindIn(REMINDER_MS.first, group);
+    if (group.members.size === 0) this.#remindIn(REMINDER_MS.first, group);
     return group;
   }
 
   #remindIn(delayMs: number, group: Group): void {
     const remind = (): void => {
-      const [first, ...others] = this.#lasting(group);
+      const [first, ...others] = this.#current(group);
       if (first === undefined) return;
       const more = others.length > 0 ? `, like ${others.length} more` : "";
       this.#remindIn(Math.min(delayMs * REMINDER_MS.factor, REMINDER_MS.max), group);
-      this.#write(
-        "lasts",
-        first.stall,
-        `still waiting after ${this.#age(first.sinceMs)}${more}: ${first.stall.reason}`,
-      );
+      const text = `still waiting after ${this.#age(first.sinceMs)}${more}: ${first.stall.reason}`;
+      this.#log.write(lineOf("lasts", first.stall, text));
     };
-    group.reminder = this.#clock.setTimer(delayMs, remind, { recurring: true });
-  }
-
-  #write(event: "began" | "lasts" | "ended", stall: Stall, text: string, error?: ErrorReport): void {
-    const { kind, topic, subscription, key } = stall;
-    const level = KINDS[kind].log?.[0];
-    if (level === undefined) return;
-    this.#log.write({
-      level: event === "ended" ? "aloud" : level,
-      series: `${event} ${kind}`,
-      burst: BURST,
-      variant: `${withoutPartition(topic)} ${subscription} ${error?.summary}`,
-      text: `${topic}: ${text}`,
-      error,
-      name: key === undefined ? withoutPartition(topic) : keyText(key),
-    });
+    this.after(delayMs, group, remind);
   }
 
   #age(sinceMs: number): string {
     return `${Math.round((this.#clock.monotonicMs() - sinceMs) / 100) / 10} s`;
   }
+}
+
+function lineOf(event: "began" | "lasts" | "ended", stall: Stall, text: string, error?: ErrorReport): LogLine {
+  const { kind, topic, subscription, key } = stall;
+  const [level] = KINDS[kind].log;
+  return {
+    level: event === "ended" && level === "error" ? "aloud" : level,
+    series: `${event} ${kind}`,
+    burst: BURST,
+    variant: `${withoutPartition(topic)} ${subscription} ${error?.summary}`,
+    text: `${topic}: ${text}`,
+    error,
+    name: key === undefined ? withoutPartition(topic) : keyText(key),
+  };
 }

@@ -106,6 +106,9 @@ export interface SendTelemetry {
  */
 export type AttemptOutcome = "succeeded" | "returned" | "negative" | "timeout" | "aborted" | "requested";
 
+/** @internal Runs a function in the trace of a message. */
+export type InTrace = <R>(run: () => R) => R;
+
 /** Receives events of the consumer of one topic or partition. */
 export interface ConsumerTelemetry {
   /** Called when messages arrive from the broker. */
@@ -114,6 +117,8 @@ export interface ConsumerTelemetry {
   taken(message: Message<unknown>): void;
   /** @internal See `AttemptObserver.ended`. */
   attemptEnded?(place: MessagePlace, outcome: AttemptOutcome, cumulative: boolean): void;
+  /** @internal See `AttemptObserver.traceOf`. */
+  traceOf?(message: Message<unknown>): InTrace;
   /** Runs the application's code for a message and returns its result. */
   processing<R>(message: Message<unknown>, run: () => R): R;
   /**

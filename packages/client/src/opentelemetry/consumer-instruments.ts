@@ -2,10 +2,17 @@ import { type Attributes, context, type SpanContext, SpanKind, type Tracer, trac
 import { withoutPartition } from "@pulsewire/protocol";
 import { TimeoutError } from "../errors/errors.ts";
 import { ErrorReport } from "../kit/error-report.ts";
+import { MessageValues } from "../kit/message-values.ts";
 import type { Message } from "../messages/message.ts";
-import type { AttemptOutcome, ConsumerTelemetry, MessagePlace, Telemetry } from "../observability/telemetry.ts";
+import type {
+  AttemptOutcome,
+  ConsumerTelemetry,
+  InTrace,
+  MessagePlace,
+  Telemetry,
+} from "../observability/telemetry.ts";
 import type { Instruments } from "./instruments.ts";
-import { contextOf, creationContextOf, propertiesFor, sentContextOf, setSpanOf } from "./message-context.ts";
+import { contextOf, creationContextOf, propertiesFor, sentContextOf, setSpanOf, spanOf } from "./message-context.ts";
 import { observeCall, recordError } from "./operation.ts";
 import { spanAttributes, topicAttributes, withErrorType } from "./topic-attributes.ts";
 import { type AttemptMetrics, type Ending, TracedAttempt } from "./traced-attempt.ts";
@@ -87,7 +94,7 @@ export class ConsumerInstruments implements ConsumerTelemetry {
     return observeCall(
       () => context.with(contextOf(message), run),
       (failure) => {
-        if (failure !== undefined && attempt.canFail) attempt.fail(new ErrorReport(failure.error, message.data));
+        if (failure !== undefined && attempt.canFail) attempt.fail(new ErrorReport(failure.error, message));
         attempt.onReturned();
       },
     );
@@ -114,7 +121,7 @@ export class ConsumerInstruments implements ConsumerTelemetry {
     const end = (failure?: { readonly error: unknown }): void => {
       if (hasEnded) return;
       hasEnded = true;
-      const type = failure && recordError(span, new ErrorReport(failure.error, first.data));
+      const type = failure && recordError(span, new ErrorReport(failure.error, first, new MessageValues(messages)));
       this.#metrics.onCalled(this.#metrics.monotonicMs() - startMs, type);
       span?.end();
     };
@@ -124,7 +131,14 @@ export class ConsumerInstruments implements ConsumerTelemetry {
 
   failed(message: Message<unknown>, error: unknown): void {
     const attempt = this.#called.get(message) ?? this.#open.get(keyOf(message.messageId));
-    if (attempt?.canFail) attempt.fail(new ErrorReport(error, message.data));
+    if (attempt?.canFail) attempt.fail(new ErrorReport(error, message));
+  }
+
+  traceOf(message: Message<unknown>): InTrace {
+    // A letter can be made of a copy that no attempt has had.
+    const earlier = spanOf(message) === undefined ? this.#failed.get(keyOf(message.messageId)) : undefined;
+    const active = earlier === undefined ? contextOf(message) : trace.setSpanContext(contextOf(message), earlier);
+    return (run) => context.with(active, run);
   }
 
   attemptEnded(place: MessagePlace, outcome: AttemptOutcome, cumulative: boolean): void {

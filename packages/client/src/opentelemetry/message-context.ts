@@ -31,6 +31,11 @@ export function setSpanOf(message: Message<unknown>, span: Span): void {
   Object.defineProperty(message, SPAN, { value: span, configurable: true });
 }
 
+/** Returns the span for work on a message, if it has one. */
+export function spanOf(message: Message<unknown>): Span | undefined {
+  return Reflect.get(message, SPAN);
+}
+
 /** Returns the span that the properties of a message name as its origin, if any. */
 export function creationContextOf(properties: Readonly<Record<string, string>>): SpanContext | undefined {
   return trace.getSpanContext(propagator().extract(ROOT_CONTEXT, properties, getter));
@@ -58,7 +63,7 @@ export function sentContextOf(message: Message<unknown>): Context {
  * await context.with(contextOf(message), () => handle(message));
  */
 export function contextOf(message: Message<unknown>): Context {
-  const span: Span | undefined = Reflect.get(message, SPAN);
+  const span = spanOf(message);
   const sent = sentContextOf(message);
   return span === undefined ? sent : trace.setSpan(sent, span);
 }

@@ -30,7 +30,7 @@ export class OpeningWatch {
     const onSlow = (): void => {
       if (!this.#isStandby()) this.#report(pool.lastError ?? this.#failure?.error, SLOW_MS, false);
     };
-    const timer = runtime.clock.setTimer(SLOW_MS, onSlow, { recurring: true });
+    stalls.after(SLOW_MS, opening, onSlow);
     this.#isOpening = true;
     try {
       const producer = await opening;
@@ -45,7 +45,7 @@ export class OpeningWatch {
       throw thrown;
     } finally {
       this.#isOpening = false;
-      timer.cancel();
+      stalls.forget(opening);
     }
   }
 

@@ -1,8 +1,6 @@
-import { TimeLimit } from "@pulsewire/runtime";
 import type { StreamHost } from "../consuming/options/stream-link.ts";
+import { LASTING_MS } from "../observability/stalls.ts";
 
-/** Time in ms after which a stream that waits for its subscriber is a stall. */
-const STALL_MS = 5000;
 /** Time in ms for which the application can keep a delivery that it seems to have dropped, before that is a stall. */
 const DROPPED_MS = 30_000;
 
@@ -10,28 +8,27 @@ const DROPPED_MS = 30_000;
 export class PauseWatch {
   readonly #host: StreamHost;
   readonly #limit: number;
-  readonly #nextCheck: TimeLimit;
+  #isChecking = false;
   /** `stuck` means that the stream has been full since the previous check. */
-  #state: "flowing" | "full" | "stuck" = "flowing";
+  #state: "flowing" | "full" | "stuck" | "reported" = "flowing";
 
   constructor(host: StreamHost, limit: number) {
     this.#host = host;
     this.#limit = limit;
-    this.#nextCheck = new TimeLimit(host.context.runtime.clock, STALL_MS, () => this.#check(), { recurring: true });
   }
 
   onFull(): void {
+    if (this.#state === "reported") return;
     this.#state = "full";
-    if (!this.#nextCheck.isRunning) this.#check();
+    if (!this.#isChecking) this.#check();
   }
 
   onRoom(): void {
-    if (this.#state === "stuck") this.#host.context.stalls.resolve(this);
+    if (this.#state === "reported") this.#host.context.stalls.resolve(this);
     this.#state = "flowing";
   }
 
   stop(): void {
-    this.#nextCheck.cancel();
     this.#host.context.stalls.forget(this);
   }
 
@@ -39,6 +36,7 @@ export class PauseWatch {
     const { context, consumer, isLive } = this.#host;
     const { stalls } = context;
     const { topics, subscription, isReader } = consumer;
+    this.#isChecking = false;
     if (this.#state === "flowing" || !isLive()) return;
     // The engine reports a slow handler itself.
     const isExplained = (): boolean =>
@@ -50,11 +48,13 @@ export class PauseWatch {
         : "acknowledge or release each one, also those that an operator drops";
       const reason = `messages$ has paused, because ${this.#limit} deliveries are in flight (maxInFlight); ${advice}`;
       const topic = topics[0] ?? "";
-      stalls.report(this, { kind: "inFlight", topic, subscription, reason, ageMs: STALL_MS, lasts: isLive });
+      this.#state = "reported";
+      stalls.report(this, { kind: "inFlight", topic, subscription, reason, ageMs: LASTING_MS, lasts: isLive });
       return;
     }
     this.#state = "stuck";
-    this.#nextCheck.start();
+    this.#isChecking = true;
+    stalls.after(LASTING_MS, this, () => this.#check());
   }
 }
 
@@ -80,26 +80,28 @@ export interface LooseDeliveries {
 export class DropWatch {
   readonly #host: StreamHost;
   readonly #loose: LooseDeliveries;
-  readonly #nextCheck: TimeLimit;
+  #isChecking = false;
   /** The value of `passed` when the current wait began. */
   #passed = 0;
 
   constructor(host: StreamHost, loose: LooseDeliveries) {
     this.#host = host;
     this.#loose = loose;
-    this.#nextCheck = new TimeLimit(host.context.runtime.clock, DROPPED_MS, () => this.#check(), { recurring: true });
   }
 
   /** Begins to wait, unless it already does. */
   start(): void {
-    if (this.#nextCheck.isRunning || !this.#host.isLive()) return;
+    if (this.#isChecking || !this.#host.isLive()) return;
     this.#passed = this.#loose.passed;
     this.#host.endListeners.add(this.stop);
-    this.#nextCheck.start();
+    this.#isChecking = true;
+    // The checks go on when the stall ends, so they have another owner.
+    this.#host.context.stalls.after(DROPPED_MS, this.stop, () => this.#check());
   }
 
   readonly stop = (): void => {
-    this.#nextCheck.cancel();
+    this.#isChecking = false;
+    this.#host.context.stalls.forget(this.stop);
     this.#host.endListeners.delete(this.stop);
     this.#host.context.stalls.forget(this);
   };
@@ -107,6 +109,7 @@ export class DropWatch {
   #check(): void {
     const { context, consumer, isWaiting } = this.#host;
     const loose = this.#loose;
+    this.#isChecking = false;
     const topic = consumer.topics[0] ?? "";
     if (loose.returnDropped() > 0) {
       context.warnings.once(
@@ -115,7 +118,8 @@ export class DropWatch {
     }
     const open = loose.countBefore(Number.POSITIVE_INFINITY);
     const isLeft = loose.isEnded && isWaiting();
-    const count = isLeft ? open : loose.countBefore(this.#passed);
+    const before = isLeft ? Number.POSITIVE_INFINITY : this.#passed;
+    const count = loose.countBefore(before);
     if (count > 0) {
       const deliveries = count === 1 ? "1 delivery" : `${count} deliveries`;
       const reason = isLeft
@@ -128,6 +132,7 @@ export class DropWatch {
         subscription,
         reason,
         ageMs: DROPPED_MS,
+        lasts: () => loose.countBefore(before) > 0,
       });
     } else if (open > 0) context.stalls.forget(this);
     if (open > 0) this.start();

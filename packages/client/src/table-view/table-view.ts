@@ -276,7 +276,7 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
       value = keptValue(message);
     } catch (error) {
       this.#logger.error(
-        `${message.topic}: cannot read the value of ${message.messageId}: ${new ErrorReport(error, message.data).summary}`,
+        `${message.topic}: cannot read the value of ${message.messageId}: ${new ErrorReport(error, message).summary}`,
       );
       return;
     }
@@ -308,7 +308,9 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
     try {
       listener(key, value);
     } catch (error) {
-      this.#logger.error(`a listener of the table view of ${this.topic} threw: ${new ErrorReport(error)}`);
+      this.#logger.error(
+        `a listener of the table view of ${this.topic} threw: ${new ErrorReport(error, { data: new Uint8Array(), value })}`,
+      );
     }
   }
 }

@@ -15,7 +15,7 @@ const NAMES_MAX = 100;
 /** An event that can happen very often. */
 export interface LogLine {
   /** `aloud` is a warning that also a client without a logger prints. */
-  readonly level: "warn" | "aloud" | "error";
+  readonly level: "info" | "warn" | "aloud" | "error";
   /** The same for lines that share a limit. */
   readonly series: string;
   /** The number of lines in quick succession that are logged in full. */
@@ -27,6 +27,8 @@ export interface LogLine {
   readonly error?: { readonly details: string } | undefined;
   /** Stands for the line if it is omitted. */
   readonly name?: string | undefined;
+  /** Calls the logger in the trace that the line belongs to. */
+  readonly inTrace?: ((log: () => void) => void) | undefined;
 }
 
 interface Series {
@@ -48,7 +50,8 @@ export class LogLimiter {
     this.#logger = logger;
   }
 
-  write(line: LogLine): void {
+  /** Logs a line or counts it. Returns whether it was logged. */
+  write(line: LogLine): boolean {
     const nowMs = this.#clock.monotonicMs();
     const series = this.#seriesOf(line.series, nowMs);
     const { variants, omitted, latestMs } = series;
@@ -57,7 +60,16 @@ export class LogLimiter {
     const known = variants.size;
     if (known < VARIANTS_MAX) variants.add(line.variant.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "" : word)));
     if (series.used + 1 <= line.burst) series.used++;
-    else if (variants.size === known) return void this.#omit(series, line);
+    else if (variants.size === known) {
+      this.#omit(series, line);
+      return false;
+    }
+    this.writeAlways(line);
+    return true;
+  }
+
+  /** Logs a line whose caller has a limit of its own. */
+  writeAlways(line: LogLine): void {
     this.#log(line, `${line.text}${line.error?.details ?? ""}`);
   }
 
@@ -108,8 +120,7 @@ export class LogLimiter {
     this.#log(latest, `${count} more like this, the latest ${ageSeconds} s ago: ${latest.text}${named}`);
   }
 
-  #log({ level }: LogLine, text: string): void {
-    if (level === "aloud") warnAloud(this.#logger, text);
-    else this.#logger[level](text);
+  #log({ level, inTrace = (log) => log() }: LogLine, text: string): void {
+    inTrace(() => (level === "aloud" ? warnAloud(this.#logger, text) : this.#logger[level](text)));
   }
 }

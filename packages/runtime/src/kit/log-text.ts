@@ -20,7 +20,7 @@ const CREDENTIALS: readonly RegExp[] = [
 ];
 
 /** Returns a text without passwords, tokens and private keys, as far as their form reveals them. */
-function withoutCredentials(text: string): string {
+export function withoutCredentials(text: string): string {
   return CREDENTIALS.reduce((rest, pattern) => rest.replace(pattern, `$1${HIDDEN}`), text);
 }
 

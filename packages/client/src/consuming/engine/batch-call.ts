@@ -1,4 +1,5 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
+import { MessageValues, valuesOfCall } from "../../kit/message-values.ts";
 import type { Message } from "../../messages/message.ts";
 import type { BatchContext } from "../options/run-options.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
@@ -11,6 +12,7 @@ export class BatchCall implements BatchContext {
   readonly #attempts: readonly LoanAttempt[];
   readonly #failures = new Map<LoanAttempt, unknown>();
   #byMessage: Map<Message<unknown>, LoanAttempt> | undefined;
+  #values: MessageValues | undefined;
   #hasEnded = false;
   #mayHaveGivenUp = false;
 
@@ -58,8 +60,23 @@ export class BatchCall implements BatchContext {
     // After its time limit, a handler no longer decides.
     if (this.signal.aborted) return;
     if (this.#hasEnded) throw new InvalidConfigurationError("fail was called after the handler had returned; await it");
+    this.hideValues();
     if (!this.#failures.has(attempt)) this.#failures.set(attempt, error);
   };
+
+  /** Makes each report about one of the messages hide the values of all, until `releaseValues`. */
+  hideValues(): void {
+    if (this.#values !== undefined) return;
+    this.#values = new MessageValues(this.messages());
+    for (const { message } of this.#attempts) valuesOfCall.set(message, this.#values);
+  }
+
+  /** Keeps a message that waits for its retry from holding the others in memory. */
+  releaseValues(): void {
+    if (this.#values === undefined) return;
+    for (const { message } of this.#attempts)
+      if (valuesOfCall.get(message) === this.#values) valuesOfCall.delete(message);
+  }
 
   /** Returns the errors of the messages that the handler has failed. */
   end(): Map<LoanAttempt, unknown> {

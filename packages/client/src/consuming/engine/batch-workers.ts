@@ -187,6 +187,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     if (splits && open[0] !== undefined) this.streak.onFailure(open[0].message, thrown.error);
     if (splits && attempts === batch.attempts && !this.outage.isOn)
       open[0]?.observer.split(open[0].message, open.length, thrown.error);
+    call.releaseValues();
     for (const part of (splits ? halvesOf(open) : [open]).filter(({ length }) => length > 0)) {
       // A handler that fails without any I/O would otherwise block the event loop.
       await this.parts.context.pace.wait();
@@ -220,6 +221,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
       return undefined;
     } catch (error) {
       const isAlone = call.attempts.length === 1;
+      if (!isAlone) call.hideValues();
       if (!isExpired || batch.awaitsClose || first.awaitsTransaction) return { error, isExpired, isAlone };
       const waitMs = Math.max(LATE_MS_MAX, negativeAckDelayMs(this.parts.options, first.failures));
       const returned = this.followLate(first, result, waitMs);

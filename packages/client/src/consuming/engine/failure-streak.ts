@@ -21,7 +21,7 @@ export class FailureStreak {
     return this.#streak !== undefined;
   }
 
-  onFailure({ entry, payload }: ReceivedMessage, error: unknown): void {
+  onFailure(message: ReceivedMessage, error: unknown): void {
     const { runtime, stalls } = this.#context;
     const nowMs = runtime.clock.monotonicMs();
     if (!this.#isRecent) this.end();
@@ -33,7 +33,7 @@ export class FailureStreak {
     const {
       base: topic,
       options: { subscription },
-    } = entry.owner;
+    } = message.entry.owner;
     const reason = `all calls of the handler of ${subscription} fail`;
     const lasts = (): boolean => this.#isRecent && this.#matters();
     stalls.report(this, {
@@ -42,15 +42,16 @@ export class FailureStreak {
       subscription,
       reason,
       error,
-      payload,
+      message,
       ageMs: nowMs - streak.sinceMs,
       lasts,
     });
   }
 
   end(): void {
-    if (this.#streak !== undefined) this.#context.stalls.forget(this);
+    if (this.#streak === undefined) return;
     this.#streak = undefined;
+    this.#context.stalls.forget(this);
   }
 
   get #isRecent(): boolean {

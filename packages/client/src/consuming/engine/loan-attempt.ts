@@ -220,7 +220,8 @@ export class LoanAttempt implements Attempt {
   async #ask(onError: NonNullable<Work["onError"]>, thrown: Thrown): Promise<void> {
     let choice: Choice | undefined;
     try {
-      choice = choiceOf(await onError(thrown.error, this.message, this), this.#states.partition.options);
+      const inTrace = this.observer.traceOf(this.message);
+      choice = choiceOf(await inTrace(() => onError(thrown.error, this.message, this)), this.#states.partition.options);
     } catch (failure) {
       this.observer.onErrorThrew(this, failure);
     }

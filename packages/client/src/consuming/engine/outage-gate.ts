@@ -2,6 +2,7 @@ import type { Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../../context/client-context.ts";
 import { textOf } from "../../errors/errors.ts";
 import { type Outage, outageOf } from "../../errors/outage.ts";
+import type { InTrace } from "../../observability/telemetry.ts";
 import type { ResolvedCircuitBreaker } from "../options/circuit-breaker-options.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { isFinalFor } from "./failure-policy.ts";
@@ -71,8 +72,9 @@ export class OutageGate {
   readonly #guess: OutageGuess | undefined;
   /** The answers of the probe for calls with several messages. */
   readonly #answers = new WeakMap<object, Promise<Outage | undefined>>();
-  /** The partition of the latest failure. */
+  /** The partition and the trace of the latest failure. */
   #partition: ReceivedMessage["entry"]["owner"] | undefined;
+  #inTrace: InTrace | undefined;
   #pause: Pause | undefined;
   #timer: Timer | undefined;
   /** The serial number of the latest call. */
@@ -150,6 +152,7 @@ export class OutageGate {
   ): Outage | undefined | Promise<Outage | undefined> {
     const { message } = call;
     this.#partition = message.entry.owner;
+    this.#inTrace = this.#partition.observer.traceOf(message);
     const isExplained = isExpired && this.isOn && this.#nowMs() - this.#lateReportMs < LATE_REPORT_MS;
     const reported = reportedOutage(call, error, this.#parts.breaker !== false) ?? (isExplained ? {} : undefined);
     if (reported !== undefined) this.#pauseFor("report", error, call);
@@ -261,7 +264,8 @@ export class OutageGate {
       subscription,
       reason: `the consumer of ${subscription} pauses${wait}${REASONS[source]}`,
       error,
-      ...(message && { payload: message.payload }),
+      inTrace: this.#inTrace,
+      ...(message && { message }),
       ...(source === "guess" && { isUnready }),
     });
   }

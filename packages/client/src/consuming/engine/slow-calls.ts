@@ -63,7 +63,8 @@ export class SlowCalls {
     const awaitsCluster = first.awaitsTransaction || managed?.isInOutage || managed?.hasWaitedHalfOf(ageMs) === true;
     const reason = `the handler of ${subscription} ${awaitsCluster ? "waits for the transaction coordinator with" : "has not finished"} ${what}`;
     const about = { topic, subscription, ...(call.length === 1 && key !== undefined && { key }) };
-    this.#context.stalls.report(first, { kind: "slowHandler", ...about, reason, ageMs });
+    const inTrace = first.observer.traceOf(first.message);
+    this.#context.stalls.report(first, { kind: "slowHandler", ...about, reason, ageMs, inTrace });
   }
 }
 

@@ -25,8 +25,9 @@ export interface DeadLetterPolicy {
   /**
    * Adds the reason to each dead letter, in the properties `DEAD_LETTER_ERROR`, `DEAD_LETTER_MESSAGE`,
    * `DEAD_LETTER_ATTEMPTS`, `DEAD_LETTER_TIME` and `DEAD_LETTER_CONSUMER`. To redact the error's message, pass a function
-   * that returns the text to store, or `undefined` for none. The text is cut after 1000 characters. Encrypted messages
-   * never get a reason. Default true for a topic from `defineTopic`, otherwise false. Pulsewire only.
+   * that returns the text to store, or `undefined` for none. The text loses credentials as logs do, and is cut after 1000
+   * characters. Encrypted messages never get a reason. Default true for a topic from `defineTopic`, otherwise false.
+   * Pulsewire only.
    *
    * @example
    * const deadLetterPolicy = { maxRedeliverCount: 3, reason: (text: string) => text.replace(/\d{12,}/g, "…") };

@@ -1,10 +1,9 @@
-import { Backoff, pause, type Timer } from "@pulsewire/runtime";
+import { Backoff, pause } from "@pulsewire/runtime";
 import { outageOf } from "../../../errors/outage.ts";
 import { codeMissing } from "../../../kit/loaded.ts";
+import { LASTING_MS } from "../../../observability/stalls.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
 
-/** Time in ms after which a try that has not ended is reported. */
-const SLOW_MS = 5000;
 /** The number of failed downloads after which a stream gives up. */
 const CODE_TRIES = 3;
 
@@ -33,7 +32,6 @@ interface Need<T> {
 export class EntryWait {
   readonly #scope: PartitionScope;
   #need: object | undefined;
-  #slow: Timer | undefined;
 
   constructor(scope: PartitionScope) {
     this.#scope = scope;
@@ -52,16 +50,14 @@ export class EntryWait {
       reason: `the consumer of ${subscription} waits for ${NEEDS[kind].what}`,
     };
     const backoff = new Backoff(runtime.random, NEEDS[kind]);
-    const slow = runtime.clock.setTimer(SLOW_MS, () => stalls.report(need, { ...about, ageMs: SLOW_MS }));
+    stalls.after(LASTING_MS, need, () => stalls.report(need, { ...about, ageMs: LASTING_MS }));
     this.#need = need;
-    this.#slow = slow;
     try {
       for (let tries = 1; ; tries++) {
         try {
           return await (tries === 1 ? need.first : need.again());
         } catch (error) {
           if (!(await need.mayRecover(error, tries)) || this.#need !== need) throw error;
-          slow.cancel();
           stalls.report(need, { ...about, error });
           if (kind === "codec" && tries >= CODE_TRIES) this.#scope.sink.onCodeMissing(codeMissing(error));
           await pause(runtime.clock, outageOf(error)?.retryAfterMs ?? backoff.nextMs());
@@ -69,7 +65,6 @@ export class EntryWait {
         }
       }
     } finally {
-      slow.cancel();
       stalls.resolve(need);
       if (this.#need === need) this.#need = undefined;
     }
@@ -77,7 +72,6 @@ export class EntryWait {
 
   clear(): void {
     if (this.#need !== undefined) this.#scope.context.stalls.forget(this.#need);
-    this.#slow?.cancel();
     this.#need = undefined;
   }
 }

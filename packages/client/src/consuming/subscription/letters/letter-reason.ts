@@ -1,4 +1,5 @@
 import { LETTER } from "@pulsewire/protocol/letters";
+import { withoutCredentials } from "@pulsewire/runtime";
 import { textOf } from "../../../errors/errors.ts";
 import type { DeadLetterPolicy } from "../../options/dead-letter-policy.ts";
 import type { ReceivedMessage } from "../../partition/entries/received-message.ts";
@@ -35,7 +36,9 @@ export function reasonFor(error: unknown, redact: NonNullable<DeadLetterPolicy["
     if (typeof own === "string") name = cut((own === "Error" && type?.name) || own, NAME_MAX);
     const whole = messageOf(error);
     const text: unknown = typeof redact === "function" ? redact(whole, error) : whole;
-    return { name, text: typeof text === "string" ? cut(text, TEXT_MAX) : undefined };
+    if (typeof text !== "string") return { name, text: undefined };
+    // Cut after the redaction, because half of a credential is not recognized.
+    return { name, text: cut(withoutCredentials(cut(text, 4 * TEXT_MAX)), TEXT_MAX) };
   } catch {
     // Store no text if its redaction has failed, because it can contain a secret.
     return { name, text: undefined };
