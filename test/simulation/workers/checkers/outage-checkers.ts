@@ -19,7 +19,7 @@ import {
   type WorkerPlan,
 } from "../worker-plan.ts";
 import { copiesAt, failuresUntil, groups, hasFailed, isFinal, isQuiet, pairs, type Violation } from "./evidence.ts";
-import { attemptsUsed } from "./probe-answers.ts";
+import { attemptsUsed, resumedMs } from "./probe-answers.ts";
 import { attemptsLostByLeaving, waitsForJoiner } from "./version-limits.ts";
 
 /** Time in ms without progress after which `health()` must name the cause. */
@@ -167,7 +167,8 @@ function stalledJob(history: WorkerHistory, worker: WorkerRecord, atMs: number, 
   const progresses = worker.calls.some(
     ({ fate, startMs, endMs }) => fate !== "refused" && [startMs, endMs].some((ms) => ms > fromMs && ms <= atMs),
   );
-  if (progresses) return undefined;
+  // After a pause, the first batch has to collect its messages.
+  if (progresses || resumedMs(worker, atMs) > atMs - IDLE_MS) return undefined;
   return needsGuess(plan) && waiting.length <= FEW && allows("breakerMissesOutage") ? undefined : waiting[0];
 }
 

@@ -15,7 +15,7 @@ import {
   type Violation,
   violationBy,
 } from "./evidence.ts";
-import { countedRefusals } from "./probe-answers.ts";
+import { countedRefusals, resumedMs } from "./probe-answers.ts";
 import { overtakesHeldJob, repeatsMixedBatch, waitsForJoiner } from "./version-limits.ts";
 
 /** Time in ms in which the client notices a removal, besides the retry delay: five seconds, and one for the network. */
@@ -136,7 +136,8 @@ export function* removedFreesItsKey(history: WorkerHistory, allows: Allows): Ite
       .reduce((sum, { startMs, endMs }) => sum + endMs - startMs + 2 * plan.networkDelayMsMax, 0);
     // A call that meets an outage also shows that the key is free.
     const calledMs = next.job.calls.find(({ startMs }) => startMs >= sinceMs)?.startMs ?? next.startMs;
-    if (calledMs <= sinceMs + delayMsMax(plan) + NOTICE_MS + busyMs) continue;
+    const freeMs = Math.max(sinceMs, resumedMs(next.worker, calledMs));
+    if (calledMs <= freeMs + delayMsMax(plan) + NOTICE_MS + busyMs) continue;
     if (waitsForJoiner(history, next.job, sinceMs + NOTICE_MS) && allows("classicJoinerWaits")) continue;
     const text = `although the removed job ${failed.job.id} has not held its key since ${sinceMs.toFixed(0)} ms`;
     yield { ...violationBy(next, text), jobs: [failed.job, next.job] };

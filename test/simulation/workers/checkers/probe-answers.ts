@@ -1,7 +1,7 @@
 // Derives from the recorded answers of the probe which failures count. This needs no allowance.
 import type { Attempt, Call, Job, WorkerRecord } from "../worker-history.ts";
 import type { WorkerPlan } from "../worker-plan.ts";
-import { hasSucceeded, isFinal } from "./evidence.ts";
+import { hasSucceeded, isFinal, pairs } from "./evidence.ts";
 
 /** Returns when the client has learned that a call has failed. */
 export function failedMs({ endMs, expiresMs }: Call): number {
@@ -12,6 +12,12 @@ export function failedMs({ endMs, expiresMs }: Call): number {
 export function isPaused({ probes }: WorkerRecord, atMs: number): boolean {
   const latest = probes.findLast(({ endMs, answer }) => (answer === "up" ? endMs <= atMs : endMs < atMs));
   return latest !== undefined && latest.answer !== "up";
+}
+
+/** Returns when a probe has last ended a pause up to a time, or 0. */
+export function resumedMs({ probes }: WorkerRecord, untilMs: number): number {
+  const resuming = pairs(probes).filter(([one, next]) => one.answer !== "up" && next.answer === "up");
+  return resuming.findLast(([, { endMs }]) => endMs <= untilMs)?.[1].endMs ?? 0;
 }
 
 /** Returns whether the first probe after the failure of a call has succeeded, and no other one has failed meanwhile. */
