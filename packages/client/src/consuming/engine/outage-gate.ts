@@ -5,6 +5,7 @@ import { type Outage, outageOf } from "../../errors/outage.ts";
 import type { InTrace } from "../../observability/telemetry.ts";
 import type { ResolvedCircuitBreaker } from "../options/circuit-breaker-options.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
+import { retriesOf } from "../subscription/letters/letter.ts";
 import { isFinalFor } from "./failure-policy.ts";
 import type { Loan } from "./loan.ts";
 import { statesOf } from "./message-states.ts";
@@ -115,12 +116,17 @@ export class OutageGate {
 
   /** Whether a due retry starts before the messages of the receiver queue. `undefined` means that they take turns. */
   get prefersRetry(): boolean | undefined {
-    // The guess needs different messages before the first ones have used up their attempts.
-    return this.isOn || this.#guess?.isInDoubt ? this.isSuspected : undefined;
+    return this.isOn ? this.isSuspected : undefined;
   }
 
   /** Returns whether a message may take the `room`. */
   readonly mayStart = (loan: Loan): boolean => !this.isSuspected || this.#pause?.isTurn === true || !loan.hasFailed;
+
+  /** Like `mayStart`, but without the retries that should wait for untried messages, which the guess needs to see first. */
+  readonly goesFirst = (loan: Loan): boolean =>
+    this.isOn || !this.#guess?.isInDoubt
+      ? this.mayStart(loan)
+      : !loan.hasFailed && loan.failures + (loan.message ? retriesOf(loan.message) : 0) === 0;
 
   /** Records the start of a call, and returns its serial number. */
   onStarted(loan: Loan): number {

@@ -242,20 +242,19 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   /** Starts the next message, if any. With `sharesKeys`, it does not hold back later ones of its key. */
   protected startNext(sharesKeys = false): LoanAttempt | undefined {
     const { queue } = this.parts;
-    const { mayStart, prefersRetry = !this.#prefersRetry } = this.outage;
+    const { mayStart, goesFirst, prefersRetry = !this.#prefersRetry } = this.outage;
     this.#prefersRetry = prefersRetry && !this.orderedByKey;
-    let loan = this.#prefersRetry ? this.lanes.next(mayStart) : undefined;
+    let loan = this.#prefersRetry ? this.lanes.next(goesFirst) : undefined;
     // A batch can take its messages straight from the queue, unless keys have to take turns in an outage.
     const skipsLanes = sharesKeys && !this.outage.isOn;
     // With order by key, this claims all messages. They still count as part of the queue, so that no more are fetched.
     for (let message = loan ? undefined : queue?.claim(); message !== undefined; message = queue?.claim()) {
       const awaitsKey = this.orderedByKey && !(skipsLanes && this.lanes.isEmpty);
-      const awaitsTurn = message.note !== undefined && !mayStart(message.note as Loan);
-      loan = statesOf(message).claim(message, this, awaitsKey || awaitsTurn);
+      loan = statesOf(message).claim(message, this, awaitsKey, goesFirst);
       if (loan.stage === "queued") break;
       loan = undefined;
     }
-    loan ??= this.lanes.next(mayStart);
+    loan ??= this.lanes.next(goesFirst) ?? this.lanes.next(mayStart);
     if (loan === undefined) return undefined;
     if (sharesKeys) this.lanes.finished(loan);
     return new LoanAttempt(loan, this);
