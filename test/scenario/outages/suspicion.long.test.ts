@@ -112,3 +112,42 @@ it("does not count the failure of a call that was running when another reported 
   await t.time.advance(1000);
   expect(consumer.stats().failedAttempts).toBe(0);
 });
+
+it.each([
+  ["another key", { type: "Key_Shared" }],
+  ["the broker", { type: "Shared", retryEnable: false }],
+  ["the retry topic", { type: "Shared", retryEnable: true }],
+])("lets a new message pass an older retry from %s while nothing succeeds", async (_, options) => {
+  const { t, send, start, calls, sleep } = await startTimedJobs();
+  await send(2);
+  await start("run", { circuitBreaker, concurrency: 1, ...options }, async (n) => {
+    if (n === 1) await sleep(5000);
+    await failIf(n < 2);
+  });
+  await t.time.advance(4000);
+  void send(1);
+  await t.time.advance(30_000);
+  expect(calls.slice(0, 3)).toEqual([0, 1, 2]);
+});
+
+it("gives up a bad message after an outage whose other messages are dead letters", async () => {
+  const { t, send, start, stored, dead, stalls } = await startTimedJobs();
+  let isDown = true;
+  await send(8, 1);
+  await start("run", { circuitBreaker }, (n) => failIf(isDown, new Error("read-only")) ?? failIf(n === 5));
+  await t.time.advance(20_000);
+  expect([dead, stalls()]).toEqual([range(5), ["outage"]]);
+  isDown = false;
+  await t.time.advance(70_000);
+  expect([stored, dead, stalls()]).toEqual([[6, 7], range(6), []]);
+});
+
+it("sees no success in the rest of a batch that returns and starts again at once", async () => {
+  const { t, send, subscribe, sleep, dead } = await startTimedJobs();
+  await send(60);
+  const consumer = await subscribe({ type: "Shared", circuitBreaker, deadLetterPolicy: { maxRedeliverCount: 1 } });
+  const handle = ({ length }) => sleep(length === 1 ? 1 : 20 * length).then(() => failIf(true));
+  void consumer.runBatches(handle, { maxMessages: 40, concurrency: 3 });
+  await t.time.advance(20_000);
+  expect(dead).toEqual([]);
+});

@@ -120,7 +120,10 @@ function mayLookLikePoison(history: WorkerHistory, job: Job, atMs: number): bool
   const failed = refusalsOf(worker).flatMap((call) =>
     call.endMs >= successMs && call.endMs <= startMs && call.jobs.length === 1 ? call.jobs : [],
   );
-  const untried = isUnsuspected(job) ? waitingJobs(history, worker, startMs - 100, startMs - 1) : [];
+  // The inspector can see a dead letter before the worker has its receipt, which frees the key.
+  const earlier = waitingJobs(history, worker, startMs - 100, startMs - 1 - plan.networkDelayMsMax);
+  const waiting = waitingJobs(history, worker, startMs - 100, startMs - 1).filter((one) => earlier.includes(one));
+  const untried = isUnsuspected(job) ? waiting : [];
   // After a rewind, a small receiver queue has room only for the messages that have failed.
   const isAtWorker = ({ entry }: Job): boolean => {
     const copy = worker.copies.get(entry)?.findLast(({ arrivedMs }) => arrivedMs <= atMs);

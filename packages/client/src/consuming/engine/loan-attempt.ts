@@ -82,7 +82,9 @@ export class LoanAttempt implements Attempt {
     const { stage, failures } = this.#loan;
     if (this.#outcome !== undefined) return this.#outcome;
     if (failures > this.failures) return "failed";
-    return stage === "acknowledged" || stage === "application" || stage === "transaction" ? "succeeded" : "unknown";
+    // A message that has returned without a result can already be in its next attempt.
+    const isOwn = this.#loan.attempt === this && (stage === "application" || stage === "transaction");
+    return stage === "acknowledged" || isOwn ? "succeeded" : "unknown";
   }
 
   /** Called before the message of a failed batch gets another call. */

@@ -1,6 +1,5 @@
 import type { Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../../context/client-context.ts";
-import { textOf } from "../../errors/errors.ts";
 import { type Outage, outageOf } from "../../errors/outage.ts";
 import type { InTrace } from "../../observability/telemetry.ts";
 import type { ResolvedCircuitBreaker } from "../options/circuit-breaker-options.ts";
@@ -9,7 +8,7 @@ import { retriesOf } from "../subscription/letters/letter.ts";
 import { isFinalFor } from "./failure-policy.ts";
 import type { Loan } from "./loan.ts";
 import { statesOf } from "./message-states.ts";
-import { OutageGuess } from "./outage-guess.ts";
+import { causeOf, OutageGuess } from "./outage-guess.ts";
 import { OutageProbe, type ProbeFailure } from "./outage-probe.ts";
 import { type GatedCall, reportedOutage } from "./outage-report.ts";
 
@@ -312,5 +311,5 @@ export class OutageGate {
 /** Adds an error to the known causes, and returns whether it was missing. */
 function isNewCause(error: unknown, causes: Set<string>): boolean {
   const { size } = causes;
-  return size < CAUSES_MAX && causes.add(textOf(error).slice(0, 100).replace(/\d+/g, "")).size > size;
+  return size < CAUSES_MAX && causes.add(causeOf(error)).size > size;
 }

@@ -39,6 +39,8 @@ it.each([
   ["three keys go on to time out", "abc a! b?c?a?b?"],
   ["a connection still fails after a message that needs none", "a!a! z+ a!a!"],
   ["six connections do so", "a!b!c!d!e!f!a! z+ a!b!c!d!e!f!"],
+  ["the last of six goes on with the same error", "abcdef ffffffffffff"],
+  ["many messages go on with another error", "a?b?c?d?e?f?g?h?i?j? klmnopqrst"],
   ["the outage returns after a successful retry", "abcdefg a g+ abcdef a"],
 ])("suspects an outage if %s", (_, calls, options?) => {
   expect(suspects(calls, options)).toBe(true);
@@ -55,6 +57,7 @@ it.each([
   ["a connection fails once", "a!"],
   ["one webhook fails among successes", "a!a! z+ a!"],
   ["one call has hung while many succeeded", "w+x+y+z+ a!@1 a!"],
+  ["the last of six goes on with another error", "a?b?c?d?e?f?f? ffffffffff"],
   ["the error of each message has changed", "a!b!a! b a"],
 ])("suspects none if %s", (_, calls, options?) => {
   expect(suspects(calls, options)).toBe(false);

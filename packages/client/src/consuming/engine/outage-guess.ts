@@ -1,3 +1,4 @@
+import { textOf } from "../../errors/errors.ts";
 import { findInCauses, isConnectionFailure, suggestsOutage, wordsOf } from "../../errors/outage.ts";
 import { orderKeyOf } from "../../messages/message.ts";
 import { RecentMap } from "../partition/acknowledging/recent-map.ts";
@@ -28,8 +29,10 @@ export class OutageGuess {
   readonly #concurrency: number;
   /** For the first and the latest failure of each message, the serial number above which a success is a later one. */
   #failed = new RecentMap<{ readonly first: number; readonly latest: number }>(REMEMBERED_MAX);
-  /** The keys of the messages that have failed since the latest success, without the bad ones. */
-  readonly #failing = new Map<string, string>();
+  /** The last messages that have failed since the latest success, without the bad ones. */
+  readonly #failing = new Map<string, { readonly key: string; readonly cause: string }>();
+  /** The causes of the latest failures. */
+  readonly #causes: string[] = [];
   /** The serial numbers of the latest calls in which a message has failed for the first time. */
   readonly #firstFailures: number[] = [];
   /** The number of failures since the latest connection error, and since the latest error that sounds like an outage. */
@@ -74,7 +77,15 @@ export class OutageGuess {
     // A message that needs no database can have ended the suspicion too early.
     const isRelapse = first <= this.#suspectedAt && since.connection === 0;
     const isBad = this.#succeeded > first && !isRelapse;
-    if (!isBad && failing.size < OUTAGE_MESSAGES) failing.set(id, orderKeyOf(message) ?? id);
+    const cause = causeOf(error);
+    if (this.#causes.push(cause) > OUTAGE_MESSAGES) this.#causes.shift();
+    if (!isBad) failing.set(id, { key: orderKeyOf(message) ?? id, cause });
+    // The dead letters of a past outage never fail again, and must not keep up the suspicion for one bad message.
+    for (const [other, failure] of failing) {
+      const isPast = isSuspected && !this.#causes.includes(failure.cause);
+      if (isPast) this.#firstFailures.length = 0;
+      if (isPast || failing.size > OUTAGE_MESSAGES) failing.delete(other);
+    }
 
     const { size } = failing;
     const isRepeat = isSuspected || known !== undefined || attempt > 1;
@@ -84,7 +95,8 @@ export class OutageGuess {
     // The number of latest errors that count. In a suspicion the retries take turns, so these are one of each message.
     const errors = isSuspected ? size : isAmongSuccesses ? 0 : Math.min(size, 1);
     const holdsBacklog =
-      new Set(failing.values()).size >= REPEATING_KEYS && (isSuspected || waiting - size >= OUTAGE_MESSAGES);
+      new Set(Array.from(failing.values(), ({ key }) => key)).size >= REPEATING_KEYS &&
+      (isSuspected || waiting - size >= OUTAGE_MESSAGES);
     const isOutage =
       size >= OUTAGE_MESSAGES ||
       (isRepeat && Math.max(size, inRow) >= REPEATING_MESSAGES) ||
@@ -93,4 +105,9 @@ export class OutageGuess {
     if (isOutage) this.#suspectedAt = started;
     return isOutage;
   }
+}
+
+/** Returns the text of an error without its numbers, which often differ for the same cause. */
+export function causeOf(error: unknown): string {
+  return textOf(error).slice(0, 100).replace(/\d+/g, "");
 }
