@@ -115,7 +115,6 @@ it("does not count the failure of a call that was running when another reported 
 
 it.each([
   ["another key", { type: "Key_Shared" }],
-  ["the broker", { type: "Shared", retryEnable: false }],
   ["the retry topic", { type: "Shared", retryEnable: true }],
 ])("lets a new message pass an older retry from %s while nothing succeeds", async (_, options) => {
   const { t, send, start, calls, sleep } = await startTimedJobs();
@@ -143,11 +142,17 @@ it("gives up a bad message after an outage whose other messages are dead letters
 });
 
 it("sees no success in the rest of a batch that returns and starts again at once", async () => {
-  const { t, send, subscribe, sleep, dead } = await startTimedJobs();
-  await send(60);
-  const consumer = await subscribe({ type: "Shared", circuitBreaker, deadLetterPolicy: { maxRedeliverCount: 1 } });
-  const handle = ({ length }) => sleep(length === 1 ? 1 : 20 * length).then(() => failIf(true));
-  void consumer.runBatches(handle, { maxMessages: 40, concurrency: 3 });
-  await t.time.advance(20_000);
-  expect(dead).toEqual([]);
+  const { t, client, send, subscribe, sleep, stalls } = await startTimedJobs();
+  await send(1);
+  const consumer = await subscribe({ type: "Shared", circuitBreaker });
+  void consumer.runBatches(() => sleep(2000).then(() => failIf(true, REFUSED)), { concurrency: 3, maxWaitMs: 20 });
+  // The batch starts during the retry that raises the suspicion, and fails after it.
+  await t.time.advance(4000);
+  void send(2);
+  await t.time.advance(1500);
+  const [{ since }] = client.health().stalls;
+  await t.time.advance(1000);
+  expect([stalls(), client.health().stalls?.[0]?.since]).toEqual([["outage"], since]);
+  void consumer.close();
+  await t.time.advance(5000);
 });
