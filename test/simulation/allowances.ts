@@ -5,7 +5,7 @@ export interface Allowance {
   /** The simulations whose checkers apply it. */
   readonly of: readonly What[];
   readonly excuses: string;
-  /** Whose behaviour justifies it. A limit of our client or its circuit breaker is none of Pulsar. */
+  /** Whose behaviour justifies it. `breaker` is the guess of `circuitBreaker: true`, and never applies with a probe. */
   readonly limitOf: "Pulsar" | "client" | "breaker";
   readonly because: string;
   /** Where that behaviour is described: a page below `docs`, or a class of Pulsar's source. */
@@ -181,7 +181,8 @@ const LIST = {
   },
   timedOutCall: {
     of: ["workers"],
-    excuses: "A call that has timed out overlaps its retry, later messages of its key, or the end of a loop's drain.",
+    excuses:
+      "A call that has timed out overlaps its retry, later messages of its key, or the end of a loop's drain. The failures that a batch names that late do not count.",
     limitOf: "client",
     because: "The client cannot stop a call, and gives up its message at the time limit. A batch gets another minute.",
     source: "reference/outages.md#slow-calls",
@@ -230,7 +231,7 @@ const LIST = {
   },
   breakerExcusesFailure: {
     of: ["workers"],
-    excuses: "A failure has neither a count nor a delay during a pause, or a last attempt is repeated.",
+    excuses: "A failure has neither a count nor a delay during a suspicion.",
     limitOf: "breaker",
     because: "The breaker takes a series of bad messages for an outage.",
     source: "reference/outages.md#the-circuit-breaker",

@@ -69,9 +69,24 @@ interface Verdict {
   by: string;
 }
 
+/** The cells of the table's rows, by the names of their mutations. */
+const RECORDED = new Map(
+  readFileSync(PAGE, "utf8")
+    .split("\n")
+    .map((line) => line.slice(2, -2).split(" | "))
+    .map((cells) => [cells[0], cells]),
+);
+
+/** Tries the seed of the table first, because it usually still finds the defect. */
+async function search(program: string, { name, of, firstSeed = 1, seedsMax }: Mutation): Promise<Ran> {
+  const recorded = Number.parseInt(RECORDED.get(name)?.[2] ?? "", 10);
+  const again = recorded > firstSeed ? await run(program, of, recorded, 1) : undefined;
+  return again?.code === 1 ? again : run(program, of, firstSeed, seedsMax);
+}
+
 async function judge(mutation: Mutation): Promise<Verdict> {
   const program = await buildSimulation(mutation.name, mutation.edits);
-  const { code, output } = await run(program, mutation.of, mutation.firstSeed ?? 1, mutation.seedsMax);
+  const { code, output } = await search(program, mutation);
   const seed = /FAIL \w+ (\d+)/.exec(output)?.[1] ?? "";
   const lines = output.split("\n").filter((line) => line.startsWith("  ") && !line.startsWith("  replay"));
   const names = lines.map((line) => /^ {2}(\w+): /.exec(line)?.[1]).filter((name) => name !== undefined);
@@ -98,11 +113,17 @@ async function judgeUnbroken(verdicts: readonly Verdict[]): Promise<boolean> {
   return good;
 }
 
+function cellsOf({ mutation: { name, breaks, firstSeed = 1, seedsMax }, seed, by }: Verdict): string[] {
+  return [name, breaks, `${seed} of ${firstSeed - 1 + seedsMax}`, by.replaceAll("|", "/")];
+}
+
+/** Keeps the rows of the mutations that have not run. */
 function table(verdicts: readonly Verdict[]): string {
-  const rows = verdicts.map(
-    ({ mutation, seed, by }) =>
-      `| ${mutation.name} | ${mutation.breaks} | ${seed} of ${(mutation.firstSeed ?? 1) - 1 + mutation.seedsMax} | ${by.replaceAll("|", "/")} |`,
-  );
+  const rows = MUTATIONS.flatMap((mutation) => {
+    const verdict = verdicts.find((one) => one.mutation === mutation);
+    const cells = verdict === undefined ? RECORDED.get(mutation.name) : cellsOf(verdict);
+    return cells === undefined ? [] : `| ${cells.join(" | ")} |`;
+  });
   return ["| mutation | effect | found by seed | checkers |", "|---|---|---|---|", ...rows].join("\n");
 }
 

@@ -2,7 +2,8 @@ import type { Mutation } from "./mutation.ts";
 
 const STATES = "consuming/engine/message-states.ts";
 const LOANS = "consuming/engine/loans.ts";
-const OUTAGE = "consuming/engine/outage.ts";
+const OUTAGE = "consuming/engine/outage-gate.ts";
+const PROBE = "consuming/engine/outage-probe.ts";
 
 /** Returns a defect in one file of the client. */
 function defect(name: string, breaks: string, [file, from, to]: readonly [string, string, string]): Mutation {
@@ -103,15 +104,55 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
     "this.#parts.context.stalls.resolve(this);",
     "",
   ]),
-  defect("probe ever more rarely", "work resumes minutes after an outage", [
+  defect("try ever more rarely", "work resumes minutes after an outage", [
     OUTAGE,
-    "Math.min(PROBE_MS_MAX, paceMs)",
-    "paceMs",
+    "Math.min(TURN_MS.max, nowMs - pause.backoffFromMs)",
+    "(nowMs - pause.backoffFromMs)",
   ]),
   defect("ignore retryAfterMs", "a paused consumer calls a service that has asked it to wait", [
     OUTAGE,
-    "trouble?.retryAfterMs ?? 0",
+    "outageOf(error)?.retryAfterMs ?? 0",
     "0",
+  ]),
+  defect("take false for a success", "a probe that returns `false` lets an outage use attempts", [
+    PROBE,
+    "result === false",
+    "false",
+  ]),
+  defect("count the failure before a pause", "the failure that reveals an outage uses an attempt", [
+    PROBE,
+    "this.#end(failure && {});",
+    "this.#end(undefined);",
+  ]),
+  defect("probe for each failure at once", "several probes run at the same time", [
+    PROBE,
+    " || this.isRunning) return;",
+    ") return;",
+  ]),
+  defect("probe after a success", "a healthy service calls its probe", [
+    OUTAGE,
+    "this.#guess?.onSuccess(call);",
+    "this.#guess?.onSuccess(call); void this.#probe?.ask();",
+  ]),
+  defect("try messages in place of the probe", "handlers start although the probe has failed", [
+    OUTAGE,
+    'else if (pause.source === "probe") void this.#probe?.ask();',
+    "",
+  ]),
+  defect("wait for the probe in a drain", "a hanging probe holds a drain", [
+    PROBE,
+    "cancel(): void {",
+    "cancel(): void { return;",
+  ]),
+  defect("hold untried messages in a suspicion", "a series of bad messages stops a healthy service", [
+    OUTAGE,
+    "(this.isSuspected && pause.untried === 0)",
+    "false",
+  ]),
+  defect("stay unready in a suspicion", "a few bad messages keep a service unready", [
+    OUTAGE,
+    " && ageMs < UNREADY_MS.until",
+    "",
   ]),
   {
     ...defect("acknowledge after lost acknowledgements", "the broker repeats only the older message of a key", [
