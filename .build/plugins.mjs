@@ -39,6 +39,10 @@ exports.recursionLimit = 100;
 exports.Long = exports.base64 = null;
 `;
 
+/** The methods of protobufjs that our code never calls. Most read or write a whole packed array. */
+const UNUSED_METHODS =
+  /^(?:Reader|Writer)\.prototype\.(?:\w+(?:32|64)s|bools|floats|doubles|stringVerify|finishInto|reset) = function .*?^};/gms;
+
 /** Returns `UTILITIES`. Throws if the version of protobufjs in a folder needs more. */
 function utilitiesFor(folder) {
   for (const file of ["index-minimal.js", "reader.js", "reader_buffer.js", "writer.js", "writer_buffer.js"]) {
@@ -66,6 +70,9 @@ export const smallProtobufjs = {
     setup.onLoad({ filter: /[\\/]protobufjs[\\/]src[\\/]util[\\/]float\.js$/ }, () => ({ contents: FLOAT }));
     setup.onLoad({ filter: /[\\/]protobufjs[\\/]src[\\/]util[\\/]minimal\.js$/ }, ({ path }) => ({
       contents: utilitiesFor(join(path, "../..")),
+    }));
+    setup.onLoad({ filter: /[\\/]protobufjs[\\/]src[\\/](?:reader|writer)\.js$/ }, ({ path }) => ({
+      contents: readFileSync(path, "utf8").replace(UNUSED_METHODS, ""),
     }));
   },
 };
