@@ -156,3 +156,15 @@ it("sees no success in the rest of a batch that returns and starts again at once
   void consumer.close();
   await t.time.advance(5000);
 });
+
+it("keeps a suspicion when calls throw another error after their ack timeout", async () => {
+  const { t, send, start, sleep, stalls } = await startTimedJobs();
+  await send(30, 3);
+  await start("RxJS", { circuitBreaker, ackTimeoutMs: 3000, concurrency: 3 }, () =>
+    sleep(5000).then(() => failIf(true)),
+  );
+  await t.time.advance(9000);
+  expect(stalls()).toContain("outage");
+  await t.time.advance(1500);
+  expect(stalls()).toContain("outage");
+});

@@ -177,6 +177,8 @@ export class OutageGate {
     if (this.#guess === undefined || isFinalFor(call.message, error)) return undefined;
     const { isSuspected } = this;
     const pause = this.#pause;
+    // The ack timeout has already failed this call. Its late error is not a new cause.
+    if (isSuspected && call.loan.attempt !== call) return {};
     const isOutage = this.#guess.onFailure(call, error, {
       started: this.#started,
       waiting: this.#parts.waiting(),
