@@ -250,20 +250,6 @@ const LIST = {
     because: "The breaker opens only after a series of failures, which can be slow or begin before the outage.",
     source: "reference/outages.md#the-circuit-breaker",
   },
-  breakerMissesOutage: {
-    of: ["workers"],
-    excuses: "`health()` names no stall while up to five messages wait in an outage.",
-    limitOf: "breaker",
-    because: "The breaker can miss an outage on a nearly idle topic or with few keys.",
-    source: "reference/outages.md#the-circuit-breaker",
-  },
-  breakerDelaysLetter: {
-    of: ["workers"],
-    excuses: "A message without attempts left still waits 30 seconds after its dead-letter topic is created.",
-    limitOf: "breaker",
-    because: "Bad messages that look like an outage wait until a message of another key succeeds.",
-    source: "reference/outages.md#the-circuit-breaker",
-  },
 
   emptyPartition: {
     of: ["clients"],

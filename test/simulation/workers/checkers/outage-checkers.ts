@@ -120,8 +120,9 @@ function mayLookLikePoison(history: WorkerHistory, job: Job, atMs: number): bool
   const failed = refusalsOf(worker).flatMap((call) =>
     call.endMs >= successMs && call.endMs <= startMs && call.jobs.length === 1 ? call.jobs : [],
   );
+  const chosenMs = batchStartMs(job, startMs);
   // The inspector can see a dead letter before the worker has its receipt, which frees the key.
-  const earlier = waitingJobs(history, worker, startMs - 100, startMs - 1 - plan.networkDelayMsMax);
+  const earlier = waitingJobs(history, worker, chosenMs - 100, chosenMs - 1 - plan.networkDelayMsMax);
   const waiting = waitingJobs(history, worker, startMs - 100, startMs - 1).filter((one) => earlier.includes(one));
   const untried = isUnsuspected(job) ? waiting : [];
   // After a rewind, a small receiver queue has room only for the messages that have failed.
@@ -130,6 +131,17 @@ function mayLookLikePoison(history: WorkerHistory, job: Job, atMs: number): bool
     return !copy?.attachment.rewindsMs.some((ms) => ms > copy.arrivedMs && ms <= startMs);
   };
   return new Set([...failed, ...untried.filter(isAtWorker)].filter(isUnsuspected)).size <= FEW;
+}
+
+/** Returns the start of the call whose halving has led to a call of a job. No later message can pass its parts. */
+function batchStartMs({ calls }: Job, startMs: number): number {
+  let index = calls.findLastIndex((call) => call.startMs <= startMs);
+  const isPart = (part: Call, whole: Call | undefined): boolean =>
+    whole?.worker === part.worker &&
+    whole.jobs.length > part.jobs.length &&
+    part.jobs.every((job) => whole.jobs.includes(job));
+  while (isPart(calls[index] as Call, calls[index - 1])) index--;
+  return (calls[index] as Call).startMs;
 }
 
 /** `health()` names the cause if a worker has work but makes no progress, or if the trouble holds one of its jobs. */
@@ -142,7 +154,7 @@ export function* everyStallIsNamed(history: WorkerHistory, allows: Allows): Iter
   for (const worker of workers) {
     for (const { atMs, stalls, isConnected } of worker.samples) {
       const isNamed = atMs < trouble.untilMs ? stalls.some((one) => kinds.includes(one.kind)) : stalls.length > 0;
-      const job = isNamed || !isConnected ? undefined : stalledJob(history, worker, atMs, allows);
+      const job = isNamed || !isConnected ? undefined : stalledJob(history, worker, atMs);
       if (job === undefined) continue;
       const named = stalls.map((one) => one.kind).join() || "nothing";
       yield {
@@ -154,7 +166,7 @@ export function* everyStallIsNamed(history: WorkerHistory, allows: Allows): Iter
   }
 }
 
-function stalledJob(history: WorkerHistory, worker: WorkerRecord, atMs: number, allows: Allows): Job | undefined {
+function stalledJob(history: WorkerHistory, worker: WorkerRecord, atMs: number): Job | undefined {
   const { plan, trouble } = history;
   const fromMs = atMs - STALL_MS;
   // The application has been told the cause.
@@ -172,7 +184,7 @@ function stalledJob(history: WorkerHistory, worker: WorkerRecord, atMs: number, 
   );
   // After a pause, the first batch has to collect its messages.
   if (progresses || resumedMs(worker, atMs) > atMs - IDLE_MS) return undefined;
-  return needsGuess(plan) && waiting.length <= FEW && allows("breakerMissesOutage") ? undefined : waiting[0];
+  return waiting[0];
 }
 
 function isExhausted(plan: WorkerPlan, worker: WorkerRecord, { attempts }: Job, atMs: number): boolean {
@@ -227,7 +239,7 @@ function beginningOf(
 }
 
 /** A worker that has a good job, or a dead letter to store, finishes a job within 30 seconds of the end of the trouble. */
-export function* workResumes(history: WorkerHistory, allows: Allows): Iterable<Violation> {
+export function* workResumes(history: WorkerHistory): Iterable<Violation> {
   const { plan, trouble, workers } = history;
   if (trouble === undefined) return;
   const { untilMs } = trouble;
@@ -239,9 +251,7 @@ export function* workResumes(history: WorkerHistory, allows: Allows): Iterable<V
       (one) => one.worker === worker && one.writtenMs >= untilMs - 1 && one.writtenMs <= dueMs,
     );
     const isLetter = (job: Job): boolean =>
-      plan.trouble === "dead-letter topic" &&
-      isExhausted(plan, worker, job, untilMs) &&
-      !(plan.circuitBreaker && allows("breakerDelaysLetter"));
+      plan.trouble === "dead-letter topic" && isExhausted(plan, worker, job, untilMs);
     const job = waiting.find((one) => (one.failures === 0 && !writes) || isLetter(one));
     if (job === undefined) continue;
     yield {
@@ -302,9 +312,13 @@ export function* suspicionsDoNoHarm(history: WorkerHistory): Iterable<Violation>
       if (!isReady && atMs > suspectedMs(sample) + UNREADY_MS + 2)
         yield { text: `${worker.name} is still unready at ${atMs.toFixed(0)} ms`, jobs: [], atMs };
       if (worker.calls.some(({ startMs, endMs }) => startMs <= atMs && endMs >= fromMs)) continue;
+      // A finished job whose acknowledgement was lost holds its key again.
+      const isBehindRepeat = ({ id, key }: Job): boolean =>
+        history.plan.ordered &&
+        worker.calls.some(({ jobs, startMs }) => startMs > atMs && jobs.some((one) => one.key === key && one.id < id));
       const isUntried = ({ calls }: Job): boolean => calls.every(({ startMs }) => startMs > atMs);
       const job = waitingJobs(history, worker, fromMs, atMs).find(
-        (one) => isUntried(one) && !isGivenBack(worker, one, atMs),
+        (one) => isUntried(one) && !isBehindRepeat(one) && !isGivenBack(worker, one, atMs),
       );
       if (job === undefined) continue;
       yield { text: `${worker.name} does not try job ${job.id} at ${atMs.toFixed(0)} ms`, jobs: [job], atMs };
