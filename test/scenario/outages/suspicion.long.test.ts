@@ -168,3 +168,27 @@ it("keeps a suspicion when calls throw another error after their ack timeout", a
   await t.time.advance(1500);
   expect(stalls()).toContain("outage");
 });
+
+it("ends with the first error of another kind", async () => {
+  const { t, send, start, stalls } = await startTimedJobs();
+  let error = REFUSED;
+  await send(1);
+  await start("run", { circuitBreaker, negativeAckRedeliveryDelayMs: 8000 }, () => failIf(true, error));
+  await t.time.advance(9000);
+  expect(stalls()).toEqual(["outage"]);
+  error = new Error("bad");
+  await t.time.advance(2000);
+  expect(stalls()).not.toContain("outage");
+});
+
+it("also slows the retries that the broker delivers again", async () => {
+  const { t, client, send, start, calls } = await startTimedJobs();
+  await send(8);
+  await start("run", { circuitBreaker, type: "Shared" }, () => failIf(true));
+  await t.time.advance(20_000);
+  const { length } = calls;
+  await t.admin.topics.unload("jobs");
+  await t.time.advance(3000);
+  expect(client.health().disconnected).toEqual([]);
+  expect(calls.length - length).toBeLessThan(2);
+});

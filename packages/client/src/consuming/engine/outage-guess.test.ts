@@ -7,7 +7,7 @@ const ERRORS = { "": new Error("failed"), "!": new Error("ECONNREFUSED"), "?": n
  * Plays calls in the order of their ends. A letter is a failing message, optionally with a sign of `ERRORS`, and with `+` it
  * succeeds. `@` gives the serial number of a call that has started earlier. Returns whether the last failure is an outage.
  */
-function suspects(calls: string, { waiting = 0, keys = 26 } = {}): boolean {
+function suspects(calls: string, { waiting = 0, keys = 26, attempt = 1 } = {}): boolean {
   const guess = new OutageGuess(1);
   const failed = new Set();
   let started = 1;
@@ -20,7 +20,7 @@ function suspects(calls: string, { waiting = 0, keys = 26 } = {}): boolean {
       properties: {},
       entry: { owner: { options: {} } },
     };
-    const call = { message, serial: Number(serial), attempt: 1, isRetry: failed.has(id) };
+    const call = { message, serial: Number(serial), attempt, isRetry: failed.has(id) };
     if (sign === "+") guess.onSuccess(call);
     else failed.add(id);
     isSuspected = sign !== "+" && guess.onFailure(call, ERRORS[sign], { started, waiting, isSuspected });
@@ -34,6 +34,8 @@ it.each([
   ["a call from before the six succeeds", "abc z+@1 def a"],
   ["three keys hold a backlog", "abc a?", { waiting: 13 }],
   ["a connection fails again", "a a!"],
+  ["a connection fails after an attempt in another consumer", "a!", { attempt: 2 }],
+  ["only a call beside the first failure has succeeded", "z+ a!@1 a!"],
   ["an untried message fails in a suspicion", "abcdef a g"],
   ["one of the latest errors is still of a connection", "ab a! b"],
   ["three keys go on to time out", "abc a! b?c?a?b?"],
@@ -56,6 +58,7 @@ it.each([
   ["three keys fail for their own reasons", "abc a", { waiting: 13 }],
   ["a connection fails once", "a!"],
   ["one webhook fails among successes", "a!a! z+ a!"],
+  ["a connection keeps failing after a later success", "a! z+ a!a!"],
   ["one call has hung while many succeeded", "w+x+y+z+ a!@1 a!"],
   ["the last of six goes on with another error", "a?b?c?d?e?f?f? ffffffffff"],
   ["the error of each message has changed", "a!b!a! b a"],
