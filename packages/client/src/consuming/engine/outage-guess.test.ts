@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { OutageGuess } from "./outage-guess.ts";
+import { causeOf, OutageGuess } from "./outage-guess.ts";
 
 const ERRORS = { "": new Error("failed"), "!": new Error("ECONNREFUSED"), "?": new Error("status 503") };
 
@@ -64,4 +64,11 @@ it.each([
   ["the error of each message has changed", "a!b!a! b a"],
 ])("suspects none if %s", (_, calls, options?) => {
   expect(suspects(calls, options)).toBe(false);
+});
+
+it("sees one cause in long errors that differ in an id", () => {
+  const causes = ["9", "10", "-1", "3f2a-beef"].map((id) =>
+    causeOf(new Error(`order ${id} ${"has failed ".repeat(12)}`)),
+  );
+  expect(new Set(causes).size).toBe(1);
 });

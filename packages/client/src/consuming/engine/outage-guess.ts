@@ -107,7 +107,10 @@ export class OutageGuess {
   }
 }
 
-/** Returns the text of an error without its numbers, which often differ for the same cause. */
+/** Returns the text of an error without its numbers and ids, which often differ for the same cause. */
 export function causeOf(error: unknown): string {
-  return textOf(error).slice(0, 100).replace(/\d+/g, "");
+  return textOf(error)
+    .slice(0, 300)
+    .replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "" : word))
+    .slice(0, 100);
 }
