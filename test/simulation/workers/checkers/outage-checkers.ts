@@ -355,8 +355,11 @@ export function* hangingCallHoldsOnlyItsKeys(history: WorkerHistory, allows: All
 /** A message is in two calls of one worker only if the first has timed out. A batch then gets another minute. */
 export function* callsDoNotOverlap({ jobs }: WorkerHistory, allows: Allows): Iterable<Violation> {
   for (const job of jobs) {
-    // A retry letter is another message.
-    const ofMessage = groups(job.calls, (call) => `${call.worker.name} ${call.entries[call.jobs.indexOf(job)]}`);
+    // A retry letter is another message, and a batch can contain two letters of one job.
+    const calls = job.calls.filter(
+      (call, i) => call !== job.calls[i - 1] || new Set(call.entries.filter((_, j) => call.jobs[j] === job)).size === 1,
+    );
+    const ofMessage = groups(calls, (call) => `${call.worker.name} ${call.entries[call.jobs.indexOf(job)]}`);
     for (const [one, { worker, startMs }] of ofMessage.flatMap(pairs)) {
       const givenUpMs = one.expiresMs + (one.jobs.length > 1 ? 60_000 : 0);
       if (!hasHandler(worker.way) || one.endMs <= startMs || (givenUpMs <= startMs + 1 && allows("timedOutCall")))

@@ -1,5 +1,5 @@
 // Derives from the recorded answers of the probe which failures count. This needs no allowance.
-import type { Attempt, Call, Job, WorkerRecord } from "../worker-history.ts";
+import type { Attempt, Call, Job, Probe, WorkerRecord } from "../worker-history.ts";
 import type { WorkerPlan } from "../worker-plan.ts";
 import { hasSucceeded, isFinal, pairs } from "./evidence.ts";
 
@@ -20,19 +20,40 @@ export function resumedMs({ probes }: WorkerRecord, untilMs: number): number {
   return resuming.findLast(([, { endMs }]) => endMs <= untilMs)?.[1].endMs ?? 0;
 }
 
+/** Returns the first probe after the failure of a call. A timer can be half a millisecond early. */
+function probeAfter(call: Call): Probe | undefined {
+  const atMs = failedMs(call);
+  return call.worker.probes.find(({ startMs }) => startMs >= atMs - (call.endMs > atMs ? 0.5 : 0));
+}
+
 /** Returns whether the first probe after the failure of a call has succeeded, and no other one has failed meanwhile. */
 function isConfirmed(call: Call): boolean {
-  const atMs = failedMs(call);
-  // A timer can be half a millisecond early.
-  const probe = call.worker.probes.find(({ startMs }) => startMs >= atMs - (call.endMs > atMs ? 0.5 : 0));
+  const probe = probeAfter(call);
   return probe?.answer === "up" && !isPaused(call.worker, probe.startMs);
+}
+
+/** Returns whether a successful probe has started at the very time of a failure, and one right behind it has failed. */
+export function isTied(call: Call): boolean {
+  const { probes } = call.worker;
+  const probe = probeAfter(call);
+  if (probe?.answer !== "up" || probe.startMs > failedMs(call)) return false;
+  const next = probes[probes.indexOf(probe) + 1];
+  return next?.startMs === probe.endMs && next.answer !== "up";
+}
+
+function needsProbe(attempt: Attempt): boolean {
+  const { worker, call, outcome } = attempt;
+  return worker.hasProbe && (outcome === "throw" ? !isFinal(attempt) : outcome !== "negative" && call.hasThrown);
 }
 
 /** Returns whether the probe has had to decide about a failure, and has not confirmed it. */
 export function isOutageByProbe(attempt: Attempt): boolean {
-  const { worker, call, outcome } = attempt;
-  const hasThrown = outcome === "throw" ? !isFinal(attempt) : outcome !== "negative" && call.hasThrown;
-  return worker.hasProbe && hasThrown && !isConfirmed(call);
+  return needsProbe(attempt) && !isConfirmed(attempt.call);
+}
+
+/** Like `isOutageByProbe`, but also if the clock cannot tell which probe came first after the failure. */
+export function mayBeOutageByProbe(attempt: Attempt): boolean {
+  return isOutageByProbe(attempt) || (needsProbe(attempt) && isTied(attempt.call));
 }
 
 /** Returns the refused calls that use an attempt, because the database was back before their probes. */

@@ -17,7 +17,7 @@ import {
   type Violation,
   violationBy,
 } from "./evidence.ts";
-import { attemptsUsed, countedRefusals, isOutageByProbe } from "./probe-answers.ts";
+import { attemptsUsed, countedRefusals, isOutageByProbe, isTied, mayBeOutageByProbe } from "./probe-answers.ts";
 import { attemptsLostByLeaving, isInRepeatedBatch } from "./version-limits.ts";
 
 /** A message is a dead letter only after all of its own attempts have failed. */
@@ -66,6 +66,7 @@ export function* calmCountsAreExact(history: WorkerHistory, allows: Allows): Ite
     if (job.calls.some(({ fate }) => fate === "hangs")) continue;
     // A call whose commit the coordinator has delayed is repeated. `outageMakesNoDeadLetter` judges its count.
     if (plan.trouble === "coordinator" && attempts.some(({ outcome }) => outcome === "unconfirmed")) continue;
+    if (job.calls.some(isTied)) continue;
     if (plan.circuitBreaker && allows("breakerChangesCounts")) continue;
     if (
       attempts.some(
@@ -161,7 +162,7 @@ function surplusOf(history: WorkerHistory, attempts: readonly Attempt[], allows:
     const isCutOff = previous.outcome === "silence" && previous.copy.attachment !== next.copy.attachment;
     const isRewound = mayBeRewound(plan, previous) && allows("rewind");
     const isExcused =
-      isOutageByProbe(previous) || (mayBeExcused(history, previous, next) && allows("breakerExcusesFailure"));
+      mayBeOutageByProbe(previous) || (mayBeExcused(history, previous, next) && allows("breakerExcusesFailure"));
     const isUnreported = isInAbandonedBatch(previous, next) && allows("timedOutCall");
     if (hasFailed(previous) && !isCutOff && !isRewound && !isExcused && !isUnreported) failures++;
     // A retry letter counts only the attempts that went through the retry topic.
@@ -219,7 +220,7 @@ function mayHaveMoved(history: WorkerHistory, failed: Attempt, next: Attempt, al
 function mayComeEarly(history: WorkerHistory, failed: Attempt, next: Attempt, allows: Allows): boolean {
   const { plan } = history;
   const { job } = failed;
-  if (isOutageByProbe(failed)) return true;
+  if (mayBeOutageByProbe(failed)) return true;
   if (mayBeExcused(history, failed, next) && allows("breakerExcusesFailure")) return true;
   const isUnsettled = failed.outcome === "silence" || next.startMs < failed.endMs;
   if (mayBeRewound(plan, failed) && isUnsettled && allows("rewind")) return true;
