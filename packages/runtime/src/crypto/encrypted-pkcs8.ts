@@ -36,7 +36,10 @@ export async function decryptPkcs8(subtle: SubtleCrypto, der: Uint8Array, passph
   const key = await subtle.deriveKey({ name: "PBKDF2", hash, salt, iterations }, secret, aes, false, ["decrypt"]);
   try {
     const encrypted = Uint8Array.from(contentAt(parts, 1, OCTET_STRING));
-    return new Uint8Array(await subtle.decrypt({ name: "AES-CBC", iv }, key, encrypted));
+    const decrypted = new Uint8Array(await subtle.decrypt({ name: "AES-CBC", iv }, key, encrypted));
+    // One in 256 wrong passphrases gives valid padding, so also check that a key begins here.
+    contentAt(elementsIn(contentAt(elementsIn(decrypted), 0, SEQUENCE)), 0, INTEGER);
+    return decrypted;
   } catch (error) {
     throw new Error("the passphrase of the private key is wrong", { cause: error });
   }
