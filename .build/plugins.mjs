@@ -1,4 +1,4 @@
-// The plugins of esbuild. They choose the module that an import refers to, and never edit the text of a module.
+// The plugins of esbuild. They choose the module that an import refers to, and never edit the text of our own.
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, isAbsolute, join, parse, relative, resolve } from "node:path";
@@ -40,8 +40,11 @@ exports.Long = exports.base64 = null;
 `;
 
 /** The methods of protobufjs that our code never calls. Most read or write a whole packed array. */
-const UNUSED_METHODS =
-  /^(?:Reader|Writer)\.prototype\.(?:\w+(?:32|64)s|bools|floats|doubles|stringVerify|finishInto|reset) = function .*?^};/gms;
+const UNUSED = String.raw`(?:(?:[su]?int|s?fixed)(?:32|64)s|bools|floats|doubles|stringVerify|finishInto|toLong|fromHash|toHash)`;
+const UNUSED_METHODS = new RegExp(
+  String.raw`^(?:Reader|Writer|LongBits)(?:\.prototype)?\.${UNUSED} = (?:[\w.]+;|function .*?^};)`,
+  "gms",
+);
 
 /** Returns `UTILITIES`. Throws if the version of protobufjs in a folder needs more. */
 function utilitiesFor(folder) {
@@ -71,9 +74,14 @@ export const smallProtobufjs = {
     setup.onLoad({ filter: /[\\/]protobufjs[\\/]src[\\/]util[\\/]minimal\.js$/ }, ({ path }) => ({
       contents: utilitiesFor(join(path, "../..")),
     }));
-    setup.onLoad({ filter: /[\\/]protobufjs[\\/]src[\\/](?:reader|writer)\.js$/ }, ({ path }) => ({
+    setup.onLoad({ filter: /[\\/]protobufjs[\\/]src[\\/](?:reader|writer|util[\\/]longbits)\.js$/ }, ({ path }) => ({
       contents: readFileSync(path, "utf8").replace(UNUSED_METHODS, ""),
     }));
+    // Tests of the sources have the whole library, so only the build can notice such a call.
+    setup.onEnd(({ outputFiles = [] }) => {
+      const calls = outputFiles.flatMap(({ text }) => text.match(new RegExp(String.raw`\.${UNUSED}\(`, "g")) ?? []);
+      return { errors: calls.map((call) => ({ text: `Remove the method from UNUSED: the bundle calls ${call})` })) };
+    });
   },
 };
 
