@@ -44,8 +44,10 @@ export class LoanTable {
 
   /** Returns the loans of an entry. Default: all loans. */
   all(entry?: ChunkPlace): Loan[] {
-    const loans = this.#rows(entry).flatMap((row) => row.loans.filter((loan) => loan !== undefined));
-    return entry === undefined ? [...loans, ...this.#others] : loans;
+    const loans: Loan[] = [];
+    for (const row of this.#rows(entry)) for (const loan of row.loans) if (loan !== undefined) loans.push(loan);
+    if (entry === undefined) for (const loan of this.#others) loans.push(loan);
+    return loans;
   }
 
   add(loan: Loan): void {
