@@ -40,7 +40,7 @@ exports.Long = exports.base64 = null;
 `;
 
 /** The methods of protobufjs that our code never calls. Most read or write a whole packed array. */
-const UNUSED = String.raw`(?:(?:[su]?int|s?fixed)(?:32|64)s|bools|floats|doubles|stringVerify|finishInto|toLong|fromHash|toHash)`;
+const UNUSED = "(?:(?:[su]?int|s?fixed)(?:32|64)s|bools|floats|doubles|stringVerify|finishInto|toLong|fromHash|toHash)";
 const UNUSED_METHODS = new RegExp(
   String.raw`^(?:Reader|Writer|LongBits)(?:\.prototype)?\.${UNUSED} = (?:[\w.]+;|function .*?^};)`,
   "gms",
