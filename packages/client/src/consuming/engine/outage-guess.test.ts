@@ -43,6 +43,7 @@ it.each([
   ["six connections do so", "a!b!c!d!e!f!a! z+ a!b!c!d!e!f!"],
   ["the last of six goes on with the same error", "abcdef ffffffffffff"],
   ["many messages go on with another error", "a?b?c?d?e?f?g?h?i?j? klmnopqrst"],
+  ["only one of six has had another error", "a?bcdef ffffffffffff"],
   ["the outage returns after a successful retry", "abcdefg a g+ abcdef a"],
 ])("suspects an outage if %s", (_, calls, options?) => {
   expect(suspects(calls, options)).toBe(true);

@@ -80,11 +80,12 @@ export class OutageGuess {
     const cause = causeOf(error);
     if (this.#causes.push(cause) > OUTAGE_MESSAGES) this.#causes.shift();
     if (!isBad) failing.set(id, { key: orderKeyOf(message) ?? id, cause });
+    if (failing.size > OUTAGE_MESSAGES) failing.delete(failing.keys().next().value as string);
     // The dead letters of a past outage never fail again, and must not keep up the suspicion for one bad message.
-    for (const [other, failure] of failing) {
-      const isPast = isSuspected && !this.#causes.includes(failure.cause);
-      if (isPast) this.#firstFailures.length = 0;
-      if (isPast || failing.size > OUTAGE_MESSAGES) failing.delete(other);
+    const past = [...failing].filter(([, other]) => !this.#causes.includes(other.cause));
+    if (isSuspected && past.length >= failing.size / 2) {
+      for (const [other] of past) failing.delete(other);
+      this.#firstFailures.length = 0;
     }
 
     const { size } = failing;
