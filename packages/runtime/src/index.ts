@@ -73,8 +73,14 @@ export type { Random } from "./random.ts";
 export { type Credentials, isHeaderValue, refreshChallenge } from "./reach/credentials.ts";
 export { HostRotation } from "./reach/host-rotation.ts";
 export { ReachError } from "./reach/reach-error.ts";
-export { dropsTls, REDIRECTS_MAX } from "./reach/redirects.ts";
-export { hostAndPort, portOf, readServiceUrl, type ServiceHost, type ServiceUrl } from "./reach/service-url.ts";
+export {
+  dropsTls,
+  hostAndPort,
+  portOf,
+  readServiceUrl,
+  type ServiceHost,
+  type ServiceUrl,
+} from "./reach/service-url.ts";
 export type { ClientRuntime, Page, ServerRuntime, SpareBuffers, UnsettledMessage } from "./runtime.ts";
 export type { ScratchFile } from "./scratch-file.ts";
 export type { Traffic } from "./traffic.ts";

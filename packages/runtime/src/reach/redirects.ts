@@ -8,11 +8,6 @@ export function redirectOf({ status, headers }: Response, from: URL): URL | unde
   return isRedirect && URL.canParse(location, from.href) ? new URL(location, from) : undefined;
 }
 
-/** Returns whether going from one HTTP URL to another URL gives up TLS, or HTTP altogether. */
-export function dropsTls(from: URL, to: URL): boolean {
-  return to.protocol !== "https:" && to.protocol !== from.protocol;
-}
-
 /** Returns whether any host may see a header. All other headers can contain credentials. */
 export function isHarmlessHeader(name: string): boolean {
   return ["accept", "accept-language", "content-type", "user-agent"].includes(name);

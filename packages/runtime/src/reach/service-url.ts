@@ -96,3 +96,8 @@ export function hostAndPort(host: ServiceHost): string {
 export function portOf({ port, protocol }: URL): number {
   return Number(port) || (protocol === "https:" || protocol === "wss:" ? 443 : 80);
 }
+
+/** Returns whether going from one HTTP URL to another URL gives up TLS, or HTTP altogether. */
+export function dropsTls(from: URL, to: URL): boolean {
+  return to.protocol !== "https:" && to.protocol !== from.protocol;
+}

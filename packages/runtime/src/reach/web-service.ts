@@ -3,13 +3,13 @@ import { type ClientTlsOptions, type Network, NetworkError } from "../network.ts
 import { authorizationHeaders } from "./authorization-headers.ts";
 import { type Credentials, refreshChallenge } from "./credentials.ts";
 import { ReachError } from "./reach-error.ts";
-import { dropsTls, isHarmlessHeader, REDIRECTS_MAX, redirectOf } from "./redirects.ts";
+import { isHarmlessHeader, REDIRECTS_MAX, redirectOf } from "./redirects.ts";
 import { isFromPulsar, isOutage, rejectionOf } from "./rejection.ts";
-import { hostAndPort, type ServiceHost, type ServiceUrl } from "./service-url.ts";
+import { dropsTls, hostAndPort, type ServiceHost, type ServiceUrl } from "./service-url.ts";
 import { WebHosts } from "./web-hosts.ts";
 
 export type { Rejection } from "./rejection.ts";
-export { authorizationHeaders, isFromPulsar, isOutage, rejectionOf };
+export { authorizationHeaders, isFromPulsar, isOutage, REDIRECTS_MAX, rejectionOf };
 
 export interface WebServiceOptions {
   readonly serviceUrl: ServiceUrl;

@@ -9,8 +9,8 @@ import {
   CommandLookupTopicResponseLookupType as LookupType,
   ServerError,
 } from "@pulsewire/protocol";
-import { type Channel, hostAndPort, type Network, REDIRECTS_MAX, ReachError } from "@pulsewire/runtime";
-import { authorizationHeaders } from "@pulsewire/runtime/web-service";
+import { type Channel, hostAndPort, type Network, ReachError } from "@pulsewire/runtime";
+import { authorizationHeaders, REDIRECTS_MAX } from "@pulsewire/runtime/web-service";
 import { type AllowedBrokers, notAllowed, type Route } from "./allowed-brokers.ts";
 import type { BrokerAddress } from "./broker-address.ts";
 import { commandOf, DELIVERY_BYTES_MAX, FrameSplitter, typeOf } from "./frame-splitter.ts";
