@@ -88,11 +88,15 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
     "this.#options.splitBatches?.isFinal(known) === true;",
     "false;",
   ]),
-  defect("reject without a pause", "a loop that catches the errors of `receive` blocks the event loop", [
-    "context/failure-pace.ts",
-    "    return this.#turn;",
-    "    return undefined;",
-  ]),
+  {
+    ...defect("reject without a pause", "a loop that catches the errors of `receive` blocks the event loop", [
+      "context/failure-pace.ts",
+      "    return this.#turn;",
+      "    return undefined;",
+    ]),
+    // Few seeds stop a loop while it handles a message.
+    firstSeed: 1001,
+  },
   defect("blame messages for an outage", "an `UnavailableError` uses an attempt", [
     "consuming/engine/failure-policy.ts",
     'return { action: "postpone" };',
@@ -160,7 +164,7 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
       "partition.acks.dropAfterLoss(isOrderly)",
       "false",
     ]),
-    // None of the first 600 seeds finds it.
-    firstSeed: 1501,
+    // Only one of several thousand seeds finds it.
+    firstSeed: 7301,
   },
 ];
