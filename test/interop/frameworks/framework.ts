@@ -22,7 +22,7 @@ async function compile(name: string, folder: string): Promise<string> {
   const here = import.meta.dirname;
   const list = join(folder, "libraries");
   const goal = ["dependency:build-classpath", `-Dmdep.outputFile=${list}`];
-  await outputOf("mvn", ["-B", "-q", "-s", "central-only.xml", "-f", `${name}/pom.xml`, ...goal], here, {
+  await outputOf("mvn", ["-B", "-q", "-s", "../real-pulsar/central-only.xml", "-f", `${name}/pom.xml`, ...goal], here, {
     MAVEN_OPTS: [process.env.MAVEN_OPTS ?? "", ...QUICK_JVM].join(" "),
   });
   const classPath = folder + delimiter + readFileSync(list, "utf8");

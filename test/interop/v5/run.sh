@@ -7,7 +7,7 @@ QUICK=-XX:TieredStopAtLevel=1
 V=${PULSAR_VER:-5.0.1}
 B=${BUILD_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/interop-v5}/$V
 if [ ! -f "$B/lib/.done" ]; then
-  MAVEN_OPTS="${MAVEN_OPTS:-} $QUICK" mvn -q -B -Dstyle.color=never dependency:copy-dependencies -DoutputDirectory="$B/lib" -Dpulsar.version=$V && touch "$B/lib/.done" || exit 1
+  MAVEN_OPTS="${MAVEN_OPTS:-} $QUICK" mvn -q -B -s ../real-pulsar/central-only.xml -Dstyle.color=never dependency:copy-dependencies -DoutputDirectory="$B/lib" -Dpulsar.version=$V && touch "$B/lib/.done" || exit 1
 fi
 if [ ! -d "$B/classes" ] || [ src/main/java/v5/V5.java -nt "$B/classes" ]; then
   rm -rf "$B/classes"; mkdir "$B/classes"
