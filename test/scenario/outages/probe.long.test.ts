@@ -197,6 +197,22 @@ it.each([
   expect([probe.mock.calls, complete.mock.calls.length, stalls()]).toEqual([[], completions, []]);
 });
 
+it("resumes a merged stream after a requested wait, although another consumer has closed in it", async () => {
+  const { t, send, subscribe, done, stored } = await startTimedJobs();
+  const probe = vi.fn().mockRejectedValueOnce(new UnavailableError("429", { retryAfterMs: 5000 }));
+  const other = await subscribe({ subscription: "other" });
+  const project = ({ value }) => failIf(probe.mock.calls.length === 0) ?? void stored.push(value);
+  merge(messages$(await subscribe()), messages$(other))
+    .pipe(acknowledging(project, { circuitBreaker: { probe } }))
+    .subscribe();
+  await send(1);
+  await done(other.close());
+  await t.time.advance(3000);
+  expect(stored).toEqual([]);
+  await t.time.advance(3000);
+  expect(stored).toEqual(["0"]);
+});
+
 it.each([
   [() => true, "or { probe }"],
   [null, "or { probe }"],

@@ -32,7 +32,7 @@ describe.each(Object.keys(WAYS))("%s", (way) => {
     await t.time.advance(10_000);
     expect(stalls()).toEqual(["outage"]);
     isDown = false;
-    await t.time.advance(15_000);
+    await t.time.advance(90_000);
     expect([stored, dead, stalls()]).toEqual([[1, 2, 3], [0], []]);
   });
 });
@@ -169,15 +169,17 @@ it("keeps a suspicion when calls throw another error after their ack timeout", a
   expect(stalls()).toContain("outage");
 });
 
-it("ends with the first error of another kind", async () => {
+it("outlasts the other errors of a restart, and then ends", async () => {
   const { t, send, start, stalls } = await startTimedJobs();
   let error = REFUSED;
   await send(1);
-  await start("run", { circuitBreaker, negativeAckRedeliveryDelayMs: 8000 }, () => failIf(true, error));
-  await t.time.advance(9000);
+  await start("run", { circuitBreaker, negativeAckRedeliveryDelayMs: 60_000 }, () => failIf(true, error));
+  await t.time.advance(61_000);
   expect(stalls()).toEqual(["outage"]);
-  error = new Error("bad");
-  await t.time.advance(2000);
+  error = new Error("the database system is starting up");
+  await t.time.advance(30_000);
+  expect(stalls()).toEqual(["outage"]);
+  await t.time.advance(40_000);
   expect(stalls()).not.toContain("outage");
 });
 
@@ -191,4 +193,12 @@ it("also slows the retries that the broker delivers again", async () => {
   await t.time.advance(3000);
   expect(client.health().disconnected).toEqual([]);
   expect(calls.length - length).toBeLessThan(2);
+});
+
+it("keeps a suspicion for connection errors that come after the ack timeout", async () => {
+  const { t, send, start, sleep, dead } = await startTimedJobs();
+  await send(3, 1);
+  await start("listener", { circuitBreaker, ackTimeoutMs: 2000 }, () => sleep(3000).then(() => failIf(true, REFUSED)));
+  await t.time.advance(240_000);
+  expect(dead).toEqual([]);
 });

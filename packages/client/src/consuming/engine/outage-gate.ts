@@ -177,8 +177,6 @@ export class OutageGate {
     if (this.#guess === undefined || isFinalFor(call.message, error)) return undefined;
     const { isSuspected } = this;
     const pause = this.#pause;
-    // The ack timeout has already failed this call. Its late error is not a new cause.
-    if (isSuspected && call.loan.attempt !== call) return {};
     const isOutage = this.#guess.onFailure(call, error, {
       started: this.#started,
       waiting: this.#parts.waiting(),
@@ -225,8 +223,12 @@ export class OutageGate {
   readonly #onAnswer = (failure: ProbeFailure): void => {
     const pause = this.#pause;
     if (failure !== undefined) this.#pauseFor("probe", failure.error);
-    // A call can have asked for a wait while the probe ran.
-    else if (pause?.source === "probe" && pause.requestedMs <= this.#nowMs() + TURN_MS.min) this.#resume();
+    else if (pause?.source === "probe") {
+      // A call can have asked for a wait while the probe ran.
+      const waitMs = pause.requestedMs - this.#nowMs();
+      if (waitMs > TURN_MS.min) this.#nextTurnIn(waitMs, pause);
+      else this.#resume();
+    }
   };
 
   /** Begins or continues a pause. */

@@ -37,8 +37,8 @@ it.each([
   ["a connection fails after an attempt in another consumer", "a!", { attempt: 2 }],
   ["only a call beside the first failure has succeeded", "z+ a!@1 a!"],
   ["an untried message fails in a suspicion", "abcdef a g"],
-  ["one of the latest errors is still of a connection", "ab a! b"],
-  ["three keys go on to time out", "abc a! b?c?a?b?"],
+  ["one of the latest errors is still of a connection", "a a! aaaaaaaaaaa"],
+  ["three keys go on to time out", `abc a! ${"b?c?a?".repeat(5)}`],
   ["a connection still fails after a message that needs none", "a!a! z+ a!a!"],
   ["six connections do so", "a!b!c!d!e!f!a! z+ a!b!c!d!e!f!"],
   ["the last of six goes on with the same error", "abcdef ffffffffffff"],
@@ -62,7 +62,7 @@ it.each([
   ["a connection keeps failing after a later success", "a! z+ a!a!"],
   ["one call has hung while many succeeded", "w+x+y+z+ a!@1 a!"],
   ["the last of six goes on with another error", "a?b?c?d?e?f?f? ffffffffff"],
-  ["the error of each message has changed", "a!b!a! b a"],
+  ["the error of each message has changed", "a!b!a! babababababa"],
 ])("suspects none if %s", (_, calls, options?) => {
   expect(suspects(calls, options)).toBe(false);
 });

@@ -11,6 +11,8 @@ const OUTAGE_MESSAGES = 10;
 const REPEATING_MESSAGES = 6;
 /** The number of keys that is then enough, if `OUTAGE_MESSAGES` more wait. */
 const REPEATING_KEYS = 3;
+/** The number of failures for which an error keeps up a suspicion. A database that restarts has other errors for a while. */
+const LATEST_FAILURES = 12;
 const REMEMBERED_MAX = 10_000;
 
 /** The state of the workers at a failure. */
@@ -93,8 +95,8 @@ export class OutageGuess {
     // A call from before an outage can succeed in it and empty `failing`, so the order of the starts counts too.
     const inRow = this.#firstFailures.filter((one) => one > this.#succeeded).length;
     const isAmongSuccesses = this.#succeeded > (known?.latest ?? latest);
-    // The number of latest errors that count. In a suspicion the retries take turns, so these are one of each message.
-    const errors = isSuspected ? size : isAmongSuccesses ? 0 : Math.min(size, 1);
+    // The number of latest errors that count.
+    const errors = isSuspected ? LATEST_FAILURES : isAmongSuccesses ? 0 : Math.min(size, 1);
     const holdsBacklog =
       new Set(Array.from(failing.values(), ({ key }) => key)).size >= REPEATING_KEYS &&
       (isSuspected || waiting - size >= OUTAGE_MESSAGES);
