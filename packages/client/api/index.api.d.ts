@@ -4,8 +4,8 @@ import { C as ConnectionSubject, S as ServiceUrlProvider, P as PulsarClientOptio
 export { a as ConnectionChange, L as Logger, b as ServiceChoice, c as ServiceUrlControl } from './types-client-options.d.js';
 import { S as Stall } from './types-telemetry.d.js';
 export { A as Amount, C as ConsumerTelemetry, L as LookupType, M as MessagePlace, P as ProducerTelemetry, a as SendTelemetry, b as StallKind, T as Telemetry } from './types-telemetry.d.js';
-import { W as WithSchema, c as ProducerOptions, d as TopicToWrite, P as Producer, e as WithoutSchema, S as Schemaless, V as ValueToSend, a as ConsumerOptions, f as TopicToRead, C as Consumer, g as ReaderOptions, R as Reader, h as TableViewOptions, D as DrainOptions, i as CloseResult, j as CloseOptions } from './types-table-view-options.d.js';
-export { A as AcknowledgeOptions, k as AutoSplitPolicy, B as BatchContext, l as BatchHandler, m as BatchReceivePolicy, n as ConsumerCryptoFailureAction, o as ConsumerEventListener, p as ConsumerInterceptor, q as ConsumerStats, r as CryptoKeyReader, s as DeadLetterPolicy, E as EncryptionKeyInfo, F as FailureAction, t as FailureDecision, u as FixedKeys, G as Gap, H as HandlerContext, v as HashingScheme, I as InitialPosition, K as KeySharedPolicy, M as MessageHandler, w as MessageListener, x as MessageRouter, y as MessageRoutingMode, z as MultiplierBackoffOptions, J as PauseOptions, L as ProducerAccessModeName, N as ProducerCryptoFailureAction, O as ProducerInterceptor, Q as ProducerStats, U as ReaderSettings, X as ReaderStart, Y as ReceiveOptions, Z as ReconsumeOptions, _ as RedeliveryBackoff, $ as RunBatchesOptions, b as RunOptions, a0 as SeekFunction, a1 as SeekOptions, a2 as SeekPosition, a3 as StickyPolicy, a4 as SubscriptionMode, a5 as SubscriptionTopicsMode, a6 as SubscriptionType, a7 as TopicDefinition, a8 as TopicDefinitionOptions, a9 as TopicProducerOptions, T as TransactionContext, aa as TransactionalOptions, ab as UnsubscribeOptions, ac as defineTopic, ad as fixedKeys, ae as multiplierRedeliveryBackoff } from './types-table-view-options.d.js';
+import { c as ProducerOptions, d as TopicToWrite, P as Producer, V as ValueToSend, a as ConsumerOptions, e as TopicToRead, C as Consumer, f as ReaderOptions, R as Reader, g as TableViewOptions, D as DrainOptions, h as CloseResult, i as CloseOptions } from './types-table-view-options.d.js';
+export { A as AcknowledgeOptions, j as AutoSplitPolicy, B as BatchContext, k as BatchHandler, l as BatchReceivePolicy, m as CircuitBreakerOptions, n as ConsumerCryptoFailureAction, o as ConsumerEventListener, p as ConsumerInterceptor, q as ConsumerStats, r as CryptoKeyReader, s as DeadLetterPolicy, E as EncryptionKeyInfo, F as FailureAction, t as FailureDecision, u as FixedKeys, G as Gap, H as HandlerContext, v as HashingScheme, I as InitialPosition, K as KeySharedPolicy, M as MessageHandler, w as MessageListener, x as MessageRouter, y as MessageRoutingMode, z as MultiplierBackoffOptions, J as PauseOptions, L as ProducerAccessModeName, N as ProducerCryptoFailureAction, O as ProducerInterceptor, Q as ProducerStats, S as ReaderSettings, U as ReaderStart, W as ReceiveOptions, X as ReconsumeOptions, Y as RedeliveryBackoff, Z as RunBatchesOptions, b as RunOptions, _ as SeekFunction, $ as SeekOptions, a0 as SeekPosition, a1 as StickyPolicy, a2 as SubscriptionMode, a3 as SubscriptionTopicsMode, a4 as SubscriptionType, a5 as TopicDefinition, a6 as TopicDefinitionOptions, a7 as TopicProducerOptions, T as TransactionContext, a8 as TransactionalOptions, a9 as UnsubscribeOptions, aa as defineTopic, ab as fixedKeys, ac as multiplierRedeliveryBackoff } from './types-table-view-options.d.js';
 import { M as MessageId } from './types-message-id.d.js';
 export { C as ChunkPlace, a as CompressionName, b as MessageIdFields } from './types-message-id.d.js';
 import { S as SendOptions, a as TransactionOptions, T as Transaction } from './types-producer-message.d.js';
@@ -179,18 +179,10 @@ declare function localDateTimeSchema(): Schema<string>;
 declare function instantSchema(): Schema<string>;
 interface PulsarClient extends AsyncDisposable {
     readonly pendingBytes: number;
-    createProducer<T = Uint8Array>(options: WithSchema<T, ProducerOptions<T, TopicToWrite<T>>>): Promise<Producer<T>>;
-    createProducer<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ProducerOptions<T>>]>): Promise<Producer<T>>;
     createProducer<T = Uint8Array>(options: ProducerOptions<T, TopicToWrite<T>>): Promise<Producer<T>>;
     send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T> | null, options?: SendOptions): Promise<MessageId>;
-    subscribe<T = Uint8Array>(options: WithSchema<T, ConsumerOptions<T, TopicToRead<T>>>): Promise<Consumer<T>>;
-    subscribe<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ConsumerOptions<T>>]>): Promise<Consumer<T>>;
     subscribe<T = Uint8Array>(options: ConsumerOptions<T, TopicToRead<T>>): Promise<Consumer<T>>;
-    createReader<T = Uint8Array>(options: WithSchema<T, ReaderOptions<T, TopicToRead<T>>>): Promise<Reader<T>>;
-    createReader<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<ReaderOptions<T>>]>): Promise<Reader<T>>;
     createReader<T = Uint8Array>(options: ReaderOptions<T, TopicToRead<T>>): Promise<Reader<T>>;
-    createTableView<T = Uint8Array>(options: WithSchema<T, TableViewOptions<T, TopicToRead<T>>>): Promise<TableView<T>>;
-    createTableView<T = Uint8Array>(...call: WithoutSchema<T, [options: Schemaless<TableViewOptions<T>>]>): Promise<TableView<T>>;
     createTableView<T = Uint8Array>(options: TableViewOptions<T, TopicToRead<T>>): Promise<TableView<T>>;
     getPartitionsForTopic(topic: TopicToRead<unknown>, options?: {
         metadataAutoCreationEnabled?: boolean | undefined;

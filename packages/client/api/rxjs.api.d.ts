@@ -1,7 +1,7 @@
 import { P as PulsarError } from './types-errors.d.js';
 import { ObservableInput, OperatorFunction, Observable } from 'rxjs';
+import { m as CircuitBreakerOptions, a as ConsumerOptions, C as Consumer, R as Reader, e as TopicToRead, P as Producer, f as ReaderOptions, S as ReaderSettings, g as TableViewOptions } from './types-table-view-options.d.js';
 import { M as Message, P as ProducerMessage, B as BareMessage } from './types-producer-message.d.js';
-import { a as ConsumerOptions, C as Consumer, R as Reader, W as WithSchema, f as TopicToRead, e as WithoutSchema, S as Schemaless, P as Producer, g as ReaderOptions, U as ReaderSettings, h as TableViewOptions } from './types-table-view-options.d.js';
 import { M as MessageId } from './types-message-id.d.js';
 import './types-schema.d.js';
 interface ConnectionStatus {
@@ -24,7 +24,7 @@ interface AcknowledgingOptions<T = Uint8Array> {
     order?: "none" | "key" | undefined;
     onError?: ((error: unknown, message: Message<T>) => void) | undefined;
     stopOnError?: boolean | undefined;
-    circuitBreaker?: boolean | undefined;
+    circuitBreaker?: boolean | CircuitBreakerOptions | undefined;
 }
 declare function acknowledging<Out, T = Uint8Array>(project: (message: Message<T>, delivery: Delivery<T>) => Work<Out> | void, options?: AcknowledgingOptions<T>): OperatorFunction<Delivery<T>, Out>;
 interface MergeMapByKeyOptions<In> {
@@ -39,8 +39,6 @@ interface MessagesOptions {
     maxInFlight?: number | undefined;
 }
 declare function messages$<T>(source: Consumer<T> | Reader<T>, options?: MessagesOptions): Observable<Delivery<T>>;
-declare function messages$<T = Uint8Array>(client: Subscribing, consumer: WithSchema<T, ConsumerOptions<T, TopicToRead<T>>>, options?: MessagesOptions): Observable<Delivery<T>>;
-declare function messages$<T = Uint8Array>(...call: WithoutSchema<T, [client: Subscribing, consumer: Schemaless<ConsumerOptions<T>>, options?: MessagesOptions]>): Observable<Delivery<T>>;
 declare function messages$<T = Uint8Array>(client: Subscribing, consumer: ConsumerOptions<T, TopicToRead<T>>, options?: MessagesOptions): Observable<Delivery<T>>;
 interface SendToOptions {
     maxInFlight?: number | undefined;
@@ -57,11 +55,7 @@ interface WatchOptions<T = Uint8Array> extends Omit<ReaderSettings<T, TopicToRea
 interface WatchedMessage<T = Uint8Array> extends Message<T> {
     readonly position: string;
 }
-declare function watch$<T = Uint8Array>(client: ViewClient, options: WithSchema<T, WatchOptions<T>>): Observable<WatchedMessage<T>>;
-declare function watch$<T = Uint8Array>(...call: WithoutSchema<T, [client: ViewClient, options: Schemaless<WatchOptions<T> & Record<"topic", string>>]>): Observable<WatchedMessage<T>>;
 declare function watch$<T = Uint8Array>(client: ViewClient, options: WatchOptions<T>): Observable<WatchedMessage<T>>;
-declare function table$<T = Uint8Array>(client: ViewClient, options: WithSchema<T, TableViewOptions<T, TopicToRead<T>>>): Observable<ReadonlyMap<string, T>>;
-declare function table$<T = Uint8Array>(...call: WithoutSchema<T, [client: ViewClient, options: Schemaless<TableViewOptions<T>>]>): Observable<ReadonlyMap<string, T>>;
 declare function table$<T = Uint8Array>(client: ViewClient, options: TableViewOptions<T, TopicToRead<T>>): Observable<ReadonlyMap<string, T>>;
 declare function status$(client: ViewClient): Observable<ConnectionStatus>;
 export { Delivery, acknowledging, mergeMapByKey, messages$, sendTo, status$, table$, watch$ };

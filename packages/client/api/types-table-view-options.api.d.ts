@@ -28,6 +28,12 @@ interface ReconsumeOptions {
     delayMs?: number | undefined;
     properties?: Readonly<Record<string, string>> | undefined;
 }
+interface CircuitBreakerOptions {
+    probe: (context: {
+        readonly signal: AbortSignal;
+    }) => unknown;
+    probeTimeoutMs?: number | undefined;
+}
 type SubscriptionType = "Exclusive" | "Shared" | "Failover" | "Key_Shared";
 interface HandlerContext {
     readonly signal: AbortSignal;
@@ -55,7 +61,7 @@ interface RunOptions<T = Uint8Array> {
     orderedByKey?: boolean | undefined;
     onError?: ((error: unknown, message: Message<T>, context: HandlerContext) => FailureDecision | Promise<FailureDecision>) | undefined;
     handlerTimeoutMs?: number | undefined;
-    circuitBreaker?: boolean | undefined;
+    circuitBreaker?: boolean | CircuitBreakerOptions | undefined;
     signal?: AbortSignal | undefined;
 }
 interface RunBatchesOptions<T = Uint8Array> extends RunOptions<T> {
@@ -225,7 +231,7 @@ interface ConsumerOptions<T = Uint8Array, Topic = string> extends ConsumerPayloa
     batchReceivePolicy?: BatchReceivePolicy | undefined;
     messageListener?: MessageListener<T> | undefined;
     messageListenerConcurrency?: number | undefined;
-    circuitBreaker?: boolean | undefined;
+    circuitBreaker?: boolean | CircuitBreakerOptions | undefined;
     schema?: Schema<never, T> | undefined;
     onActiveConsumerChange?: ((topic: string, active: boolean) => void) | undefined;
     consumerEventListener?: ConsumerEventListener | undefined;
@@ -326,11 +332,6 @@ interface TopicDefinition<T = Uint8Array, R = T> {
 type TopicToWrite<T> = string | TopicDefinition<T, unknown>;
 type TopicToRead<T> = string | TopicDefinition<never, T>;
 type ValueToSend<T> = [T | Extract<BareMessage<T>, string>][T extends unknown ? 0 : never];
-type WithSchema<T, Options> = Options & (Uint8Array extends T ? unknown : Record<"schema", object> | Record<"topic", object> | Record<"topics", readonly object[]>);
-type WithoutSchema<T, Parameters extends unknown[]> = Uint8Array extends T ? [never, never, never, never] : [Parameters][T extends unknown ? 0 : never];
-type Schemaless<Options> = Options & Partial<Record<"schema", undefined>>;
-declare function defineTopic<T = Uint8Array, R = T>(name: string, options: WithSchema<T, TopicDefinitionOptions<T, R>>): TopicDefinition<T, R>;
-declare function defineTopic<T = Uint8Array, R = T>(...call: WithoutSchema<T, [name: string, options?: Schemaless<TopicDefinitionOptions<T, R>>]>): TopicDefinition<T, R>;
 declare function defineTopic<T = Uint8Array, R = T>(name: string, options?: TopicDefinitionOptions<T, R>): TopicDefinition<T, R>;
 interface Reader<T = Uint8Array> extends AsyncDisposable, AsyncIterable<Message<T>> {
     readonly topic: string;
@@ -380,5 +381,5 @@ interface TableViewOptions<T = Uint8Array, Topic = string> extends ConsumerPaylo
     readCompacted?: boolean | undefined;
     autoUpdatePartitionsIntervalMs?: number | undefined;
 }
-export { defineTopic as ac, fixedKeys as ad, multiplierRedeliveryBackoff as ae };
-export type { RunBatchesOptions as $, AcknowledgeOptions as A, BatchContext as B, Consumer as C, DrainOptions as D, EncryptionKeyInfo as E, FailureAction as F, Gap as G, HandlerContext as H, InitialPosition as I, PauseOptions as J, KeySharedPolicy as K, ProducerAccessModeName as L, MessageHandler as M, ProducerCryptoFailureAction as N, ProducerInterceptor as O, Producer as P, ProducerStats as Q, Reader as R, Schemaless as S, TransactionContext as T, ReaderSettings as U, ValueToSend as V, WithSchema as W, ReaderStart as X, ReceiveOptions as Y, ReconsumeOptions as Z, RedeliveryBackoff as _, ConsumerOptions as a, SeekFunction as a0, SeekOptions as a1, SeekPosition as a2, StickyPolicy as a3, SubscriptionMode as a4, SubscriptionTopicsMode as a5, SubscriptionType as a6, TopicDefinition as a7, TopicDefinitionOptions as a8, TopicProducerOptions as a9, TransactionalOptions as aa, UnsubscribeOptions as ab, RunOptions as b, ProducerOptions as c, TopicToWrite as d, WithoutSchema as e, TopicToRead as f, ReaderOptions as g, TableViewOptions as h, CloseResult as i, CloseOptions as j, AutoSplitPolicy as k, BatchHandler as l, BatchReceivePolicy as m, ConsumerCryptoFailureAction as n, ConsumerEventListener as o, ConsumerInterceptor as p, ConsumerStats as q, CryptoKeyReader as r, DeadLetterPolicy as s, FailureDecision as t, FixedKeys as u, HashingScheme as v, MessageListener as w, MessageRouter as x, MessageRoutingMode as y, MultiplierBackoffOptions as z };
+export { defineTopic as aa, fixedKeys as ab, multiplierRedeliveryBackoff as ac };
+export type { SeekOptions as $, AcknowledgeOptions as A, BatchContext as B, Consumer as C, DrainOptions as D, EncryptionKeyInfo as E, FailureAction as F, Gap as G, HandlerContext as H, InitialPosition as I, PauseOptions as J, KeySharedPolicy as K, ProducerAccessModeName as L, MessageHandler as M, ProducerCryptoFailureAction as N, ProducerInterceptor as O, Producer as P, ProducerStats as Q, Reader as R, ReaderSettings as S, TransactionContext as T, ReaderStart as U, ValueToSend as V, ReceiveOptions as W, ReconsumeOptions as X, RedeliveryBackoff as Y, RunBatchesOptions as Z, SeekFunction as _, ConsumerOptions as a, SeekPosition as a0, StickyPolicy as a1, SubscriptionMode as a2, SubscriptionTopicsMode as a3, SubscriptionType as a4, TopicDefinition as a5, TopicDefinitionOptions as a6, TopicProducerOptions as a7, TransactionalOptions as a8, UnsubscribeOptions as a9, RunOptions as b, ProducerOptions as c, TopicToWrite as d, TopicToRead as e, ReaderOptions as f, TableViewOptions as g, CloseResult as h, CloseOptions as i, AutoSplitPolicy as j, BatchHandler as k, BatchReceivePolicy as l, CircuitBreakerOptions as m, ConsumerCryptoFailureAction as n, ConsumerEventListener as o, ConsumerInterceptor as p, ConsumerStats as q, CryptoKeyReader as r, DeadLetterPolicy as s, FailureDecision as t, FixedKeys as u, HashingScheme as v, MessageListener as w, MessageRouter as x, MessageRoutingMode as y, MultiplierBackoffOptions as z };
