@@ -199,8 +199,10 @@ function dueMs(plan: WorkerPlan, failed: Attempt): number {
   const delayMs = delayMsMin(plan);
   const expires = hasTimedOut(plan, failed) || (worker.way === "listener" && outcome !== "negative");
   const timeoutMs = (expires ? plan.ackTimeoutMs : undefined) ?? Number.POSITIVE_INFINITY;
+  // The timeout of its transaction fails a call that still runs.
+  const overMs = plan.transactional ? Math.min(endMs, failed.call.expiresMs) : endMs;
   // A transaction ends at an unknown time of the attempt. The default delay does not apply to it.
-  const retryMs = isTransactional(failed) ? startMs + job.workMs + (plan.delayMs ?? 0) : endMs + delayMs;
+  const retryMs = isTransactional(failed) ? startMs + job.workMs + (plan.delayMs ?? 0) : overMs + delayMs;
   return Math.min(retryMs, startMs + timeoutMs);
 }
 
