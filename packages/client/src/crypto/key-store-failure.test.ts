@@ -15,7 +15,8 @@ it.each([
   [{ name: "ThrottlingException" }, "unavailable", "unavailable"],
   [new DOMException("aborted", "TimeoutError"), "unavailable", "unavailable"],
   [{ message: "getaddrinfo ENOTFOUND vault" }, "unavailable", "unclear"],
-  [{ message: "read ECONNRESET" }, "unavailable", "unclear"],
+  [{ message: "read ECONNRESET" }, "unavailable", "unavailable"],
+  [{ code: 14, message: "No connection established" }, "unavailable", "unavailable"],
   [{ name: "ConnectError", message: "[not_found]" }, "unavailable", "missing"],
 ])("the error %j of a key reader means %s at first, and %s after five minutes", async (error, first, later) => {
   const clock = new ManualClock();

@@ -5,6 +5,8 @@ import { findInCauses, isConnectionFailure, outageOf, suggestsOutage, wordsOf } 
 
 const MISSING =
   /\b(404|ENOENT)\b|(?<!\bE)not.?found|not exist|\b(no|unknown|missing)( such| private| public)? key(?![ -]?(store|serv|vault|manag))|\bkey\b[^:,;]{0,80}(deleted|destroyed|revoked)/i;
+/** The codes `DEADLINE_EXCEEDED` and `UNAVAILABLE` of gRPC. */
+const GRPC_OUTAGES: readonly unknown[] = [4, 14];
 /** Time in ms for which the message of an error is enough to wait for a key. */
 const SUSPECTED_MS_MAX = 300_000;
 
@@ -25,8 +27,9 @@ export class KeyStoreFailures {
   onFailure(id: string, keyName: string, thrown: unknown): KeyStoreFailure {
     const guess = (error: object): KeyStoreFailure | undefined => {
       const message = messageOf(error, keyName);
-      const isSuspected = suggestsOutage(message) || isConnectionFailure({ message });
-      if (isSuspected && this.#suspectedMs(id) < SUSPECTED_MS_MAX) return "unavailable";
+      // A wrapper can quote the code of its cause.
+      if (isConnectionFailure({ message })) return "unavailable";
+      if (suggestsOutage(message) && this.#suspectedMs(id) < SUSPECTED_MS_MAX) return "unavailable";
       return MISSING.test(message) ? "missing" : undefined;
     };
     return findInCauses(thrown, statedBy) ?? findInCauses(thrown, guess) ?? "unclear";
@@ -56,6 +59,7 @@ function statedBy(error: object): KeyStoreFailure | undefined {
   const { code, syscall, message } = error as Record<string, unknown>;
   // The Unix socket of a stopped store fails with ENOENT.
   if (outageOf(error) !== undefined || isConnectionFailure({ code }) || syscall === "connect") return "unavailable";
+  if (GRPC_OUTAGES.includes(code)) return "unavailable";
   const facts = wordsOf(error).slice(0, -` ${message ?? ""}`.length);
   if (MISSING.test(facts)) return "missing";
   // A class such as `ConnectError` is named after its library.
