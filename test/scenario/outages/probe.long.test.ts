@@ -120,6 +120,19 @@ it("calls the probe once for all failures of a batch", async () => {
   expect([probe.mock.calls.length, consumer.stats().failedAttempts]).toEqual([1, 20]);
 });
 
+it("names a slow probe, and logs each new cause of its failures", async () => {
+  const { t, send, start, stalls, logs, sleep } = await startTimedJobs();
+  const failWith = (code) => failIf(true, Object.assign(new Error("no database"), { code }));
+  const probe = vi.fn(() => failWith("28P01")).mockImplementationOnce(() => sleep(8000).then(() => failWith("57P03")));
+  await send(1);
+  await start("run", { circuitBreaker: { probe } }, () => failIf(true));
+  await t.time.advance(7000);
+  expect(stalls()).toEqual(["slowHandler"]);
+  await t.time.advance(2000);
+  expect(stalls()).toEqual(["outage"]);
+  expect(logs.join()).toMatch(/waits for its probe.*57P03.*28P01/s);
+});
+
 it("aborts a probe at its time limit, and ignores its late answer", async () => {
   const { t, send, calls, sleep, start } = await startTimedJobs();
   const probe = vi.fn(() => sleep(1000));

@@ -126,3 +126,8 @@ it("a logger gets no credentials and no forged entries", () => {
   guardedLogger({ ...console, warn: (line) => lines.push(line) }).warn("http://a:b@c\nforged\n    at frame");
   expect(lines).toEqual(["http://[redacted]@c\\u000aforged\n    at frame"]);
 });
+
+it("hides a value whose letters the payload escapes", () => {
+  const data = new TextEncoder().encode('{"name": "J\\u00fcrgen M\\u00fcller"}');
+  expect(new ErrorReport(new Error("no account of Jürgen Müller"), { data }).message).toBe("no account of [redacted]");
+});

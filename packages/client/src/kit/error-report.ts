@@ -31,6 +31,8 @@ export class ErrorReport {
   readonly type: string | undefined;
   /** The headline without the name of the error. */
   readonly message: string;
+  /** Tells errors of one class apart. It is not redacted. */
+  readonly code: string;
   readonly #parts: Part[] = [];
 
   /** The error may quote `message`, and the other messages of its `call`. */
@@ -42,6 +44,7 @@ export class ErrorReport {
     const payload = message ? payloadText(message) : "";
     // A large call is not read to its end.
     const values = [call ?? [], message ? new MessageValues([message]) : []].flat();
+    this.code = textField(error, "code");
     const seen = new Set<unknown>();
     const add = (value: unknown, relation: Part["relation"]): void => {
       if (seen.has(value) || seen.size >= ERRORS_MAX) return;

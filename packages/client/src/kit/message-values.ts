@@ -2,6 +2,7 @@ import { HIDDEN } from "@pulsewire/runtime";
 
 /** Letters and digits. Libraries quote and escape what is between them in many ways, so that is not compared. */
 const WORD = /(?:(?<!\\)|(?![nrt]))[\p{L}\p{N}]{1,32}/gu;
+const FIRST_WORD = new RegExp(WORD, "u");
 /** A string or a number of JSON. The name of a field has the second group. */
 const JSON_TOKEN = /"((?:[^"\\]|\\.)*)"?(\s*:)?|[\d.]+/g;
 /** What separates the values in other payloads, such as CSV or binary ones. */
@@ -30,6 +31,8 @@ export function payloadText(message: Quotable): string {
 /** Finds the values of some messages in texts. Reads them once, so that the time for a text depends only on its length. */
 export class MessageValues {
   readonly #unread: Quotable[];
+  /** The values by their first word. They enter the trie once a text has that word, which few ever do. */
+  readonly #byStart = new Map<string | undefined, string[]>();
   /** A trie of words: the next node for each node and word. The root is 0. */
   readonly #next = new Map<string, number>();
   /** The nodes at which a value ends. */
@@ -46,7 +49,8 @@ export class MessageValues {
     const words = [...text.matchAll(WORD)];
     let result = "";
     let copied = 0;
-    for (const [first, { index: start }] of words.entries()) {
+    for (const [first, { 0: head, index: start }] of words.entries()) {
+      for (const value of this.#byStart.get(head)?.splice(0) ?? []) this.#add(value);
       if (start < copied) continue;
       let end = start;
       for (let i = first, node: number | undefined = 0; i < words.length; i++) {
@@ -75,8 +79,12 @@ export class MessageValues {
       if (!value || value === true || seen.has(value) || ArrayBuffer.isView(value)) return;
       seen.add(value);
       if (value instanceof Date) visit(value.toJSON());
-      else if (typeof value !== "object") read += this.#add(String(value).slice(0, READ_MAX.value));
-      else {
+      else if (typeof value !== "object") {
+        const text = String(value).slice(0, READ_MAX.value);
+        const head = FIRST_WORD.exec(text)?.[0];
+        if (!this.#byStart.get(head)?.push(text)) this.#byStart.set(head, [text]);
+        read += text.length;
+      } else {
         for (const inner of value instanceof Map || value instanceof Set ? value : Object.values(value)) {
           if (read < READ_MAX.message) visit(inner);
         }
@@ -87,6 +95,8 @@ export class MessageValues {
       visit(Array.from(text.matchAll(JSON_TOKEN), ([all, inner, colon]) => !colon && (inner ?? all)));
       if (!/^\s*[[{]/.test(text)) visit(text.split(SEPARATOR));
       visit(message.value);
+      // Python escapes all letters outside ASCII.
+      if (text.includes("\\u")) visit(JSON.parse(text));
     } catch {
       // The handler cannot have read such a value either.
     }
@@ -94,8 +104,7 @@ export class MessageValues {
     return read + (message.payload?.length ?? 0) / 16;
   }
 
-  /** Adds a value, and returns its length. */
-  #add(value: string): number {
+  #add(value: string): void {
     let node = 0;
     for (const word of value.match(WORD) ?? []) {
       const step = `${node} ${word}`;
@@ -103,6 +112,5 @@ export class MessageValues {
       this.#next.set(step, node);
     }
     this.#ends.add(node);
-    return value.length;
   }
 }

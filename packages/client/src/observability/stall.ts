@@ -4,7 +4,7 @@
  * - `outage`: a consumer pauses, because of an `UnavailableError`, its circuit breaker, or trouble with the cluster.
  * - `paused`: the application has called `pause`.
  * - `failingHandler`: messages wait while all calls of a handler fail.
- * - `slowHandler`: a call of a handler has not returned.
+ * - `slowHandler`: a call of a handler or of its probe has not returned.
  * - `deadLetterTopic`, `retryTopic`: failed messages cannot be stored there.
  * - `decryption`, `schema`, `codec`: a partition waits for a key, a schema, or the code for a compression type.
  * - `disconnected`: a producer, consumer or reader has had no connection for 5 s.

@@ -113,3 +113,10 @@ describe("a stall", () => {
     expect([stalls.isUnready, lines.map((line) => line.split(" ")[0])]).toEqual([isUnready, levels]);
   });
 });
+
+it("reminds of the stall of each subscription", async () => {
+  const { clock, lines, stalls } = start();
+  for (let i = 0; i < 10; i++) stalls.report({}, { ...OUTAGE, subscription: `s${i}` });
+  await clock.advance(61_000);
+  expect(lines.filter((line) => line.includes("still waiting"))).toHaveLength(10);
+});

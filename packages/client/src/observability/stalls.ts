@@ -142,7 +142,8 @@ export class Stalls {
       : lineOf("began", stall, stall.reason);
     const line = { inTrace, ...began };
     const check = known?.check ?? {};
-    const open = { stall, sinceMs, group, errorType: error?.type, line, lasts, isUnready, check, onEnded };
+    const errorType = error && `${error.type} ${error.code}`;
+    const open = { stall, sinceMs, group, errorType, line, lasts, isUnready, check, onEnded };
     this.#open.set(owner, open);
     group.members.set(owner, open);
     if (!this.#timers.has(check)) this.after(Math.max(CHECK_MS, LASTING_MS - ageMs), check, () => this.#check(owner));
@@ -260,7 +261,7 @@ export class Stalls {
       const more = others.length > 0 ? `, like ${others.length} more` : "";
       this.#remindIn(Math.min(delayMs * REMINDER_MS.factor, REMINDER_MS.max), group);
       const text = `still waiting after ${this.#age(first.sinceMs)}${more}: ${first.stall.reason}`;
-      this.#log.write(lineOf("lasts", first.stall, text));
+      this.#log[group.hasQuota ? "writeAlways" : "write"](lineOf("lasts", first.stall, text));
     };
     this.after(delayMs, group, remind);
   }

@@ -1,9 +1,10 @@
 import type { Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../../context/client-context.ts";
 import { type Outage, outageOf } from "../../errors/outage.ts";
+import { LASTING_MS, type StallReport } from "../../observability/stalls.ts";
 import type { InTrace } from "../../observability/telemetry.ts";
 import type { ResolvedCircuitBreaker } from "../options/circuit-breaker-options.ts";
-import type { ReceivedMessage } from "../partition/entries/received-message.ts";
+import type { MessageOwner, ReceivedMessage } from "../partition/entries/received-message.ts";
 import { retriesOf } from "../subscription/letters/letter.ts";
 import { isFinalFor } from "./failure-policy.ts";
 import type { Loan } from "./loan.ts";
@@ -15,7 +16,7 @@ import { type GatedCall, reportedOutage } from "./outage-report.ts";
 /** The limits of the time between two turns, in ms. */
 const TURN_MS = { min: 100, max: 15_000 };
 /** The part of a suspicion in which the client is unready. It ends, because an unready service may get no good message. */
-const UNREADY_MS = { from: 5000, until: 30_000 };
+const UNREADY_MS = { from: LASTING_MS, until: 30_000 };
 /** Maximum number of different errors that restart the backoff of one suspicion. */
 const CAUSES_MAX = 5;
 /** Time in ms for which an outage that a call has reported after its time limit explains other timeouts. */
@@ -73,7 +74,7 @@ export class OutageGate {
   /** The answers of the probe for calls with several messages. */
   readonly #answers = new WeakMap<object, Promise<Outage | undefined>>();
   /** The partition and the trace of the latest failure. */
-  #partition: ReceivedMessage["entry"]["owner"] | undefined;
+  #partition: MessageOwner | undefined;
   #inTrace: InTrace | undefined;
   #pause: Pause | undefined;
   #timer: Timer | undefined;
@@ -89,7 +90,7 @@ export class OutageGate {
     if (breaker === true) this.#guess = new OutageGuess(concurrency);
     else if (breaker !== false) {
       const probe: typeof breaker.probe = (call) => isolated(() => breaker.probe(call));
-      this.#probe = new OutageProbe(context.runtime.clock, { ...breaker, probe }, this.#onAnswer);
+      this.#probe = new OutageProbe({ ...breaker, probe, context, onAnswer: this.#onAnswer, onSlow: this.#onSlow });
     }
   }
 
@@ -156,8 +157,7 @@ export class OutageGate {
     batch?: object,
   ): Outage | undefined | Promise<Outage | undefined> {
     const { message } = call;
-    this.#partition = message.entry.owner;
-    this.#inTrace = this.#partition.observer.traceOf(message);
+    this.#remember(message);
     const isExplained = isExpired && this.isOn && this.#nowMs() - this.#lateReportMs < LATE_REPORT_MS;
     const reported = reportedOutage(call, error, this.#parts.breaker !== false) ?? (isExplained ? {} : undefined);
     if (reported !== undefined) this.#pauseFor("report", error, call);
@@ -193,6 +193,7 @@ export class OutageGate {
   onLateFailure(call: GatedCall, error: unknown): void {
     if (outageOf(error, this.#parts.breaker !== false) === undefined) return;
     this.#lateReportMs = this.#nowMs();
+    this.#remember(call.message);
     this.#pauseFor("report", error, call);
   }
 
@@ -220,6 +221,11 @@ export class OutageGate {
     this.#parts.context.stalls.forget(this);
   }
 
+  #remember(message: ReceivedMessage): void {
+    this.#partition = message.entry.owner;
+    this.#inTrace = this.#partition.observer.traceOf(message);
+  }
+
   readonly #onAnswer = (failure: ProbeFailure): void => {
     const pause = this.#pause;
     if (failure !== undefined) this.#pauseFor("probe", failure.error);
@@ -229,6 +235,15 @@ export class OutageGate {
       if (waitMs > TURN_MS.min) this.#nextTurnIn(waitMs, pause);
       else this.#resume();
     }
+  };
+
+  readonly #onSlow = (): void => {
+    if (!this.isOn)
+      this.#report(this.#probe as OutageProbe, {
+        kind: "slowHandler",
+        reason: "waits for its probe",
+        ageMs: LASTING_MS,
+      });
   };
 
   /** Begins or continues a pause. */
@@ -256,27 +271,35 @@ export class OutageGate {
     const backoffMs = Math.max(TURN_MS.min, Math.min(TURN_MS.max, nowMs - pause.backoffFromMs) * jitter);
     if (source === "guess" && call?.serial === pause.untried) pause.untried = 0;
     else if (source === pause.source || requestedMs > 0) this.#nextTurnIn(requestedMs || backoffMs, pause);
-    if (source === pause.source && this.#state !== "stopped") this.#report(pause, requestedMs, error, call?.message);
+    if (source === pause.source && this.#state !== "stopped")
+      this.#reportPause(pause, requestedMs, error, call?.message);
   }
 
-  #report({ source, sinceMs }: Pause, requestedMs: number, error: unknown, message: ReceivedMessage | undefined): void {
-    const { base: topic, options } = (message?.entry.owner ?? this.#partition) as ReceivedMessage["entry"]["owner"];
-    const { subscription } = options;
+  #reportPause(
+    { source, sinceMs }: Pause,
+    requestedMs: number,
+    error: unknown,
+    message: ReceivedMessage | undefined,
+  ): void {
     const wait = requestedMs > 0 ? ` for ${Math.round(requestedMs)} ms` : "";
     const isUnready = (): boolean => {
       const ageMs = this.#nowMs() - sinceMs;
       return ageMs >= UNREADY_MS.from && ageMs < UNREADY_MS.until;
     };
-    this.#parts.context.stalls.report(this, {
+    this.#report(this, {
       kind: "outage",
-      topic,
-      subscription,
-      reason: `the consumer of ${subscription} pauses${wait}${REASONS[source]}`,
+      reason: `pauses${wait}${REASONS[source]}`,
       error,
-      inTrace: this.#inTrace,
       ...(message && { message }),
       ...(source === "guess" && { isUnready }),
     });
+  }
+
+  #report(owner: object, stall: Omit<StallReport, "topic">): void {
+    const { base: topic, options } = this.#partition as MessageOwner;
+    const { subscription } = options;
+    const reason = `the consumer of ${subscription} ${stall.reason}`;
+    this.#parts.context.stalls.report(owner, { topic, subscription, inTrace: this.#inTrace, ...stall, reason });
   }
 
   #nextTurnIn(delayMs: number, pause: Pause): void {

@@ -1,11 +1,20 @@
-import { type Clock, type Deferred, deferred, TimeLimit, type Timer } from "@pulsewire/runtime";
+import { type Deferred, deferred, TimeLimit, type Timer } from "@pulsewire/runtime";
+import type { ClientContext } from "../../context/client-context.ts";
 import { TimeoutError } from "../../errors/errors.ts";
 import type { Outage } from "../../errors/outage.ts";
 import { completion, observableOf } from "../../kit/observables.ts";
+import { LASTING_MS } from "../../observability/stalls.ts";
 import type { CircuitBreakerOptions } from "../options/circuit-breaker-options.ts";
 
 /** Why a probe has failed, or `undefined` if it has succeeded. */
 export type ProbeFailure = { readonly error: unknown } | undefined;
+
+interface ProbeParts extends Required<CircuitBreakerOptions> {
+  readonly context: ClientContext;
+  onAnswer(failure: ProbeFailure): void;
+  /** Called when a call takes long. A stall that has the probe as its owner ends with that call. */
+  onSlow(): void;
+}
 
 interface ProbeCall {
   readonly answer: Deferred<Outage | undefined>;
@@ -15,17 +24,13 @@ interface ProbeCall {
 
 /** Calls the application's probe, one call at a time. */
 export class OutageProbe {
-  readonly #clock: Clock;
-  readonly #options: Required<CircuitBreakerOptions>;
-  readonly #onAnswer: (failure: ProbeFailure) => void;
+  readonly #parts: ProbeParts;
   #running: ProbeCall | undefined;
   /** For the failures since the running call has started. Its success says nothing about them. */
   #next: Deferred<Outage | undefined> | undefined;
 
-  constructor(clock: Clock, options: Required<CircuitBreakerOptions>, onAnswer: (failure: ProbeFailure) => void) {
-    this.#clock = clock;
-    this.#options = options;
-    this.#onAnswer = onAnswer;
+  constructor(parts: ProbeParts) {
+    this.#parts = parts;
   }
 
   get isRunning(): boolean {
@@ -50,31 +55,33 @@ export class OutageProbe {
   #startNext(): void {
     const answer = this.#next;
     if (answer === undefined || this.isRunning) return;
-    const { probeTimeoutMs } = this.#options;
+    const { probeTimeoutMs, context, onAnswer, onSlow } = this.#parts;
     const controller = new AbortController();
     const onEnded = (failure?: ProbeFailure): void => {
       if (this.#running?.answer !== answer) return;
-      this.#onAnswer(failure);
+      onAnswer(failure);
       this.#end(failure && {});
     };
-    const limit = new TimeLimit(this.#clock, probeTimeoutMs, () => {
+    const limit = new TimeLimit(context.runtime.clock, probeTimeoutMs, () => {
       const error = new TimeoutError(`the probe did not finish within ${probeTimeoutMs} ms`);
       onEnded({ error });
       controller.abort(error);
     });
     this.#next = undefined;
     this.#running = { answer, controller, limit: limit.start() };
+    context.stalls.after(LASTING_MS, this, onSlow);
     this.#call(controller.signal).then(onEnded, (error: unknown) => onEnded({ error }));
   }
 
   async #call(signal: AbortSignal): Promise<ProbeFailure> {
-    const returned = await this.#options.probe({ signal });
+    const returned = await this.#parts.probe({ signal });
     const observable = observableOf(returned);
     const result = observable === undefined ? returned : await completion(observable, signal);
     return result === false ? { error: "it has returned false" } : undefined;
   }
 
   #end(outage: Outage | undefined): void {
+    this.#parts.context.stalls[outage ? "forget" : "resolve"](this);
     this.#running?.limit.cancel();
     this.#running?.answer.resolve(outage);
     this.#running = undefined;
