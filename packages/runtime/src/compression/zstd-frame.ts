@@ -1,5 +1,5 @@
+// Pages load this module on demand. An import of our other modules would split their first download into more chunks.
 import { Decompress } from "fzstd";
-import { wrongSize } from "./errors.ts";
 
 /** Maximum window size that all decoders must support. A frame without a content size may not exceed it. */
 const WINDOW_BYTES_MAX = 8 * 1024 * 1024;
@@ -13,6 +13,8 @@ interface FrameHeader {
 }
 
 export const corruptZstdFrame = (): RangeError => new RangeError("corrupt ZSTD frame");
+const wrongSize = (actual: number, expected: number): RangeError =>
+  new RangeError(`invalid ZSTD data: its uncompressed size is ${actual} bytes instead of ${expected}`);
 
 function numberAt(bytes: Uint8Array, at: number, length: number): number {
   if (at + length > bytes.length) throw corruptZstdFrame();
@@ -44,12 +46,12 @@ export function zstdDecompress(bytes: Uint8Array, uncompressedSize: number): Uin
   const out = new Uint8Array(uncompressedSize);
   let size = 0;
   const decoder = new Decompress((part) => {
-    if (size + part.length > uncompressedSize) throw wrongSize("ZSTD", size + part.length, uncompressedSize);
+    if (size + part.length > uncompressedSize) throw wrongSize(size + part.length, uncompressedSize);
     out.set(part, size);
     size += part.length;
   });
   decoder.push(bytes, true);
-  if (size !== uncompressedSize) throw wrongSize("ZSTD", size, uncompressedSize);
+  if (size !== uncompressedSize) throw wrongSize(size, uncompressedSize);
   return out;
 }
 
@@ -60,7 +62,7 @@ export function zstdDecompress(bytes: Uint8Array, uncompressedSize: number): Uin
 export function checkZstdFrame(bytes: Uint8Array, uncompressedSize: number): void {
   const { contentSize, windowBytes } = readHeader(bytes);
   if (contentSize !== undefined && contentSize !== uncompressedSize) {
-    throw wrongSize("ZSTD", contentSize, uncompressedSize);
+    throw wrongSize(contentSize, uncompressedSize);
   }
   if (windowBytes > Math.max(WINDOW_BYTES_MAX, uncompressedSize)) {
     throw new RangeError(

@@ -348,7 +348,7 @@ export class MessageStates implements MessageSink {
 
   /**
    * Returns whether the consumer is going to make an acknowledgement itself, in the transaction of a running handler. An
-   * earlier one would outlive an abort, or make the abort fail messages that are not to blame.
+   * earlier one would outlive an abort, or make the abort fail messages that have not failed.
    */
   acknowledgesLater(target: AckPlace, transaction: CoordinatedTransaction | undefined): boolean {
     const managed = this.#isManaging ? this.#loans.find(target)?.managed : undefined;

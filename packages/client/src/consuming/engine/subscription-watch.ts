@@ -78,7 +78,7 @@ export class SubscriptionWatch {
     const failing = new Map<string, Loan>();
     for (const loan of this.#loans.table.all()) {
       const { processor, failure } = loan;
-      // In an outage, no key is to blame.
+      // In an outage, no key is the cause.
       if (processor?.orderedByKey !== true || processor.outage.isOn) continue;
       const key = keyOf(loan);
       if (key === undefined) continue;
