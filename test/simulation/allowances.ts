@@ -231,7 +231,7 @@ const LIST = {
   },
   breakerExcusesFailure: {
     of: ["workers"],
-    excuses: "A failure has neither a count nor a delay during a suspicion.",
+    excuses: "A failure has neither a count nor a delay during a suspicion, or a last attempt is repeated.",
     limitOf: "breaker",
     because: "The breaker takes a series of bad messages for an outage.",
     source: "reference/outages.md#the-circuit-breaker",

@@ -92,13 +92,22 @@ it("slows retries although each error has another text", async () => {
   expect(calls.length - length).toBeLessThan(5);
 });
 
-it("starts untried messages before retries while nothing succeeds", async () => {
-  const { t, send, start, calls, sleep } = await startTimedJobs();
-  await send(5);
-  const options = { circuitBreaker, type: "Shared", concurrency: 1, negativeAckRedeliveryDelayMs: 1 };
-  await start("run", options, () => sleep(100).then(() => failIf(true)));
-  await t.time.advance(3000);
-  expect(calls.slice(0, 6)).toEqual([0, 1, 2, 3, 4, 0]);
+it("repeats a last attempt, after its delay, until a running call has shown whether there is an outage", async () => {
+  const { t, send, start, calls, dead, sleep, stalls } = await startTimedJobs();
+  await send(2);
+  await start("run", { circuitBreaker }, (n) => failIf(n === 0) ?? sleep(6000));
+  await t.time.advance(4500);
+  expect([calls.length, dead, stalls()]).toEqual([6, [], []]);
+  await t.time.advance(4000);
+  expect(dead).toEqual([0]);
+});
+
+it("does not repeat a last attempt for the messages of its own key", async () => {
+  const { t, send, start, calls } = await startTimedJobs();
+  await send(3, 1);
+  await start("run", { circuitBreaker }, (n) => failIf(n === 0));
+  await t.time.advance(4500);
+  expect(calls).toEqual([0, 0, 0, 1, 2]);
 });
 
 it("does not count the failure of a call that was running when another reported an outage", async () => {
@@ -111,22 +120,6 @@ it("does not count the failure of a call that was running when another reported 
   });
   await t.time.advance(1000);
   expect(consumer.stats().failedAttempts).toBe(0);
-});
-
-it.each([
-  ["another key", { type: "Key_Shared" }],
-  ["the retry topic", { type: "Shared", retryEnable: true }],
-])("lets a new message pass an older retry from %s while nothing succeeds", async (_, options) => {
-  const { t, send, start, calls, sleep } = await startTimedJobs();
-  await send(2);
-  await start("run", { circuitBreaker, concurrency: 1, ...options }, async (n) => {
-    if (n === 1) await sleep(5000);
-    await failIf(n < 2);
-  });
-  await t.time.advance(4000);
-  void send(1);
-  await t.time.advance(30_000);
-  expect(calls.slice(0, 3)).toEqual([0, 1, 2]);
 });
 
 it("gives up a bad message after an outage whose other messages are dead letters", async () => {

@@ -18,6 +18,8 @@ export interface Outage {
   readonly retryAfterMs?: number;
   /** Set for a send that has timed out or met a full quota. */
   readonly isOfSend?: boolean;
+  /** Set if other messages have yet to show whether there is an outage, so that nothing pauses. */
+  readonly isUndecided?: boolean;
 }
 
 const OF_SEND: Outage = { isOfSend: true };

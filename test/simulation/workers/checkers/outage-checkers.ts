@@ -120,28 +120,13 @@ function mayLookLikePoison(history: WorkerHistory, job: Job, atMs: number): bool
   const failed = refusalsOf(worker).flatMap((call) =>
     call.endMs >= successMs && call.endMs <= startMs && call.jobs.length === 1 ? call.jobs : [],
   );
-  const chosenMs = batchStartMs(job, startMs);
-  // The inspector can see a dead letter before the worker has its receipt, which frees the key.
-  const earlier = waitingJobs(history, worker, chosenMs - 100, chosenMs - 1 - plan.networkDelayMsMax);
-  const waiting = waitingJobs(history, worker, startMs - 100, startMs - 1).filter((one) => earlier.includes(one));
-  const untried = isUnsuspected(job) ? waiting : [];
+  const untried = isUnsuspected(job) ? waitingJobs(history, worker, startMs - 100, startMs - 1) : [];
   // After a rewind, a small receiver queue has room only for the messages that have failed.
   const isAtWorker = ({ entry }: Job): boolean => {
     const copy = worker.copies.get(entry)?.findLast(({ arrivedMs }) => arrivedMs <= atMs);
     return !copy?.attachment.rewindsMs.some((ms) => ms > copy.arrivedMs && ms <= startMs);
   };
   return new Set([...failed, ...untried.filter(isAtWorker)].filter(isUnsuspected)).size <= FEW;
-}
-
-/** Returns the start of the call whose halving has led to a call of a job. No later message can pass its parts. */
-function batchStartMs({ calls }: Job, startMs: number): number {
-  let index = calls.findLastIndex((call) => call.startMs <= startMs);
-  const isPart = (part: Call, whole: Call | undefined): boolean =>
-    whole?.worker === part.worker &&
-    whole.jobs.length > part.jobs.length &&
-    part.jobs.every((job) => whole.jobs.includes(job));
-  while (isPart(calls[index] as Call, calls[index - 1])) index--;
-  return (calls[index] as Call).startMs;
 }
 
 /** `health()` names the cause if a worker has work but makes no progress, or if the trouble holds one of its jobs. */

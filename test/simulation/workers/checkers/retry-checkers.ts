@@ -1,6 +1,6 @@
 import type { Allows } from "../../allowance-counter.ts";
 import { mayBeRemoved } from "../job-states.ts";
-import { type Attempt, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
+import { type Attempt, type Call, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
 import { attemptsMax, delayMsMin, hasHandler, isCalm, usesTransaction, type WorkerPlan } from "../worker-plan.ts";
 import {
   failuresUntil,
@@ -129,6 +129,12 @@ function mayBeRestored(history: WorkerHistory, job: Job): boolean {
 /** Returns whether a circuit breaker has taken a failure for part of an outage. It then has neither a count nor a delay. */
 function mayBeExcused({ plan }: WorkerHistory, failed: Attempt, next: Attempt): boolean {
   if (!plan.circuitBreaker) return false;
+  // It also repeats a last attempt once it has tried another message.
+  const { job, worker, startMs, endMs } = failed;
+  const isLast = job.calls.filter((call) => call.startMs <= startMs).length >= attemptsMax(plan);
+  const isOther = (call: Call): boolean =>
+    !call.jobs.includes(job) && call.endMs >= endMs && call.startMs <= next.startMs;
+  if (isLast && worker.calls.some(isOther)) return true;
   const between = failed.worker.samples.filter(({ atMs }) => atMs >= failed.startMs && atMs <= next.startMs);
   return between.some(({ stalls }) => stalls.some(({ kind }) => kind === "outage"));
 }

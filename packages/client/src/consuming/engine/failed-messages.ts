@@ -67,6 +67,12 @@ export class FailedMessages {
     this.#watch.onWaiting(loan);
   }
 
+  /** Ends an attempt without counting it. The next one starts after the usual delay. */
+  repeat(loan: Loan): void {
+    loan.detail = { isFinal: false, isOutage: true, isUndecided: true, reason: undefined };
+    if (loan.stage === "application") this.retry(this.fail(loan, "negative"));
+  }
+
   /** Counts the failure of an attempt. Returns the message if it is due at once, for `retry`. */
   fail(loan: Loan, cause: FailureCause, delayMsMax: number = Number.POSITIVE_INFINITY): Loan[] {
     const loans = this.#loans;
@@ -75,7 +81,9 @@ export class FailedMessages {
     const keeper = processor?.keepsFailed === true ? processor : undefined;
     const counts = !detail?.isOutage;
     const waits =
-      counts && detail?.isFinal !== true && (cause === "negative" || (cause === "aborted" && options.delaysAborted));
+      (counts || detail.isUndecided) &&
+      detail?.isFinal !== true &&
+      (cause === "negative" || (cause === "aborted" && options.delaysAborted));
     const delayMs = waits ? Math.min(negativeAckDelayMs(options, failuresOf(loan)), delayMsMax) : 0;
     loans.endAttempt(loan, counts ? cause : "returned");
     if (counts) loan.failures++;

@@ -27,6 +27,12 @@ describe("the consequence of a failure", () => {
     ["negativeAcknowledge", "if a retry letter is useless", { isFinal: true }, RETRYING],
     ["negativeAcknowledge", "if an abort redelivers the message", { state: "aborted" }, RETRYING],
     ["reconsumeLater", "after an abort on Failover", { state: "aborted" }, { ...RETRYING, type: "Failover" }],
+    [
+      "negativeAcknowledge",
+      "if the commit may have succeeded",
+      { state: "aborted", mayBeCommitted: true },
+      { ...RETRYING, type: "Failover" },
+    ],
     ["negativeAcknowledge", "in an open transaction", { state: "transaction", ...chosen("acknowledge") }],
     ["acknowledge", "if onError says so", chosen("acknowledge"), RETRYING],
     ["deadLetter", "if onError says so", chosen("deadLetter"), RETRYING],

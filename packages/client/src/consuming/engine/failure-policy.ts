@@ -89,6 +89,8 @@ export interface FailedAttempt {
    * - `settled`: the application, a timeout or a seek has already decided about it.
    */
   readonly state: "open" | "transaction" | "aborted" | "settled";
+  /** Whether the end of its transaction is unknown. */
+  readonly mayBeCommitted?: boolean;
   /** 1 for the first attempt. */
   readonly attempt: number;
   /** The number of earlier failures since the message came from its topic or from the retry topic. */
@@ -102,9 +104,12 @@ export interface FailedAttempt {
   readonly outage: Outage | undefined;
 }
 
-/** What happens to the message. `negativeAcknowledge` and `timeOut` lead to the dead-letter topic after the last attempt. */
+/**
+ * What happens to the message. `postpone` and `repeat` use no attempt, and the latter has the usual delay.
+ * `negativeAcknowledge` and `timeOut` lead to the dead-letter topic after the last attempt.
+ */
 export type Consequence =
-  | { readonly action: "nothing" | "postpone" | "stop" | "acknowledge" | "deadLetter" | "timeOut" }
+  | { readonly action: "nothing" | "postpone" | "repeat" | "stop" | "acknowledge" | "deadLetter" | "timeOut" }
   | { readonly action: "negativeAcknowledge"; readonly delayMsMax: number | undefined; readonly isFinal: boolean }
   | { readonly action: "reconsumeLater"; readonly reconsume: ReconsumeOptions };
 
@@ -114,12 +119,13 @@ export function consequenceOf(failed: FailedAttempt, work: Work, options: Resolv
   const way = WAYS[work.way];
   if (choice?.action === "stop" || (outage?.isPermanent && way.canEnd)) return { action: "stop" };
   if (state === "settled") return { action: "nothing" };
-  if (outage !== undefined) return { action: "postpone" };
-  // After an abort, a Shared broker redelivers the message by itself. A retry letter would be a second copy.
-  const isRedelivered = state === "aborted" && isShared(options.type);
+  if (outage !== undefined) return { action: outage.isUndecided ? "repeat" : "postpone" };
+  // After an abort, a Shared broker redelivers the message by itself. A retry letter would be a second copy, as it
+  // would after a commit whose answer was lost.
+  const isWithBroker = state === "aborted" && (isShared(options.type) || failed.mayBeCommitted);
   const hasRetryTopic = way.usesRetryTopic && options.retryPolicy !== undefined && !work.orderedByKey;
   const action =
-    choice?.action ?? (hasRetryTopic && !isRedelivered && !failed.isFinal ? "reconsumeLater" : "negativeAcknowledge");
+    choice?.action ?? (hasRetryTopic && !isWithBroker && !failed.isFinal ? "reconsumeLater" : "negativeAcknowledge");
   const negative: Consequence = {
     action: "negativeAcknowledge",
     delayMsMax: way.retriesAtAckTimeout ? ackTimeoutMsOf(options, failed.failures) : undefined,

@@ -241,6 +241,7 @@ export class LoanAttempt implements Attempt {
     if (outage !== undefined) this.#outcome = "outage";
     const failed = {
       state: this.#state(),
+      mayBeCommitted: this.#loan.pending?.transaction.state === "ERROR",
       attempt,
       failures,
       isFinal: detail?.isFinal === true,
@@ -260,6 +261,8 @@ export class LoanAttempt implements Attempt {
         return undefined;
       case "postpone":
         return void states.failures.postpone(this.#loan, this.#owner.requeues);
+      case "repeat":
+        return void states.failures.repeat(this.#loan);
       case "stop":
         return void this.#owner.stop([this], { error });
       case "acknowledge":

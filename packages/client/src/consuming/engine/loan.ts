@@ -71,6 +71,8 @@ export interface FailureDetail {
   isFinal: boolean;
   /** Set if the attempt does not count. */
   readonly isOutage?: true;
+  /** Set if it still has its delay. */
+  readonly isUndecided?: true;
   /** Set if dead letters say why they have failed. */
   readonly reason: Reason | undefined;
 }

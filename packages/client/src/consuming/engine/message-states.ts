@@ -209,14 +209,14 @@ export class MessageStates implements MessageSink {
   }
 
   /** Assigns a message of the receiver queue to a processor. It stays `queued` if a worker can start it at once. */
-  claim(message: ReceivedMessage, processor: Processor, awaitsKey: boolean, goesFirst: (loan: Loan) => boolean): Loan {
+  claim(message: ReceivedMessage, processor: Processor, awaitsKey: boolean, mayStart: (loan: Loan) => boolean): Loan {
     const loan = this.#loanOf(message);
     loan.processor = processor;
     if (loan.failure?.keeper === processor && this.failures.remainingMs(loan) > 0) {
       this.#parts.inbox.queue.unclaim(message);
       this.#resumeDelay(loan, "waiting");
       this.partition.skipped(1);
-    } else if (awaitsKey || !goesFirst(loan)) this.#loans.enter(loan, "claimed");
+    } else if (awaitsKey || !mayStart(loan)) this.#loans.enter(loan, "claimed");
     return loan;
   }
 

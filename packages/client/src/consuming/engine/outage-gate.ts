@@ -5,7 +5,6 @@ import { LASTING_MS, type StallReport } from "../../observability/stalls.ts";
 import type { InTrace } from "../../observability/telemetry.ts";
 import type { ResolvedCircuitBreaker } from "../options/circuit-breaker-options.ts";
 import type { MessageOwner, ReceivedMessage } from "../partition/entries/received-message.ts";
-import { retriesOf } from "../subscription/letters/letter.ts";
 import { isFinalFor } from "./failure-policy.ts";
 import type { Loan } from "./loan.ts";
 import { statesOf } from "./message-states.ts";
@@ -43,6 +42,8 @@ export interface OutageGateParts {
   waiting(): number;
   /** Returns whether any message waits or is in progress. */
   hasWork(): boolean;
+  /** Returns these messages. */
+  messages(): ReceivedMessage[];
 }
 
 interface Pause {
@@ -114,19 +115,8 @@ export class OutageGate {
     return this.#state !== "stopped" && (pause.isTurn || (this.isSuspected && pause.untried === 0)) ? 1 : 0;
   }
 
-  /** Whether a due retry starts before the messages of the receiver queue. `undefined` means that they take turns. */
-  get prefersRetry(): boolean | undefined {
-    return this.isOn ? this.isSuspected : undefined;
-  }
-
   /** Returns whether a message may take the `room`. */
   readonly mayStart = (loan: Loan): boolean => !this.isSuspected || this.#pause?.isTurn === true || !loan.hasFailed;
-
-  /** Like `mayStart`, but without the retries that should wait for untried messages, which the guess needs to see first. */
-  readonly goesFirst = (loan: Loan): boolean =>
-    this.isOn || !this.#guess?.isInDoubt
-      ? this.mayStart(loan)
-      : !loan.hasFailed && loan.failures + (loan.message ? retriesOf(loan.message) : 0) === 0;
 
   /** Records the start of a call, and returns its serial number. */
   onStarted(loan: Loan): number {
@@ -186,7 +176,8 @@ export class OutageGate {
     if (pause?.source === "report" && call.serial <= pause.endsAfter) return {};
     if (isOutage) this.#pauseFor("guess", error, call);
     else if (isSuspected) this.#resume();
-    return isOutage ? {} : undefined;
+    if (isOutage) return {};
+    return !this.isOn && this.#guess.needsOthers(call, this.#parts.messages) ? { isUndecided: true } : undefined;
   }
 
   /** Called with the error of a call that has already failed by its time limit. */

@@ -2,6 +2,7 @@ import { textOf } from "../../errors/errors.ts";
 import { findInCauses, isConnectionFailure, suggestsOutage, wordsOf } from "../../errors/outage.ts";
 import { orderKeyOf } from "../../messages/message.ts";
 import { RecentMap } from "../partition/acknowledging/recent-map.ts";
+import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { originOf } from "../subscription/letters/letter.ts";
 import type { GatedCall } from "./outage-report.ts";
 
@@ -47,11 +48,6 @@ export class OutageGuess {
     this.#concurrency = concurrency;
   }
 
-  /** Whether messages have failed that may be the first of an outage. */
-  get isInDoubt(): boolean {
-    return this.#failing.size > 0;
-  }
-
   onSuccess(call: GatedCall): void {
     // The outage was real, so its failures prove nothing against their messages if it returns.
     if (this.#suspectedAt > 0 && call.isRetry) {
@@ -59,7 +55,7 @@ export class OutageGuess {
       this.#failed = new RecentMap(REMEMBERED_MAX);
     }
     if (call.serial > this.#succeeded) this.#succeeded = call.serial;
-    if (this.isInDoubt) this.#failing.clear();
+    if (this.#failing.size > 0) this.#failing.clear();
   }
 
   /** Records a failure. Returns whether the latest failures look like an outage. */
@@ -107,6 +103,18 @@ export class OutageGuess {
       (isRepeat && since.connection < errors);
     if (isOutage) this.#suspectedAt = started;
     return isOutage;
+  }
+
+  /** Returns whether a message has failed its last attempt before untried `messages` could show an outage or a success. */
+  needsOthers({ message, attempt, loan }: GatedCall, messages: () => ReceivedMessage[]): boolean {
+    const { deadLetterPolicy, retryPolicy } = message.entry.owner.options;
+    const isLast = attempt > ((deadLetterPolicy ?? retryPolicy)?.maxRedeliverCount ?? attempt);
+    if (!isLast || !this.#failing.has(originOf(message))) return false;
+    const all = messages();
+    const hasFailed = (one: ReceivedMessage): boolean => this.#failed.get(originOf(one)) !== undefined;
+    const heldKeys = new Set(loan.processor?.orderedByKey ? [message, ...all].filter(hasFailed).map(orderKeyOf) : []);
+    heldKeys.delete(undefined);
+    return all.some((one) => !hasFailed(one) && !heldKeys.has(orderKeyOf(one)));
   }
 }
 

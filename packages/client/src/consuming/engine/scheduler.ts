@@ -88,6 +88,12 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
       wake: this.wake,
       waiting: () => this.waiting,
       hasWork,
+      messages: () => [
+        ...[...this.running().filter(({ decides }) => decides), ...this.lanes.waiting()].flatMap(
+          ({ message }) => message ?? [],
+        ),
+        ...(parts.queue?.messages ?? []),
+      ],
     });
     this.streak = new FailureStreak(parts.context, () => !this.outage.isOn && !this.isStopped && hasWork());
     this.slowCalls = new SlowCalls(parts.context, this.#checkCalls);
@@ -242,19 +248,19 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   /** Starts the next message, if any. With `sharesKeys`, it does not hold back later ones of its key. */
   protected startNext(sharesKeys = false): LoanAttempt | undefined {
     const { queue } = this.parts;
-    const { mayStart, goesFirst, prefersRetry = !this.#prefersRetry } = this.outage;
-    this.#prefersRetry = prefersRetry && !this.orderedByKey;
-    let loan = this.#prefersRetry ? this.lanes.next(goesFirst) : undefined;
+    const { mayStart, isOn, isSuspected } = this.outage;
+    this.#prefersRetry = (isOn ? isSuspected : !this.#prefersRetry) && !this.orderedByKey;
+    let loan = this.#prefersRetry ? this.lanes.next(mayStart) : undefined;
     // A batch can take its messages straight from the queue, unless keys have to take turns in an outage.
-    const skipsLanes = sharesKeys && !this.outage.isOn;
+    const skipsLanes = sharesKeys && !isOn;
     // With order by key, this claims all messages. They still count as part of the queue, so that no more are fetched.
     for (let message = loan ? undefined : queue?.claim(); message !== undefined; message = queue?.claim()) {
       const awaitsKey = this.orderedByKey && !(skipsLanes && this.lanes.isEmpty);
-      loan = statesOf(message).claim(message, this, awaitsKey, goesFirst);
+      loan = statesOf(message).claim(message, this, awaitsKey, mayStart);
       if (loan.stage === "queued") break;
       loan = undefined;
     }
-    loan ??= this.lanes.next(goesFirst) ?? this.lanes.next(mayStart);
+    loan ??= this.lanes.next(mayStart);
     if (loan === undefined) return undefined;
     if (sharesKeys) this.lanes.finished(loan);
     return new LoanAttempt(loan, this);
