@@ -40,9 +40,10 @@ exports.Long = exports.base64 = null;
 `;
 
 /** The methods of protobufjs that our code never calls. Most read or write a whole packed array. */
-const UNUSED = "(?:(?:[su]?int|s?fixed)(?:32|64)s|bools|floats|doubles|stringVerify|finishInto|toLong|fromHash|toHash)";
+const UNUSED =
+  "(?:(?:[su]?int|s?fixed)(?:32|64)s|bools|floats|doubles|stringVerify|readStrict|finishInto|toLong|fromHash|toHash)";
 const UNUSED_METHODS = new RegExp(
-  String.raw`^(?:Reader|Writer|LongBits)(?:\.prototype)?\.${UNUSED} = (?:[\w.]+;|function .*?^};)`,
+  String.raw`^(?:Reader|Writer|LongBits|utf8)(?:\.prototype)?\.${UNUSED} = (?:[\w.]+;|function .*?^};)`,
   "gms",
 );
 
@@ -74,9 +75,12 @@ export const smallProtobufjs = {
     setup.onLoad({ filter: /[\\/]protobufjs[\\/]src[\\/]util[\\/]minimal\.js$/ }, ({ path }) => ({
       contents: utilitiesFor(join(path, "../..")),
     }));
-    setup.onLoad({ filter: /[\\/]protobufjs[\\/]src[\\/](?:reader|writer|util[\\/]longbits)\.js$/ }, ({ path }) => ({
-      contents: readFileSync(path, "utf8").replace(UNUSED_METHODS, ""),
-    }));
+    setup.onLoad(
+      { filter: /[\\/]protobufjs[\\/]src[\\/](?:reader|writer|util[\\/](?:longbits|utf8))\.js$/ },
+      ({ path }) => ({
+        contents: readFileSync(path, "utf8").replace(UNUSED_METHODS, ""),
+      }),
+    );
     // Tests of the sources have the whole library, so only the build can notice such a call.
     setup.onEnd(({ outputFiles = [] }) => {
       const calls = outputFiles.flatMap(({ text }) => text.match(new RegExp(String.raw`\.${UNUSED}\(`, "g")) ?? []);

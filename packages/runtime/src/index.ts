@@ -23,7 +23,7 @@ export { Heap } from "./kit/heap.ts";
 export { isDate, isRegExp, isThenable, shareIdentity } from "./kit/identity.ts";
 export { isBytes } from "./kit/is-bytes.ts";
 export { LogLimiter, type LogLine } from "./kit/log-limiter.ts";
-export { HIDDEN, logText, withoutCredentials } from "./kit/log-text.ts";
+export { HIDDEN, logText, withoutCredentials, withoutIds } from "./kit/log-text.ts";
 export { ERRORS_ONLY, guardedLogger, type Logger, warnAloud } from "./kit/logger.ts";
 export { looksSecret } from "./kit/looks-secret.ts";
 export { hasFakeTimers, isFake, microtask } from "./kit/microtask.ts";

@@ -99,10 +99,10 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
   },
   defect("blame messages for an outage", "an `UnavailableError` uses an attempt", [
     "consuming/engine/failure-policy.ts",
-    'return { action: "postpone" };',
+    'return { action: "postpone", ...outage };',
     ";",
   ]),
-  defect("pause silently", "`health()` does not name an outage", [OUTAGE, "stalls.report(this,", "void (this,"]),
+  defect("pause silently", "`health()` does not name an outage", [OUTAGE, "stalls.report(owner,", "void (this,"]),
   defect("keep the stall of an outage", "`health()` names an outage that has ended", [
     OUTAGE,
     "this.#parts.context.stalls.resolve(this);",

@@ -1,4 +1,5 @@
 import type { Clock, Timer } from "../clock.ts";
+import { withoutIds } from "./log-text.ts";
 import { type Logger, warnAloud } from "./logger.ts";
 
 /** Time in ms in which a series regains its whole burst. */
@@ -58,7 +59,7 @@ export class LogLimiter {
     if (omitted === undefined) series.used = Math.max(0, series.used - ((nowMs - latestMs) / REFILL_MS) * line.burst);
     series.latestMs = nowMs;
     const known = variants.size;
-    if (known < VARIANTS_MAX) variants.add(line.variant.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "" : word)));
+    if (known < VARIANTS_MAX) variants.add(withoutIds(line.variant));
     if (series.used + 1 <= line.burst) series.used++;
     else if (variants.size === known) {
       this.#omit(series, line);

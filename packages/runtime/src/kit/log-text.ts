@@ -30,3 +30,8 @@ export function logText(text: string, lengthMax = 16_000): string {
   const safe = escapeControls(withoutCredentials(text.slice(0, 4 * lengthMax))).replace(/[\u2028\u2029]/g, " ");
   return safe.length > lengthMax ? `${safe.slice(0, lengthMax).replace(/\p{Surrogate}$/u, "")}…` : safe;
 }
+
+/** Returns a text without its numbers and ids, which often differ for the same cause. */
+export function withoutIds(text: string): string {
+  return text.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "" : word));
+}

@@ -1,3 +1,4 @@
+import type { Outage } from "../../errors/outage.ts";
 import { negativeAckDelayMs } from "../options/redelivery-backoff.ts";
 import { type AckPlace, compareEntries, comparePlaces, entryKey, placeOf } from "../partition/entries/places.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
@@ -50,14 +51,15 @@ export class FailedMessages {
 
   /**
    * Ends an attempt without counting it. With `requeues`, the message returns to its place in the receiver queue.
-   * Otherwise, it waits in its processor, and takes no other's place.
+   * Otherwise, it waits in its processor, and takes no other's place. An undecided message has its usual delay.
    */
-  postpone(loan: Loan, requeues: boolean): void {
+  postpone(loan: Loan, requeues: boolean, { isUndecided }: Outage): void {
     const loans = this.#loans;
     const { message, stage, processor } = loan;
-    loan.detail = { isFinal: false, isOutage: true, reason: undefined };
+    loan.detail = { isFinal: false, isOutage: true, isUndecided, reason: undefined };
     // The end of its transaction decides where the message goes, in `fail`.
     if (stage !== "application") return;
+    if (isUndecided) return void this.retry(this.fail(loan, "negative"));
     loans.endAttempt(loan, "returned");
     // The handler can have changed the value, and can still try to settle it.
     loan.message = message?.again(message.redeliveryCount);
@@ -65,12 +67,6 @@ export class FailedMessages {
     if (requeues || loan.message === undefined || loans.isStale(loan) || isLeaving) loans.requeue([loan]);
     else this.#keep(loan);
     this.#watch.onWaiting(loan);
-  }
-
-  /** Ends an attempt without counting it. The next one starts after the usual delay. */
-  repeat(loan: Loan): void {
-    loan.detail = { isFinal: false, isOutage: true, isUndecided: true, reason: undefined };
-    if (loan.stage === "application") this.retry(this.fail(loan, "negative"));
   }
 
   /** Counts the failure of an attempt. Returns the message if it is due at once, for `retry`. */

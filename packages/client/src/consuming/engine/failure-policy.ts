@@ -104,13 +104,11 @@ export interface FailedAttempt {
   readonly outage: Outage | undefined;
 }
 
-/**
- * What happens to the message. `postpone` and `repeat` use no attempt, and the latter has the usual delay.
- * `negativeAcknowledge` and `timeOut` lead to the dead-letter topic after the last attempt.
- */
+/** What happens to the message. `negativeAcknowledge` and `timeOut` lead to the dead-letter topic after the last attempt. */
 export type Consequence =
-  | { readonly action: "nothing" | "postpone" | "repeat" | "stop" | "acknowledge" | "deadLetter" | "timeOut" }
+  | { readonly action: "nothing" | "stop" | "acknowledge" | "deadLetter" | "timeOut" }
   | { readonly action: "negativeAcknowledge"; readonly delayMsMax: number | undefined; readonly isFinal: boolean }
+  | ({ readonly action: "postpone" } & Outage)
   | { readonly action: "reconsumeLater"; readonly reconsume: ReconsumeOptions };
 
 /** Decides what a failed attempt means, for every way of consuming. */
@@ -119,7 +117,7 @@ export function consequenceOf(failed: FailedAttempt, work: Work, options: Resolv
   const way = WAYS[work.way];
   if (choice?.action === "stop" || (outage?.isPermanent && way.canEnd)) return { action: "stop" };
   if (state === "settled") return { action: "nothing" };
-  if (outage !== undefined) return { action: outage.isUndecided ? "repeat" : "postpone" };
+  if (outage !== undefined) return { action: "postpone", ...outage };
   // After an abort, a Shared broker redelivers the message by itself. A retry letter would be a second copy, as it
   // would after a commit whose answer was lost.
   const isWithBroker = state === "aborted" && (isShared(options.type) || failed.mayBeCommitted);

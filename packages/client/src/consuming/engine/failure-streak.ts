@@ -17,10 +17,6 @@ export class FailureStreak {
     this.#matters = matters;
   }
 
-  get isOn(): boolean {
-    return this.#streak !== undefined;
-  }
-
   onFailure(message: ReceivedMessage, error: unknown): void {
     const { runtime, stalls } = this.#context;
     const nowMs = runtime.clock.monotonicMs();

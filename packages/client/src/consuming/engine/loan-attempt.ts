@@ -175,7 +175,7 @@ export class LoanAttempt implements Attempt {
 
   /** Returns whether an outage has kept a call that goes on from settling its message within the ack timeout. */
   onAckTimeout(): boolean | Promise<boolean> {
-    const { outage: gate } = this.#owner;
+    const gate = this.#owner.outage;
     const error = this.timeoutError(this.limitMs as number);
     const isOutage = (outage: Outage | undefined): boolean => (outage ?? this.#guess(error)) !== undefined || gate.isOn;
     const found = gate.onFailure(this, error, true);
@@ -260,9 +260,7 @@ export class LoanAttempt implements Attempt {
       case "nothing":
         return undefined;
       case "postpone":
-        return void states.failures.postpone(this.#loan, this.#owner.requeues);
-      case "repeat":
-        return void states.failures.repeat(this.#loan);
+        return void states.failures.postpone(this.#loan, this.#owner.requeues, next);
       case "stop":
         return void this.#owner.stop([this], { error });
       case "acknowledge":

@@ -72,7 +72,7 @@ export interface FailureDetail {
   /** Set if the attempt does not count. */
   readonly isOutage?: true;
   /** Set if it still has its delay. */
-  readonly isUndecided?: true;
+  readonly isUndecided?: boolean | undefined;
   /** Set if dead letters say why they have failed. */
   readonly reason: Reason | undefined;
 }

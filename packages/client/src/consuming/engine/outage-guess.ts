@@ -1,3 +1,4 @@
+import { withoutIds } from "@pulsewire/runtime";
 import { textOf } from "../../errors/errors.ts";
 import { findInCauses, isConnectionFailure, suggestsOutage, wordsOf } from "../../errors/outage.ts";
 import { orderKeyOf } from "../../messages/message.ts";
@@ -118,10 +119,7 @@ export class OutageGuess {
   }
 }
 
-/** Returns the text of an error without its numbers and ids, which often differ for the same cause. */
+/** Returns a text that is the same for errors with one cause. */
 export function causeOf(error: unknown): string {
-  return textOf(error)
-    .slice(0, 300)
-    .replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "" : word))
-    .slice(0, 100);
+  return withoutIds(textOf(error).slice(0, 300)).slice(0, 100);
 }

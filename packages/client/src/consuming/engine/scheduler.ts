@@ -271,7 +271,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     const { loan, message, outcome } = attempt;
     if (outcome === "succeeded") {
       this.outage.onSuccess(attempt);
-      if (this.streak.isOn) this.streak.end();
+      this.streak.end();
     } else if (outcome !== "outage") this.outage.onEnded(attempt, outcome === "failed");
     if (this.orderedByKey && loan.stage === "transaction" && loan.attempt === attempt) this.#holdKey(loan, call);
     statesOf(message).finish(loan, attempt);
