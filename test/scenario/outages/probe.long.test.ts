@@ -165,6 +165,19 @@ it("keeps a requested wait although the probe recovers earlier", async () => {
   expect(calls).toHaveLength(4);
 });
 
+it("lets the keys of bad messages move to a new worker if they have no order", async () => {
+  const { t, send, subscribe, stored } = await startTimedJobs();
+  const options = { circuitBreaker: { probe: () => true }, deadLetterPolicy: undefined };
+  for (const _ of range(2)) {
+    void (await subscribe(options)).run(({ value }) => failIf(value < 20) ?? stored.push(value), {
+      orderedByKey: false,
+    });
+    await send(20, 20);
+  }
+  await t.time.advance(5000);
+  expect(stored).toHaveLength(20);
+});
+
 it("follows onError only if the probe succeeds", async () => {
   const { t, send, subscribe, dead } = await startTimedJobs();
   let isDown = true;

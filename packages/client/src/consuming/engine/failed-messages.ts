@@ -221,13 +221,13 @@ export class FailedMessages {
 
   /** Returns whether there is a reason to retry from a copy, instead of asking the broker. */
   #needsCopy(loan: Loan): boolean {
-    const { comesAgain, heldBytes, partition } = this.#loans;
+    const { comesAgain, isShared, heldBytes, partition } = this.#loans;
     const keeper = loan.failure?.keeper;
     // The broker has sent the next delivery, or does so for an abort. It would count a request as another failure.
     const isDelivered = loan.isInProgress ? loan.isRepeated && loan.attempt === undefined : true;
     if (isDelivered || loan.pending !== undefined || this.isExhausted(loan)) return true;
-    // A non-durable subscription forgets the message with its connection.
-    if (!comesAgain) return true;
+    // A non-durable subscription forgets the message with its connection. Another consumer would count an outage.
+    if (!comesAgain || (loan.failure?.detail?.isOutage && isShared)) return true;
     // Such a broker never completes a batch whose parts the transactions of several consumers have acknowledged.
     if (keeper === undefined) return loan.managed !== undefined && loan.place.batchSize > 1 && partition.repeatsBatches;
     // The broker would deliver it after later messages of its key, or with all unacknowledged messages.

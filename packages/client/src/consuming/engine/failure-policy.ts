@@ -69,8 +69,10 @@ export function isFinalFor(message: ReceivedMessage, error: unknown): boolean {
 export function keepsFailed(work: Work, options: ResolvedConsumerOptions): boolean {
   const { way, orderedByKey } = work;
   const { type, durable } = options;
-  // The circuit breaker of another consumer would not know what has happened since the message first failed.
-  if (circuitBreakerOf(work, options) && isShared(type)) return true;
+  const breaker = circuitBreakerOf(work, options);
+  // Another consumer would not know what has happened since the message first failed. But on Key_Shared, a kept message
+  // stops a key that has moved, and only the guess is worth that.
+  if (breaker === true ? isShared(type) : breaker && type === "Shared") return true;
   // On Exclusive and Failover subscriptions, the broker would also redeliver all other unacknowledged messages.
   return orderedByKey || (WAYS[way].prefersCopies && !(isShared(type) && durable));
 }
