@@ -178,6 +178,15 @@ it("lets the keys of bad messages move to a new worker if they have no order", a
   expect(stored).toHaveLength(20);
 });
 
+it("does not time out a call that waits for the probe", async () => {
+  const { t, send, start, calls, stored, sleep } = await startTimedJobs();
+  const probe = vi.fn(() => sleep(3000));
+  await send(1);
+  await start("listener", { circuitBreaker: { probe }, ackTimeoutMs: 1000 }, () => failIf(calls.length === 1));
+  await t.time.advance(8000);
+  expect([probe.mock.calls.length, stored]).toEqual([1, [0]]);
+});
+
 it("follows onError only if the probe succeeds", async () => {
   const { t, send, subscribe, dead } = await startTimedJobs();
   let isDown = true;

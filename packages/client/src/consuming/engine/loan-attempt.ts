@@ -167,6 +167,8 @@ export class LoanAttempt implements Attempt {
     };
     if (!(found instanceof Promise)) return settle(found, gate.isOn);
     this.awaitsProbe = true;
+    // The ack timeout would fail the call a second time.
+    this.#states.pauseTimeout(this.message, true);
     return found.then((outage) => {
       this.awaitsProbe = false;
       return settle(outage, false);
