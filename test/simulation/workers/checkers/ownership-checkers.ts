@@ -134,8 +134,9 @@ export function* removedFreesItsKey(history: WorkerHistory, allows: Allows): Ite
     const busyMs = attempts
       .filter(({ worker, startMs, endMs }) => worker === next.worker && endMs > sinceMs && startMs < next.startMs)
       .reduce((sum, { startMs, endMs }) => sum + endMs - startMs + 2 * plan.networkDelayMsMax, 0);
-    // A call that meets an outage also shows that the key is free.
-    const calledMs = next.job.calls.find(({ startMs }) => startMs >= sinceMs)?.startMs ?? next.startMs;
+    // A call that meets an outage also shows that the key is free. It can start before its producer has the receipt.
+    const calledMs =
+      next.job.calls.find(({ startMs }) => startMs >= sinceMs - plan.networkDelayMsMax)?.startMs ?? next.startMs;
     const freeMs = Math.max(sinceMs, resumedMs(next.worker, calledMs));
     if (calledMs <= freeMs + delayMsMax(plan) + NOTICE_MS + busyMs) continue;
     if (waitsForJoiner(history, next.job, sinceMs + NOTICE_MS) && allows("classicJoinerWaits")) continue;
