@@ -129,14 +129,14 @@ export function* removedFreesItsKey(history: WorkerHistory, allows: Allows): Ite
   if (!promisesOrder(history)) return;
   for (const [failed, next] of groups(attempts, ({ job }) => job.key).flatMap(pairs)) {
     if (!hasFailed(failed) || failed.job === next.job || failed.copy.attachment !== next.copy.attachment) continue;
-    const sinceMs = Math.max(removedMs(history, failed.job, failed.copy.arrivedMs), failed.endMs, next.job.storedMs);
+    const goneMs = Math.max(removedMs(history, failed.job, failed.copy.arrivedMs), failed.endMs);
+    const sinceMs = Math.max(goneMs, next.job.storedMs);
     if (sinceMs > next.startMs || !isQuiet(history, sinceMs, next.startMs)) continue;
     const busyMs = attempts
       .filter(({ worker, startMs, endMs }) => worker === next.worker && endMs > sinceMs && startMs < next.startMs)
       .reduce((sum, { startMs, endMs }) => sum + endMs - startMs + 2 * plan.networkDelayMsMax, 0);
     // A call that meets an outage also shows that the key is free. It can start before its producer has the receipt.
-    const calledMs =
-      next.job.calls.find(({ startMs }) => startMs >= sinceMs - plan.networkDelayMsMax)?.startMs ?? next.startMs;
+    const calledMs = next.job.calls.find(({ startMs }) => startMs >= goneMs)?.startMs ?? next.startMs;
     const freeMs = Math.max(sinceMs, resumedMs(next.worker, calledMs));
     if (calledMs <= freeMs + delayMsMax(plan) + NOTICE_MS + busyMs) continue;
     if (waitsForJoiner(history, next.job, sinceMs + NOTICE_MS) && allows("classicJoinerWaits")) continue;
