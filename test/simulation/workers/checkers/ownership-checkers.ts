@@ -136,7 +136,11 @@ export function* removedFreesItsKey(history: WorkerHistory, allows: Allows): Ite
       .filter(({ worker, startMs, endMs }) => worker === next.worker && endMs > sinceMs && startMs < next.startMs)
       .reduce((sum, { startMs, endMs }) => sum + endMs - startMs + 2 * plan.networkDelayMsMax, 0);
     // A call that meets an outage also shows that the key is free. It can start before its producer has the receipt.
-    const calledMs = next.job.calls.find(({ startMs }) => startMs >= goneMs)?.startMs ?? next.startMs;
+    const isLater = ({ key, id }: Job): boolean => key === failed.job.key && id > failed.job.id;
+    const calledMs =
+      next.worker.calls.find(
+        ({ startMs, jobs }) => startMs >= goneMs && jobs.some((job) => job === next.job || isLater(job)),
+      )?.startMs ?? next.startMs;
     const freeMs = Math.max(sinceMs, resumedMs(next.worker, calledMs));
     if (calledMs <= freeMs + delayMsMax(plan) + NOTICE_MS + busyMs) continue;
     if (waitsForJoiner(history, next.job, sinceMs + NOTICE_MS) && allows("classicJoinerWaits")) continue;
