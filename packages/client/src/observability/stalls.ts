@@ -233,7 +233,9 @@ export class Stalls {
         ? ` for ${work}`
         : `, but ${work} has not resumed`;
     const line = lineOf("ended", stall, `${name} has ended after ${this.#age(group.sinceMs)}${result}`);
-    if (group.hasQuota) this.#log.writeAlways(line);
+    // A producer that has become idle or was closed no longer waits for its broker, which deserves no warning.
+    if (group.hasQuota)
+      this.#log.writeAlways(!resumes && KINDS[stall.kind].isOfBroker ? { ...line, level: "info" } : line);
     else if (group.hasQuota === false || (resumes && level !== "info")) this.#log.write(line);
   }
 
