@@ -38,6 +38,8 @@ export {
 export { heapLeftBytes } from "./node-heap.ts";
 export { sha256 } from "./node-sha256.ts";
 export { observeTraffic } from "./node-traffic.ts";
+export { takeSystemLock } from "./system-lock.ts";
+export { createTemporaryFolder } from "./temporary-folder.ts";
 
 const createSpareBuffers = (memoryLimitBytes = 0): NodeSpareBuffers => new NodeSpareBuffers(memoryLimitBytes);
 const readTextFile = async (path: string): Promise<string> => decodeText(await readFile(path));
@@ -50,6 +52,11 @@ export async function readBytes(path: string): Promise<Uint8Array> {
 /** Writes a file, or replaces it. Rejects with the system error. */
 export async function writeBytes(path: string, bytes: Uint8Array): Promise<void> {
   await writeFile(path, bytes);
+}
+
+/** Returns whether the process runs on Windows. */
+export function isWindows(): boolean {
+  return process.platform === "win32";
 }
 
 /** Returns a variable of the process's environment. */
