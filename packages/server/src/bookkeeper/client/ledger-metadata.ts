@@ -1,4 +1,5 @@
 import type { NodeId } from "@pulsewire/runtime";
+import type { EntryRanges } from "../wire/entry-ranges.ts";
 import { BookKeeperError } from "./bookkeeper-error.ts";
 
 /**
@@ -28,6 +29,8 @@ export interface LedgerMetadata extends QuorumSizes {
   /** Total payload size of a closed ledger. */
   readonly lengthBytes: number;
   readonly fragments: readonly LedgerFragment[];
+  /** The entries of a closed ledger whose loss an operator has accepted. Readers skip them. */
+  readonly givenUp?: EntryRanges;
   /** Properties set by the client that created the ledger. */
   readonly properties: Readonly<Record<string, string>>;
 }
