@@ -118,7 +118,7 @@ describe("the command line", { timeout: 180_000 }, () => {
     const second = spawnCli(...ANY_PORT, "--data-dir", dataDir);
     expect(await second.exit).toBe(1);
     expect(second.errors().trim()).toBe(
-      `${dataDir}/metadata is in use by another process; stop it, or choose another folder with --data-dir`,
+      `${dataDir} is in use by another process, or by another cluster of this process; stop it, or choose another folder with --data-dir`,
     );
   });
 

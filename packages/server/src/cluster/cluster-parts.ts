@@ -46,6 +46,7 @@ import {
 import { storedLedgers } from "./nodes/stored-ledgers.ts";
 import { TopicSweep } from "./nodes/topic-sweep.ts";
 import { putInZones } from "./nodes/zones.ts";
+import { checkPorts } from "./options/check-ports.ts";
 import { authorizerOf } from "./options/client-access.ts";
 import type { ResolvedOptions } from "./options/resolved-options.ts";
 import { journalDirectoryOf } from "./options/storage-settings.ts";
@@ -433,7 +434,10 @@ function startBroker(base: Base, http: ClusterHttp, index: number, ports?: Liste
 }
 
 /** Opens the data directory, if one is configured. Loads its module on demand, because it has a native dependency. */
-async function openFolder(options: ResolvedOptions, { clock, random }: ServerRuntime): Promise<DataFolder | undefined> {
+async function openFolder(
+  options: ResolvedOptions,
+  { clock, random, network }: ServerRuntime,
+): Promise<DataFolder | undefined> {
   const { dataDir: path, clusterName, bookies, storage } = options;
   const { onError = () => undefined, onRecovered = () => undefined } = options;
   if (path === undefined) return undefined;
@@ -448,6 +452,7 @@ async function openFolder(options: ResolvedOptions, { clock, random }: ServerRun
     random,
     onError,
     onRecovered,
+    beforeChange: () => checkPorts(options, network),
   });
 }
 

@@ -1,15 +1,17 @@
 import { constants, existsSync } from "node:fs";
 import { access, readdir, readFile, rm, rmdir } from "node:fs/promises";
 import { join } from "node:path";
-import type { Listener, ServerRuntime } from "@pulsewire/runtime";
+import type { ServerRuntime } from "@pulsewire/runtime";
 import { printable } from "@pulsewire/tools/printable";
 import { UsageError } from "@pulsewire/workbench/usage-error";
+import { isContent } from "../../bookkeeper/bookie/disk/folder-content.ts";
 import { currentFormat, FORMAT_FILE, RESTORE_FILE } from "../../cluster/data-folder/data-format.ts";
+import { lockFolder } from "../../cluster/data-folder/folder-lock.ts";
 import { deleteJournals } from "../../cluster/data-folder/journal-directory.ts";
 import { findJournals } from "../../cluster/data-folder/journal-location.ts";
-import { openLevel } from "../../cluster/data-folder/level-database.ts";
+import { checkPorts } from "../../cluster/options/check-ports.ts";
 import { authenticatorOf } from "../../cluster/options/client-access.ts";
-import { type ResolvedOptions, resolveOptions } from "../../cluster/options/resolved-options.ts";
+import { resolveOptions } from "../../cluster/options/resolved-options.ts";
 import { journalDirectoryOf } from "../../cluster/options/storage-settings.ts";
 import type { ParsedStart } from "../command.ts";
 
@@ -26,13 +28,13 @@ export async function wipeData(dataDir: string, options: ParsedStart, runtime: S
     const advice = code === "ENOTDIR" ? "It must be a folder" : "Make it writable for this user";
     throw new UsageError(printable(`--wipe-data: cannot empty ${dataDir}: ${message}. ${advice}`));
   };
-  const names = await readdir(dataDir).catch(cannotDelete);
+  const names = (await readdir(dataDir).catch(cannotDelete)).filter(isContent);
   if (names.length === 0) return;
   if (!(await isDataDirectory(dataDir, names).catch(cannotDelete))) {
     const problem = `${dataDir} is not a data directory of Pulsewire, so nothing was deleted`;
     throw new UsageError(printable(`--wipe-data: ${problem}. Choose another folder with --bookkeeper-dir`));
   }
-  await checkUnused(dataDir);
+  await using _lock = await lockFolder(dataDir);
   await checkStart(options, runtime);
   const { clusterName, storage } = resolveOptions(options.cluster);
   const { current, wanted } = await findJournals({
@@ -56,17 +58,6 @@ async function isDataDirectory(dataDir: string, names: readonly string[]): Promi
   return (await readFile(join(dataDir, FORMAT_FILE), "utf8")).includes(`"${currentFormat("").format}"`);
 }
 
-/** Rejects with a `StorageError` if a server uses the directory. */
-async function checkUnused(dataDir: string): Promise<void> {
-  const metadata = join(dataDir, "metadata");
-  if (!existsSync(metadata)) return;
-  // The open database is the lock of a running server. Damaged data is a reason to wipe, so other errors do not count.
-  await openLevel(metadata, "utf8").then(
-    (level) => level.close(),
-    (error) => (error.code === "InUse" ? Promise.reject(error) : undefined),
-  );
-}
-
 /** Rejects as the start would for an invalid setting, an unreadable key or seed, or an unavailable port. */
 async function checkStart({ cluster, seeds }: ParsedStart, runtime: ServerRuntime): Promise<void> {
   const options = resolveOptions(cluster);
@@ -76,22 +67,7 @@ async function checkStart({ cluster, seeds }: ParsedStart, runtime: ServerRuntim
       throw new UsageError(printable(`--seed: cannot read ${seed}: ${message}`));
     });
   }
-  const listeners: Listener[] = [];
-  try {
-    for (const address of addressesOf(options)) {
-      listeners.push(await runtime.network.listen(address, (channel) => channel.destroy()));
-    }
-  } finally {
-    await Promise.all(listeners.map((listener) => listener.close()));
-  }
-}
-
-function addressesOf(options: ResolvedOptions): { host: string; port: number }[] {
-  const { host, port, httpPort, tls, tlsPort, httpsPort, listeners } = options;
-  return [
-    ...[port, httpPort, ...(tls === undefined ? [] : [tlsPort, httpsPort])].map((port) => ({ host, port })),
-    ...listeners.bound.map(({ host, port }) => ({ host: host.replace(/^\[|\]$/g, ""), port })),
-  ];
+  await checkPorts(options, runtime.network);
 }
 
 /**
@@ -104,6 +80,7 @@ async function empty(folder: string, kept: readonly string[] = []): Promise<bool
     const path = join(folder, entry.name);
     if (kept.includes(entry.name)) continue;
     if (!entry.isDirectory()) await rm(path);
+    else if (!isContent(entry.name)) continue;
     else if (!((await empty(path)) && (await removeUnlessMounted(path)))) isEmptied = false;
   }
   return isEmptied;
@@ -112,6 +89,6 @@ async function empty(folder: string, kept: readonly string[] = []): Promise<bool
 function removeUnlessMounted(folder: string): Promise<boolean> {
   return rmdir(folder).then(
     () => true,
-    (error) => (error.code === "EBUSY" ? false : Promise.reject(error)),
+    (error) => (error.code === "EBUSY" || error.code === "ENOTEMPTY" ? false : Promise.reject(error)),
   );
 }

@@ -1,6 +1,7 @@
 import type { Disk } from "@pulsewire/runtime";
 import { createReadOnlyDisk } from "@pulsewire/runtime/node";
 import { CHECKPOINT_PATH } from "../../bookkeeper/bookie/checkpoint/checkpoint.ts";
+import { isContent } from "../../bookkeeper/bookie/disk/folder-content.ts";
 import { type IndexLevel, LocationIndex } from "../../bookkeeper/bookie/entry-log/location-index.ts";
 import { fileBytesOf } from "../../bookkeeper/bookie/file-size.ts";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
@@ -90,5 +91,5 @@ export async function indexBytesOf(folder: string): Promise<number> {
 
 /** Deletes all files of a folder. */
 export async function deleteFiles(disk: Disk, folder: string): Promise<void> {
-  for (const name of await disk.list(folder)) await disk.remove(`${folder}/${name}`);
+  for (const name of await disk.list(folder)) if (isContent(name)) await disk.remove(`${folder}/${name}`);
 }

@@ -2,6 +2,7 @@ import type { Disk } from "@pulsewire/runtime";
 import { createReadOnlyDisk } from "@pulsewire/runtime/node";
 import { CHECKPOINT_PATH } from "../../bookkeeper/bookie/checkpoint/checkpoint.ts";
 import { readCookie, writeCookie } from "../../bookkeeper/bookie/disk/cookie.ts";
+import { isContent } from "../../bookkeeper/bookie/disk/folder-content.ts";
 import { ENTRY_LOG_FOLDER } from "../../bookkeeper/bookie/entry-log/entry-log.ts";
 import { JOURNAL_FOLDER } from "../../bookkeeper/bookie/journal/journal-file.ts";
 
@@ -27,7 +28,7 @@ export async function readPlaces(disk: Disk, journals: Disk = disk): Promise<Sto
     const folder = `bookies/${place}`;
     if (await hasData(disk, journals, folder)) withData.push(place);
     // The folder of a decommissioned bookie keeps its cookie.
-    else if ((await disk.list(folder)).length === 0) lost.push(place);
+    else if (!(await disk.list(folder)).some(isContent)) lost.push(place);
   }
   const members = [...new Set([...withData, ...((await listedMembers(disk)) ?? lost)])];
   return { withData, members, next: Math.max(-1, ...known, ...members) + 1 };
@@ -57,8 +58,8 @@ async function listedMembers(disk: Disk): Promise<number[] | undefined> {
 async function hasData(disk: Disk, journals: Disk, folder: string): Promise<boolean> {
   try {
     if ((await disk.list(folder)).includes(CHECKPOINT_PATH)) return true;
-    if ((await disk.list(`${folder}/${ENTRY_LOG_FOLDER}`)).length > 0) return true;
-    return (await journals.list(`${folder}/${JOURNAL_FOLDER}`)).length > 0;
+    if ((await disk.list(`${folder}/${ENTRY_LOG_FOLDER}`)).some(isContent)) return true;
+    return (await journals.list(`${folder}/${JOURNAL_FOLDER}`)).some(isContent);
   } catch {
     // Ignore the error here. The bookie reports it when it starts.
     return true;

@@ -65,7 +65,7 @@ describe("a data directory", () => {
     await using _cluster = await startRunningCluster({ dataDir });
     await expect(startRunningCluster({ dataDir })).rejects.toMatchObject({
       code: "InUse",
-      message: `InUse: ${dataDir}/metadata is in use by another cluster of this process`,
+      message: `InUse: ${dataDir} is in use by another process, or by another cluster of this process`,
     });
   });
 

@@ -1,7 +1,8 @@
 import { type Clock, type Disk, type Random, Serial } from "@pulsewire/runtime";
-import { createNodeDisk, isInside, removeAll } from "@pulsewire/runtime/node";
-import type { Cookie } from "../../bookkeeper/bookie/disk/cookie.ts";
+import { createFolder, createNodeDisk, createReadOnlyDisk, isInside, removeAll } from "@pulsewire/runtime/node";
+import { type Cookie, isClaimed } from "../../bookkeeper/bookie/disk/cookie.ts";
 import type { DiskLedgerStorage } from "../../bookkeeper/bookie/disk/disk-ledger-storage.ts";
+import { isContent } from "../../bookkeeper/bookie/disk/folder-content.ts";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import type { BookieSettings } from "../../bookkeeper/bookie/storage-settings.ts";
 import { LEDGER_ID_KEY } from "../../bookkeeper/client/ledger-metadata-store.ts";
@@ -14,11 +15,18 @@ import { type BookieFolder, type BookieFolderOptions, openBookieFolder } from ".
 import { readPlaces, type StoredPlaces, writeMembers } from "./bookie-places.ts";
 import { FORMAT_FILE, openDataFormat } from "./data-format.ts";
 import { DiskReserve } from "./disk-reserve.ts";
-import { createJournalFolder, type JournalDirectory, openJournalDirectory } from "./journal-directory.ts";
+import { type FolderLock, lockFolder } from "./folder-lock.ts";
+import {
+  checkJournalsUnused,
+  createJournalFolder,
+  type JournalDirectory,
+  openJournalDirectory,
+} from "./journal-directory.ts";
 import { JournalEnds } from "./journal-ends.ts";
 import { type JournalChoice, requireJournals } from "./journal-location.ts";
 import { openLevel } from "./level-database.ts";
 import { createInstanceId, INSTANCE_KEY, MetadataEnd } from "./metadata-end.ts";
+import { previewMetadata } from "./metadata-preview.ts";
 import { isDamage, withPath } from "./path-errors.ts";
 import { healthReporter, writeError } from "./store-health.ts";
 
@@ -29,9 +37,12 @@ export interface DataFolderOptions extends JournalChoice {
   random: Random;
   onError: (error: unknown) => void;
   onRecovered: (message: string) => void;
+  /** Called before the first change to stored data. If it rejects, so does `open`. */
+  beforeChange?: () => Promise<void>;
 }
 
 interface OpenedFolder {
+  lock: FolderLock;
   places: readonly number[];
   stored: StoredPlaces;
   journals: JournalDirectory | undefined;
@@ -50,8 +61,8 @@ export interface BookieOptions extends Pick<BookieFolderOptions, "clock" | "lost
 const METADATA_FOLDER = "metadata";
 
 /**
- * The data directory of a cluster. Contains the folders `metadata/` and `bookies/<n>/`. The database in `metadata/` is
- * locked while the cluster is running, so no other cluster can use the directory.
+ * The data directory of a cluster. Contains the folders `metadata/` and `bookies/<n>/`. It is
+ * locked while the cluster is running, so no other cluster can use it.
  */
 export class DataFolder {
   readonly metadata: DiskMetadata;
@@ -66,6 +77,7 @@ export class DataFolder {
   readonly #unopened: Set<number>;
   readonly #journals: JournalDirectory | undefined;
   readonly #options: DataFolderOptions;
+  readonly #lock: FolderLock;
   readonly #instanceId: string;
   readonly #end: MetadataEnd;
   readonly #journalEnds: JournalEnds;
@@ -78,6 +90,7 @@ export class DataFolder {
   private constructor(options: DataFolderOptions, opened: OpenedFolder) {
     const { places, stored, journals, metadata, instanceId, end, reserve } = opened;
     this.#options = options;
+    this.#lock = opened.lock;
     this.places = places;
     this.nextPlace = stored.next;
     this.#members = new Set(places);
@@ -101,16 +114,31 @@ export class DataFolder {
    * @throws StorageError if the directory cannot be used.
    */
   static async open(options: DataFolderOptions): Promise<DataFolder> {
-    const { path, clusterName, clock, random, settings } = options;
+    const { path } = options;
     const disk = createNodeDisk(path);
     // Leave a new data directory unclaimed if its journal directory cannot be used.
     if (!(await withPath(path, () => disk.list(""))).includes(FORMAT_FILE)) await requireJournals(options);
+    await withPath(path, () => createFolder(path));
+    const lock = await lockFolder(path);
+    try {
+      return await DataFolder.#openLocked(options, disk, lock);
+    } catch (error) {
+      await lock.release();
+      throw error;
+    }
+  }
+
+  static async #openLocked(options: DataFolderOptions, disk: Disk, lock: FolderLock): Promise<DataFolder> {
+    const { path, clusterName, clock, random, settings } = options;
     const format = await withPath(path, () => openDataFormat(disk, path, clusterName));
     const { current } = await requireJournals(options);
     const stored = await withPath(path, () => readPlaces(disk, createNodeDisk(current?.path ?? path)));
     const places = await withPath(path, () => placesOf(disk, stored, options));
     await withPath(path, () => checkLevelLogs(disk, METADATA_FOLDER));
     const end = await withPath(path, () => MetadataEnd.read({ disk, path, clock, places }));
+    if (current !== undefined) await checkJournalsUnused(current.path);
+    await withPath(path, () => checkMetadata(options, end, places)).catch(rejectMetadata);
+    await options.beforeChange?.();
     const reserve = await withPath(path, () => DiskReserve.open({ disk, clock, settings }));
     const reportHealth = healthReporter(`${path}/${METADATA_FOLDER}`, options);
     const level = await openLevel<string>(`${path}/${METADATA_FOLDER}`, "utf8").catch(rejectMetadata);
@@ -119,7 +147,6 @@ export class DataFolder {
       level,
       check: async (restored) => {
         await end.check(restored);
-        // The open database locks the data directory.
         await format.upgrade();
       },
       onWritten: (revision) => end.written(revision),
@@ -139,7 +166,7 @@ export class DataFolder {
       await session.close();
       end.named(new TextEncoder().encode(instanceId));
       reserve.start();
-      return new DataFolder(options, { places, stored, journals, metadata, instanceId, end, reserve });
+      return new DataFolder(options, { lock, places, stored, journals, metadata, instanceId, end, reserve });
     } catch (error) {
       await journals?.close();
       await metadata.close();
@@ -254,6 +281,7 @@ export class DataFolder {
 
   /** Closes the metadata. All brokers and bookies must already be closed. */
   async close(): Promise<void> {
+    await using _lock = this.#lock;
     await this.#memberWrites.idle;
     await this.#journals?.close();
     await this.metadata.close();
@@ -269,7 +297,7 @@ export class DataFolder {
  */
 async function placesOf(disk: Disk, stored: StoredPlaces, { path, bookies }: DataFolderOptions): Promise<number[]> {
   const count = stored.withData.length;
-  if (count > 0 && (await disk.list(METADATA_FOLDER)).length === 0) {
+  if (count > 0 && !(await disk.list(METADATA_FOLDER)).some(isContent)) {
     const what = `${path}/${METADATA_FOLDER} is missing, but ${count} bookies have data`;
     throw new StorageError("Unreadable", `${what}. Restore it from a backup, or use an empty data directory`);
   }
@@ -282,6 +310,21 @@ async function placesOf(disk: Disk, stored: StoredPlaces, { path, bookies }: Dat
   const places = stored.members.slice(0, bookies);
   for (let place = 0; places.length < bookies; place++) if (!places.includes(place)) places.push(place);
   return places.sort((a, b) => a - b);
+}
+
+/** Rejects if the metadata is damaged or old, or if no bookie's folder belongs to it. Changes nothing. */
+async function checkMetadata(
+  { path, clock }: DataFolderOptions,
+  end: MetadataEnd,
+  places: readonly number[],
+): Promise<void> {
+  const metadata = await previewMetadata(`${path}/${METADATA_FOLDER}`, clock);
+  if (metadata === undefined) return;
+  end.verify(metadata);
+  const instance = new TextDecoder().decode(metadata.value(INSTANCE_KEY));
+  const folders = places.map((place) => `${path}/bookies/${place}`);
+  const checks = folders.map((folder) => isClaimed(createReadOnlyDisk(folder), "VERSION", { instance }, folder));
+  await Promise.any(checks).catch(() => checks[0]);
 }
 
 async function instanceOf(session: MetadataStore, random: Random): Promise<string> {

@@ -1,11 +1,13 @@
 import type { Clock, Disk, Random } from "@pulsewire/runtime";
 import { absolutePath, createFile, createFolder, createNodeDisk, removeAll } from "@pulsewire/runtime/node";
 import { copyBytes } from "../../bookkeeper/bookie/copy-bytes.ts";
+import { isContent } from "../../bookkeeper/bookie/disk/folder-content.ts";
 import { JOURNAL_FOLDER } from "../../bookkeeper/bookie/journal/journal-file.ts";
 import type { BookieSettings } from "../../bookkeeper/bookie/storage-settings.ts";
 import { deleteFiles } from "./bookie-index.ts";
 import { writeJournalRecord } from "./data-format.ts";
 import { DiskReserve } from "./disk-reserve.ts";
+import { lockFolder } from "./folder-lock.ts";
 import { type JournalChoice, type JournalLocation, OWNER, requireJournals } from "./journal-location.ts";
 import { openLevel } from "./level-database.ts";
 import { createInstanceId } from "./metadata-end.ts";
@@ -74,10 +76,17 @@ export async function createJournalFolder(root: string, place: number): Promise<
 
 /** Deletes a folder of journals, and its marker last. Rejects with a `StorageError` if a cluster uses it. */
 export async function deleteJournals(path: string): Promise<void> {
-  await (await lock(path))();
+  await checkJournalsUnused(path);
   const disk = createNodeDisk(path);
-  for (const name of await disk.list("")) if (!name.startsWith(OWNER)) await removeAll(`${path}/${name}`);
-  await removeAll(path);
+  const names = await disk.list("");
+  for (const name of names) if (isContent(name) && !name.startsWith(OWNER)) await removeAll(`${path}/${name}`);
+  for (const name of names) if (name.startsWith(OWNER)) await disk.remove(name);
+  if (names.every(isContent)) await removeAll(path);
+}
+
+/** Rejects with a `StorageError` if a cluster uses a folder of journals. Changes nothing. */
+export async function checkJournalsUnused(path: string): Promise<void> {
+  await (await lockFolder(path, LOCK_FOLDER)).release();
 }
 
 function journalOf(place: number): string {
@@ -87,13 +96,15 @@ function journalOf(place: number): string {
 /** Returns the function that releases the lock. */
 async function lock(path: string): Promise<() => Promise<void>> {
   const location = `${path}/${LOCK_FOLDER}`;
-  const level = await openLevel(location, "utf8").catch(async (error) => {
+  const { release } = await lockFolder(path, LOCK_FOLDER);
+  const opening = openLevel(location, "utf8").catch(async (error) => {
     if (error.code === "InUse") throw error;
     // The database has no content, so damage to it must not stop the start.
     await removeAll(location);
     return openLevel(location, "utf8");
   });
-  return () => level.close();
+  const level = await opening.catch((error) => release().then(() => Promise.reject(error)));
+  return () => level.close().finally(release);
 }
 
 /** Copies the journals, and then records their new place. After a crash before that, the originals still count. */
@@ -105,7 +116,6 @@ async function move(
   const { path, random } = options;
   const data = createNodeDisk(path);
   const copyId = wanted?.id ?? createInstanceId(random);
-  if (current !== undefined) await (await lock(current.path))();
   if (wanted !== undefined) {
     await writeJournalRecord(data, { ...record, copyId });
     await createFile(`${wanted.path}/${OWNER}${copyId}`);
@@ -130,7 +140,7 @@ async function copyJournal(from: Disk, root: string, place: number): Promise<voi
   const to = createNodeDisk(root);
   const folder = journalOf(place);
   await deleteFiles(to, folder);
-  const names = await from.list(folder);
+  const names = (await from.list(folder)).filter(isContent);
   if (names.length === 0) return;
   await createJournalFolder(root, place);
   for (const name of names) {

@@ -1,4 +1,5 @@
 import { absolutePath, createReadOnlyDisk, isFolder, isInside, isSameFile } from "@pulsewire/runtime/node";
+import { isContent } from "../../bookkeeper/bookie/disk/folder-content.ts";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import { type JournalRecord, readJournalRecord } from "./data-format.ts";
 import { withPath } from "./path-errors.ts";
@@ -135,5 +136,5 @@ async function readOwner(path: string): Promise<OwnedFolder> {
   const names = await withPath(`the journal directory ${path}`, () => createReadOnlyDisk(path).list(""));
   const [marker = "", ...others] = names.filter((name) => name.startsWith(OWNER));
   // A folder with other content gets the empty id, which no data directory has.
-  return { path, id: names.length === 0 ? undefined : others.length > 0 ? "" : marker.slice(OWNER.length) };
+  return { path, id: !names.some(isContent) ? undefined : others.length > 0 ? "" : marker.slice(OWNER.length) };
 }

@@ -51,11 +51,8 @@ export class MetadataEnd {
     return new MetadataEnd(options, await EndMark.read(disk, FILE), found);
   }
 
-  /**
-   * Checks that the metadata contains the latest writes, and rejects with a `StorageError` if not. Updates the mark
-   * beside the metadata from now on.
-   */
-  async check({ revision, value }: RestoredMetadata): Promise<void> {
+  /** Throws a `StorageError` if the metadata lacks the latest writes. Changes no file. */
+  verify({ revision, value }: RestoredMetadata): void {
     const { path } = this.#options;
     const { ofCluster, ofBookies } = this.#found;
     this.#instance = instanceOf(value(INSTANCE_KEY));
@@ -71,7 +68,12 @@ export class MetadataEnd {
       const why = "It was truncated, or restored from an older backup than the other files";
       throw new StorageError("Corrupt", `${what}. ${why}. Restore the whole data directory from a backup`);
     }
-    this.#revision = revision;
+  }
+
+  /** Verifies the metadata, and updates the mark beside it from now on. */
+  async check(restored: RestoredMetadata): Promise<void> {
+    this.verify(restored);
+    this.#revision = restored.revision;
     await this.#keep(FILE);
   }
 

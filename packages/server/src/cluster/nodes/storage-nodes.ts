@@ -95,9 +95,10 @@ export async function startBookies(bookies: BookiesOptions): Promise<StartedBook
 }
 
 function unstartedError(id: string, error: StorageError): StorageError {
-  const advice =
-    "Repair its folder, or move the folder away to start the bookie without data. Other bookies restore the bookie's entries in the meantime. " +
-    "If fewer bookies are running than an entry needs copies, add a bookie";
+  const advice = /E[MN]FILE|Too many open files/.test(error.message)
+    ? "Keep its folder. Raise the limit of open files (ulimit -n), and start the server again"
+    : "Repair its folder, or move the folder away to start the bookie without data. Other bookies restore the bookie's entries in the meantime. " +
+      "If fewer bookies are running than an entry needs copies, add a bookie";
   return new StorageError(error.code, `bookie ${id} could not be started: ${error.detail}. ${advice}`, {
     cause: error,
   });

@@ -1,6 +1,7 @@
 import type { Disk } from "@pulsewire/runtime";
 import { replaceFile } from "../replace-file.ts";
 import { StorageError } from "../storage-error.ts";
+import { isContent } from "./folder-content.ts";
 
 /** The properties that identify the owner of a folder. */
 export type Cookie = Readonly<Record<string, string | number>>;
@@ -18,16 +19,26 @@ export function ownerOf(cookie: Cookie): string {
  * @throws StorageError `Foreign` if the folder has a different cookie, or other files but no cookie.
  */
 export async function claimFolder(disk: Disk, name: string, cookie: Cookie, what: string): Promise<void> {
+  if (!(await isClaimed(disk, name, cookie, what))) await writeCookie(disk, name, cookie);
+}
+
+/** Returns true if a folder has the cookie, and false if it is empty. Otherwise rejects like `claimFolder`. */
+export async function isClaimed(disk: Disk, name: string, cookie: Cookie, what: string): Promise<boolean> {
   const found = await readCookie(disk, name, what);
-  if (found !== undefined) return checkCookie(found, cookie, what);
-  const foreign = (await disk.list("")).filter((other) => other !== name && other !== `${name}.new`);
+  if (found !== undefined) {
+    checkCookie(found, cookie, what);
+    return true;
+  }
+  const foreign = (await disk.list("")).filter(
+    (other) => isContent(other) && other !== name && other !== `${name}.new`,
+  );
   if (foreign.length > 0) {
     throw new StorageError(
       "Foreign",
       `${what} contains other files (${foreign.slice(0, 3).join(", ")}) but no ${name}. Use an empty folder, or restore ${name} from a backup`,
     );
   }
-  await writeCookie(disk, name, cookie);
+  return false;
 }
 
 /**

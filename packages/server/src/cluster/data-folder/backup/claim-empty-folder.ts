@@ -1,4 +1,5 @@
 import { createFile, createNodeDisk } from "@pulsewire/runtime/node";
+import { isContent } from "../../../bookkeeper/bookie/disk/folder-content.ts";
 import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
 
 /**
@@ -12,7 +13,7 @@ import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
 export async function claimEmptyFolder(path: string, file: string, incomplete: () => StorageError): Promise<void> {
   const disk = createNodeDisk(path);
   const check = async (own?: string): Promise<void> => {
-    const names = (await disk.list("")).filter((name) => name !== own);
+    const names = (await disk.list("")).filter((name) => isContent(name) && name !== own);
     if (names.includes(file)) throw incomplete();
     if (names.length === 0) return;
     throw new StorageError("Foreign", `${path} is not empty. Delete its files, or choose another folder`);

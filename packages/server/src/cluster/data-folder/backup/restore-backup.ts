@@ -3,6 +3,7 @@ import { createNodeDisk, createReadOnlyDisk, hasSpecialFile, isInside, removeAll
 import { readCheckpoint } from "../../../bookkeeper/bookie/checkpoint/checkpoint.ts";
 import { copyBytes } from "../../../bookkeeper/bookie/copy-bytes.ts";
 import { ownerOf, readCookie, writeCookie } from "../../../bookkeeper/bookie/disk/cookie.ts";
+import { isContent } from "../../../bookkeeper/bookie/disk/folder-content.ts";
 import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
 import { LEDGER_ID_KEY } from "../../../bookkeeper/client/ledger-metadata-store.ts";
 import { openDiskMetadata } from "../../../metadata/disk-metadata-store.ts";
@@ -59,7 +60,8 @@ export async function restoreBackup({ from, to, clock, random }: RestoreOptions)
 
 /** Removes the files of an incomplete restore. Removes the mark last, so that no other restore begins before. */
 async function removeRestored(target: Disk, to: string): Promise<void> {
-  for (const name of await target.list("")) if (name !== RESTORE_FILE) await removeAll(`${to}/${name}`);
+  for (const name of await target.list(""))
+    if (isContent(name) && name !== RESTORE_FILE) await removeAll(`${to}/${name}`);
   await target.remove(RESTORE_FILE);
 }
 
