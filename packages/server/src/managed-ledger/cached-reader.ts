@@ -1,9 +1,9 @@
-import type { LedgerReader } from "../bookkeeper/client/ledger-reader.ts";
+import { isHole, type LedgerReader } from "../bookkeeper/client/ledger-reader.ts";
 import type { LedgerWriter } from "../bookkeeper/client/ledger-writer.ts";
 import { EntryCache, type EntryCacheBudget } from "./entry-cache.ts";
 import type { LedgerClient } from "./ledger-client.ts";
 import { fromBookKeeperError } from "./managed-ledger-error.ts";
-import { Entry, type Position } from "./position.ts";
+import { Entry, LOST_ENTRY, type Position } from "./position.ts";
 
 export interface CachedReaderOptions {
   bookkeeper: LedgerClient;
@@ -59,7 +59,7 @@ export class CachedReader {
       const entries = await (await opening).read(first, last);
       this.#budget.stats.misses += entries.length;
       this.entriesRead += entries.length;
-      return entries.map((entry) => new Entry(ledgerId, entry.entryId, entry.payload));
+      return entries.map((entry) => new Entry(ledgerId, entry.entryId, isHole(entry) ? LOST_ENTRY : entry.payload));
     } catch (error) {
       // Read again if the ledger has moved in the meantime.
       if (this.#moved.has(opening)) return this.read(ledgerId, first, last);

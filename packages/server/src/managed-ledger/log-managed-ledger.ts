@@ -232,7 +232,7 @@ export class LogManagedLedger extends ReadableLedger implements ManagedLedger {
 
   async #takeOver(): Promise<void> {
     const stored = (await this.#records.load()) ?? { ledgers: [] };
-    await recoverLedgers(this.dataLedgers, this.#options.metadata, stored, this.list);
+    this.wasCutShort = await recoverLedgers(this.dataLedgers, this.#options.metadata, stored, this.list);
     const record = await withLastIndex(stored, this.list, (position) => this.readEntry(position));
     const claims = await this.registry.claim();
     await this.#log.start(record, claims.writes);

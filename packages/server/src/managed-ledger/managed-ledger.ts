@@ -115,6 +115,10 @@ export interface ManagedLedger {
 
   /** Returns the entry at a position, or `undefined` if the entry does not exist. */
   readEntry(position: Position): Promise<Entry | undefined>;
+  /** Reads like `readEntry`, but continues with the next entry while they are lost. */
+  readIntactFrom(position: Position): Promise<Entry | undefined>;
+  /** Whether the last entries of the previous owner were given up, without knowing their number. */
+  readonly wasCutShort: boolean;
   /**
    * Returns the position of the last matching entry. Uses a binary search, so all entries before a matching one must
    * match too.

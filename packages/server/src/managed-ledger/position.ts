@@ -1,6 +1,8 @@
 import {
   type Decoded,
+  encodeEntry,
   isBatchSize,
+  MarkerType,
   type MessageMetadata,
   parseBrokerEntryMetadata,
   parseMetadata,
@@ -19,6 +21,12 @@ export {
 export function isPlain({ markerType, uuid, deliverAtTime }: MessageMetadata): boolean {
   return markerType === undefined && uuid === undefined && deliverAtTime === undefined;
 }
+
+/** The data of an entry that is given up. It is a marker, so subscriptions, replication and compaction skip it. */
+export const LOST_ENTRY: Uint8Array = encodeEntry(
+  { producerName: "pulsewire.lost", sequenceId: 0, publishTime: 0, markerType: MarkerType.UNKNOWN_MARKER },
+  new Uint8Array(0),
+);
 
 /**
  * One stored entry. `data` contains the checksum, metadata and payload as the producer sent them, after the broker
@@ -40,6 +48,13 @@ export class Entry implements Position {
     this.entryId = entryId;
     this.data = data;
     this.#messageCountIfPlain = messageCountIfPlain;
+  }
+
+  /** Whether the entry stands in for one that is given up. It then has neither a time nor an index. */
+  get isLost(): boolean {
+    const { data } = this;
+    // Tiered storage returns a copy of the marker.
+    return data.length === LOST_ENTRY.length && data.every((byte, i) => byte === LOST_ENTRY[i]);
   }
 
   /** The decoded metadata. Throws a `ProtocolError` if the entry is malformed. */

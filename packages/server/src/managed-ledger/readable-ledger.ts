@@ -52,6 +52,7 @@ export abstract class ReadableLedger implements CursorHost {
   readonly compacted: CompactedLedger;
   /** The operations on ledgers that are in progress. */
   readonly pendingOperations: ManagedLedger["pendingOperations"];
+  wasCutShort = false;
   protected readonly registry: CursorRegistry;
   /** Creates, opens and deletes the ledgers with entries. */
   protected readonly dataLedgers: LedgerClient;
@@ -130,6 +131,12 @@ export abstract class ReadableLedger implements CursorHost {
     return this.cached(ledgerId, entryId) ?? (await this.readEntries(ledgerId, entryId, entryId))[0];
   }
 
+  async readIntactFrom(position: Position): Promise<Entry | undefined> {
+    let entry = await this.readEntry(position);
+    while (entry?.isLost === true) entry = await this.readEntry(this.list.next(entry));
+    return entry;
+  }
+
   async findNewestMatching(matches: (entry: Entry) => boolean): Promise<Position | undefined> {
     const base = this.list.slots[0]?.startRank ?? 0;
     let low = base;
@@ -138,12 +145,18 @@ export abstract class ReadableLedger implements CursorHost {
     while (low < high) {
       const middle = (low + high + 1) >>> 1;
       const position = this.list.atRank(middle);
-      const entry = position && (await this.readEntry(position));
+      let entry = position && (await this.readEntry(position));
+      // A lost entry matches if the intact entry before it does.
+      let rank = middle;
+      while (entry?.isLost === true && rank > low + 1) {
+        const before = this.list.atRank(--rank);
+        entry = before && (await this.readEntry(before));
+      }
       // Treat an entry that has been deleted in the meantime as a match, so that the search continues after it.
-      if (entry === undefined || matches(entry)) {
+      if (entry === undefined || entry.isLost || matches(entry)) {
         low = middle;
         if (entry !== undefined) found = position;
-      } else high = middle - 1;
+      } else high = rank - 1;
     }
     return found;
   }

@@ -48,7 +48,7 @@ export async function getMessage(call: AdminCall): Promise<Response> {
   const topic = await singleTopic(call, "GetMessageById is not allowed on partitioned-topic");
   const position = { ledgerId: call.integerParam("ledgerId"), entryId: call.integerParam("entryId") };
   const entry = await topic.ledger.readEntry(position);
-  if (entry === undefined) throw new AdminError(404, "Message id not found");
+  if (entry === undefined || entry.isLost) throw new AdminError(404, "Message id not found");
   return messageResponse(call, topic, entry);
 }
 

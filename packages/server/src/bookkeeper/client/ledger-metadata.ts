@@ -1,5 +1,5 @@
 import type { NodeId } from "@pulsewire/runtime";
-import type { EntryRanges } from "../wire/entry-ranges.ts";
+import { type EntryRanges, without } from "../wire/entry-ranges.ts";
 import { BookKeeperError } from "./bookkeeper-error.ts";
 
 /**
@@ -31,6 +31,8 @@ export interface LedgerMetadata extends QuorumSizes {
   readonly fragments: readonly LedgerFragment[];
   /** The entries of a closed ledger whose loss an operator has accepted. Readers skip them. */
   readonly givenUp?: EntryRanges;
+  /** Set if the ledger was closed although later entries may have been confirmed. */
+  readonly isCutShort?: true;
   /** Properties set by the client that created the ledger. */
   readonly properties: Readonly<Record<string, string>>;
 }
@@ -78,6 +80,11 @@ export function writeSetOf(metadata: LedgerMetadata, entryId: number): NodeId[] 
 export function readSetOf(metadata: LedgerMetadata, entryId: number): NodeId[] {
   const { bookies } = fragmentOf(metadata, entryId);
   return bookies.length === metadata.writeQuorum ? [...bookies] : writeSetOf(metadata, entryId);
+}
+
+/** Returns the id of the last entry of a closed ledger that is not given up, or -1. */
+export function lastKeptId({ lastEntryId = -1, givenUp = [] }: LedgerMetadata): number {
+  return without([[0, lastEntryId]], givenUp).at(-1)?.[1] ?? -1;
 }
 
 /** Returns a copy of the metadata with a new last fragment. */

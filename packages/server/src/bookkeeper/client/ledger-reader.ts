@@ -4,6 +4,13 @@ export interface ReadEntry {
   readonly payload: Uint8Array;
 }
 
+/** The payload of an entry that only keeps the place of a lost one. */
+export const HOLE: Uint8Array = new Uint8Array(0);
+
+export function isHole({ payload }: ReadEntry): boolean {
+  return payload === HOLE;
+}
+
 /** Reads the entries of one ledger, from bookies or from tiered storage. */
 export interface LedgerReader {
   /**
@@ -12,7 +19,7 @@ export interface LedgerReader {
    */
   readonly lastConfirmed: number;
   /**
-   * Returns the entries from `first` to `last` inclusive, in order.
+   * Returns the entries from `first` to `last` inclusive, in order. Those that are given up are holes: see `isHole`.
    *
    * Rejects with an `OffloadError` if the entries are in tiered storage, and otherwise with a `BookKeeperError`:
    * - `NoSuchEntry`: the range ends after `lastConfirmed`, or no bookie has a copy of an entry.

@@ -3,7 +3,7 @@ import { EntryDigest, type LedgerEntry } from "../wire/ledger-entry.ts";
 import type { ReadLacResponse } from "../wire/messages.ts";
 import type { BookiePool } from "./bookie-pool.ts";
 import { BookKeeperError } from "./bookkeeper-error.ts";
-import { lastFragment, writeSetOf } from "./ledger-metadata.ts";
+import { lastFragment, lastKeptId, writeSetOf } from "./ledger-metadata.ts";
 import type { LedgerMetadataStore, VersionedLedgerMetadata } from "./ledger-metadata-store.ts";
 import { LedgerWriter } from "./ledger-writer.ts";
 import type { LedgerAppendListener } from "./pending-add.ts";
@@ -79,7 +79,7 @@ export class LedgerRecovery {
     const ledger = await this.#markInRecovery(ledgerId);
     const { metadata } = ledger;
     const isClosed = metadata.state === "CLOSED";
-    const lac = isClosed ? (metadata.lastEntryId ?? -1) : await this.#fenceAtLac(ledger);
+    const lac = isClosed ? lastKeptId(metadata) : await this.#fenceAtLac(ledger);
     let last: LedgerEntry | undefined;
     for (let next = isClosed ? undefined : await this.#find(ledger, lac + 1); next !== undefined; ) {
       last = next;

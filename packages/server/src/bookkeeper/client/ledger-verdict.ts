@@ -50,9 +50,11 @@ export function hasLoss({ lost, isEndUnknown }: LedgerVerdict): boolean {
  * @param lengthBytes The length in the last intact entry. A closed ledger keeps its own.
  */
 export function closedBy(metadata: LedgerMetadata, verdict: LedgerVerdict, lengthBytes: number): LedgerMetadata {
-  const { lastEntryId, lost } = verdict;
+  const { lastEntryId, lost, isEndUnknown } = verdict;
   const closed: LedgerMetadata =
-    metadata.state === "CLOSED" ? metadata : { ...metadata, state: "CLOSED", lastEntryId, lengthBytes };
+    metadata.state === "CLOSED"
+      ? metadata
+      : { ...metadata, state: "CLOSED", lastEntryId, lengthBytes, ...(isEndUnknown && { isCutShort: true }) };
   return lost.length === 0 ? closed : { ...closed, givenUp: unionOf([...(metadata.givenUp ?? []), ...lost]) };
 }
 

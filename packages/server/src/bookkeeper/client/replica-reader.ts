@@ -1,10 +1,11 @@
 import type { NodeId } from "@pulsewire/runtime";
+import { includesId } from "../wire/entry-ranges.ts";
 import { EntryDigest, type LedgerEntry } from "../wire/ledger-entry.ts";
 import type { CallResult } from "./bookie-link.ts";
 import type { BookiePool } from "./bookie-pool.ts";
 import { BookKeeperError } from "./bookkeeper-error.ts";
 import { type LedgerMetadata, readSetOf } from "./ledger-metadata.ts";
-import type { LedgerReader } from "./ledger-reader.ts";
+import { HOLE, type LedgerReader } from "./ledger-reader.ts";
 
 /** A ledger to read. An open ledger can be read up to its last acknowledged entry. */
 export interface ReadableLedger {
@@ -90,7 +91,12 @@ export class ReplicaReader implements LedgerReader {
     }
     const entries = new Array<LedgerEntry | undefined>(last - first + 1).fill(undefined);
     const batches = new Map<NodeId, Batch>();
+    const { givenUp } = this.#ledger.metadata;
     for (let entryId = first; entryId <= last; entryId++) {
+      if (givenUp !== undefined && includesId(givenUp, entryId)) {
+        entries[entryId - first] = holeAt(this.ledgerId, entryId);
+        continue;
+      }
       const replicas = this.#replicas(entryId);
       const batch = batches.get(replicas[0] as NodeId);
       if (batch === undefined) batches.set(replicas[0] as NodeId, { replicas, entryIds: [entryId] });
@@ -240,6 +246,10 @@ export class ReplicaReader implements LedgerReader {
       if (!(error instanceof BookKeeperError)) throw error;
     }
   }
+}
+
+function holeAt(ledgerId: number, entryId: number): LedgerEntry {
+  return { ledgerId, entryId, lac: -1, lengthBytes: 0, crc32c: 0, payload: HOLE };
 }
 
 function isIntact(entry: LedgerEntry | undefined): entry is LedgerEntry {

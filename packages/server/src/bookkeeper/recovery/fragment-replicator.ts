@@ -5,6 +5,7 @@ import { BookKeeperError } from "../client/bookkeeper-error.ts";
 import { type LedgerFragment, type LedgerMetadata, lastFragment, withReplaced } from "../client/ledger-metadata.ts";
 import type { LedgerMetadataStore, VersionedLedgerMetadata } from "../client/ledger-metadata-store.ts";
 import { ReplicaReader } from "../client/replica-reader.ts";
+import { includesId } from "../wire/entry-ranges.ts";
 import type { LedgerEntry } from "../wire/ledger-entry.ts";
 import type { AutoRecoverySettings } from "./recovery-settings.ts";
 import type { RecoveryStatistics } from "./recovery-statistics.ts";
@@ -228,10 +229,15 @@ export function closedSpans({ fragments, state, lastEntryId }: LedgerMetadata): 
 }
 
 /** Returns the ids of the entries in a span that one member of the ensemble stores. */
-export function idsOfSlot({ writeQuorum }: LedgerMetadata, { fragment, first, last }: Span, slot: number): number[] {
+export function idsOfSlot(
+  { writeQuorum, givenUp = [] }: LedgerMetadata,
+  { fragment, first, last }: Span,
+  slot: number,
+): number[] {
   const size = fragment.bookies.length;
   const ids: number[] = [];
   for (let entryId = first; entryId <= last; entryId++) {
+    if (includesId(givenUp, entryId)) continue;
     if ((((slot - entryId) % size) + size) % size < writeQuorum) ids.push(entryId);
   }
   return ids;

@@ -1,6 +1,6 @@
 import { COMPACTION_CURSOR } from "@pulsewire/protocol";
 import type { QuorumSizes } from "../../bookkeeper/client/ledger-metadata.ts";
-import type { LedgerReader } from "../../bookkeeper/client/ledger-reader.ts";
+import { isHole, type LedgerReader, type ReadEntry } from "../../bookkeeper/client/ledger-reader.ts";
 import { MetadataError, type MetadataStore } from "../../metadata/metadata-store.ts";
 import type { LedgerClient } from "../ledger-client.ts";
 import { propertiesOf } from "../ledger-properties.ts";
@@ -130,7 +130,9 @@ export class CompactedLedger {
       const wanted = Math.max(1, Math.min(maxEntries, Math.floor(maxBytes / perEntry)));
       const last = Math.min(reader.lastConfirmed, first + wanted - 1);
       if (first > last) return [];
-      return (await reader.read(first, last)).map(({ payload }) => decodeCompacted(payload));
+      return (await reader.read(first, last))
+        .filter((entry) => !isHole(entry))
+        .map(({ payload }) => decodeCompacted(payload));
     } catch (error) {
       // A new compaction may have replaced the ledger during the read.
       if (this.#record !== record) return this.read(from, maxEntries, maxBytes);
@@ -144,7 +146,7 @@ export class CompactedLedger {
     if (record === undefined || record.entries === 0) return undefined;
     try {
       const reader = await this.#openReader(record);
-      const [last] = await reader.read(reader.lastConfirmed, reader.lastConfirmed);
+      const last = await lastIntact(reader, 0, reader.lastConfirmed);
       return last && decodeCompacted(last.payload);
     } catch (error) {
       if (this.#record !== record) return this.last();
@@ -170,9 +172,18 @@ async function firstAtOrAfter(reader: LedgerReader, from: Position): Promise<num
   let high = reader.lastConfirmed + 1;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    const [found] = await reader.read(middle, middle);
-    if (found !== undefined && comparePositions(decodeCompacted(found.payload), from) < 0) low = middle + 1;
-    else high = middle;
+    const found = await lastIntact(reader, low, middle);
+    if (found === undefined || comparePositions(decodeCompacted(found.payload), from) < 0) low = middle + 1;
+    else high = found.entryId;
   }
   return low;
+}
+
+/** Returns the last entry from `first` to `last` that is not given up. */
+async function lastIntact(reader: LedgerReader, first: number, last: number): Promise<ReadEntry | undefined> {
+  for (let entryId = last; entryId >= first; entryId--) {
+    const [entry] = await reader.read(entryId, entryId);
+    if (entry !== undefined && !isHole(entry)) return entry;
+  }
+  return undefined;
 }

@@ -126,7 +126,12 @@ export class AckState {
 
   restore({ acked, partial }: Pick<CursorRecord, "acked" | "partial">): void {
     for (const { ledgerId, runs } of acked) {
-      for (let i = 0; i < runs.length; i += 2) this.#acked.addRun(ledgerId, runs[i] as number, runs[i + 1] as number);
+      // A ledger that was cut short ends before entries that were acknowledged. They must not count against the backlog.
+      const isClosed = ledgerId < (this.#list.last?.ledgerId ?? -1);
+      const end = isClosed ? (this.#list.get(ledgerId)?.entries ?? 0) : Number.POSITIVE_INFINITY;
+      for (let i = 0; i < runs.length && (runs[i] as number) < end; i += 2) {
+        this.#acked.addRun(ledgerId, runs[i] as number, Math.min(runs[i + 1] as number, end - 1));
+      }
     }
     for (const record of partial) this.#partial.restore(record);
     if (this.#batchAcks !== "stored") for (const record of partial) this.#kept.restore(record);

@@ -1,5 +1,7 @@
+import { verifyChecksum } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/runtime";
-import type { LedgerReader, ReadEntry } from "../../bookkeeper/client/ledger-reader.ts";
+import { BookKeeperError } from "../../bookkeeper/client/bookkeeper-error.ts";
+import { isHole, type LedgerReader, type ReadEntry } from "../../bookkeeper/client/ledger-reader.ts";
 import { entriesOf } from "../../offload/ledger-source.ts";
 import { OffloadError } from "../../offload/offload-error.ts";
 
@@ -30,8 +32,10 @@ export async function checkCopy({ name, ledger, copy, clock, signal }: CheckCopy
   if (copy.lastConfirmed !== ledger.lastConfirmed) {
     failure = damaged(name, `ends with entry ${copy.lastConfirmed} instead of ${ledger.lastConfirmed}`);
   }
+  let hasHoles = false;
   let leftBytes = TURN_BYTES;
   for await (const entry of entriesOf({ reader: ledger })) {
+    hasHoles ||= isHole(entry);
     failure ??= await compareNext(name, entry, copied);
     leftBytes -= ENTRY_COST_BYTES + entry.payload.length;
     if (leftBytes > 0) continue;
@@ -39,19 +43,29 @@ export async function checkCopy({ name, ledger, copy, clock, signal }: CheckCopy
     await new Promise<void>((resolve) => clock.soon(resolve));
     signal.throwIfAborted();
   }
+  if (failure !== undefined && hasHoles) {
+    const detail = `the bookies lack entries of ${name}, and cannot replace its copy: ${failure.message}`;
+    throw new BookKeeperError("DigestMismatch", detail, { cause: failure });
+  }
   if (failure !== undefined) throw failure;
 }
 
 /** Returns why the next entry of a copy is not intact. Rejects if the storage is unavailable. */
 async function compareNext(
   name: string,
-  { entryId, payload }: ReadEntry,
+  entry: ReadEntry,
   copied: AsyncIterator<ReadEntry>,
 ): Promise<OffloadError | undefined> {
   try {
     const { done, value } = await copied.next();
-    if (done !== true && areEqual(payload, value.payload)) return undefined;
-    return damaged(name, `contains a damaged entry ${entryId}`);
+    if (
+      done !== true &&
+      (isHole(entry)
+        ? value.payload.length > 0 && verifyChecksum(value.payload)
+        : areEqual(entry.payload, value.payload))
+    )
+      return undefined;
+    return damaged(name, `contains a damaged entry ${entry.entryId}`);
   } catch (error) {
     if (error instanceof OffloadError && !error.retryable) return error;
     throw error;

@@ -4,7 +4,9 @@ import { checkIsLocal } from "../../offload/check-target.ts";
 import type { LedgerSize, OpenOptions } from "../../offload/ledger-offloader.ts";
 import { OffloadError } from "../../offload/offload-error.ts";
 import { locationOf } from "../../offload/offload-target.ts";
+import { LOST_ENTRY } from "../position.ts";
 import { checkCopy } from "./check-copy.ts";
+import { ledgerToOffload } from "./holes.ts";
 import type { OffloadRecord } from "./offload-options.ts";
 import type { TieredContext } from "./tiered-context.ts";
 
@@ -35,11 +37,7 @@ export async function copyLedger(context: TieredContext, ledgerId: number, signa
   await store(ledgerId, record(false));
   try {
     const reader = await bookkeeper.openLedger(ledgerId);
-    await offloader.write(
-      { ledgerId, metadata: reader.metadata, reader },
-      { ledgerId, uuid, ledgerName: name },
-      signal,
-    );
+    await offloader.write(await ledgerToOffload(reader), { ledgerId, uuid, ledgerName: name }, signal);
     await store(ledgerId, record(true));
   } catch (error) {
     // Ignore a second failure. The next attempt discards the copy first.
@@ -76,7 +74,9 @@ export async function openCopy(
   options?: OpenOptions,
 ): Promise<LedgerReader> {
   const offloader = await storage.offloaders.open(location, settings().target);
-  return offloader.open({ ledgerId, uuid, ledgerName: name }, size, options);
+  // The size limits reads, and does not include the markers of lost entries.
+  const sizeBytes = size.sizeBytes + size.entries * LOST_ENTRY.length;
+  return offloader.open({ ledgerId, uuid, ledgerName: name }, { entries: size.entries, sizeBytes }, options);
 }
 
 /**

@@ -6,6 +6,7 @@ import type { TieredLedgers } from "../managed-ledger.ts";
 import { ManagedLedgerError } from "../managed-ledger-error.ts";
 import { formatPosition, type Position } from "../position.ts";
 import { EitherReader } from "./either-reader.ts";
+import { withoutHoles } from "./holes.ts";
 import { copyLedger, deleteFromBookies, discardCopy, openCopy } from "./ledger-copy.ts";
 import type { OffloadOptions, OffloadStatus } from "./offload-options.ts";
 import type { TieredContext } from "./tiered-context.ts";
@@ -121,7 +122,7 @@ export class TopicTieredLedgers implements TieredLedgers {
     const record = slot.offload;
     const fromStorage = (): Promise<LedgerReader> => openCopy(this.#options, ledgerId, record, slot);
     if (record.bookkeeperDeleted) return fromStorage();
-    const fromBookies = (): Promise<LedgerReader> => bookkeeper.openLedger(ledgerId);
+    const fromBookies = async (): Promise<LedgerReader> => withoutHoles(await bookkeeper.openLedger(ledgerId));
     const lastConfirmed = slot.entries - 1;
     return settings().readPriority === "bookkeeper-first"
       ? new EitherReader(lastConfirmed, fromBookies, fromStorage)

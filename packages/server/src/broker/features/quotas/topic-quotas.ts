@@ -121,7 +121,7 @@ export class TopicQuotas implements TopicFeature {
   async #waitingSince({ cursor }: BacklogHolder): Promise<number | undefined> {
     const { ledger } = this.#topic;
     const oldest = ledger.nextPosition(cursor.markDeleted);
-    if (this.#settings.preciseTimeBasedBacklogQuotaCheck) return (await ledger.readEntry(oldest))?.timestampMs;
+    if (this.#settings.preciseTimeBasedBacklogQuotaCheck) return (await ledger.readIntactFrom(oldest))?.timestampMs;
     return ledger.ledgers.find(({ ledgerId }) => ledgerId === oldest.ledgerId)?.closedAtMs;
   }
 

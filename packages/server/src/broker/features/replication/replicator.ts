@@ -314,7 +314,7 @@ export class Replicator {
   #findOldest(): void {
     const { cursor } = this;
     if (this.#oldestMs !== undefined || cursor.backlogEntries === 0) return;
-    cursor.ledger.readEntry(cursor.ledger.nextPosition(cursor.markDeleted)).then(
+    cursor.ledger.readIntactFrom(cursor.ledger.nextPosition(cursor.markDeleted)).then(
       (entry) => {
         this.#oldestMs ??= entry?.metadata.publishTime;
       },

@@ -101,10 +101,17 @@ export class TransactionCoordinator {
     const table = new TransactionTable();
     const records = new TransactionRecords();
     const done: Position[] = [];
-    const log = await RecordLog.open<TransactionChange>(ledger, CURSOR, (change, position) => {
+    const apply = (change: TransactionChange, position: Position): void => {
       table.apply(change);
       done.push(...records.add(change, position));
-    });
+    };
+    const log = await RecordLog.open<TransactionChange>(ledger, CURSOR, apply);
+    if (log.hasLostRecords) {
+      // Topics would hide the messages of a transaction with the id of an aborted one. No id has reached the time in µs.
+      const id = Math.max(table.next, Math.floor(openedMs) * 1000);
+      const change: TransactionChange = { kind: "ended", id, next: id + 1 };
+      apply(change, await log.append(change));
+    }
     log.forget(done);
     const coordinator = new TransactionCoordinator(options, log, table, records, openedMs);
     coordinator.#resume();

@@ -10,9 +10,12 @@ const fromUtf8 = new TextDecoder();
  */
 export class RecordLog<R> {
   readonly ledger: ManagedLedger;
+  /** Whether the replay has missed records that are given up. */
+  readonly hasLostRecords: boolean;
   readonly #cursor: ManagedCursor;
 
-  private constructor(ledger: ManagedLedger, cursor: ManagedCursor) {
+  private constructor(ledger: ManagedLedger, cursor: ManagedCursor, hasLostRecords: boolean) {
+    this.hasLostRecords = hasLostRecords;
     this.ledger = ledger;
     this.#cursor = cursor;
   }
@@ -27,10 +30,14 @@ export class RecordLog<R> {
     replay: (record: R, position: Position) => void,
   ): Promise<RecordLog<R>> {
     const cursor = await ledger.openCursor(cursorName, { initialPosition: "earliest" });
-    await readRemaining(cursor, ({ ledgerId, entryId, data }) => {
-      replay(JSON.parse(fromUtf8.decode(data)) as R, { ledgerId, entryId });
+    const lost: Position[] = [];
+    await readRemaining(cursor, ({ ledgerId, entryId, data, isLost }) => {
+      if (isLost) lost.push({ ledgerId, entryId });
+      else replay(JSON.parse(fromUtf8.decode(data)) as R, { ledgerId, entryId });
     });
-    return new RecordLog<R>(ledger, cursor);
+    const log = new RecordLog<R>(ledger, cursor, lost.length > 0 || ledger.wasCutShort);
+    log.forget(lost);
+    return log;
   }
 
   /** Stores a record. Records are stored in the order of the calls. Rejects with a `ManagedLedgerError`. */
