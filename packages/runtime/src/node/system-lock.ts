@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 
 /** Makes `open` take the lock of `flock` on macOS and BSD. Node has no name for this flag. */
 const O_EXLOCK = 0x20;
-/** The size of a socket's address on Linux. Some versions of Node pad a shorter name with zeros, and others do not. */
+/** The size of a socket's address on Linux. */
 const ADDRESS_BYTES = 108;
 
 type Release = () => Promise<void>;
@@ -20,19 +20,28 @@ type Release = () => Promise<void>;
 export async function takeSystemLock(path: string): Promise<Release | undefined> {
   const { dev, ino } = await stat(path, { bigint: true });
   const name = `pulsewire-folder-${dev}-${ino}`;
+  const releases: Release[] = [];
+  const release = async (): Promise<void> => {
+    await Promise.all(releases.map((one) => one()));
+  };
   try {
     if (/darwin|bsd/.test(process.platform)) return await keepOpen(path, O_EXLOCK);
     // Some file systems give every folder the number 0.
-    if (ino === 0n) return async () => undefined;
+    if (ino === 0n) return release;
     if (process.platform === "win32") return await listen(`\\\\.\\pipe\\${name}`);
-    const stopListening = await listen(`\0${name}`.padEnd(ADDRESS_BYTES, "."));
+    releases.push(await listen(`\0${name}`));
     // If the folder is deleted, the descriptor keeps a new folder from getting its inode, and with it this lock.
-    const closeFolder = await keepOpen(path).catch(() => undefined);
-    return () => stopListening().finally(closeFolder);
+    releases.push(await keepOpen(path));
+    // Node 20 pads a short name with zeros, and so shares only the long one with later versions. Bun rejects that one.
+    releases.push(await listen(`\0${name}`.padEnd(ADDRESS_BYTES, ".")));
+    return release;
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === "EMFILE" || code === "ENFILE") throw error;
-    return code === "EADDRINUSE" || code === "EAGAIN" ? undefined : async () => undefined;
+    const isTaken = code === "EADDRINUSE" || code === "EAGAIN";
+    if (!isTaken && code !== "EMFILE" && code !== "ENFILE") return release;
+    await release();
+    if (isTaken) return undefined;
+    throw error;
   }
 }
 
