@@ -57,6 +57,8 @@ export class BlockOffloader implements LedgerOffloader {
     if (length > bytes.length && bytes.length === INDEX_READ_BYTES) bytes = await store.read(name, 0, length);
     const index = decodeIndex(bytes, name, size.entries);
     const data = { name: dataName(copy), sizeBytes: index.dataBytes };
+    // An earlier reader can have left a damaged answer.
+    buffers.discard(data.name);
     const read: ReadData = (offset, lengthMin) => buffers.read(store, data, offset, lengthMin);
     return new BlockLedgerReader(data.name, index, read, { entryBytesMax, readBytesMax: size.sizeBytes });
   }

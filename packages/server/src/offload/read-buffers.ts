@@ -58,6 +58,11 @@ export class ReadBuffers {
     return joined([bytes, rest], 0, lengthMin);
   }
 
+  /** Makes the next reads of an object ask the storage again. */
+  discard(name: string): void {
+    for (const part of this.#parts) if (part.name === name) this.#parts.delete(part);
+  }
+
   #partAt(store: ObjectStore, object: SizedObject, offset: number, lengthMin: number): Part {
     const known = this.#find(store, object, (part) => part.offset <= offset && offset < part.end);
     const start = known?.offset ?? offset - (offset % PART_BYTES);
@@ -101,7 +106,8 @@ export class ReadBuffers {
     this.#makeRoomFor(end - offset);
     const part = { store, name, offset, end, bytes: store.read(name, offset, end - offset), lastRead: this.#reads };
     this.#parts.add(part);
-    part.bytes.catch(() => this.#parts.delete(part));
+    const drop = (): boolean => this.#parts.delete(part);
+    part.bytes.then(({ length }) => length === sizeOf(part) || drop(), drop);
     return part;
   }
 

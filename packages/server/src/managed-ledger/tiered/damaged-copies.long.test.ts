@@ -1,8 +1,11 @@
+import { encodeEntry } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
+import type { LedgerReader } from "../../bookkeeper/client/ledger-reader.ts";
 import type { ManagedLedger } from "../managed-ledger.ts";
 import { EARLIEST_POSITION } from "../position.ts";
 import { textOf } from "../storage-fixture.ts";
 import { TieredFixture } from "./tiered-fixture.ts";
+import type { TieredLedgers } from "./tiered-ledgers.ts";
 
 const HOUR_MS = 60 * 60_000;
 
@@ -64,5 +67,37 @@ describe("if the copy of a ledger is damaged", () => {
     expect(copies).toBeGreaterThan(5);
     expect(copies).toBeLessThan(20);
     expect(deleted(ledger)).toEqual([false, false]);
+  });
+});
+
+describe.each(["index", "data"])("a bad answer for the %s of the only copy", (role) => {
+  it.each(["changed", "cut"])("is neither delivered nor kept, wherever it is %s", async (how) => {
+    const fixture = await TieredFixture.start();
+    const ledger = await fixture.filled(0, { deletionLagMs: 0 });
+    for (let sequenceId = 0; sequenceId < 15; sequenceId++) {
+      const entry = encodeEntry({ producerName: "p", sequenceId, publishTime: 0 }, Uint8Array.of(1, 2, 3));
+      await new Promise((onAppended, onAppendFailed) => ledger.append(entry, { onAppended, onAppendFailed }));
+    }
+    await fixture.offloadAll(ledger);
+    await fixture.clock.advance(1000);
+    await fixture.until(() => deleted(ledger)[0] === true);
+    const open = (): Promise<LedgerReader> => (ledger.tiered as TieredLedgers).open(ledger.ledgers[0]?.ledgerId ?? -1);
+    const content = async (reader: LedgerReader): Promise<string> =>
+      (await reader.read(0, 9)).map(({ payload }) => payload.join()).join(" ");
+    const expected = await content(await open());
+    const read = fixture.store.read.bind(fixture.store);
+    for (let at = 0, length = 1; at < length; at++) {
+      let badAnswers = 2;
+      fixture.store.read = async (name, ...range) => {
+        const bytes = Uint8Array.from(await read(name, ...range));
+        if (name.endsWith("index") !== (role === "index") || badAnswers-- <= 0) return bytes;
+        length = bytes.length;
+        return how === "cut"
+          ? bytes.subarray(0, at)
+          : bytes.map((byte, i) => (i === at ? byte ^ (1 << (at % 8)) : byte));
+      };
+      const reader = await open();
+      expect(await content(reader).catch(() => content(reader)), `byte ${at}`).toBe(expected);
+    }
   });
 });

@@ -1,6 +1,4 @@
-import { verifyChecksum } from "@pulsewire/protocol";
 import type { LedgerReader, ReadEntry } from "../../bookkeeper/client/ledger-reader.ts";
-import { OffloadError } from "../../offload/offload-error.ts";
 
 type Open = () => Promise<LedgerReader>;
 
@@ -30,15 +28,6 @@ export class EitherReader implements LedgerReader {
 
   async #readFrom(source: 0 | 1, first: number, last: number): Promise<readonly ReadEntry[]> {
     this.#open[source] ??= await this.#sources[source]();
-    return checkEntries(await (this.#open[source] as LedgerReader).read(first, last));
+    return (this.#open[source] as LedgerReader).read(first, last);
   }
-}
-
-/** Returns the entries. Throws an `OffloadError` if the checksum of a message is wrong. */
-function checkEntries(entries: readonly ReadEntry[]): readonly ReadEntry[] {
-  for (const { entryId, payload } of entries) {
-    if (verifyChecksum(payload)) continue;
-    throw new OffloadError("ObjectDamaged", `the checksum of the offloaded entry ${entryId} is wrong`);
-  }
-  return entries;
 }

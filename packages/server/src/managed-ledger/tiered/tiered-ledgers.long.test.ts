@@ -4,6 +4,7 @@ import { OffloadError } from "../../offload/offload-error.ts";
 import type { ManagedLedger } from "../managed-ledger.ts";
 import { EARLIEST_POSITION } from "../position.ts";
 import { textOf } from "../storage-fixture.ts";
+import { CopyReader } from "./copy-reader.ts";
 import { EitherReader } from "./either-reader.ts";
 import { NAME, offloadingTo, TieredFixture } from "./tiered-fixture.ts";
 
@@ -236,7 +237,7 @@ it("a damaged message in tiered storage is read from the bookies", async () => {
     lastConfirmed: 0,
     read: async () => [{ entryId: 0, payload }],
   });
-  const reader = new EitherReader(0, copyOf(damaged), copyOf(intact));
+  const reader = new EitherReader(0, async () => new CopyReader(0, copyOf(damaged)), copyOf(intact));
   expect((await reader.read(0, 0))[0]?.payload).toBe(intact);
 });
 

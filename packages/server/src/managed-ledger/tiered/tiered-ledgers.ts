@@ -5,6 +5,7 @@ import type { LedgerSlot } from "../ledger-list.ts";
 import type { TieredLedgers } from "../managed-ledger.ts";
 import { ManagedLedgerError } from "../managed-ledger-error.ts";
 import { formatPosition, type Position } from "../position.ts";
+import { CopyReader } from "./copy-reader.ts";
 import { EitherReader } from "./either-reader.ts";
 import { withoutHoles } from "./holes.ts";
 import { copyLedger, deleteFromBookies, discardCopy, openCopy } from "./ledger-copy.ts";
@@ -120,10 +121,11 @@ export class TopicTieredLedgers implements TieredLedgers {
     const slot = list.get(ledgerId);
     if (slot?.offload?.complete !== true) return bookkeeper.openLedger(ledgerId);
     const record = slot.offload;
-    const fromStorage = (): Promise<LedgerReader> => openCopy(this.#options, ledgerId, record, slot);
+    const lastConfirmed = slot.entries - 1;
+    const fromStorage = async (): Promise<LedgerReader> =>
+      new CopyReader(lastConfirmed, () => openCopy(this.#options, ledgerId, record, slot));
     if (record.bookkeeperDeleted) return fromStorage();
     const fromBookies = async (): Promise<LedgerReader> => withoutHoles(await bookkeeper.openLedger(ledgerId));
-    const lastConfirmed = slot.entries - 1;
     return settings().readPriority === "bookkeeper-first"
       ? new EitherReader(lastConfirmed, fromBookies, fromStorage)
       : new EitherReader(lastConfirmed, fromStorage, fromBookies);
