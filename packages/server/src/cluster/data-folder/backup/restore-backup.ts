@@ -15,6 +15,7 @@ import { storageErrorOf, withPath } from "../path-errors.ts";
 import type { BackupReport } from "./backup-report.ts";
 import { claimEmptyFolder } from "./claim-empty-folder.ts";
 import { type BackedUpFile, DATA_FOLDER, MANIFEST_FILE, readManifest } from "./manifest.ts";
+import { restoredLedgerId } from "./restored-ledger-ids.ts";
 
 export interface RestoreOptions {
   /** The folder of the backup. */
@@ -35,7 +36,7 @@ export async function restoreBackup({ from, to, clock, random }: RestoreOptions)
   const source = createReadOnlyDisk(from);
   const target = createNodeDisk(to);
   await withPath(from, () => rejectLinks(from, [MANIFEST_FILE]));
-  const { files } = await withPath(from, () => readManifest(source, from));
+  const { files, timeMs } = await withPath(from, () => readManifest(source, from));
   const paths = [FORMAT_FILE, ...files.map(({ path }) => path)].map((path) => `${DATA_FOLDER}/${path}`);
   await withPath(from, () => rejectLinks(from, paths));
   await checkDataFormat(createReadOnlyDisk(`${from}/${DATA_FOLDER}`), `${from}/${DATA_FOLDER}`);
@@ -44,7 +45,7 @@ export async function restoreBackup({ from, to, clock, random }: RestoreOptions)
   try {
     // Copy the file that identifies a data directory last. Without it, a server rejects the directory.
     for (const file of files) if (file.path !== FORMAT_FILE) await restoreFile(source, target, file, from);
-    await beginInstance(target, to, { clock, random });
+    await beginInstance(target, to, { clock, random, timeMs });
     for (const folder of foldersOf(files)) await target.syncFolder(folder);
     for (const file of files) if (file.path === FORMAT_FILE) await restoreFile(source, target, file, from);
     await target.remove(RESTORE_FILE);
@@ -97,11 +98,11 @@ function foldersOf(files: readonly BackedUpFile[]): Set<string> {
   return new Set(files.map(({ path }) => path.slice(0, Math.max(0, path.lastIndexOf("/")))));
 }
 
-/** Gives the metadata and all bookies a new instance id, and reserves the ids of all stored ledgers. */
+/** Gives the metadata and all bookies a new instance id, and skips all ledger ids that can have been used. */
 async function beginInstance(
   disk: Disk,
   path: string,
-  { clock, random }: Pick<RestoreOptions, "clock" | "random">,
+  { clock, random, timeMs }: Pick<RestoreOptions, "clock" | "random"> & { timeMs: number },
 ): Promise<void> {
   const instance = createInstanceId(random);
   const places = (await disk.list("bookies")).filter((name) => /^\d+$/.test(name));
@@ -110,6 +111,8 @@ async function beginInstance(
     // In backups of earlier versions, the bookies can contain ledgers that are newer than the metadata.
     metadata.skipSequence(LEDGER_ID_KEY, await lastLedgerIdOf(path, places));
     const session = metadata.session();
+    const lastId = await session.nextSequence(LEDGER_ID_KEY);
+    metadata.skipSequence(LEDGER_ID_KEY, restoredLedgerId({ lastId, timeMs }, clock.now(), random));
     await session.put(INSTANCE_KEY, new TextEncoder().encode(instance));
     await session.close();
   } finally {

@@ -1,0 +1,19 @@
+import type { Random } from "@pulsewire/runtime";
+
+/** Far more ledgers than a cluster can create in a millisecond. */
+const IDS_PER_MS = 200;
+/** Keeps ids within 15 digits, which are exact in JSON and accepted by all commands. */
+const DATED_ID_MAX = 9e14;
+const GAP = { min: 2 ** 32, spread: 2 ** 38 };
+
+/**
+ * Returns the ledger id above which a restored cluster continues. The original and earlier restores have used ids that
+ * the backup does not know, so the id comes from the date. If the date cannot be right, a large random gap replaces it.
+ * @param backup The highest id that the backup knows, and when it was taken.
+ */
+export function restoredLedgerId(backup: { lastId: number; timeMs: number }, nowMs: number, random: Random): number {
+  const dated = Math.floor(nowMs * IDS_PER_MS);
+  if (nowMs > backup.timeMs && dated > backup.lastId && dated < DATED_ID_MAX) return dated;
+  const gap = GAP.min + (random.bytes(5).reduce((sum, byte) => sum * 256 + byte, 0) % GAP.spread);
+  return backup.lastId + gap;
+}
