@@ -209,7 +209,8 @@ it("several providers work side by side, and clients without credentials get the
 it.each<[Record<string, unknown>, RegExp]>([
   [{}, /authenticationEnabled needs authenticationProviders or anonymousUserRole/],
   [{ authenticationProviders: "x.MyProvider" }, /x\.MyProvider is not supported; the supported ones are org\.apache/],
-  [{ authenticationProviders: "AuthenticationProviderBasic" }, /did you mean org\.apache\..*ProviderBasic\?$/],
+  [{ authenticationProviders: "AuthenticationProviderBasik" }, /did you mean AuthenticationProviderBasic\?$/],
+  [{ authenticationProviders: "AuthenticationProviderToken" }, /needs tokenSecretKey or tokenPublicKey/],
   [{ authenticationProviders: `${PROVIDERS}Token` }, /needs tokenSecretKey or tokenPublicKey/],
   [{ authenticationProviders: `${PROVIDERS}Token`, tokenSecretKey: "data:,short" }, /at least 32 bytes, not 5/],
   [

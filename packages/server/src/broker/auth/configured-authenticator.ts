@@ -1,6 +1,7 @@
 import { ServerError } from "@pulsewire/protocol";
 import { nearestName } from "@pulsewire/runtime";
 import { BrokerError } from "../broker-error.ts";
+import { ownValue } from "../policies/own-value.ts";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
 import type { AuthenticatingPeer, Authentication, Authenticator } from "./authenticator.ts";
 import type { AuthenticationProvider, ProviderRuntime } from "./providers/authentication-provider.ts";
@@ -47,10 +48,10 @@ export async function configuredAuthenticator(
 }
 
 function creatorOf(name: string): Create {
-  const create = name.startsWith(PACKAGE) ? PROVIDERS[name.slice(PACKAGE.length)] : undefined;
+  const create = ownValue(PROVIDERS, name.startsWith(PACKAGE) ? name.slice(PACKAGE.length) : name);
   if (create !== undefined) return create;
   const known = Object.keys(PROVIDERS).map((provider) => PACKAGE + provider);
-  const nearest = name in PROVIDERS ? PACKAGE + name : nearestName(name, known);
+  const nearest = nearestName(name, [...known, ...Object.keys(PROVIDERS)]);
   const hint = nearest === undefined ? `the supported ones are ${known.join(", ")}` : `did you mean ${nearest}?`;
   throw new TypeError(`authenticationProviders: ${name} is not supported; ${hint}`);
 }
