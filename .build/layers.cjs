@@ -79,7 +79,7 @@ module.exports = {
     ".",
     "faults monitoring",
     "nodes",
-    "options policy-events tiered-storage",
+    "deletion options policy-events tiered-storage",
     "data-folder seed snapshot",
   ],
   "packages/server/src/admin": [

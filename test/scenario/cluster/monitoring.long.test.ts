@@ -141,6 +141,9 @@ describe("the health check", () => {
     const full = await cluster.faults.bookie(1).fill();
     expect(await get(test)).toMatch(/3181 is down.*3182 is read-only: its disk is full/);
     expect(await metric(test, "bookie_SERVER_STATUS")).toEqual([-1, 0, 1]);
+    expect(await metric(test, "pulsewire_bookies_writable")).toEqual([1]);
+    await cluster.admin.bookieRacks.update(() => ({ default: { "127.0.0.1:3181": { rack: "/zone-0" } } }));
+    expect(await metric(test, "pulsewire_bookies_writable")).toEqual([0, 1]);
     await cluster.faults.bookie(0).restart();
     await full[Symbol.asyncDispose]();
     expect(await get(test)).toBe("ok");

@@ -82,6 +82,8 @@ export interface BrokerOptions {
   topicPoliciesChanged?: PolicyListener | undefined;
   /** The limits of resource groups, which all brokers share. Default: limits of this broker alone. */
   resourceGroups?: ResourceGroupLimits | undefined;
+  /** Default: `readPolicies`. */
+  policiesOf?: typeof readPolicies | undefined;
   /** Returns why bookies cannot store further messages, or undefined if they can. Default: they always can. */
   storageFull?: (() => string | undefined) | undefined;
   random: Random;
@@ -295,7 +297,7 @@ export class Broker implements BrokerContext, AsyncDisposable {
   }
 
   policiesOf(topic: TopicName): Promise<EffectivePolicies> {
-    return readPolicies(this, topic);
+    return (this.#options.policiesOf ?? readPolicies)(this, topic);
   }
 
   async topicsOf(namespace: string, mode: CommandGetTopicsOfNamespaceMode): Promise<string[]> {

@@ -52,6 +52,7 @@ export interface ClusterHttpOptions {
   shutDownBroker: (brokerId: string | undefined) => void;
   /** Copies the data directory to a folder. Rejects with a `StorageError`. */
   backUp: BackUp;
+  rackOf: MetricsSource["rackOf"];
   /** Answers all requests other than those for the admin REST API, the HTTP lookup and the metrics. */
   fallback: HttpHandler | undefined;
   /** Returns the function that answers requests below `/control/`, if the web console can control the cluster. */
@@ -205,6 +206,7 @@ export class ClusterHttp {
           storage: bookie.storage.figures,
         })),
       bookieHealth: () => this.#health,
+      rackOf: this.#options.rackOf,
       caches: () => directory.all.map((broker) => broker.entryCache),
       scalableTopics: () => directory.all.map((broker) => broker.scalable.controllers),
       snapshots: () => directory.all.map((broker) => broker.replication.context.snapshots),

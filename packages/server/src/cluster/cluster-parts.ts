@@ -1,4 +1,4 @@
-import type { Codec, ServerRuntime } from "@pulsewire/runtime";
+import { type Codec, logText, type ServerRuntime } from "@pulsewire/runtime";
 import { BookieRackTable } from "../admin/bookkeeper/bookie-rack-table.ts";
 import { ClusterAdmin } from "../admin/cluster-admin.ts";
 import { EntryPool, RecoveryStatistics, StorageError } from "../bookkeeper/index.ts";
@@ -24,6 +24,7 @@ import { PitfallWatch } from "../pitfalls/pitfall-watch.ts";
 import { ClusterHttp } from "./cluster-http.ts";
 import type { BackupReport } from "./data-folder/backup/backup-report.ts";
 import type { DataFolder } from "./data-folder/data-folder.ts";
+import { DeletionHold } from "./deletion/deletion-hold.ts";
 import { ClusterFaultControl } from "./faults/cluster-faults.ts";
 import { watchCluster } from "./monitoring/cluster-watch.ts";
 import { ledgerObserverOf, loggedCallbacks } from "./monitoring/reported-errors.ts";
@@ -45,7 +46,7 @@ import {
 } from "./nodes/storage-nodes.ts";
 import { storedLedgers } from "./nodes/stored-ledgers.ts";
 import { TopicSweep } from "./nodes/topic-sweep.ts";
-import { putInZones } from "./nodes/zones.ts";
+import { followRacks, putInZones } from "./nodes/zones.ts";
 import { checkPorts } from "./options/check-ports.ts";
 import { authorizerOf } from "./options/client-access.ts";
 import type { ResolvedOptions } from "./options/resolved-options.ts";
@@ -75,6 +76,8 @@ interface Base extends BookiesOptions {
   resourceGroups: ResourceGroupLimits;
   policyEvents: PolicyEventLog;
   dynamicSettings: DynamicSettings;
+  /** Undefined without a data directory. */
+  hold: DeletionHold | undefined;
   faults: ClusterFaultControl;
   offloadStorage: OffloadStorage;
   offloadedObjects: OffloadedObjects;
@@ -106,6 +109,8 @@ export interface Parts {
   rates: RateSampler;
   loadManager: LoadManager<Broker>;
   sweep: TopicSweep;
+  /** Undefined without a data directory. */
+  hold: DeletionHold | undefined;
   /** Undefined if the cluster does not watch for pitfalls. */
   pitfalls: PitfallWatch | undefined;
 }
@@ -186,7 +191,26 @@ async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise
   });
   const resources = new Resources(session, clock, options.settings, policyEvents.changed);
   const offloadedObjects = new OffloadedObjects(session, options.from !== undefined);
+  const applySettings = (): void => {
+    for (const broker of directory.all) broker.settingsChanged();
+  };
+  const { clusterName, settings } = options;
+  const hold =
+    folder &&
+    new DeletionHold({
+      clock,
+      clusterName,
+      settings,
+      resources,
+      metadata: session,
+      onChange: applySettings,
+      log: (level, text) => {
+        if (log !== undefined) log.write(level, text);
+        else if (level === "warn") console.warn(`pulsewire: ${logText(text, 2000)}`);
+      },
+    });
   return {
+    hold,
     options,
     clock,
     codec,
@@ -219,7 +243,8 @@ async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise
       metadata: session,
       settings: options.settings,
       onChange: () => {
-        for (const broker of directory.all) broker.settingsChanged();
+        hold?.settingsChanged();
+        applySettings();
       },
     }),
     faults,
@@ -258,6 +283,7 @@ async function startStorage(base: Base): Promise<StartedBookies> {
   ] as const;
   try {
     const [bookies] = await Promise.all(starting);
+    await base.hold?.start();
     return bookies;
   } catch (error) {
     const [nodes] = await Promise.allSettled(starting);
@@ -314,6 +340,8 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
     onError,
   });
   const sweep = new TopicSweep({
+    policiesOf: base.hold?.policiesOf,
+    onDeleted: (text) => base.log?.write("info", text),
     clock,
     clusterName,
     settings,
@@ -326,6 +354,7 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
   const shutdown = new BrokerShutdown({ clock, brokers: () => brokers, onError });
   const http = new ClusterHttp({
     runtime: base.loader,
+    rackOf: followRacks(session),
     clock,
     admin,
     directory,
@@ -368,6 +397,7 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
     rates,
     loadManager,
     sweep,
+    hold: base.hold,
     pitfalls: base.pitfalls,
   };
 }
@@ -413,6 +443,7 @@ function startBroker(base: Base, http: ClusterHttp, index: number, ports?: Liste
     offloadStorage,
   } = base;
   return startBrokerNode({
+    hold: base.hold,
     policyEvents,
     resourceGroups,
     pool,
@@ -461,7 +492,7 @@ export async function closeParts(parts: Parts): Promise<void> {
   parts.watch?.[Symbol.dispose]();
   faults.close();
   await folder?.endBackup();
-  for (const part of [recovery, parts.sweep, loadManager, rates, pitfalls]) part?.[Symbol.dispose]();
+  for (const part of [recovery, parts.sweep, parts.hold, loadManager, rates, pitfalls]) part?.[Symbol.dispose]();
   // Close the other parts of the cluster even if a broker fails to close.
   const closed = await Promise.allSettled(brokers.map((node) => node.close()));
   await stopBookies(bookies);

@@ -15,6 +15,7 @@ const DEFAULTS: ManagedLedgerSettings = {
   maxRolloverMs: 240 * 60_000,
   retentionMs: 0,
   retentionBytes: 0,
+  clockLeadMs: undefined,
   maxRangesToPersist: 10_000,
   persistsAcksByLedger: false,
   cursorPersistIntervalMs: 1_000,

@@ -341,6 +341,8 @@ export interface ManagedLedgerOptions {
   retentionMs?: number;
   /** Bytes of acknowledged ledgers to keep, or -1 for no size limit. Default: 0. */
   retentionBytes?: number;
+  /** Returns by how much the clock may be ahead, in ms. The retention time is that much longer. Default: 0. */
+  clockLeadMs?: (() => number) | undefined;
   /**
    * Maximum number of acknowledged ranges to store per cursor (`managedLedgerMaxUnackedRangesToPersist`). Default:
    * 10,000.

@@ -6,7 +6,7 @@ export interface TrimInput {
   slots: readonly LedgerSlot[];
   /** The mark-delete position of the slowest durable cursor, or `undefined` if no durable cursor exists. */
   slowest: Position | undefined;
-  settings: Pick<ManagedLedgerSettings, "retentionMs" | "retentionBytes">;
+  settings: Pick<ManagedLedgerSettings, "retentionMs" | "retentionBytes" | "clockLeadMs">;
   nowMs: number;
   /** Whether to keep acknowledged ledgers as the retention settings require. */
   retain: boolean;
@@ -19,6 +19,7 @@ export interface TrimInput {
  */
 export function ledgersToTrim({ slots, slowest, settings, nowMs, retain }: TrimInput): LedgerSlot[] {
   const trimmed: LedgerSlot[] = [];
+  const leadMs = settings.clockLeadMs?.() ?? 0;
   let leftBytes = slots.reduce((sum, slot) => sum + slot.sizeBytes, 0);
   for (const slot of slots) {
     if (slot.closedAtMs === undefined) break;
@@ -26,7 +27,7 @@ export function ledgersToTrim({ slots, slowest, settings, nowMs, retain }: TrimI
     if (slowest !== undefined && comparePositions(slowest, end) < 0) break;
     leftBytes -= slot.sizeBytes;
     const { retentionMs, retentionBytes } = settings;
-    const expired = retentionMs >= 0 && nowMs - slot.closedAtMs >= retentionMs;
+    const expired = retentionMs >= 0 && nowMs - leadMs - slot.closedAtMs >= retentionMs;
     const oversize = retentionBytes >= 0 && leftBytes >= retentionBytes;
     if (retain && !expired && !oversize) break;
     trimmed.push(slot);

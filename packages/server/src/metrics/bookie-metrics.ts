@@ -101,7 +101,22 @@ const STATUS = gauge<number>(
   (status) => status,
 );
 
-export function bookieMetrics(samples: Iterable<BookieSample>, health: Iterable<BookieHealth>): MetricTable[] {
+const WRITABLE = gauge<number>(
+  "pulsewire_bookies_writable",
+  "Writable bookies of a zone or rack (Pulsewire only)",
+  (count) => count,
+);
+
+export function bookieMetrics(
+  samples: Iterable<BookieSample>,
+  health: Iterable<BookieHealth>,
+  rackOf: (bookie: string) => string,
+): MetricTable[] {
+  const writable = new Map<string, number>();
+  const count = (bookie: string, isWritable: boolean): void => {
+    const zone = rackOf(bookie).replace(/^\//, "");
+    writable.set(zone, (writable.get(zone) ?? 0) + Number(isWritable));
+  };
   const statuses = new SeriesTable([STATUS]);
   const bookies = new SeriesTable(BOOKIES);
   const conditions = new SeriesTable(HEALTH);
@@ -109,11 +124,15 @@ export function bookieMetrics(samples: Iterable<BookieSample>, health: Iterable<
     const labels = labelsOf({ bookie: sample.id });
     statuses.add(labels, sample.down ? -1 : Number(sample.writable));
     bookies.add(labels, sample);
+    count(sample.id, sample.writable && !sample.down);
   }
   for (const bookie of health) {
     const labels = labelsOf({ bookie: bookie.id });
     if (bookie.error !== undefined) statuses.add(labels, -1);
     conditions.add(labels, bookie);
+    count(bookie.id, false);
   }
-  return [statuses, conditions, bookies];
+  const zones = new SeriesTable([WRITABLE]);
+  for (const [zone, bookies] of writable) zones.add(labelsOf({ zone }), bookies);
+  return [statuses, zones, conditions, bookies];
 }

@@ -41,6 +41,7 @@ export interface MetricsSource {
   bookies(): Iterable<BookieSample>;
   /** The state of all bookies, including those that did not start. */
   bookieHealth(): Iterable<BookieHealth>;
+  rackOf(bookie: string): string;
   /** The connections of each broker. */
   connections(): readonly ConnectionSample[];
   readonly load: LoadSource;

@@ -33,7 +33,7 @@ export async function renderMetrics(source: MetricsSource, clock: Clock): Promis
   const topics = await TopicMetrics.read(source, samples, slices);
   const tables = [
     ...clusterMetrics(source, topics.perNamespace),
-    ...bookieMetrics(source.bookies(), source.bookieHealth()),
+    ...bookieMetrics(source.bookies(), source.bookieHealth(), source.rackOf),
     ...topics.tables,
     ...(settings.exposeManagedCursorMetricsInPrometheus ? [cursorMetrics(cluster, source.ledgers())] : []),
     topicLoadMetrics(cluster, source.loadTimes()),

@@ -14,7 +14,10 @@ export interface PersistencePolicies {
   bookkeeperWriteQuorum: number;
   /** Number of copies that must be stored before a message is confirmed. */
   bookkeeperAckQuorum: number;
-  /** Maximum number of times per second that the position of a subscription is written to storage. */
+  /**
+   * Maximum number of times per second that the position of a subscription is written to storage. 0 means no limit, and
+   * -1 means the broker's setting.
+   */
   managedLedgerMaxMarkDeleteRate?: number;
 }
 

@@ -65,7 +65,7 @@ const SHARED: PolicyTable<SharedPolicyValues> = {
       bookkeeperEnsemble: count,
       bookkeeperWriteQuorum: count,
       bookkeeperAckQuorum: count,
-      managedLedgerMaxMarkDeleteRate: optional(amount),
+      managedLedgerMaxMarkDeleteRate: optional((what, value) => (value === -1 ? undefined : amount(what, value))),
     }),
   },
   maxConsumersPerSubscription: { check: count },

@@ -12,7 +12,7 @@ export const persistence: Read = object({
   bookkeeperEnsemble: [integer, 2],
   bookkeeperWriteQuorum: [integer, 2],
   bookkeeperAckQuorum: [integer, 2],
-  managedLedgerMaxMarkDeleteRate: [double, 0],
+  managedLedgerMaxMarkDeleteRate: [double, -1, 0],
 });
 
 export const dispatchRate: Read = object({

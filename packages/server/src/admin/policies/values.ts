@@ -75,14 +75,17 @@ export const textMap: Read<Record<string, string>> = mapOf(text);
 
 /**
  * Accepts an object with the given fields, each with its default. Ignores other fields. A field without a default is
- * optional.
+ * optional. A third item replaces `null`, if that differs from the default.
  */
-export function object(fields: Readonly<Record<string, readonly [Read, unknown?]>>): Read<Record<string, unknown>> {
+export function object(
+  fields: Readonly<Record<string, readonly [Read, unknown?, unknown?]>>,
+): Read<Record<string, unknown>> {
   return (value, what) => {
     if (!isRecord(value)) throw wrong(what, "an object", value);
-    const entries = Object.entries(fields).map(([name, [read, byDefault]]) => {
+    const entries = Object.entries(fields).map(([name, [read, byDefault, forNull = byDefault]]) => {
       const given = value[name];
-      return [name, given === undefined || given === null ? byDefault : read(given, name)] as const;
+      if (given === null) return [name, forNull] as const;
+      return [name, given === undefined ? byDefault : read(given, name)] as const;
     });
     return Object.fromEntries(entries.filter(([, item]) => item !== undefined));
   };

@@ -1,3 +1,4 @@
+import type { Clock } from "@pulsewire/runtime";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
 import type { SubscriptionTypeName } from "../settings/limit-settings.ts";
 import type { OffloadPolicies } from "../settings/offload-settings.ts";
@@ -62,6 +63,16 @@ export interface EffectivePolicies extends RatePolicies {
   offload: OffloadPolicies | undefined;
   /** Maximum number of times per second that a cursor is stored. 0 means no limit. */
   markDeleteRate: number;
+  /** Returns by how much the clock may be ahead after a jump, in ms. Default: 0. */
+  clockLeadMs?: (() => number) | undefined;
+}
+
+/** Returns the date by which policies delete, in ms since 1970. */
+export function deletionTimeMs(
+  { clockLeadMs }: Pick<EffectivePolicies, "clockLeadMs">,
+  clock: Pick<Clock, "now">,
+): number {
+  return clock.now() - (clockLeadMs?.() ?? 0);
 }
 
 /** @param cluster The name of the cluster that the broker belongs to. Namespaces have a rate for each cluster. */
@@ -73,6 +84,7 @@ export function effectivePolicies(
 ): EffectivePolicies {
   const topic = mergedTopicPolicies(own);
   const persistence = topic.persistence ?? namespace.persistence;
+  const markDeleteRate = persistence?.managedLedgerMaxMarkDeleteRate ?? -1;
   const others = {
     replicationClusters: topic.replicationClusters ?? namespace.replication_clusters ?? [],
     shadowTopics: topic.shadowTopics ?? [],
@@ -85,7 +97,7 @@ export function effectivePolicies(
     ensembleSize: persistence?.bookkeeperEnsemble || settings.managedLedgerDefaultEnsembleSize,
     writeQuorum: persistence?.bookkeeperWriteQuorum || settings.managedLedgerDefaultWriteQuorum,
     ackQuorum: persistence?.bookkeeperAckQuorum || settings.managedLedgerDefaultAckQuorum,
-    markDeleteRate: persistence?.managedLedgerMaxMarkDeleteRate || settings.managedLedgerDefaultMarkDeleteRateLimit,
+    markDeleteRate: markDeleteRate >= 0 ? markDeleteRate : settings.managedLedgerDefaultMarkDeleteRateLimit,
     autoTopicCreation: {
       allowAutoTopicCreation: settings.allowAutoTopicCreation,
       topicType: settings.allowAutoTopicCreationType,

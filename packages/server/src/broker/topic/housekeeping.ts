@@ -1,6 +1,7 @@
 import { COMPACTION_CURSOR } from "@pulsewire/protocol";
 import { comparePositions, type ManagedCursor } from "../../managed-ledger/index.ts";
 import { Inactivity } from "../limits/inactivity.ts";
+import { deletionTimeMs } from "../policies/effective-policies.ts";
 import { isReplicated } from "../subscription/replicated-state.ts";
 import type { AttachedFeatures } from "./attached-features.ts";
 import type { Publisher } from "./publishing/publisher.ts";
@@ -109,7 +110,7 @@ export class TopicHousekeeping {
     const { topic, context } = this.#options;
     const { messageTtlSeconds } = topic.policies;
     if (!topic.isOpen || messageTtlSeconds <= 0) return;
-    const before = context.clock.now() - messageTtlSeconds * 1000;
+    const before = deletionTimeMs(topic.policies, context.clock) - messageTtlSeconds * 1000;
     const holders = topic
       .backlogHolders()
       .filter(({ name, cursor }) => name !== COMPACTION_CURSOR && cursor.backlogEntries > 0);
@@ -121,7 +122,7 @@ export class TopicHousekeeping {
     const { topic, context, subscriptions } = this.#options;
     const { subscriptionExpirationMinutes: minutes } = topic.policies;
     if (!topic.isOpen || minutes <= 0 || context.clock.monotonicMs() - this.#watchedSinceMs < minutes * 60_000) return;
-    const before = context.clock.now() - minutes * 60_000;
+    const before = deletionTimeMs(topic.policies, context.clock) - minutes * 60_000;
     const expired = (): string[] =>
       [...subscriptions.byName]
         .filter(([, { cursor, consumers }]) => cursor.durable && consumers.length === 0 && isExpired(cursor, before))

@@ -37,16 +37,19 @@ export function watchInactiveTopics(options: InactiveTopicsOptions): Disposable 
 
 async function deleteInactiveTopics(options: InactiveTopicsOptions): Promise<void> {
   const { clock, topics, onError } = options;
-  await inTurns(clock, [...topics.loaded.values()], (topic) => deleteIfInactive(options, topic).catch(onError));
+  await inTurns(clock, [...topics.loaded.values()], async (topic) => {
+    await deleteIfInactive(options, topic).catch(onError);
+  });
 }
 
-/** Deletes a topic if its policies require that now. */
-export async function deleteIfInactive(broker: TopicOwner, topic: Topic): Promise<void> {
+/** Deletes a topic if its policies require that now, and returns whether it did. */
+export async function deleteIfInactive(broker: TopicOwner, topic: Topic): Promise<boolean> {
   // A topic that was unloaded in the meantime no longer knows its clients and subscriptions.
-  if (topic.isClosing || !topic.inactivity.isOver() || isPermanent(topic.name)) return;
+  if (topic.isClosing || !topic.inactivity.isOver() || isPermanent(topic.name)) return false;
   // Disconnect the consumers that have caught up.
   await broker.topics.delete(topic.name, true);
   await deletePartitionedTopic(broker, topic.name);
+  return true;
 }
 
 /** Returns for how long a topic can stay unloaded before `deleteIfInactive` deletes it, or undefined if it is needed. */

@@ -27,6 +27,7 @@ export function ledgerOptionsOf(settings: BrokerSettings, policies: EffectivePol
     maxRolloverMs: settings.managedLedgerMaxLedgerRolloverTimeMinutes * MINUTE_MS,
     retentionMs: retentionTimeInMinutes < 0 ? -1 : retentionTimeInMinutes * MINUTE_MS,
     retentionBytes: retentionSizeInMB < 0 ? -1 : retentionSizeInMB * MEGABYTE,
+    clockLeadMs: policies.clockLeadMs,
     maxRangesToPersist: settings.managedLedgerMaxUnackedRangesToPersist,
     persistsAcksByLedger: storesAcksByLedger && settings.managedLedgerPersistIndividualAckAsLongArray,
     cursorPersistIntervalMs: rate > 0 ? 1000 / rate : 0,

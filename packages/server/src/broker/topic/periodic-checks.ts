@@ -1,5 +1,6 @@
 import type { Clock } from "@pulsewire/runtime";
 import { hasLedgersToRelease, type StoredCursor } from "../../managed-ledger/stored-log.ts";
+import { deletionTimeMs } from "../policies/effective-policies.ts";
 import type { BrokerSettings } from "../settings/broker-settings.ts";
 import { inTurns } from "../turns/time-slices.ts";
 import { isExpired } from "./housekeeping.ts";
@@ -47,7 +48,9 @@ export function periodicChecks(
       isDue: ({ policies, subscriptions, unusedMs }) => {
         const limitMs = policies.subscriptionExpirationMinutes * 60_000;
         return (
-          limitMs > 0 && unusedMs >= limitMs && subscriptions.some((cursor) => isExpired(cursor, clock.now() - limitMs))
+          limitMs > 0 &&
+          unusedMs >= limitMs &&
+          subscriptions.some((cursor) => isExpired(cursor, deletionTimeMs(policies, clock) - limitMs))
         );
       },
     },

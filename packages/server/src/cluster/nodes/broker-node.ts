@@ -14,6 +14,7 @@ import { BrokerListeners, type ListenerPorts } from "../../listeners/broker-list
 import { createManagedLedgerFactory } from "../../managed-ledger/index.ts";
 import type { MetadataService, MetadataStatistics, MetadataStore } from "../../metadata/index.ts";
 import { Offloaders } from "../../offload/offloaders.ts";
+import type { DeletionHold } from "../deletion/deletion-hold.ts";
 import type { HttpHandler } from "../options/cluster-options.ts";
 import type { ResolvedOptions } from "../options/resolved-options.ts";
 import type { PolicyEventLog } from "../policy-events/policy-event-log.ts";
@@ -39,6 +40,7 @@ export interface BrokerNodeOptions {
   interceptor: CommandInterceptor;
   observer: ClientObserver | undefined;
   ledgerObserver: LedgerObserver | undefined;
+  hold: DeletionHold | undefined;
   /** The ports to listen on when the broker is restarted: those of its previous process. */
   ports?: ListenerPorts;
 }
@@ -148,6 +150,7 @@ function startBroker(
   const { clock, codec, random } = runtime;
   const { metadata, bookkeeper } = common;
   return Broker.start({
+    policiesOf: node.hold?.policiesOf,
     clusterName: options.clusterName,
     urls,
     settings: options.settings,

@@ -1,8 +1,9 @@
-import { COMPACTION_CURSOR, isTransactionLog, ServerError, TopicName } from "@pulsewire/protocol";
+import { COMPACTION_CURSOR, isTransactionLog, ServerError, type TopicName } from "@pulsewire/protocol";
 import type { Clock, Timer } from "@pulsewire/runtime";
 import type { Broker } from "../../broker/broker.ts";
 import { BrokerError } from "../../broker/broker-error.ts";
 import { ownerOf } from "../../broker/ownership/owner-of.ts";
+import { deletionTimeMs } from "../../broker/policies/effective-policies.ts";
 import { managedLedgerName, paths, topicOfLedger } from "../../broker/resources/names.ts";
 import { type PolicySource, readPolicies } from "../../broker/resources/policy-source.ts";
 import { profileOf } from "../../broker/settings/profiles.ts";
@@ -18,6 +19,8 @@ import { MANAGED_LEDGERS_KEY } from "../../managed-ledger/managed-ledger-record.
 import { readStoredLog } from "../../managed-ledger/stored-log.ts";
 import type { MetadataStore } from "../../metadata/index.ts";
 import type { UnloadedSample } from "../../metrics/series/storage-series.ts";
+import { countDeletions } from "../deletion/deletion-count.ts";
+import { storedTopics } from "../deletion/stored-topics.ts";
 
 /** The time until the first step, between two steps, and between the starts of two passes over all topics, in ms. */
 const PACE_MS = { first: 500, step: 10_000, pass: 60_000 };
@@ -32,6 +35,10 @@ export interface TopicSweepOptions extends PolicySource {
   /** A session that does not expire. */
   metadata: MetadataStore;
   brokers(): readonly Broker[];
+  /** Default: `readPolicies`. */
+  policiesOf: typeof readPolicies | undefined;
+  /** Called with a line for the log. */
+  onDeleted(text: string): void;
   onError(error: unknown): void;
 }
 
@@ -198,14 +205,14 @@ export class TopicSweep implements Disposable {
 
   /** Reads the policies of a topic, and returns whether they call for a visit. */
   async #isDue(known: KnownTopic): Promise<boolean> {
-    const { clock, brokers, clusterName, settings } = this.#options;
+    const { clock, brokers, clusterName, settings, policiesOf = readPolicies } = this.#options;
     const { name, log, subscriptions, oldestMs } = known;
-    const policies = await readPolicies(this.#options, name);
+    const policies = await policiesOf(this.#options, name);
     known.writeQuorum = policies.writeQuorum;
     // Brokers refuse to load a topic that another cluster serves.
     if (policies.migratedTo !== undefined || isForeign(policies.replicationClusters, clusterName)) return false;
     const unusedMs = this.#servedMs - known.unusedSinceMs;
-    const backlogAgeMs = oldestMs === undefined ? 0 : clock.now() - oldestMs;
+    const backlogAgeMs = oldestMs === undefined ? 0 : deletionTimeMs(policies, clock) - oldestMs;
     const topic: UnloadedTopic = { name, policies, log, subscriptions, unusedMs, backlogAgeMs };
     const limitMs = unloadedLimitMs(topic);
     const periodMs = settings.brokerDeleteInactiveTopicsFrequencySeconds * 1000;
@@ -235,7 +242,7 @@ export class TopicSweep implements Disposable {
   }
 
   async #visit(before: KnownTopic): Promise<void> {
-    const { clock } = this.#options;
+    const { clock, onDeleted } = this.#options;
     const { name, unusedSinceMs, inactiveSinceMs } = before;
     const [first] = this.#serving;
     const owner = await first?.calls.answerTo(ownerOf(first, name, false));
@@ -243,12 +250,16 @@ export class TopicSweep implements Disposable {
     const unusedMs = this.#servedMs - unusedSinceMs;
     let oldestMs: number | undefined;
     const visit = owner.topics.borrow(name, async (topic, isUnused) => {
+      const deletions = countDeletions(topic, before.log, isUnused);
       topic.housekeeping.wasUnusedFor(unusedMs);
       topic.inactivity.usedAt(clock.monotonicMs() - (this.#servedMs - inactiveSinceMs));
       topic.inactivity.look();
       for (const check of checksAfter(unusedMs, owner)) await runCheck(check, topic, (error) => this.#report(error));
+      const losses = topic.isOpen ? deletions() : [];
+      if (losses.length > 0) onDeleted(`The sweep deleted from ${name}: ${losses.join("; ")}.`);
       oldestMs = await oldestBacklogMs(topic);
-      if (isUnused()) await deleteIfInactive(owner, topic);
+      if (isUnused() && (await deleteIfInactive(owner, topic)))
+        onDeleted(`The sweep deleted the inactive topic ${name}.`);
     });
     const after = (await owner.calls.answerTo(visit)) ? await this.#read(name) : undefined;
     if (after === undefined) return;
@@ -293,17 +304,4 @@ async function oldestBacklogMs({ ledger, subscriptions, isOpen }: PersistentTopi
   const [slowest] = cursors.map(({ markDeleted }) => markDeleted).sort(comparePositions);
   if (slowest === undefined || !isOpen) return undefined;
   return (await ledger.readEntry(ledger.nextPosition(slowest)))?.timestampMs;
-}
-
-/** Yields all stored topics, including partitions and the segments of scalable topics. */
-async function* storedTopics({ resources, metadata }: TopicSweepOptions): AsyncGenerator<TopicName> {
-  for (const tenant of await resources.tenants.list()) {
-    for (const namespace of await resources.namespaces.list(tenant)) {
-      for (const encoded of await metadata.children(paths.ledgers(namespace))) yield topicOfLedger(namespace, encoded);
-      for (const encoded of await metadata.children(paths.scalableTopics(namespace))) {
-        for (const name of await resources.topics.segments(topicOfLedger(namespace, encoded)))
-          yield TopicName.parse(name);
-      }
-    }
-  }
 }

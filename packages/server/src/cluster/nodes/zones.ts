@@ -1,3 +1,4 @@
+import { BookieRacks } from "../../bookkeeper/client/bookie-racks.ts";
 import { BOOKIE_RACKS_KEY, type BookieRackGroups, decodeRackGroups, encodeRackGroups } from "../../bookkeeper/index.ts";
 import { MetadataError, type MetadataStore } from "../../metadata/index.ts";
 
@@ -26,6 +27,19 @@ export function putInZone(
     const name = group ?? DEFAULT_GROUP;
     return rack === undefined ? groups : { ...groups, [name]: { ...groups[name], [bookie]: { rack } } };
   });
+}
+
+/** Returns a function that knows the rack of a bookie until the session closes, also while the store is unavailable. */
+export function followRacks(session: MetadataStore): (bookie: string) => string {
+  const racks = new BookieRacks(session);
+  // After a failure, the last known racks count until the next call.
+  const refresh = (): void => void racks.refresh().catch(() => undefined);
+  session.watch(BOOKIE_RACKS_KEY, refresh);
+  refresh();
+  return (bookie) => {
+    refresh();
+    return racks.rackOf(bookie);
+  };
 }
 
 function smallestZone(groups: BookieRackGroups, bookies: readonly string[]): string | undefined {

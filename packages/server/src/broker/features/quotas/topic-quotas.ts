@@ -3,6 +3,7 @@ import type { Clock } from "@pulsewire/runtime";
 import { comparePositions, type Position } from "../../../managed-ledger/index.ts";
 import { BrokerError } from "../../broker-error.ts";
 import { bytesAfter, positionBefore } from "../../limits/backlog-size.ts";
+import { deletionTimeMs } from "../../policies/effective-policies.ts";
 import type { BacklogQuota, BacklogQuotas } from "../../policies/policies.ts";
 import type { BrokerSettings } from "../../settings/broker-settings.ts";
 import { retriedLater } from "../../topic/retried-later.ts";
@@ -31,7 +32,7 @@ export function quotaFeature(clock: Clock, settings: BrokerSettings): FeatureKin
   };
 }
 
-function hasMessagesToEvict({ policies, log, subscriptions: [slowest], backlogAgeMs }: UnloadedTopic): boolean {
+export function hasMessagesToEvict({ policies, log, subscriptions: [slowest], backlogAgeMs }: UnloadedTopic): boolean {
   if (slowest === undefined || slowest.backlogEntries === 0) return false;
   const { destination_storage: size, message_age: age } = policies.backlogQuotas;
   if (!stopsProducers(age) && age.limitTime > 0 && backlogAgeMs > age.limitTime * 1000) return true;
@@ -143,7 +144,7 @@ export class TopicQuotas implements TopicFeature {
 
   async #evictByAge({ limitTime }: BacklogQuota): Promise<void> {
     const { ledger } = this.#topic;
-    const nowMs = this.#clock.now();
+    const nowMs = deletionTimeMs(this.#topic.policies, this.#clock);
     let last: Position | undefined;
     if (this.#settings.preciseTimeBasedBacklogQuotaCheck) {
       const beforeMs = nowMs - REMAINING_SHARE * limitTime * 1000;

@@ -123,9 +123,15 @@ export class TopicController implements ScaledTopic {
     return this.#changes.run(async () => {
       if (this.#closed) return;
       const { topic, clock, resources, segments, policies } = this.#options;
-      const { retention } = await policies();
+      const { retention, clockLeadMs } = await policies();
       const nowMs = clock.now();
-      const { after, deleted } = await deleteDrainedSegments({ topic, resources, segments, retention, nowMs });
+      const { after, deleted } = await deleteDrainedSegments({
+        topic,
+        resources,
+        segments,
+        retention,
+        nowMs: nowMs - (clockLeadMs?.() ?? 0),
+      });
       if (deleted.length === 0) return;
       this.#record({ operation: "prune", trigger: "auto", segmentIds: deleted, atMs: nowMs });
       await this.#changed(after);
