@@ -68,17 +68,27 @@ describe("a key store", () => {
     },
   );
 
-  it("whose error only sounds like an outage holds the other keys for five minutes", async () => {
-    const { t, start, stored, stalls } = await startEncrypted("abab");
-    const getPrivateKey = async (name) =>
-      name === "a" ? Promise.reject(new Error("not for this connector")) : { key: privateKey };
-    await start("run", { cryptoKeyReader: { getPrivateKey }, cryptoFailureAction: "DISCARD" }, () => undefined);
-    while (stalls().length === 0) await t.time.advance(100);
-    await t.time.advance(290_000);
-    expect(stored).toEqual([]);
-    while (stored.length < 2) await t.time.advance(5000);
-    expect([stored, stalls()]).toEqual([[1, 3], []]);
-  });
+  it.each(["FAIL", "DISCARD", "CONSUME"])(
+    "whose error only sounds like an outage holds the other keys for five minutes, and loses nothing with %s",
+    async (cryptoFailureAction) => {
+      let isDown = true;
+      const { t, start, stored, stalls } = await startEncrypted("abab");
+      const getPrivateKey = async (name) =>
+        isDown && name === "a" ? Promise.reject(new Error("not for this connector")) : { key: privateKey };
+      await start("run", { cryptoKeyReader: { getPrivateKey }, cryptoFailureAction }, () => undefined);
+      while (stalls().length === 0) await t.time.advance(100);
+      await t.time.advance(290_000);
+      expect(stored).toEqual([]);
+      while (stored.length < 2) await t.time.advance(5000);
+      expect([stored, stalls()]).toEqual([[1, 3], []]);
+      await t.time.advance(1000);
+      expect((await t.admin.topics.stats("jobs")).subscriptions.s.msgBacklog).toBe(2);
+      isDown = false;
+      await t.admin.topics.unload("jobs");
+      while (stored.length < 4) await t.time.advance(500);
+      expect(stored).toEqual([1, 3, 0, 2]);
+    },
+  );
 
   it("whose error only sounds like an outage pauses a sending handler for five minutes", async () => {
     const { t, client, send, start, dead } = await startJobs();

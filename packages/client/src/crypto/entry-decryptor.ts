@@ -3,7 +3,7 @@ import { type Clock, type DataKey, type Encryption, isThenable } from "@pulsewir
 import { PulsarError, reasonOf, TimeoutError } from "../errors/errors.ts";
 import type { Waits } from "../kit/waits.ts";
 import { type CryptoKeyReader, checkKeyInfo, type EncryptionKeyInfo } from "./crypto-key-reader.ts";
-import { type KeyStoreFailure, KeyStoreFailures } from "./key-store-failure.ts";
+import { type KeyStoreFailure, KeyStoreFailures, soundsLikeOutage } from "./key-store-failure.ts";
 
 /**
  * Maximum number of cached data keys. Without the cache, decrypting each entry would need a call of the key reader and
@@ -37,6 +37,8 @@ export class EntryDecryptor {
   readonly #dataKeys = new Map<string, DataKey>();
   /** What the key reader's errors have said about its store. */
   readonly #failures = new WeakMap<object, KeyStoreFailure>();
+  /** The errors whose words have suggested an outage. */
+  readonly #doubtful = new WeakSet<object>();
   /** The private keys for which the key reader has failed although its store worked. */
   readonly #missing = new Set<string>();
   /** The latest entry whose private key the key reader has returned. */
@@ -73,6 +75,11 @@ export class EntryDecryptor {
   /** Returns whether an error of `dataKeyOf` says that the key store cannot be reached. */
   isUnavailable(error: unknown): boolean {
     return this.#failures.get(error as object) === "unavailable";
+  }
+
+  /** Returns whether an error of `dataKeyOf` can mean an outage, even if the wait for the store has ended. */
+  isDoubtful(error: unknown): boolean {
+    return this.#doubtful.has(error as object);
   }
 
   /**
@@ -114,6 +121,7 @@ export class EntryDecryptor {
     const encryption = this.#options.encryption as Encryption;
     const failures: unknown[] = [];
     const kinds = new Set<KeyStoreFailure>();
+    let isDoubtful = false;
     for (const { key: name, value, metadata: pairs = [] } of metadata.encryptionKeys) {
       const id = JSON.stringify([name, pairs]);
       let step: "other" | "calling" | "awaiting" = "other";
@@ -135,6 +143,7 @@ export class EntryDecryptor {
       } catch (error) {
         failures.push(error);
         const kind = step === "other" ? "missing" : this.#store.onFailure(id, name, error);
+        isDoubtful ||= step !== "other" && soundsLikeOutage(error, name);
         // A reader that throws at once has asked no other machine.
         if (kind !== "unclear" || step === "awaiting" || this.#options.keepsKeyOrder) kinds.add(kind);
       }
@@ -143,6 +152,7 @@ export class EntryDecryptor {
     const detail = `${this.#options.topic}: cannot use any of the private keys ${names}: ${failures.map(reasonOf).join("; ")}`;
     const failure = new PulsarError("CryptoError", detail, { cause: failures[0] });
     this.#failures.set(failure, (["unavailable", "unclear"] as const).find((kind) => kinds.has(kind)) ?? "missing");
+    if (isDoubtful) this.#doubtful.add(failure);
     throw failure;
   }
 

@@ -53,6 +53,16 @@ export class KeyStoreFailures {
   }
 }
 
+/** Returns whether an error suggests an outage, and has no class, code or status that could tell. */
+export function soundsLikeOutage(thrown: unknown, keyName: string): boolean {
+  if (findInCauses(thrown, statedBy) !== undefined) return false;
+  const read = (error: object): boolean | undefined => {
+    const message = messageOf(error, keyName);
+    return suggestsOutage(message) || (MISSING.test(message) ? false : undefined);
+  };
+  return findInCauses(thrown, read) === true;
+}
+
 /** Returns what the class, the code or the status of an error says. */
 function statedBy(error: object): KeyStoreFailure | undefined {
   if (error instanceof FinalError || error instanceof InvalidConfigurationError) return "missing";

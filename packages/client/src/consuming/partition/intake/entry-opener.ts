@@ -237,10 +237,13 @@ export class EntryOpener {
    * is a batch or a chunk.
    */
   #undecryptable(entry: ReceivedEntry, error: unknown): Opened {
-    if (this.#cryptoFailureAction === "CONSUME") {
+    // A durable subscription keeps an entry whose key store may only be down.
+    const keeps = this.#scope.options.durable && this.#loadedDecryptor?.isDoubtful(error);
+    const action = keeps ? "FAIL" : this.#cryptoFailureAction;
+    if (action === "CONSUME") {
       return { entry: { ...entry, encrypted: true }, payload: entry.parsed.payload };
     }
-    const reason = this.#cryptoFailureAction === "DISCARD" ? CommandAckValidationError.DecryptionError : undefined;
+    const reason = action === "DISCARD" ? CommandAckValidationError.DecryptionError : undefined;
     throw new BrokenEntryError(reason, String(error), { cause: error });
   }
 
