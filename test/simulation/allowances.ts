@@ -181,8 +181,7 @@ const LIST = {
   },
   timedOutCall: {
     of: ["workers"],
-    excuses:
-      "A call that has timed out overlaps its retry, later messages of its key, or the end of a loop's drain. The failures that a batch names that late do not count.",
+    excuses: "A call that has timed out overlaps its retry, later messages of its key, or the end of a loop's drain.",
     limitOf: "client",
     because: "The client cannot stop a call, and gives up its message at the time limit. A batch gets another minute.",
     source: "reference/outages.md#slow-calls",

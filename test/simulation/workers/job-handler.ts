@@ -85,6 +85,7 @@ export class JobHandler {
       endMs: NEVER,
       expiresMs: nowMs + timeLimitMs(plan),
       hasThrown: false,
+      probesBeforeEnd: 0,
     };
     results?.signal.addEventListener("abort", () => {
       call.expiresMs = Math.min(call.expiresMs, this.#world.nowMs);
@@ -100,6 +101,7 @@ export class JobHandler {
       throw error;
     } finally {
       call.endMs = this.#world.nowMs;
+      call.probesBeforeEnd = worker.probes.length;
     }
   }
 

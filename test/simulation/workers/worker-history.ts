@@ -72,6 +72,8 @@ export interface Call {
   /** When its time limit ends. With a transaction, the limit includes the wait for the coordinator before the call. */
   expiresMs: number;
   hasThrown: boolean;
+  /** The number of probes that its worker had started when it ended. The clock cannot order events of one instant. */
+  probesBeforeEnd: number;
 }
 
 export interface Drain {

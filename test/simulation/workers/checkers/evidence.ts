@@ -138,3 +138,13 @@ export function groups<T>(values: readonly T[], keyOf: (value: T) => unknown): T
 export function pairs<T>(values: readonly T[]): [T, T][] {
   return values.slice(1).map((value, i) => [values[i] as T, value]);
 }
+
+/**
+ * Returns whether a call with several jobs has named a failure that must not count. `fail` has no effect after the time
+ * limit, and a negative acknowledgement has none once the job is in its next call.
+ */
+export function isNamedTooLate({ call, job, worker, outcome }: Attempt): boolean {
+  if (call.jobs.length === 1 || call.endMs < call.expiresMs) return false;
+  if (outcome !== "negative") return outcome === "throw";
+  return job.calls.some((next) => next.worker === worker && next.startMs > call.startMs && next.startMs < call.endMs);
+}

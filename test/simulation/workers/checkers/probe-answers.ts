@@ -1,7 +1,7 @@
 // Derives from the recorded answers of the probe which failures count. This needs no allowance.
 import type { Attempt, Call, Job, Probe, WorkerRecord } from "../worker-history.ts";
 import type { WorkerPlan } from "../worker-plan.ts";
-import { hasSucceeded, isFinal, pairs } from "./evidence.ts";
+import { hasSucceeded, isFinal, isNamedTooLate, pairs } from "./evidence.ts";
 
 /** Returns when the client has learned that a call has failed. */
 export function failedMs({ endMs, expiresMs }: Call): number {
@@ -20,25 +20,22 @@ export function resumedMs({ probes }: WorkerRecord, untilMs: number): number {
   return resuming.findLast(([, { endMs }]) => endMs <= untilMs)?.[1].endMs ?? 0;
 }
 
-/** Returns the first probe after the failure of a call. A timer can be half a millisecond early. */
+/** Returns the first probe after the failure of a call. */
 function probeAfter(call: Call): Probe | undefined {
-  const atMs = failedMs(call);
-  return call.worker.probes.find(({ startMs }) => startMs >= atMs - (call.endMs > atMs ? 0.5 : 0));
+  const { worker, endMs, expiresMs } = call;
+  const { probes, calls } = worker;
+  if (endMs < expiresMs) return probes[call.probesBeforeEnd];
+  // A timer can be half a millisecond early.
+  const [first, second] = probes.filter(({ startMs }) => startMs >= expiresMs - 0.5);
+  // Calls with the same time limit fail in their order. The first one starts a probe that is too early for the others.
+  const isFirst = calls.find((other) => other.expiresMs === expiresMs && other.endMs >= expiresMs) === call;
+  return isFirst || (first?.startMs ?? 0) > expiresMs ? first : second;
 }
 
 /** Returns whether the first probe after the failure of a call has succeeded, and no other one has failed meanwhile. */
 function isConfirmed(call: Call): boolean {
   const probe = probeAfter(call);
   return probe?.answer === "up" && !isPaused(call.worker, probe.startMs);
-}
-
-/** Returns whether a successful probe has started at the very time of a failure, and one right behind it has failed. */
-export function isTied(call: Call): boolean {
-  const { probes } = call.worker;
-  const probe = probeAfter(call);
-  if (probe?.answer !== "up" || probe.startMs > failedMs(call)) return false;
-  const next = probes[probes.indexOf(probe) + 1];
-  return next?.startMs === probe.endMs && next.answer !== "up";
 }
 
 function needsProbe(attempt: Attempt): boolean {
@@ -51,11 +48,6 @@ export function isOutageByProbe(attempt: Attempt): boolean {
   return needsProbe(attempt) && !isConfirmed(attempt.call);
 }
 
-/** Like `isOutageByProbe`, but also if the clock cannot tell which probe came first after the failure. */
-export function mayBeOutageByProbe(attempt: Attempt): boolean {
-  return isOutageByProbe(attempt) || (needsProbe(attempt) && isTied(attempt.call));
-}
-
 /** Returns the refused calls that use an attempt, because the database was back before their probes. */
 export function countedRefusals({ trouble }: WorkerPlan, { calls }: Job, untilMs: number): Call[] {
   if (trouble === "unavailable") return [];
@@ -66,6 +58,8 @@ export function countedRefusals({ trouble }: WorkerPlan, { calls }: Job, untilMs
 
 /** Returns the number of attempts that a job may have used up to a time. */
 export function attemptsUsed(plan: WorkerPlan, job: Job, untilMs: number): number {
-  const own = job.attempts.filter((one) => one.startMs <= untilMs && !hasSucceeded(plan, one) && !isOutageByProbe(one));
+  const own = job.attempts.filter(
+    (one) => one.startMs <= untilMs && !hasSucceeded(plan, one) && !isOutageByProbe(one) && !isNamedTooLate(one),
+  );
   return own.length + countedRefusals(plan, job, untilMs).length;
 }

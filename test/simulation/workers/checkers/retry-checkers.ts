@@ -10,6 +10,7 @@ import {
   hasTimedOut,
   isFinal,
   isInSharedBatch,
+  isNamedTooLate,
   isTransactional,
   mayBeRewound,
   mayRepeat,
@@ -17,7 +18,7 @@ import {
   type Violation,
   violationBy,
 } from "./evidence.ts";
-import { attemptsUsed, countedRefusals, isOutageByProbe, isTied, mayBeOutageByProbe } from "./probe-answers.ts";
+import { attemptsUsed, countedRefusals, isOutageByProbe } from "./probe-answers.ts";
 import { attemptsLostByLeaving, isInRepeatedBatch } from "./version-limits.ts";
 
 /** A message is a dead letter only after all of its own attempts have failed. */
@@ -66,7 +67,6 @@ export function* calmCountsAreExact(history: WorkerHistory, allows: Allows): Ite
     if (job.calls.some(({ fate }) => fate === "hangs")) continue;
     // A call whose commit the coordinator has delayed is repeated. `outageMakesNoDeadLetter` judges its count.
     if (plan.trouble === "coordinator" && attempts.some(({ outcome }) => outcome === "unconfirmed")) continue;
-    if (job.calls.some(isTied)) continue;
     if (plan.circuitBreaker && allows("breakerChangesCounts")) continue;
     if (
       attempts.some(
@@ -144,11 +144,6 @@ function lacksLetterTopic({ plan, trouble }: WorkerHistory, { startMs }: Attempt
   return plan.trouble === "dead-letter topic" && startMs < (trouble?.untilMs ?? 0);
 }
 
-/** Returns whether a call with several jobs has timed out, and has not named its failures before the next attempt. */
-function isInAbandonedBatch({ call }: Attempt, { startMs }: Attempt): boolean {
-  return call.jobs.length > 1 && call.expiresMs < startMs && call.endMs > startMs;
-}
-
 /** A consumer gives up a message after its last permitted attempt, unless the acknowledgement is lost. */
 export function* attemptsAreBounded(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   for (const attempts of history.jobs.flatMap((job) => groups(job.attempts, ({ worker }) => worker))) {
@@ -168,9 +163,8 @@ function surplusOf(history: WorkerHistory, attempts: readonly Attempt[], allows:
     const isCutOff = previous.outcome === "silence" && previous.copy.attachment !== next.copy.attachment;
     const isRewound = mayBeRewound(plan, previous) && allows("rewind");
     const isExcused =
-      mayBeOutageByProbe(previous) || (mayBeExcused(history, previous, next) && allows("breakerExcusesFailure"));
-    const isUnreported = isInAbandonedBatch(previous, next) && allows("timedOutCall");
-    if (hasFailed(previous) && !isCutOff && !isRewound && !isExcused && !isUnreported) failures++;
+      isOutageByProbe(previous) || (mayBeExcused(history, previous, next) && allows("breakerExcusesFailure"));
+    if (hasFailed(previous) && !isCutOff && !isRewound && !isExcused && !isNamedTooLate(previous)) failures++;
     // A retry letter counts only the attempts that went through the retry topic.
     if (next.retries > previous.retries && allows("separateRetryCounts")) failures = Math.min(failures, next.retries);
     // As in Java, the redeliveries of one retry letter can have a count of their own.
@@ -228,7 +222,7 @@ function mayHaveMoved(history: WorkerHistory, failed: Attempt, next: Attempt, al
 function mayComeEarly(history: WorkerHistory, failed: Attempt, next: Attempt, allows: Allows): boolean {
   const { plan } = history;
   const { job } = failed;
-  if (mayBeOutageByProbe(failed)) return true;
+  if (isOutageByProbe(failed)) return true;
   if (mayBeExcused(history, failed, next) && allows("breakerExcusesFailure")) return true;
   const isUnsettled = failed.outcome === "silence" || next.startMs < failed.endMs;
   if (mayBeRewound(plan, failed) && isUnsettled && allows("rewind")) return true;

@@ -75,6 +75,7 @@ class Story {
       fate: "works" as const,
       expiresMs: NEVER,
       hasThrown: false,
+      probesBeforeEnd: 0,
       ...times,
     };
     const attempt = {
