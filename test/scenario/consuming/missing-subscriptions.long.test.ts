@@ -24,7 +24,8 @@ async function start(settings = {}) {
     t,
     send,
     warnings: (pattern) => warnings.filter((text) => pattern.test(text)),
-    subscribe: (options) => client.subscribe({ topic, subscription: "s", ...options }),
+    // A grouped acknowledgement could be lost in an unload, or make the consumer reconnect by itself.
+    subscribe: (options) => client.subscribe({ topic, subscription: "s", acknowledgmentGroupTimeMs: 0, ...options }),
     async cut(consumer) {
       link.resetAll();
       await expect.poll(() => consumer.isConnected).toBe(false);

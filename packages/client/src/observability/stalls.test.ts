@@ -120,3 +120,16 @@ it("reminds of the stall of each subscription", async () => {
   await clock.advance(61_000);
   expect(lines.filter((line) => line.includes("still waiting"))).toHaveLength(10);
 });
+
+it.each([
+  ["producer", "forget", "info"],
+  ["disconnected", "forget", "info"],
+  ["producer", "resolve", "warn"],
+  ["outage", "forget", "warn"],
+] as const)("ends a lasting stall of the kind %s after %s with the level %s", async (kind, end, level) => {
+  const { clock, lines, stalls } = start();
+  stalls.report(OUTAGE, { ...OUTAGE, kind });
+  await clock.advance(5000);
+  stalls[end](OUTAGE);
+  expect(lines.at(-1)).toMatch(new RegExp(`^${level} .* has ended after 5 s`));
+});
