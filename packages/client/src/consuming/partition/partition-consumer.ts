@@ -1,6 +1,6 @@
 import { type CommandMessage, TopicName } from "@pulsewire/protocol";
 import type { DataKey } from "@pulsewire/runtime";
-import { knowsAutoConsume, storesBatchIndexes } from "../../connection/broker-abilities.ts";
+import { isPulsar2, knowsAutoConsume, storesBatchIndexes } from "../../connection/broker-abilities.ts";
 import type { Connection } from "../../connection/connection.ts";
 import type { ConsumerHandler, Detachment } from "../../connection/handlers.ts";
 import { Attachment } from "../../context/attachment.ts";
@@ -283,17 +283,19 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
    * of a Shared or Key_Shared subscription.
    */
   followWorkers(workers: number, partitions: number): void {
-    const { type, durable } = this.#scope.options;
+    const { type, durable, deadLetterPolicy, retryPolicy } = this.options;
     if (!isShared(type)) return;
     this.permits.follow(workers, partitions);
     // The broker has received permits for a full queue when the consumer subscribed. Subscribing again is the only way
-    // to withdraw them. It also returns the messages that have been fetched, without counting a redelivery.
+    // to withdraw them. It also returns the messages that have been fetched.
     const fetched = this.#own.receiverQueueSize > workers;
     // A non-persistent topic would lose the messages.
     const persistent = this.redelivery.isPossible;
-    if (type === "Shared" && durable && persistent && fetched && !this.#used && this.connected) {
-      void this.reattach("fetching fewer messages ahead", true);
-    }
+    const { connection } = this.#attachment;
+    if (type !== "Shared" || !durable || !persistent || !fetched || this.#used || connection === undefined) return;
+    // Pulsar 2.10 would count a redelivery, which takes one of a limited number of attempts.
+    if (isPulsar2(connection) && (retryPolicy ?? deadLetterPolicy) !== undefined) return;
+    void this.reattach("fetching fewer messages ahead", true);
   }
 
   /** Sends all acknowledgements. Resolves with whether the broker has confirmed them. Never rejects. */
