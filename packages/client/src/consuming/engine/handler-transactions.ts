@@ -42,17 +42,10 @@ export class HandlerTransactions {
    *
    * The messages join the transaction last. Until then, an abort does not make the broker deliver them again.
    */
-  async run(call: TransactionalCall): Promise<void> {
+  run(call: TransactionalCall): Promise<void> {
     const { attempts, signal } = call;
     for (const attempt of attempts) attempt.awaitsTransaction = true;
-    const transaction = await this.#begin();
-    transaction.isOfConsumer = true;
-    const abort = async (): Promise<void> => {
-      // Ignore a failure. The coordinator aborts the transaction at its timeout, and the first error says more.
-      if (transaction.state === "OPEN") await transaction.abort().catch(() => undefined);
-    };
-    signal.addEventListener("abort", abort);
-    try {
+    return this.within(async (transaction) => {
       signal.throwIfAborted();
       if (this.#workers.isPaused || !attempts.every(({ message }) => statesOf(message).mayStart(message))) return;
       for (const attempt of attempts) {
@@ -71,8 +64,22 @@ export class HandlerTransactions {
       const open = attempts.filter(({ canSucceed }) => canSucceed);
       await Promise.all(open.map(({ message }) => statesOf(message).acknowledgeIn(transaction, message, false)));
       await transaction.commitNow();
+    }, signal);
+  }
+
+  /** Calls `work` with a new transaction. Aborts it with `signal`, or if `work` leaves it open. */
+  async within(work: (transaction: CoordinatedTransaction) => Promise<void>, signal?: AbortSignal): Promise<void> {
+    const transaction = await this.#begin();
+    transaction.isOfConsumer = true;
+    const abort = async (): Promise<void> => {
+      // Ignore a failure. The coordinator aborts the transaction at its timeout, and the first error says more.
+      if (transaction.state === "OPEN") await transaction.abort().catch(() => undefined);
+    };
+    signal?.addEventListener("abort", abort);
+    try {
+      await work(transaction);
     } finally {
-      signal.removeEventListener("abort", abort);
+      signal?.removeEventListener("abort", abort);
       await abort();
     }
   }

@@ -1,13 +1,14 @@
 import { TimeoutError } from "../../errors/errors.ts";
 import type { Outage } from "../../errors/outage.ts";
 import type { AttemptObserver, Wait } from "../../observability/attempt-observer.ts";
-import { resolveReconsume } from "../options/reconsume-options.ts";
+import { type ReconsumeOptions, resolveReconsume } from "../options/reconsume-options.ts";
 import { ackTimeoutMsOf } from "../options/redelivery-backoff.ts";
 import { UNCONFIRMED } from "../partition/acknowledging/ack-tracker.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
-import { retriesOf } from "../subscription/letters/letter.ts";
+import { hasRetriesLeft, retriesOf } from "../subscription/letters/letter.ts";
 import { type Choice, type Consequence, choiceOf, consequenceOf, type FailedAttempt } from "./failure-policy.ts";
 import type { FailureStreak } from "./failure-streak.ts";
+import type { HandlerTransactions } from "./handler-transactions.ts";
 import type { Loan } from "./loan.ts";
 import { type MessageStates, statesOf } from "./message-states.ts";
 import type { OutageGate } from "./outage-gate.ts";
@@ -20,6 +21,7 @@ export interface AttemptOwner {
   readonly outage: OutageGate;
   /** Whether a message that an outage has failed returns to the receiver queue. */
   readonly requeues: boolean;
+  readonly transactions: HandlerTransactions | undefined;
   readonly streak: FailureStreak;
   stop(interrupted: readonly LoanAttempt[], failure: WorkFailure): void;
   /** Makes the end of the work wait for the broker to confirm an acknowledgement. */
@@ -196,8 +198,9 @@ export class LoanAttempt implements Attempt {
     const hasBackoff = partition.options.negativeAckRedeliveryBackoff !== undefined;
     const option = hasBackoff ? "negativeAckRedeliveryBackoff" : "negativeAckRedeliveryDelayMs";
     if (next.action === "reconsumeLater") {
-      const isLast = this.attempt > (partition.options.retryPolicy?.maxRedeliverCount ?? 0);
-      return isLast ? undefined : { what: "next attempt", delayMs: next.reconsume.delayMs ?? 0, option };
+      return hasRetriesLeft(this.message)
+        ? { what: "next attempt", delayMs: next.reconsume.delayMs ?? 0, option }
+        : undefined;
     }
     const loan = this.#loan;
     const delayMs = loan.failure?.delayMs;
@@ -277,8 +280,17 @@ export class LoanAttempt implements Attempt {
       case "deadLetter":
         return this.#stored("dead-letter", () => states.deadLetter(message));
       case "reconsumeLater":
-        return this.#stored("retry", () => states.reconsumeLater(message, resolveReconsume(next.reconsume), false));
+        return this.#stored("retry", () => this.#reconsume(resolveReconsume(next.reconsume)));
     }
+  }
+
+  #reconsume(options: Required<ReconsumeOptions>): Promise<void> {
+    const { message } = this;
+    const { transactions } = this.#owner;
+    // A dead letter needs no transaction, because it gets no result.
+    return transactions !== undefined && hasRetriesLeft(message)
+      ? this.#states.reconsumeAtomically(this.#loan, message, options, transactions)
+      : this.#states.reconsumeLater(message, options, false);
   }
 
   #state(): FailedAttempt["state"] {

@@ -44,8 +44,8 @@ export const TRANSITIONS: Readonly<Record<Stage, readonly Stage[]>> = {
   aborted: [...SETTLED, "queued"],
   // Has failed, and waits for its delay.
   waiting: ["acknowledged", "released", "transaction", "forwarding", "ready", "queued"],
-  // Is being stored in the retry or dead-letter topic.
-  forwarding: ["acknowledged", "released", "waiting"],
+  // Is being stored in the retry or dead-letter topic. Only the transaction of its letter can take it.
+  forwarding: ["acknowledged", "released", "waiting", "transaction"],
   acknowledged: [],
   // The broker has it back, or the application settles it later.
   released: [],

@@ -11,7 +11,8 @@ import { retryDelayMs } from "../subscription/letters/letter.ts";
 import type { LetterCause } from "../subscription/letters/letter-reason.ts";
 import { DeliveryHistory } from "./delivery-history.ts";
 import { FailedMessages, REASONS } from "./failed-messages.ts";
-import { Loan, type Pending, type Processor } from "./loan.ts";
+import type { HandlerTransactions } from "./handler-transactions.ts";
+import { type FailureCause, Loan, type Pending, type Processor } from "./loan.ts";
 import { Loans, type MessageParts } from "./loans.ts";
 import { SubscriptionWatch } from "./subscription-watch.ts";
 import { TransactionMembers } from "./transaction-members.ts";
@@ -99,8 +100,9 @@ export class MessageStates implements MessageSink {
     if (loans.isDraining) return;
     this.watch.onDelivered();
     const isRepeated = loans.canRedeliver && loans.history.onEntry(first);
-    // The broker delays messages only on Shared and Key_Shared subscriptions.
-    const delays = !loans.isShared && this.partition.base === this.partition.options.retryPolicy?.retryLetterTopic;
+    // The broker delays messages only on Shared and Key_Shared subscriptions, and Pulsar 2.10 none of a transaction.
+    const mayBeEarly = !loans.isShared || first.entry.metadata.txnidLeastBits !== undefined;
+    const delays = mayBeEarly && this.partition.base === this.partition.options.retryPolicy?.retryLetterTopic;
     if (!isRepeated && !delays) {
       inbox.push(messages);
       return;
@@ -340,7 +342,7 @@ export class MessageStates implements MessageSink {
 
   // ---- from the application
 
-  /** Records the transaction that a handler gets for a message. */
+  /** Records the transaction that the consumer has begun for a message. */
   manage(loan: Loan, transaction: CoordinatedTransaction): void {
     this.#isManaging = true;
     loan.managed = transaction;
@@ -383,11 +385,16 @@ export class MessageStates implements MessageSink {
   }
 
   /** Acknowledges a message as part of a transaction. Rejects with the broker's error, which fails the attempt. */
-  async acknowledgeIn(transaction: CoordinatedTransaction, target: AckPlace, cumulative: boolean): Promise<void> {
+  async acknowledgeIn(
+    transaction: CoordinatedTransaction,
+    target: AckPlace,
+    cumulative: boolean,
+    cause: FailureCause = "aborted",
+  ): Promise<void> {
     if (this.#loans.isOfOldCluster(target))
       return transaction.fail(this.partition.isMigrated ? migratedError(this.partition.topic) : switchedError());
     const place = this.partition.delivered.complete(target);
-    const pending: Pending = { transaction, cumulative, rewinds: cumulative, cause: "aborted" };
+    const pending: Pending = { transaction, cumulative, rewinds: cumulative, cause };
     this.partition.redelivery.followsAborts = true;
     this.failures.onDecided(place);
     if (!cumulative || !this.#skipsMessages(place)) return this.#transactions.acknowledgeIn(target, pending);
@@ -451,6 +458,30 @@ export class MessageStates implements MessageSink {
     return this.#forward(message, (cause) => this.#parts.letters.sendRetry(message, cause, options), cumulative);
   }
 
+  /**
+   * Stores a retry letter and acknowledges its message in one transaction. Otherwise, a lost acknowledgement would leave
+   * two messages, and each would get its result. Without a commit, the message fails as if there were no retry topic.
+   */
+  async reconsumeAtomically(
+    loan: Loan,
+    message: ReceivedMessage,
+    options: Required<ReconsumeOptions>,
+    transactions: HandlerTransactions,
+  ): Promise<void> {
+    this.failures.forward(loan);
+    try {
+      await transactions.within(async (transaction) => {
+        this.manage(loan, transaction);
+        await this.#parts.letters.sendRetry(message, letterCauseOf(loan), options, transaction);
+        if (loan.stage !== "forwarding" || transaction.mayHaveDuplicates || this.mayHaveMoved(message)) return;
+        await this.acknowledgeIn(transaction, message, false, "negative");
+        await transaction.commitNow();
+      });
+    } finally {
+      if (loan.stage === "forwarding") this.failures.retry(this.failures.fail(loan, "negative"));
+    }
+  }
+
   /** Stores a message in another topic, and then acknowledges it. If it cannot be stored, fails it and rejects. */
   async #forward(
     message: ReceivedMessage,
@@ -461,7 +492,7 @@ export class MessageStates implements MessageSink {
     const loan = this.#loans.find(message) ?? this.#loans.open(message, "application");
     try {
       this.failures.forward(loan);
-      await store({ reason: loan.detail?.reason ?? REASONS.negative, attempts: loan.failures + 1 });
+      await store(letterCauseOf(loan));
     } catch (error) {
       if (loan.stage === "forwarding") this.failures.retry(this.failures.fail(loan, "negative"));
       throw error;
@@ -534,6 +565,10 @@ export class MessageStates implements MessageSink {
     const failed = table.all().flatMap((loan) => (loan.stage === "waiting" ? [loan.place] : []));
     return [...[...table.unsettledPlaces(), ...failed].filter((one) => comparePlaces(one, place) < 0), place];
   }
+}
+
+function letterCauseOf(loan: Loan): LetterCause {
+  return { reason: loan.detail?.reason ?? REASONS.negative, attempts: loan.failures + 1 };
 }
 
 /** Returns whether the attempt of a delivery has already succeeded or failed. */

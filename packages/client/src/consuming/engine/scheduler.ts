@@ -55,7 +55,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   readonly slowCalls: SlowCalls;
   protected readonly parts: WorkerParts;
   /** Set if each call has a transaction. */
-  protected readonly transactions: HandlerTransactions | undefined;
+  readonly transactions: HandlerTransactions | undefined;
   /** The messages that wait for a worker, or that hold back their key. */
   protected readonly lanes: KeyLanes<Loan> = new KeyLanes((loan) => loan.awaitsWorker && loan.attempt === undefined);
   protected isFilling = false;

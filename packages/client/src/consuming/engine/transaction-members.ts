@@ -44,11 +44,12 @@ export class TransactionMembers {
   #join(target: AckPlace, pending: Pending): Loan | undefined {
     const loans = this.#loans;
     const found = loans.find(target);
-    if (found?.stage === "transaction" || found?.stage === "forwarding") return undefined;
+    const { transaction } = pending;
+    if (found?.stage === "transaction" || (found?.stage === "forwarding" && found.managed !== transaction))
+      return undefined;
     if (found === undefined && !pending.rewinds && !loans.table.isUnsettled(target)) return undefined;
     const loan = found ?? loans.open(target, "application");
     if (found === undefined && target instanceof ReceivedMessage) loan.generation = target.entry.generation;
-    const { transaction } = pending;
     if (!this.#members.has(transaction) && transaction.state === "OPEN") {
       this.#members.set(transaction, []);
       transaction.onEnd((outcome) => this.#onEnd(transaction, outcome));

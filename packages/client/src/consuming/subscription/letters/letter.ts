@@ -82,6 +82,11 @@ export function retriesOf(message: ReceivedMessage): number {
   return Number.isSafeInteger(times) && times > 0 ? times : 0;
 }
 
+/** Returns whether a message may go through the retry topic once more. */
+export function hasRetriesLeft(message: ReceivedMessage): boolean {
+  return retriesOf(message) < (message.entry.owner.options.retryPolicy?.maxRedeliverCount ?? 0);
+}
+
 /** Returns the time in ms until a message of the retry topic is due. A sender's wrong clock cannot extend its delay. */
 export function retryDelayMs({ entry: { metadata } }: ReceivedMessage, nowMs: number): number {
   return Math.max(0, (metadata.deliverAtTime ?? 0) - Math.max(nowMs, metadata.publishTime));

@@ -1,10 +1,11 @@
 import { deadLetterTopic, LETTER } from "@pulsewire/protocol/letters";
 import type { ClientContext } from "../../../context/client-context.ts";
+import type { Transaction } from "../../../transactions/transaction.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
 import type { RetryPolicy } from "../../options/dead-letter-policy.ts";
 import type { ReconsumeOptions } from "../../options/reconsume-options.ts";
 import type { ReceivedMessage } from "../../partition/entries/received-message.ts";
-import { letterOf, retriesOf } from "./letter.ts";
+import { hasRetriesLeft, letterOf, retriesOf } from "./letter.ts";
 import type { LetterProducers } from "./letter-producers.ts";
 import { type LetterCause, reasonProperties, saysWhy } from "./letter-reason.ts";
 import { LetterWatch } from "./letter-watch.ts";
@@ -62,12 +63,13 @@ export class Letters {
     message: ReceivedMessage,
     cause: LetterCause,
     { delayMs, properties }: Required<ReconsumeOptions>,
+    transaction?: Transaction,
   ): Promise<void> {
-    const { maxRedeliverCount, retryLetterTopic } = this.#options.retryPolicy as RetryPolicy;
+    const { retryLetterTopic } = this.#options.retryPolicy as RetryPolicy;
     const times = retriesOf(message) + 1;
     const extra = { ...properties, [LETTER.delayMs]: String(delayMs), [LETTER.retries]: String(times) };
-    if (times > maxRedeliverCount) return this.sendDead(message, cause, extra);
-    const letter = letterOf(message, this.#options.subscription, extra);
+    if (!hasRetriesLeft(message)) return this.sendDead(message, cause, extra);
+    const letter = { ...letterOf(message, this.#options.subscription, extra), ...(transaction && { transaction }) };
     return message.entry.owner.observer.forwarding(message, { kind: "retry", topic: retryLetterTopic, ...cause }, () =>
       this.#watchOf(retryLetterTopic).watch(
         this.#producers.send(retryLetterTopic, message, delayMs > 0 ? { ...letter, deliverAfterMs: delayMs } : letter),
