@@ -7,7 +7,7 @@ import { InvalidConfigurationError } from "./errors/errors.ts";
 import type { ServiceUrlProvider } from "./failover/service-url-provider.ts";
 import type { Telemetry } from "./observability/telemetry.ts";
 import {
-  describe,
+  checkObject,
   knownOptions,
   optionalFunction,
   optionalText,
@@ -169,9 +169,7 @@ const OPTIONS: Record<keyof PulsarClientOptions, true> = {
 
 /** Returns the options with defaults. Throws a `PulsarError` for an invalid option. */
 export function resolveClientOptions(o: PulsarClientOptions): ResolvedClientOptions {
-  if (typeof o !== "object" || o === null) {
-    throw new InvalidConfigurationError(`a client needs options with a serviceUrl, not ${describe(o)}`);
-  }
+  checkObject(o, "a client needs options with a serviceUrl");
   knownOptions("a client", o, OPTIONS);
   checkRuntime(o.runtime);
   const provider = checkProvider(o);

@@ -22,6 +22,7 @@ export { inCurrentZone, keepUnwrapped } from "./kit/frameworks.ts";
 export { Heap } from "./kit/heap.ts";
 export { isDate, isRegExp, isThenable, shareIdentity } from "./kit/identity.ts";
 export { isBytes } from "./kit/is-bytes.ts";
+export { joined } from "./kit/joined.ts";
 export { LogLimiter, type LogLine } from "./kit/log-limiter.ts";
 export { HIDDEN, logText, withoutCredentials, withoutIds } from "./kit/log-text.ts";
 export { ERRORS_ONLY, guardedLogger, type Logger, warnAloud } from "./kit/logger.ts";

@@ -38,3 +38,8 @@ export class WorkLimit {
 export function shortened(text: string): string {
   return text.length > 200 ? `${text.slice(0, 200)}…` : text;
 }
+
+/** Throws a `TypeError` for a value that is nested too deeply for JSON. */
+export function checkValueDepth(depth: number): void {
+  if (depth > DEPTH_MAX) throw new TypeError(`the value is circular or over ${DEPTH_MAX} levels deep`);
+}

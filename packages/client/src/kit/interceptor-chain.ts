@@ -1,7 +1,7 @@
 import type { Logger } from "@pulsewire/runtime";
 import { isThenable } from "@pulsewire/runtime";
 import { InvalidConfigurationError } from "../errors/errors.ts";
-import { describe, knownFunctions } from "../options/check-options.ts";
+import { checkObject, describe, knownFunctions } from "../options/check-options.ts";
 import { ErrorReport } from "./error-report.ts";
 
 /**
@@ -62,9 +62,7 @@ export function checkInterceptors<I extends object>(
     throw new InvalidConfigurationError(`interceptors must be an array of interceptors, not ${describe(value)}`);
   }
   for (const interceptor of value as readonly unknown[]) {
-    if (typeof interceptor !== "object" || interceptor === null) {
-      throw new InvalidConfigurationError(`interceptors must contain interceptors, not ${describe(interceptor)}`);
-    }
+    checkObject(interceptor, "interceptors must contain interceptors");
     knownFunctions("an interceptor", interceptor, hooks);
     for (const hook of Object.keys(hooks)) {
       const given = (interceptor as Record<string, unknown>)[hook];

@@ -8,7 +8,7 @@ import {
 } from "@pulsewire/protocol";
 import { keepUnwrapped, shareIdentity } from "@pulsewire/runtime";
 import { InvalidConfigurationError, toPulsarError } from "../errors/errors.ts";
-import { describe, text } from "../options/check-options.ts";
+import { checkObject, describe, text } from "../options/check-options.ts";
 
 /** The position of one chunk of a chunked message. */
 export interface ChunkPlace {
@@ -142,9 +142,7 @@ export class MessageId {
 
   /** Creates an id from its parts. Throws `InvalidConfigurationError` for numbers that no message can have. */
   static of(fields: MessageIdFields): MessageId {
-    if (typeof fields !== "object" || fields === null) {
-      throw new InvalidConfigurationError(`MessageId.of needs { ledgerId, entryId }, not ${describe(fields)}`);
-    }
+    checkObject(fields, "MessageId.of needs { ledgerId, entryId }");
     const { ledgerId, entryId, partition = -1, batchIndex = -1, batchSize = 0, topic } = fields;
     checkNumber("ledgerId", ledgerId, -1, LONG_MAX);
     checkNumber("entryId", entryId, -1, LONG_MAX);

@@ -8,7 +8,7 @@ import type { CloseOptions } from "../consuming/options/close-options.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { PulsarClient } from "../index.ts";
 import { ErrorReport } from "../kit/error-report.ts";
-import { describe, oneOf } from "../options/check-options.ts";
+import { checkObject, oneOf } from "../options/check-options.ts";
 import { TransportLog } from "./transport-log.ts";
 
 /** The options that `ServerPulsar` and `ClientPulsar` share. */
@@ -68,9 +68,7 @@ export class Connection {
 
   /** Throws `InvalidConfigurationError` for an invalid option. */
   constructor({ client }: PulsarTransportOptions, logger: LoggerService) {
-    if (typeof client !== "object" || client === null) {
-      throw new InvalidConfigurationError(`client must be { serviceUrl } or a PulsarClient, not ${describe(client)}`);
-    }
+    checkObject(client, "client must be { serviceUrl } or a PulsarClient");
     if (!isClient(client)) resolveClientOptions(client);
     this.#given = client;
     this.log = new TransportLog(logger);

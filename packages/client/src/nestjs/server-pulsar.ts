@@ -9,10 +9,10 @@ import {
 import { shareIdentity } from "@pulsewire/runtime";
 import type { Observable } from "rxjs";
 import { resolveRunOptions } from "../consuming/options/run-options.ts";
-import { AlreadyClosedError, InvalidConfigurationError } from "../errors/errors.ts";
+import { AlreadyClosedError } from "../errors/errors.ts";
 import type { PulsarClient } from "../index.ts";
 import { ErrorReport } from "../kit/error-report.ts";
-import { describe, wholeNumber } from "../options/check-options.ts";
+import { checkObject, wholeNumber } from "../options/check-options.ts";
 import { Connection, type PulsarEvents, type PulsarStatus, type PulsarTransportOptions } from "./connection.ts";
 import { keepHandlerErrors } from "./handler-errors.ts";
 import { Topics } from "./patterns.ts";
@@ -74,9 +74,7 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
   /** Creates the server. Throws `InvalidConfigurationError` for an invalid option; `listen` checks those of handlers. */
   constructor(options: ServerPulsarOptions) {
     super();
-    if (typeof options !== "object" || options === null) {
-      throw new InvalidConfigurationError(`ServerPulsar needs options with a client, not ${describe(options)}`);
-    }
+    checkObject(options, "ServerPulsar needs options with a client");
     checkCoders(options);
     const { client, namespace, drainTimeoutMs, serializer, deserializer, ...defaults } = options;
     this.#coders = options;

@@ -1,6 +1,7 @@
 import type { LogLimiter, LogLine } from "@pulsewire/runtime";
 import type { ErrorReport } from "../kit/error-report.ts";
 import { keyText } from "../kit/redaction.ts";
+import { trimMap } from "../kit/trim-map.ts";
 import type { Message } from "../messages/message.ts";
 
 /** Number of failed messages whose errors are kept for the lines about their dead letters. */
@@ -57,7 +58,7 @@ export class FailureLog {
 
   remember(subject: Subject, error: ErrorReport): void {
     this.#latest.set(idOf(subject), error);
-    if (this.#latest.size > REMEMBERED_MAX) this.#latest.delete(this.#latest.keys().next().value as string);
+    trimMap(this.#latest, REMEMBERED_MAX);
   }
 
   /** Returns the error of a recent attempt. */

@@ -45,6 +45,12 @@ export function oneOf<T extends string>(name: string, value: unknown, allowed: r
   return found;
 }
 
+/** Throws `InvalidConfigurationError` unless a value is an object. The message starts with `expected`. */
+export function checkObject(value: unknown, expected: string): asserts value is object {
+  if (typeof value !== "object" || value === null)
+    throw new InvalidConfigurationError(`${expected}, not ${describe(value)}`);
+}
+
 /** Returns a function, or `undefined`. Throws `InvalidConfigurationError` for any other value. */
 export function optionalFunction<T>(name: string, value: T | undefined): T | undefined {
   if (value !== undefined && typeof value !== "function") {
@@ -58,9 +64,7 @@ export function optionalFunction<T>(name: string, value: T | undefined): T | und
  */
 export function textRecord(name: string, value: unknown): Readonly<Record<string, string>> | undefined {
   if (value === undefined) return undefined;
-  if (typeof value !== "object" || value === null) {
-    throw new InvalidConfigurationError(`${name} must be an object with strings as values, not ${describe(value)}`);
-  }
+  checkObject(value, `${name} must be an object with strings as values`);
   const record = recordOf(value);
   for (const [key, entry] of Object.entries(record)) {
     if (typeof entry !== "string") {

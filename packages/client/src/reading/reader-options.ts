@@ -20,6 +20,7 @@ import { InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import { MessageId } from "../messages/message-id.ts";
 import {
+  checkObject,
   describe,
   knownOptions,
   optionalFunction,
@@ -125,11 +126,20 @@ export type ReaderOptions<T = Uint8Array, Topic = string> = ReaderSettings<T, To
 /** An internal option of a reader. It applies a message's id to all partitions, as the C++ client does. */
 export const ID_FOR_ALL_PARTITIONS: unique symbol = Symbol("idForAllPartitions");
 
+/** The options that a reader passes to its consumer unchanged. */
+const SHARED_OPTIONS = {
+  onGap: true,
+  autoUpdatePartitionsIntervalMs: true,
+  onReachedEndOfTopic: true,
+  interceptors: true,
+  schema: true,
+  ...PAYLOAD_OPTIONS,
+} as const;
+
 const READER_OPTIONS: Readonly<Record<keyof ReaderOptions, true>> = {
   topic: true,
   startMessageId: true,
   startPosition: true,
-  onGap: true,
   startMessageFromRollbackDurationMs: true,
   startMessageIdInclusive: true,
   readerListener: true,
@@ -138,15 +148,7 @@ const READER_OPTIONS: Readonly<Record<keyof ReaderOptions, true>> = {
   subscriptionRolePrefix: true,
   receiverQueueSize: true,
   readCompacted: true,
-  autoUpdatePartitionsIntervalMs: true,
-  onReachedEndOfTopic: true,
-  interceptors: true,
-  schema: true,
-  maxPendingChunkedMessage: true,
-  autoAckOldestChunkedMessageOnQueueFull: true,
-  expireTimeOfIncompleteChunkedMessageMs: true,
-  cryptoKeyReader: true,
-  cryptoFailureAction: true,
+  ...SHARED_OPTIONS,
 };
 
 /** Returns the options of the reader's consumer, and the start position. Throws `InvalidConfigurationError`. */
@@ -155,11 +157,7 @@ export function resolveReaderOptions<T>(
   o: ReaderOptions<T, TopicToRead<T>>,
   listener: MessageListener,
 ): { consumer: ResolvedConsumerOptions; start: StartPosition; stored: Positions | undefined } {
-  if (typeof o !== "object" || o === null) {
-    throw new InvalidConfigurationError(
-      `createReader needs options such as { topic, startMessageId: MessageId.earliest }, not ${describe(o)}`,
-    );
-  }
+  checkObject(o, "createReader needs options such as { topic, startMessageId: MessageId.earliest }");
   knownOptions("a reader", o, READER_OPTIONS);
   const position = optionalText("startPosition", o.startPosition ?? undefined);
   const start = position === undefined ? startOf(o, context.runtime.clock.now()) : AT_EARLIEST;
@@ -174,8 +172,7 @@ export function resolveReaderOptions<T>(
   if (readerName !== undefined) given.consumerName = readerName;
   if (optionalFunction("readerListener", o.readerListener) !== undefined)
     given.messageListener = listener as MessageListener<unknown>;
-  const shared = ["autoUpdatePartitionsIntervalMs", "interceptors", "onReachedEndOfTopic", "onGap", "schema"] as const;
-  for (const name of [...PAYLOAD_OPTIONS, ...shared])
+  for (const name of Object.keys(SHARED_OPTIONS) as (keyof typeof SHARED_OPTIONS)[])
     if (o[name] !== undefined) Object.assign(given, { [name]: o[name] });
   const base = resolveConsumerOptions(given);
   return {

@@ -6,7 +6,7 @@ import type { StreamLink } from "../consuming/options/stream-link.ts";
 import { AlreadyClosedError, InvalidConfigurationError, toPulsarError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import { MessageId } from "../messages/message-id.ts";
-import { describe, optionalFunction } from "../options/check-options.ts";
+import { checkObject, describe, optionalFunction } from "../options/check-options.ts";
 import type { Warnings } from "../options/warnings.ts";
 import type { TopicToRead } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
@@ -200,8 +200,7 @@ async function outlasting<S>(client: Client, signal: AbortSignal, open: () => Pr
 function clientOf(name: string, client: unknown, options: unknown, surplus: readonly unknown[]): Client {
   if (!("statusFeed" in Object(client)))
     throw new InvalidConfigurationError(`${name} needs a PulsarClient, not ${describe(client)}`);
-  if (typeof options !== "object" || options === null)
-    throw new InvalidConfigurationError(`${name} needs options such as { topic }, not ${describe(options)}`);
+  checkObject(options, `${name} needs options such as { topic }`);
   const call = name === "status$" ? "status$(client)" : `${name}(client, options)`;
   (client as Client).warnings.anyOf(surplus, `${call} ignores further arguments; write ${call}.subscribe(listener)`);
   return client as Client;

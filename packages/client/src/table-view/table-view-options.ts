@@ -1,9 +1,8 @@
 import type { ConsumerPayloadOptions } from "../consuming/options/payload-options.ts";
 import { PAYLOAD_OPTIONS } from "../consuming/options/payload-options.ts";
-import { InvalidConfigurationError } from "../errors/errors.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { parseTopic } from "../messages/parse-topic.ts";
-import { describe, knownOptions, trueOrFalse } from "../options/check-options.ts";
+import { checkObject, knownOptions, trueOrFalse } from "../options/check-options.ts";
 import { nameOf, type TopicToRead } from "../producing/options/topic-definition.ts";
 import type { ReaderOptions } from "../reading/reader-options.ts";
 import type { Schema } from "../schema/schema.ts";
@@ -42,26 +41,18 @@ const TABLE_VIEW_OPTIONS: Readonly<Record<keyof TableViewOptions, true>> = {
   receiverQueueSize: true,
   readCompacted: true,
   autoUpdatePartitionsIntervalMs: true,
-  maxPendingChunkedMessage: true,
-  autoAckOldestChunkedMessageOnQueueFull: true,
-  expireTimeOfIncompleteChunkedMessageMs: true,
-  cryptoKeyReader: true,
-  cryptoFailureAction: true,
+  ...PAYLOAD_OPTIONS,
 };
-
-const COPIED = ["schema", "subscriptionRolePrefix", "receiverQueueSize", "autoUpdatePartitionsIntervalMs"] as const;
 
 /** Returns the options of the view's reader. Throws `InvalidConfigurationError` for an invalid option. */
 export function tableViewReader<T>(o: TableViewOptions<T, TopicToRead<T>>): ReaderOptions<T, TopicToRead<T>> {
-  if (typeof o !== "object" || o === null) {
-    throw new InvalidConfigurationError(`createTableView needs options such as { topic }, not ${describe(o)}`);
-  }
+  checkObject(o, "createTableView needs options such as { topic }");
   knownOptions("a table view", o, TABLE_VIEW_OPTIONS);
   const { topic } = o;
   const name = parseTopic(nameOf(topic));
   const readCompacted = trueOrFalse("readCompacted", o.readCompacted, name.persistent);
   const reader: ReaderOptions<T, TopicToRead<T>> = { topic, startMessageId: MessageId.earliest, readCompacted };
-  for (const name of [...COPIED, ...PAYLOAD_OPTIONS]) {
+  for (const name of Object.keys(TABLE_VIEW_OPTIONS) as (keyof TableViewOptions)[]) {
     if (o[name] !== undefined) Object.assign(reader, { [name]: o[name] });
   }
   return reader;

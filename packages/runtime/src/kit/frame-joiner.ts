@@ -1,4 +1,5 @@
 import type { Channel, CloseStatus } from "../network.ts";
+import { joined } from "./joined.ts";
 import { microtask } from "./microtask.ts";
 import { PIECE_BYTES } from "./write-in-pieces.ts";
 
@@ -65,20 +66,8 @@ export class FrameJoiner implements FrameOutput {
     const pieces = this.#pieces;
     const first = pieces[0];
     if (first === undefined) return;
-    const bytes = this.#bytes;
     this.#pieces = [];
     this.#bytes = 0;
-    this.#hasRoom =
-      pieces.length <= 2 ? this.#channel.write(first, pieces[1]) : this.#channel.write(joined(pieces, bytes));
+    this.#hasRoom = pieces.length <= 2 ? this.#channel.write(first, pieces[1]) : this.#channel.write(joined(pieces));
   }
-}
-
-function joined(pieces: readonly Uint8Array[], bytes: number): Uint8Array {
-  const message = new Uint8Array(bytes);
-  let at = 0;
-  for (const piece of pieces) {
-    message.set(piece, at);
-    at += piece.length;
-  }
-  return message;
 }

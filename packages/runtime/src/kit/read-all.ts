@@ -1,4 +1,5 @@
 import { NetworkError } from "../network.ts";
+import { joined } from "./joined.ts";
 
 /** Reads all chunks of a response body. Rejects with `AnswerTooLarge` if the body has more than `bytesMax` bytes. */
 export async function readAll(
@@ -14,11 +15,5 @@ export async function readAll(
       throw new NetworkError("AnswerTooLarge", `the response from ${url} has more than ${bytesMax} bytes`);
     kept.push(chunk);
   }
-  const all = new Uint8Array(bytes);
-  let offset = 0;
-  for (const chunk of kept) {
-    all.set(chunk, offset);
-    offset += chunk.length;
-  }
-  return all;
+  return joined(kept);
 }

@@ -10,7 +10,7 @@ import {
   typeUnder,
 } from "../avro-type.ts";
 import { defaultIn } from "../default-value.ts";
-import { DEPTH_MAX } from "../limits.ts";
+import { checkValueDepth } from "../limits.ts";
 import { timeTypeOf } from "../logical-types.ts";
 import { type Misfit, misfitError, mustBe, namesOf } from "../misfit.ts";
 import { SAFE_LONG, type ValueForms } from "../notation.ts";
@@ -79,7 +79,7 @@ export class JsonConversion {
   }
 
   #convert(type: AvroType | undefined, given: unknown): unknown {
-    if (this.#path.length > DEPTH_MAX) throw new TypeError(`the value is circular or over ${DEPTH_MAX} levels deep`);
+    checkValueDepth(this.#path.length);
     if (type?.kind === "union") return this.#union(type, given);
     if (type !== undefined && isOpaque(type)) return this.convert(undefined, given);
     const foreign = type !== undefined && this.#sending ? this.#foreignForm(type, given) : undefined;

@@ -1,6 +1,6 @@
 // The exact JSON of values. Most values go through the platform's JSON, which is much faster than our own.
 
-import { DEPTH_MAX } from "../limits.ts";
+import { checkValueDepth, DEPTH_MAX } from "../limits.ts";
 import { isObject, setOwn } from "../plain-data.ts";
 import { DIGITS_MAX, NumberText, readJson, writeJson } from "./json.ts";
 import { PYTHON_START } from "./json-dialect.ts";
@@ -49,7 +49,7 @@ function dataOf(given: unknown, key: string, depth: number): unknown {
   const value: unknown = typeof toJSON === "function" ? toJSON.call(given, key) : given;
   if (typeof value === "function" || typeof value === "symbol") return undefined;
   if (typeof value !== "object" || value === null) return value;
-  if (depth > DEPTH_MAX) throw new TypeError(`the value is circular or over ${DEPTH_MAX} levels deep`);
+  checkValueDepth(depth);
   if (Array.isArray(value)) return Array.from(value, (item, i) => dataOf(item, String(i), depth + 1) ?? null);
   if (!isObject(value)) return value;
   const data = {};

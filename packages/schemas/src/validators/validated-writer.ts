@@ -5,7 +5,7 @@ import { JsonConversion } from "../json/json-conversion.ts";
 import { inLayoutOf } from "../json/json-dialect.ts";
 import { valueText } from "../json/json-values.ts";
 import { type PlainJson, plainJson } from "../json/plain-json.ts";
-import { DEPTH_MAX } from "../limits.ts";
+import { checkValueDepth, DEPTH_MAX } from "../limits.ts";
 import { type Misfit, misfitError } from "../misfit.ts";
 import { classOf, isObject, setOwn } from "../plain-data.ts";
 import { alternativesOf, isEmpty, membersOf, narrowing, shapesIn, shapesUnder, unionOf } from "./alternatives.ts";
@@ -187,7 +187,7 @@ function needsFlattening(shape: Shape): boolean {
 
 /** Returns a value with arrays and objects for its sets and maps, and `null` for `undefined` in them. */
 function flattened(value: unknown, spellsDates: boolean, depth: number): unknown {
-  if (depth > DEPTH_MAX) throw new TypeError(`the value is circular or over ${DEPTH_MAX} levels deep`);
+  checkValueDepth(depth);
   if (spellsDates && isDate(value)) return value.toJSON() ?? value;
   const collection = collectionData(value);
   const data = collection ?? value;

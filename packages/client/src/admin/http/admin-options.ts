@@ -7,7 +7,7 @@ import {
 } from "../../auth/authentication.ts";
 import { parseServiceUrl, type ServiceUrl } from "../../connection/service-url.ts";
 import { InvalidConfigurationError } from "../../errors/errors.ts";
-import { describe, knownOptions, trueOrFalse, wholeNumber } from "../../options/check-options.ts";
+import { checkObject, describe, knownOptions, trueOrFalse, wholeNumber } from "../../options/check-options.ts";
 import { checkTls } from "../../options/check-tls.ts";
 
 /** Options of `new PulsarAdmin`. */
@@ -55,9 +55,7 @@ const KNOWN: Readonly<Record<keyof AdminOptions, true>> = {
 
 /** Returns the options with defaults. Throws a `PulsarError` for an invalid option. */
 export function resolveAdminOptions(o: AdminOptions, runtime: ClientRuntime): ResolvedAdminOptions {
-  if (typeof o !== "object" || o === null) {
-    throw new InvalidConfigurationError(`an admin client needs options with a serviceUrl, not ${describe(o)}`);
-  }
+  checkObject(o, "an admin client needs options with a serviceUrl");
   knownOptions("an admin client", o, KNOWN);
   if (typeof o.serviceUrl !== "string" || !/^https?:/.test(o.serviceUrl)) {
     throw new InvalidConfigurationError(

@@ -42,8 +42,7 @@ export class FailedMessages {
 
   /** Records the error with which the current attempt of a message is about to fail. */
   onError(loan: Loan, message: ReceivedMessage, error: unknown): void {
-    const { deadLetterPolicy, retryPolicy } = this.#loans.partition.options;
-    const policy = retryPolicy ?? deadLetterPolicy;
+    const { deadLetterPolicy: policy } = this.#loans.partition.options;
     if (policy === undefined) return;
     const reason = saysWhy(policy, message) ? reasonFor(error, policy.reason ?? true) : undefined;
     loan.detail = { isFinal: isFinalFor(message, error), reason };

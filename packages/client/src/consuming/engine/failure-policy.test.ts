@@ -9,7 +9,7 @@ const OPTIONS = {
   ackTimeoutMs: 5000,
   negativeAckRedeliveryDelayMs: 100,
 };
-const RETRYING = { retryPolicy: {} };
+const RETRYING = { retryPolicy: {}, deadLetterPolicy: {} };
 const FAILED = { state: "open", attempt: 1, failures: 0, isFinal: false, isAckTimeout: false };
 
 const decide = (failed, options = {}, work = {}) =>

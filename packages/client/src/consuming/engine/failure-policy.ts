@@ -160,7 +160,7 @@ export function choiceOf(
   if (value === undefined) return undefined;
   const choice = read(value);
   if (choice.action === "reconsumeLater" && retryPolicy === undefined) throw retriesDisabled();
-  if (choice.action === "deadLetter" && (retryPolicy ?? deadLetterPolicy) === undefined) {
+  if (choice.action === "deadLetter" && deadLetterPolicy === undefined) {
     throw new InvalidConfigurationError("deadLetter needs a consumer with a deadLetterPolicy or retryEnable: true");
   }
   return choice;

@@ -71,7 +71,7 @@ export class Loans {
     this.canRedeliver = redelivery.isPossible && !options.isReader;
     this.comesAgain = this.canRedeliver && options.durable;
     this.timesOut = this.canRedeliver && ackTimeoutMsOf(options, 0) !== undefined;
-    this.failuresMax = (options.deadLetterPolicy ?? options.retryPolicy)?.maxRedeliverCount ?? Number.POSITIVE_INFINITY;
+    this.failuresMax = options.deadLetterPolicy?.maxRedeliverCount ?? Number.POSITIVE_INFINITY;
   }
 
   /** Opens the loan of a message that is in the receiver queue or with the application. */

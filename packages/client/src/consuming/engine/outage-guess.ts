@@ -1,6 +1,7 @@
 import { withoutIds } from "@pulsewire/runtime";
 import { textOf } from "../../errors/errors.ts";
 import { findInCauses, isConnectionFailure, suggestsOutage, wordsOf } from "../../errors/outage.ts";
+import { trimMap } from "../../kit/trim-map.ts";
 import { orderKeyOf } from "../../messages/message.ts";
 import { RecentMap } from "../partition/acknowledging/recent-map.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
@@ -79,7 +80,7 @@ export class OutageGuess {
     const cause = causeOf(error);
     if (this.#causes.push(cause) > OUTAGE_MESSAGES) this.#causes.shift();
     if (!isBad) failing.set(id, { key: orderKeyOf(message) ?? id, cause });
-    if (failing.size > OUTAGE_MESSAGES) failing.delete(failing.keys().next().value as string);
+    trimMap(failing, OUTAGE_MESSAGES);
     // The dead letters of a past outage never fail again, and must not keep up the suspicion for one bad message.
     const past = [...failing].filter(([, other]) => !this.#causes.includes(other.cause));
     if (isSuspected && past.length >= failing.size / 2) {
@@ -108,8 +109,8 @@ export class OutageGuess {
 
   /** Returns whether a message has failed its last attempt before untried `messages` could show an outage or a success. */
   needsOthers({ message, attempt, loan }: GatedCall, messages: () => ReceivedMessage[]): boolean {
-    const { deadLetterPolicy, retryPolicy } = message.entry.owner.options;
-    const isLast = attempt > ((deadLetterPolicy ?? retryPolicy)?.maxRedeliverCount ?? attempt);
+    const { deadLetterPolicy } = message.entry.owner.options;
+    const isLast = attempt > (deadLetterPolicy?.maxRedeliverCount ?? attempt);
     if (!isLast || !this.#failing.has(originOf(message))) return false;
     const all = messages();
     const hasFailed = (one: ReceivedMessage): boolean => this.#failed.get(originOf(one)) !== undefined;

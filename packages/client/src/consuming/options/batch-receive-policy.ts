@@ -1,5 +1,5 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
-import { describe, knownOptions, wholeNumber } from "../../options/check-options.ts";
+import { checkObject, knownOptions, wholeNumber } from "../../options/check-options.ts";
 import type { BatchReceivePolicy } from "./consumer.ts";
 
 export interface ResolvedBatchPolicy {
@@ -13,11 +13,7 @@ export interface ResolvedBatchPolicy {
  * the error message.
  */
 export function resolveBatchPolicy(policy: BatchReceivePolicy = {}, what = "batchReceivePolicy"): ResolvedBatchPolicy {
-  if (typeof policy !== "object" || policy === null) {
-    throw new InvalidConfigurationError(
-      `${what} must be an object with maxNumMessages, maxNumBytes or timeoutMs, not ${describe(policy)}`,
-    );
-  }
+  checkObject(policy, `${what} must be an object with maxNumMessages, maxNumBytes or timeoutMs`);
   knownOptions(what, policy, { maxNumMessages: true, maxNumBytes: true, timeoutMs: true });
   const resolved = {
     maxNumMessages: wholeNumber(`${what}.maxNumMessages`, policy.maxNumMessages, Number.MAX_SAFE_INTEGER, 1),

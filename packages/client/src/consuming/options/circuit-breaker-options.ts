@@ -1,5 +1,5 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
-import { checkOptions, describe, wholeNumber } from "../../options/check-options.ts";
+import { checkObject, checkOptions, describe, wholeNumber } from "../../options/check-options.ts";
 
 /**
  * Lets the application tell an outage from a bad message.
@@ -29,8 +29,7 @@ export function resolveCircuitBreaker(
   option: boolean | CircuitBreakerOptions | undefined,
 ): ResolvedCircuitBreaker | undefined {
   if (option === undefined || typeof option === "boolean") return option;
-  if (typeof option !== "object" || option === null)
-    throw new InvalidConfigurationError(`circuitBreaker must be true or false, or { probe }, not ${describe(option)}`);
+  checkObject(option, "circuitBreaker must be true or false, or { probe }");
   checkOptions("circuitBreaker", option, { probe: true, probeTimeoutMs: true });
   const { probe, probeTimeoutMs } = option;
   if (typeof probe !== "function")

@@ -235,6 +235,7 @@ export interface ResolvedConsumerOptions extends ResolvedConsumerPayloadOptions,
   readonly batchIndexAckEnabled: boolean;
   /** Whether the application has set `batchIndexAckEnabled` itself. */
   readonly isBatchIndexAckChosen: boolean;
+  /** The same as `retryPolicy`, if that is set. */
   readonly deadLetterPolicy: DeadLetterPolicy | undefined;
   /** Set if `reconsumeLater` is enabled. */
   readonly retryPolicy: RetryPolicy | undefined;

@@ -1,5 +1,5 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
-import { describe, knownOptions, oneOf, trueOrFalse } from "../../options/check-options.ts";
+import { checkObject, knownOptions, oneOf, trueOrFalse } from "../../options/check-options.ts";
 import type { SubscriptionType } from "./subscription-type.ts";
 
 /** How a Key_Shared subscription distributes the 65,536 key hashes to its consumers. */
@@ -42,9 +42,7 @@ export function checkKeyShared(
   if (policy === undefined) return undefined;
   if (type !== "Key_Shared")
     throw new InvalidConfigurationError(`keySharedPolicy needs a subscription of type Key_Shared, not ${type}`);
-  if (typeof policy !== "object" || policy === null) {
-    throw new InvalidConfigurationError(`keySharedPolicy must be an object with a mode, not ${describe(policy)}`);
-  }
+  checkObject(policy, "keySharedPolicy must be an object with a mode");
   knownOptions("keySharedPolicy", policy, { mode: true, ranges: true, allowOutOfOrderDelivery: true });
   oneOf("keySharedPolicy.mode", policy.mode, ["AutoSplit", "Sticky"] as const, "AutoSplit");
   trueOrFalse("keySharedPolicy.allowOutOfOrderDelivery", policy.allowOutOfOrderDelivery, false);

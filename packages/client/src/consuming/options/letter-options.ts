@@ -1,7 +1,14 @@
 import { deadLetterTopic, KEEPING_SUBSCRIPTION, retryLetterTopic } from "@pulsewire/protocol/letters";
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { parseTopic } from "../../messages/parse-topic.ts";
-import { describe, knownOptions, optionalText, trueOrFalse, wholeNumber } from "../../options/check-options.ts";
+import {
+  checkObject,
+  describe,
+  knownOptions,
+  optionalText,
+  trueOrFalse,
+  wholeNumber,
+} from "../../options/check-options.ts";
 import type { Defaults } from "../../options/defaults.ts";
 import type { ConsumerOptions, ResolvedConsumerOptions } from "./consumer-options.ts";
 import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
@@ -61,7 +68,7 @@ export function resolveLetters(
     retryLetterTopic: named(given?.retryLetterTopic, retryLetterTopic, "retryLetterTopic"),
     deadLetterTopic: named(given?.deadLetterTopic, deadLetterTopic, "deadLetterTopic"),
   };
-  return { deadLetterPolicy: isShared(type) ? retryPolicy : undefined, retryPolicy };
+  return { deadLetterPolicy: retryPolicy, retryPolicy };
 }
 
 /** Returns what the dead-letter topic keeps: the letters, and their reasons. */
@@ -84,11 +91,7 @@ function resolveKeeping(policy: Partial<DeadLetterPolicy>, defaults: Defaults): 
 
 function checkPolicy(policy: DeadLetterPolicy | undefined): DeadLetterPolicy | undefined {
   if (policy === undefined) return undefined;
-  if (typeof policy !== "object" || policy === null) {
-    throw new InvalidConfigurationError(
-      `deadLetterPolicy must be an object with maxRedeliverCount, not ${describe(policy)}`,
-    );
-  }
+  checkObject(policy, "deadLetterPolicy must be an object with maxRedeliverCount");
   knownOptions("deadLetterPolicy", policy, POLICY_OPTIONS);
   if (policy.maxRedeliverCount === undefined) {
     throw new InvalidConfigurationError("deadLetterPolicy.maxRedeliverCount must be a whole number of at least 1");
@@ -105,8 +108,7 @@ function checkPolicy(policy: DeadLetterPolicy | undefined): DeadLetterPolicy | u
  * Otherwise, the consumer would receive its own dead letters and send them to yet another dead-letter topic, and so on.
  */
 export function isOwnLetterTopic(options: ResolvedConsumerOptions, topic: string): boolean {
-  const { subscription, deadLetterPolicy, retryPolicy } = options;
-  const policy = retryPolicy ?? deadLetterPolicy;
+  const { subscription, deadLetterPolicy: policy } = options;
   if (policy === undefined) return false;
   const base = parseTopic(topic).partitionedTopicName;
   const named = [policy.deadLetterTopic, policy.retryLetterTopic].filter((name) => name !== undefined);

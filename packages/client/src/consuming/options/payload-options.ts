@@ -32,13 +32,13 @@ export interface ConsumerPayloadOptions {
 }
 
 /** The names of all `ConsumerPayloadOptions`. */
-export const PAYLOAD_OPTIONS: readonly (keyof ConsumerPayloadOptions)[] = [
-  "maxPendingChunkedMessage",
-  "autoAckOldestChunkedMessageOnQueueFull",
-  "expireTimeOfIncompleteChunkedMessageMs",
-  "cryptoKeyReader",
-  "cryptoFailureAction",
-];
+export const PAYLOAD_OPTIONS: Readonly<Record<keyof ConsumerPayloadOptions, true>> = {
+  maxPendingChunkedMessage: true,
+  autoAckOldestChunkedMessageOnQueueFull: true,
+  expireTimeOfIncompleteChunkedMessageMs: true,
+  cryptoKeyReader: true,
+  cryptoFailureAction: true,
+};
 
 export interface ResolvedConsumerPayloadOptions {
   readonly maxPendingChunkedMessage: number;

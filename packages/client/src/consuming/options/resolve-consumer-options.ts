@@ -3,7 +3,7 @@ import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { checkInterceptors } from "../../kit/interceptor-chain.ts";
 import { isScalable, parseTopic } from "../../messages/parse-topic.ts";
 import {
-  describe,
+  checkObject,
   knownOptions,
   oneOf,
   optionalFunction,
@@ -28,7 +28,7 @@ import { CONSUMER_HOOKS } from "./consumer-interceptor.ts";
 import type { ConsumerEventListener, ConsumerOptions, ResolvedConsumerOptions } from "./consumer-options.ts";
 import { checkKeyShared } from "./key-shared-policy.ts";
 import { resolveLetters } from "./letter-options.ts";
-import { resolveConsumerPayload } from "./payload-options.ts";
+import { PAYLOAD_OPTIONS, resolveConsumerPayload } from "./payload-options.ts";
 import type { RedeliveryDelays } from "./redelivery-backoff.ts";
 import type { SubscriptionType } from "./subscription-type.ts";
 import { resolvePattern } from "./topics-pattern.ts";
@@ -75,11 +75,7 @@ const CONSUMER_OPTIONS: Readonly<Record<keyof ConsumerOptions, true>> = {
   onReachedEndOfTopic: true,
   onGap: true,
   autoUpdatePartitionsIntervalMs: true,
-  maxPendingChunkedMessage: true,
-  autoAckOldestChunkedMessageOnQueueFull: true,
-  expireTimeOfIncompleteChunkedMessageMs: true,
-  cryptoKeyReader: true,
-  cryptoFailureAction: true,
+  ...PAYLOAD_OPTIONS,
 };
 
 const TYPES = ["Exclusive", "Shared", "Failover", "Key_Shared"] as const;
@@ -88,9 +84,7 @@ const TYPES = ["Exclusive", "Shared", "Failover", "Key_Shared"] as const;
 export function resolveConsumerOptions<T>(options: ConsumerOptions<T, TopicToRead<T>>): ResolvedConsumerOptions {
   // Drop the type of the values, which only matters to the application.
   const o = options as unknown as ConsumerOptions<unknown>;
-  if (typeof o !== "object" || o === null) {
-    throw new InvalidConfigurationError(`subscribe needs options such as { topic, subscription }, not ${describe(o)}`);
-  }
+  checkObject(o, "subscribe needs options such as { topic, subscription }");
   knownOptions("a consumer", o, CONSUMER_OPTIONS);
   const subscription = text("subscription", o.subscription);
   const topics = resolveTopics(o);

@@ -283,7 +283,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
    * of a Shared or Key_Shared subscription.
    */
   followWorkers(workers: number, partitions: number): void {
-    const { type, durable, deadLetterPolicy, retryPolicy } = this.options;
+    const { type, durable, deadLetterPolicy } = this.options;
     if (!isShared(type)) return;
     this.permits.follow(workers, partitions);
     // The broker has received permits for a full queue when the consumer subscribed. Subscribing again is the only way
@@ -294,7 +294,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     const { connection } = this.#attachment;
     if (type !== "Shared" || !durable || !persistent || !fetched || this.#used || connection === undefined) return;
     // Pulsar 2.10 would count a redelivery, which takes one of a limited number of attempts.
-    if (isPulsar2(connection) && (retryPolicy ?? deadLetterPolicy) !== undefined) return;
+    if (isPulsar2(connection) && deadLetterPolicy !== undefined) return;
     void this.reattach("fetching fewer messages ahead", true);
   }
 

@@ -5,7 +5,7 @@ import { checkInterceptors } from "../../kit/interceptor-chain.ts";
 import { parseTopic } from "../../messages/parse-topic.ts";
 import type { ProducerMessage } from "../../messages/producer-message.ts";
 import {
-  describe,
+  checkObject,
   knownOptions,
   oneOf,
   optionalFunction,
@@ -226,9 +226,7 @@ export function resolveProducerOptions<T>(
 ): ResolvedProducerOptions {
   // Drop the type of the values, which only matters to the application.
   const o = options as unknown as ProducerOptions;
-  if (typeof o !== "object" || o === null) {
-    throw new InvalidConfigurationError(`createProducer needs options such as { topic: "orders" }, not ${describe(o)}`);
-  }
+  checkObject(o, 'createProducer needs options such as { topic: "orders" }');
   knownOptions("a producer", o, PRODUCER_OPTIONS);
   const topic = parseTopic(o.topic);
   if (topic.scalable) checkScalable(o);

@@ -4,6 +4,7 @@ import { canAskWithoutCreating, isPulsar2, storesBatchIndexes } from "../../../c
 import type { Connection } from "../../../connection/connection.ts";
 import type { BatchProgress } from "../../../context/client-context.ts";
 import { toPulsarError } from "../../../errors/errors.ts";
+import { trimMap } from "../../../kit/trim-map.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { isShared } from "../../options/subscription-type.ts";
 import { AckSet } from "../entries/ack-set.ts";
@@ -99,7 +100,7 @@ export class SplitBatches {
     const key = this.#keyOf(place);
     const progress = unfinishedBatches.get(key) ?? new AckSet(place.ledgerId, place.entryId, batchSize);
     unfinishedBatches.set(key, progress);
-    if (unfinishedBatches.size > BATCHES_MAX) unfinishedBatches.delete(unfinishedBatches.keys().next().value as string);
+    trimMap(unfinishedBatches, BATCHES_MAX);
     return progress;
   }
 

@@ -1,4 +1,5 @@
 import type { Decoded, MessageMetadata, ParsedEntry } from "@pulsewire/protocol";
+import { joined } from "@pulsewire/runtime";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { isSegment } from "../../../messages/parse-topic.ts";
 import { isShared } from "../../options/subscription-type.ts";
@@ -288,14 +289,4 @@ export class ChunkAssembler {
   #warn(text: string): void {
     this.#scope.context.logger.warn(`${this.#scope.topic}: ${text}`);
   }
-}
-
-function joined(parts: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    whole.set(part, at);
-    at += part.length;
-  }
-  return whole;
 }

@@ -1,3 +1,4 @@
+import { trimMap } from "../../../kit/trim-map.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 
 /** Maximum number of messages to remember. */
@@ -14,9 +15,7 @@ export class EarlyChunks {
   add(uuid: string, chunkId: number, place: ChunkPlace): void {
     const chunks = this.#byMessage.get(uuid) ?? new Map<number, ChunkPlace>();
     this.#byMessage.set(uuid, chunks.set(chunkId, place));
-    if (this.#byMessage.size <= MESSAGES_MAX) return;
-    const [oldest] = this.#byMessage.keys();
-    if (oldest !== undefined) this.#byMessage.delete(oldest);
+    trimMap(this.#byMessage, MESSAGES_MAX);
   }
 
   /**

@@ -1,4 +1,5 @@
 import type { MemoryLimit } from "../../../context/memory-limit.ts";
+import { trimMap } from "../../../kit/trim-map.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 
 /** A chunked message with missing chunks. */
@@ -132,8 +133,6 @@ export class IncompleteMessages {
   #remember(uuid: string, dropped: Dropped): void {
     this.#dropped.delete(uuid);
     this.#dropped.set(uuid, dropped);
-    if (this.#dropped.size <= REMEMBERED_MAX) return;
-    const [first] = this.#dropped.keys();
-    if (first !== undefined) this.#dropped.delete(first);
+    trimMap(this.#dropped, REMEMBERED_MAX);
   }
 }

@@ -1,4 +1,5 @@
 import { Backoff, type Timer } from "@pulsewire/runtime";
+import { trimMap } from "../../../kit/trim-map.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import type { AckTracker } from "../acknowledging/ack-tracker.ts";
 import type { OpenChunks } from "../acknowledging/open-chunks.ts";
@@ -48,8 +49,7 @@ export class PendingChunks {
     const places = this.#received.get(uuid) ?? [];
     this.#received.set(uuid, places);
     if (!isAmong(place, places)) places.push(place);
-    const [oldest] = this.#received.keys();
-    if (this.#received.size > MESSAGES_MAX && oldest !== undefined) this.#received.delete(oldest);
+    trimMap(this.#received, MESSAGES_MAX);
     this.#lastMs = this.#scope.context.runtime.clock.monotonicMs();
     this.#checkLater();
   }

@@ -82,8 +82,8 @@ export class LetterWatch {
 
   /** Resolves with `undefined` if the cluster gives no answer. */
   #ask(): Promise<Obstacle | "missing" | "usable" | undefined> {
-    const { retryPolicy, deadLetterPolicy } = this.#options;
-    const keeper = this.#isRetry ? undefined : (retryPolicy ?? deadLetterPolicy)?.initialSubscriptionName;
+    const { deadLetterPolicy } = this.#options;
+    const keeper = this.#isRetry ? undefined : deadLetterPolicy?.initialSubscriptionName;
     return checkLetterTopic(this.#context, this.#topic, keeper).catch((error: unknown) => {
       this.#context.logger.debug(`${this.#topic}: cannot check whether it takes letters: ${textOf(error)}`);
       return undefined;

@@ -36,7 +36,7 @@ export class Letters {
   /** Finds out in the background whether the letters of these topics can be stored. */
   check(topics: readonly string[]): void {
     const { retryPolicy, deadLetterPolicy } = this.#options;
-    if ((retryPolicy ?? deadLetterPolicy) === undefined) return;
+    if (deadLetterPolicy === undefined) return;
     const dead = topics.slice(0, CHECKED_MAX).map((topic) => this.#deadTopicOf(topic));
     for (const topic of [retryPolicy?.retryLetterTopic ?? [], dead].flat()) {
       if (!this.#watches.has(topic)) this.#watchOf(topic).start();
@@ -45,8 +45,7 @@ export class Letters {
 
   /** Stores a message in the dead-letter topic. `extra` contains properties to add. */
   sendDead(message: ReceivedMessage, cause: LetterCause, extra?: Readonly<Record<string, string>>): Promise<void> {
-    const { retryPolicy, deadLetterPolicy, subscription } = this.#options;
-    const policy = retryPolicy ?? deadLetterPolicy;
+    const { deadLetterPolicy: policy, subscription } = this.#options;
     const topic = this.#deadTopicOf(message.entry.owner.base);
     const all = { ...cause, attempts: cause.attempts + retriesOf(message) };
     const why = saysWhy(policy, message)
@@ -84,8 +83,8 @@ export class Letters {
   }
 
   #deadTopicOf(topic: string): string {
-    const { retryPolicy, deadLetterPolicy, subscription } = this.#options;
-    return (retryPolicy ?? deadLetterPolicy)?.deadLetterTopic ?? deadLetterTopic(topic, subscription);
+    const { deadLetterPolicy, subscription } = this.#options;
+    return deadLetterPolicy?.deadLetterTopic ?? deadLetterTopic(topic, subscription);
   }
 
   #watchOf(topic: string): LetterWatch {
