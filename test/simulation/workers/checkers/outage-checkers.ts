@@ -209,7 +209,7 @@ export function* stallsAreTrue(history: WorkerHistory, allows: Allows): Iterable
 /** Returns the period in which the stall of a worker has begun. */
 function beginningOf(
   { plan }: WorkerHistory,
-  { troubledMs, calls }: WorkerRecord,
+  { troubledMs, calls, probes }: WorkerRecord,
   first: HealthSample,
   allows: Allows,
 ): [number, number] {
@@ -220,7 +220,11 @@ function beginningOf(
     return [0, Math.max(first.atMs, refused[0]?.endMs ?? 0, ...(needsGuess(plan) ? [] : [troubledMs + STALL_MS]))];
   }
   if (plan.trouble === "hanging call") return [troubledMs - 1_000, troubledMs + (plan.ackTimeoutMs ?? 0) + 1_000];
-  return [troubledMs - 1_000, plan.trouble === "unavailable" ? troubledMs + 1_000 : first.atMs];
+  if (plan.trouble !== "unavailable") return [troubledMs - 1_000, first.atMs];
+  // A probe that meets the outage before any call shows it only with its answer.
+  const answeredMs = probes.find(({ startMs }) => startMs === troubledMs)?.endMs ?? troubledMs;
+  const knownMs = Math.min(answeredMs, calls.find(({ fate }) => fate === "refused")?.startMs ?? NEVER);
+  return [knownMs - 1_000, knownMs + 1_000];
 }
 
 /** A worker that has a good job, or a dead letter to store, finishes a job within 30 seconds of the end of the trouble. */
