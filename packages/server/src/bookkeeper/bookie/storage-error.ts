@@ -43,6 +43,11 @@ export interface Damage {
   readonly whole?: true;
 }
 
+/** Returns the damage of a whole file. */
+export function fileDamage(file: string, detail: string): Damage {
+  return { file, fromOffset: 0, toOffset: 0, ledgerId: undefined, detail, whole: true };
+}
+
 export function damageError(damage: Damage): StorageError {
   const { file, fromOffset, toOffset, detail, whole } = damage;
   const what = whole === true ? detail : `bytes ${fromOffset} to ${toOffset} are damaged; ${detail}`;

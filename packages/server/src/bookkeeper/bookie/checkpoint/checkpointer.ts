@@ -10,14 +10,14 @@ import type { Run } from "../entry-log/run.ts";
 import type { JournalMark } from "../journal/journal-file.ts";
 import type { LedgerSnapshot, LedgerTable } from "../ledgers/ledger-table.ts";
 import type { BookieSettings } from "../storage-settings.ts";
-import { type Checkpoint, writeCheckpoint } from "./checkpoint.ts";
+import { type AwaitedFiles, type Checkpoint, writeCheckpoint } from "./checkpoint.ts";
 
 /** The part of the journal that checkpoints use. */
 export interface CheckpointedJournal {
   /** Returns the current end of the journal once all earlier records are durable. */
   cut(): Promise<JournalMark>;
-  /** Deletes the journal files before a position. */
-  trim(mark: JournalMark): Promise<void>;
+  /** Deletes the journal files before a position, except for those of `kept`. */
+  trim(mark: JournalMark, kept?: readonly JournalMark[]): Promise<void>;
 }
 
 export interface CheckpointerOptions {
@@ -32,6 +32,8 @@ export interface CheckpointerOptions {
   /** Size of the active cache at which a checkpoint is due. */
   cacheBytesMax: number;
   space: DiskSpace | undefined;
+  /** Returns the files whose loss has put ledgers in limbo. */
+  awaited?: () => AwaitedFiles | undefined;
   /** Called after each checkpoint with the position from which the journal is still needed. */
   onCheckpoint: (mark: JournalMark) => void;
 }
@@ -42,6 +44,8 @@ export interface StorageSnapshot {
   /** The logs of the checkpoint, each with its existing ledgers. */
   readonly logs: readonly Omit<EntryLog, "file">[];
   readonly settings: BookieSettings;
+  /** The owner that the logs name. */
+  readonly logOwner: number;
   readonly index: IndexRecords;
   release(): Promise<void>;
 }
@@ -54,6 +58,7 @@ interface Frozen {
   deletedLedgers: ReadonlySet<number>;
   ledgers: LedgerSnapshot[];
   limboByDefault: boolean;
+  awaited: AwaitedFiles | undefined;
   /** The journal position up to which this state contains all records. Undefined keeps the previous position. */
   cut: Promise<JournalMark> | undefined;
   /** The call of `snapshot` that waits for this state. */
@@ -108,8 +113,9 @@ export class Checkpointer {
    */
   storeLimbo(): Promise<void> {
     const { disk, table } = this.#options;
-    for (const frozen of this.#frozen) Object.assign(frozen, table.withLimbo(frozen.ledgers));
-    this.#last = { ...this.#last, ...table.withLimbo(this.#last.ledgers), limboEndsFrom: table.limboEndsFrom };
+    const awaited = this.#options.awaited?.();
+    for (const frozen of this.#frozen) Object.assign(frozen, table.withLimbo(frozen.ledgers), { awaited });
+    this.#last = { ...this.#last, ...table.withLimbo(this.#last.ledgers), limboEndsFrom: table.limboEndsFrom, awaited };
     return writeCheckpoint(disk, this.#last);
   }
 
@@ -163,6 +169,11 @@ export class Checkpointer {
     return entry;
   }
 
+  *cachedEntries(ledgerId: number): Iterable<LedgerEntry> {
+    for (const { cache } of this.#frozen) yield* cache.entriesOf(ledgerId);
+    yield* this.#active.entriesOf(ledgerId);
+  }
+
   deleteLedger(ledgerId: number): void {
     this.#active.deleteLedger(ledgerId);
     for (const { cache } of this.#frozen) cache.deleteLedger(ledgerId);
@@ -210,18 +221,19 @@ export class Checkpointer {
     const sealed = alsoCurrent ? await this.#options.logs.sealIfSparse(threshold) : undefined;
     const candidates = compactionCandidates(this.#options, threshold);
     for (const log of sealed === undefined ? candidates : [sealed, ...candidates]) {
-      if (await this.#ifSpace(liveBytesOf(log), () => this.#replace(log))) return;
+      if (await this.#ifSpace(liveBytesOf(log), () => this.replace(log))) return;
     }
   }
 
   /**
    * Replaces a log with copies of its live entries. One checkpoint adds the copies and drops the log, so a crash leaves
    * exactly one of the two. Meanwhile the index refers to both, and a read uses the one that exists.
+   * No checkpoint may be running.
    */
-  async #replace(log: EntryLog): Promise<void> {
+  async replace(log: EntryLog, copy: typeof copyLog = copyLog): Promise<void> {
     const { logs, index, space } = this.#options;
     const garbageBytes = garbageBytesOf(log);
-    const { originals, copies } = await copyLog(log, this.#options);
+    const { originals, copies } = await copy(log, this.#options);
     await this.#addToIndex(copies);
     log.ledgers.clear();
     await this.#commit(this.#last);
@@ -292,7 +304,8 @@ export class Checkpointer {
       await release();
     };
     const logs = Array.from(this.#options.logs.all(), (log) => ({ ...log, ledgers: new Map(log.ledgers) }));
-    return { checkpoint: this.#last, logs, settings: this.#options.settings, index, release: close };
+    const logOwner = this.#options.logs.owner;
+    return { checkpoint: this.#last, logs, logOwner, settings: this.#options.settings, index, release: close };
   }
 
   #freeze(request?: Frozen["request"]): Frozen {
@@ -303,6 +316,7 @@ export class Checkpointer {
       deletedLedgers: this.#deletedLedgers,
       ledgers: table.snapshot(),
       limboByDefault: table.limboByDefault,
+      awaited: this.#options.awaited?.(),
       cut: this.#journal.cut(),
       request,
     };
@@ -352,7 +366,9 @@ export class Checkpointer {
     ]);
     logs.forgetLedgers(deletedLedgers);
     await logs.sealIfSparse(Number.EPSILON);
-    if (logs.hasRemovable) await this.#store({ ...frozen, cache: new WriteCache(), deletedLedgers }, this.#mark);
+    // The cache can have the entries of a journal that was put back, so keep that file.
+    const state = { ...frozen, cache: new WriteCache(), deletedLedgers, awaited: this.#last.awaited };
+    if (logs.hasRemovable) await this.#store(state, this.#mark);
   }
 
   async #store(frozen: Frozen, mark: JournalMark): Promise<void> {
@@ -362,15 +378,15 @@ export class Checkpointer {
     const entries = frozen.isInLogs ? [] : this.#entriesOf(frozen.cache);
     await this.#addToIndex(await logs.write(entries, (steps) => this.#shouldSyncInSteps(steps)));
     frozen.isInLogs = true;
-    const { ledgers, limboByDefault } = frozen;
+    const { ledgers, limboByDefault, awaited } = frozen;
     const { limboEndsFrom } = table;
-    const next = { mark, ledgers, limboByDefault };
+    const next = { mark, ledgers, limboByDefault, awaited, owner: this.#last.owner };
     // Keep `limboEndsFrom` while `mark` is in an older journal file, because that file is replayed again after a crash.
     await this.#commit(mark.fileId < limboEndsFrom ? { ...next, limboEndsFrom } : next);
     this.#mark = mark;
     this.#options.onCheckpoint(mark);
     await logs.removeUnlisted();
-    await this.#journal.trim(mark);
+    await this.#journal.trim(mark, awaited?.journals);
     space?.onChanged();
   }
 

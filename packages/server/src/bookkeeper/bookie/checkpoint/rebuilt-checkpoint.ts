@@ -1,12 +1,12 @@
 import type { Disk } from "@pulsewire/runtime";
 import type { EntryLogSnapshot } from "../entry-log/entry-log.ts";
-import { listEntryLogs } from "../entry-log/entry-log.ts";
+import { entryLogPath, listEntryLogs } from "../entry-log/entry-log.ts";
 import { scanEntryLog } from "../entry-log/open-entry-log.ts";
+import { fileBytesOf } from "../file-size.ts";
 import { listJournalFiles } from "../journal/journal-file.ts";
 import type { LostLedgers } from "../ledgers/deleted-ledgers.ts";
 import { forgottenUpTo, type LedgerSnapshot, LedgerTable, limboLedger, lostLedger } from "../ledgers/ledger-table.ts";
-import type { Damage } from "../storage-error.ts";
-import { CHECKPOINT_PATH, type Checkpoint } from "./checkpoint.ts";
+import type { Checkpoint } from "./checkpoint.ts";
 
 /**
  * Added to the index's sequence to get the sequence of the new checkpoint. The index then does not match the checkpoint
@@ -52,15 +52,26 @@ export async function rebuiltCheckpoint(disk: Disk, known: number, before: LostL
  * Returns whether a later checkpoint has deleted files that this one needs. Opening it would discard all later entries.
  * @param known The sequence of the last checkpoint that the index contains.
  */
-export async function isOutdated(disk: Disk, { sequence, mark, logs }: Checkpoint, known: number): Promise<boolean> {
-  if (known <= sequence) return false;
+export async function isOutdated(
+  disk: Disk,
+  { sequence, mark, logs, awaited }: Checkpoint,
+  known: number,
+): Promise<boolean> {
   const [firstJournal = 0] = await listJournalFiles(disk);
   const logIds = new Set(await listEntryLogs(disk));
-  return firstJournal > mark.fileId || logs.some(({ logId }) => !logIds.has(logId));
+  const lacksFiles = firstJournal > mark.fileId || logs.some(({ logId }) => !logIds.has(logId));
+  if (!lacksFiles || known > sequence) return lacksFiles;
+  if (awaited !== undefined) return false;
+  // The index can be as old as the checkpoint, as in the copy of a running bookie. The logs then show the later one.
+  for (const logId of logIds) {
+    const listedBytes = logs.find((log) => log.logId === logId)?.lengthBytes ?? 0;
+    if ((await fileBytesOf(disk, entryLogPath(logId))) > listedBytes) return true;
+  }
+  return false;
 }
 
 /**
- * Adds the unlisted logs that have entries of ledgers in limbo, because an operator may have put a missing file back.
+ * Adds the logs that an operator has put back: awaited ones, and unlisted ones that have entries of ledgers in limbo.
  * Returns `undefined` if there are none.
  * @param known The sequence of the last checkpoint that the index contains.
  */
@@ -73,17 +84,27 @@ export async function withReturnedLogs(
   table.restore(checkpoint.ledgers);
   const limboIds = [...table.limboIds()];
   if (limboIds.length === 0) return undefined;
-  const listed = new Set(checkpoint.logs.map(({ logId }) => logId));
-  const returned: EntryLogSnapshot[] = [];
+  const returned = await returnedLogs(disk, checkpoint);
+  const others = checkpoint.logs.filter(({ logId }) => !returned.some((log) => log.logId === logId));
+  const listed = new Set([...returned, ...others].map(({ logId }) => logId));
   for (const logId of await listEntryLogs(disk)) {
     const scanned = listed.has(logId) ? undefined : await scanEntryLog(disk, logId);
     if (scanned !== undefined && limboIds.some((id) => scanned.ledgers.has(id))) returned.push(scanned.snapshot);
   }
   if (returned.length === 0) return undefined;
-  return { ...checkpoint, sequence: known + BEYOND_THE_INDEX, logs: [...returned, ...checkpoint.logs] };
+  return {
+    ...checkpoint,
+    sequence: Math.max(known, checkpoint.sequence) + BEYOND_THE_INDEX,
+    logs: [...returned, ...others],
+  };
 }
 
-export function checkpointDamage(reason: string): Damage {
-  const detail = `${reason}; the entry logs and the journal are not affected`;
-  return { file: CHECKPOINT_PATH, fromOffset: 0, toOffset: 0, ledgerId: undefined, detail, whole: true };
+/** Returns the awaited logs that have their full length again. */
+export async function returnedLogs(disk: Disk, { awaited }: Checkpoint): Promise<EntryLogSnapshot[]> {
+  const returned: EntryLogSnapshot[] = [];
+  for (const log of awaited?.logs ?? []) {
+    const isThere = (await listEntryLogs(disk)).includes(log.logId);
+    if (isThere && (await fileBytesOf(disk, entryLogPath(log.logId))) >= log.lengthBytes) returned.push(log);
+  }
+  return returned;
 }

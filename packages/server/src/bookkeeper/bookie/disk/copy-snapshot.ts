@@ -2,14 +2,20 @@ import type { Disk } from "@pulsewire/runtime";
 import { writeCheckpoint } from "../checkpoint/checkpoint.ts";
 import type { StorageSnapshot } from "../checkpoint/checkpointer.ts";
 import { copyBytes } from "../copy-bytes.ts";
-import { ENTRY_LOG_FOLDER, type EntryLog, entryLogPath, garbageBytesOf } from "../entry-log/entry-log.ts";
+import {
+  ENTRY_LOG_FOLDER,
+  type EntryLog,
+  entryLogPath,
+  garbageBytesOf,
+  isForeignLog,
+  listEntryLogs,
+} from "../entry-log/entry-log.ts";
 import { EntryLogs } from "../entry-log/entry-logs.ts";
 import { copyLiveEntries } from "../entry-log/live-entries.ts";
 import { decodedRuns, type IndexLevel, LocationIndex } from "../entry-log/location-index.ts";
 import type { Run } from "../entry-log/run.ts";
 import type { JournalMark } from "../journal/journal-file.ts";
 import { LedgerTable } from "../ledgers/ledger-table.ts";
-import { StorageError } from "../storage-error.ts";
 
 export interface SnapshotCopyOptions {
   /** The disk of the bookie. */
@@ -29,7 +35,8 @@ const BATCH_RUNS = 10_000;
 
 /**
  * Writes a storage that has the entries of a snapshot's existing ledgers. Logs without garbage are copied as they are, and
- * so are damaged ones. Returns the position at which the journal of the copy begins.
+ * so are damaged ones, so that the copy shows the same damage. Returns the position
+ * at which the journal of the copy begins.
  */
 export async function copySnapshot(snapshot: StorageSnapshot, options: SnapshotCopyOptions): Promise<JournalMark> {
   const { from, to, exists = () => true, signal } = options;
@@ -41,7 +48,7 @@ export async function copySnapshot(snapshot: StorageSnapshot, options: SnapshotC
   const isLiving = (ledgerId: number): boolean => table.get(ledgerId) !== undefined;
   const index = new LocationIndex(options.index);
   const lastLogId = checkpoint.logs.reduce((last, { logId }) => Math.max(last, logId), 0);
-  const rewritten = new EntryLogs(to, snapshot.settings, lastLogId + 1);
+  const rewritten = new EntryLogs(to, snapshot.settings, lastLogId + 1, snapshot.logOwner);
   const rewrite = (log: EntryLog): Promise<number | undefined> =>
     copyLiveEntries(log, {
       write: async (entries) => {
@@ -51,18 +58,17 @@ export async function copySnapshot(snapshot: StorageSnapshot, options: SnapshotC
     });
   try {
     const wholeIds = new Set<number>();
+    const presentIds = new Set(await listEntryLogs(from));
     for (const listed of snapshot.logs) {
       const ledgers = new Map([...listed.ledgers].filter(([ledgerId]) => isLiving(ledgerId)));
       if (ledgers.size === 0) continue;
+      wholeIds.add(listed.logId);
+      if (!presentIds.has(listed.logId)) continue;
       const log: EntryLog = { ...listed, ledgers, file: await from.open(entryLogPath(listed.logId)) };
       try {
-        if (log.file.sizeBytes < log.lengthBytes) {
-          const detail = `${entryLogPath(log.logId)} is missing or cut short. Restart the server, which then repairs it`;
-          throw new StorageError("Corrupt", detail);
-        }
-        if (garbageBytesOf(log) > 0 && (await rewrite(log)) === undefined) continue;
-        await copyWhole(log, options);
-        wholeIds.add(log.logId);
+        const isComplete = log.file.sizeBytes >= log.lengthBytes && !(await isForeignLog(log.file, snapshot.logOwner));
+        if (isComplete && garbageBytesOf(log) > 0 && (await rewrite(log)) === undefined) wholeIds.delete(log.logId);
+        else await copyWhole(log, options);
       } finally {
         await log.file.close();
       }
@@ -87,7 +93,7 @@ export async function copySnapshot(snapshot: StorageSnapshot, options: SnapshotC
 async function copyWhole(log: EntryLog, { to, signal }: SnapshotCopyOptions): Promise<void> {
   const copy = await to.open(entryLogPath(log.logId));
   try {
-    await copyBytes(log.file, log.lengthBytes, copy, signal);
+    await copyBytes(log.file, Math.min(log.lengthBytes, log.file.sizeBytes), copy, signal);
     await copy.sync();
   } finally {
     await copy.close();

@@ -19,8 +19,10 @@ export interface DiskLedgerStorageOptions {
   clock: Clock;
   /** The open index. The storage owns the index and closes it. A missing index is rebuilt from the entry logs. */
   index: IndexLevel;
-  /** Identifies the bookie and its cluster. The index of another owner is rebuilt. Default: no such check. */
+  /** Identifies the bookie and its cluster. Files of another owner are not used. Default: no such check. */
   owner?: string;
+  /** The same for entry logs. It outlives a restore, because a backup has copies of them. */
+  logOwner?: string;
   /** Settings that differ from the defaults. */
   settings?: Partial<BookieSettings>;
   /**

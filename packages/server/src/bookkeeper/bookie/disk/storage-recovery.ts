@@ -1,40 +1,40 @@
 import type { Disk } from "@pulsewire/runtime";
-import { type Checkpoint, FIRST_CHECKPOINT, readCheckpoint, writeCheckpoint } from "../checkpoint/checkpoint.ts";
-import { type CheckpointedJournal, Checkpointer } from "../checkpoint/checkpointer.ts";
-import { checkpointDamage, isOutdated, rebuiltCheckpoint, withReturnedLogs } from "../checkpoint/rebuilt-checkpoint.ts";
-import { NoSpaceError } from "../disk-space.ts";
-import { listEntryLogs } from "../entry-log/entry-log.ts";
-import { EntryLogs } from "../entry-log/entry-logs.ts";
-import { LocationIndex } from "../entry-log/location-index.ts";
-import type { OnLost } from "../entry-log/open-entry-log.ts";
-import { Journal } from "../journal/journal.ts";
 import {
-  isBefore,
-  JOURNAL_FOLDER,
-  JOURNAL_HEADER_BYTES,
-  type JournalMark,
-  listJournalFiles,
-} from "../journal/journal-file.ts";
-import { type ReplayTarget, replayJournal } from "../journal/journal-replay.ts";
+  CHECKPOINT_PATH,
+  type Checkpoint,
+  FIRST_CHECKPOINT,
+  OUTDATED_CHECKPOINT,
+  readOwnCheckpoint,
+  writeCheckpoint,
+} from "../checkpoint/checkpoint.ts";
+import { type CheckpointedJournal, Checkpointer } from "../checkpoint/checkpointer.ts";
+import { isOutdated, rebuiltCheckpoint, returnedLogs, withReturnedLogs } from "../checkpoint/rebuilt-checkpoint.ts";
+import { NoSpaceError } from "../disk-space.ts";
+import { type EntryLogSnapshot, listEntryLogs } from "../entry-log/entry-log.ts";
+import { EntryLogs } from "../entry-log/entry-logs.ts";
+import { decodedRuns, LocationIndex } from "../entry-log/location-index.ts";
+import type { OnLost } from "../entry-log/open-entry-log.ts";
+import { ownerTag } from "../file-owner.ts";
+import { Journal } from "../journal/journal.ts";
+import { type JournalMark, listJournalFiles } from "../journal/journal-file.ts";
+import { isIntact, type ReplayTarget, replayJournal, replayPart } from "../journal/journal-replay.ts";
 import { type LostLedgers, NO_LOST_LEDGERS } from "../ledgers/deleted-ledgers.ts";
 import { forgottenUpTo, LedgerTable, lostLedger } from "../ledgers/ledger-table.ts";
 import { entryOf, isEntry, type RecordHead, RecordKind } from "../records/entry-record.ts";
-import { type Damage, StorageError } from "../storage-error.ts";
+import { type Damage, fileDamage } from "../storage-error.ts";
 import type { BookieSettings } from "../storage-settings.ts";
 import type { DiskLedgerStorageOptions } from "./disk-storage-options.ts";
 import { EntryReader } from "./entry-reader.ts";
+import { setForeignFilesAside } from "./foreign-files.ts";
+import { Losses } from "./losses.ts";
 import { StorageHealth } from "./storage-health.ts";
 import type { StorageParts } from "./storage-parts.ts";
 
 const MEGABYTE = 1024 * 1024;
-const INDEX_DAMAGE: Damage = {
-  file: "index",
-  fromOffset: 0,
-  toOffset: 0,
-  ledgerId: undefined,
-  detail: "the index is damaged or belongs to another bookie, and is being rebuilt from the entry logs",
-  whole: true,
-};
+const INDEX_DAMAGE: Damage = fileDamage(
+  "index",
+  "the index is damaged or belongs to another bookie, and is being rebuilt from the entry logs",
+);
 
 /** Restores the state of a storage: reads the checkpoint, rebuilds the index if necessary, and replays the journal. */
 export async function recoverStorage(given: DiskLedgerStorageOptions, settings: BookieSettings): Promise<StorageParts> {
@@ -42,23 +42,25 @@ export async function recoverStorage(given: DiskLedgerStorageOptions, settings: 
   const index = new LocationIndex(options.index, options.owner);
   let logs: EntryLogs | undefined;
   try {
-    const isEmpty = (await checkpointOrDamage(options.disk)) === undefined;
-    const checkpoint = await firstOrLastCheckpoint(options, index);
+    await setForeignFilesAside(options);
+    const { checkpoint, isEmpty } = await firstOrLastCheckpoint(options, index);
     const table = new LedgerTable();
     table.restore(checkpoint.ledgers);
     table.limboByDefault = checkpoint.limboByDefault;
     table.limboEndsFrom = checkpoint.limboEndsFrom ?? 0;
     const { disk } = options;
-    const nextJournal = await nextJournalFile(disk);
-    const onLost: OnLost = (damage, ledgerIds) => {
-      table.limboEndsFrom = nextJournal;
-      if (ledgerIds === undefined) table.entriesLost(undefined);
-      else for (const ledgerId of ledgerIds) table.entriesLost(ledgerId);
-      options.onDamage?.(damage);
-    };
+    const losses = new Losses(table, checkpoint, await nextJournalFile(disk), options.onDamage);
+    losses.logsReturned(await returnedLogs(disk, checkpoint));
+    const lostLogs: Parameters<OnLost>[] = [];
     const isLiving = (ledgerId: number): boolean => table.get(ledgerId) !== undefined;
-    logs = await EntryLogs.open(disk, settings, checkpoint.logs, isLiving, onLost);
-    return await recover(options, settings, { checkpoint, table, logs, index, nextJournal, isEmpty });
+    const known = { owner: ownerTag(options.logOwner), awaited: losses.logs };
+    logs = await EntryLogs.open(disk, settings, checkpoint.logs, isLiving, (...lost) => lostLogs.push(lost), known);
+    const isIndexUsable = await isUsable(index, checkpoint.sequence, options.onDamage);
+    for (const [damage, log] of lostLogs) {
+      const ids = isIndexUsable ? await ledgersAfter(index, log, damage.fromOffset) : log.ledgers?.map(([id]) => id);
+      losses.ofLog(damage, log, ids?.filter(isLiving));
+    }
+    return await recover(options, settings, { checkpoint, table, logs, index, losses, isIndexUsable, isEmpty });
   } catch (error) {
     await logs?.close();
     await index.close();
@@ -84,8 +86,8 @@ interface Opened {
   table: LedgerTable;
   logs: EntryLogs;
   index: LocationIndex;
-  /** The id of the next journal file to create. */
-  nextJournal: number;
+  losses: Losses;
+  isIndexUsable: boolean;
   /** Whether the disk was empty when the storage was opened. */
   isEmpty: boolean;
 }
@@ -93,20 +95,9 @@ interface Opened {
 async function recover(
   options: DiskLedgerStorageOptions,
   settings: BookieSettings,
-  { checkpoint, table, logs, index, nextJournal, isEmpty }: Opened,
+  { checkpoint, table, logs, index, losses, isIndexUsable, isEmpty }: Opened,
 ): Promise<StorageParts> {
   const { disk, clock, end, onHealthChange = () => undefined, onError = () => undefined } = options;
-  const onDamage = (damage: Damage): void => {
-    table.entriesLost(damage.ledgerId);
-    table.limboEndsFrom = nextJournal;
-    options.onDamage?.(damage);
-  };
-  // Report a damaged index without putting ledgers in limbo, because the index can be rebuilt completely.
-  const onUnsound = (): void => options.onDamage?.(INDEX_DAMAGE);
-  await bringIndexUpToDate(index, logs, checkpoint.sequence, { onDamage, onUnsound }, () => {
-    const { limboByDefault, limboEndsFrom } = table;
-    return writeCheckpoint(disk, { ...checkpoint, ledgers: table.snapshot(), limboByDefault, limboEndsFrom });
-  });
   const replayed = new ReplayedJournal(checkpoint.mark);
   const cacheBytesMax = (settings.dbStorage_writeCacheMaxSizeMb * MEGABYTE) / 2;
   const checkpointer = new Checkpointer({
@@ -119,18 +110,30 @@ async function recover(
     last: checkpoint,
     cacheBytesMax,
     space: options.space,
+    awaited: () => losses.awaited(),
     onCheckpoint: (mark) => end?.reached(mark),
   });
-  const target = new Replay(table, checkpointer, replayed, onDamage);
-  const fileId = await replayJournal(disk, checkpoint.mark, target);
+  if (!isIndexUsable) {
+    await index.clear();
+    for await (const runs of logs.scan((damage) => losses.ofUnknownPart(damage))) await index.write(runs, [], 0);
+    // Store the damage before the index is complete, because the logs are not scanned again afterwards.
+    if (table.losses > 0) await checkpointer.storeLimbo();
+    await index.write([], [], checkpoint.sequence);
+  }
+  const target = new Replay(table, checkpointer, replayed, (damage, part) => losses.ofJournal(damage, part));
   // Reset the stored end of the journal if the disk was empty. The first checkpoint already lists the lost ledgers.
   if (isEmpty) end?.reset(checkpoint.mark);
-  else if (end?.last !== undefined && lacksRecords(replayed.position, end.last)) {
-    onDamage(endDamage(replayed.position, end.last));
-    // Store the limbo now. Once the journal grows, the next start cannot detect the truncation.
-    await checkpointer.storeLimbo();
-    end.reset(replayed.position);
+  const facts = { end: isEmpty ? undefined : end?.last, awaited: losses.journals };
+  const fileId = await replayJournal(disk, checkpoint.mark, target, facts);
+  // Store the limbo now. Once the journal grows, the next start cannot detect a truncation.
+  if (table.losses > 0) await checkpointer.storeLimbo();
+  // The next checkpoint stores the returned entries together with the end of the limbo.
+  for (const part of losses.journals) {
+    if (!(await isIntact(disk, part))) continue;
+    await replayPart(disk, part, target.ofEarlierFile());
+    losses.journalReturned(part);
   }
+  losses.endLimboIfAllReturned();
   if (table.limboByDefault && options.lostLedgers !== undefined) table.limitLimbo(await options.lostLedgers());
   const health = new StorageHealth(onHealthChange);
   const journal = await Journal.create({
@@ -138,6 +141,7 @@ async function recover(
     clock,
     settings,
     fileId,
+    owner: ownerTag(options.owner),
     onFailed: (error) => health.failed("journal", error),
     onResumed: () => {
       checkpointer.resumed();
@@ -163,87 +167,57 @@ async function recover(
   };
 }
 
-/** Returns whether the journal ends too early. A replay that finds no record can stay before the header. */
-function lacksRecords({ fileId, offset }: JournalMark, last: JournalMark): boolean {
-  return isBefore({ fileId, offset: Math.max(offset, JOURNAL_HEADER_BYTES) }, last);
-}
-
-function endDamage(found: JournalMark, last: JournalMark): Damage {
-  const ends = `it ends at file ${found.fileId}, byte ${found.offset}`;
-  const detail = `the journal is truncated: ${ends}, instead of file ${last.fileId}, byte ${last.offset}; earlier records are intact`;
-  return { file: JOURNAL_FOLDER, fromOffset: 0, toOffset: 0, ledgerId: undefined, detail, whole: true };
-}
-
-async function firstOrLastCheckpoint(options: DiskLedgerStorageOptions, index: LocationIndex): Promise<Checkpoint> {
+async function firstOrLastCheckpoint(
+  options: DiskLedgerStorageOptions,
+  index: LocationIndex,
+): Promise<Pick<Opened, "checkpoint" | "isEmpty">> {
   const { disk, lostLedgers } = options;
+  const owner = ownerTag(options.owner);
+  const owned = options.owner === undefined ? {} : { owner };
   const known = await index.sequence();
-  let read = await checkpointOrDamage(disk);
-  if (read !== undefined && "sequence" in read && (await isOutdated(disk, read, known))) {
-    read = checkpointDamage("the file is older than the other files");
-  }
-  if (read !== undefined && "sequence" in read) {
+  const { checkpoint: read, damage } = await readOwnCheckpoint(disk, owner);
+  if (read !== undefined && !(await isOutdated(disk, read, known))) {
+    if (damage !== undefined) options.onDamage?.(damage);
     // Sync the folder before other files are written, because the rename of the checkpoint may not be durable yet.
     await disk.syncFolder("");
     const extended = await withReturnedLogs(disk, read, known);
-    if (extended !== undefined) await writeCheckpoint(disk, extended);
-    return extended ?? read;
+    const checkpoint = { ...(extended ?? read), ...owned };
+    if (extended !== undefined || damage !== undefined) await writeCheckpoint(disk, checkpoint);
+    return { checkpoint, isEmpty: false };
   }
+  const hasFiles = (await listJournalFiles(disk)).length + (await listEntryLogs(disk)).length > 0;
+  const isEmpty = read === undefined && !hasFiles && !(await disk.list("")).includes(CHECKPOINT_PATH);
   const before = (await lostLedgers?.()) ?? NO_LOST_LEDGERS;
-  const next: Checkpoint =
-    read === undefined
-      ? { ...FIRST_CHECKPOINT, ledgers: [...forgottenUpTo(before.lastId), ...before.ids.map(lostLedger)] }
-      : {
-          ...(await rebuiltCheckpoint(disk, known, before)),
-          limboEndsFrom: await nextJournalFile(disk),
-        };
-  if (read !== undefined) options.onDamage?.(read);
-  await writeCheckpoint(disk, next);
-  return next;
+  const checkpoint: Checkpoint = isEmpty
+    ? { ...FIRST_CHECKPOINT, ...owned, ledgers: [...forgottenUpTo(before.lastId), ...before.ids.map(lostLedger)] }
+    : { ...(await rebuiltCheckpoint(disk, known, before)), ...owned, limboEndsFrom: await nextJournalFile(disk) };
+  if (!isEmpty) options.onDamage?.(damage ?? OUTDATED_CHECKPOINT);
+  await writeCheckpoint(disk, checkpoint);
+  return { checkpoint, isEmpty };
 }
 
 async function nextJournalFile(disk: Disk): Promise<number> {
   return ((await listJournalFiles(disk)).at(-1) ?? 0) + 1;
 }
 
-/** Returns the checkpoint, the damage if the checkpoint is missing or unreadable, or `undefined` for an empty disk. */
-async function checkpointOrDamage(disk: Disk): Promise<Checkpoint | Damage | undefined> {
-  try {
-    const checkpoint = await readCheckpoint(disk);
-    if (checkpoint !== undefined) return checkpoint;
-  } catch (error) {
-    if (error instanceof StorageError && error.code === "Corrupt") return checkpointDamage("the file is damaged");
-    throw error;
-  }
-  const [journals, logs] = [await listJournalFiles(disk), await listEntryLogs(disk)];
-  return journals.length + logs.length > 0 ? checkpointDamage("the file is missing") : undefined;
-}
-
-/** Rebuilds the index from the entry logs if it is damaged or does not match the checkpoint. */
-async function bringIndexUpToDate(
-  index: LocationIndex,
-  logs: EntryLogs,
-  sequence: number,
-  { onDamage, onUnsound }: { onDamage: (damage: Damage) => void; onUnsound: () => void },
-  storeDamage: () => Promise<void>,
-): Promise<void> {
+/** Returns whether the index is intact and matches the checkpoint. Its damage loses nothing, because it can be rebuilt. */
+async function isUsable(index: LocationIndex, sequence: number, onDamage?: (damage: Damage) => void): Promise<boolean> {
   const known = await index.sequence();
   // Accept an index that is one checkpoint ahead. A crash between the writes of the index and the checkpoint leaves
   // this state.
   const matches = known === sequence || known === sequence + 1 || (known === -1 && sequence === 0);
-  if (matches) {
-    if (await index.isSound()) return;
-    onUnsound();
+  if (!matches || (await index.isSound())) return matches;
+  onDamage?.(INDEX_DAMAGE);
+  return false;
+}
+
+/** Returns the ledgers that have entries after an offset of a log. */
+async function ledgersAfter(index: LocationIndex, { logId }: EntryLogSnapshot, offset: number): Promise<number[]> {
+  const ids = new Set<number>();
+  for await (const run of decodedRuns(index.records())) {
+    if (run.logId === logId && run.offset + run.lengthBytes > offset) ids.add(run.ledgerId);
   }
-  await index.clear();
-  let damaged = false;
-  const onScanDamage = (damage: Damage): void => {
-    damaged = true;
-    onDamage(damage);
-  };
-  for await (const runs of logs.scan(onScanDamage)) await index.write(runs, [], 0);
-  // Store the damage before the index is complete, because the logs are not scanned again afterwards.
-  if (damaged) await storeDamage();
-  await index.write([], [], sequence);
+  return [...ids];
 }
 
 /** The journal during its replay. Its current end is the position after the last replayed record. */
@@ -265,7 +239,7 @@ class ReplayedJournal implements CheckpointedJournal {
 
 /** Applies the records of the journal to the ledger table and the write cache. */
 class Replay implements ReplayTarget {
-  readonly onDamage: (damage: Damage) => void;
+  readonly onDamage: ReplayTarget["onDamage"];
   readonly #table: LedgerTable;
   readonly #checkpointer: Checkpointer;
   readonly #journal: ReplayedJournal;
@@ -275,7 +249,7 @@ class Replay implements ReplayTarget {
     table: LedgerTable,
     checkpointer: Checkpointer,
     journal: ReplayedJournal,
-    onDamage: (damage: Damage) => void,
+    onDamage: ReplayTarget["onDamage"],
   ) {
     this.#table = table;
     this.#checkpointer = checkpointer;
@@ -292,6 +266,11 @@ class Replay implements ReplayTarget {
       if (!(error instanceof NoSpaceError)) throw error;
       this.#hasSpace = false;
     });
+  }
+
+  /** Returns the target for a file that was put back. Its records neither move the journal's end nor end a limbo. */
+  ofEarlierFile(): ReplayTarget {
+    return { onRecord: (head, payload) => this.#apply(head, payload, -1), onDamage: this.onDamage };
   }
 
   #apply(head: RecordHead, payload: Uint8Array, fileId: number): void {

@@ -1,8 +1,9 @@
+import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import type { LedgerTable } from "../ledgers/ledger-table.ts";
 import { type BookieSettings, slackBytesOf } from "../storage-settings.ts";
 import { type EntryLog, liveShareOf } from "./entry-log.ts";
 import type { EntryLogs } from "./entry-logs.ts";
-import { copyLiveEntries } from "./live-entries.ts";
+import { BATCH_BYTES_MAX, copyLiveEntries } from "./live-entries.ts";
 import type { LocationIndex } from "./location-index.ts";
 import type { Run } from "./run.ts";
 
@@ -35,12 +36,9 @@ export async function copyLog(
   log: EntryLog,
   { logs, index, table }: CompactionParts,
 ): Promise<{ originals: Run[]; copies: Run[] }> {
-  const originals: Run[] = [];
+  const originals = await runsIn(log, index);
   const copies: Run[] = [];
   if (log.ledgers.size === 0) return { originals, copies };
-  for (const ledgerId of log.ledgers.keys()) {
-    for await (const run of index.runsOf(ledgerId)) if (run.logId === log.logId) originals.push(run);
-  }
   try {
     const brokenOffset = await copyLiveEntries(log, {
       // Entries outside the runs of the index are duplicates that a failed checkpoint or compaction has left.
@@ -60,6 +58,30 @@ export async function copyLog(
     logs.discard(copies);
     throw error;
   }
+}
+
+/** Same as `copyLog` for a damaged log. Leaves out the entries that cannot be read. */
+export async function salvageLog(log: EntryLog, { logs, index }: CompactionParts): ReturnType<typeof copyLog> {
+  const originals = await runsIn(log, index);
+  const copies: Run[] = [];
+  const entries: LedgerEntry[] = [];
+  let bytes = 0;
+  for (const run of originals) {
+    for (const entry of (await logs.read(run))?.entries ?? []) if (entry !== undefined) entries.push(entry);
+    bytes += run.lengthBytes;
+    if (bytes < BATCH_BYTES_MAX && run !== originals.at(-1)) continue;
+    for (const copy of await logs.write(entries.splice(0))) copies.push(copy);
+    bytes = 0;
+  }
+  return { originals, copies };
+}
+
+async function runsIn(log: EntryLog, index: LocationIndex): Promise<Run[]> {
+  const runs: Run[] = [];
+  for (const ledgerId of log.ledgers.keys()) {
+    for await (const run of index.runsOf(ledgerId)) if (run.logId === log.logId) runs.push(run);
+  }
+  return runs;
 }
 
 /** Returns a function that tells whether one of the runs contains an offset. The offsets of its calls must ascend. */

@@ -1,9 +1,15 @@
+import { crc32c } from "@pulsewire/protocol";
 import type { Disk, DiskFile } from "@pulsewire/runtime";
+import { isOtherOwner } from "../file-owner.ts";
 
 export const ENTRY_LOG_FOLDER = "entry-logs";
 
 /** The first bytes of an entry log: "PWL" and the format version. */
-const FILE_MAGIC: Uint8Array = Uint8Array.of(0x50, 0x57, 0x4c, 1);
+const FILE_MAGIC: Uint8Array = Uint8Array.of(0x50, 0x57, 0x4c, 2);
+/**
+ * The header has the magic, the owner, the log's id and a CRC-32C of these, each in 32 bits. Version 1 has no owner and no
+ * checksum. The releases that wrote it never read a header, so they open both versions.
+ */
 export const ENTRY_LOG_HEADER_BYTES = 16;
 
 export function entryLogPath(logId: number): string {
@@ -20,7 +26,7 @@ export interface EntryLog {
   mapOffset: number | undefined;
   /** Total size of the records of each ledger. Does not include deleted ledgers. */
   readonly ledgers: Map<number, number>;
-  /** Set once a compaction could not read the log. It then stays until its ledgers are deleted. */
+  /** Set if a part of the log is missing, or a compaction could not read it. It is then not compacted. */
   isDamaged?: true;
 }
 
@@ -56,11 +62,14 @@ export interface EntryLogSnapshot {
   readonly ledgers?: readonly (readonly [ledgerId: number, bytes: number])[];
 }
 
-export async function createEntryLog(disk: Disk, logId: number): Promise<EntryLog> {
+export async function createEntryLog(disk: Disk, logId: number, owner: number): Promise<EntryLog> {
   const file = await disk.open(entryLogPath(logId));
   const header = new Uint8Array(ENTRY_LOG_HEADER_BYTES);
   header.set(FILE_MAGIC);
-  new DataView(header.buffer).setFloat64(8, logId);
+  const view = new DataView(header.buffer);
+  view.setUint32(4, owner);
+  view.setUint32(8, logId);
+  view.setUint32(12, crc32c(header, 0, 12));
   try {
     await file.truncate(0);
     await file.append(header);
@@ -72,6 +81,14 @@ export async function createEntryLog(disk: Disk, logId: number): Promise<EntryLo
     throw error;
   }
   return { logId, file, lengthBytes: 0, mapOffset: undefined, ledgers: new Map() };
+}
+
+/** Returns whether a log has an intact header that names another owner. */
+export async function isForeignLog(file: DiskFile, owner: number): Promise<boolean> {
+  const header = await file.read(0, ENTRY_LOG_HEADER_BYTES);
+  if (header.length < ENTRY_LOG_HEADER_BYTES) return false;
+  const view = new DataView(header.buffer, header.byteOffset);
+  return view.getUint32(12) === crc32c(header, 0, 12) && isOtherOwner(view.getUint32(4), owner);
 }
 
 /** Returns the ids of all entry logs in ascending order. */

@@ -1,8 +1,10 @@
 import type { Disk } from "@pulsewire/runtime";
 import type { LedgerEntry } from "../../wire/ledger-entry.ts";
+import { NO_OWNER } from "../file-owner.ts";
 import {
   encodeRecord,
   entryOf,
+  offsetAfterDamage,
   payloadMatches,
   RECORD_HEAD_BYTES,
   RecordKind,
@@ -41,6 +43,8 @@ type UnlistedLog = Pick<EntryLog, "logId"> & Partial<Pick<EntryLog, "file">>;
  * any time.
  */
 export class EntryLogs {
+  /** The owner that new logs name. */
+  readonly owner: number;
   readonly #disk: Disk;
   readonly #settings: BookieSettings;
   readonly #logs = new Map<number, EntryLog>();
@@ -57,7 +61,8 @@ export class EntryLogs {
   #view: DataView = new DataView(this.#buffer.buffer);
   #buffered = 0;
 
-  constructor(disk: Disk, settings: BookieSettings, firstLogId = 1) {
+  constructor(disk: Disk, settings: BookieSettings, firstLogId = 1, owner: number = NO_OWNER) {
+    this.owner = owner;
     this.#nextLogId = firstLogId;
     this.#disk = disk;
     this.#settings = settings;
@@ -67,6 +72,7 @@ export class EntryLogs {
    * Opens the logs of a checkpoint and deletes all other logs.
    * @param isLiving Returns whether a ledger still exists.
    * @param onLost Called for each log that is missing or incomplete.
+   * @param options The owner of new logs, and the logs that an operator may put back.
    */
   static async open(
     disk: Disk,
@@ -74,8 +80,10 @@ export class EntryLogs {
     snapshots: readonly EntryLogSnapshot[],
     isLiving: (ledgerId: number) => boolean,
     onLost: OnLost,
+    { owner, awaited = [] }: { owner?: number; awaited?: readonly EntryLogSnapshot[] } = {},
   ): Promise<EntryLogs> {
-    const logs = new EntryLogs(disk, settings);
+    const awaitedIds = awaited.map(({ logId }) => logId);
+    const logs = new EntryLogs(disk, settings, Math.max(0, ...awaitedIds) + 1, owner);
     try {
       const there = new Set(await listEntryLogs(disk));
       for (const snapshot of snapshots) {
@@ -83,7 +91,8 @@ export class EntryLogs {
         logs.#nextLogId = Math.max(logs.#nextLogId, snapshot.logId + 1);
         if (log === undefined) continue;
         logs.#logs.set(log.logId, log);
-        if (log.mapOffset === undefined) logs.#current = log;
+        if (awaitedIds.includes(log.logId)) log.isDamaged = true;
+        if (log.mapOffset === undefined && log.isDamaged !== true) logs.#current = log;
       }
       for (const logId of there) {
         if (!logs.#logs.has(logId)) await disk.remove(entryLogPath(logId));
@@ -166,6 +175,11 @@ export class EntryLogs {
     return log;
   }
 
+  /** Stops appending to a log, so that it can be replaced. */
+  retire(log: EntryLog): void {
+    if (log === this.#current) this.#current = undefined;
+  }
+
   /** Returns the current state for a checkpoint. */
   snapshot(): EntryLogSnapshot[] {
     return Array.from(this.#logs.values(), (log) => {
@@ -238,8 +252,8 @@ export class EntryLogs {
   }
 
   /**
-   * Reads a run of entries. Damaged entries are returned as `undefined`. If the length of a damaged entry is unknown,
-   * the entries after it are missing from the result. Returns `undefined` if the log has been deleted.
+   * Reads a run of entries. Damaged entries are `undefined`, or missing from the end of the result.
+   * Returns `undefined` if the log has been deleted.
    */
   async read(run: Run): Promise<{ entries: (LedgerEntry | undefined)[]; bytes: number } | undefined> {
     const log = this.#logs.get(run.logId);
@@ -250,13 +264,18 @@ export class EntryLogs {
     });
     if (bytes === undefined) return undefined;
     const entries: (LedgerEntry | undefined)[] = [];
-    for (let at = 0; entries.length < run.count; ) {
+    for (let at = 0; at < bytes.length; ) {
       const head = readHead(bytes, at);
-      if (head === undefined) break;
+      if (head === undefined) {
+        at += offsetAfterDamage(bytes.subarray(at));
+        continue;
+      }
       const payload = bytes.subarray(at + RECORD_HEAD_BYTES, at + RECORD_HEAD_BYTES + head.payloadLength);
       at += RECORD_HEAD_BYTES + head.payloadLength;
-      if (head.ledgerId !== run.ledgerId || head.entryId !== run.firstEntryId + entries.length) break;
+      const place = head.entryId - run.firstEntryId;
+      if (head.ledgerId !== run.ledgerId || place < entries.length || place >= run.count) break;
       if (payload.length < head.payloadLength) break;
+      while (entries.length < place) entries.push(undefined);
       entries.push(payloadMatches(head, payload) ? entryOf(head, payload) : undefined);
     }
     return { entries, bytes: bytes.length };
@@ -368,7 +387,7 @@ export class EntryLogs {
       await this.#flush();
       await this.#seal(current);
     }
-    const log = await createEntryLog(this.#disk, this.#nextLogId);
+    const log = await createEntryLog(this.#disk, this.#nextLogId, this.owner);
     // A failed attempt keeps its id, so that the next one replaces its file.
     this.#nextLogId++;
     this.#logs.set(log.logId, log);

@@ -4,7 +4,7 @@ import { RecordScanner } from "../records/record-scanner.ts";
 import { ENTRY_LOG_HEADER_BYTES, type EntryLog } from "./entry-log.ts";
 
 /** Maximum number of bytes of a log that one batch keeps in memory. */
-const BATCH_BYTES_MAX = 8 * 1024 * 1024;
+export const BATCH_BYTES_MAX: number = 8 * 1024 * 1024;
 
 export interface LiveEntriesTarget {
   /** Returns whether the entry at an offset is needed. Default: all entries of the log's ledgers are. */

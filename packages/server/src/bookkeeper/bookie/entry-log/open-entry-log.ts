@@ -10,10 +10,8 @@ import {
   entryLogPath,
 } from "./entry-log.ts";
 
-/**
- * Called for each damage. `ledgerIds` are the ledgers that may have lost entries, or `undefined` if they are unknown.
- */
-export type OnLost = (damage: Damage, ledgerIds: Iterable<number> | undefined) => void;
+/** Called for a log that has lost its bytes from `damage.fromOffset` on. */
+export type OnLost = (damage: Damage, log: EntryLogSnapshot) => void;
 
 /**
  * Opens a log that a checkpoint lists. Reports missing parts. Returns `undefined` if the log has no readable entries.
@@ -27,10 +25,9 @@ export async function openEntryLog(
 ): Promise<EntryLog | undefined> {
   const { logId, lengthBytes } = snapshot;
   const path = entryLogPath(logId);
-  const known = snapshot.ledgers?.map(([ledgerId]) => ledgerId).filter(isLiving);
   const lost = (fromOffset: number, detail: string, whole?: true): void => {
     const damage = { file: path, fromOffset, toOffset: lengthBytes, ledgerId: undefined, detail };
-    onLost(whole === true ? { ...damage, whole } : damage, known);
+    onLost(whole === true ? { ...damage, whole } : damage, snapshot);
   };
   if (!isThere) {
     lost(0, "the file is missing; other files are not affected", true);
@@ -45,6 +42,7 @@ export async function openEntryLog(
   const log: EntryLog = { logId, file, lengthBytes, mapOffset: snapshot.mapOffset, ledgers: new Map() };
   if (file.sizeBytes < lengthBytes) {
     log.mapOffset = undefined;
+    log.isDamaged = true;
     log.lengthBytes = await countEntries(log, file.sizeBytes, isLiving);
     await file.truncate(log.lengthBytes);
     lost(log.lengthBytes, "the end of the file is missing; earlier entries are intact");

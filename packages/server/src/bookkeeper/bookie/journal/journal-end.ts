@@ -6,6 +6,6 @@ export interface JournalEnd {
   readonly last: JournalMark | undefined;
   /** Called when the journal is durable up to `end`. Never moves the stored end back. */
   reached(end: JournalMark): void;
-  /** Moves the stored end back. The checkpoint must already record that the later entries are lost. */
+  /** Moves the stored end back for an empty disk. The checkpoint must already record that all entries are lost. */
   reset(end: JournalMark): void;
 }

@@ -8,16 +8,17 @@ import { RecordingDisk } from "./recording-disk-fixture.ts";
 
 /**
  * Writes files with two groups of two entries. The ledger of an entry is the id of its file. The groups start at the
- * offsets 16 and 178, the entries at 68, 123, 230 and 285, and a file ends at 340.
+ * offsets 16 and 178, the entries at 68, 123, 230 and 285, and a file ends at 340. Files from 6 on state that size.
  */
 async function diskWith(...fileIds) {
   const disk = new RecordingDisk();
   for (const fileId of fileIds) {
     const file = await createJournalFile(disk.inner, fileId);
+    const origin = { owner: 0, previousEnd: fileId > 5 ? 340 : -1 };
     for (const first of [0, 2]) {
       const group = new JournalGroup();
       for (const entryId of [first, first + 1]) group.addEntry(entryOf(fileId, entryId), false);
-      await file.append(group.encode(new ArrayBuffer(group.lengthBytes), fileId, file.sizeBytes));
+      await file.append(group.encode(new ArrayBuffer(group.lengthBytes), fileId, file.sizeBytes, origin));
     }
   }
   return disk;
@@ -34,7 +35,7 @@ const flip = (offset) => (bytes) => bytes.with(offset, bytes[offset] ^ 1);
 const cut = (length) => (bytes) => bytes.slice(0, length);
 const sizeOf = async (disk, fileId) => (await disk.inner.open(journalPath(fileId))).sizeBytes;
 
-async function replay(disk, fileId = 1, offset = 0) {
+async function replay(disk, fileId = 1, offset = 0, facts = {}) {
   const texts = [];
   const marks = [];
   const damage = [];
@@ -43,7 +44,7 @@ async function replay(disk, fileId = 1, offset = 0) {
     texts.push(new TextDecoder().decode(payload));
     marks.push(next);
   };
-  const next = await replayJournal(disk, { fileId, offset }, { onRecord, onDamage: (found) => damage.push(found) });
+  const next = await replayJournal(disk, { fileId, offset }, { onRecord, onDamage: (found) => damage.push(found) }, facts);
   expect(disk.openFiles).toBe(0);
   return { entries: texts.join(" "), marks, damage, next };
 }
@@ -127,8 +128,10 @@ describe("a replay reports", () => {
 
   it.each([
     ["a damaged payload", flip(122), "1:1 1:2 1:3", 68, 123, 1, BOTH],
-    ["a damaged head up to the next group", flip(70), "1:2 1:3", 68, 178, undefined, BOTH],
-    ["a damaged header", flip(0), "", 0, 340, undefined, NONE],
+    ["a damaged head", flip(70), "1:1 1:2 1:3", 68, 123, undefined, BOTH],
+    ["a damaged length", flip(78), "1:1 1:2 1:3", 68, 123, undefined, BOTH],
+    ["a lost start", (bytes) => bytes.fill(0, 0, 100), "1:1 1:2 1:3", 16, 123, undefined, BOTH],
+    ["other content", (bytes) => bytes.fill(7), "", 0, 340, undefined, NONE],
   ])("%s in the last file, and keeps the file", async (_, change, entries, fromOffset, toOffset, ledgerId, detail) => {
     const disk = await diskWith(1);
     await rewrite(disk, 1, change);
@@ -154,14 +157,33 @@ describe("a replay reports", () => {
     expect(await replay(disk, 1, 178)).toMatchObject({ damage: [{ toOffset, detail: NONE }], next: 2 });
   });
 
+  it("nothing for a damaged header, because the groups name the file", async () => {
+    const disk = await diskWith(1);
+    await rewrite(disk, 1, flip(0));
+    expect(await replay(disk)).toMatchObject({ entries: "1:0 1:1 1:2 1:3", damage: [] });
+  });
+
+  it("damage in a last group that was durable, and keeps the records after it", async () => {
+    const disk = await diskWith(1);
+    await rewrite(disk, 1, flip(284));
+    const found = await replay(disk, 1, 0, { end: { fileId: 1, offset: 340 } });
+    expect(found).toMatchObject({ entries: "1:0 1:1 1:3", damage: [{ fromOffset: 230, ledgerId: 1 }] });
+  });
+
+  it("an earlier file that is cut between two records", async () => {
+    const disk = await diskWith(5, 6);
+    await rewrite(disk, 5, cut(178));
+    expect((await replay(disk, 5)).damage).toMatchObject([{ detail: expect.stringContaining("178 instead of 340") }]);
+  });
+
   it("a missing file between two others", async () => {
-    const damage = [{ file: journalPath(2), whole: true, detail: "the file is missing; later files are not affected" }];
+    const damage = [{ file: journalPath(2), whole: true, detail: "the file is missing; other files are not affected" }];
     expect(await replay(await diskWith(1, 3), 1, 340)).toMatchObject({ entries: "3:0 3:1 3:2 3:3", damage, next: 4 });
   });
 
   it("that the file of the mark is missing, and does not reuse its id", async () => {
-    const detail = "the file is missing; earlier entries are intact";
-    const damage = [{ file: journalPath(2), fromOffset: 0, toOffset: 178, whole: true, detail }];
+    const detail = "the file is missing; other files are not affected";
+    const damage = [{ file: journalPath(2), whole: true, detail }];
     expect(await replay(await diskWith(1), 2, 178)).toMatchObject({ damage, next: 3 });
   });
 });

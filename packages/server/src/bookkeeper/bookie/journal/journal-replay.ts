@@ -1,7 +1,7 @@
 import type { Disk, DiskFile } from "@pulsewire/runtime";
-import { type RecordHead, RecordKind } from "../records/entry-record.ts";
+import type { RecordHead } from "../records/entry-record.ts";
 import { RecordScanner } from "../records/record-scanner.ts";
-import type { Damage } from "../storage-error.ts";
+import { type Damage, fileDamage } from "../storage-error.ts";
 import {
   hasJournalHeader,
   JOURNAL_FOLDER,
@@ -10,74 +10,117 @@ import {
   journalPath,
   listJournalFiles,
 } from "./journal-file.ts";
+import { groupsOf, readGroupOrigin } from "./journal-group.ts";
+
+/** A part of a journal file that a replay needs. Checkpoints store it, so the property names are part of their format. */
+export interface JournalPart extends JournalMark {
+  /** The file was durable at least up to here. */
+  readonly durableEnd: number;
+  /** Whether a write that was never confirmed can follow. Otherwise the file ends with a complete record. */
+  readonly mayBeTorn: boolean;
+}
 
 /** Receives the records of the journal during a replay. */
 export interface ReplayTarget {
   /** Called for each record. `next` is the position after the record. */
   onRecord(head: RecordHead, payload: Uint8Array, next: JournalMark): void | Promise<void>;
-  /** Called for each part that was durable earlier and is now missing or damaged. */
-  onDamage(damage: Damage): void;
+  /** Called for bytes that were durable earlier and are now missing or damaged. An intact `part` would replace them. */
+  onDamage(damage: Damage, part: JournalPart): void;
+}
+
+/** What other files say about the journal. */
+export interface JournalFacts {
+  /** A position up to which the journal was durable. */
+  readonly end?: JournalMark | undefined;
+  /** The parts that earlier replays could not read. Their files are kept. */
+  readonly awaited?: readonly JournalPart[];
 }
 
 /**
- * Reads the journal from a position to its end. Returns the id of the next file to write.
- *
- * If the journal ends in an incomplete group that was never synced, truncates it there. If another group follows a
- * damaged part, that part must have been synced, so it is reported and skipped.
+ * Reads the journal from a position to its end. Returns the id of the next file to write, which is never that of a
+ * missing file. Truncates a write that was never confirmed, and reports and skips other unreadable bytes.
  * @param from Start of the replay. With offset 0, the file may not exist yet.
  */
-export async function replayJournal(disk: Disk, from: JournalMark, target: ReplayTarget): Promise<number> {
+export async function replayJournal(
+  disk: Disk,
+  from: JournalMark,
+  target: ReplayTarget,
+  { end = from, awaited = [] }: JournalFacts = {},
+): Promise<number> {
   const fileIds = await listJournalFiles(disk);
-  for (const fileId of fileIds) if (fileId < from.fileId) await disk.remove(journalPath(fileId));
-  const lastId = fileIds.at(-1) ?? 0;
+  const awaitedOf = (fileId: number): JournalPart | undefined => awaited.find((part) => part.fileId === fileId);
+  for (const id of fileIds) if (id < from.fileId && awaitedOf(id) === undefined) await disk.remove(journalPath(id));
+  const begunId = Math.max(...[from, end, ...awaited].map(({ fileId, offset }) => (offset > 0 ? fileId : fileId - 1)));
+  const lastId = Math.max(begunId, ...fileIds);
   for (let fileId = from.fileId; fileId <= lastId; fileId++) {
+    const offset = Math.max(fileId === from.fileId ? from.offset : 0, JOURNAL_HEADER_BYTES);
+    const sealedEnd = fileIds.includes(fileId + 1) ? await endBefore(disk, fileId + 1) : -1;
+    const durableEnd = Math.max(offset, sealedEnd, fileId === end.fileId ? end.offset : 0);
+    const part = { fileId, durableEnd, mayBeTorn: fileId === lastId || sealedEnd >= 0, ...awaitedOf(fileId), offset };
     if (!fileIds.includes(fileId)) {
-      target.onDamage(missing(journalPath(fileId), 0, "later files are not affected"));
-      continue;
-    }
-    const offset = fileId === from.fileId ? Math.max(from.offset, JOURNAL_HEADER_BYTES) : JOURNAL_HEADER_BYTES;
-    const begun = await replayFile(disk, { fileId, offset }, fileId === lastId, target);
-    if (!begun) return fileId;
+      target.onDamage(fileDamage(journalPath(fileId), "the file is missing; other files are not affected"), part);
+    } else if (fileId === lastId && fileId > begunId && (await removeIfUnfinished(disk, fileId))) return fileId;
+    else await replayPart(disk, part, target);
   }
-  if (lastId >= from.fileId) return lastId + 1;
-  if (from.offset === 0) return from.fileId;
-  const file = journalPath(from.fileId);
-  target.onDamage(missing(file, from.offset, "earlier entries are intact"));
-  return from.fileId + 1;
+  return lastId + 1;
 }
 
-/** Replays one file. If the last file was created but never used, deletes that file and returns false. */
-async function replayFile(disk: Disk, from: JournalMark, isLast: boolean, target: ReplayTarget): Promise<boolean> {
-  const path = journalPath(from.fileId);
+/** Returns whether a part can be read without damage. */
+export async function isIntact(disk: Disk, part: JournalPart): Promise<boolean> {
+  let intact = (await listJournalFiles(disk)).includes(part.fileId);
+  const onDamage = (): void => {
+    intact = false;
+  };
+  if (intact) await replayPart(disk, part, { onRecord: () => undefined, onDamage });
+  return intact;
+}
+
+/** Replays a part of an existing file. */
+export async function replayPart(disk: Disk, part: JournalPart, target: ReplayTarget): Promise<void> {
+  const { fileId } = part;
+  const path = journalPath(fileId);
   const file = await disk.open(path);
   try {
-    const intact = file.sizeBytes >= from.offset && (await hasJournalHeader(file, from.fileId));
-    if (intact) {
-      await replayRecords(file, from, isLast, target);
-      // Sync the last file. If the process crashed before the sync, the last records may still be only in the memory of
-      // the operating system.
-      if (isLast) await file.sync();
+    // Each group names its file too, so a damaged header loses nothing.
+    const isKnown = (await hasJournalHeader(file, fileId)) || (await readGroupOrigin(file, fileId)) !== undefined;
+    if (isKnown && file.sizeBytes >= part.offset) {
+      await replayRecords(file, part, target);
+      // If the process crashed before the sync, the last records may still be only in the memory of the operating system.
+      if (part.mayBeTorn) await file.sync();
+    } else {
+      const detail = "no record of this file can be read";
+      target.onDamage({ file: path, fromOffset: 0, toOffset: file.sizeBytes, ledgerId: undefined, detail }, part);
     }
-    // Delete the last file if it is empty. A crash during its creation leaves such a file.
-    else if (isLast && file.sizeBytes <= JOURNAL_HEADER_BYTES && from.offset <= JOURNAL_HEADER_BYTES) {
-      await disk.remove(path);
-      await disk.syncFolder(JOURNAL_FOLDER);
-      return false;
-    } else target.onDamage(damageOf(path, 0, file.sizeBytes, undefined, "no record of this file can be read"));
-    return true;
   } finally {
     await file.close();
   }
 }
 
-async function replayRecords(file: DiskFile, from: JournalMark, isLast: boolean, target: ReplayTarget): Promise<void> {
-  const { fileId } = from;
+/** Returns the size that a file states for the file before it, or -1. */
+async function endBefore(disk: Disk, fileId: number): Promise<number> {
+  const file = await disk.open(journalPath(fileId));
+  return (await readGroupOrigin(file, fileId).finally(() => file.close()))?.previousEnd ?? -1;
+}
+
+/** Deletes a file if a crash has interrupted its creation. */
+async function removeIfUnfinished(disk: Disk, fileId: number): Promise<boolean> {
+  const file = await disk.open(journalPath(fileId));
+  const hasHeader = await hasJournalHeader(file, fileId).finally(() => file.close());
+  if (hasHeader || file.sizeBytes > JOURNAL_HEADER_BYTES) return false;
+  await disk.remove(journalPath(fileId));
+  await disk.syncFolder(JOURNAL_FOLDER);
+  return true;
+}
+
+async function replayRecords(file: DiskFile, part: JournalPart, target: ReplayTarget): Promise<void> {
+  const { fileId, durableEnd } = part;
+  const { sizeBytes } = file;
+  const path = journalPath(fileId);
   const scanner = new RecordScanner(file);
-  const isGroup = (head: RecordHead, offset: number): boolean =>
-    head.kind === RecordKind.Group && head.ledgerId === fileId && head.entryId === offset;
-  for (let offset = from.offset; ; ) {
+  const knownEnd = part.mayBeTorn ? Math.min(durableEnd, sizeBytes) : sizeBytes;
+  for (let offset = part.offset; ; ) {
     const scanned = await scanner.at(offset);
-    if (scanned.kind === "end") return;
+    if (scanned.kind === "end") break;
     if (scanned.kind === "record") {
       offset = scanned.endOffset;
       await target.onRecord(scanned.head, scanned.payload, { fileId, offset });
@@ -85,30 +128,16 @@ async function replayRecords(file: DiskFile, from: JournalMark, isLast: boolean,
     }
     // Search for a later group. A group is written only once all earlier groups and files have been synced, so a later
     // group shows that this part was durable.
-    const searchFrom = scanned.kind === "damaged" ? scanned.endOffset : offset + 1;
-    const groupAt = await scanner.find(searchFrom, isGroup);
-    if (groupAt === undefined && isLast) {
-      await file.truncate(offset);
-      return;
-    }
-    const ledgerId = scanned.kind === "damaged" ? scanned.head.ledgerId : undefined;
-    const next = scanned.kind === "damaged" ? scanned.endOffset : (groupAt ?? file.sizeBytes);
-    const kept = next === file.sizeBytes ? "earlier records are intact" : "earlier and later records are intact";
-    target.onDamage(damageOf(journalPath(fileId), offset, next, ledgerId, kept));
+    const known = scanned.kind === "damaged" ? scanned : undefined;
+    const groupAt = await scanner.find(known?.endOffset ?? offset + 1, groupsOf(fileId));
+    if (groupAt === undefined && offset >= knownEnd) return file.truncate(offset);
+    const next = known?.endOffset ?? (await scanner.after(offset, groupAt ?? knownEnd));
+    const detail = next === sizeBytes ? "earlier records are intact" : "earlier and later records are intact";
+    const damage = { file: path, fromOffset: offset, toOffset: next, ledgerId: known?.head.ledgerId, detail };
+    target.onDamage(damage, { ...part, offset, durableEnd: Math.max(durableEnd, groupAt ?? 0) });
     offset = next;
   }
-}
-
-function missing(file: string, toOffset: number, kept: string): Damage {
-  return { ...damageOf(file, 0, toOffset, undefined, `the file is missing; ${kept}`), whole: true };
-}
-
-function damageOf(
-  file: string,
-  fromOffset: number,
-  toOffset: number,
-  ledgerId: number | undefined,
-  detail: string,
-): Damage {
-  return { file, fromOffset, toOffset, ledgerId, detail };
+  if (sizeBytes >= durableEnd) return;
+  const detail = `the journal is truncated: it ends at byte ${sizeBytes} instead of ${durableEnd}; earlier records are intact`;
+  target.onDamage(fileDamage(path, detail), { ...part, offset: sizeBytes });
 }

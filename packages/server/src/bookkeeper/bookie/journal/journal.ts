@@ -1,5 +1,6 @@
 import { type Clock, type Disk, type DiskFile, Ring, type Timer } from "@pulsewire/runtime";
 import type { LedgerEntry } from "../../wire/ledger-entry.ts";
+import { NO_OWNER } from "../file-owner.ts";
 import { fileBytesOf } from "../file-size.ts";
 import type { RecordKind } from "../records/entry-record.ts";
 import { StorageError } from "../storage-error.ts";
@@ -19,6 +20,8 @@ export interface JournalOptions {
   settings: BookieSettings;
   /** The id of the first file to create. A file with this id must not exist yet. */
   fileId: number;
+  /** The owner that the files name. Default: none. */
+  owner?: number;
   /** Called when the journal cannot be written. */
   onFailed: (error: StorageError) => void;
   /** Called when the journal can be written again, before any new record is appended. */
@@ -171,11 +174,12 @@ export class Journal {
     this.#rollWanted = this.#file.sizeBytes > JOURNAL_HEADER_BYTES;
   }
 
-  /** Deletes all files before the one that contains a position. */
-  async trim(mark: JournalMark): Promise<void> {
+  /** Deletes all files before the one that contains a position, except for those of `kept`. */
+  async trim(mark: JournalMark, kept: readonly JournalMark[] = []): Promise<void> {
     const { disk } = this.#options;
     for (const fileId of await listJournalFiles(disk)) {
       if (fileId >= mark.fileId) return;
+      if (kept.some((part) => part.fileId === fileId)) continue;
       await disk.remove(journalPath(fileId));
       this.#earlierBytes.delete(fileId);
     }
@@ -246,7 +250,9 @@ export class Journal {
     if (this.#rollWanted) await this.#roll();
     if (group.hasRecords) {
       if (this.#file.sizeBytes >= this.#options.settings.journalMaxSizeMB * 1024 * 1024) await this.#roll();
-      const bytes = group.encode(this.#bufferFor(group), this.#fileId, this.#file.sizeBytes);
+      const { owner = NO_OWNER } = this.#options;
+      const origin = { owner, previousEnd: this.#earlierBytes.get(this.#fileId - 1) ?? -1 };
+      const bytes = group.encode(this.#bufferFor(group), this.#fileId, this.#file.sizeBytes, origin);
       if (this.#options.settings.journalSyncData) {
         await this.#file.appendDurably(bytes, this.#bytesToAllocate(bytes.length));
         this.#syncs++;

@@ -158,6 +158,17 @@ export class LedgerTable {
     for (const { ledgerId, limbo } of this.#ledgers.values()) if (limbo) yield ledgerId;
   }
 
+  get hasLimbo(): boolean {
+    for (const _ of this.limboIds()) return true;
+    return this.limboByDefault;
+  }
+
+  /** Ends the limbo of all ledgers, because nothing is lost any more. */
+  endAllLimbos(): void {
+    this.limboByDefault = false;
+    for (const ledger of this.#ledgers.values()) ledger.limbo = false;
+  }
+
   /** Restricts the limbo to the ledgers that this bookie stores according to the metadata. */
   limitLimbo({ ids, lastId }: LostLedgers): void {
     this.limboByDefault = false;

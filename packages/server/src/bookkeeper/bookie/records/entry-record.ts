@@ -7,7 +7,8 @@ export const RecordKind = {
   Fence: 2,
   DeleteLedger: 3,
   /**
-   * Starts a group in the journal. Contains the group's file id and offset. Shows that all earlier records were synced.
+   * Starts a group in the journal. Contains the group's file id, offset and origin. Shows that all earlier records were
+   * synced.
    */
   Group: 4,
   /** Ends an entry log. Contains the total size of each ledger's records. */
@@ -109,6 +110,18 @@ export function readHead(bytes: Uint8Array, offset: number): RecordHead | undefi
     lac: view.getFloat64(32),
     lengthBytes: view.getFloat64(40),
   };
+}
+
+/**
+ * Returns where the records continue after a damaged head at the start of `bytes`, or their length if no record follows.
+ * Trusts the length in the damaged head if it leads to a record, because a payload can contain bytes that look like one.
+ */
+export function offsetAfterDamage(bytes: Uint8Array): number {
+  if (bytes.length < RECORD_HEAD_BYTES) return bytes.length;
+  const stated = RECORD_HEAD_BYTES + new DataView(bytes.buffer, bytes.byteOffset).getUint32(8);
+  if (stated === bytes.length || readHead(bytes, stated) !== undefined) return stated;
+  for (let at = RECORD_HEAD_BYTES; at < bytes.length; at++) if (readHead(bytes, at) !== undefined) return at;
+  return bytes.length;
 }
 
 export function isEntry({ kind }: RecordHead): boolean {

@@ -1,5 +1,5 @@
 import type { DiskFile } from "@pulsewire/runtime";
-import { payloadMatches, RECORD_HEAD_BYTES, type RecordHead, readHead } from "./entry-record.ts";
+import { offsetAfterDamage, payloadMatches, RECORD_HEAD_BYTES, type RecordHead, readHead } from "./entry-record.ts";
 
 const WINDOW_BYTES = 1024 * 1024;
 
@@ -48,6 +48,13 @@ export class RecordScanner {
       start += Math.max(1, length - RECORD_HEAD_BYTES + 1);
     }
     return undefined;
+  }
+
+  /** Returns the offset of the record after a broken one, or `limit` if none starts before it. */
+  async after(brokenOffset: number, limit: number): Promise<number> {
+    const bytes = await this.#bytes(brokenOffset, limit - brokenOffset);
+    // A record with an intact head is broken only if it is cut, so all remaining bytes are its payload.
+    return bytes === undefined || readHead(bytes, 0) !== undefined ? limit : brokenOffset + offsetAfterDamage(bytes);
   }
 
   /** Returns a range of bytes, or `undefined` if the file ends before the end of the range. */
