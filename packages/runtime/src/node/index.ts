@@ -39,7 +39,7 @@ export { heapLeftBytes } from "./node-heap.ts";
 export { sha256 } from "./node-sha256.ts";
 export { observeTraffic } from "./node-traffic.ts";
 export { takeSystemLock } from "./system-lock.ts";
-export { createTemporaryFolder } from "./temporary-folder.ts";
+export { createTemporaryFolder, type TemporaryFolder } from "./temporary-folder.ts";
 
 const createSpareBuffers = (memoryLimitBytes = 0): NodeSpareBuffers => new NodeSpareBuffers(memoryLimitBytes);
 const readTextFile = async (path: string): Promise<string> => decodeText(await readFile(path));

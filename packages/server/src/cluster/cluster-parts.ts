@@ -21,6 +21,7 @@ import {
 } from "../metadata/index.ts";
 import type { RateSampler } from "../metrics/rate-sampler.ts";
 import { PitfallWatch } from "../pitfalls/pitfall-watch.ts";
+import { bookieNodeId } from "./bookie-id.ts";
 import { ClusterHttp } from "./cluster-http.ts";
 import type { BackupReport } from "./data-folder/backup/backup-report.ts";
 import type { DataFolder } from "./data-folder/data-folder.ts";
@@ -37,7 +38,6 @@ import type { UnstartedBookie } from "./nodes/storage-nodes.ts";
 import {
   type BookieNode,
   type BookiesOptions,
-  bookieNodeId,
   bookiePlaces,
   restartBookie,
   type StartedBookies,

@@ -15,6 +15,9 @@ import {
 /** The value of a key below `MANAGED_LEDGERS_KEY` or `COMPACTED_KEY`. The key belongs to a managed ledger, to a cursor, or to compacted entries. */
 type Stored = Partial<ManagedLedgerRecord & CursorMetadata & CompactedRecord>;
 
+/** What a ledger contains. `offloaded` stands for messages that are complete in tiered storage too. */
+export type LedgerUse = "messages" | "offloaded" | "compacted" | "cursor";
+
 /** Checks whether a managed ledger or a cursor lists a ledger in the metadata. Rejects with a `MetadataError`. */
 class StoredLedgerLists implements LedgerLists {
   readonly #metadata: MetadataStore;
@@ -24,7 +27,11 @@ class StoredLedgerLists implements LedgerLists {
   }
 
   async listed(): Promise<ReadonlySet<number>> {
-    const listed = new Set<number>();
+    return new Set((await this.uses()).keys());
+  }
+
+  async uses(): Promise<ReadonlyMap<number, LedgerUse>> {
+    const listed = new Map<number, LedgerUse>();
     await this.#addBelow(MANAGED_LEDGERS_KEY, listed);
     await this.#addBelow(COMPACTED_KEY, listed);
     return listed;
@@ -42,32 +49,35 @@ class StoredLedgerLists implements LedgerLists {
     if (cursorName === COMPACTION_CURSOR && ids !== undefined) {
       // The ledger belongs either to the cursor or to the compacted entries.
       const compacted = await this.#ledgersAt(compactedKey(ledgerName));
-      if (compacted === undefined || compacted.includes(ledgerId)) return "listed";
+      if (compacted === undefined || compacted.has(ledgerId)) return "listed";
     }
     // Keep the ledger if the list is damaged, because the list may have contained it. The damage is reported when the
     // topic is opened.
-    return ids === undefined || ids.includes(ledgerId) ? "listed" : "orphan";
+    return ids === undefined || ids.has(ledgerId) ? "listed" : "orphan";
   }
 
-  async #addBelow(key: string, listed: Set<number>): Promise<void> {
+  async #addBelow(key: string, listed: Map<number, LedgerUse>): Promise<void> {
     for (const name of await this.#metadata.children(key)) {
       const below = `${key}/${name}`;
-      for (const ledgerId of (await this.#ledgersAt(below)) ?? []) listed.add(ledgerId);
+      for (const [ledgerId, use] of (await this.#ledgersAt(below)) ?? []) listed.set(ledgerId, use);
       await this.#addBelow(below, listed);
     }
   }
 
   /** Returns the ledger ids that a key lists, or `undefined` if its value is damaged. */
-  async #ledgersAt(key: string): Promise<readonly number[] | undefined> {
+  async #ledgersAt(key: string): Promise<ReadonlyMap<number, LedgerUse> | undefined> {
     const found = await this.#metadata.get(key);
-    if (found === undefined || found.value.length === 0) return [];
+    if (found === undefined || found.value.length === 0) return new Map();
     const stored = decoded(found.value);
     if (stored === undefined) return undefined;
     const { ledgers = [], cursorsLedgerId, ledgerId: compacted } = stored;
     // The bookies no longer need a ledger that is only in tiered storage.
     const onBookies = ledgers.filter(({ offload }) => offload?.bookkeeperDeleted !== true);
-    const ids = onBookies.map(({ ledgerId }) => ledgerId);
-    return [...ids, ...[cursorsLedgerId, compacted].filter((id) => id !== undefined)];
+    const uses = new Map<number, LedgerUse>();
+    for (const { ledgerId, offload } of onBookies) uses.set(ledgerId, offload?.complete ? "offloaded" : "messages");
+    if (cursorsLedgerId !== undefined) uses.set(cursorsLedgerId, "cursor");
+    if (compacted !== undefined) uses.set(compacted, "compacted");
+    return uses;
   }
 }
 
@@ -86,4 +96,9 @@ function decoded(bytes: Uint8Array): Stored | undefined {
 /** Creates the object that tells the orphan collector which ledgers are in use. */
 export function createLedgerLists(metadata: MetadataStore): LedgerLists {
   return new StoredLedgerLists(metadata);
+}
+
+/** Returns the ledgers that topics and cursors need on the bookies. Rejects with a `MetadataError`. */
+export function ledgerUses(metadata: MetadataStore): Promise<ReadonlyMap<number, LedgerUse>> {
+  return new StoredLedgerLists(metadata).uses();
 }

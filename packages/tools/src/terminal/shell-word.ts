@@ -1,6 +1,6 @@
 /** Returns a name for a command that the user can copy, or the placeholder if a shell would change the name. */
 export function shellWord(name: string, placeholder: string): string {
-  return /^\w[\w.:/-]*$/.test(name) ? name : placeholder;
+  return /^[\w/][\w.:/-]*$/.test(name) ? name : placeholder;
 }
 
 /** Returns the shortest name of a topic as `shellWord` does. */

@@ -48,8 +48,10 @@ export function fileDamage(file: string, detail: string): Damage {
   return { file, fromOffset: 0, toOffset: 0, ledgerId: undefined, detail, whole: true };
 }
 
+export function describeDamage({ fromOffset, toOffset, detail, whole }: Damage): string {
+  return whole === true ? detail : `bytes ${fromOffset} to ${toOffset} are damaged; ${detail}`;
+}
+
 export function damageError(damage: Damage): StorageError {
-  const { file, fromOffset, toOffset, detail, whole } = damage;
-  const what = whole === true ? detail : `bytes ${fromOffset} to ${toOffset} are damaged; ${detail}`;
-  return new StorageError("Corrupt", `${file}: ${what}`);
+  return new StorageError("Corrupt", `${damage.file}: ${describeDamage(damage)}`);
 }

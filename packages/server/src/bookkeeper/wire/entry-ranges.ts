@@ -36,6 +36,11 @@ export function without(ranges: EntryRanges, others: EntryRanges): EntryRanges {
   return left;
 }
 
+/** Returns the ids of `ranges` that are in `others` too. */
+export function within(ranges: EntryRanges, others: EntryRanges): EntryRanges {
+  return without(ranges, without(ranges, others));
+}
+
 export function includesId(ranges: EntryRanges, id: number): boolean {
   const range = ranges[indexAtOrAfter(ranges, id)];
   return range !== undefined && range[0] <= id;

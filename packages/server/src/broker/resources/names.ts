@@ -14,6 +14,12 @@ export function topicOfLedger(namespace: string, encoded: string): TopicName {
   return TopicName.parse(`persistent://${namespace}/${decodeName(encoded)}`);
 }
 
+/** Returns the full name of the topic, or of the internal log, that has a managed ledger. */
+export function topicNameOfLedger(ledgerName: string): string {
+  const [tenant, namespace, domain, ...steps] = ledgerName.split("/");
+  return `${domain}://${tenant}/${namespace}/${steps.map(decodeName).join("/")}`;
+}
+
 /** Pulsar's paths in the metadata store. */
 export const paths = {
   tenants: "/admin/policies",

@@ -55,6 +55,8 @@ export const COMMANDS: Readonly<Record<string, Entry>> = {
   ),
   backup: rare("copy the data directory of a running cluster", async () => (await import("./backup.ts")).backup),
   restore: rare("create a data directory from a backup", async () => (await import("./server-commands.ts")).restore),
+  check: rare("find damage in a data directory or a backup", async () => (await import("./server-commands.ts")).check),
+  repair: rare("heal a data directory or a backup", async () => (await import("./server-commands.ts")).repair),
   decommission: rare("remove a bookie from a cluster", async () => (await import("./decommission.ts")).decommission),
   token: rare("create keys and tokens, or validate a token", async () => (await import("./server-commands.ts")).token),
   tokens: rare("as token, but replaces existing key files", async () => (await import("./server-commands.ts")).tokens),
@@ -71,6 +73,7 @@ const OTHER_NAMES: readonly (readonly [RegExp, string])[] = [
   [/^(consume|sub|subscribe|read|peek)$/, "tail"],
   [/^(seek|reset-cursor)$/, "admin topics reset-cursor"],
   [/^(describe|list|ls|stats)$/, "topics"],
+  [/^(fsck|verify)$/, "check"],
   [/^(dlq|redrive)$/, "dead-letters"],
 ];
 

@@ -1,8 +1,11 @@
 import { resolve } from "node:path";
+import { createReadOnlyDisk } from "@pulsewire/runtime/node";
 import { CliParser, examples } from "@pulsewire/tools/cli-parser";
 import type { CliCommand } from "@pulsewire/tools/command";
+import { printable } from "@pulsewire/tools/printable";
 import { formatJson } from "@pulsewire/tools/terminal/json";
 import type { Command } from "commander";
+import { lossOf, readManifest } from "../../cluster/data-folder/backup/manifest.ts";
 import { restoreBackup } from "../../cluster/data-folder/backup/restore-backup.ts";
 import { copyProgress, sizeOf } from "../backup-progress.ts";
 
@@ -15,6 +18,8 @@ export const restore: CliCommand = {
     using progress = copyProgress(clock, "Restoring", to);
     const report = await restoreBackup({ from, to, clock, random });
     progress.clear();
+    const loss = lossOf(await readManifest(createReadOnlyDisk(from), from));
+    if (loss !== undefined) console.error(`${printable(loss)}. Run \`pulsewire check\` on the new data directory.`);
     if (command.opts<{ json?: true }>().json) console.log(formatJson({ folder: to, ...report }));
     else console.log(`${to} contains ${sizeOf(report)}. Start the cluster with --data-dir ${command.args[1]}`);
     return 0;

@@ -1,10 +1,10 @@
 import type { Clock, Disk } from "@pulsewire/runtime";
 import { createGraduallyFreedDisk, createNodeDisk } from "@pulsewire/runtime/node";
 import type { Bookie } from "../../bookkeeper/bookie/bookie.ts";
-import { CHECKPOINT_PATH } from "../../bookkeeper/bookie/checkpoint/checkpoint.ts";
-import { claimFolder, ownerOf } from "../../bookkeeper/bookie/disk/cookie.ts";
+import { CHECKPOINT_COPY_PATH, CHECKPOINT_PATH } from "../../bookkeeper/bookie/checkpoint/checkpoint.ts";
+import { claimFolder } from "../../bookkeeper/bookie/disk/cookie.ts";
 import { DiskLedgerStorage } from "../../bookkeeper/bookie/disk/disk-ledger-storage.ts";
-import type { DiskGauges } from "../../bookkeeper/bookie/disk/disk-storage-options.ts";
+import type { DiskGauges, DiskLedgerStorageOptions } from "../../bookkeeper/bookie/disk/disk-storage-options.ts";
 import { DiskUsageMonitor } from "../../bookkeeper/bookie/disk/disk-usage-monitor.ts";
 import type { DiskSpace } from "../../bookkeeper/bookie/disk-space.ts";
 import { ENTRY_LOG_FOLDER } from "../../bookkeeper/bookie/entry-log/entry-log.ts";
@@ -44,6 +44,7 @@ export interface BookieFolderOptions {
   journal: { path: string; reserve: DiskReserve } | undefined;
   /** Identifies the bookie and its cluster. A folder with a different cookie is rejected. */
   cookie: Parameters<typeof claimFolder>[2];
+  owners: Pick<DiskLedgerStorageOptions, "owner" | "logOwner">;
   settings: BookieSettings;
   clock: Clock;
   /** See `DiskLedgerStorageOptions`. Default: no ledgers. */
@@ -60,7 +61,7 @@ export interface BookieFolderOptions {
   onRecovered: (message: string) => void;
 }
 
-const COOKIE_FILE = "VERSION";
+export const COOKIE_FILE = "VERSION";
 /**
  * The part of the disk that one file of each bookie takes together. A few of them fit into the 5 % that are free when
  * bookies become read-only.
@@ -138,7 +139,7 @@ async function openStorage(
       disk,
       clock,
       index,
-      owner: ownerOf(options.cookie),
+      ...options.owners,
       settings,
       lostLedgers,
       end,
@@ -189,6 +190,6 @@ function watchDisk(options: BookieFolderOptions, disk: Disk, bookie: Bookie, onF
  */
 async function emptyFolder(disk: Disk): Promise<void> {
   for (const part of [JOURNAL_FOLDER, ENTRY_LOG_FOLDER, INDEX_FOLDER]) await deleteFiles(disk, part);
-  await disk.remove(CHECKPOINT_PATH);
+  for (const path of [CHECKPOINT_COPY_PATH, CHECKPOINT_PATH]) await disk.remove(path);
   await disk.syncFolder("");
 }

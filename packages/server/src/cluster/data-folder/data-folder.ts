@@ -7,12 +7,12 @@ import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import type { BookieSettings } from "../../bookkeeper/bookie/storage-settings.ts";
 import { LEDGER_ID_KEY } from "../../bookkeeper/client/ledger-metadata-store.ts";
 import { type DiskMetadata, openDiskMetadata } from "../../metadata/disk-metadata-store.ts";
-import type { MetadataStore } from "../../metadata/index.ts";
 import { checkLevelLogs } from "../../metadata/level-log-check.ts";
 import type { BackupReport } from "./backup/backup-report.ts";
 import { type BackupBookie, writeBackup } from "./backup/write-backup.ts";
-import { type BookieFolder, type BookieFolderOptions, openBookieFolder } from "./bookie-folder.ts";
+import { type BookieFolder, type BookieFolderOptions, COOKIE_FILE, openBookieFolder } from "./bookie-folder.ts";
 import { readPlaces, type StoredPlaces, writeMembers } from "./bookie-places.ts";
+import { type ClusterIdentity, ownersOf, readIdentity, writeIdentity } from "./cluster-identity.ts";
 import { FORMAT_FILE, openDataFormat } from "./data-format.ts";
 import { DiskReserve } from "./disk-reserve.ts";
 import { type FolderLock, lockFolder } from "./folder-lock.ts";
@@ -47,7 +47,7 @@ interface OpenedFolder {
   stored: StoredPlaces;
   journals: JournalDirectory | undefined;
   metadata: DiskMetadata;
-  instanceId: string;
+  identity: ClusterIdentity;
   end: MetadataEnd;
   reserve: DiskReserve;
 }
@@ -78,7 +78,7 @@ export class DataFolder {
   readonly #journals: JournalDirectory | undefined;
   readonly #options: DataFolderOptions;
   readonly #lock: FolderLock;
-  readonly #instanceId: string;
+  readonly #identity: ClusterIdentity;
   readonly #end: MetadataEnd;
   readonly #journalEnds: JournalEnds;
   readonly #shared: BookieFolderOptions["shared"];
@@ -88,7 +88,7 @@ export class DataFolder {
   readonly #closing: AbortController = new AbortController();
 
   private constructor(options: DataFolderOptions, opened: OpenedFolder) {
-    const { places, stored, journals, metadata, instanceId, end, reserve } = opened;
+    const { places, stored, journals, metadata, identity, end, reserve } = opened;
     this.#options = options;
     this.#lock = opened.lock;
     this.places = places;
@@ -97,7 +97,7 @@ export class DataFolder {
     this.#unopened = new Set(stored.withData);
     this.#journals = journals;
     this.metadata = metadata;
-    this.#instanceId = instanceId;
+    this.#identity = identity;
     this.#end = end;
     this.#journalEnds = new JournalEnds(createNodeDisk(options.path), options.clock);
     this.#shared = { bookies: places.length, reserve, monitors: new Set() };
@@ -162,11 +162,14 @@ export class DataFolder {
       await withPath(path, () => writeMembers(disk, places));
       await disk.syncFolder("");
       const session = metadata.session();
-      const instanceId = await instanceOf(session, random);
+      const known = await readIdentity(session);
+      const instance = known.instance || createInstanceId(random);
+      const identity = { instance, origin: known.origin || instance, name: clusterName };
+      await writeIdentity(session, identity);
       await session.close();
-      end.named(new TextEncoder().encode(instanceId));
+      end.named(new TextEncoder().encode(identity.instance));
       reserve.start();
-      return new DataFolder(options, { lock, places, stored, journals, metadata, instanceId, end, reserve });
+      return new DataFolder(options, { lock, places, stored, journals, metadata, identity, end, reserve });
     } catch (error) {
       await journals?.close();
       await metadata.close();
@@ -178,7 +181,7 @@ export class DataFolder {
   /** Opens or creates the folder of a bookie. Rejects with a `StorageError` if the folder cannot be used. */
   async openBookie({ index, bookieId, ...bookie }: BookieOptions): Promise<BookieFolder> {
     const { path, settings, onError, onRecovered } = this.#options;
-    const cookie = { bookie: bookieId, instance: this.#instanceId };
+    const cookie = { bookie: bookieId, instance: this.#identity.instance };
     const journals = this.#journals;
     if (journals !== undefined) await withPath(journals.path, () => createJournalFolder(journals.path, index));
     return openBookieFolder({
@@ -186,6 +189,7 @@ export class DataFolder {
       path: `${path}/bookies/${index}`,
       journal: journals && { path: `${journals.path}/bookies/${index}`, reserve: journals.reserve },
       cookie,
+      owners: ownersOf(bookieId, this.#identity),
       settings,
       shared: this.#shared,
       journalEnd: () => this.#journalEnds.of(index),
@@ -253,17 +257,13 @@ export class DataFolder {
 
   async #writeBackup(to: string): Promise<BackupReport> {
     const { path: from, clusterName: cluster, clock } = this.#options;
-    const [unopened] = this.#unopened;
-    if (unopened !== undefined) {
-      throw new StorageError(
-        "Unreadable",
-        `${from}/bookies/${unopened} could not be opened. Repair it before the backup`,
-      );
-    }
     const bookies = (): BackupBookie[] =>
       [...this.#storages].map(([place, opened]) => ({ place, ...opened })).sort((a, b) => a.place - b.place);
     const { signal } = this.#closing;
-    return writeBackup({ from, to, cluster, clock, metadata: this.metadata, signal }, bookies);
+    return writeBackup(
+      { from, to, cluster, clock, metadata: this.metadata, unopened: [...this.#unopened], signal },
+      bookies,
+    );
   }
 
   async #addBookie(index: number): Promise<void> {
@@ -323,16 +323,8 @@ async function checkMetadata(
   end.verify(metadata);
   const instance = new TextDecoder().decode(metadata.value(INSTANCE_KEY));
   const folders = places.map((place) => `${path}/bookies/${place}`);
-  const checks = folders.map((folder) => isClaimed(createReadOnlyDisk(folder), "VERSION", { instance }, folder));
+  const checks = folders.map((folder) => isClaimed(createReadOnlyDisk(folder), COOKIE_FILE, { instance }, folder));
   await Promise.any(checks).catch(() => checks[0]);
-}
-
-async function instanceOf(session: MetadataStore, random: Random): Promise<string> {
-  const known = await session.get(INSTANCE_KEY);
-  if (known !== undefined) return new TextDecoder().decode(known.value);
-  const made = createInstanceId(random);
-  await session.put(INSTANCE_KEY, new TextEncoder().encode(made));
-  return made;
 }
 
 /** Throws the error. If the metadata is damaged, adds to the message that a backup must be restored. */

@@ -100,6 +100,22 @@ export async function checkDataFormat(disk: Disk, path: string): Promise<void> {
   checkFormat(stored, path);
 }
 
+/**
+ * Returns the name of a data directory's cluster, or `undefined` if its `FORMAT` is missing or damaged.
+ * @throws StorageError `Foreign` if the format is newer than this server.
+ */
+export async function readClusterName(disk: Disk, path: string): Promise<string | undefined> {
+  let stored: StoredFormat | undefined;
+  try {
+    stored = (await readCookie(disk, FORMAT_FILE, path)) as StoredFormat | undefined;
+    if (stored !== undefined) checkFormat(stored, path);
+    return stored?.cluster;
+  } catch (error) {
+    if (error instanceof StorageError && (stored?.version ?? 0) <= SEPARATE_JOURNAL_VERSION) return undefined;
+    throw error;
+  }
+}
+
 function checkFormat({ format, version, server, journal }: StoredFormat, path: string): void {
   if (format !== FORMAT || !Number.isInteger(version)) {
     throw new StorageError("Foreign", `${path} has the format ${String(format)}, not ${FORMAT}`);

@@ -5,6 +5,19 @@ import { EndMark, type Place } from "./end-mark.ts";
 
 const placeOf = ({ fileId, offset }: JournalMark): Place => [fileId, offset];
 
+const pathsOf = (bookie: number): string[] => [`bookies/${bookie}.end`, `bookie-${bookie}.end`];
+
+/** Returns the later of the two stored ends of a bookie's journal. */
+export async function readJournalEnd(disk: Disk, bookie: number): Promise<JournalMark | undefined> {
+  let end: JournalMark | undefined;
+  for (const path of pathsOf(bookie)) {
+    const place = await EndMark.read(disk, path);
+    const stored = place && { fileId: place[0], offset: place[1] };
+    if (stored !== undefined && (end === undefined || isBefore(end, stored))) end = stored;
+  }
+  return end;
+}
+
 /**
  * Stores the end of each bookie's journal in a file outside the bookie's folder. The file shows whether the journal was
  * truncated, or the folder restored from an old backup. Otherwise the bookie would report that lost entries had never
@@ -23,16 +36,13 @@ export class JournalEnds {
   /** Returns the stored end of a bookie's journal. Called when the bookie's storage is opened. */
   async of(bookie: number): Promise<JournalEnd> {
     const marks: EndMark[] = [];
-    let end: JournalMark | undefined;
-    for (const path of [`bookies/${bookie}.end`, `bookie-${bookie}.end`]) {
+    for (const path of pathsOf(bookie)) {
       await this.#marks.get(path)?.close();
-      const place = await EndMark.read(this.#disk, path);
-      const stored = place && { fileId: place[0], offset: place[1] };
-      if (stored !== undefined && (end === undefined || isBefore(end, stored))) end = stored;
       const mark = new EndMark({ disk: this.#disk, path, clock: this.#clock });
       this.#marks.set(path, mark);
       marks.push(mark);
     }
+    let end = await readJournalEnd(this.#disk, bookie);
     const move = (next: JournalMark): void => {
       end = next;
       for (const mark of marks) mark.move(placeOf(next));

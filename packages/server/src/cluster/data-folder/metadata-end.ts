@@ -51,23 +51,39 @@ export class MetadataEnd {
     return new MetadataEnd(options, await EndMark.read(disk, FILE), found);
   }
 
-  /** Throws a `StorageError` if the metadata lacks the latest writes. Changes no file. */
-  verify({ revision, value }: RestoredMetadata): void {
+  /** Returns how many of the latest writes the metadata lacks. Throws a `StorageError` if no mark can tell. */
+  missingChanges({ revision, value }: RestoredMetadata): number {
     const { path } = this.#options;
     const { ofCluster, ofBookies } = this.#found;
     this.#instance = instanceOf(value(INSTANCE_KEY));
     const own = ofBookies.filter(([, instance]) => instance === this.#instance);
-    const known = [...(ofCluster === undefined ? [] : [ofCluster]), ...own].map(([last]) => last);
+    // The mark of a backup names no cluster.
+    const isForeign = own.length > 0 && ofCluster?.[1] !== 0 && ofCluster?.[1] !== this.#instance;
+    const known = [...(ofCluster === undefined || isForeign ? [] : [ofCluster]), ...own].map(([last]) => last);
     if (known.length === 0 && revision > 0) {
       const what = `${path}/${FILE} is missing, so ${path}/metadata cannot be checked`;
       throw new StorageError("Corrupt", `${what}. Restore the whole data directory from a backup`);
     }
-    const last = Math.max(0, ...known);
-    if (revision < last) {
-      const what = `${path}/metadata contains only ${revision} of ${last} changes`;
-      const why = "It was truncated, or restored from an older backup than the other files";
-      throw new StorageError("Corrupt", `${what}. ${why}. Restore the whole data directory from a backup`);
-    }
+    return Math.max(revision, ...known) - revision;
+  }
+
+  /** Throws a `StorageError` if the metadata lacks the latest writes. Changes no file. */
+  verify(restored: RestoredMetadata): void {
+    const missing = this.missingChanges(restored);
+    if (missing === 0) return;
+    const what = `${this.#options.path}/metadata contains only ${restored.revision} of ${restored.revision + missing} changes`;
+    const why = "It was truncated, or restored from an older backup than the other files";
+    const remedy = "Restore the whole data directory from a backup, or run `pulsewire check` on it";
+    throw new StorageError("Corrupt", `${what}. ${why}. ${remedy}`);
+  }
+
+  /** Same as `check`, but gives up the writes that the metadata lacks. */
+  async moveBack({ revision, value }: RestoredMetadata): Promise<void> {
+    const { disk, places } = this.#options;
+    this.#revision = revision;
+    this.#instance = instanceOf(value(INSTANCE_KEY));
+    await this.#keep(FILE);
+    for (const place of places) if ((await disk.list(`bookies/${place}`)).includes(FILE)) await this.addBookie(place);
   }
 
   /** Verifies the metadata, and updates the mark beside it from now on. */

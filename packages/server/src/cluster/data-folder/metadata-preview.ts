@@ -1,25 +1,20 @@
 import type { Clock } from "@pulsewire/runtime";
-import { createReadOnlyDisk, createTemporaryFolder } from "@pulsewire/runtime/node";
+import { createTemporaryFolder } from "@pulsewire/runtime/node";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import { openDiskMetadata, type RestoredMetadata } from "../../metadata/disk-metadata-store.ts";
 import { MetadataError } from "../../metadata/index.ts";
-import { openLevel } from "./level-database.ts";
+import { copyLevel, openLevel } from "./level-database.ts";
 import { isDamage } from "./path-errors.ts";
-
-/** The files with the content of a database. Reading `LOCK` would release the lock. */
-const CONTENT = /^(CURRENT|MANIFEST-\d+|\d+\.(log|ldb|sst))$/;
 
 /**
  * Reads the metadata from a temporary copy, because opening a database rewrites its files. Rejects if the metadata is
  * damaged or foreign. Returns undefined if it does not exist yet, or if there is no room for a copy.
  */
 export async function previewMetadata(location: string, clock: Clock): Promise<RestoredMetadata | undefined> {
-  const names = (await createReadOnlyDisk(location).list("")).filter((name) => CONTENT.test(name));
-  if (names.length === 0) return undefined;
   await using copy = await createTemporaryFolder().catch(() => undefined);
   if (copy === undefined) return undefined;
   try {
-    for (const name of names) await copy.copy(`${location}/${name}`);
+    if (!(await copyLevel(location, copy))) return undefined;
     let found: RestoredMetadata | undefined;
     const check = async (restored: RestoredMetadata): Promise<void> => {
       found = restored;

@@ -1,5 +1,6 @@
 import type { MetadataStore } from "../../metadata/index.ts";
-import { type BookieNode, type BookiesOptions, bookieNodeId, startNewBookie } from "./storage-nodes.ts";
+import { bookieNodeId } from "../bookie-id.ts";
+import { type BookieNode, type BookiesOptions, startNewBookie } from "./storage-nodes.ts";
 import { putInZone } from "./zones.ts";
 
 /** Starts a bookie with an unused number, and appends it to `bookies`. If it cannot start, it does not become a member. */

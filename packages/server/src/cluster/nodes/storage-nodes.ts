@@ -14,6 +14,7 @@ import {
 } from "../../bookkeeper/index.ts";
 import { createLedgerLists } from "../../managed-ledger/index.ts";
 import type { MetadataService, MetadataStatistics, MetadataStore } from "../../metadata/index.ts";
+import { bookieNodeId, placeOfBookie } from "../bookie-id.ts";
 import type { BookieFolder } from "../data-folder/bookie-folder.ts";
 import type { DataFolder } from "../data-folder/data-folder.ts";
 import type { BookieStorage, ResolvedOptions } from "../options/resolved-options.ts";
@@ -104,12 +105,10 @@ function unstartedError(id: string, error: StorageError): StorageError {
   });
 }
 
-const FIRST_PORT = 3181;
-
 /** Returns the numbers of the bookies to start. Includes all bookies that have data in the data directory or the snapshot. */
 export function bookiePlaces({ options, folder }: Pick<BookiesOptions, "options" | "folder">): readonly number[] {
   if (folder !== undefined) return folder.places;
-  const places = new Set([...(options.from?.bookies.keys() ?? [])].map((id) => Number(id.split(":")[1]) - FIRST_PORT));
+  const places = new Set([...(options.from?.bookies.keys() ?? [])].map(placeOfBookie));
   for (let place = 0; places.size < options.bookies; place++) places.add(place);
   return [...places].sort((a, b) => a - b);
 }
@@ -118,14 +117,6 @@ export function bookiePlaces({ options, folder }: Pick<BookiesOptions, "options"
 export function startNewBookie(bookies: BookiesOptions, place: number): Promise<BookieNode> {
   const id = bookieNodeId(place);
   return startAgain(bookies, id, (lost) => firstStored(bookies, place, id, lost));
-}
-
-/**
- * Returns a bookie's node name. The name has the form `host:port` as in Pulsar, but the bookie does not listen on that
- * port.
- */
-export function bookieNodeId(place: number): string {
-  return `127.0.0.1:${FIRST_PORT + place}`;
 }
 
 /** Starts a stopped bookie again, with its old storage or, if `wipe` is set, with an empty one. */

@@ -31,11 +31,11 @@ describe("damage to synced data", () => {
     const fixture = await threeGroups();
     await fixture.flipByte(FIRST_JOURNAL, startOf(1) + HEAD + 20);
     let storage = await fixture.crash();
-    expect(fixture.damage).toEqual([`${FIRST_JOURNAL} ${startOf(1) + HEAD}-${startOf(2)} any`]);
+    expect(fixture.damage).toEqual([`${FIRST_JOURNAL} ${startOf(1) + HEAD}-${startOf(1) + HEAD + RECORD} any`]);
     for (let round = 0; round < 2; round++) {
       expect(await textsOf(storage, 1, 0, 2)).toEqual(["1:0", "1:1", "StorageFailed"]);
       expect(await textAt(storage, 2, 0)).toBe("StorageFailed");
-      expect(storage.lastAddConfirmed(2)).toBe("StorageFailed");
+      expect(await textsOf(storage, 2, 1, 2)).toEqual(["2:1", "StorageFailed"]);
       expect(await textsOf(storage, 3, 0, 1)).toEqual(textsFrom(3, 0, 1));
       await storage.checkpoint();
       storage = await fixture.crash("lost");

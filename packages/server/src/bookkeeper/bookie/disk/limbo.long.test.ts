@@ -50,6 +50,8 @@ describe("the limbo of a ledger", () => {
     await fixture.restart();
     await add(fixture.storage, [entryOf(1, 1)], true);
     await fixture.storage.endLimbo(1, true);
+    // The replay would otherwise find the first damage again.
+    await fixture.disk.remove(FIRST_JOURNAL);
     await fixture.flipByte("checkpoint", 40);
     for (let round = 0; round < 2; round++) {
       const storage = await fixture.crash();
@@ -72,8 +74,8 @@ describe("the limbo of a ledger", () => {
 
   it("does not end if a crash interrupts the restoration of entries", async () => {
     const fixture = await threeGroups();
-    // Damage a record head, so that it is unknown which ledger has lost entries.
-    await fixture.flipByte(FIRST_JOURNAL, startOf(0) + HEAD + 20);
+    // Damage two record heads, so that it is unknown which ledger has lost entries.
+    for (const at of [0, RECORD]) await fixture.flipByte(FIRST_JOURNAL, startOf(0) + HEAD + at + 20);
     const { disk, clock } = fixture;
     const lostLedgers = async (): Promise<LostLedgers> => ({ ids: [1, 2, 3], lastId: 3 });
     const open = async (): Promise<DiskLedgerStorage> =>

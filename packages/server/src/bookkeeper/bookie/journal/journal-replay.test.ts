@@ -44,7 +44,12 @@ async function replay(disk, fileId = 1, offset = 0, facts = {}) {
     texts.push(new TextDecoder().decode(payload));
     marks.push(next);
   };
-  const next = await replayJournal(disk, { fileId, offset }, { onRecord, onDamage: (found) => damage.push(found) }, facts);
+  const next = await replayJournal(
+    disk,
+    { fileId, offset },
+    { onRecord, onDamage: (found) => damage.push(found) },
+    facts,
+  );
   expect(disk.openFiles).toBe(0);
   return { entries: texts.join(" "), marks, damage, next };
 }

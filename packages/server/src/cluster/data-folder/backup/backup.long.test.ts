@@ -22,9 +22,9 @@ import { createNodeDisk, createNodeRuntime } from "@pulsewire/runtime/node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { type RunningCluster, startRunningCluster } from "../../running-cluster.ts";
 import { listing } from "../data-folder-fixture.ts";
+import { foldersOf } from "./complete-backup.ts";
 import { filesIn, readManifest, writeManifest } from "./manifest.ts";
 import { restoreBackup } from "./restore-backup.ts";
-import { foldersOf } from "./write-backup.ts";
 
 const { clock, random } = createNodeRuntime();
 let root: string;
@@ -137,7 +137,7 @@ it("a restored cluster does not reuse the ids of ledgers that only the bookies o
   rmSync(join(backup, "data/bookies"), { recursive: true });
   renameSync(join(later, "data/bookies"), join(backup, "data/bookies"));
   const disk = createNodeDisk(backup);
-  const files = await filesIn(createNodeDisk(join(backup, "data")), foldersOf([0, 1, 2].map((place) => ({ place }))));
+  const files = await filesIn(createNodeDisk(join(backup, "data")), foldersOf([0, 1, 2]));
   await writeManifest(disk, { ...(await readManifest(disk, backup)), files });
   await restoreBackup({ from: backup, to: restored, clock, random });
   // Earlier versions restored the files without reserving any ids.

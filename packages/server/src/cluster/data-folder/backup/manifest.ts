@@ -12,6 +12,8 @@ export const DATA_FOLDER = "data";
 const FORMAT = "pulsewire-backup";
 const FORMAT_VERSION = 1;
 
+const TOPICS_NAMED = 10;
+
 const DATABASE_FILES = String.raw`(CURRENT|MANIFEST-\d+|\d+\.(log|ldb))`;
 const BOOKIE_FILES = String.raw`(VERSION|checkpoint|entry-logs/\d+\.log|index/${DATABASE_FILES})`;
 /** Matches the path of each file that a backup can contain. Other paths could lead out of the restored folder. */
@@ -33,6 +35,8 @@ export interface Manifest {
   /** When the backup began, in ms since 1970. */
   readonly timeMs: number;
   readonly files: readonly BackedUpFile[];
+  /** The topics that had lost data. Missing if none had. */
+  readonly damagedTopics?: readonly string[];
 }
 
 /** Writes the list that completes a backup. */
@@ -87,21 +91,47 @@ export async function readManifest(disk: Disk, path: string): Promise<Manifest> 
   }
 }
 
-/** Returns the sizes and checksums of all files in a folder and its subfolders. */
+/** Returns the sizes and checksums of the files of a backup that are in some folders. */
 export async function filesIn(disk: Disk, folders: readonly string[]): Promise<BackedUpFile[]> {
   const files: BackedUpFile[] = [];
   for (const folder of folders) {
     for (const name of await disk.list(folder)) {
       const path = folder === "" ? name : `${folder}/${name}`;
-      // LevelDB rewrites these files each time it opens a database.
-      if (folders.includes(path) || name === "LOCK" || name.startsWith("LOG")) continue;
-      const file = await disk.open(path);
-      try {
-        files.push({ path, sizeBytes: file.sizeBytes, crc32c: await copyBytes(file, file.sizeBytes) });
-      } finally {
-        await file.close();
-      }
+      if (PATHS.test(path)) files.push(await measured(disk, path));
     }
   }
   return files;
+}
+
+/**
+ * Returns the paths of the listed files that are missing or have changed.
+ * @param disk A read-only disk.
+ */
+export async function mismatchesOf(
+  disk: Disk,
+  { files }: Manifest,
+  onProgress: (fraction: number) => void,
+): Promise<string[]> {
+  const paths: string[] = [];
+  for (const [i, listed] of files.entries()) {
+    onProgress(i / files.length);
+    const found = await measured(disk, listed.path).catch((error) =>
+      error.code === "ENOENT" ? undefined : Promise.reject(error),
+    );
+    if (found?.sizeBytes !== listed.sizeBytes || found.crc32c !== listed.crc32c) paths.push(listed.path);
+  }
+  return paths;
+}
+
+async function measured(disk: Disk, path: string): Promise<BackedUpFile> {
+  const file = await disk.open(path);
+  const { sizeBytes } = file;
+  return { path, sizeBytes, crc32c: await copyBytes(file, sizeBytes).finally(() => file.close()) };
+}
+
+/** Returns a sentence that names the topics with lost data, or `undefined` if a backup is whole. */
+export function lossOf({ damagedTopics = [] }: Manifest): string | undefined {
+  if (damagedTopics.length === 0) return undefined;
+  const more = damagedTopics.length > TOPICS_NAMED ? ` and ${damagedTopics.length - TOPICS_NAMED} more topics` : "";
+  return `${damagedTopics.slice(0, TOPICS_NAMED).join(", ")}${more} had lost data before the backup`;
 }

@@ -67,7 +67,7 @@ async function removeRestored(target: Disk, to: string): Promise<void> {
 }
 
 /** Rejects if a file of a backup is a link, because the link could lead to any file of the machine. */
-async function rejectLinks(from: string, paths: readonly string[]): Promise<void> {
+export async function rejectLinks(from: string, paths: readonly string[]): Promise<void> {
   for (const path of paths) {
     if (!(await hasSpecialFile(from, path))) continue;
     const what = `${from}/${path} is a link or inside a linked folder, or is not a regular file`;
@@ -80,7 +80,10 @@ async function restoreFile(source: Disk, target: Disk, file: BackedUpFile, from:
   const name = `${from}/${DATA_FOLDER}/${path}`;
   const folder = path.slice(0, Math.max(0, path.lastIndexOf("/")));
   const damaged = (detail: string): StorageError =>
-    new StorageError("Corrupt", `${name} ${detail}. Nothing was restored; use another backup`);
+    new StorageError(
+      "Corrupt",
+      `${name} ${detail}. Nothing was restored; use another backup, or run \`pulsewire check\` on this one`,
+    );
   const siblings = await source.list(`${DATA_FOLDER}/${folder}`);
   if (!siblings.includes(path.slice(path.lastIndexOf("/") + 1))) throw damaged("is missing");
   const [original, copy] = [await source.open(`${DATA_FOLDER}/${path}`), await target.open(path)];

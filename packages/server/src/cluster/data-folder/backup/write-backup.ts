@@ -5,20 +5,23 @@ import { writeCookie } from "../../../bookkeeper/bookie/disk/cookie.ts";
 import { copySnapshot } from "../../../bookkeeper/bookie/disk/copy-snapshot.ts";
 import type { DiskLedgerStorage } from "../../../bookkeeper/bookie/disk/disk-ledger-storage.ts";
 import { type Snapshots, takeSnapshots } from "../../../bookkeeper/bookie/disk/take-snapshots.ts";
-import { ENTRY_LOG_FOLDER, liveBytesOf } from "../../../bookkeeper/bookie/entry-log/entry-log.ts";
+import { liveBytesOf } from "../../../bookkeeper/bookie/entry-log/entry-log.ts";
 import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
 import { LEDGERS_KEY, ledgerKey } from "../../../bookkeeper/wire/ledger-key.ts";
 import type { DiskMetadata, MetadataRecords } from "../../../metadata/disk-metadata-store.ts";
 import { decodeNumber, REVISION_KEY, VALUE_PREFIX } from "../../../metadata/metadata-change-log.ts";
 import { VERSION } from "../../../version.ts";
 import { INDEX_FOLDER } from "../bookie-index.ts";
+import { type CheckReport, reportOf } from "../damage/check-report.ts";
+import { healDirectory } from "../damage/heal.ts";
+import { surveyDirectory } from "../damage/survey.ts";
 import { currentFormat, FORMAT_FILE } from "../data-format.ts";
-import { EndMark } from "../end-mark.ts";
 import { openLevel } from "../level-database.ts";
 import { withPath } from "../path-errors.ts";
 import type { BackupReport } from "./backup-report.ts";
 import { claimEmptyFolder } from "./claim-empty-folder.ts";
-import { DATA_FOLDER, filesIn, UNFINISHED_FILE, writeManifest } from "./manifest.ts";
+import { completeBackup, tidyHealed, writeEnd } from "./complete-backup.ts";
+import { DATA_FOLDER, lossOf, type Manifest, UNFINISHED_FILE } from "./manifest.ts";
 
 /** A running bookie to back up. */
 export interface BackupBookie {
@@ -38,6 +41,8 @@ export interface BackupOptions {
   readonly clock: Clock;
   readonly metadata: DiskMetadata;
   readonly bookies: readonly BackupBookie[];
+  /** The numbers of the bookies that could not start. They get their entries from the others. */
+  readonly unopened: readonly number[];
   /** Ends the backup with the reason of the signal. */
   readonly signal: AbortSignal;
 }
@@ -54,7 +59,8 @@ const SYNC: { sync: boolean } = { sync: true };
  * continues while the files are copied. The bookies only append to these files, and keep them until the backup is
  * complete.
  *
- * Rejects with a `StorageError` if the backup cannot be written, and then deletes the files that it has written.
+ * Rejects with a `StorageError` if the backup cannot be written, and then deletes the files that it has written. Also
+ * rejects if an entry has no intact copy, but then keeps the backup, which has everything else.
  */
 export async function writeBackup(
   options: Omit<BackupOptions, "bookies">,
@@ -63,37 +69,60 @@ export async function writeBackup(
   const { to } = options;
   await withPath(to, () => claimEmptyFolder(to, UNFINISHED_FILE, () => incompleteBackup(to)));
   const target = createNodeDisk(to);
+  let manifest: Manifest;
   try {
     // Ask for the bookies at the instant of the backup, because one can join at any time.
-    return await copyCluster({ ...options, bookies: bookies() }, target);
+    manifest = await copyCluster({ ...options, bookies: bookies() }, target);
   } catch (error) {
     await removeAll(`${to}/${DATA_FOLDER}`).catch(() => undefined);
     await target.remove(UNFINISHED_FILE).catch(() => undefined);
     throw error;
   }
+  const loss = lossOf(manifest);
+  if (loss !== undefined) {
+    const advice = "Keep your earlier backups, and run `pulsewire check` on this one to see what is lost";
+    throw new StorageError("Corrupt", `${loss}. ${to} contains everything else. ${advice}`);
+  }
+  const { files } = manifest;
+  return { files: files.length, sizeBytes: files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) };
 }
 
-async function copyCluster(options: BackupOptions, target: Disk): Promise<BackupReport> {
-  const { to, cluster, clock, bookies, signal } = options;
+async function copyCluster(options: BackupOptions, target: Disk): Promise<Manifest> {
+  const { to, cluster, clock, bookies, unopened, signal } = options;
   const timeMs = clock.now();
   const taken = await takeSnapshots(
     bookies.map(({ storage }) => storage),
     () => options.metadata.records(),
   );
   try {
-    return await withPath(to, async () => {
+    await withPath(to, async () => {
       await checkSpace(target, options, taken.bookies);
       await copyAll(options, taken);
-      const files = await filesIn(createNodeDisk(`${to}/${DATA_FOLDER}`), foldersOf(bookies));
-      await target.syncFolder("");
-      signal.throwIfAborted();
-      await writeManifest(target, { server: VERSION, cluster, timeMs, files });
-      return { files: files.length, sizeBytes: files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) };
     });
   } finally {
     await taken.metadata.close();
     for (const { release } of taken.bookies) await release();
   }
+  const places = [...bookies.map(({ place }) => place), ...unopened];
+  return withPath(to, async () => {
+    const report = await checkAndHeal(options, places);
+    signal.throwIfAborted();
+    return completeBackup(to, places, { server: VERSION, cluster, timeMs }, report);
+  });
+}
+
+/** Reads the copied entries, and replaces damaged ones with intact copies. Returns what it has found. */
+async function checkAndHeal({ to, clock, signal }: BackupOptions, places: readonly number[]): Promise<CheckReport> {
+  const path = `${to}/${DATA_FOLDER}`;
+  const options = { path, clock, scratchFolder: to, onProgress: (): void => signal.throwIfAborted() };
+  const survey = await surveyDirectory(options);
+  if (typeof survey === "string") throw new StorageError("Corrupt", `cannot back up the metadata: ${survey}`);
+  const report = reportOf(path, survey);
+  if (report.status !== "whole") {
+    await healDirectory(survey, { ...options, acceptLoss: false });
+    await tidyHealed(path, places, clock);
+  }
+  return report;
 }
 
 function incompleteBackup(path: string): StorageError {
@@ -122,7 +151,7 @@ async function checkSpace(
 }
 
 async function copyAll(
-  { from, to, cluster, clock, bookies, signal }: BackupOptions,
+  { from, to, cluster, clock, bookies, unopened, signal }: BackupOptions,
   taken: Snapshots<MetadataRecords>,
 ): Promise<void> {
   const root = `${to}/${DATA_FOLDER}`;
@@ -136,6 +165,7 @@ async function copyAll(
     else if (key.startsWith(VALUE_PREFIX + LEDGERS_KEY)) ledgerKeys.add(key);
   });
   await writeEnd(disk, clock, "metadata.end", [revision, 0]);
+  for (const place of unopened) await writeEnd(disk, clock, `bookies/${place}.end`, [1, 0]);
   const copying = bookies.map((bookie, i) =>
     copyBookie({ from, root, clock, signal }, bookie, taken.bookies[i] as StorageSnapshot, exists),
   );
@@ -186,18 +216,4 @@ async function copyRecords(
   } finally {
     await level.close();
   }
-}
-
-async function writeEnd(disk: Disk, clock: Clock, path: string, place: readonly [number, number]): Promise<void> {
-  const mark = new EndMark({ disk, path, clock });
-  await mark.begin(place);
-  await mark.close();
-}
-
-/** Returns all folders of a data directory. */
-export function foldersOf(bookies: readonly Pick<BackupBookie, "place">[]): string[] {
-  const own = bookies.flatMap(({ place }) =>
-    ["", `/${ENTRY_LOG_FOLDER}`, `/${INDEX_FOLDER}`].map((folder) => `bookies/${place}${folder}`),
-  );
-  return ["", "metadata", "bookies", ...own];
 }
