@@ -29,8 +29,8 @@ export function shapeOf(random: Random) {
     diskReserveMb: 0,
     journalPreAllocSizeMB: 0.01,
     ...either({ managedLedgerMaxEntriesPerLedger: 25, managedLedgerMinLedgerRolloverTimeMinutes: 0 }),
-    ...either({ dbStorage_writeCacheMaxSizeMb: 0.06, logSizeLimit: 20_000 }),
-    ...either({ journalMaxSizeMB: 0.02 }),
+    ...either({ dbStorage_writeCacheMaxSizeMb: 1, logSizeLimit: 200_000 }),
+    ...either({ journalMaxSizeMB: 1 }),
     ...either({ brokerDeduplicationEnabled: true }),
   };
   return { bookies: random.integer(2) === 0 ? 1 : 3, settings };
@@ -74,7 +74,7 @@ export class History {
       topic: TOPICS[0],
       subscription: "work",
       ackReceiptEnabled: true,
-      ackGroupTimeMs: 0,
+      acknowledgmentGroupTimeMs: 0,
     });
     const message = await consumer.receive();
     this.acknowledged.add(message.text());
@@ -85,7 +85,7 @@ export class History {
   async send(client: PulsarClient, topic: string) {
     await using producer = await client.createProducer({ topic, batchingEnabled: this.#random.integer(4) === 0 });
     const texts = Array.from({ length: 1 + this.#random.integer(8) }, () =>
-      `${this.#name}-${this.#sent++};`.padEnd(this.#random.integer(900), "x"),
+      `${this.#name}-${this.#sent++};`.padEnd(this.#random.integer(this.#random.integer(6) === 0 ? 100_000 : 900), "x"),
     );
     const ids = await Promise.all(texts.map((text) => producer.send(text)));
     for (const [i, { ledgerId, entryId }] of ids.entries()) {
