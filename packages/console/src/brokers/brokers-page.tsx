@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { type Bundle, type BundleMap, useBundles } from "../cluster/topics/bundles.ts";
+import { DamageNotice } from "../topics/damage-notice.tsx";
 import { HealthNotice } from "../topics/health-notice.tsx";
 import { ActionButton } from "../ui/action-button.tsx";
 import { type Column, DataTable } from "../ui/data-table.tsx";
@@ -38,6 +39,7 @@ function Brokers({ map }: { map: BundleMap }): ReactNode {
         <span className="soft">{version}</span>
       </header>
       <HealthNotice />
+      <DamageNotice />
       <ul className="brokers">
         {brokers.map((broker, index) => (
           <li key={broker} className="card">

@@ -10,6 +10,7 @@ import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useTitle } from "../ui/use-title.ts";
 import { namespaceView, useViewState, ViewLink } from "../views/view-state.tsx";
+import { DamageNotice } from "./damage-notice.tsx";
 import { NewTopicButton } from "./new-topic-button.tsx";
 import { OwnTenants } from "./own-tenants.tsx";
 import { TopicTable } from "./topic-table.tsx";
@@ -61,6 +62,7 @@ function Overview({ namespaces }: { namespaces: readonly string[] }): ReactNode 
         )}
         <NewTopicButton like={{ namespace }}>New topic…</NewTopicButton>
       </header>
+      <DamageNotice />
       <OwnTenants />
       {failure && (
         <Notice title="Some topics cannot be listed" tone="warn">

@@ -5,6 +5,7 @@ import type { BrokerLoad } from "../broker/ownership/balancing/broker-load.ts";
 import type { RateSampler } from "../metrics/rate-sampler.ts";
 import type { AdminContext } from "./admin-context.ts";
 import { AdminError } from "./admin-error.ts";
+import type { DamageReport } from "./damage-report.ts";
 import type { RequestBindings } from "./request-bindings.ts";
 import { jsonBody } from "./request-body.ts";
 
@@ -19,6 +20,8 @@ export interface AdminServer {
   memoryBytes(user: "ml-cache" | "default"): number;
   /** Starts to close a broker. Without an id, closes the first one. */
   shutDownBroker(brokerId: string | undefined): void;
+  /** Returns the damaged topics, if there are any. */
+  damage(): Promise<DamageReport | undefined>;
   /** Returns the problems that currently prevent a broker from storing and reading messages. */
   problems(brokerId: string | undefined): Promise<readonly string[]>;
 }

@@ -19,6 +19,7 @@ import type { OffloadStatistics } from "../offload/offload-statistics.ts";
 import type { PitfallWatch } from "../pitfalls/pitfall-watch.ts";
 import { bookieHealth, isDown, shortageOfBookies } from "./nodes/bookie-health.ts";
 import type { BrokerNode } from "./nodes/broker-node.ts";
+import type { DamageWatch } from "./nodes/damage-watch.ts";
 import type { RecoveryControl } from "./nodes/recovery-control.ts";
 import type { BookieNode, UnstartedBookie } from "./nodes/storage-nodes.ts";
 import type { TopicSweep } from "./nodes/topic-sweep.ts";
@@ -47,6 +48,7 @@ export interface ClusterHttpOptions {
   /** Returns an explanation if the memory for messages is full. */
   memoryFailure: () => string | undefined;
   recovery: RecoveryControl;
+  damage: DamageWatch;
   authorizer: Authorizer;
   /** Starts to close a broker. Without an id, closes the first one. */
   shutDownBroker: (brokerId: string | undefined) => void;
@@ -140,6 +142,7 @@ export class ClusterHttp {
     const { admin: context, authorizer, rates, loadManager, recovery, backUp, runtime } = this.#options;
     const loading = import("../admin/rest-apis.ts");
     const { createAdminApi, createBookKeeperApi } = await (runtime.load?.(loading) ?? loading);
+    const damage: DamageWatch["report"] = () => this.#options.damage.report();
     const loads = (): readonly BrokerLoad[] => loadManager.loads;
     return {
       admin: createAdminApi({
@@ -150,8 +153,9 @@ export class ClusterHttp {
         memoryBytes: (user) => this.#memoryBytes(user),
         shutDownBroker: this.#options.shutDownBroker,
         problems: (brokerId) => this.#problems(brokerId, "problem"),
+        damage,
       }),
-      bookkeeper: createBookKeeperApi({ recovery, authorizer, backUp, damage: () => this.#health }),
+      bookkeeper: createBookKeeperApi({ recovery, authorizer, backUp, damage, bookies: () => this.#health }),
     };
   }
 

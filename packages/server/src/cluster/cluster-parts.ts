@@ -32,6 +32,7 @@ import { ledgerObserverOf, loggedCallbacks } from "./monitoring/reported-errors.
 import { addBookie } from "./nodes/add-bookie.ts";
 import { type BrokerNode, brokerNodeId, fullMessage, startBrokerNode } from "./nodes/broker-node.ts";
 import { BrokerShutdown } from "./nodes/broker-shutdown.ts";
+import { DamageWatch } from "./nodes/damage-watch.ts";
 import { sampleTopicRates, topicLoadsOf } from "./nodes/rate-measurement.ts";
 import { RecoveryControl } from "./nodes/recovery-control.ts";
 import type { UnstartedBookie } from "./nodes/storage-nodes.ts";
@@ -98,6 +99,7 @@ export interface Parts {
   admin: ClusterAdmin;
   faults: ClusterFaultControl;
   recovery: RecoveryControl;
+  damage: DamageWatch;
   http: ClusterHttp;
   /** Undefined without a logger. */
   log: ServerLog | undefined;
@@ -146,6 +148,7 @@ export async function startParts(
         (node) => stopBookies([node]),
       ),
   });
+  base.damage.start(bookies);
   const { log } = base;
   if (log !== undefined) parts.watch = watchCluster({ ...base, log, brokers, bookies, settings: given.settings });
   return growing(base, parts);
@@ -222,6 +225,7 @@ async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise
     metadata,
     session,
     statistics: new MetadataStatistics(),
+    damage: new DamageWatch({ clock, session, log, options }),
     recovered: new RecoveryStatistics(),
     pool: new EntryPool({
       bytesMax: options.memoryLimitBytes * ENTRIES_SHARE,
@@ -370,6 +374,7 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
     memoryFailure: () => (pool.hasRoom() ? undefined : fullMessage(options)),
     metadataFailure: () => folder?.failure,
     recovery,
+    damage: base.damage,
     authorizer: base.authorizer,
     shutDownBroker: (brokerId) => shutdown.start(brokerId),
     backUp: (to) => backUp(base, to),
@@ -389,6 +394,7 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
     admin,
     faults,
     recovery,
+    damage: base.damage,
     http,
     log: base.log,
     pool,
@@ -459,6 +465,7 @@ function startBroker(base: Base, http: ClusterHttp, index: number, ports?: Liste
     http: http.handle,
     interceptor: faults.commands,
     observer: base.pitfalls,
+    losses: base.damage,
     ledgerObserver: base.log && ledgerObserverOf(base.log, brokerNodeId(index)),
     ...(ports === undefined ? {} : { ports }),
   });
@@ -492,7 +499,8 @@ export async function closeParts(parts: Parts): Promise<void> {
   parts.watch?.[Symbol.dispose]();
   faults.close();
   await folder?.endBackup();
-  for (const part of [recovery, parts.sweep, parts.hold, loadManager, rates, pitfalls]) part?.[Symbol.dispose]();
+  for (const part of [recovery, parts.damage, parts.sweep, parts.hold, loadManager, rates, pitfalls])
+    part?.[Symbol.dispose]();
   // Close the other parts of the cluster even if a broker fails to close.
   const closed = await Promise.allSettled(brokers.map((node) => node.close()));
   await stopBookies(bookies);

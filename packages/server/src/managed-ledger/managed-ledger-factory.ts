@@ -3,6 +3,7 @@ import type { BookKeeperClient } from "../bookkeeper/client/bookkeeper-client.ts
 import { MetadataError, type MetadataStore } from "../metadata/metadata-store.ts";
 import { OffloadError } from "../offload/offload-error.ts";
 import { Offloaders } from "../offload/offloaders.ts";
+import { type CompactedRecord, compactedKey } from "./compacted/compacted-ledger.ts";
 import type { CursorMetadata } from "./cursor/cursor-record.ts";
 import { SharedTimers } from "./cursor/shared-timers.ts";
 import { EntryCacheBudget } from "./entry-cache.ts";
@@ -142,6 +143,11 @@ class LogManagedLedgerFactory implements ManagedLedgerFactory {
       if (cursor === undefined) continue;
       await metadata.delete(`${key}/${cursorName}`);
       this.#dropLedger(decodeJson<CursorMetadata>(cursor.value).cursorsLedgerId);
+    }
+    const compacted = await metadata.get(compactedKey(name));
+    if (compacted !== undefined) {
+      await metadata.delete(compactedKey(name));
+      this.#dropLedger(decodeJson<CompactedRecord>(compacted.value).ledgerId);
     }
     const { ledgers } = decodeJson<ManagedLedgerRecord>(found.value);
     const { discarded, offloaders } = this.#tieredStorage;

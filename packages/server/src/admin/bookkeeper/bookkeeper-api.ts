@@ -5,6 +5,7 @@ import type { Authorizer } from "../../broker/auth/authorizer.ts";
 import { loadHono } from "../../lazy-libraries.cjs";
 import { AdminError, adminErrorOf } from "../admin-error.ts";
 import { superUsersOnly } from "../admin-permission.ts";
+import { type DamageReport, damageText } from "../damage-report.ts";
 import type { RequestBindings } from "../request-bindings.ts";
 import { limitedBody, recordBody } from "../request-body.ts";
 import { type BackUp, backupRoutes } from "./backup-routes.ts";
@@ -29,7 +30,8 @@ export interface RecoveryContext {
 export interface BookKeeperApiOptions {
   recovery: RecoveryContext;
   authorizer: Authorizer;
-  damage: () => readonly BookieHealth[];
+  bookies: () => readonly BookieHealth[];
+  damage: () => Promise<DamageReport | undefined>;
   backUp: BackUp;
 }
 
@@ -40,15 +42,19 @@ export interface BookKeeperApiOptions {
 export function createBookKeeperApi({
   recovery,
   authorizer,
+  bookies,
   damage,
   backUp,
 }: BookKeeperApiOptions): (request: Request, client: RequestBindings["Bindings"]) => Response | Promise<Response> {
   const app = new (loadHono().Hono)<RequestBindings>();
   app.use(superUsersOnly(authorizer));
   app.use(limitedBody());
-  app.route("/api/v1/autorecovery", recoveryRoutes(recovery));
+  app.route("/api/v1/autorecovery", recoveryRoutes(recovery, damage));
   app.route("/api/v1/backup", backupRoutes(backUp));
-  app.get("/api/v1/bookie/damage", (c) => c.json(Object.fromEntries(damage().map((b) => [b.id, damageJson(b)]))));
+  app.get("/api/v1/bookie/damage", async (c) => {
+    const report = await damage();
+    return c.json(Object.fromEntries(bookies().map((b) => [b.id, { ...damageJson(b), ...partOf(report, b.id) }])));
+  });
   app.onError((error, c) => {
     const { status, message } =
       error instanceof BookKeeperError ? new AdminError(409, error.message) : adminErrorOf(error);
@@ -58,7 +64,7 @@ export function createBookKeeperApi({
   return (request, client) => app.fetch(request, client);
 }
 
-function recoveryRoutes(context: RecoveryContext): Hono {
+function recoveryRoutes(context: RecoveryContext, damage: BookKeeperApiOptions["damage"]): Hono {
   const routes = new (loadHono().Hono)();
   routes.get("/list_under_replicated_ledger", async (c) => {
     const { underReplicated } = await context.progress();
@@ -91,9 +97,19 @@ function recoveryRoutes(context: RecoveryContext): Hono {
   });
   routes.put("/check_all_ledgers", async (c) => {
     if (!(await context.checkAllLedgers())) throw new AdminError(404, "No auditor elected");
-    return c.text("All ledgers were checked.");
+    const report = await damage();
+    return c.text(report === undefined ? "All ledgers were checked." : damageText(report));
   });
   return routes;
+}
+
+/** Returns the part of a report that concerns a bookie, if there is one. */
+function partOf(report: DamageReport | undefined, id: string): DamageReport | undefined {
+  if (report === undefined) return undefined;
+  const damagedTopics = report.damagedTopics.filter(({ ledgers }) =>
+    ledgers.some(({ bookies }) => bookies.includes(id)),
+  );
+  return damagedTopics.length === 0 ? undefined : { ...report, damagedTopics };
 }
 
 function damageJson({ error, failure, damagedFiles, limboLedgers }: BookieHealth): Record<string, unknown> {

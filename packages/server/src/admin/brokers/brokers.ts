@@ -6,11 +6,15 @@ export function listBrokers({ context }: AdminCall): string[] {
   return context.brokers.map((broker) => broker.brokerId);
 }
 
-/** Returns `ok`, or status 500 with the problems that prevent the cluster from storing messages. */
+/**
+ * Returns `ok`, or status 500 with the problems that prevent the cluster from storing messages. Lists damaged topics only
+ * with `damage=true`, because Pulsar's tools take any other text for a failure.
+ */
 export async function checkHealth({ c, server }: AdminCall): Promise<Response> {
   const problems = await server.problems(c.env.brokerId);
   if (problems.length > 0) throw new AdminError(500, problems.join("; "));
-  return c.text("ok");
+  const damage = c.req.query("damage") === "true" ? await server.damage() : undefined;
+  return damage === undefined ? c.text("ok") : c.json(damage);
 }
 
 export function isReady({ c }: AdminCall): Response {

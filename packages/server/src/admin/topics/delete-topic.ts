@@ -21,6 +21,9 @@ export async function deleteTopic(
   options?: DeletionOptions,
 ): Promise<void> {
   if (await context.resources.finishDeletion(name)) return;
+  // A damaged topic does not load.
+  if (force && name.persistent && (await context.resources.topics.exists(name)))
+    return context.deleteTopic(name, true, options);
   await deleteLoaded(context, await anyTopic(context, name), force, options);
 }
 
@@ -97,6 +100,10 @@ async function deletePartitions(context: AdminContext, name: TopicName, force: b
     (t) => t.partitionIndex >= 0 && t.partitionIndex < count && t.partitionedTopicName === name.toString(),
   );
   await inTurns(context.clock, partitions, async (partition) => {
+    if (force && name.persistent) {
+      if (await context.resources.topics.exists(partition)) await context.deleteTopic(partition, true);
+      return;
+    }
     const topic = name.persistent ? await context.topic(partition, false) : context.nonPersistentTopic(partition);
     if (topic !== undefined) await deleteLoaded(context, topic, force);
   });

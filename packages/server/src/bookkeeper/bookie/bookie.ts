@@ -9,12 +9,14 @@ import type {
   BookieRequest,
   BookieResponse,
   DeleteLedgerRequest,
+  InspectRequest,
   LimboRequest,
   ReadLacRequest,
   ReadRequest,
 } from "../wire/messages.ts";
 import type { ResultCode } from "../wire/result-code.ts";
 import { GarbageCollector } from "./garbage-collector.ts";
+import { inspectCopy } from "./inspect-copy.ts";
 import type { AddListener, LedgerStorage } from "./ledger-storage.ts";
 import { MemoryLedgerStorage } from "./memory/memory-ledger-storage.ts";
 
@@ -225,6 +227,7 @@ export class Bookie implements AsyncDisposable {
     else if (request.type === "read-lac") this.#run(from, request, this.#readLac(request));
     else if (request.type === "delete-ledger") this.#run(from, request, this.#deleteLedger(request));
     else if (request.type === "limbo") this.#run(from, request, this.#limbo(request));
+    else if (request.type === "inspect") this.#run(from, request, this.#inspect(request));
     // Ignore messages that are not requests, and unknown requests from later versions.
     else this.#unanswered--;
   }
@@ -300,6 +303,10 @@ export class Bookie implements AsyncDisposable {
     return { type: "lac", requestId, code: lac, fenced, lac: -1 };
   }
 
+  async #inspect({ requestId, ledgerId, range }: InspectRequest): Promise<BookieResponse> {
+    return { type: "inspected", requestId, copy: await inspectCopy(this.storage, ledgerId, range) };
+  }
+
   async #deleteLedger(request: DeleteLedgerRequest): Promise<BookieResponse> {
     await this.storage.delete(request.ledgerId);
     return { type: "deleted", requestId: request.requestId, code: "Ok" };
@@ -325,6 +332,8 @@ function failureOf(request: BookieRequest): BookieResponse {
       return { type: "lac", requestId, code, fenced: false, lac: -1 };
     case "delete-ledger":
       return { type: "deleted", requestId, code };
+    case "inspect":
+      return { type: "inspected", requestId, copy: undefined };
     case "limbo":
       return { type: "limbo", requestId, code, limbo: undefined };
   }

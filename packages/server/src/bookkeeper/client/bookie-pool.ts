@@ -1,6 +1,8 @@
 import type { Clock, NodeId } from "@pulsewire/runtime";
 import type { MetadataStore } from "../../metadata/metadata-store.ts";
 import { AVAILABLE_BOOKIES_KEY, READONLY_BOOKIES_KEY, READONLY_NAME } from "../wire/bookie-registration.ts";
+import type { EntryRange } from "../wire/entry-ranges.ts";
+import type { LedgerCopy } from "../wire/ledger-copy.ts";
 import { EntryDigest } from "../wire/ledger-entry.ts";
 import type { BookieResponse } from "../wire/messages.ts";
 import { BookieLink, type BookieLinkOptions, type BookKeeperClientStatistics } from "./bookie-link.ts";
@@ -77,6 +79,12 @@ export class BookiePool {
       this.#links.set(bookie, link);
     }
     return link;
+  }
+
+  /** Returns what a bookie has of a range of entries, or undefined if it cannot tell. */
+  async inspect(bookie: NodeId, ledgerId: number, range: EntryRange): Promise<LedgerCopy | undefined> {
+    const result = await this.link(bookie).call((requestId) => ({ type: "inspect", requestId, ledgerId, range }));
+    return typeof result === "object" && result.type === "inspected" ? result.copy : undefined;
   }
 
   /** Returns the writable bookies. */

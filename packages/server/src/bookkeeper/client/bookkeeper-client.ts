@@ -5,6 +5,7 @@ import { BookiePool, type LedgerObserver } from "./bookie-pool.ts";
 import { BookieRacks } from "./bookie-racks.ts";
 import { BookKeeperError } from "./bookkeeper-error.ts";
 import { type BookKeeperClientSettings, parseBookKeeperClientSettings } from "./client-settings.ts";
+import { LedgerLosses, type LossPolicy } from "./ledger-losses.ts";
 import { checkQuorumSizes, type LedgerMetadata, type QuorumSizes } from "./ledger-metadata.ts";
 import { LedgerMetadataStore, type VersionedLedgerMetadata } from "./ledger-metadata-store.ts";
 import { LedgerRecovery } from "./ledger-recovery.ts";
@@ -31,6 +32,8 @@ export interface BookKeeperClientOptions {
   settings?: Partial<BookKeeperClientSettings>;
   /** Chooses the bookies of ensembles. Default: as configured in `settings`. */
   placement?: PlacementPolicy;
+  /** Default: a read or a recovery that meets a lost entry fails. */
+  losses?: LossPolicy;
   observer?: LedgerObserver | undefined;
 }
 
@@ -51,6 +54,7 @@ export class BookKeeperClient {
   readonly #clock: Clock;
   readonly #pool: BookiePool;
   readonly #store: LedgerMetadataStore;
+  readonly #losses: LedgerLosses | undefined;
   #racks: BookieRacks | undefined;
 
   constructor(options: BookKeeperClientOptions) {
@@ -72,6 +76,7 @@ export class BookKeeperClient {
       addQuorumTimeoutMs: settings.addEntryQuorumTimeoutSec < 0 ? -1 : settings.addEntryQuorumTimeoutSec * 1000,
       placement: options.placement ?? this.#placementOf(options, settings),
     });
+    this.#losses = options.losses && new LedgerLosses(this.#pool, this.#store, options.losses);
   }
 
   /** Creates a ledger. Rejects with `InvalidQuorum`, `NotEnoughBookies` or `MetadataUnavailable`. */
@@ -147,7 +152,7 @@ export class BookKeeperClient {
    * ledger.
    */
   async recoverLedger(ledgerId: number): Promise<VersionedLedgerMetadata> {
-    return new LedgerRecovery(this.#pool, this.#store).recover(ledgerId);
+    return this.#recovering(ledgerId, () => new LedgerRecovery(this.#pool, this.#store).recover(ledgerId));
   }
 
   /**
@@ -172,14 +177,19 @@ export class BookKeeperClient {
   /**
    * Fences the writer of a ledger and returns its last entry, or undefined if the ledger is empty. Does not close the
    * ledger, which saves a write if the ledger is deleted soon. The entry may be one that was never acknowledged.
+   * Skips entries that are given up.
    */
   lastEntry(ledgerId: number): Promise<LedgerEntry | undefined> {
-    return new LedgerRecovery(this.#pool, this.#store).lastEntry(ledgerId);
+    return this.#recovering(ledgerId, () => new LedgerRecovery(this.#pool, this.#store).lastEntry(ledgerId));
+  }
+
+  #recovering<T>(ledgerId: number, recover: () => Promise<T>): Promise<T> {
+    return this.#losses?.recovering(ledgerId, recover) ?? recover();
   }
 
   /** Returns a reader for the acknowledged entries of a writer's ledger. */
   readerOf(writer: LedgerWriter): ReplicaReader {
-    return new ReplicaReader(writer, this.#pool);
+    return new ReplicaReader(writer, this.#pool, undefined, this.#losses);
   }
 
   /** Reads the metadata of a ledger. Rejects with `NoSuchLedger` if the ledger does not exist. */
@@ -237,7 +247,12 @@ export class BookKeeperClient {
 
   #readerOf({ ledgerId, metadata }: VersionedLedgerMetadata): ReplicaReader {
     const now = async (): Promise<LedgerMetadata> => (await this.#store.read(ledgerId)).metadata;
-    return new ReplicaReader({ ledgerId, metadata, lastConfirmed: metadata.lastEntryId ?? -1 }, this.#pool, now);
+    return new ReplicaReader(
+      { ledgerId, metadata, lastConfirmed: metadata.lastEntryId ?? -1 },
+      this.#pool,
+      now,
+      this.#losses,
+    );
   }
 }
 

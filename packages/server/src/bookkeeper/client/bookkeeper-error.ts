@@ -45,3 +45,6 @@ export class BookKeeperError extends Error {
     });
   }
 }
+
+/** A failure although all bookies have responded, so waiting for one of them does not help. */
+export class DamageError extends BookKeeperError {}

@@ -2,7 +2,7 @@ import type { NodeId } from "@pulsewire/runtime";
 import { EntryDigest, type LedgerEntry } from "../wire/ledger-entry.ts";
 import type { ReadLacResponse } from "../wire/messages.ts";
 import type { BookiePool } from "./bookie-pool.ts";
-import { BookKeeperError } from "./bookkeeper-error.ts";
+import { BookKeeperError, DamageError } from "./bookkeeper-error.ts";
 import { lastFragment, lastKeptId, writeSetOf } from "./ledger-metadata.ts";
 import type { LedgerMetadataStore, VersionedLedgerMetadata } from "./ledger-metadata-store.ts";
 import { LedgerWriter } from "./ledger-writer.ts";
@@ -128,18 +128,20 @@ export class LedgerRecovery {
     const { bookies } = lastFragment(metadata);
     const answers = new Map<NodeId, number>();
     let waiting = bookies.length;
+    let responses = 0;
     return new Promise((resolve, reject) => {
       for (const bookie of bookies) {
         const asked = this.#pool
           .link(bookie)
           .call((requestId) => ({ type: "read-lac", requestId, ledgerId, fence: true }));
         void asked.then((result) => {
+          if (typeof result !== "string") responses++;
           waiting--;
           if (typeof result !== "string" && result.type === "lac" && counts(result)) {
             answers.set(bookie, result.lac);
             if (isCovered(bookies, answers, metadata)) resolve(Math.max(...answers.values()));
           }
-          if (waiting === 0) reject(tooFewAnswers(ledgerId, answers.size, bookies.length));
+          if (waiting === 0) reject(tooFewAnswers(ledgerId, responses, bookies.length));
         });
       }
     });
@@ -178,18 +180,20 @@ export class LedgerRecovery {
     const absentEnough = metadata.writeQuorum - metadata.ackQuorum + 1;
     let absent = 0;
     let waiting = bookies.length;
+    let responses = 0;
     return new Promise((resolve, reject) => {
       for (const bookie of bookies) {
         const asked = this.#pool
           .link(bookie)
           .call((requestId) => ({ type: "read", requestId, ledgerId, entryIds: [entryId], fence: true }));
         void asked.then((result) => {
+          if (typeof result !== "string") responses++;
           waiting--;
           const answered = typeof result !== "string" && result.type === "entries" && result.code === "Ok";
           const entry = answered ? result.entries[0] : undefined;
           if (entry !== undefined && this.#digest.matches(entry)) resolve(entry);
           else if (answered && entry === undefined && ++absent >= absentEnough) resolve(undefined);
-          if (waiting === 0) reject(tooFewAnswers(ledgerId, absent, bookies.length));
+          if (waiting === 0) reject(tooFewAnswers(ledgerId, responses, bookies.length));
         });
       }
     });
@@ -197,6 +201,12 @@ export class LedgerRecovery {
 }
 
 function tooFewAnswers(ledgerId: number, answered: number, asked: number): BookKeeperError {
+  if (answered === asked) {
+    return new DamageError(
+      "RecoveryFailed",
+      `cannot recover ledger ${ledgerId}: its bookies cannot read its last entries`,
+    );
+  }
   return new BookKeeperError(
     "RecoveryFailed",
     `cannot recover ledger ${ledgerId}: only ${answered} of ${asked} bookies responded`,

@@ -1,9 +1,9 @@
 import type { NodeId } from "@pulsewire/runtime";
-import { includesId } from "../wire/entry-ranges.ts";
+import { type EntryRange, type EntryRanges, includesId, unionOf, without } from "../wire/entry-ranges.ts";
 import { EntryDigest, type LedgerEntry } from "../wire/ledger-entry.ts";
 import type { CallResult } from "./bookie-link.ts";
 import type { BookiePool } from "./bookie-pool.ts";
-import { BookKeeperError } from "./bookkeeper-error.ts";
+import { BookKeeperError, DamageError } from "./bookkeeper-error.ts";
 import { type LedgerMetadata, readSetOf } from "./ledger-metadata.ts";
 import { HOLE, type LedgerReader } from "./ledger-reader.ts";
 
@@ -13,6 +13,13 @@ export interface ReadableLedger {
   readonly metadata: LedgerMetadata;
   /** Id of the last entry that can be read, or -1 if the ledger is empty. */
   readonly lastConfirmed: number;
+}
+
+/** Decides what happens to entries that no bookie has returned. */
+export interface ReadLosses {
+  readonly skipsLostEntries: boolean;
+  /** Returns the lost entries of the ledger that the reader may skip. Rejects if it may skip none. */
+  toSkip(ledger: ReadableLedger, range: EntryRange, failure: DamageError): Promise<EntryRanges>;
 }
 
 /** Entries that are requested together, and the bookies that store the first of them. */
@@ -48,8 +55,17 @@ export class ReplicaReader implements LedgerReader {
    */
   readonly #readMetadata: (() => Promise<LedgerMetadata>) | undefined;
   #newerMetadata: LedgerMetadata | undefined;
+  readonly #losses: ReadLosses | undefined;
+  /** The entries that are lost or given up, once a read has skipped a lost one. */
+  #skipped: EntryRanges | undefined;
 
-  constructor(ledger: ReadableLedger, pool: BookiePool, readMetadata?: () => Promise<LedgerMetadata>) {
+  constructor(
+    ledger: ReadableLedger,
+    pool: BookiePool,
+    readMetadata?: () => Promise<LedgerMetadata>,
+    losses?: ReadLosses,
+  ) {
+    this.#losses = losses;
     this.#ledger = ledger;
     this.#pool = pool;
     this.#readMetadata = readMetadata;
@@ -91,9 +107,10 @@ export class ReplicaReader implements LedgerReader {
     }
     const entries = new Array<LedgerEntry | undefined>(last - first + 1).fill(undefined);
     const batches = new Map<NodeId, Batch>();
-    const { givenUp } = this.#ledger.metadata;
+    if (this.#skipped !== undefined && this.#losses?.skipsLostEntries !== true) this.#skipped = undefined;
+    const holes = this.#skipped ?? this.#ledger.metadata.givenUp;
     for (let entryId = first; entryId <= last; entryId++) {
-      if (givenUp !== undefined && includesId(givenUp, entryId)) {
+      if (holes !== undefined && includesId(holes, entryId)) {
         entries[entryId - first] = holeAt(this.ledgerId, entryId);
         continue;
       }
@@ -104,12 +121,20 @@ export class ReplicaReader implements LedgerReader {
     }
     await Promise.all(Array.from(batches.values(), (batch) => this.#readInto(entries, first, batch)));
     const missing = entries.flatMap((entry, i) => (entry === undefined ? [first + i] : []));
-    await Promise.all(
-      missing.map(async (entryId) => {
-        entries[entryId - first] = await this.#readAnyCopy(entryId);
-      }),
-    );
-    return entries as LedgerEntry[];
+    try {
+      await Promise.all(
+        missing.map(async (entryId) => {
+          entries[entryId - first] = await this.#readAnyCopy(entryId);
+        }),
+      );
+      return entries as LedgerEntry[];
+    } catch (error) {
+      if (!(error instanceof DamageError) || this.#losses === undefined) throw error;
+      const lost = await this.#losses.toSkip(this, [first, last], error);
+      if (without(lost, holes ?? []).length === 0) throw error;
+      this.#skipped = unionOf([...(holes ?? []), ...lost]);
+      return this.read(first, last);
+    }
   }
 
   /** Returns the bookies that store an entry. Slow and unavailable bookies are last. */
@@ -266,5 +291,6 @@ function noReadableCopy(ledgerId: number, entryId: number, failures: Failures): 
   const reasons = Array.from(failures, ([bookie, failure]) => `bookie ${bookie} ${REASONS[failure]}`)
     .sort()
     .join(", ");
-  return new BookKeeperError(code, `cannot read entry ${entryId} of ledger ${ledgerId}: ${reasons}`);
+  const Failure = all.includes("ReadFailed") ? BookKeeperError : DamageError;
+  return new Failure(code, `cannot read entry ${entryId} of ledger ${ledgerId}: ${reasons}`);
 }

@@ -1,10 +1,9 @@
 import { type Clock, type NodeId, Serial, type Timer } from "@pulsewire/runtime";
 import { MetadataError, type MetadataStore } from "../../metadata/metadata-store.ts";
 import { onSessionRenewed } from "../../metadata/renewing-metadata.ts";
-import type { LedgerMetadata } from "../client/ledger-metadata.ts";
 import type { LedgerMetadataStore } from "../client/ledger-metadata-store.ts";
 import { AVAILABLE_BOOKIES_KEY } from "../wire/bookie-registration.ts";
-import { bookiesOf, readIfExists } from "./ledger-bookies.ts";
+import { bookiesOf } from "./ledger-bookies.ts";
 import type { AutoRecoverySettings } from "./recovery-settings.ts";
 import type { RecoveryStatistics } from "./recovery-statistics.ts";
 import { AUDITOR_KEY, type UnderReplication } from "./under-replication.ts";
@@ -22,7 +21,7 @@ export interface AuditorOptions {
   /** Returns the running bookies, writable or read-only. Rejects with a `BookKeeperError`. */
   registered(): Promise<ReadonlySet<NodeId>>;
   /** Returns the bookies that lack copies of a ledger's entries. Rejects with a `BookKeeperError`. */
-  lacking(ledgerId: number, metadata: LedgerMetadata): Promise<NodeId[]>;
+  lacking(ledgerId: number): Promise<NodeId[]>;
   /** The name of this node. */
   self: NodeId;
   /** Called when an election or audit fails. The Auditor retries it. */
@@ -79,7 +78,7 @@ export class Auditor implements Disposable {
   }
 
   /**
-   * Reads all copies of all closed ledgers, and marks ledgers with missing copies. Rejects with a `MetadataError` or a
+   * Reads all copies of all ledgers, and marks ledgers with missing copies. Rejects with a `MetadataError` or a
    * `BookKeeperError`.
    */
   checkAllLedgers(): Promise<void> {
@@ -165,8 +164,7 @@ export class Auditor implements Disposable {
     for (const ledgerId of await ledgers.list()) {
       if (this.#state === "stopped") return;
       statistics.auditor_NUM_LEDGERS_CHECKED++;
-      const ledger = await readIfExists(ledgers, ledgerId);
-      const missing = ledger === undefined ? [] : await lacking(ledgerId, ledger);
+      const missing = await lacking(ledgerId);
       if (missing.length === 0) continue;
       if (await marks.mark(ledgerId, missing)) statistics.auditor_NUM_UNDER_REPLICATED_LEDGERS++;
     }

@@ -2,8 +2,9 @@ import type { Clock, Messenger, NodeId, Random, Timer } from "@pulsewire/runtime
 import type { MetadataStore } from "../../metadata/metadata-store.ts";
 import { BookKeeperClient } from "../client/bookkeeper-client.ts";
 import type { BookKeeperClientSettings } from "../client/client-settings.ts";
+import { lastFragment } from "../client/ledger-metadata.ts";
+import { type LedgerSurvey, surveyLedger } from "../client/ledger-survey.ts";
 import { Auditor } from "./auditor.ts";
-import { bookiesLackingCopies } from "./ledger-checker.ts";
 import { type LedgerLists, OrphanCollector, type OrphansFound } from "./orphan-collector.ts";
 import type { AutoRecoverySettings } from "./recovery-settings.ts";
 import type { RecoveryStatistics } from "./recovery-statistics.ts";
@@ -23,6 +24,8 @@ export interface AutoRecoveryOptions {
   statistics: RecoveryStatistics;
   /** Determines which ledgers are in use. Default: orphaned ledgers are not deleted. */
   lists?: LedgerLists;
+  /** Called when the check of all ledgers finds entries without an intact copy. */
+  onLoss?: (survey: LedgerSurvey) => void;
   /** Called when a task fails. Auto-recovery retries the task. */
   onError?: ((error: unknown) => void) | undefined;
 }
@@ -57,7 +60,7 @@ export class AutoRecovery implements AsyncDisposable {
       metadata,
       ledgers,
       self: nodeId,
-      lacking: (ledgerId, ledger) => bookiesLackingCopies(pool, ledgerId, ledger),
+      lacking: (ledgerId) => this.#check(ledgerId),
     });
     this.#worker = new ReplicationWorker({ ...common, bookkeeper: this.#bookkeeper });
     const { lists } = options;
@@ -70,6 +73,22 @@ export class AutoRecovery implements AsyncDisposable {
    */
   async collectOrphans(): Promise<OrphansFound | undefined> {
     return this.#orphans?.collect();
+  }
+
+  /** Judges a ledger, and returns the bookies that lack copies which other bookies have. */
+  async #check(ledgerId: number): Promise<NodeId[]> {
+    const { pool, ledgers } = this.#bookkeeper;
+    const running = await pool.registered();
+    // Do not wait for a lost bookie, once for each of its ledgers.
+    const inspect: typeof pool.inspect = async (bookie, ...part) =>
+      running.has(bookie) ? pool.inspect(bookie, ...part) : undefined;
+    const survey = await surveyLedger({ inspect }, ledgers, ledgerId, "all");
+    if (survey === undefined) return [];
+    const { metadata, verdict, outcome } = survey;
+    if (outcome === "loss") this.#options.onLoss?.(survey);
+    // Copies in the open fragment can still be on their way.
+    const end = metadata.state === "CLOSED" ? Number.POSITIVE_INFINITY : lastFragment(metadata).firstEntryId;
+    return [...verdict.lacking].filter(([, ids]) => ids.some(([first]) => first < end)).map(([bookie]) => bookie);
   }
 
   start(): void {

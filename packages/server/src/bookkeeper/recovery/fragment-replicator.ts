@@ -27,7 +27,7 @@ export interface Replacement {
 }
 
 /** A range of entries in one fragment. Both ends are inclusive. */
-export interface Span {
+interface Span {
   fragment: LedgerFragment;
   first: number;
   last: number;
@@ -214,7 +214,7 @@ export class FragmentReplicator {
 }
 
 /** Returns the entry ranges of all closed fragments. The last fragment is open until the ledger is closed. */
-export function closedSpans({ fragments, state, lastEntryId }: LedgerMetadata): Span[] {
+function closedSpans({ fragments, state, lastEntryId }: LedgerMetadata): Span[] {
   return fragments.flatMap((fragment, i) => {
     const next = fragments[i + 1];
     if (next === undefined && state !== "CLOSED") return [];
@@ -229,7 +229,7 @@ export function closedSpans({ fragments, state, lastEntryId }: LedgerMetadata): 
 }
 
 /** Returns the ids of the entries in a span that one member of the ensemble stores. */
-export function idsOfSlot(
+function idsOfSlot(
   { writeQuorum, givenUp = [] }: LedgerMetadata,
   { fragment, first, last }: Span,
   slot: number,

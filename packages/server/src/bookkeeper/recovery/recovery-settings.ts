@@ -11,7 +11,7 @@ export interface AutoRecoverySettings {
    * lost. Default: 86,400.
    */
   auditorPeriodicBookieCheckInterval: number;
-  /** Seconds between checks of all copies of all closed ledgers. 0 disables them. Default: 604,800. */
+  /** Seconds between checks of all copies of all ledgers. 0 disables them. Default: 604,800. */
   auditorPeriodicCheckInterval: number;
   /**
    * Milliseconds that the writer of an open ledger has to replace a lost bookie. Afterwards the writer is treated as

@@ -1,7 +1,7 @@
 import type { Clock, NodeId, Timer } from "@pulsewire/runtime";
 import { MetadataError } from "../../metadata/metadata-store.ts";
 import type { BookKeeperClient } from "../client/bookkeeper-client.ts";
-import { BookKeeperError } from "../client/bookkeeper-error.ts";
+import { BookKeeperError, DamageError } from "../client/bookkeeper-error.ts";
 import { lastFragment } from "../client/ledger-metadata.ts";
 import type { VersionedLedgerMetadata } from "../client/ledger-metadata-store.ts";
 import { FragmentReplicator, type Replacement } from "./fragment-replicator.ts";
@@ -45,6 +45,8 @@ export class ReplicationWorker implements AsyncDisposable {
   readonly #waiting = new Map<number, Timer>();
   /** Recoveries of ledgers whose writer did not replace a lost bookie in time. They run in parallel with the passes. */
   readonly #finishing = new Set<Promise<void>>();
+  /** Ledgers whose damage has been reported. It lasts until an operator acts, so further attempts are silent. */
+  readonly #damaged = new Set<number>();
   #timer: Timer | undefined;
   #running: Promise<void> | undefined;
   #again = false;
@@ -135,6 +137,7 @@ export class ReplicationWorker implements AsyncDisposable {
     } catch (error) {
       if (!(error instanceof BookKeeperError) || error.code !== "NoSuchLedger") throw error;
       await marks.clear(mark);
+      this.#damaged.delete(ledgerId);
       this.#retryAtMs.delete(ledgerId);
       return "done";
     }
@@ -162,6 +165,7 @@ export class ReplicationWorker implements AsyncDisposable {
     await this.#replicator.replicate(ledger, replacement);
     await endLimbos(bookkeeper.pool, ledger, limbos);
     statistics.replication_worker_NUM_FULL_OR_PARTIAL_LEDGERS_REPLICATED++;
+    this.#damaged.delete(ledgerId);
     this.#retryAtMs.delete(ledgerId);
     // Start another pass if the mark has changed, because more copies have been lost in the meantime.
     if (!(await marks.clear(mark))) this.#again = true;
@@ -229,6 +233,8 @@ export class ReplicationWorker implements AsyncDisposable {
     statistics.replication_worker_NUM_DEFER_LEDGER_LOCK_RELEASE_OF_FAILED_LEDGER++;
     this.#retryAtMs.set(ledgerId, clock.monotonicMs() + settings.rwRereplicateBackoffMs);
     this.#wakeIn(settings.rwRereplicateBackoffMs);
+    if (error instanceof DamageError && this.#damaged.has(ledgerId)) return;
+    if (error instanceof DamageError) this.#damaged.add(ledgerId);
     this.#options.onError(error);
   }
 

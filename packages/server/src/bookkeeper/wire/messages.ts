@@ -1,3 +1,5 @@
+import type { EntryRange } from "./entry-ranges.ts";
+import type { LedgerCopy } from "./ledger-copy.ts";
 import type { LedgerEntry } from "./ledger-entry.ts";
 import type { ResultCode } from "./result-code.ts";
 
@@ -48,7 +50,21 @@ export interface LimboRequest {
   readonly fence: boolean;
 }
 
-export type BookieRequest = AddRequest | ReadRequest | ReadLacRequest | DeleteLedgerRequest | LimboRequest;
+/** Asks a bookie which entries of a range are intact. */
+export interface InspectRequest {
+  readonly type: "inspect";
+  readonly requestId: number;
+  readonly ledgerId: number;
+  readonly range: EntryRange;
+}
+
+export type BookieRequest =
+  | InspectRequest
+  | AddRequest
+  | ReadRequest
+  | ReadLacRequest
+  | DeleteLedgerRequest
+  | LimboRequest;
 
 export interface AddResponse {
   readonly type: "added";
@@ -94,4 +110,17 @@ export interface LimboResponse {
   readonly limbo: string | undefined;
 }
 
-export type BookieResponse = AddResponse | ReadResponse | ReadLacResponse | DeleteLedgerResponse | LimboResponse;
+export interface InspectResponse {
+  readonly type: "inspected";
+  readonly requestId: number;
+  /** Undefined if the bookie cannot tell, because an operation on its disk has failed. */
+  readonly copy: LedgerCopy | undefined;
+}
+
+export type BookieResponse =
+  | InspectResponse
+  | AddResponse
+  | ReadResponse
+  | ReadLacResponse
+  | DeleteLedgerResponse
+  | LimboResponse;

@@ -12,7 +12,8 @@ const MISSING: ReadonlySet<ServerError> = new Set([ServerError.TopicNotFound, Se
 export interface SegmentBroker extends Peer<SegmentBroker> {
   readonly topics: Pick<Topics, "load" | "delete">;
   readonly resources: {
-    readonly topics: Pick<TopicList, "segments">;
+    readonly topics: Pick<TopicList, "segments" | "exists">;
+    finishDeletion(topic: TopicName): Promise<boolean>;
     readonly scalableTopics: Pick<ScalableTopics, "get">;
   };
 }
@@ -49,8 +50,9 @@ export class SegmentTopics {
 
   /** Disconnects all clients and deletes a topic. Does nothing if it does not exist. */
   async delete(name: string): Promise<void> {
-    if ((await this.find(name)) === undefined) return;
     const topic = TopicName.parse(name);
+    const { resources } = this.#broker;
+    if ((await resources.finishDeletion(topic)) || !(await resources.topics.exists(topic))) return;
     const owner = await ownerOf(this.#broker, topic, false);
     await this.#answer(owner, owner.topics.delete(topic, true));
   }

@@ -172,6 +172,16 @@ export interface BrokerSettings
   zooKeeperSessionTimeoutMillis: number;
   /** Megabytes of recent entries that a broker caches for all its topics. Default: 64. */
   managedLedgerCacheSizeMB: number;
+  /**
+   * Whether subscriptions and readers skip entries of which no bookie has an intact copy. Includes
+   * `managedLedgerForceRecovery`. Default: false.
+   */
+  autoSkipNonRecoverableData: boolean;
+  /**
+   * Whether a topic loads although the end of its last ledger or the state of a cursor is lost. The lost entries of that
+   * ledger are given up for good. Default: false.
+   */
+  managedLedgerForceRecovery: boolean;
   /** Number of entries after which a topic continues in a new ledger. Default: 50,000. */
   managedLedgerMaxEntriesPerLedger: number;
   /** Megabytes after which a topic continues in a new ledger. Default: 2048. */
@@ -280,6 +290,8 @@ export const BROKER_SETTINGS: SettingTable<BrokerSettings> = {
   metadataStoreSessionTimeoutMillis: [positive, 30_000],
   zooKeeperSessionTimeoutMillis: [orUnlimited, -1],
   managedLedgerCacheSizeMB: [count, 64],
+  autoSkipNonRecoverableData: [flag, false],
+  managedLedgerForceRecovery: [flag, false],
   managedLedgerMaxEntriesPerLedger: [positive, 50_000],
   managedLedgerMaxSizePerLedgerMbytes: [positive, 2048],
   managedLedgerMinLedgerRolloverTimeMinutes: [count, 10],

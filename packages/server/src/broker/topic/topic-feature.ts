@@ -81,6 +81,8 @@ export interface FeatureKind<Feature extends TopicFeature = TopicFeature> {
   isCheckDue?(topic: UnloadedTopic): boolean;
   /** Returns whether the feature reserves this name of a cursor, so that no subscription can have it. */
   ownsCursor?(name: string): boolean;
+  /** Does what `TopicFeature.delete` does, for a topic that cannot be loaded. */
+  deleteStored?(topic: TopicName): Promise<void>;
   /** Returns how to open the ledger of a topic, or undefined if the topic has an ordinary one. */
   ledgerOpenerOf?(topic: TopicName): Promise<LedgerOpener | undefined>;
 }

@@ -181,10 +181,16 @@ export class Topics {
 
   /**
    * Deletes a topic. Rejects with `TopicNotFound` if it does not exist. If the storage fails, the topic is unloaded, and
-   * the deletion can be repeated.
+   * the deletion can be repeated. `force` also deletes a topic whose storage prevents it from loading.
    */
   async delete(name: TopicName, force: boolean, options?: DeletionOptions): Promise<void> {
-    const topic = await this.load(name, "never");
+    let topic: Topic;
+    try {
+      topic = await this.load(name, "never");
+    } catch (error) {
+      if (!force || !(error instanceof BrokerError) || error.code !== ServerError.PersistenceError) throw error;
+      return this.#deleteUnloadable(name, options);
+    }
     try {
       await topic.delete(force, options);
     } catch (error) {
@@ -193,6 +199,30 @@ export class Topics {
     }
     this.#forget(topic);
     this.#options.observer?.topicDeleted(name);
+  }
+
+  /** Counts as closing the topic, so that new loads wait for the end of the deletion. */
+  async #deleteUnloadable(name: TopicName, options?: DeletionOptions): Promise<void> {
+    const key = name.toString();
+    // Another caller has started to load or delete the topic since the failure.
+    if (this.holds(key)) return this.delete(name, true, options);
+    const deleting = this.#deleteStored(name, options).finally(() => this.#closing.delete(key));
+    this.#closing.set(key, deleting);
+    await deleting;
+    this.#options.observer?.topicDeleted(name);
+  }
+
+  async #deleteStored(name: TopicName, options?: DeletionOptions): Promise<void> {
+    const { context, ledgers, checkOwnership } = this.#options;
+    try {
+      await checkOwnership(name);
+      await context.resources.beginDeletion(name, options);
+      for (const kind of context.features) await kind.deleteStored?.(name);
+      await ledgers.delete(managedLedgerName(name));
+      await context.resources.finishDeletion(name);
+    } catch (error) {
+      throw toBrokerError(error);
+    }
   }
 
   /** Unloads all matching topics. */

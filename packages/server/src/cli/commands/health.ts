@@ -6,8 +6,10 @@ import { type TargetOptions, withTargetOptions } from "@pulsewire/tools/target/t
 import { formatJson } from "@pulsewire/tools/terminal/json";
 import { parseSeconds } from "@pulsewire/workbench/times";
 import { type Command, InvalidArgumentError } from "commander";
+import { type DamageReport, damageText } from "../../admin/damage-report.ts";
 import { awaitReadiness } from "../readiness.ts";
 
+const PATH = "/admin/v2/brokers/health?damage=true";
 const RIGHT =
   "The health check needs a super user. `pulsewire topics TENANT/NAMESPACE` shows with this role whether the cluster answers";
 
@@ -19,11 +21,15 @@ export const health: CliCommand = {
       .parse([...args], { from: "user" })
       .opts<TargetOptions & { wait: number; json?: true }>();
     const requests = new ClusterRequests(await resolveTarget(options, process.env), runtime);
-    const reason = await awaitReadiness(runtime.clock, wait * 1000, (timeoutMs, deadline) =>
-      requests.text({ method: "GET", path: "/admin/v2/brokers/health", timeoutMs, deadline, right: RIGHT }),
-    );
+    let answer = "";
+    const reason = await awaitReadiness(runtime.clock, wait * 1000, async (timeoutMs, deadline) => {
+      answer = await requests.text({ method: "GET", path: PATH, timeoutMs, deadline, right: RIGHT });
+    });
     if (reason === undefined) {
-      console.log(json ? formatJson({ ready: true }, 0) : "ok");
+      // Damage is no failure, because a probe must not take away a server that serves its intact topics.
+      const damage = answer.startsWith('{"damagedTopics":') ? (JSON.parse(answer) as DamageReport) : undefined;
+      const text = damage === undefined ? "ok" : `The cluster is ready, but ${damageText(damage)}`;
+      console.log(json ? formatJson({ ready: true, ...damage }, 0) : text);
       return 0;
     }
     if (json) console.log(formatJson({ ready: false, reason }, 0));

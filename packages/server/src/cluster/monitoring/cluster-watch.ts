@@ -4,6 +4,7 @@ import type { Broker } from "../../broker/broker.ts";
 import type { BrokerDirectory } from "../../broker/ownership/broker-directory.ts";
 import { MetadataError, type MetadataStatistics } from "../../metadata/index.ts";
 import type { BrokerNode } from "../nodes/broker-node.ts";
+import type { DamageWatch } from "../nodes/damage-watch.ts";
 import { askBookies, askMetadata, LinkWatch } from "./link-watch.ts";
 import { NodeWatch, type NodeWatchOptions } from "./node-watch.ts";
 import { TopicWatch } from "./topic-watch.ts";
@@ -17,6 +18,7 @@ export interface ClusterWatchOptions extends NodeWatchOptions {
   directory: BrokerDirectory<Broker>;
   statistics: MetadataStatistics;
   pool: EntryPool;
+  damage: DamageWatch;
 }
 
 /** Logs the beginning and the end of a running cluster's failures. */
@@ -44,6 +46,7 @@ export function watchCluster(options: ClusterWatchOptions): Disposable {
     lookAtNodes();
     metadata.look();
     links.look();
+    options.damage.look();
     topics.look(() => running().flatMap(({ broker }) => [...broker.topics.persistent()])).catch(failed);
     if (pool.hasRoom()) log.end(MEMORY_FULL);
     else log.begin([MEMORY_FULL, "Brokers reject messages, because the disk has no room for temporary files"]);

@@ -82,7 +82,10 @@ export class NodeWatch {
   }
 
   #marked(): void {
-    this.#options.log.begin([UNDER_REPLICATED, "Auto-recovery copies their entries once it has a bookie for them"]);
+    this.#options.log.begin([
+      UNDER_REPLICATED,
+      "Auto-recovery copies their entries once it has an intact copy and a bookie for them",
+    ]);
   }
 
   #endLoss(nodeId: string): void {

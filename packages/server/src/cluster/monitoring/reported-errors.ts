@@ -1,3 +1,4 @@
+import { LossError } from "../../bookkeeper/client/ledger-losses.ts";
 import { type LedgerObserver, StorageError } from "../../bookkeeper/index.ts";
 import type { ServerLog } from "../../log/server-log.ts";
 import type { ResolvedOptions } from "../options/resolved-options.ts";
@@ -32,8 +33,13 @@ function logError(log: ServerLog, error: unknown): void {
   const series = `${name} ${String(code)}`;
   const isExplained = (code === "Unavailable" || code === "MetadataUnavailable") && log.isOpen(METADATA_UNAVAILABLE);
   if (error instanceof StorageError || code === "ReadFailed") log.limited("error", series, message);
-  else if (isExplained) log.write("debug", `A background task failed: ${message}`);
+  else if (isExplained || isDueToLoss(error)) log.write("debug", `A background task failed: ${message}`);
   else log.limited("warn", series, `A background task failed: ${message}`);
+}
+
+/** A damaged topic is an incident of its own, and periodic tasks meet it again and again. */
+function isDueToLoss(error: unknown): boolean {
+  return error instanceof LossError || (error instanceof Error && isDueToLoss(error.cause));
 }
 
 /** Logs why a broker cannot create ledgers or write to them. */

@@ -45,6 +45,9 @@ export function shortageOfBookies(
   return [
     `only ${writable} bookies are writable, but each ledger needs ${needed}`,
     ...unusable.map((node) => `bookie ${node.id} is ${isDown(node) ? "down" : `read-only: ${readOnlyReason(node)}`}`),
-    ...unstarted.map(({ id }) => `bookie ${id} did not start`),
+    ...unstarted.map(
+      ({ id }) =>
+        `bookie ${id} did not start: see the log, or stop the server and run \`pulsewire repair\` on the data directory`,
+    ),
   ];
 }

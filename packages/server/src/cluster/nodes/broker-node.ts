@@ -1,5 +1,6 @@
 import type { Random, ServerRuntime } from "@pulsewire/runtime";
 import type { BookKeeperClient } from "../../bookkeeper/client/bookkeeper-client.ts";
+import type { LossPolicy } from "../../bookkeeper/client/ledger-losses.ts";
 import { createBookKeeperClient, type EntryPool, type LedgerObserver } from "../../bookkeeper/index.ts";
 import type { Authorizer } from "../../broker/auth/authorizer.ts";
 import { Broker } from "../../broker/broker.ts";
@@ -39,6 +40,7 @@ export interface BrokerNodeOptions {
   http: HttpHandler;
   interceptor: CommandInterceptor;
   observer: ClientObserver | undefined;
+  losses: LossPolicy;
   ledgerObserver: LedgerObserver | undefined;
   hold: DeletionHold | undefined;
   /** The ports to listen on when the broker is restarted: those of its previous process. */
@@ -92,6 +94,7 @@ export async function startBrokerNode(node: BrokerNodeOptions): Promise<BrokerNo
   const bookkeeper = createBookKeeperClient({
     ...common,
     settings: options.storage.client,
+    losses: node.losses,
     observer: node.ledgerObserver,
   });
   try {

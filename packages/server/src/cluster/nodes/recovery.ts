@@ -48,7 +48,7 @@ export interface ClusterRecovery {
    */
   audit(): Promise<boolean>;
   /**
-   * Reads every copy of all closed ledgers immediately, and records the ledgers that lack copies. Returns false if no
+   * Reads every copy of all ledgers immediately, and records the ledgers that lack copies. Returns false if no
    * Auditor is elected.
    */
   checkAllLedgers(): Promise<boolean>;

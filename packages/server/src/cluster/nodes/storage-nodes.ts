@@ -18,6 +18,7 @@ import { bookieNodeId, placeOfBookie } from "../bookie-id.ts";
 import type { BookieFolder } from "../data-folder/bookie-folder.ts";
 import type { DataFolder } from "../data-folder/data-folder.ts";
 import type { BookieStorage, ResolvedOptions } from "../options/resolved-options.ts";
+import type { DamageWatch } from "./damage-watch.ts";
 import { NodeSession, sessionTimeoutOf } from "./node-session.ts";
 
 /** A bookie of a cluster. */
@@ -61,6 +62,7 @@ export interface BookiesOptions {
   metadata: MetadataService;
   statistics: MetadataStatistics;
   recovered: RecoveryStatistics;
+  damage: DamageWatch;
   /** Memory for the entries of bookies without a disk. */
   pool: EntryPool;
   /** The data directory, or `undefined` to store entries in memory. */
@@ -98,8 +100,8 @@ export async function startBookies(bookies: BookiesOptions): Promise<StartedBook
 function unstartedError(id: string, error: StorageError): StorageError {
   const advice = /E[MN]FILE|Too many open files/.test(error.message)
     ? "Keep its folder. Raise the limit of open files (ulimit -n), and start the server again"
-    : "Repair its folder, or move the folder away to start the bookie without data. Other bookies restore the bookie's entries in the meantime. " +
-      "If fewer bookies are running than an entry needs copies, add a bookie";
+    : "Repair its folder, or stop the server and run `pulsewire repair` on the data directory. " +
+      "If fewer bookies are running than an entry needs copies, no topic loads until then";
   return new StorageError(error.code, `bookie ${id} could not be started: ${error.detail}. ${advice}`, {
     cause: error,
   });
@@ -213,7 +215,8 @@ async function startNode(
   });
   const lost = [...storage.limboIds()];
   const isEmpty = asked && (kept?.damagedFiles ?? []).length === 0;
-  if (lost.length > 0) await restoreLost(metadata, { id, lost, isEmpty }, onError);
+  const isAlone = bookiePlaces(bookies).length === 1;
+  if (lost.length > 0) await restoreLost(metadata, { id, lost, isEmpty, isAlone }, onError);
   return {
     id,
     session,
@@ -230,17 +233,20 @@ async function startNode(
 /** Reports that a bookie has lost entries, and marks their ledgers so that auto-recovery restores them. */
 async function restoreLost(
   metadata: MetadataStore,
-  { id, lost, isEmpty }: { id: string; lost: readonly number[]; isEmpty: boolean },
+  { id, lost, isEmpty, isAlone }: { id: string; lost: readonly number[]; isEmpty: boolean; isAlone: boolean },
   onError: (error: unknown) => void,
 ): Promise<void> {
   const ledgers = lost.length === 1 ? "1 ledger" : `${lost.length} ledgers`;
   const what = isEmpty ? `lost all entries of ${ledgers}` : `may have lost entries of ${ledgers}`;
-  onError(new StorageError("Corrupt", `bookie ${id} ${what}. Auto-recovery restores them from other bookies`));
+  const next = isAlone
+    ? "`pulsewire health` names the damaged topics"
+    : "Auto-recovery restores those that other bookies have";
+  onError(new StorageError("Corrupt", `bookie ${id} ${what}. ${next}`));
   await markLost(metadata, id, lost).catch(onError);
 }
 
 function recoveryOf(
-  { options, runtimeOf, recovered }: BookiesOptions,
+  { options, runtimeOf, recovered, damage }: BookiesOptions,
   nodeId: string,
   session: NodeSession,
 ): AutoRecovery | undefined {
@@ -257,6 +263,7 @@ function recoveryOf(
     client,
     settings,
     statistics: recovered,
+    onLoss: (survey) => damage.add(survey),
     lists: createLedgerLists(session.metadata),
     onError,
   });

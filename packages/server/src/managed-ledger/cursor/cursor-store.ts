@@ -1,5 +1,5 @@
 import type { Clock } from "@pulsewire/runtime";
-import { BookKeeperError } from "../../bookkeeper/client/bookkeeper-error.ts";
+import { BookKeeperError, DamageError } from "../../bookkeeper/client/bookkeeper-error.ts";
 import type { LedgerWriter } from "../../bookkeeper/client/ledger-writer.ts";
 import { MetadataError, type MetadataStore } from "../../metadata/metadata-store.ts";
 import { EntryPacker } from "../entry-packer.ts";
@@ -181,7 +181,10 @@ export class CursorStore {
       // If the cursor's ledger is missing, use the older state in the metadata. Some messages are then delivered again,
       // but none is lost.
       if (error instanceof BookKeeperError && error.code === "NoSuchLedger") return record;
-      throw new ManagedLedgerError("StorageFailed", `cannot read the state of cursor ${this.#key}`, { cause: error });
+      const reason = error instanceof DamageError ? `: ${error.detail}` : "";
+      throw new ManagedLedgerError("StorageFailed", `cannot read the state of cursor ${this.#key}${reason}`, {
+        cause: error,
+      });
     }
   }
 

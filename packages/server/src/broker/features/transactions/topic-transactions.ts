@@ -50,7 +50,7 @@ const ENDED_MAX = 1000;
 
 /** The cluster's transactions as a topic sees them. */
 export interface TopicTransactionContext {
-  readonly logs: Pick<TransactionLogs, "ofPendingAcks">;
+  readonly logs: Pick<TransactionLogs, "ofPendingAcks" | "deletePendingAcks">;
   join: JoinTransaction;
   /**
    * Returns the status of a transaction, or undefined if it has ended or does not include the topic. Rejects if its
@@ -71,6 +71,7 @@ export function transactionFeature(options: TopicTransactionsOptions): FeatureKi
     type: TopicTransactions,
     isNeeded: ({ ledger }) => ledger.cursors.has(TRANSACTION_CURSOR),
     create: (topic) => new TopicTransactions(topic, options),
+    deleteStored: (topic) => options.context.logs.deletePendingAcks(topic),
     ownsCursor: (name) => name === TRANSACTION_CURSOR,
     checkPeriodSeconds: options.settings.retentionCheckIntervalInSeconds,
     isCheckDue: ({ log }) =>

@@ -25,6 +25,10 @@ export class TransactionLogs {
     return create || (await this.#ledgers.exists(name)) ? this.#ledgers.open(name, this.#options) : undefined;
   }
 
+  deletePendingAcks(topic: TopicName): Promise<void> {
+    return this.#ledgers.delete(pendingAckLog(topic));
+  }
+
   get #options(): ManagedLedgerOptions {
     const options = ledgerOptionsOf(this.#settings, systemTopicPolicies(this.#settings));
     return { ...options, retentionMs: 0, retentionBytes: 0 };
