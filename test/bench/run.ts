@@ -18,6 +18,7 @@ import { attacks } from "./suites/attacks.ts";
 import { avro } from "./suites/avro.ts";
 import { besideJava } from "./suites/beside-java.ts";
 import { brokerLoss } from "./suites/broker-loss.ts";
+import { check } from "./suites/check.ts";
 import { clientAlone } from "./suites/client-alone.ts";
 import { clients } from "./suites/clients.ts";
 import { webConsole } from "./suites/console.ts";
@@ -52,6 +53,7 @@ const suites: readonly Suite[] = [
   start,
   memory,
   storage,
+  check,
   journal,
   durableLog,
   brokerLoss,
@@ -110,7 +112,7 @@ For ${everyday.name}, ${everydayReal.name} and ${handlerOutages.name}:
   --messages COUNT   messages in a round
   --rounds COUNT     rounds after the warm-up
 
-${singleMessages.name} takes them all, ${steady.name} all but --in-turns, ${readers.name} also leaves out --rows, and ${outages.name} takes --baseline.
+${singleMessages.name} takes them all, ${steady.name} all but --in-turns, ${readers.name} also leaves out --rows, and ${outages.name} and ${durableLog.name} take --baseline.
 `;
 
 const { values } = readArguments(USAGE, {

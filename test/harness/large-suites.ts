@@ -50,6 +50,13 @@ export const LARGE_SUITES: readonly LargeSuite[] = [
     one: "--rounds 1",
   },
   {
+    script: "test:accidents",
+    checks: "After damage to a data directory, each confirmed message is delivered or reported as lost.",
+    minutes: 2,
+    isInGate: true,
+    one: "--seeds 1",
+  },
+  {
     script: "test:admin",
     checks: "The admin REST API gives Pulsar's recorded answers.",
     minutes: 1,

@@ -4,6 +4,7 @@ import { settleDisk } from "../disk.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { cpuSeconds, output, residentMb, TSX } from "../program.ts";
 import { type BenchServer, flagsOf, realMissing, startDurable, startTunedReal, subscribe } from "../servers.ts";
+import { shippedFile } from "../shipped.ts";
 
 const WRITERS = [1, 16, 256];
 const ENTRY_BYTES = 1024;
@@ -28,8 +29,11 @@ interface Kind {
   start(context: Context): Promise<BenchServer>;
 }
 
+const startOurs = (cli: string): Promise<BenchServer> =>
+  startDurable(cli, ["--bookies", "1", ...flagsOf(SMALL_CACHES)]);
+
 const kinds: readonly Kind[] = [
-  { who: OURS, start: ({ bundles }) => startDurable(bundles.cli, ["--bookies", "1", ...flagsOf(SMALL_CACHES)]) },
+  { who: OURS, start: ({ bundles }) => startOurs(bundles.cli) },
   { who: REAL, start: () => startTunedReal(["journalSyncData=true", ...ONE_COPY, ...SMALL_CACHES]) },
 ];
 
@@ -104,7 +108,13 @@ async function run(context: Context): Promise<Findings> {
   const missing = realMissing();
   const notes = missing === undefined ? [] : [`${REAL} skipped: ${missing}`];
   const figures: Figure[] = [];
-  for (const kind of kinds) {
+  const { baseline } = context.everyday;
+  if (baseline !== undefined) context.buildPackages();
+  const ofBaseline = (folder: string): Kind[] => [
+    { who: OURS, start: () => startOurs(shippedFile("server", "cli.cjs")) },
+    { who: "baseline", start: () => startOurs(join(folder, "packages/server/dist/cli.cjs")) },
+  ];
+  for (const kind of baseline === undefined ? kinds : ofBaseline(baseline)) {
     if (kind.who === REAL && missing !== undefined) continue;
     settleDisk();
     const server = await kind.start(context);

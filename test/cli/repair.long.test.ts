@@ -1,0 +1,254 @@
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  truncateSync,
+  watch,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { MessageId } from "@pulsewire/client";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { runCli } from "../../packages/server/src/cli/cli-fixture.ts";
+import { filesBelow, fingerprint } from "../accidents/files.ts";
+import { copyAsCrashed, serve } from "../accidents/history.ts";
+import { killAll, spawnCli } from "./spawn-cli.ts";
+
+const TOPIC = "persistent://public/default/orders";
+const TEXTS = Array.from({ length: 20 }, (_, i) => `order-${i};`);
+const ALL_BUT_7 = TEXTS.toSpliced(7, 1);
+const LOG = "entry-logs/0000000001.log";
+const JOURNAL = "journal/0000000001.journal";
+
+let root: string;
+let data: string;
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), "pulsewire-repair-"));
+  data = join(root, "data");
+});
+afterEach(async () => {
+  await killAll();
+  rmSync(root, { recursive: true, force: true });
+});
+
+const start = (bookies, folder = data, settings = {}) =>
+  serve(folder, { bookies, settings: { diskReserveMb: 0, ...settings } });
+
+/** Returns the ledger of the messages. */
+async function store(bookies, { crashed = false, settings = {} } = {}) {
+  const folder = crashed ? `${data}-live` : data;
+  await using server = await start(bookies, folder, settings);
+  await (await server.client.subscribe({ topic: TOPIC, subscription: "keep" })).close();
+  const ids = [];
+  for (const text of TEXTS) ids.push(await server.client.send(TOPIC, text));
+  if (crashed) await copyAsCrashed(folder, data);
+  return Number(ids[0].ledgerId);
+}
+
+async function read(bookies, folder = data, settings = {}) {
+  await using server = await start(bookies, folder, settings);
+  const reader = await server.client.createReader({ topic: TOPIC, startMessageId: MessageId.earliest });
+  const texts = [];
+  while (await reader.hasMessageAvailable()) texts.push((await reader.readNext()).text());
+  return texts;
+}
+
+const fileOf = (bookie, name = LOG, folder = data) => join(folder, "bookies", `${bookie}`, name);
+
+/** Changes one bit of a message, or of the head of its record. */
+function spoil(path, message, part = "payload") {
+  const bytes = readFileSync(path);
+  const at = bytes.indexOf(TEXTS[message]);
+  bytes[part === "payload" ? at : bytes.lastIndexOf("PWRE", at) + 10] ^= 1;
+  writeFileSync(path, bytes);
+  return bytes;
+}
+
+const codeOf = async (...args) => (await runCli(...args))[0];
+
+describe("check and repair", () => {
+  it("change nothing in a whole directory", async () => {
+    await store(3, { crashed: true });
+    const before = fingerprint(data);
+    for (const command of ["check", "repair"]) {
+      expect(await runCli(command, data)).toEqual([0, expect.stringMatching(/orders .*whole.* 20 .*is whole\.$/s)]);
+    }
+    expect(fingerprint(data)).toBe(before);
+  });
+
+  it("heal each bookie from the others, and save the damaged files", async () => {
+    await store(3);
+    const damaged = [0, 1, 2].map((bookie) => spoil(fileOf(bookie), bookie));
+    expect(await runCli("check", data)).toEqual([3, expect.stringContaining(`\`pulsewire repair ${data}\``)]);
+    expect(await runCli("repair", data)).toEqual([0, expect.stringContaining("Healed 3 entries")]);
+    const aside = join(data, "damaged");
+    expect(filesBelow(aside).map((name) => readFileSync(join(aside, name)))).toEqual(damaged);
+    expect(existsSync(fileOf(0))).toBe(false);
+    for (const bookie of [1, 2]) rmSync(fileOf(bookie, ""), { recursive: true });
+    expect(await read(3)).toEqual(TEXTS);
+  });
+
+  it.each(["payload", "head"])("give up only the message with a damaged %s, and only with consent", async (part) => {
+    const ledgerId = await store(1);
+    spoil(fileOf(0), 7, part);
+    const [code, json] = await runCli("check", data, "--json");
+    expect(code).toBe(4);
+    const lost = [{ of: "messages", ledgerId, firstEntryId: 7, lastEntryId: 7 }];
+    expect(JSON.parse(json).topics).toContainEqual({
+      topic: TOPIC,
+      status: "lost",
+      intactEntries: 19,
+      healableEntries: 0,
+      lost,
+      givenUp: [],
+    });
+    expect(await runCli("repair", data)).toEqual([
+      4,
+      expect.stringContaining(`Lost:\n  ${TOPIC}: message ${ledgerId}:7\n`),
+    ]);
+    const givenUp = expect.stringContaining(`Given up:\n  ${TOPIC}: message ${ledgerId}:7\n`);
+    for (let run = 0; run < 2; run++) expect(await runCli("repair", data, "--accept-loss")).toEqual([0, givenUp]);
+    expect(await read(1)).toEqual(ALL_BUT_7);
+  });
+
+  it.each(["FORMAT", "bookies/0/VERSION", "bookies/0/checkpoint", "bookies/0/index"])(
+    "restore %s without another bookie",
+    async (name) => {
+      await store(1, { crashed: true });
+      rmSync(join(data, name), { recursive: true });
+      expect([await codeOf("check", data), await codeOf("repair", data)]).toEqual([3, 0]);
+      expect(await read(1)).toEqual(TEXTS);
+    },
+  );
+
+  it("heal a bookie whose journal is in a separate directory", async () => {
+    const settings = { journalDirectory: join(root, "fast") };
+    await store(3, { settings });
+    rmSync(fileOf(1, JOURNAL, join(root, "fast/pulsewire-standalone")));
+    rmSync(fileOf(1));
+    renameSync(join(root, "fast"), join(root, "moved"));
+    expect(await runCli("check", data)).toEqual([1, expect.stringContaining("pass --journal-directory")]);
+    const flag = ["--journal-directory", join(root, "moved")];
+    expect([await codeOf("check", data, ...flag), await codeOf("repair", data, ...flag)]).toEqual([3, 0]);
+    expect(await read(3, data, { journalDirectory: flag[1] })).toEqual(TEXTS);
+  });
+
+  it("ask for a backup if the metadata is damaged", async () => {
+    await store(3);
+    rmSync(join(data, "metadata/CURRENT"));
+    const before = fingerprint(data);
+    expect(await runCli("repair", data, "--accept-loss")).toEqual([4, expect.stringContaining("restore a backup")]);
+    expect(fingerprint(data)).toBe(before);
+  });
+
+  it.each(["check", "repair"])("%s rejects a folder that is in use, missing, or something else", async (command) => {
+    await using _server = await start(1);
+    mkdirSync(join(root, "empty"));
+    expect(await runCli(command, data)).toEqual([1, expect.stringContaining("is in use")]);
+    expect(await runCli(command, join(root, "none"))).toEqual([1, expect.stringContaining("does not exist")]);
+    expect(await runCli(command, join(root, "empty"))).toEqual([1, expect.stringContaining("is not a data directory")]);
+    expect(await runCli(command, root)).toEqual([1, expect.stringContaining(`Did you mean ${data}?`)]);
+  });
+
+  it("finish a repair that was killed", { timeout: 600_000 }, async () => {
+    await store(3);
+    for (const bookie of [0, 1]) for (const message of [7, bookie]) spoil(fileOf(bookie), message);
+    rmSync(fileOf(2));
+    let kills = 0;
+    for (let changes = 1; ; changes += 13) {
+      const copy = join(root, `killed-${changes}`);
+      cpSync(data, copy, { recursive: true });
+      const { child, exit } = spawnCli("repair", copy, "--accept-loss");
+      let seen = 0;
+      const watchers = [0, 1, 2].map((bookie) =>
+        watch(fileOf(bookie, "", copy), () => ++seen === changes && child.kill("SIGKILL")),
+      );
+      const code = await exit;
+      for (const watcher of watchers) watcher.close();
+      expect(await runCli("repair", copy, "--accept-loss")).toEqual([
+        0,
+        expect.stringMatching(/Given up:\n.*message \d+:7\n\n/),
+      ]);
+      expect(await read(3, copy)).toEqual(ALL_BUT_7);
+      if (code !== null) break;
+      kills++;
+    }
+    expect(kills).toBeGreaterThan(0);
+  });
+});
+
+describe("a file that is put back after two starts", () => {
+  const accidents = { deleted: (path) => rmSync(path), cut: (path) => truncateSync(path, 500) };
+
+  it.each([LOG, JOURNAL].flatMap((name) => Object.keys(accidents).map((kind) => [name, kind])))(
+    "counts again: %s, %s",
+    async (name, kind) => {
+      await store(1, { crashed: name === JOURNAL });
+      const intact = readFileSync(fileOf(0, name));
+      accidents[kind](fileOf(0, name));
+      for (let run = 0; run < 2; run++) {
+        await using server = await start(1);
+        await (await server.client.subscribe({ topic: "other", subscription: "keep" })).close();
+        await server.client.send("other", "meanwhile");
+      }
+      expect(await runCli("repair", data)).toEqual([4, expect.stringContaining(name)]);
+      writeFileSync(fileOf(0, name), intact);
+      expect(await read(1)).toEqual(TEXTS);
+      expect(await runCli("check", data)).toEqual([0, expect.stringMatching(/other .*whole.* 2 /)]);
+    },
+  );
+});
+
+describe("a backup", () => {
+  async function backUp(bookies, accident = () => undefined) {
+    await using server = await start(bookies);
+    accident();
+    return await runCli("backup", join(root, "backup"), "--admin-url", server.cluster.adminUrl);
+  }
+  const restore = () => runCli("restore", join(root, "backup"), join(root, "restored"));
+
+  it("takes an intact copy of each entry, also without a bookie that cannot start", async () => {
+    await store(3);
+    writeFileSync(fileOf(2, "VERSION"), "{");
+    spoil(fileOf(1), 0);
+    expect((await backUp(3, () => truncateSync(fileOf(0), 1000)))[0]).toBe(0);
+    expect(await codeOf("check", join(root, "backup"))).toBe(0);
+    await restore();
+    expect(await codeOf("check", join(root, "restored"))).toBe(0);
+    expect(await read(3, join(root, "restored"))).toEqual(TEXTS);
+  });
+
+  it("fails for an entry without a copy, names its topic, and saves the rest", async () => {
+    await store(1);
+    spoil(fileOf(0), 7);
+    expect(await backUp(1)).toEqual([1, expect.stringContaining(`${TOPIC} had lost data`)]);
+    expect(await codeOf("check", join(root, "backup"))).toBe(4);
+    expect(await restore()).toEqual([0, expect.stringContaining(`${TOPIC} had lost data`)]);
+    expect(await codeOf("repair", join(root, "restored"), "--accept-loss")).toBe(0);
+    expect(await read(1, join(root, "restored"))).toEqual(ALL_BUT_7);
+  });
+
+  it("can be restored after a repair of its own damage", async () => {
+    await store(3);
+    await backUp(3);
+    const backup = join(root, "backup");
+    spoil(
+      join(
+        backup,
+        filesBelow(backup).find((name) => name.includes("entry-logs")),
+      ),
+      7,
+    );
+    expect((await restore())[0]).toBe(1);
+    expect([await codeOf("check", backup), await codeOf("repair", backup), await codeOf("check", backup)]).toEqual([
+      3, 0, 0,
+    ]);
+    await restore();
+    expect(await read(3, join(root, "restored"))).toEqual(TEXTS);
+  });
+});
