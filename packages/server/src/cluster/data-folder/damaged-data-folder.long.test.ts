@@ -44,7 +44,7 @@ describe("a data directory", () => {
         await keepOne(cluster);
         for (const { folder } of cluster.bookies) await folder?.storage.checkpoint();
       }
-      rmSync(join(dataDir, "bookies/0", file));
+      for (const name of [file, "checkpoint.copy"]) rmSync(join(dataDir, "bookies/0", name));
       const errors: unknown[] = [];
       await using cluster = await startRunningCluster({ dataDir, onError: (error) => errors.push(error) });
       expect(String(errors[0])).toMatch(message);
@@ -72,7 +72,7 @@ describe("a data directory", () => {
       for (const { folder } of cluster.bookies) await folder?.storage.checkpoint();
       client.close();
     }
-    rmSync(join(dataDir, "bookies/1/checkpoint"));
+    for (const name of ["checkpoint", "checkpoint.copy"]) rmSync(join(dataDir, "bookies/1", name));
     writeFileSync(join(dataDir, "bookies/2/VERSION"), "{");
     const settings = { openLedgerRereplicationGracePeriod: 1 };
     const recovery = { autoRecoveryDaemonEnabled: false };

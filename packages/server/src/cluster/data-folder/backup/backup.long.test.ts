@@ -228,7 +228,7 @@ describe("a damaged backup", () => {
   it("is rejected if a file is missing", async () => {
     const error = await damaged((data) => rmSync(join(data, "bookies/1/checkpoint")));
     expect(error).toMatchObject({
-      message: `Corrupt: ${backup}/data/bookies/1/checkpoint is missing. Nothing was restored; use another backup`,
+      message: `Corrupt: ${backup}/data/bookies/1/checkpoint is missing. Nothing was restored; use another backup, or run \`pulsewire check\` on this one`,
     });
   });
 
