@@ -59,6 +59,8 @@ const FORMAT = "pulsewire-metadata 1";
 /** The key of the number of times the store has been opened. This number makes the ids of sessions unique. */
 const EPOCH_KEY = "epoch";
 const SESSIONS_PER_EPOCH = 2 ** 20;
+/** Makes LevelDB return more than 16 KiB for each task of the thread pool. */
+const LARGE_READS: object = { highWaterMarkBytes: 1024 * 1024 };
 
 /**
  * Opens a metadata store on disk. All keys are kept in memory. A call resolves once the changes that it made or read
@@ -76,14 +78,11 @@ export async function openDiskMetadata(options: DiskMetadataOptions): Promise<Di
 
 async function openWhole(options: DiskMetadataOptions): Promise<DiskMetadata> {
   const { level, clock, check, onWritten = () => undefined, onHealthChange = () => undefined } = options;
-  await checkFormat(level);
   const digest = new LevelDigest();
   const log = new MetadataChangeLog({ level, digest, clock, onWritten, onHealthChange });
   const state = new MetadataState(options, log);
   let epoch = 0;
-  for await (const [key, bytes] of level.iterator()) {
-    if (key === DIGEST_KEY) continue;
-    digest.set(key, bytes);
+  await readRecords(level, digest, (key, bytes) => {
     const name = key.slice(1);
     if (key === EPOCH_KEY) epoch = decodeNumber(bytes) + 1;
     else if (key === REVISION_KEY) log.revision = decodeNumber(bytes);
@@ -92,13 +91,7 @@ async function openWhole(options: DiskMetadataOptions): Promise<DiskMetadata> {
       state.restoreSequence(name, decodeNumber(bytes));
       log.restoreSequence(name, decodeNumber(bytes));
     }
-  }
-  if (!digest.matches(await level.get(DIGEST_KEY))) {
-    throw new MetadataError(
-      "Corrupt",
-      "the metadata is damaged or incomplete. Restore the whole data directory from a backup",
-    );
-  }
+  });
   await check?.({ revision: log.revision, value: (key) => state.get(key)?.value });
   await log.write([
     [FORMAT_KEY, new TextEncoder().encode(FORMAT)],
@@ -117,6 +110,35 @@ async function openWhole(options: DiskMetadataOptions): Promise<DiskMetadata> {
     isWriting: () => log.isWriting,
     records: () => level.iterator(),
   });
+}
+
+/** Checks a database as `openDiskMetadata` does, but builds no store. The result has only the value of one key. */
+export async function inspectMetadata(level: MetadataLevel, key: string): Promise<RestoredMetadata> {
+  await readRecords(level, new LevelDigest());
+  const [revision, stored] = await level.getMany([REVISION_KEY, VALUE_PREFIX + key]);
+  return {
+    revision: revision === undefined ? 0 : decodeNumber(revision),
+    value: (wanted) => (wanted === key ? stored && decodeStored(stored).value : undefined),
+  };
+}
+
+/** Reads all records into an empty digest, and rejects if they are foreign or damaged. */
+async function readRecords(
+  level: MetadataLevel,
+  digest: LevelDigest,
+  onRecord?: (key: string, bytes: Uint8Array) => void,
+): Promise<void> {
+  await checkFormat(level);
+  for await (const [key, bytes] of level.iterator(LARGE_READS)) {
+    if (key === DIGEST_KEY) continue;
+    digest.set(key, bytes);
+    onRecord?.(key, bytes);
+  }
+  if (digest.matches(await level.get(DIGEST_KEY))) return;
+  throw new MetadataError(
+    "Corrupt",
+    "the metadata is damaged or incomplete. Restore the whole data directory from a backup",
+  );
 }
 
 async function checkFormat(level: MetadataLevel): Promise<void> {

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import type { ServerRuntime } from "@pulsewire/runtime";
 import { printable } from "@pulsewire/tools/printable";
 import { UsageError } from "@pulsewire/workbench/usage-error";
-import { isContent } from "../../bookkeeper/bookie/disk/folder-content.ts";
 import { currentFormat, FORMAT_FILE, RESTORE_FILE } from "../../cluster/data-folder/data-format.ts";
 import { lockFolder } from "../../cluster/data-folder/folder-lock.ts";
 import { deleteJournals } from "../../cluster/data-folder/journal-directory.ts";
@@ -13,6 +12,7 @@ import { checkPorts } from "../../cluster/options/check-ports.ts";
 import { authenticatorOf } from "../../cluster/options/client-access.ts";
 import { resolveOptions } from "../../cluster/options/resolved-options.ts";
 import { journalDirectoryOf } from "../../cluster/options/storage-settings.ts";
+import { isContent } from "../../folder-content.ts";
 import type { ParsedStart } from "../command.ts";
 
 /** The files that mark a folder as a data directory. */

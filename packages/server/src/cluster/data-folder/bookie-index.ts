@@ -1,10 +1,10 @@
 import type { Disk } from "@pulsewire/runtime";
 import { createReadOnlyDisk } from "@pulsewire/runtime/node";
 import { CHECKPOINT_PATH } from "../../bookkeeper/bookie/checkpoint/checkpoint.ts";
-import { isContent } from "../../bookkeeper/bookie/disk/folder-content.ts";
 import { type IndexLevel, LocationIndex } from "../../bookkeeper/bookie/entry-log/location-index.ts";
 import { fileBytesOf } from "../../bookkeeper/bookie/file-size.ts";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
+import { isContent } from "../../folder-content.ts";
 import { MetadataError } from "../../metadata/index.ts";
 import { checkLevelLogs } from "../../metadata/level-log-check.ts";
 import { openLevel } from "./level-database.ts";

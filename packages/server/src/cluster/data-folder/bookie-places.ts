@@ -2,9 +2,9 @@ import type { Disk } from "@pulsewire/runtime";
 import { createReadOnlyDisk } from "@pulsewire/runtime/node";
 import { CHECKPOINT_PATH } from "../../bookkeeper/bookie/checkpoint/checkpoint.ts";
 import { readCookie, writeCookie } from "../../bookkeeper/bookie/disk/cookie.ts";
-import { isContent } from "../../bookkeeper/bookie/disk/folder-content.ts";
 import { ENTRY_LOG_FOLDER } from "../../bookkeeper/bookie/entry-log/entry-log.ts";
 import { JOURNAL_FOLDER } from "../../bookkeeper/bookie/journal/journal-file.ts";
+import { isContent } from "../../folder-content.ts";
 
 /** Lists the bookies of the cluster, so that a bookie whose folder is lost or unfinished starts again. */
 const MEMBERS_FILE = "MEMBERS";

@@ -2,10 +2,10 @@ import { type Clock, type Disk, type Random, Serial } from "@pulsewire/runtime";
 import { createFolder, createNodeDisk, createReadOnlyDisk, isInside, removeAll } from "@pulsewire/runtime/node";
 import { type Cookie, isClaimed } from "../../bookkeeper/bookie/disk/cookie.ts";
 import type { DiskLedgerStorage } from "../../bookkeeper/bookie/disk/disk-ledger-storage.ts";
-import { isContent } from "../../bookkeeper/bookie/disk/folder-content.ts";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import type { BookieSettings } from "../../bookkeeper/bookie/storage-settings.ts";
 import { LEDGER_ID_KEY } from "../../bookkeeper/client/ledger-metadata-store.ts";
+import { isContent } from "../../folder-content.ts";
 import { type DiskMetadata, openDiskMetadata } from "../../metadata/disk-metadata-store.ts";
 import { checkLevelLogs } from "../../metadata/level-log-check.ts";
 import type { BackupReport } from "./backup/backup-report.ts";
@@ -313,12 +313,8 @@ async function placesOf(disk: Disk, stored: StoredPlaces, { path, bookies }: Dat
 }
 
 /** Rejects if the metadata is damaged or old, or if no bookie's folder belongs to it. Changes nothing. */
-async function checkMetadata(
-  { path, clock }: DataFolderOptions,
-  end: MetadataEnd,
-  places: readonly number[],
-): Promise<void> {
-  const metadata = await previewMetadata(`${path}/${METADATA_FOLDER}`, clock);
+async function checkMetadata({ path }: DataFolderOptions, end: MetadataEnd, places: readonly number[]): Promise<void> {
+  const metadata = await previewMetadata(`${path}/${METADATA_FOLDER}`);
   if (metadata === undefined) return;
   end.verify(metadata);
   const instance = new TextDecoder().decode(metadata.value(INSTANCE_KEY));

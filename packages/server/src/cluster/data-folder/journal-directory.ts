@@ -1,9 +1,9 @@
 import type { Clock, Disk, Random } from "@pulsewire/runtime";
 import { absolutePath, createFile, createFolder, createNodeDisk, removeAll } from "@pulsewire/runtime/node";
 import { copyBytes } from "../../bookkeeper/bookie/copy-bytes.ts";
-import { isContent } from "../../bookkeeper/bookie/disk/folder-content.ts";
 import { JOURNAL_FOLDER } from "../../bookkeeper/bookie/journal/journal-file.ts";
 import type { BookieSettings } from "../../bookkeeper/bookie/storage-settings.ts";
+import { isContent } from "../../folder-content.ts";
 import { deleteFiles } from "./bookie-index.ts";
 import { writeJournalRecord } from "./data-format.ts";
 import { DiskReserve } from "./disk-reserve.ts";

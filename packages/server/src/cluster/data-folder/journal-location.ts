@@ -1,6 +1,6 @@
 import { absolutePath, createReadOnlyDisk, isFolder, isInside, isSameFile } from "@pulsewire/runtime/node";
-import { isContent } from "../../bookkeeper/bookie/disk/folder-content.ts";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
+import { isContent } from "../../folder-content.ts";
 import { type JournalRecord, readJournalRecord } from "./data-format.ts";
 import { withPath } from "./path-errors.ts";
 

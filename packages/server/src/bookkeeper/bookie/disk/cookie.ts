@@ -1,7 +1,7 @@
 import type { Disk } from "@pulsewire/runtime";
+import { isContent } from "../../../folder-content.ts";
 import { replaceFile } from "../replace-file.ts";
 import { StorageError } from "../storage-error.ts";
-import { isContent } from "./folder-content.ts";
 
 /** The properties that identify the owner of a folder. */
 export type Cookie = Readonly<Record<string, string | number>>;

@@ -1,6 +1,6 @@
 import { createFile, createNodeDisk } from "@pulsewire/runtime/node";
-import { isContent } from "../../../bookkeeper/bookie/disk/folder-content.ts";
 import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
+import { isContent } from "../../../folder-content.ts";
 
 /**
  * Creates a file in an empty or missing folder. If several callers do this at the same time, only one succeeds, and the

@@ -3,9 +3,9 @@ import { createNodeDisk, createReadOnlyDisk, hasSpecialFile, isInside, removeAll
 import { readCheckpoint } from "../../../bookkeeper/bookie/checkpoint/checkpoint.ts";
 import { copyBytes } from "../../../bookkeeper/bookie/copy-bytes.ts";
 import { ownerOf, readCookie, writeCookie } from "../../../bookkeeper/bookie/disk/cookie.ts";
-import { isContent } from "../../../bookkeeper/bookie/disk/folder-content.ts";
 import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
 import { LEDGER_ID_KEY } from "../../../bookkeeper/client/ledger-metadata-store.ts";
+import { isContent } from "../../../folder-content.ts";
 import { openDiskMetadata } from "../../../metadata/disk-metadata-store.ts";
 import { claimIndex } from "../bookie-index.ts";
 import { checkDataFormat, FORMAT_FILE, incompleteRestore, RESTORE_FILE } from "../data-format.ts";

@@ -1,6 +1,6 @@
 import { createFolder, createNodeDisk, createReadOnlyDisk } from "@pulsewire/runtime/node";
 import { copyBytes } from "../../../bookkeeper/bookie/copy-bytes.ts";
-import { isContent } from "../../../bookkeeper/bookie/disk/folder-content.ts";
+import { isContent } from "../../../folder-content.ts";
 import { COOKIE_FILE } from "../bookie-folder.ts";
 import { INDEX_FOLDER } from "../bookie-index.ts";
 import { diskOf, pathOf, type StoredBookie } from "./stored-bookie.ts";
