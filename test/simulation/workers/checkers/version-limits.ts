@@ -91,7 +91,10 @@ export function repeatsMixedBatch(history: WorkerHistory, { entry, copy, job }: 
 /** Returns the number of attempts that a job has lost up to a time, because consumers have left with it. */
 export function attemptsLostByLeaving(history: WorkerHistory, job: Job, untilMs: number): number {
   const { plan, workers, incidents } = history;
-  if (plan.pulsarVersion !== "2.10" || !isShared(plan) || workers.length === 1) return 0;
+  if (plan.pulsarVersion !== "2.10" || !isShared(plan)) return 0;
+  // A broker forgets its counts with its last consumer. On a stalled connection, it keeps one beside its successor.
+  const hasStalled = incidents.some(({ what, fromMs }) => what === "connectionsStalled" && fromMs <= untilMs);
+  if (workers.length === 1 && !hasStalled) return 0;
   const held = workers.flatMap((worker) =>
     entriesOf(job).flatMap((entry) => copiesAt(worker, entry, untilMs).map((copy) => ({ worker, ...copy }))),
   );
@@ -103,7 +106,8 @@ export function attemptsLostByLeaving(history: WorkerHistory, job: Job, untilMs:
   const departures =
     workers.filter(({ stoppedMs }) => stoppedMs <= untilMs).length +
     incidents.filter((one) => one.effect === "disruption" && one.fromMs <= untilMs && one.untilMs >= job.sentMs).length;
-  return Math.max(new Set(left.map(({ attachment }) => attachment)).size, Math.min(departures, Math.max(...surplus)));
+  const seen = workers.length === 1 ? 0 : new Set(left.map(({ attachment }) => attachment)).size;
+  return Math.max(seen, Math.min(departures, Math.max(...surplus)));
 }
 
 function hasClassicKeyShared({ pulsarVersion, type }: WorkerPlan): boolean {
