@@ -56,11 +56,11 @@ export async function playAccident(seed: number, folder: string, story: string[]
   }
   const way = ["repaired", "started, repaired", "started, put back"][random.integer(3)];
   if (way !== "repaired") await startAndStop(path, shape, report, past, story);
-  if (
-    way === "started, put back" &&
-    hit.every((name) => /^bookies\/\d+\/(journal|entry-logs|checkpoint)/.test(name)) &&
-    report.status === "lost"
-  ) {
+  // A start does not notice changed bytes in an entry log, and appends to it. The earlier file then lacks those entries.
+  const canReturn = (name) =>
+    /^bookies\/\d+\/(journal|entry-logs|checkpoint)/.test(name) &&
+    !(name.endsWith(".log") && /changed|zeroed/.test(kind));
+  if (way === "started, put back" && hit.every(canReturn) && report.status === "lost") {
     story.push("put back");
     for (const name of hit) cpSync(join(intact, name), join(path, name), { recursive: true });
     await compare(path, shape, past, { ...report, topics: [] });

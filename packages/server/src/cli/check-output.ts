@@ -70,7 +70,7 @@ export function conclusionOf({ status, needsBackup }: CheckReport, folder: strin
   }
   if (status === "whole") return `${folder} is whole.`;
   if (status === "healable") return `${folder} is damaged, but nothing is lost. Heal it with \`${repair}\`.`;
-  return `${folder} has lost data. Put the files back, or restore a backup.\nTo continue without the lost data, run \`${repair} --accept-loss\`.`;
+  return `${folder} has lost data. Put missing files back, or restore a backup.\nTo continue without the lost data, run \`${repair} --accept-loss\`.`;
 }
 
 export function listOf(title: string, lines: readonly string[]): string[] {

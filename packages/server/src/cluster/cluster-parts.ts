@@ -2,6 +2,7 @@ import { type Codec, logText, type ServerRuntime } from "@pulsewire/runtime";
 import { BookieRackTable } from "../admin/bookkeeper/bookie-rack-table.ts";
 import { ClusterAdmin } from "../admin/cluster-admin.ts";
 import { EntryPool, RecoveryStatistics, StorageError } from "../bookkeeper/index.ts";
+import { bookieNodeId } from "../bookkeeper/wire/bookie-id.ts";
 import type { Authorizer } from "../broker/auth/authorizer.ts";
 import type { Broker } from "../broker/broker.ts";
 import { ResourceGroupLimits } from "../broker/limits/broker-limits.ts";
@@ -21,7 +22,6 @@ import {
 } from "../metadata/index.ts";
 import type { RateSampler } from "../metrics/rate-sampler.ts";
 import { PitfallWatch } from "../pitfalls/pitfall-watch.ts";
-import { bookieNodeId } from "./bookie-id.ts";
 import { ClusterHttp } from "./cluster-http.ts";
 import type { BackupReport } from "./data-folder/backup/backup-report.ts";
 import type { DataFolder } from "./data-folder/data-folder.ts";

@@ -1,5 +1,5 @@
+import { bookieNodeId } from "../../bookkeeper/wire/bookie-id.ts";
 import type { MetadataStore } from "../../metadata/index.ts";
-import { bookieNodeId } from "../bookie-id.ts";
 import { type BookieNode, type BookiesOptions, startNewBookie } from "./storage-nodes.ts";
 import { putInZone } from "./zones.ts";
 

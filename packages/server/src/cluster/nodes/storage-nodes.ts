@@ -12,9 +12,9 @@ import {
   StorageError,
   startBookie,
 } from "../../bookkeeper/index.ts";
+import { bookieNodeId, placeOfBookie } from "../../bookkeeper/wire/bookie-id.ts";
 import { createLedgerLists } from "../../managed-ledger/index.ts";
 import type { MetadataService, MetadataStatistics, MetadataStore } from "../../metadata/index.ts";
-import { bookieNodeId, placeOfBookie } from "../bookie-id.ts";
 import type { BookieFolder } from "../data-folder/bookie-folder.ts";
 import type { DataFolder } from "../data-folder/data-folder.ts";
 import type { BookieStorage, ResolvedOptions } from "../options/resolved-options.ts";

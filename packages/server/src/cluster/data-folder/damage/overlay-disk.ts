@@ -1,4 +1,4 @@
-import type { Disk, DiskFile } from "@pulsewire/runtime";
+import { type Disk, type DiskFile, joined } from "@pulsewire/runtime";
 
 /** A file as the first bytes of an original, followed by those of a scratch file. */
 interface Content {
@@ -58,12 +58,7 @@ function joinedFile(content: Content, head: DiskFile | undefined, tail: DiskFile
     async read(offset: number, length: number): Promise<Uint8Array> {
       if (head === undefined || offset >= headBytes()) return tail.read(offset - headBytes(), length);
       const first = await head.read(offset, Math.min(length, headBytes() - offset));
-      if (first.length === length) return first;
-      const second = await tail.read(0, length - first.length);
-      const both = new Uint8Array(first.length + second.length);
-      both.set(first);
-      both.set(second, first.length);
-      return both;
+      return first.length === length ? first : joined([first, await tail.read(0, length - first.length)]);
     },
     sync: async () => undefined,
     truncate(sizeBytes: number): Promise<void> {

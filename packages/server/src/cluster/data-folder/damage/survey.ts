@@ -4,10 +4,10 @@ import { JOURNAL_FOLDER } from "../../../bookkeeper/bookie/journal/journal-file.
 import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
 import { type LedgerMetadata, lastKeptId } from "../../../bookkeeper/client/ledger-metadata.ts";
 import { closedBy, hasLoss, judgeLedger, type LedgerVerdict } from "../../../bookkeeper/client/ledger-verdict.ts";
+import { bookieNodeId } from "../../../bookkeeper/wire/bookie-id.ts";
 import { type EntryRanges, unionOf, within } from "../../../bookkeeper/wire/entry-ranges.ts";
 import type { LedgerCopy } from "../../../bookkeeper/wire/ledger-copy.ts";
 import type { LedgerUse } from "../../../managed-ledger/ledger-lists.ts";
-import { bookieNodeId } from "../../bookie-id.ts";
 import { readPlaces } from "../bookie-places.ts";
 import { FORMAT_FILE, readClusterName } from "../data-format.ts";
 import { checkJournalsUnused } from "../journal-directory.ts";
