@@ -89,6 +89,33 @@ describe("with autoSkipNonRecoverableData", () => {
     expect(await read(t, true)).toBe("bdg");
   });
 
+  test("lost entries at the end keep their indexes, and expire", async () => {
+    const brokerEntryMetadataInterceptors = ["org.apache.pulsar.common.intercept.AppendIndexMetadataInterceptor"];
+    await using t = await start({ [SKIP]: true, brokerEntryMetadataInterceptors });
+    const path = "/admin/v2/persistent/public/default/t";
+    await lose(t, await fill(t), [4, 5]);
+    await t.time.advance(20_000);
+    const { ledgerId } = await t.client.send(TOPIC, "g");
+    const found = await t.admin.request("GET", `${path}/getMessageIdByIndex`, { query: { index: 6 } });
+    expect(found).toMatchObject({ ledgerId: Number(ledgerId), entryId: 0 });
+    await t.admin.request("POST", `${path}/subscription/s/expireMessages/10`);
+    expect(await t.admin.topics.stats(TOPIC)).toMatchObject({ subscriptions: { s: { msgBacklog: 1 } } });
+  });
+
+  test("a bookie with entries that are given up can be decommissioned", async () => {
+    await using t = await start({ [SKIP]: true });
+    const ledgerId = await fill(t);
+    for (const id of [1, 5]) for (const i of [0, 1, 2]) await t.cluster.faults.bookie(i).corrupt(ledgerId, id);
+    await crash(t, []);
+    await t.admin.topics.stats(TOPIC);
+    await set(t, SKIP, false);
+    await t.cluster.addBookie();
+    await Promise.all([t.cluster.recovery.decommission("127.0.0.1:3181"), t.time.advance(60_000)]);
+    await t.cluster.recovery.checkAllLedgers();
+    expect(await health(t)).toBe("ok");
+    expect(await read(t)).toBe("acde");
+  });
+
   test("nothing is skipped while a bookie is down", async () => {
     await using t = await start({ [SKIP]: true });
     await lose(t, await fill(t), [0], [0, 1]);
