@@ -1,5 +1,5 @@
 import assert from "node:assert";
-import { FinalError, type Message, type Transaction } from "@pulsewire/client";
+import { FinalError, type Message, type PulsarError, type Transaction } from "@pulsewire/client";
 import type { Clock } from "@pulsewire/runtime";
 import type { CoordinatedTransaction } from "../../../packages/client/src/coordinators/coordinated-transaction.ts";
 import { sleep } from "../producing.ts";
@@ -229,8 +229,8 @@ export class JobHandler {
     }
     const expiresMs = this.#world.nowMs + 500;
     const transaction = await task.newTransaction(500);
-    await task.acknowledge({ transaction }).catch((error: unknown) => {
-      if (this.#world.nowMs >= expiresMs) attempt.outcome = "interrupted";
+    await task.acknowledge({ transaction }).catch((error: PulsarError) => {
+      if (this.#world.nowMs >= expiresMs || error.retryable) attempt.outcome = "interrupted";
       throw error;
     });
     if (kind === "open transaction") return;

@@ -100,7 +100,7 @@ export interface Attempt {
   writtenMs: number;
   /**
    * `unconfirmed` means that the write has succeeded, but the acknowledgement or the commit has not. `interrupted` means
-   * that a slow cluster has let the transaction expire before the planned failure.
+   * that the cluster was unavailable, or has let the transaction expire, before the planned failure.
    */
   outcome: "running" | "success" | "unconfirmed" | "interrupted" | FailureKind;
 }
