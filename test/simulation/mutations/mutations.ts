@@ -274,8 +274,8 @@ export const MUTATIONS: readonly Mutation[] = [
     edits: [
       {
         file: `${BOOKIE}/journal/journal-replay.ts`,
-        from: "      await file.truncate(offset);\n      return;",
-        to: "      return;",
+        from: "return file.truncate(offset);",
+        to: "return;",
       },
     ],
   },

@@ -1,10 +1,11 @@
 import { COMPACTION_CURSOR } from "@pulsewire/protocol";
+import { type LedgerMetadata, lastKeptId } from "../bookkeeper/client/ledger-metadata.ts";
 import type { LedgerLists } from "../bookkeeper/recovery/orphan-collector.ts";
 import type { MetadataStore } from "../metadata/metadata-store.ts";
 import { COMPACTED_KEY, type CompactedRecord, compactedKey } from "./compacted/compacted-ledger.ts";
 import type { CursorMetadata } from "./cursor/cursor-record.ts";
 import { cursorKey } from "./cursor/cursor-store.ts";
-import { originOf } from "./ledger-properties.ts";
+import { type LedgerOrigin, originOf } from "./ledger-properties.ts";
 import {
   decodeJson,
   MANAGED_LEDGERS_KEY,
@@ -43,17 +44,17 @@ class StoredLedgerLists implements LedgerLists {
   ): Promise<"listed" | "orphan" | "not ours"> {
     const origin = originOf(properties);
     if (origin === undefined) return "not ours";
-    const { ledgerName, cursorName } = origin;
-    const key = cursorName === undefined ? managedLedgerKey(ledgerName) : cursorKey(ledgerName, cursorName);
-    const ids = await this.#ledgersAt(key);
-    if (cursorName === COMPACTION_CURSOR && ids !== undefined) {
-      // The ledger belongs either to the cursor or to the compacted entries.
-      const compacted = await this.#ledgersAt(compactedKey(ledgerName));
-      if (compacted === undefined || compacted.has(ledgerId)) return "listed";
-    }
-    // Keep the ledger if the list is damaged, because the list may have contained it. The damage is reported when the
+    // Keep the ledger if a list is damaged, because the list may have contained it. The damage is reported when the
     // topic is opened.
-    return ids === undefined || ids.has(ledgerId) ? "listed" : "orphan";
+    return (await this.listsOf(origin)).some((ids) => ids?.has(ledgerId) ?? true) ? "listed" : "orphan";
+  }
+
+  /** Returns the lists that can have a ledger, with `undefined` for a damaged one. */
+  async listsOf({ ledgerName, cursorName }: LedgerOrigin): Promise<(ReadonlyMap<number, LedgerUse> | undefined)[]> {
+    const key = cursorName === undefined ? managedLedgerKey(ledgerName) : cursorKey(ledgerName, cursorName);
+    const own = await this.#ledgersAt(key);
+    // Such a ledger belongs either to the cursor or to the compacted entries.
+    return cursorName === COMPACTION_CURSOR ? [own, await this.#ledgersAt(compactedKey(ledgerName))] : [own];
   }
 
   async #addBelow(key: string, listed: Map<number, LedgerUse>): Promise<void> {
@@ -101,4 +102,22 @@ export function createLedgerLists(metadata: MetadataStore): LedgerLists {
 /** Returns the ledgers that topics and cursors need on the bookies. Rejects with a `MetadataError`. */
 export function ledgerUses(metadata: MetadataStore): Promise<ReadonlyMap<number, LedgerUse>> {
   return new StoredLedgerLists(metadata).uses();
+}
+
+/** Same as `ledgerUses` for one ledger. */
+export async function useOf(
+  store: MetadataStore,
+  ledgerId: number,
+  { properties }: LedgerMetadata,
+): Promise<LedgerUse | undefined> {
+  const origin = originOf(properties);
+  const lists = origin === undefined ? [] : await new StoredLedgerLists(store).listsOf(origin);
+  return lists.find((uses) => uses?.has(ledgerId))?.get(ledgerId);
+}
+
+/** Returns whether the entries that a closed ledger has given up matter. A cursor needs only its last one. */
+export function lacksNeededEntries(closed: LedgerMetadata, use: LedgerUse | undefined): boolean {
+  if (use === undefined || use === "offloaded") return false;
+  if (closed.isCutShort === true) return true;
+  return closed.givenUp !== undefined && (use !== "cursor" || lastKeptId(closed) !== closed.lastEntryId);
 }

@@ -8,9 +8,8 @@ import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { hasRetriesLeft, retriesOf } from "../subscription/letters/letter.ts";
 import { type Choice, type Consequence, choiceOf, consequenceOf, type FailedAttempt } from "./failure-policy.ts";
 import type { FailureStreak } from "./failure-streak.ts";
-import type { HandlerTransactions } from "./handler-transactions.ts";
 import type { Loan } from "./loan.ts";
-import { type MessageStates, statesOf } from "./message-states.ts";
+import { type MessageStates, type OwnTransactions, statesOf } from "./message-states.ts";
 import type { OutageGate } from "./outage-gate.ts";
 import { reportedOutage } from "./outage-report.ts";
 import type { Attempt, Reservation, Settler, Work, WorkFailure } from "./way-in.ts";
@@ -21,7 +20,7 @@ export interface AttemptOwner {
   readonly outage: OutageGate;
   /** Whether a message that an outage has failed returns to the receiver queue. */
   readonly requeues: boolean;
-  readonly transactions: HandlerTransactions | undefined;
+  readonly transactions: OwnTransactions | undefined;
   readonly streak: FailureStreak;
   stop(interrupted: readonly LoanAttempt[], failure: WorkFailure): void;
   /** Makes the end of the work wait for the broker to confirm an acknowledgement. */

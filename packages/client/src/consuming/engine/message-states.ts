@@ -11,7 +11,6 @@ import { retryDelayMs } from "../subscription/letters/letter.ts";
 import type { LetterCause } from "../subscription/letters/letter-reason.ts";
 import { DeliveryHistory } from "./delivery-history.ts";
 import { FailedMessages, REASONS } from "./failed-messages.ts";
-import type { HandlerTransactions } from "./handler-transactions.ts";
 import { type FailureCause, Loan, type Pending, type Processor } from "./loan.ts";
 import { Loans, type MessageParts } from "./loans.ts";
 import { SubscriptionWatch } from "./subscription-watch.ts";
@@ -466,7 +465,7 @@ export class MessageStates implements MessageSink {
     loan: Loan,
     message: ReceivedMessage,
     options: Required<ReconsumeOptions>,
-    transactions: HandlerTransactions,
+    transactions: OwnTransactions,
   ): Promise<void> {
     this.failures.forward(loan);
     try {
@@ -565,6 +564,12 @@ export class MessageStates implements MessageSink {
     const failed = table.all().flatMap((loan) => (loan.stage === "waiting" ? [loan.place] : []));
     return [...[...table.unsettledPlaces(), ...failed].filter((one) => comparePlaces(one, place) < 0), place];
   }
+}
+
+/** Begins the transactions that a consumer needs itself. */
+export interface OwnTransactions {
+  /** Calls `work` with a new transaction, and aborts it if `work` leaves it open. */
+  within(work: (transaction: CoordinatedTransaction) => Promise<void>): Promise<void>;
 }
 
 function letterCauseOf(loan: Loan): LetterCause {

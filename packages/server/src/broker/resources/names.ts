@@ -14,10 +14,10 @@ export function topicOfLedger(namespace: string, encoded: string): TopicName {
   return TopicName.parse(`persistent://${namespace}/${decodeName(encoded)}`);
 }
 
-/** Returns the full name of the topic, or of the internal log, that has a managed ledger. */
+/** Returns the full name of the topic that has a managed ledger, which can be its log of pending acknowledgements. */
 export function topicNameOfLedger(ledgerName: string): string {
   const [tenant, namespace, domain, ...steps] = ledgerName.split("/");
-  return `${domain}://${tenant}/${namespace}/${steps.map(decodeName).join("/")}`;
+  return `${domain === "segment" ? domain : "persistent"}://${tenant}/${namespace}/${steps.map(decodeName).join("/")}`;
 }
 
 /** Pulsar's paths in the metadata store. */

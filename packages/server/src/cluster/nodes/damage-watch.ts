@@ -160,7 +160,7 @@ export class DamageWatch implements LossPolicy, Inspector, Disposable {
     if (dataDir === undefined)
       return "Set `autoSkipNonRecoverableData` to skip what is lost, or delete the topic by force";
     return (
-      `Stop the server, and put the missing or damaged files back. If they are gone, run \`pulsewire check ${dataDir}\` ` +
+      `Stop the server, and put missing files back. If they are gone, run \`pulsewire check ${dataDir}\` ` +
       `and \`pulsewire repair ${dataDir} --accept-loss\`. You can also delete a topic by force`
     );
   }

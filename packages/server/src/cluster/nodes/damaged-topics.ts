@@ -1,14 +1,11 @@
-import { COMPACTION_CURSOR, decodeName } from "@pulsewire/protocol";
 import type { DamagedTopic } from "../../admin/damage-report.ts";
-import { lastKeptId } from "../../bookkeeper/client/ledger-metadata.ts";
 import type { LedgerSurvey } from "../../bookkeeper/client/ledger-survey.ts";
+import { closedBy } from "../../bookkeeper/client/ledger-verdict.ts";
 import { bookiesIn } from "../../bookkeeper/recovery/ledger-bookies.ts";
-import { countOf, includesId } from "../../bookkeeper/wire/entry-ranges.ts";
-import { type CompactedRecord, compactedKey } from "../../managed-ledger/compacted/compacted-ledger.ts";
-import type { CursorMetadata } from "../../managed-ledger/cursor/cursor-record.ts";
-import { cursorKey } from "../../managed-ledger/cursor/cursor-store.ts";
+import { countOf } from "../../bookkeeper/wire/entry-ranges.ts";
+import { topicNameOfLedger } from "../../broker/resources/names.ts";
+import { lacksNeededEntries, useOf } from "../../managed-ledger/ledger-lists.ts";
 import { originOf } from "../../managed-ledger/ledger-properties.ts";
-import { decodeJson, type ManagedLedgerRecord, managedLedgerKey } from "../../managed-ledger/managed-ledger-record.ts";
 import type { MetadataStore } from "../../metadata/index.ts";
 
 /** Number of ranges, and of ledgers, that a summary names. */
@@ -34,8 +31,7 @@ export async function damagedTopicsOf(store: MetadataStore, losses: Iterable<Led
 
 /** Returns the topic of a ledger. A log of pending acknowledgements counts as part of its topic. */
 export function topicOf({ metadata }: LedgerSurvey): string {
-  const [tenant, namespace, domain, ...names] = (originOf(metadata.properties)?.ledgerName ?? "").split("/");
-  return `${domain === "segment" ? domain : "persistent"}://${tenant}/${namespace}/${names.map(decodeName).join("/")}`;
+  return topicNameOfLedger(originOf(metadata.properties)?.ledgerName ?? "");
 }
 
 export function lossText({ ledgerId, metadata, verdict: { lost, isEndUnknown, lastEntryId } }: LedgerSurvey): string {
@@ -54,21 +50,5 @@ function firstOf(texts: readonly string[]): readonly string[] {
 
 /** A topic needs neither orphans, nor ledgers with a copy in tiered storage, nor the earlier states of a cursor. */
 async function isNeeded(store: MetadataStore, { ledgerId, metadata, verdict }: LedgerSurvey): Promise<boolean> {
-  const read = async <T>(key: string): Promise<T | undefined> => {
-    const found = await store.get(key);
-    return found && decodeJson<T>(found.value);
-  };
-  const { ledgerName, cursorName } = originOf(metadata.properties) ?? {};
-  if (ledgerName === undefined) return false;
-  if (cursorName === undefined) {
-    const { ledgers = [] } = (await read<ManagedLedgerRecord>(managedLedgerKey(ledgerName))) ?? {};
-    return ledgers.some((ledger) => ledger.ledgerId === ledgerId && ledger.offload?.complete !== true);
-  }
-  if ((await read<CursorMetadata>(cursorKey(ledgerName, cursorName)))?.cursorsLedgerId === ledgerId) {
-    const { isEndUnknown, lost, lastEntryId } = verdict;
-    return isEndUnknown || includesId(lost, lastKeptId({ ...metadata, lastEntryId }));
-  }
-  return (
-    cursorName === COMPACTION_CURSOR && (await read<CompactedRecord>(compactedKey(ledgerName)))?.ledgerId === ledgerId
-  );
+  return lacksNeededEntries(closedBy(metadata, verdict, 0), await useOf(store, ledgerId, metadata));
 }

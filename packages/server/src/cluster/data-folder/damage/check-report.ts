@@ -1,9 +1,10 @@
 import { countOf, type EntryRanges } from "../../../bookkeeper/wire/entry-ranges.ts";
 import { topicNameOfLedger } from "../../../broker/resources/names.ts";
+import { lacksNeededEntries } from "../../../managed-ledger/ledger-lists.ts";
 import { originOf } from "../../../managed-ledger/ledger-properties.ts";
 import { FORMAT_FILE } from "../data-format.ts";
 import { pathOf } from "./stored-bookie.ts";
-import { type JudgedLedger, lacksNeededEntries, type Survey } from "./survey.ts";
+import type { JudgedLedger, Survey } from "./survey.ts";
 
 export type Status = "whole" | "healable" | "lost";
 

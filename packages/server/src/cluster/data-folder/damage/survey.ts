@@ -2,12 +2,12 @@ import type { Clock } from "@pulsewire/runtime";
 import { createReadOnlyDisk } from "@pulsewire/runtime/node";
 import { JOURNAL_FOLDER } from "../../../bookkeeper/bookie/journal/journal-file.ts";
 import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
-import { type LedgerMetadata, lastKeptId } from "../../../bookkeeper/client/ledger-metadata.ts";
+import type { LedgerMetadata } from "../../../bookkeeper/client/ledger-metadata.ts";
 import { closedBy, hasLoss, judgeLedger, type LedgerVerdict } from "../../../bookkeeper/client/ledger-verdict.ts";
 import { bookieNodeId } from "../../../bookkeeper/wire/bookie-id.ts";
 import { type EntryRanges, unionOf, within } from "../../../bookkeeper/wire/entry-ranges.ts";
 import type { LedgerCopy } from "../../../bookkeeper/wire/ledger-copy.ts";
-import type { LedgerUse } from "../../../managed-ledger/ledger-lists.ts";
+import { type LedgerUse, lacksNeededEntries } from "../../../managed-ledger/ledger-lists.ts";
 import { readPlaces } from "../bookie-places.ts";
 import { FORMAT_FILE, readClusterName } from "../data-format.ts";
 import { checkJournalsUnused } from "../journal-directory.ts";
@@ -82,13 +82,6 @@ export async function surveyDirectory(options: SurveyOptions): Promise<Survey | 
   const ledgers = Array.from(cluster.ledgers, ([id, metadata]) => judge(id, metadata, cluster.uses.get(id), bookies));
   for (const ledger of ledgers) noteDamagedLogs(ledger, bookies);
   return { cluster, lacksFormat, bookies, ledgers };
-}
-
-/** Returns whether the entries that a closed ledger has given up matter. A cursor needs only its last one. */
-export function lacksNeededEntries(closed: LedgerMetadata, use: LedgerUse | undefined): boolean {
-  if (use === undefined || use === "offloaded") return false;
-  if (closed.isCutShort === true) return true;
-  return closed.givenUp !== undefined && (use !== "cursor" || lastKeptId(closed) !== closed.lastEntryId);
 }
 
 async function journalRootOf({ path, journalDirectory }: SurveyOptions, clusterName: string): Promise<string> {
