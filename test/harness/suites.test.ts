@@ -70,6 +70,7 @@ describe("the table of suites in CONTRIBUTING.md", () => {
     expect(commandsFor(files, table)).toEqual([
       expect.stringMatching(/^long .*bookkeeper .*test\/manual/),
       "crash",
+      "accidents",
       "sim --seeds 20 --seconds 60 --storage disks",
       "documentation",
     ]);
